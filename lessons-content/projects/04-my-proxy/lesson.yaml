@@ -23,7 +23,7 @@ world:
         kubectl create deployment web --image=traefik/whoami --replicas=2
         kubectl expose deployment web --port=80
     - { at: 10s, run: "ssh node-1 'iptables-save | grep -v KUBE- | iptables-restore' # the rules of kube-proxy" }
-picture: [pod/client, service/web]
+picture: [close-up/packet, pod/client, node/node-1]
 project:
   programs: [{ file: proxy.sh, replaces: kube-proxy, hosts: [node-1] }]
   draw:
@@ -148,6 +148,7 @@ steps:
     stage:
       title: { en: Equal shares, es: A partes iguales }
       hints: [{ say: chance }, { say: countdown }]
+      right: ["sed -i 's/--mode random --probability \"$(one_in \"$left\")\"/--mode nth --every \"$left\" --packet 0/' proxy.sh"]
       wrong: ["sed -i 's/$(one_in \"$left\")/$([ $left = 1 ] \\&\\& echo 1 || echo 0.5)/' proxy.sh"]
       trial:
         - doing: { en: Four pods get 200 requests, es: Cuatro pods reciben 200 peticiones }

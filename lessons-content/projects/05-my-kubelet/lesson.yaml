@@ -13,7 +13,7 @@ world:
     - at: 55s
       run: |
         kubectl run web --image=nginx --port=80 --expose --overrides='{"spec": {"nodeName": "node-1", "tolerations": [{"operator": "Exists"}]}}'
-picture: [node/node-1, pod/web]
+picture: [close-up/kubelet, node/node-1]
 project:
   programs: [{ file: kubelet.sh, replaces: kubelet, hosts: [node-1] }]
   functions: |

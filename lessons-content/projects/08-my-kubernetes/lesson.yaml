@@ -227,7 +227,7 @@ steps:
           keep: count
           within: 45s
           failure:
-            en: node-2 lost power 100 s ago. cafe.yaml wants <want> pods, and <count> are Ready on node-1, the only worker that is left.
+            en: "node-2 lost power 100 s ago. cafe.yaml wants <want> pods. Ready on node-1, the only worker that is left: <count>."
             es: node-2 se apagó hace 100 s. cafe.yaml pide <want> pods y hay <count> Ready en node-1, el único worker que queda.
 
   - { id: yours, picture: [stage, pod/client, service/cafe] }

@@ -5,19 +5,23 @@ import { SECOND } from '../../sim/lib/units.ts';
 import { addressesOf, partsOfUrl, type RequestOrigin } from '../goals/fetch-url.ts';
 import { excerpt, type Lack, lack } from '../goals/findings.ts';
 import { originOf, unfitSender } from '../goals/request-goals.ts';
-import type { TrialClient } from './project.ts';
+import type { RequestTimes, TrialClient } from './project.ts';
 
 const TIMEOUT_MS = 2_000;
 
 export interface Tally {
   readonly sent: number;
-  /** The outcome of each lost request, oldest first. */
-  readonly losses: readonly string[];
+  /** In the order in which they ended. */
+  readonly losses: readonly Loss[];
+}
+
+interface Loss extends RequestTimes {
+  readonly outcome: string;
 }
 
 export class Client {
   readonly #gateway: Gateway;
-  #tally = { sent: 0, open: 0, losses: [] as string[] };
+  #tally = { sent: 0, open: 0, losses: [] as Loss[] };
   #cancelAlarm = () => {};
 
   constructor(gateway: Gateway) {
@@ -58,9 +62,11 @@ export class Client {
   #send({ host, ip }: RequestOrigin, address: string, body: AppRequest, says = ''): void {
     const [tally, { world }] = [this.#tally, this.#gateway];
     tally.sent++;
+    const sentUs = world.now;
+    const lose = (outcome: string) => tally.losses.push({ outcome, sentUs, endUs: world.now });
     const opened = world.inject({ type: 'request', host, ip, address, body, timeoutMs: TIMEOUT_MS });
     if (!opened.ok || opened.call === undefined) {
-      tally.losses.push(opened.ok ? '' : opened.error);
+      lose(opened.ok ? '' : opened.error);
       return;
     }
     tally.open++;
@@ -68,9 +74,9 @@ export class Client {
       if (event.type === 'STREAM') return;
       stop();
       tally.open--;
-      if (!event.ok) tally.losses.push(event.error);
+      if (!event.ok) lose(event.error);
       else if (event.body.status !== 200 || !event.body.body.includes(says))
-        tally.losses.push(excerpt(`HTTP ${event.body.status} ${String(event.body.body).replace(/<[^>]*>/g, ' ')}`, 60));
+        lose(excerpt(`HTTP ${event.body.status} ${String(event.body.body).replace(/<[^>]*>/g, ' ')}`, 60));
     });
   }
 }

@@ -165,8 +165,29 @@ export interface StageResult {
   /** The output of the learner's programs in that cluster. */
   readonly log?: readonly ScriptLogEntry[] | undefined;
   readonly copies?: readonly ProgramCopy[] | undefined;
+  /** Absent if it has passed, or has no cluster. */
+  readonly failure?: FailurePoint | undefined;
   /** Only with a command. */
   readonly leftFiles?: readonly LeftFiles[] | undefined;
+}
+
+/** Where and when a trial has failed, for its picture. */
+export interface FailurePoint {
+  /** The last line of progress. */
+  readonly doing: LocalizedText | undefined;
+  /** When the failed part began. */
+  readonly sinceUs: number;
+  /** The object that a goal or the client has asked for. */
+  readonly subject?: string | undefined;
+  /** The values in the part's `failure`, in their order. Some are the names of objects. */
+  readonly names: readonly string[];
+  /** Set if too many of the client's requests were lost. */
+  readonly firstLoss?: RequestTimes | undefined;
+}
+
+export interface RequestTimes {
+  readonly sentUs: number;
+  readonly endUs: number;
 }
 
 /** Files and folders that a real program has made in its home. They are kept, so they can change the result of a later trial. */

@@ -19,7 +19,7 @@ import { Client } from './client.ts';
 import type { OutsideClock, OutsideCommand } from './outside-command.ts';
 import { stopReasonOf } from './program-mistakes.ts';
 import { Programs } from './programs.ts';
-import type { ProgramEffort, TrialClient, TrialPart } from './project.ts';
+import type { ProgramEffort, RequestTimes, TrialClient, TrialPart } from './project.ts';
 import { type Trap, Traps } from './traps.ts';
 import { TrialLimits } from './trial-limits.ts';
 import { said } from './words.ts';
@@ -37,6 +37,7 @@ export interface Finding {
   readonly subject?: string | undefined;
   /** Says which trap the learner's program had fallen into, if any. */
   readonly cause?: LocalizedText | undefined;
+  readonly firstLoss?: RequestTimes | undefined;
 }
 
 export interface StorySettings {
@@ -244,8 +245,8 @@ export class Story {
   async #countLost(allowed: number): Promise<Finding | undefined> {
     const { sent, losses } = await this.#client.count(this.signal);
     if (losses.length <= allowed || this.#clientSettings === undefined) return undefined;
-    const found = said((words) => words.lost(losses.length, sent, allowed, losses[0] ?? ''));
-    return { found, subject: serviceOf(this.#clientSettings) };
+    const found = said((words) => words.lost(losses.length, sent, allowed, losses[0]?.outcome ?? ''));
+    return { found, subject: serviceOf(this.#clientSettings), firstLoss: losses[0] };
   }
 }
 

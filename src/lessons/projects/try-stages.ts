@@ -13,7 +13,7 @@ import { lastSigns } from './last-signs.ts';
 import { type Manifest, manifestsOf, readManifests } from './manifests.ts';
 import { givenManifests, type OutsideCommand, takesCommand } from './outside-command.ts';
 import { stopReasonOf } from './program-mistakes.ts';
-import type { PlacedText, StageResult } from './project.ts';
+import type { FailurePoint, PlacedText, StageResult } from './project.ts';
 import { type Project, type ProjectFiles, type Stage, type TryNews, worldOfStage } from './project.ts';
 import { encodingMistakeIn } from './script-encoding.ts';
 import { startProject } from './start-project.ts';
@@ -36,6 +36,8 @@ export interface TryOptions {
 }
 
 const PASSED: PlacedText = { en: '', es: '' };
+/** `<shop>`, or `<shop>-new`. */
+const WORD_WITH_VALUE = /[\w-]*(?:<\w+>[\w-]*)+/g;
 
 /** Works in short slices, so that it never delays a key press. @throws InputError if the project's own cluster or one of its faults is wrong */
 export async function* tryStages(
@@ -69,12 +71,13 @@ export async function* tryStages(
       yield { kind: 'cluster', id, gateway: story.prepared.gateway, programs: story.programs };
       const failure = yield* playTrial(story, started, stage);
       if (signal?.aborted) return;
-      const detail = failure && inLines(encodingMistakeIn(files, started, stage), failure);
+      const detail = failure && inLines(encodingMistakeIn(files, started, stage), failure.text);
       const success = stage.success && story.filled(stage.success);
       const end = { id, world, log: [...story.programs.log.entries], copies: story.programs.copies };
-      result = detail
-        ? { ...end, ok: false, detail }
-        : { ...end, ok: true, detail: PASSED, success, effort: story.effort };
+      result =
+        failure && detail
+          ? { ...end, ok: false, detail, failure: failure.point }
+          : { ...end, ok: true, detail: PASSED, success, effort: story.effort };
     } finally {
       story.end();
     }
@@ -97,23 +100,32 @@ async function* playTrial(
   story: Story,
   project: Project,
   { id, trial }: Stage,
-): AsyncGenerator<TryNews, PlacedText | undefined> {
+): AsyncGenerator<TryNews, { readonly text: PlacedText; readonly point: FailurePoint } | undefined> {
   const { limits, prepared, programs, signal } = story;
   const { world } = prepared;
   const startsLater = trial.some(({ start }) => start);
+  let doing: FailurePoint['doing'];
   for (const [index, part] of [...trial, ...project.invariant].entries()) {
-    if (part.doing) yield { kind: 'progress', id, doing: story.filled(part.doing) };
+    if (part.doing) {
+      doing = story.filled(part.doing);
+      yield { kind: 'progress', id, doing };
+    }
+    const point = { doing, sinceUs: world.now, names: [] };
     const starts = startsLater ? part.start : index === 0;
     const refused = starts ? await startProject(prepared, project, programs, () => filesOf(world), signal) : undefined;
     const finding = refused || signal.aborted ? undefined : await story.play(part);
     const signs = () => lastSigns(programs, world.now);
     // The manifests are not to blame for a program that had to be stopped.
-    if (programs.log.entries.some(stopReasonOf)) return inLines(limits.exceeded, signs());
-    if (limits.exceeded) return inLines(limits.exceeded, diagnoseLoad(world, manifestsIn(world)), signs());
-    if (refused || signal.aborted) return refused;
+    if (programs.log.entries.some(stopReasonOf)) return { text: inLines(limits.exceeded, signs()), point };
+    if (limits.exceeded)
+      return { text: inLines(limits.exceeded, diagnoseLoad(world, manifestsIn(world)), signs()), point };
+    if (refused || signal.aborted) return refused && { text: refused, point };
     if (finding === undefined) continue;
     const failure = withFinding(part.failure && story.filled(part.failure), finding.found);
-    return inLines(finding.cause, failure, diagnose(world, manifestsIn(world), finding.subject), signs());
+    const { cause, firstLoss, subject } = finding;
+    const names = story.filled(part.failure?.en.match(WORD_WITH_VALUE) ?? []);
+    const text = inLines(cause, failure, diagnose(world, manifestsIn(world), subject), signs());
+    return { text, point: { ...point, names, subject, firstLoss } };
   }
   return undefined;
 }

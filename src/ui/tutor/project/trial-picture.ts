@@ -1,5 +1,7 @@
 /** Draws a trial's cluster in the place of the learner's own. It only reads the world, which the trial may still be running. */
 import type { Lesson } from '../../../lessons/lesson.ts';
+import { namesMechanism } from '../../../lessons/pictures.ts';
+import type { FailurePoint } from '../../../lessons/projects/project.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { createClusterReader } from '../cluster/cluster-view.ts';
 import { DrawingMemo } from '../cluster/drawing-memo.ts';
@@ -10,16 +12,30 @@ import { isOfMachines } from '../scene/entries.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { Scene } from '../scene/scene.ts';
 import { sceneOf } from '../scene/scene-of.ts';
+import type { Language } from '../text/language.ts';
 import type { Drawings } from './project-view.ts';
+import { sceneOfFailure, worldOfFailure } from './trial-failure.ts';
 
-export function drawingsOfTrial(world: World, lesson: Lesson, programs: () => readonly ProgramView[]): Drawings {
+/** @param failure  of a trial that has ended */
+export function drawingsOfTrial(
+  world: World,
+  lesson: Lesson,
+  programs: () => readonly ProgramView[],
+  failure?: FailurePoint,
+): Drawings {
   const [scenes, panoramas] = [new DrawingMemo<Scene>(), new DrawingMemo<Panorama>()];
   const view = createClusterReader(() => world);
   const focus = () => focusOfTrial(lesson, programs());
+  let failed: World | undefined;
+  const sceneIn = (language: Language, isSwitched: boolean | undefined) => {
+    if (!failure) return sceneOf(world, focus(), language, isSwitched);
+    failed ??= worldOfFailure(world, failure, focus());
+    return sceneOfFailure(failed, failure, focus(), language, isSwitched);
+  };
   return {
     scene: (language, isSwitched) =>
       scenes.read(world, [JSON.stringify(programs()), language, isSwitched], () =>
-        withoutIds(sceneOf(world, focus(), language, isSwitched)),
+        withoutIds(sceneIn(language, isSwitched)),
       ),
     panorama: (language, isWhole) =>
       panoramas.read(world, [JSON.stringify(programs()), language, isWhole], () =>
@@ -28,12 +44,17 @@ export function drawingsOfTrial(world: World, lesson: Lesson, programs: () => re
   };
 }
 
-/** A trial has other objects than those that the lesson's picture names. @returns undefined without programs: the scene shows what the learner has made */
+/**
+ * A trial has other objects than those that the lesson's picture names, but it keeps a close-up, which follows what happens.
+ * @returns undefined without programs: the scene shows what the learner has made
+ */
 export function focusOfTrial(lesson: Lesson, programs: readonly ProgramView[]): Focus | undefined {
   if (programs.length === 0) return undefined;
   const showsMachines = isOfMachines(lesson.picture) || programs.some(({ replaces }) => replaces === 'kube-scheduler');
   return {
-    lesson: { ...lesson, picture: [showsMachines ? 'machines' : 'path'] },
+    lesson: lesson.picture.some(namesMechanism)
+      ? lesson
+      : { ...lesson, picture: [showsMachines ? 'machines' : 'path'] },
     isSecret: false,
     goals: {},
     programs,

@@ -3,7 +3,7 @@
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
-import type { ProgramCopy, StageResult, TryNews } from '../../../lessons/projects/project.ts';
+import type { FailurePoint, ProgramCopy, StageResult, TryNews } from '../../../lessons/projects/project.ts';
 import type { ProjectRun } from '../../../lessons/projects/project-run.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
@@ -78,9 +78,9 @@ export class Trials {
   async play(now: Try, run: ProjectRun, { onNews, picture }: TryViewer): Promise<void> {
     const { command, files: platformFiles } = this.#options;
     const [{ lesson }, { stepIndex }, { order: stages, signal }] = [run, run.state, now];
-    const draw = (id: string, world: World, copies: () => readonly ProgramCopy[]) => {
+    const draw = (id: string, world: World, copies: () => readonly ProgramCopy[], failure?: FailurePoint) => {
       const programs = () => this.#programsOf(lesson, id, copies());
-      this.#drawn = picture && { id, stepIndex, drawings: drawingsOfTrial(world, lesson, programs) };
+      this.#drawn = picture && { id, stepIndex, drawings: drawingsOfTrial(world, lesson, programs, failure) };
     };
     const follow = (news: TryNews) => {
       if (news.kind === 'cluster') this.#newestLog = news.programs.log;
@@ -91,9 +91,9 @@ export class Trials {
         const isRealTime = command && lesson.project && takesCommand(lesson.project, now.stages.at(-1));
         if (!isRealTime) gateway.pace = new TrialPace(gateway.world, () => programs.copies, picture.speed);
       } else if (news.kind === 'result') {
-        const { copies = [], id, ok, world } = news.result;
+        const { copies = [], failure, id, ok, world } = news.result;
         if (!ok) run.endHintPause();
-        if (world && now.shown?.id === id) draw(id, world, () => copies);
+        if (world && now.shown?.id === id) draw(id, world, () => copies, failure);
       }
     };
     this.#begin(now);

@@ -16,6 +16,9 @@ export const projectEnglish = {
     failed: (stage: string) => `✗ The cluster of trial ${stage}`,
     look: '`look` opens it',
     short: 'Trial:',
+    failsAt: (object: string) => `The trial fails at ${object}`,
+    failsWhen: (doing: string | undefined): string => (doing ? `Fails at “${doing}”` : 'The trial fails'),
+    firstLoss: 'Shown: the first lost request',
   },
   onlyInTrials: (command: string) =>
     `**${command}** runs only in the trials of \`try\`, not in this cluster. Its files are on your computer, and this shell does not see them.`,
@@ -135,6 +138,9 @@ export const projectSpanish: typeof projectEnglish = {
     failed: (stage) => `✗ El clúster de la prueba ${stage}`,
     look: '`mirar` lo abre',
     short: 'Prueba:',
+    failsAt: (object) => `La prueba falla en ${object}`,
+    failsWhen: (doing) => (doing ? `Falla en «${doing}»` : 'La prueba falla'),
+    firstLoss: 'Se ve la primera petición perdida',
   },
   onlyInTrials: (command) =>
     `**${command}** solo se ejecuta al \`probar\`, no en este clúster. Sus archivos están en tu equipo, y esta shell no los ve.`,

@@ -62,10 +62,11 @@ function changesOf({ world }: Subject, typed: readonly Typed[], withReads = fals
   return changesIn(world, typed, [...world.kernel.state.hosts.keys()], withReads).slice(0, mostTries);
 }
 
-/** The close-up at the end of a project shows another cluster than the one that got the commands. */
+/** A narrator tells of the real component. Where a program replaces that, and beside the real one in another cluster, a story is told. */
 function filmableIn(subject: Subject, typed: readonly Typed[]): Change[] {
   const mechanism = mechanismOf(subject.entries);
-  return mechanism && !subject.focus?.real ? changesOf(subject, typed, mechanism.followsReads) : [];
+  const isReplaced = subject.focus?.programs?.some(({ replaces }) => replaces);
+  return mechanism && !isReplaced ? changesOf(subject, typed, mechanism.followsReads) : [];
 }
 
 function* filmOf(subject: Subject, change: Change): Generator<number, Film | undefined, void> {

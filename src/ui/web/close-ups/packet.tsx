@@ -39,7 +39,7 @@ export function Packet({ proxy, way }: PacketCloseUp) {
       </ol>
       <Rules way={way} />
       <p className="cu-packet-ends">
-        <b className={acts(way, 'proxy')}>kube-proxy</b>
+        <b className={acts(way, 'proxy')}>{proxy.name}</b>
         <span className={`cu-packet-state ${proxy.health}`}>
           <Sign health={proxy.health} />
           {proxy.text}

@@ -18,6 +18,8 @@ export interface Forwarding {
   /** What the API has at this address. */
   readonly inApi: 'port' | 'otherPorts' | 'nothing';
   readonly isLocal: boolean;
+  /** A filter stops the packet, and not because the Service has no endpoints. */
+  readonly isFirewalled: boolean;
   /** Those with a rule come first, in the order of the rules. */
   readonly backends: readonly Backend[];
   readonly stickyTarget: string | undefined;
@@ -56,7 +58,7 @@ const podsByAddress = untilChanged(['pods'], (state) => {
   return new Map(sorted.flatMap((pod) => (pod.status?.podIPs ?? []).map(({ ip }) => [ip, pod] as const)));
 });
 
-const lastComparison = memoizeLast<Pick<Forwarding, 'backends' | 'isLocal'>>();
+const lastComparison = memoizeLast<Pick<Forwarding, 'backends' | 'isFirewalled' | 'isLocal'>>();
 
 /** @param attempt  on a machine that has power */
 export function forwardingOf(state: KernelState, attempt: Attempt): Forwarding {
@@ -82,8 +84,8 @@ function compare(state: KernelState, attempt: Attempt, tree: RuleTree, port: Pro
   const wanted = new Set(selection?.wanted);
   const endpoints = new Map(port?.endpoints.map((endpoint) => [endpoint.name, endpoint]));
   const pods = podsByAddress(state);
-  // A packet that a firewall has stopped tells nothing about the rules behind it.
-  const isHidden = tree.verdict !== undefined && !isProxyRefusal(tree);
+  const isRightlyRefused = tree.verdict === 'REJECT' && port !== undefined && wanted.size === 0;
+  const isFirewalled = tree.verdict !== undefined && !isProxyRefusal(tree) && !isRightlyRefused;
   const backendOf = (target: string, rule?: RuleChoice): Backend => {
     const endpoint = endpoints.get(target);
     return {
@@ -94,16 +96,17 @@ function compare(state: KernelState, attempt: Attempt, tree: RuleTree, port: Pro
     };
   };
   const ruled = new Set(tree.choices.map(({ target }) => target));
-  const others = isHidden ? [] : [...endpoints.keys()].filter((target) => !ruled.has(target));
+  // A packet that a firewall has stopped tells nothing about the rules behind it.
+  const others = isFirewalled ? [] : [...endpoints.keys()].filter((target) => !ruled.has(target));
   const backends = [
     ...tree.choices.map((rule) => backendOf(rule.target, rule)),
     ...others.map((each) => backendOf(each)),
   ];
-  return { backends, isLocal: selection?.isLocal === true };
+  return { backends, isFirewalled, isLocal: selection?.isLocal === true };
 }
 
 /** Whether the packet ends at kube-proxy's rule for a Service without endpoints, or for an address that it does not know. */
-export function isProxyRefusal({ chains, verdict }: RuleTree): boolean {
+function isProxyRefusal({ chains, verdict }: RuleTree): boolean {
   return (
     verdict !== undefined &&
     /^KUBE-(EXTERNAL-)?SERVICES$|(endpoints|ips)-check$|^reject-chain$/.test(chains.at(-1) ?? '')

@@ -39,7 +39,7 @@ export function packetInScene(
   { width, height }: PaneSize,
   theme: Theme,
 ): string[] {
-  const name = theme.paint(way?.acting === 'proxy' ? 'selected' : 'bold', 'kube-proxy');
+  const name = theme.paint(way?.acting === 'proxy' ? 'selected' : 'bold', proxy?.name ?? 'kube-proxy');
   const status = proxy ? `${name} ${statementLine(proxy, theme)}` : name;
   if (!way) return ['', ...wrap(ink(theme, undefined, headline.text), width).slice(0, 2), '', status];
   const pen: Pen = {

@@ -21,7 +21,7 @@ export function drawPacket(canvas: Canvas, { proxy, way }: PacketCloseUp, area: 
   const { acting, addresses, age, caller, finding, request, table } = way;
   const result = request?.text ? `  ${glyphs[request.health]} ${request.text}` : '';
   const call = `${[caller, ...addresses].join(' ━▸ ')}${result}`;
-  const status = ` kube-proxy ${glyphs[proxy.health]} ${proxy.text} `;
+  const status = ` ${proxy.name} ${glyphs[proxy.health]} ${proxy.text} `;
   const bottom = area.y + area.height - 1;
   const writeRight = (y: number, left: string, style: Style, ...texts: string[]) => {
     const text = texts.find((each) => cells(left) + 2 + cells(each) <= area.width) ?? '';

@@ -1,3 +1,4 @@
+import { standInOn } from '../../scene/programs.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { textFor } from '../../text/language.ts';
 import { choiceOf } from './choice.ts';
@@ -5,14 +6,18 @@ import type { KubeletCloseUp } from './data.ts';
 import { pictureOfNode } from './kubelet.ts';
 import { KubeletNarrator } from './narrator.ts';
 import { readNode } from './node.ts';
+import { pictureOfStandIn } from './stand-in.ts';
 
 export const kubeletMechanism: Mechanism<KubeletCloseUp> = {
   pictureOf(subject) {
     const { host, chosen } = choiceOf(subject);
     const words = textFor(subject.language).xray.closeUps.kubelet;
-    return host === undefined
-      ? undefined
-      : pictureOfNode(readNode(subject.world.kernel.state, host), { chosen }, words);
+    if (host === undefined) return undefined;
+    const node = readNode(subject.world.kernel.state, host);
+    const standIn = node.kubelet ? undefined : standInOn(host, 'kubelet', subject);
+    return standIn
+      ? pictureOfStandIn(node, standIn, { chosen }, words, subject.language)
+      : pictureOfNode(node, { chosen }, words);
   },
   narrate: (subject, change) => new KubeletNarrator(subject, change),
 };

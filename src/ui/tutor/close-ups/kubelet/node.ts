@@ -29,6 +29,8 @@ export function readNode(state: KernelState, host: string) {
     kubelet,
     runtime: memoryOf(runtime, 'containerd'),
     isKubeletActive: process?.paused === false,
+    /** A program of the learner does the kubelet's work. */
+    hasStandIn: false,
     isRuntimeActive: runtime?.paused === false,
     outages: outagesOn(state, host),
     pods: podsOnNode(state, host, kubelet, bound),

@@ -130,7 +130,9 @@ function inApi(node: NodeReading, { pod, situation }: PlacedPod, words: KubeletW
   const dueMs = manager?.paused === false ? plannedEvictionMs(manager.memory, pod) : undefined;
   if (dueMs !== undefined) return words.evictedIn(Math.max(0, Math.ceil((dueMs - node.state.now / 1_000) / 1_000)));
   const isStale =
-    !runs && node.outages.length > 0 && stored.status?.containerStatuses?.some(({ state }) => state?.running);
+    !runs &&
+    (node.outages.length > 0 || node.hasStandIn) &&
+    stored.status?.containerStatuses?.some(({ state }) => state?.running);
   return isStale ? words.staleStatus : '';
 }
 

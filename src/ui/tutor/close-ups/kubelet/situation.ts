@@ -5,8 +5,9 @@ import {
   type NodePod,
   recordedEvents,
 } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
-import { isOver } from '../../../../sim/cluster/observe/objects.ts';
+import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import type { Health } from '../../health.ts';
+import { isOfSystem } from '../../scene/workloads.ts';
 import { eventsAbout } from '../pieces.ts';
 import type { Station } from './data.ts';
 import type { NodeReading } from './node.ts';
@@ -92,7 +93,7 @@ export function situationOf(node: NodeReading, pod: NodePod): Situation {
 }
 
 /** No kubelet works on this pod. */
-function unattended(node: NodeReading, { containers, sandbox, spec, stored }: NodePod): Situation {
+function unattended(node: NodeReading, { containers, namespace, sandbox, spec, stored }: NodePod): Situation {
   const running = containers.findLast(isRunning);
   if (stored && isOver(stored) && !running) return outcome(containers, stored.status);
   if (!sandbox && !containers.some(({ newest }) => newest)) return { kind: 'unseen', station: 'volumes' };
@@ -102,6 +103,8 @@ function unattended(node: NodeReading, { containers, sandbox, spec, stored }: No
     return newest?.state === 'exited' && !(mayEnd && newest.exitCode === 0);
   });
   if (dead) return at('dead', dead);
+  if (running && node.hasStandIn && !isOfSystem(namespace))
+    return stored && isTrue(stored, 'Ready') ? { kind: 'ready', station: 'probes' } : at('started', running);
   return running ? at('unwatched', running) : { kind: 'halted', station: sandbox ? 'image' : 'sandbox' };
 }
 

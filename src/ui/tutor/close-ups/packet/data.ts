@@ -2,8 +2,8 @@ import type { Frame, PodTile, Some, Statement } from '../frame.ts';
 
 export interface PacketCloseUp extends Frame {
   readonly of: 'packet';
-  /** The state of the node's kube-proxy; undefined without a node. */
-  readonly proxy: Statement | undefined;
+  /** The node's kube-proxy, or the learner's program in its place, and its state; undefined without a node. */
+  readonly proxy: (Statement & { readonly name: string }) | undefined;
   /** Undefined if there are no rules to follow. The headline then says why. */
   readonly way: PacketWay | undefined;
 }

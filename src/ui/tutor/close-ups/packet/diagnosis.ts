@@ -1,5 +1,5 @@
 /** Says what matters most about a node's rules: as a headline, and in a few words inside the drawing. */
-import { deafnessOf, type Forwarding, isProxyRefusal } from '../../../../sim/cluster/observe/packets/forwarding.ts';
+import { deafnessOf, type Forwarding } from '../../../../sim/cluster/observe/packets/forwarding.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { splitHostPort } from '../../../../sim/lib/address.ts';
 import type { Health } from '../../health.ts';
@@ -46,7 +46,7 @@ function withoutDnat(forwarding: Forwarding, words: PacketWords): Diagnosis {
   const { findings } = words;
   const name = service ? shortName(service) : ip;
   const unknown = words.unknown(name, host);
-  if (tree.verdict && !isProxyRefusal(tree)) {
+  if (forwarding.isFirewalled) {
     const isOfRanges = /^(KUBE-PROXY-FIREWALL$|firewall-)/.test(tree.chains.at(-1) ?? '');
     return ['broken', words.filtered(name, host), isOfRanges ? findings.sourceRanges : findings.filtered];
   }
@@ -86,6 +86,17 @@ function missingIn({ backends }: Forwarding, { findings }: PacketWords): string 
   );
 }
 
+/** kube-proxy's own rules give each endpoint the same share, and leave none over. */
+function unfairnessOf(choices: Forwarding['tree']['choices'], { findings }: PacketWords): string | undefined {
+  const percents = new Map<string, number>();
+  for (const { share, target } of choices) percents.set(target, (percents.get(target) ?? 0) + 100 * share);
+  const all = [...percents.values()];
+  const unmatched = Math.round(all.reduce((left, percent) => left - percent, 100));
+  if (unmatched > 0) return findings.unmatched(unmatched);
+  const [least, most] = [Math.min(...all), Math.max(...all)];
+  return most - least > 2 ? findings.uneven(Math.round(least), Math.round(most)) : undefined;
+}
+
 function withRightRules(state: KernelState, forwarding: Forwarding, words: PacketWords): Diagnosis {
   const {
     attempt: { host },
@@ -102,6 +113,8 @@ function withRightRules(state: KernelState, forwarding: Forwarding, words: Packe
   const headline = words.spreads(name, host, choices.length);
   const deaf = backends.slice(0, mostChecked).find((backend) => backend.rule && deafnessOf(state, backend));
   if (deaf) return ['warning', headline, findings.deaf(deaf.target)];
+  const unfair = stickyTarget ? undefined : unfairnessOf(choices, words);
+  if (unfair) return ['warning', words.uneven(name, host), unfair];
   if (proxy === 'stopped' || proxy === 'frozen' || proxy === 'cutOff') return ['good', headline, findings.unattended];
   if (stickyTarget) return ['good', headline, findings.sticky];
   if (isLocal || choices.length <= 1) return ['good', headline, isLocal ? findings.local(host) : findings.single];

@@ -2,6 +2,7 @@ import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { Input, World } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';
+import { standInOn, statusOfProgram } from '../../scene/programs.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { textFor } from '../../text/language.ts';
@@ -17,7 +18,10 @@ export const packetMechanism: Mechanism<PacketCloseUp> = {
   followsReads: true,
   pictureOf(subject) {
     const { state } = subject.world.kernel;
-    return closeUpOfChoice(state, choose(state, wishOf(subject)), textFor(subject.language).xray.closeUps.packet);
+    const choice = choose(state, wishOf(subject));
+    const program = standInOn(choice.host, 'kube-proxy', subject);
+    const standIn = program && statusOfProgram(program, subject.language);
+    return closeUpOfChoice(state, choice, textFor(subject.language).xray.closeUps.packet, standIn);
   },
   narrate(subject, change) {
     const { state } = subject.world.kernel;

@@ -53,10 +53,16 @@ export function packetCloseUp(state: KernelState, host: string, words: CloseUpWo
   };
 }
 
-export function closeUpOfChoice(state: KernelState, choice: PacketChoice, words: PacketWords): PacketCloseUp {
+/** @param standIn  the learner's program that writes the rules. A kube-proxy that is out on purpose is no fault. */
+export function closeUpOfChoice(
+  state: KernelState,
+  choice: PacketChoice,
+  words: PacketWords,
+  standIn?: PacketCloseUp['proxy'],
+): PacketCloseUp {
   const { attempt, sent } = choice;
-  if (!attempt || !hasPower(state, attempt.host)) return withoutRules(state, choice, words);
-  const forwarding = forwardingOf(state, attempt);
+  if (!attempt || !hasPower(state, attempt.host)) return withoutRules(state, choice, words, standIn);
+  const forwarding: Forwarding = { ...forwardingOf(state, attempt), ...(standIn && { proxy: 'running' }) };
   const { proxy, tool, written } = forwarding;
   const { headline, finding } = diagnose(state, forwarding, words);
   const lit = sent && stillHasWay(forwarding, sent) ? sent : undefined;
@@ -74,30 +80,43 @@ export function closeUpOfChoice(state: KernelState, choice: PacketChoice, words:
     request: lit && { ...resultOf(lit, words), id: lit.id },
     finding,
   };
+  const writer = standIn ?? proxyIn(proxy, words);
   const latest = sent
     ? words.latest(formatTime(sent.atUs, false), way.caller, resultOf(sent, words).text)
     : words.noRequest(attempt.host);
   return {
     of: 'packet',
     headline,
-    spoken: [...spokenOf(way, sent?.isOfCommand === true, words), `${words.of(attempt.host)}: ${words.proxy[proxy]}.`],
+    spoken: [
+      ...spokenOf(way, sent?.isOfCommand === true, words),
+      `${words.of(attempt.host, writer.name)}: ${writer.text}.`,
+    ],
     notes: [...notesOn(state, forwarding, words), { health: 'off', text: latest }],
     links: [],
-    proxy: { health: proxyHealth[proxy], text: words.proxy[proxy] },
+    proxy: writer,
     way,
   };
 }
 
-function withoutRules(state: KernelState, choice: PacketChoice, words: PacketWords): PacketCloseUp {
+function proxyIn(state: ProxyState, words: PacketWords) {
+  return { name: 'kube-proxy', health: proxyHealth[state], text: words.proxy[state] };
+}
+
+function withoutRules(
+  state: KernelState,
+  choice: PacketChoice,
+  words: PacketWords,
+  standIn: PacketCloseUp['proxy'],
+): PacketCloseUp {
   const reason = whyNoRules(state, choice, words);
-  const proxy = choice.host === undefined ? undefined : proxyStateOf(state, choice.host);
+  const proxy = choice.host === undefined ? undefined : (standIn ?? proxyIn(proxyStateOf(state, choice.host), words));
   return {
     of: 'packet',
     headline: { health: 'off', text: reason },
-    spoken: choice.host && proxy ? [`${words.of(choice.host)}: ${words.proxy[proxy]}.`] : [],
+    spoken: choice.host && proxy ? [`${words.of(choice.host, proxy.name)}: ${proxy.text}.`] : [],
     notes: [],
     links: [],
-    proxy: proxy && { health: proxyHealth[proxy], text: words.proxy[proxy] },
+    proxy,
     way: undefined,
   };
 }

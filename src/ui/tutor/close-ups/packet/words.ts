@@ -1,11 +1,12 @@
 import { count } from '../plural.ts';
 
 export const packetEnglish = {
-  of: (host: string) => `kube-proxy on ${host}`,
+  of: (host: string, name = 'kube-proxy') => `${name} on ${host}`,
   spreads: (name: string, host: string, pods: number) =>
     pods === 1
       ? `${host} sends all connections for ${name} to 1 endpoint`
       : `${host} spreads connections for ${name} over ${pods} endpoints`,
+  uneven: (name: string, host: string) => `${host} spreads connections for ${name} unevenly`,
   stale: (name: string, host: string, stale: number, all: number) =>
     `${stale} of ${count(all, 'rule')} for ${name} on ${host} ${stale === 1 ? 'is' : 'are'} out of date`,
   refused: (name: string, host: string) => `${name} has no endpoints, so ${host} rejects its packets`,
@@ -68,6 +69,8 @@ export const packetEnglish = {
   },
   findings: {
     even: (percent: number) => `by these odds, each pod gets ${percent} %`,
+    uneven: (least: number, most: number) => `the shares range from ${least} to ${most} %`,
+    unmatched: (percent: number) => `${percent} % match no rule, and are lost`,
     random: 'the kernel picks one rule per connection',
     single: 'one endpoint, so one rule takes everything',
     unattended: 'the rules stay, and the kernel forwards',
@@ -160,11 +163,12 @@ export const packetEnglish = {
 export type PacketWords = typeof packetEnglish;
 
 export const packetSpanish: PacketWords = {
-  of: (host) => `kube-proxy de ${host}`,
+  of: (host, name = 'kube-proxy') => `${name} de ${host}`,
   spreads: (name, host, pods) =>
     pods === 1
       ? `${host} envía todas las conexiones de ${name} a 1 endpoint`
       : `${host} reparte las conexiones de ${name} entre ${pods} endpoints`,
+  uneven: (name, host) => `${host} reparte mal las conexiones de ${name}`,
   stale: (name, host, stale, all) =>
     `${stale} de ${count(all, 'regla')} de ${name} en ${host} ${stale === 1 ? 'está desactualizada' : 'están desactualizadas'}`,
   refused: (name, host) => `${name} no tiene endpoints, así que ${host} rechaza sus paquetes`,
@@ -225,6 +229,8 @@ export const packetSpanish: PacketWords = {
     elsewhere: 'no es local',
   },
   findings: {
+    uneven: (least, most) => `las partes van del ${least} al ${most} %`,
+    unmatched: (percent) => `el ${percent} % no cumple ninguna regla`,
     even: (percent) => `con ese sorteo, cada pod recibe el ${percent} %`,
     random: 'el kernel sortea una regla por conexión',
     single: 'un endpoint: una regla se lo lleva todo',
