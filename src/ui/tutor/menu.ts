@@ -11,7 +11,7 @@ export type MenuChoice =
   | { readonly kind: 'command'; readonly line: string; readonly isWhole: boolean }
   | { readonly kind: 'cluster'; readonly name: (typeof clusterNames)[number] }
   | { readonly kind: 'open'; readonly path: string }
-  | { readonly kind: 'lesson' | 'save' | 'share' };
+  | { readonly kind: 'lesson' | 'save' | 'share' | 'website' };
 
 export interface MenuRow {
   readonly label: string;
@@ -64,6 +64,7 @@ function sandboxRows({ text, cluster, savedMoments }: ViewModel): readonly MenuR
         choice: { kind: 'cluster', name },
       }),
     ),
+    { label: `${sandbox.newCluster} ${sandbox.website}`, about: sandbox.websiteAbout, choice: { kind: 'website' } },
     ...savedMoments().map(
       ({ name, path }): MenuRow => ({ label: `${sandbox.open} ${name}`, about: path, choice: { kind: 'open', path } }),
     ),

@@ -30,6 +30,8 @@ export interface TutorOptions {
   readonly lessons: LessonProvider;
   /** Opens the cluster of the first screen. Without it, that screen shows the sandbox's cluster. */
   readonly openDemo?: (() => Promise<Demo>) | undefined;
+  /** Opens a new copy of the first screen's cluster, for the sandbox. */
+  readonly openWebsite?: (() => Promise<ClusterProvider>) | undefined;
   /** Creates a cluster for the sandbox. */
   readonly openCluster: (world?: World, isOld?: boolean, lost?: readonly string[]) => ClusterProvider;
   readonly exams?: ExamStore | undefined;

@@ -18,7 +18,7 @@ import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import { allHostsOf, createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../../sim/cluster/world.ts';
 import { type Attach, WorldProvider } from './cluster/provider.ts';
 import { Coach } from './coach/coach.ts';
-import { openDemo } from './demo/demo.ts';
+import { openDemo, openWebsite } from './demo/demo.ts';
 import { farewellLines } from './farewell/farewell.ts';
 import type { Incidents } from './lessons/incidents.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
@@ -163,6 +163,12 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     editors,
     lessons,
     openDemo: () => openDemo(files),
+    async openWebsite() {
+      const [{ world }] = await Promise.all([openWebsite(files), loadLazyFiles()]);
+      const cluster = openSandboxCluster(shared, world, true, [], world.now);
+      cluster.setPaused(false);
+      return cluster;
+    },
     openCluster: (world, isOld, lost) => openSandboxCluster(shared, world, isOld, lost),
     exams,
     async loadExam() {
@@ -291,6 +297,7 @@ function openSandboxCluster(
   world = opening.world,
   isOld = opening.isOld === true,
   lost = opening.lost,
+  earliestUs = 0,
 ): WorldProvider {
   const written = readBuildOutput(settings.platform.files, 'small-cluster.json');
   if (written !== undefined)
@@ -306,7 +313,7 @@ function openSandboxCluster(
       lost,
     }),
     speed: 1,
-    earliestUs: 0,
+    earliestUs,
   });
   if (isOld) provider.setPaused(world !== opening.world || opening.isRunning !== true);
   else provider.pass(0, bootBeforeFirstFrameMs);

@@ -29,7 +29,7 @@ import type { Following, SeriesPlace, TextPageView } from './practice/practice-v
 import type { ProjectControls, ProjectView, StagesSummary } from './project/project-view.ts';
 import type { ProgressNotice } from './saving/progress-store.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
-import type { Scene } from './scene/scene.ts';
+import type { ClusterSceneKind, Scene } from './scene/scene.ts';
 import type { Slowly } from './slowly/player.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
 import type { Text } from './text/en.ts';
@@ -335,6 +335,8 @@ export interface ClusterProvider {
   panorama(language: Language, isWhole?: boolean): Panorama;
   /** @param isSwitched  gives the other scene, as `map` does: the machines instead of the path, or the reverse. @returns the same object until it changes */
   scene(language: Language, isSwitched?: boolean): Scene;
+  /** From now on, the switched scene is this one, whatever the cluster's own scene becomes. */
+  chooseScene?(kind: ClusterSceneKind): void;
   /** What can be touched in the scene. They follow the present, also during a replay. @returns the same array until they change */
   controls(language: Language, isSwitched?: boolean): readonly PictureControl[];
   /** Newest last. */

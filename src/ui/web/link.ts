@@ -11,7 +11,7 @@ const fields = [
   'view',
   /** The skill to practise. */
   'practice',
-  /** A list other than the course, such as `practice` or `CKA`; or the certificate of the exam. */
+  /** A list other than the course, such as `practice` or `CKA`; the certificate of the exam; or `website` for the sandbox's cluster. */
   'path',
   /** The seed of an incident, `today` or `new`; its level and area; the mark of the catalogue that it was drawn from. */
   'incident',
@@ -35,6 +35,9 @@ const fields = [
 const shortViews = ['practice', 'placement', 'skills'];
 
 export type Link = { readonly [Field in (typeof fields)[number]]?: string | undefined };
+
+/** The sandbox with the cluster of the first page. */
+export const websiteLink: Link = { view: 'sandbox', path: 'website' };
 
 /** @param address  relative to the site's root, without a query. Some hosts drop `.html` */
 export function parseLink(address: string): Link {

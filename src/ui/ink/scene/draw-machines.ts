@@ -4,6 +4,7 @@ import { machineWordsIn } from '../../tutor/scene/machines/words.ts';
 import { type Component, isTrouble, type MachinesScene, type NodePlace, type Note } from '../../tutor/scene/scene.ts';
 import { toneSigns } from '../../tutor/scene/signs.ts';
 import { barCells } from '../close-ups/in-scene/scheduler.ts';
+import { stripOf } from './columns.ts';
 import { withNotes } from './notes.ts';
 import { boxOf, figuresOf, jointOf, lookOf, nameOf, pillOf, signsOf, toneStyles, wireOf } from './shapes.ts';
 import { type Cell, type Phrase, Sheet, sceneSize, separated, span, widthOf } from './sheet.ts';
@@ -36,7 +37,13 @@ export function drawMachines(scene: MachinesScene): Sheet {
   }
   sheet.write({ x: jointColumn, y: 1 }, [span(busOf(joints, joint) + (hidden > 0 ? ` +${hidden}` : ''), 'border')]);
   const noted = (on: Sheet, notes: readonly Note[]) =>
-    withNotes({ sheet: on, anchors, spareRows: [noteRow, 0] }, { ...scene, notes }).sheet;
+    withNotes({ sheet: on, anchors, spareRows: [noteRow, 0], sharesRow: true }, { ...scene, notes }).sheet;
+  const writeInCorner = (on: Sheet, phrase: Phrase) => {
+    const corner = { x: Math.max(widthOf(head) + 3, x - gap - widthOf(phrase)), y: 0 };
+    if (on.isFree(corner, widthOf(phrase))) on.write(corner, phrase);
+  };
+  const { visitor } = scene;
+  if (visitor) writeInCorner(sheet, separated([[span(visitor.name)], stripOf(visitor)]));
   if (!hasCpu(scene)) return noted(sheet, scene.notes);
   // The legend matters less than a symptom, and more than a fact.
   const facts = scene.notes.filter(({ moment }) => moment === 'fact');
@@ -44,9 +51,7 @@ export function drawMachines(scene: MachinesScene): Sheet {
     sheet,
     scene.notes.filter((note) => !facts.includes(note)),
   );
-  const legend = [span(machineWordsIn[scene.language].cpuLegend, 'dim')];
-  const corner = { x: Math.max(widthOf(head) + 3, x - gap - widthOf(legend)), y: 0 };
-  if (drawn.isFree(corner, widthOf(legend))) drawn.write(corner, legend);
+  writeInCorner(drawn, [span(machineWordsIn[scene.language].cpuLegend, 'dim')]);
   return noted(drawn, facts);
 }
 

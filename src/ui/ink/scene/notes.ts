@@ -13,6 +13,8 @@ export interface Drawing {
   readonly anchors: ReadonlyMap<string, Cell>;
   /** The rows for notes without an anchor, the best first. */
   readonly spareRows: readonly number[];
+  /** The notes of all boxes have one row together. */
+  readonly sharesRow?: boolean;
 }
 
 export function isMoment({ moment }: Note): boolean {
@@ -42,6 +44,8 @@ const farthestPush = 6;
 interface Written extends Cell {
   readonly note: Note;
   readonly width: number;
+  /** It does not stand below its place. */
+  readonly isApart?: boolean;
 }
 
 /** Causes and repairs come first, then the former causes, then the symptoms and facts. */
@@ -54,8 +58,22 @@ export function withNotes(drawing: Drawing, scene: Scene): { sheet: Sheet; hasAl
     return { sheet, count: written.length, score: moments.length * written.length + told.length / 2 };
   });
   const { count, sheet } = attempts.reduce((best, attempt) => (attempt.score > best.score ? attempt : best));
-  for (const note of scene.notes) if (!isMoment(note)) placeAtAnchor({ ...drawing, sheet }, scene, note);
-  return { sheet, hasAllMoments: count === moments.length };
+  return { sheet: withSymptoms({ ...drawing, sheet }, scene), hasAllMoments: count === moments.length };
+}
+
+/** A symptom without a name would seem to continue a named one to its left. In that case all of them get their names, and form a list. */
+function withSymptoms(drawing: Drawing, scene: Scene): Sheet {
+  const placeAll = (anchors: Drawing['anchors']) => {
+    const sheet = drawing.sheet.copy();
+    const others = scene.notes.filter((note) => !isMoment(note));
+    const written = others.flatMap((note) => placeAtAnchor({ ...drawing, anchors, sheet }, scene, note) ?? []);
+    return { sheet, symptoms: written.filter(({ note }) => note.moment === 'symptom') };
+  };
+  const { sheet, symptoms } = placeAll(drawing.anchors);
+  const misleads = symptoms.some(
+    (named) => named.isApart && symptoms.some(({ isApart, x, y }) => !isApart && y === named.y && x > named.x),
+  );
+  return drawing.sharesRow && misleads ? placeAll(new Map()).sheet : sheet;
 }
 
 function placeAtAnchor({ anchors, sheet, spareRows }: Drawing, scene: Scene, note: Note): Written | undefined {
@@ -66,7 +84,7 @@ function placeAtAnchor({ anchors, sheet, spareRows }: Drawing, scene: Scene, not
   const apart = isMoment(note) ? plain : phraseOfNote(note, nameAt(scene, note));
   // A note that is not below its box needs three free cells beside it, or it reads as part of the next note. The note of a moment may be closer.
   const distant = near.filter((cell) => sheet.isFree(cell, widthOf(apart), 3));
-  return (
+  const below =
     (anchor && write(sheet, note, plain, cellsBelow(anchor, widthOf(plain)))) ??
     // A long note of its neighbour may push it a little to the right.
     (anchor &&
@@ -75,9 +93,10 @@ function placeAtAnchor({ anchors, sheet, spareRows }: Drawing, scene: Scene, not
         note,
         plain,
         distant.filter(({ x, y }) => y === anchor.y && x > anchor.x && x <= anchor.x + farthestPush),
-      )) ??
-    write(sheet, note, apart, isMoment(note) ? [...distant, ...near] : distant)
-  );
+      ));
+  if (below) return below;
+  const written = write(sheet, note, apart, isMoment(note) ? [...distant, ...near] : distant);
+  return written && { ...written, isApart: true };
 }
 
 /** Moves a repair to the left, so that its former cause fits after it. */

@@ -17,7 +17,7 @@ import { createMemo } from '../memo.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import { panoramaOf } from '../panorama/panorama-of.ts';
 import type { Focus } from '../scene/focus.ts';
-import type { Scene } from '../scene/scene.ts';
+import type { ClusterSceneKind, Scene } from '../scene/scene.ts';
 import { sceneOf } from '../scene/scene-of.ts';
 import { subjectOf } from '../scene/subject.ts';
 import { SlowlyPlayer } from '../slowly/player.ts';
@@ -91,6 +91,7 @@ export class WorldProvider implements ClusterProvider {
   /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
   readonly #missingPast: ReturnType<World['rebuildPast']> | undefined;
   #shell: TutorShell | undefined;
+  #chosenScene: ClusterSceneKind | undefined;
   #mirror: Mirror | undefined;
   /** Set while the speaker's cluster moves this one, instead of the clock. */
   #mirrored: SpeakerMoment | undefined;
@@ -163,9 +164,15 @@ export class WorldProvider implements ClusterProvider {
     if (heldScene) return heldScene;
     return this.#scene.read(
       world,
-      [focus, language, isSwitched, played, played?.index],
-      () => (played && this.slowly.scene({ world, language, focus })) ?? sceneOf(world, focus, language, isSwitched),
+      [focus, language, isSwitched, this.#chosenScene, played, played?.index],
+      () =>
+        (played && this.slowly.scene({ world, language, focus })) ??
+        sceneOf(world, focus, language, isSwitched, this.#chosenScene),
     );
+  }
+
+  chooseScene(kind: ClusterSceneKind): void {
+    this.#chosenScene = kind;
   }
 
   controls(language: Language, isSwitched = false): readonly PictureControl[] {

@@ -118,6 +118,7 @@ function goTo(tutor: Tutor, to: Destination): void {
   else if (to.kind === 'talk') tutor.present(to.id, to.minutes);
   else if (to.kind === 'exam') tutor.give('exam', '', to.certificate);
   else if (to.kind === 'glossary') tutor.give('word', '', to.term);
+  else if (to.kind === 'sandbox') tutor.workspaces.beginWithWebsite();
   else if (to.kind === 'incident') {
     const id = tutor.options.lessons.nextIncident?.(to.level);
     if (id !== undefined) tutor.begin(id);

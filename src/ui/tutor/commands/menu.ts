@@ -109,6 +109,8 @@ export function menuCommands(tutor: Tutor) {
         return void replaceCluster(() =>
           tutor.workspaces.openSandbox(createWorld(NAMED_CLUSTERS[choice.name], 1), false),
         ).catch((error) => tutor.fail(error));
+      case 'website':
+        return void tell(replaceCluster(() => tutor.workspaces.openWebsite()));
       case 'open':
         return void tell(replaceCluster(() => openFile(choice.path)));
       case 'lesson':

@@ -1,7 +1,7 @@
 /** The commands that change only what is shown: overlays, reference windows and settings. */
 import { isXRayInTheWay } from '../state.ts';
 import { isHelpShort } from '../view-model.ts';
-import { type Decision, say } from './outcome.ts';
+import { type Decision, effect, say } from './outcome.ts';
 
 export type ViewCommand =
   | 'close'
@@ -17,10 +17,11 @@ export type ViewCommand =
   | 'zoom';
 
 export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
-  map: ({ overlay, state }) => [
+  map: ({ overlay, screen, state }) => [
     ...(isXRayInTheWay(state) ? [{ type: 'overlays.closed' } as const] : []),
     { type: 'zoom.changed', isZoomed: false },
     overlay === 'map' ? { type: 'overlay.closed' } : { type: 'overlay.opened', overlay: 'map' },
+    ...(screen === 'sandbox' ? [effect('chooseScene')] : []),
   ],
   timeline: () => [{ type: 'overlay.opened', overlay: 'timeline' }],
   compare: () => [{ type: 'comparison.toggled' }],

@@ -1,5 +1,6 @@
 /** The switches of the first screen. Each runs the command that an administrator would type; the rest follows from the simulation. */
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
+import type { Prepared } from '../../../lessons/start/prepare.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { PodView } from '../cluster/parts-view.ts';
 import { WorldProvider } from '../cluster/provider.ts';
@@ -41,8 +42,12 @@ const focus: Focus = {
 };
 
 /** @param files  without them, the cluster is booted instead of read from its snapshot */
+export function openWebsite(files?: Files): Promise<Prepared> {
+  return openCluster(demoLesson, demoLesson.world.seed, {}, files);
+}
+
 export async function openDemo(files?: Files): Promise<Demo> {
-  const { world, gateway, shell } = await openCluster(demoLesson, demoLesson.world.seed, {}, files);
+  const { world, gateway, shell } = await openWebsite(files);
   const options = { world, gateway, speed: demoSpeed, earliestUs: world.now };
   return new Demo(new WorldProvider({ ...options, openShell: () => shell, focus: () => focus }));
 }

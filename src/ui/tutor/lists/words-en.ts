@@ -7,9 +7,9 @@ export const homeEnglish = {
   firstRepair: 'Fix your first broken cluster',
   dueToday: (size: string) => `Today: ${size} · incidents, exams`,
   sandbox: 'Sandbox',
-  sandboxNote: 'A cluster to do with as you like',
+  sandboxNote: 'Play with this website and its cluster',
   sandboxAbout:
-    'A cluster of your own with no task: type commands, break things with `fault inject`, watch every part, rewind and try again. There, `menu` chooses its size and opens what was saved.',
+    'A cluster of your own with no task: type commands, break things with `fault inject`, watch every part, rewind and try again. There, `menu` starts other clusters and opens what was saved.',
   lists: {
     course: {
       name: 'Course',

@@ -8,9 +8,9 @@ export const homeSpanish: typeof homeEnglish = {
   firstRepair: 'Arregla tu primer clúster roto',
   dueToday: (size) => `Hoy: ${size} · incidentes, exámenes`,
   sandbox: 'Modo libre',
-  sandboxNote: 'Un clúster para hacer lo que quieras',
+  sandboxNote: 'Juega con este sitio web y su clúster',
   sandboxAbout:
-    'Un clúster propio y sin tarea: escribe comandos, rompe cosas con `fault inject`, mira cada pieza, vuelve atrás y prueba otra vez. Allí, con `menú` eliges su tamaño o abres lo guardado.',
+    'Un clúster propio y sin tarea: escribe comandos, rompe cosas con `fault inject`, mira cada pieza, vuelve atrás y prueba otra vez. Allí, con `menú` empiezas otro clúster o abres lo guardado.',
   lists: {
     course: {
       name: 'Curso',

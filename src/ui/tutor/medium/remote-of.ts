@@ -13,6 +13,7 @@ export function remoteOf(tutor: Tutor): Remote {
     shell: () => tutor.shell,
     isInTalk: () => tutor.options.talk !== undefined,
     isInSandbox: () => tutor.model().screen === 'sandbox',
+    hasUnchangedWebsite: () => tutor.sandbox.isUnchangedWebsite,
     adviseOn: (document) => tutor.coach?.adviseOn(document) ?? document,
     keepSandbox() {
       tutor.sandbox.save();

@@ -12,6 +12,8 @@ export interface Remote {
   cluster(): ClusterProvider;
   shell(): ShellPane | undefined;
   isInSandbox(): boolean;
+  /** The sandbox has the first screen's website, and the user has not changed it. */
+  hasUnchangedWebsite(): boolean;
   isInTalk(): boolean;
   /** Saves the sandbox. @returns its name in the sandbox's menu */
   keepSandbox(): string | undefined;

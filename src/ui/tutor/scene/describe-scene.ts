@@ -32,7 +32,7 @@ function drawingOf(scene: Scene, words: SpokenWords): string[] {
       return [scene.controllers, scene.scheduler, ...scene.nodes]
         .filter(({ isMissing, pods }) => isMissing || pods.total > 0)
         .map((each) => `${each.name}: ${each.isMissing ? words.missing : podsOf(each.pods, words)}`)
-        .concat(loadsOf(scene));
+        .concat(loadsOf(scene), scene.visitor ? visitsOf(scene.visitor, words) : []);
     case 'closeUp':
       return [scene.closeUp.headline.text, ...scene.closeUp.spoken, ...visitsOf(scene, words)];
     case 'chart':

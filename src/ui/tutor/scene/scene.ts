@@ -12,6 +12,9 @@ import type { Load } from '../close-ups/scheduler/data.ts';
 
 export type Scene = PathScene | MachinesScene | CloseUpScene | ChartScene | EmptyScene;
 
+/** The two scenes that every cluster has. */
+export type ClusterSceneKind = (MachinesScene | PathScene)['kind'];
+
 /** The colour of a state: `failing` is red, `waiting` yellow and `well` green. `plain` claims nothing. */
 export type Tone = 'failing' | 'plain' | 'waiting' | 'well';
 
@@ -143,6 +146,8 @@ export interface MachinesScene extends WithNotes {
   readonly scheduler: Component & { readonly pods: Pods };
   /** At most three, or four with `cpu`. Of a larger cluster, the last stands for all others and is named `97 more`. */
   readonly nodes: readonly NodePlace[];
+  /** Only outside a lesson: a pod that keeps sending requests, which shows whom a fault hurts. */
+  readonly visitor?: Visitor | undefined;
 }
 
 export interface NodePlace extends Place {

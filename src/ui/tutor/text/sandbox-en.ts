@@ -18,6 +18,10 @@ export const sandboxEnglish = {
   lesson: 'Make a lesson of this session',
   lessonAbout: 'what you broke and how you fixed it',
   newCluster: 'New cluster:',
+  website: 'website',
+  websiteAbout: 'small, with a website and its visitor',
+  invitation:
+    'A visitor asks for this website every second. Switch a node off, or delete a pod. `undo` takes it back, and `menu` has empty clusters.',
   open: 'Open:',
   clusters: {
     single: '1 control plane, 1 worker',

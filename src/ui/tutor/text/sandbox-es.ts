@@ -17,6 +17,10 @@ export const sandboxSpanish: SandboxText = {
   lesson: 'Hacer una lección de esta sesión',
   lessonAbout: 'lo que rompiste y cómo lo reparaste',
   newCluster: 'Clúster nuevo:',
+  website: 'sitio web',
+  websiteAbout: 'small, con un sitio web y su visitante',
+  invitation:
+    'Un visitante pide este sitio web cada segundo. Apaga un nodo o borra un pod. `deshacer` lo revierte, y en `menú` hay clústeres vacíos.',
   open: 'Abrir:',
   clusters: {
     single: '1 control plane, 1 nodo',

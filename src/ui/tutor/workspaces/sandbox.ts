@@ -16,6 +16,8 @@ export class Sandbox {
   readonly #options: TutorOptions;
   readonly #directory: string;
   #cluster: ClusterProvider | undefined;
+  /** The cluster that was last opened as the first screen's website. */
+  #website: ClusterProvider | undefined;
   #file: LastCluster | undefined;
   /** The names under which the cluster was saved, because another tutor had taken its file. */
   readonly #copies: string[] = [];
@@ -50,6 +52,17 @@ export class Sandbox {
   replaceCluster(world: World, isOld: boolean, lost: readonly string[]): void {
     this.#cluster = this.#options.openCluster(world, isOld, lost);
     this.markAsSaved();
+  }
+
+  async replaceByWebsite(): Promise<void> {
+    this.#website = await this.#options.openWebsite?.();
+    this.#cluster = this.#website ?? this.#cluster;
+    this.markAsSaved();
+  }
+
+  /** Such a cluster can be opened again without a file, so it must not replace the saved one. */
+  get isUnchangedWebsite(): boolean {
+    return this.#website !== undefined && this.#cluster === this.#website && this.#changes() === '';
   }
 
   /** Whether another cluster would replace work that has no name in the menu. */

@@ -94,6 +94,30 @@ export class Workspaces {
     this.#enterSandbox();
   }
 
+  /** Opens the sandbox with the website of the first screen, unless the sandbox has a cluster to go back to. */
+  beginWithWebsite(): void {
+    const tutor = this.#tutor;
+    const { isOnlyLesson, isSandbox, openWebsite } = tutor.options;
+    const hasCluster = this.#sandbox || isSandbox || tutor.sandbox.hasUnsavedChanges;
+    if (hasCluster || isOnlyLesson || !openWebsite || tutor.model().isLoading) {
+      tutor.begin(undefined);
+      return;
+    }
+    const opening = this.openWebsite().then(() => {
+      if (tutor.sandbox.hasLastCluster) tutor.say(tutor.text().sandbox.lastKept);
+    });
+    void tutor.load(opening, tutor.text().demo.preparing);
+  }
+
+  /** Replaces the sandbox's cluster with a new copy of the first screen's, and opens the sandbox. */
+  async openWebsite(): Promise<void> {
+    const tutor = this.#tutor;
+    await tutor.sandbox.replaceByWebsite();
+    this.#sandbox = undefined;
+    this.#enterSandbox();
+    tutor.say(tutor.text().sandbox.invitation);
+  }
+
   restart(): void {
     const tutor = this.#tutor;
     const { page, run } = this.#open ?? {};

@@ -53,6 +53,7 @@ export function urlOf(link: Link): string {
 
 /** The sandbox is one screen, wherever it is saved, and so is the exam, whatever its certificate. */
 function screenOf({ incident, lesson, moment, path, present, saved, view }: Link): string {
-  if (view === 'exam') return view;
-  return [incident === undefined ? lesson : 'incident', path, present, (moment ?? saved) ? 'sandbox' : view].join();
+  if (view === 'exam' || view === 'sandbox') return view;
+  if (moment ?? saved) return 'sandbox';
+  return [incident === undefined ? lesson : 'incident', path, present, view].join();
 }

@@ -7,6 +7,7 @@ import { MachineCards, PanoramaView } from './machines.tsx';
 import { isSentence, Notes, notesApartFrom } from './notes.tsx';
 import { PathView } from './path.tsx';
 import { useLayout } from './use-layout.ts';
+import { Headline } from './visitor.tsx';
 
 export function SceneView({ block }: { readonly block: SceneBlock }) {
   const { description, drawing, heading, link, scene } = block;
@@ -28,6 +29,7 @@ export function SceneView({ block }: { readonly block: SceneBlock }) {
           ))}
         </div>
       )}
+      {scene.kind === 'machines' && scene.visitor && <Headline visitor={scene.visitor} />}
       {scene.kind === 'machines' && drawing && <PanoramaView drawing={drawing} scene={scene} />}
       {scene.kind === 'machines' && <MachineCards scene={scene} />}
       <div className="sc-foot">

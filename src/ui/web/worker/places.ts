@@ -10,7 +10,7 @@ import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/pract
 import { pageText } from '../../tutor/text/page.ts';
 import type { Tutor } from '../../tutor/tutor.ts';
 import { openSeriesOf } from '../../tutor/view-model.ts';
-import { isMinutes, type Link, linkToList } from '../link.ts';
+import { isMinutes, type Link, linkToList, websiteLink } from '../link.ts';
 import { send } from './scope.ts';
 
 export interface Places {
@@ -72,7 +72,8 @@ export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places
   if (link.incident !== undefined) return beginIncident(link, tutor);
   tutor.workspaces.leave();
   if (tutor.options.isOnlyLesson) return;
-  if (isMoment || view === 'sandbox') tutor.begin(undefined);
+  if (view === 'sandbox' && path === websiteLink.path) tutor.workspaces.beginWithWebsite();
+  else if (isMoment || view === 'sandbox') tutor.begin(undefined);
   else if (view === 'exam') tutor.give('exam', '', path);
   else if (view === 'skills') tutor.give('skills');
   else if (seriesOf(link)) tutor.begin(seriesOf(link));

@@ -1,6 +1,6 @@
 import type { Remote } from '../../tutor/medium/remote.ts';
 import { isLastMoment } from '../../tutor/saving/sandbox-files.ts';
-import type { Link } from '../link.ts';
+import { type Link, websiteLink } from '../link.ts';
 
 const keepEveryMs = 1_000;
 
@@ -18,6 +18,7 @@ export function watchSandbox(remote: Remote, opened: Link) {
     remote.redraw();
   };
   setInterval(() => {
+    if (remote.hasUnchangedWebsite()) return;
     const cluster = remote.cluster();
     const { inputs } = cluster.moment();
     const hasNewInput = remote.isInSandbox() && (inputs !== seen.inputs || (cluster !== seen.cluster && inputs > 0));
@@ -27,8 +28,8 @@ export function watchSandbox(remote: Remote, opened: Link) {
   }, keepEveryMs);
   return {
     keep() {
-      if (remote.isInSandbox() && isChanged) save();
+      if (remote.isInSandbox() && isChanged && !remote.hasUnchangedWebsite()) save();
     },
-    link: () => link,
+    link: () => (remote.hasUnchangedWebsite() ? websiteLink : link),
   };
 }

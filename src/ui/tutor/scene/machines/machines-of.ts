@@ -1,8 +1,9 @@
 /** The machines: a subject in the control plane or on a node. A pod is wanted at the controllers, waits at the scheduler, and runs on a node. */
 import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import { all, targetOf } from '../objects.ts';
+import { pathOf } from '../path/path-of.ts';
 import { podsOf } from '../pods.ts';
-import type { MachinesScene, Note } from '../scene.ts';
+import type { MachinesScene, Note, Visitor } from '../scene.ts';
 import type { Subject } from '../subject.ts';
 import { type Context, contextOf, noteOf } from './context.ts';
 import { apiServerOf, etcdOf, watcherOf, youOf } from './control-plane.ts';
@@ -17,7 +18,8 @@ export function machinesOf(subject: Subject): MachinesScene {
   const own = subjectPodsOf(context);
   const [you, apiServer, etcd] = [youOf(context), apiServerOf(context), etcdOf(context)];
   const [controllers, scheduler] = [controllersOf(context, own), schedulerOf(context, own)];
-  const nodes = nodesOf(context, [...own.pods, ...own.strays]);
+  const visitor = visitorOf(subject);
+  const nodes = nodesOf(context, [...own.pods.filter(({ key }) => key !== visitor?.key), ...own.strays]);
   // A machine that is lost takes a copy of each component with it, and one note says so.
   const isRepeated = (note: Note) =>
     note.tone === 'waiting' && apiServer.notes.some((own) => own !== note && own.text === note.text);
@@ -35,8 +37,15 @@ export function machinesOf(subject: Subject): MachinesScene {
     controllers: controllers.place,
     scheduler: scheduler.place,
     nodes: areIdle(context, nodes) ? [] : nodes.place,
+    visitor,
     notes: [...notes.filter(isSymptom), ...notes.filter((note) => !isSymptom(note)), ...factOf(context, own)],
   };
+}
+
+/** Outside a lesson, a pod that keeps sending requests is drawn with them, and not on its node. */
+function visitorOf(subject: Subject): Visitor | undefined {
+  const visitors = subject.focus ? [] : pathOf(subject).paths.flatMap(({ visitor }) => visitor ?? []);
+  return visitors.find(({ id, visits }) => id !== undefined && visits.length > 0);
 }
 
 /** Nodes without pods and notes are left out if the subject is only the way from kubectl to etcd. */

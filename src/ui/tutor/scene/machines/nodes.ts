@@ -45,9 +45,12 @@ export function nodesOf(context: Context, pods: readonly Pod[]): Noted<Box[]> {
     const state = joined([machine.state, ...(chosen.has(machine) ? detailsOf(context, machine) : [])]);
     return state.text === '' ? [] : { host: machine.view.name, state };
   });
-  // The pods of a node that is not Ready are not Ready either, which needs no note.
+  // The pods of a node that is not Ready are not Ready either, and those of a machine without power do not run. Neither needs a note.
   const telling = machines.flatMap(({ pods: own, state }) =>
-    own.filter(({ lifecycle }) => lifecycle !== 'unready' || state.tone !== 'failing'),
+    own.filter(
+      ({ lifecycle }) =>
+        state.tone !== 'failing' || !(lifecycle === 'unready' || (state.isMissing && lifecycle === 'failing')),
+    ),
   );
   return {
     place: boxes,

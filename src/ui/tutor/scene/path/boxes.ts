@@ -26,6 +26,7 @@ import {
   absence,
   fact,
   failing,
+  hasNoPower,
   isRecent,
   type Noted,
   noted,
@@ -136,6 +137,9 @@ function shownPodsOf(world: World, workload: WorkloadObject): PodObject[] {
 export function podNow(context: PathContext, object: PodObject): Pod {
   const pod = podOf(podView(object));
   const { creationTimestamp, deletionTimestamp } = object.metadata;
+  // The pod stays Ready until the cluster notices.
+  if (pod.lifecycle === 'ready' && isTrue(object, 'Ready') && hasNoPower(context, pod.node))
+    return { ...pod, lifecycle: 'failing', tone: 'failing', status: context.words.notRunning };
   // On a node that does not answer, the containers keep their last status, and only the pod's condition changes.
   if (pod.lifecycle === 'ready')
     return isTrue(object, 'Ready') ? pod : { ...pod, lifecycle: 'unready', tone: 'waiting' };
@@ -151,7 +155,9 @@ export function troubleOfPods({ words }: PathContext, pods: readonly Pod[]): Sta
   if (!worst) return undefined;
   const count = pods.filter((pod) => isTrouble(pod) && pod.status === worst.status).length;
   const status = worst.status === 'Running' ? words.not('Ready') : worst.status;
-  return { tone: worst.tone, text: count > 1 ? `${count} ${status}` : status };
+  // Without a number, `not running` would seem to be said of the whole workload.
+  const isCounted = count > 1 || (pods.length > 1 && status === words.notRunning);
+  return { tone: worst.tone, text: isCounted ? `${count} ${status}` : status };
 }
 
 function troubleOfWorkload(context: PathContext, workload: WorkloadObject, lacking: number, pods: readonly Pod[]) {

@@ -67,6 +67,11 @@ export function noted<Part extends Place>(part: Part, ...statuses: (Status | fal
   return { part: isFact ? part : { ...part, tone: status.tone }, notes: [note] };
 }
 
+/** `kubectl get` cannot tell, so it is false while the cause is secret. */
+export function hasNoPower({ isSecret, world }: PathContext, machine: string): boolean {
+  return !isSecret && world.kernel.state.hosts.get(machine)?.powered === false;
+}
+
 /** @returns NaN without a time */
 export function secondsSince({ world }: Subject, time: string | undefined): number {
   return (wallMs(world.kernel.state, 'laptop') - Date.parse(time ?? '')) / 1_000;

@@ -9,7 +9,7 @@ import { partsOfEntry } from '../workloads.ts';
 import { accessPaths } from './access.ts';
 import { applicationsIn } from './applications.ts';
 import { boxOf, boxOfSelection, isBox } from './boxes.ts';
-import { contextOf, fact, failing, type Noted, noted, type PathContext } from './context.ts';
+import { contextOf, fact, failing, hasNoPower, type Noted, noted, type PathContext } from './context.ts';
 import { pillOf, statusOf } from './pills.ts';
 import { type Route, routesOf, type Stop } from './routes.ts';
 import { backendsOf, hasEndpoints, otherBackendsOf, serviceNamed } from './services.ts';
@@ -31,6 +31,7 @@ export function pathOf(subject: Subject): PathScene {
   );
   const showsNodes = entries.includes('nodes');
   const notes = [
+    ...notesOnPower(context, paths),
     ...paths.flatMap(({ notes }) => notes.toSorted((a, b) => byUrgency.indexOf(a.tone) - byUrgency.indexOf(b.tone))),
     ...(showsNodes ? notesOnNodes(context) : []),
     ...notesOnOthers(context, paths.length, applications.slice(mostPaths)),
@@ -118,6 +119,16 @@ function tierOf(context: PathContext, stop: StopWithBox, isLed: boolean, drawn: 
   const split = noted(pill.part, others.length > 0 && fact(words.alsoTo(others)));
   const notes = [...pill.notes, ...split.notes, ...(box?.notes ?? [])];
   return { part: { wire, pill: own(pill), box: box && own(box) }, notes };
+}
+
+/** A lesson's path names only the machines that have some of its pods. */
+function notesOnPower(context: PathContext, paths: readonly Noted<Path>[]): Note[] {
+  const { focus, words, world } = context;
+  const pods = paths.flatMap(({ part }) => part.tiers.flatMap(({ box }) => box?.pods.listed ?? []));
+  const machines = focus ? pods.map(({ node }) => node) : all(world, 'Node').map(({ metadata }) => metadata.name);
+  const dead = [...new Set(machines)].filter((machine) => hasNoPower(context, machine)).sort();
+  const text = words.noPower(dead.slice(0, mostNames), dead.length - mostNames);
+  return dead.length === 0 ? [] : [{ moment: 'symptom', tone: 'failing', at: undefined, text }];
 }
 
 function notesOnNodes(context: PathContext): Note[] {

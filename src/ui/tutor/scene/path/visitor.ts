@@ -6,7 +6,7 @@ import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/wa
 import { clientLogOf } from '../client-log.ts';
 import { isTrouble, placesOfTier, type Tier, type Visitor } from '../scene.ts';
 import { boxOf } from './boxes.ts';
-import type { Noted, PathContext } from './context.ts';
+import { hasNoPower, type Noted, type PathContext } from './context.ts';
 import {
   calleeOf,
   callerOf,
@@ -39,7 +39,10 @@ const shortestStrip = 3;
 export function visitOf(context: PathContext, from: string, route: Route, tiers: readonly Tier[]): Visit {
   const { isBuilding } = context;
   const log = logOf(context, from);
-  const ways = waysAlong(context, from, tiers, log !== undefined);
+  const pod = from.includes('/') ? boxOf(context, from) : undefined;
+  // The last requests of a visitor without power say nothing about the present.
+  const isDead = pod?.part.pods.listed.some(({ node }) => hasNoPower(context, node)) === true;
+  const ways = isDead ? [] : waysAlong(context, from, tiers, log !== undefined);
   const visits =
     log?.visits ?? (ways.length < shortestStrip ? [] : ways.map((way) => (hasFailed(way) ? 'failed' : 'ok')));
   const way = ways.at(-1);
@@ -53,7 +56,6 @@ export function visitOf(context: PathContext, from: string, route: Route, tiers:
   const { request = '', result = '', isWell = false, lostBefore = -1 } = last ?? {};
   const isSlow = isWell && visits.at(-1) === 'slow';
   const isEarly = isBuilding && tiers.some(({ pill }) => pill?.isMissing);
-  const pod = from.includes('/') ? boxOf(context, from) : undefined;
   const visitor: Visitor = {
     key: from,
     name: pod ? partsOfTarget(from).name : from,

@@ -13,6 +13,9 @@ const english = {
   without: (field: string) => `no ${field}`,
   overdue: 'renewal overdue',
   noDisruptions: '0 allowed disruptions',
+  noPower: (machines: readonly string[], more: number) =>
+    `${machines.join(', ')}${more > 0 ? ` +${more}` : ''}: no power`,
+  notRunning: 'not running',
   notUsed: 'no pod uses it',
   outdated: 'pods have an old value',
   revision: (number: string) => `revision ${number}`,
@@ -46,6 +49,8 @@ const spanish: PathWords = {
   without: (field) => `sin ${field}`,
   overdue: 'renovación atrasada',
   noDisruptions: '0 interrupciones permitidas',
+  noPower: (machines, more) => `${machines.join(', ')}${more > 0 ? ` +${more}` : ''}: sin corriente`,
+  notRunning: 'caído',
   notUsed: 'ningún pod lo usa',
   outdated: 'hay pods con un valor viejo',
   revision: (number) => `revisión ${number}`,

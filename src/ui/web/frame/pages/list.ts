@@ -6,7 +6,7 @@ import type { Choice, Destination, ListRow } from '../../../tutor/lists/row.ts';
 import type { TutorState } from '../../../tutor/state.ts';
 import { type Language, textFor } from '../../../tutor/text/language.ts';
 import { pageText } from '../../../tutor/text/page.ts';
-import { type Link, linkToLesson, linkToList } from '../../link.ts';
+import { type Link, linkToLesson, linkToList, websiteLink } from '../../link.ts';
 import type { Button, PageAction } from '../controls.ts';
 import type { Sheet } from '../frame.ts';
 import type { LinkRow, PageRow } from '../page-blocks.ts';
@@ -85,5 +85,6 @@ function linkTo(to: Exclude<Destination, { kind: 'glossary' }>): Link {
   if (to.kind === 'incident') return { incident: 'new', level: to.level?.toString() };
   if (to.kind === 'list') return linkToList(to.list);
   if (to.kind === 'talk') return { present: to.id, minutes: to.minutes?.toString() };
+  if (to.kind === 'sandbox') return websiteLink;
   return to.kind === 'exam' ? { view: 'exam', path: to.certificate } : { view: to.kind };
 }
