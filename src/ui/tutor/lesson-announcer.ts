@@ -12,6 +12,8 @@ const underlining = 'underlinedTerms';
 export class LessonAnnouncer {
   readonly #tutor: Tutor;
   readonly #announcedIn = new WeakMap<ShellPane, Set<string>>();
+  /** The step at which each shell was opened, such as after a reload. */
+  readonly #firstStepIn = new WeakMap<ShellPane, number>();
   #hasExplainedUnderlining = false;
 
   constructor(tutor: Tutor) {
@@ -26,8 +28,15 @@ export class LessonAnnouncer {
     if (!run || !shell || !lesson || !policy.hasNotes) return;
     const announced = this.#announcedIn.get(shell) ?? new Set();
     this.#announcedIn.set(shell, announced);
+    const firstStep = this.#firstStepIn.get(shell) ?? lesson.stepIndex;
+    this.#firstStepIn.set(shell, firstStep);
+    // The last page has all verdicts, also those that the learner has read in an earlier visit.
+    const verdicts = lesson.verdicts.filter(({ shownAt = firstStep }) => shownAt >= firstStep);
     const printsChanges = lesson.changeLog.length > 0 && !tutor.view.hasPageOfChanges;
-    const notes = [...(printsChanges ? [changesNote(lesson.changeLog, text)] : []), ...notesOn(lesson, text)];
+    const notes = [
+      ...(printsChanges ? [changesNote(lesson.changeLog, text)] : []),
+      ...notesOn({ ...lesson, verdicts }, text),
+    ];
     const keys = new Set([...notes.map(({ key }) => key), ...(lesson.isSolved ? ['cure'] : [])]);
     for (const key of announced) {
       if (keys.has(key) || !isTakenBack(key)) continue;

@@ -40,6 +40,8 @@ export interface QuestionView {
 export interface VerdictView {
   /** Index of the question's step. */
   readonly step?: number;
+  /** Index of the step that shows the outcome. Undefined if the learner has not seen it there. */
+  readonly shownAt?: number;
   /** True for a prediction with an experiment, false for a hypothesis or a question for thought. */
   readonly isPrediction: boolean;
   readonly chosen: string;

@@ -507,6 +507,8 @@ export interface LessonRun {
   noteAdvice?(): void;
   /** Call before the shell runs a line that the learner has not written, such as that of a picture's control. */
   noteOffer?(line: string): void;
+  /** The commands of all steps, with solutions and wrong fixes, from which the learner may compose a line. */
+  commands?(language: Language): readonly string[];
   /** Call when `why` has revealed the cause; the lesson then does not count as solved without help. */
   nameCause(cause: string): void;
   /** After a change, looks for what it has destroyed. @returns true if the view has changed */

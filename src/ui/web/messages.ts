@@ -54,6 +54,7 @@ export type ToWorker =
   | ({ readonly type: 'start' } & Start)
   | { readonly type: 'action'; readonly action: PageAction }
   | { readonly type: 'resize'; readonly width: number }
+  | { readonly type: 'visibility'; readonly isHidden: boolean }
   /** For screen readers: a whole line, whether one is being typed, and Ctrl-C. */
   | { readonly type: 'line'; readonly text: string }
   | { readonly type: 'typing'; readonly isTyping: boolean }

@@ -88,7 +88,7 @@ export const correctionsEnglish = {
   silentCurl: 'The request failed, and `-s` hides the reason. With `-sS`, curl prints it.',
   needsPod: 'Say which pod.',
   needsName: 'The name is missing.',
-  needsKind: 'Say which kind, such as `pod`.',
+  needsKind: (example: string) => `Say which kind, such as ${example}.`,
   kindFirst: 'The kind comes before the name.',
   noKind: (verb: string) => `${verb} takes the name without the kind.`,
   slash: 'Here a slash joins the kind and the name.',

@@ -89,7 +89,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   silentCurl: 'La petición falló, y `-s` oculta el motivo. Con `-sS`, curl lo muestra.',
   needsPod: 'Falta decir qué pod.',
   needsName: 'Falta el nombre.',
-  needsKind: 'Falta el tipo, como `pod`.',
+  needsKind: (example) => `Falta el tipo, como ${example}.`,
   kindFirst: 'Antes del nombre va el tipo.',
   noKind: (verb) => `${verb} lleva el nombre sin el tipo.`,
   slash: 'Aquí el tipo y el nombre se unen con una barra.',

@@ -24,6 +24,8 @@ export type Action =
   | { readonly kind: 'type'; readonly text: string }
   /** Replaces the prompt's line. */
   | { readonly kind: 'setLine'; readonly line: string; readonly cursor: number }
+  /** The same, and offers choices for the next word where the lesson allows that. */
+  | { readonly kind: 'compose'; readonly line: string }
   /** Inserts text into the editor, the input line or the prompt, whichever has the keys. */
   | { readonly kind: 'paste'; readonly text: string }
   /** Places the editor's cursor. */

@@ -1,6 +1,7 @@
 /** Carries out keys and actions. A medium decodes its bytes or DOM events into them, and supplies its measures through `ViewPort`. */
 import type { CommandId } from '../commands/commands.ts';
 import { changePager, pressInPager } from '../commands/pager.ts';
+import { compose } from '../controls/compose.ts';
 import { touch } from '../controls/touch.ts';
 import { filterTarget } from '../filtered-model.ts';
 import { pasteInPager } from '../pager/keys.ts';
@@ -55,6 +56,7 @@ export class Dispatcher {
     touch: ({ key }, tutor) => touch(tutor, key),
     type: ({ text }) => this.#type(text),
     setLine: ({ line, cursor }, tutor) => this.#fitsInLine(line) && tutor.shell?.suggest(line, cursor),
+    compose: ({ line }, tutor) => this.#fitsInLine(line) && compose(tutor, line),
     paste: ({ text }) => this.#paste(text),
     cursor: ({ line, column }) => this.#edit((document) => moveCursor(document, line, column)),
     field: ({ text }, tutor) => replaceInputLine(tutor, text),

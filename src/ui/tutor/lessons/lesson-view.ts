@@ -192,7 +192,7 @@ function verdictView(run: LessonPlay, verdict: Verdict, language: Language): Ver
     reply: run.lesson.texts[language].replies?.[`${stepId}/${chosen}`],
     seen,
     ...(isLate && { question: askedIn(run.lesson.texts[language].steps[stepId] ?? '') }),
-    ...(unmarked && { unmarked }),
+    ...(unmarked ? { unmarked } : { shownAt: observedAt(run.lesson, step) }),
   };
 }
 

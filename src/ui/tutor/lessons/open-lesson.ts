@@ -31,6 +31,7 @@ import { type LessonFile, type OpenedLesson, openSavedLesson, shareLessonFile } 
 import type { KeptAside } from '../saving/unopened-session.ts';
 import { componentOf } from '../scene/component-of.ts';
 import type { Focus } from '../scene/focus.ts';
+import { commandsOfLesson } from '../shell/composing.ts';
 import type { Language } from '../text/language.ts';
 import type { Autoplay, LessonRun, LessonSummary, LessonView, StepView, TutorShell } from '../view.ts';
 import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
@@ -318,6 +319,10 @@ export class OpenLesson implements LessonRun {
   noteAdvice(): void {
     this.#run.noteAdvice();
     this.#attempts.notice(this.#run);
+  }
+
+  commands(language: Language): readonly string[] {
+    return commandsOfLesson(this.#run.lesson, language);
   }
 
   noteOffer(line: string): void {

@@ -79,6 +79,8 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
       ),
     onRun(line) {
       clockBefore = tutor.cluster.clock();
+      // The choices come from the lesson's solutions too.
+      if (pane.terminal.choices) tutor.run?.noteOffer?.(line);
       tutor.coach?.beforeLine();
       expectReplayIfStepAsks(tutor);
       // A line within an unfinished command does not run.

@@ -10,6 +10,7 @@ import type { Text } from '../text/en.ts';
 import type { TutorShell } from '../view.ts';
 import { commandsOfLine, type WordCommand } from '../words.ts';
 import { type CompletionMenu, withCandidates, withNextCandidate } from './completion.ts';
+import { type Choices, choicesAfter } from './composing.ts';
 import { createEditor, type Editor, insert, pressKey, remember, rememberMore } from './line-editor.ts';
 import {
   addNote,
@@ -46,6 +47,8 @@ export interface TerminalState {
   /** The lines of the last command. At the prompt `>`, it is not finished yet. */
   unfinished?: string;
   menu?: CompletionMenu | undefined;
+  /** Set from the first choices for a line until that line is entered or discarded. */
+  choices?: Choices | undefined;
   /** The pager fills the screen while the overlay `pager` is open. */
   pager?: Pager | undefined;
 }
@@ -158,6 +161,19 @@ export class ShellPane {
   /** Replaces the command line with this command as soon as no command is running; does not run it. */
   suggest(command: string, cursor?: number): void {
     this.#whenFree((pane) => pane.#replaceLine(command, cursor));
+  }
+
+  /** Like `suggest`, and offers choices for the next word. @param commands  those of the lesson */
+  compose(line: string, commands: readonly string[]): void {
+    this.#whenFree(async (pane) => {
+      const { terminal } = pane;
+      const { candidates = [], from = 0 } = (await pane.#completeInTime(line, line.length)) ?? {};
+      const completions = candidates.map((candidate) => candidate.slice(line.length - from));
+      const words = choicesAfter(line, { commands, completions, lastOutput: terminal.lastOutput ?? '' });
+      pane.#replaceLine(line);
+      terminal.choices = { line, words };
+      pane.#handleTypedAhead();
+    });
   }
 
   /** Like `suggest`, followed by Enter. */
@@ -294,6 +310,7 @@ export class ShellPane {
     }
     terminal.menu = undefined;
     if (menu && name === 'esc') return true;
+    if (name === 'esc' && editor.line === '') terminal.choices = undefined;
     if ((name === 'esc' || name === 'ctrl+c') && this.#host.onCancel?.() && editor.line === '') return true;
     const pressed = pressKey(terminal.editor, name, typed);
     if (!pressed) return false;
@@ -304,6 +321,7 @@ export class ShellPane {
     else if (pressed.effect === 'complete') void this.#completeWord();
     else if (pressed.effect === 'clear') clear(terminal.scrollback);
     else if (pressed.effect === 'end') this.#endInput();
+    if (pressed.effect === 'interrupt' || pressed.effect === 'submit') terminal.choices = undefined;
     return true;
   }
 
@@ -335,19 +353,24 @@ export class ShellPane {
     else this.#host.onLeave();
   }
 
-  /** Completion may query the cluster, so it gives up after a timeout instead of blocking the input. */
   async #completeWord(): Promise<void> {
     const { terminal } = this;
+    const found = await this.#completeInTime(terminal.editor.line, terminal.editor.cursor);
+    if (found) [terminal.editor, terminal.menu] = withCandidates(terminal.editor, found.from, found.candidates);
+    this.#handleTypedAhead();
+  }
+
+  /** Completion may query the cluster, so it gives up after a timeout instead of blocking the input. */
+  async #completeInTime(line: string, cursor: number) {
     const tooLate = new Promise<undefined>((resolve) => {
       this.#stopCompleting = () => resolve(undefined);
     });
     const timer = setTimeout(() => this.#stopCompleting?.(), completionLimitMs);
-    const completing = this.complete(terminal.editor.line, terminal.editor.cursor).catch(() => undefined);
+    const completing = this.complete(line, cursor).catch(() => undefined);
     const found = await Promise.race([completing, tooLate]);
     clearTimeout(timer);
     this.#stopCompleting = undefined;
-    if (found) [terminal.editor, terminal.menu] = withCandidates(terminal.editor, found.from, found.candidates);
-    this.#handleTypedAhead();
+    return found;
   }
 
   async #run(line: string): Promise<void> {

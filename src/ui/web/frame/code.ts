@@ -1,4 +1,5 @@
 /** What a tap on a command, a file, a pattern or a new term in a lesson's text does. */
+import { isCommand } from '../../../lessons/texts/commands-in-prose.ts';
 import { lessonIdIn } from '../../tutor/lessons/learn-command.ts';
 
 export type Use =
@@ -13,8 +14,6 @@ export type Use =
   /** @param path  the file that the step is about */
   | { readonly kind: 'pattern'; readonly text: string; readonly path: string | undefined };
 
-const programs =
-  /^(kubectl|kubeadm|helm|etcdctl|crictl|systemctl|journalctl|ssh|scp|curl|openssl|cat|cp|ls|head|tail|grep|diff|sed|sh|bash|ip|iptables|nft|sysctl|cloud|fault|why|explain) \S/;
 const editorCommand = /^(?:nano|vim?) ([\w./~-]*[a-z][\w./-]*)$/;
 const fileName = /^[\w./][\w./-]*\.(ya?ml|json|conf|sh)$/;
 
@@ -25,9 +24,7 @@ export function meaningOf(code: string): Use | undefined {
   if (id !== undefined) return { kind: 'lesson', id };
   if (fileName.test(code)) return { kind: 'open', path: code, mayCreate: false };
   if (/^kubectl edit [a-z]+[ /][a-z][a-z\d.-]*( -n [a-z\d-]+)?$/.test(code)) return { kind: 'run', line: code };
-  return (programs.test(code) || code === 'hint' || code === 'pista') && !code.includes('…')
-    ? { kind: 'type', line: code }
-    : undefined;
+  return isCommand(code) || code === 'hint' || code === 'pista' ? { kind: 'type', line: code } : undefined;
 }
 
 /**

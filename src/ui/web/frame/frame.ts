@@ -235,6 +235,10 @@ export interface Prompt {
   /** Ctrl-R is searching the history. */
   readonly isSearching?: boolean;
   readonly completions?: readonly Button[];
+  /** The learner can begin to compose a command by tapping. */
+  readonly canCompose?: boolean;
+  /** While they do: the choices for the next word, and the action that takes the last one back. */
+  readonly choices?: { readonly words: readonly Button[]; readonly back: PageAction } | undefined;
   /** Filters the output. */
   readonly filter?: Field | undefined;
   /** The presenter's script types. */

@@ -1,13 +1,15 @@
 /** The shell's output and its prompt. */
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { canCompose } from '../../tutor/controls/compose.ts';
 import { filterTarget } from '../../tutor/filtered-model.ts';
 import { columnsOf, neutralise, withoutColours } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { createMemo } from '../../tutor/memo.ts';
+import { withoutLastWord, withWord } from '../../tutor/shell/composing.ts';
 import { replaceWord, searchResult } from '../../tutor/shell/line-editor.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
-import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
+import type { ShellPane, TerminalState } from '../../tutor/shell/shell-pane.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import type { Button } from './controls.ts';
 import type { OutputBlock, Prompt } from './frame.ts';
@@ -89,7 +91,18 @@ export function promptOf({ hasWaitingKeys, terminal }: ShellPane, model: ViewMod
     isBusy,
     isCurrent: !hasWaitingKeys,
     completions: completions ?? [],
+    canCompose: canCompose(model) && model.step === 'task' && editor.line === '' && !isBusy && !terminal.choices,
+    choices: choicesOf(terminal, model),
     filter: isFiltering ? filterField(model) : undefined,
     isScripted: policy.isScripted && !isImprovising,
+  };
+}
+
+/** The first word is offered only for a task, so that its choices do not stay beside the next question. */
+function choicesOf({ choices, editor: { line } }: TerminalState, { step }: ViewModel): Prompt['choices'] {
+  if (choices?.line !== line || (line === '' && step !== 'task')) return undefined;
+  return {
+    words: choices.words.map((label) => ({ label, action: { kind: 'compose', line: withWord(line, label) } })),
+    back: line === '' ? { kind: 'key', name: 'esc' } : { kind: 'compose', line: withoutLastWord(line) },
   };
 }

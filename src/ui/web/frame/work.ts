@@ -137,7 +137,7 @@ function mainButton(model: PageModel): Button[] {
   const keepsTry = project !== undefined && model.terminal?.isBusy === true;
   if (next?.kind === 'wayOut' && !keepsTry)
     return main(`${next.label} (${shownAs(next.key)})`, { kind: 'key', name: next.key });
-  if (isCommandInPrompt(model) || (state.isSlowly && model.terminal?.editor.line))
+  if (isCommandInPrompt(model) || ((state.isSlowly || model.terminal?.choices) && model.terminal?.editor.line))
     return main(words.run, { kind: 'key', name: 'enter' });
   if (state.isSlowly && next?.kind === 'enter') return main(next.label, { kind: 'enter' });
   if (next?.kind === 'command') return main(`${words.run}: ${next.line}`, { kind: 'line', line: next.line });

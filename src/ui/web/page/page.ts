@@ -129,7 +129,11 @@ function end(sentence: string, details = ''): void {
 
 worker.addEventListener('message', ({ data }) => handle(data));
 worker.addEventListener('error', () => end(words().loadFailed));
-document.addEventListener('visibilitychange', () => document.hidden && send({ type: 'keep' }));
+if (document.hidden) send({ type: 'visibility', isHidden: true });
+document.addEventListener('visibilitychange', () => {
+  send({ type: 'visibility', isHidden: document.hidden });
+  if (document.hidden) send({ type: 'keep' });
+});
 addEventListener('resize', () => send({ type: 'resize', width: innerWidth }));
 // On some phones the keyboard covers the page instead of making it smaller.
 visualViewport?.addEventListener('resize', () => {

@@ -1,10 +1,11 @@
 /** The commands, files, patterns and new terms in a text, which the learner can tap. Without a prompt they are plain code. */
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
+import { beforePlaceholder } from '../../../lessons/texts/commands-in-prose.ts';
 import type { Use } from '../frame/code.ts';
 import { linkToLesson } from '../link.ts';
 import { Control, keepFocus } from './controls.tsx';
 import { useEditorWords, useHost, useLanguage, useShell } from './host.ts';
-import { focusPrompt } from './prompt.tsx';
+import { focusPrompt, hasTouchKeyboard } from './prompt.tsx';
 
 const copiedMs = 2_000;
 
@@ -35,7 +36,9 @@ function Inline({
     if (use.kind === 'term') return act({ kind: 'command', command: 'word', argument: use.term });
     if (use.kind === 'open') return send({ type: 'openFile', path: use.path, mayCreate: use.mayCreate });
     if (use.kind === 'run') return shell === 'ready' && act({ kind: 'line', line: use.line });
-    act({ kind: 'setLine', line: `${use.line} `, cursor: use.line.length + 1 });
+    const needsChoices = hasTouchKeyboard() || beforePlaceholder(use.line) !== undefined;
+    if (needsChoices) act({ kind: 'compose', line: use.line });
+    else act({ kind: 'setLine', line: `${use.line} `, cursor: use.line.length + 1 });
     if (shell === 'ready') focusPrompt();
   };
   const onKeyDown = (event: KeyboardEvent) => {

@@ -4,7 +4,7 @@
  */
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Prompt } from '../frame/frame.ts';
-import { Buttons, FieldView, keepFocus } from './controls.tsx';
+import { Buttons, Control, FieldView, keepFocus } from './controls.tsx';
 import { useEditorWords, useHost, useShell, useWords } from './host.ts';
 import { keyName } from './key-name.ts';
 import { useWaitingLine } from './use-waiting-line.ts';
@@ -31,7 +31,7 @@ interface PromptProps {
   readonly children?: ReactNode;
 }
 
-const hasTouchKeyboard = () => matchMedia('(pointer: coarse)').matches;
+export const hasTouchKeyboard = () => matchMedia('(pointer: coarse)').matches;
 const promptField = () => document.querySelector<HTMLElement>('.prompt textarea');
 
 /** Not on a phone, where the focus would open the keyboard. */
@@ -63,7 +63,7 @@ function LineField({ children, handled, prompt, takesFocus }: PromptProps) {
   /** Ctrl-R was pressed, and the worker has not answered yet. */
   const isSearchComing = useRef(false);
   const [waitingLine, setWaitingLine] = useWaitingLine();
-  const { completions, cursor, filter, isBusy, isCurrent, isSearching, label, line } = prompt;
+  const { canCompose, choices, completions, cursor, filter, isBusy, isCurrent, isSearching, label, line } = prompt;
 
   const write = (next: typeof known.current) => {
     known.current = next;
@@ -132,6 +132,7 @@ function LineField({ children, handled, prompt, takesFocus }: PromptProps) {
     <div className="input">
       {filter && <FieldView {...filter} />}
       <Buttons buttons={completions} areTabs />
+      {choices && <Choices {...choices} />}
       <div className="prompt">
         <span>{isBusy ? '…' : label}</span>
         <textarea
@@ -147,6 +148,11 @@ function LineField({ children, handled, prompt, takesFocus }: PromptProps) {
           onInput={report}
           onKeyDown={onKeyDown}
         />
+        {canCompose && (
+          <Control className="compose" action={{ kind: 'compose', line: '' }}>
+            {words.compose}
+          </Control>
+        )}
         <button type="button" onMouseDown={keepFocus} onClick={() => press(isBusy ? 'ctrl+c' : 'enter')}>
           {isBusy ? words.stop : words.send}
         </button>
@@ -160,5 +166,18 @@ function LineField({ children, handled, prompt, takesFocus }: PromptProps) {
         ))}
       </div>
     </div>
+  );
+}
+
+function Choices({ back, words: choices }: NonNullable<Prompt['choices']>) {
+  const words = useWords();
+  return (
+    <fieldset className="choices" aria-label={words.nextWord}>
+      <Buttons key={choices[0]?.label} buttons={choices} />
+      <Control className="button" action={back}>
+        <span aria-hidden="true">⌫</span>
+        <span className="hidden">{words.removeWord}</span>
+      </Control>
+    </fieldset>
   );
 }

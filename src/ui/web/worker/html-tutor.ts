@@ -49,6 +49,7 @@ export function startHtmlTutor(
   if ((view ?? incident) !== undefined) page.open({ view, path, practice, incident, level, area, catalogue });
   if (options.talk) void startTalk(tutor, options.talk);
   onMessage('resize', ({ width }) => page.resize(width));
+  onMessage('visibility', ({ isHidden }) => page.setHidden(isHidden));
   onMessage('action', ({ action }) => page.enqueue(action));
   startClock(tutor);
   page.draw(true);
@@ -75,6 +76,7 @@ class HtmlTutor implements Site {
   #handledActions = 0;
   /** Until the linked lesson is open, the page shows its static first step. */
   #isStarting = true;
+  #isHidden = false;
 
   constructor(options: TutorOptions, start: Start, places: Places, follower: () => Follower | undefined) {
     this.follower = follower;
@@ -106,6 +108,11 @@ class HtmlTutor implements Site {
     this.tutor.send({ type: 'terminal.resized', width, height: this.tutor.state.height });
   }
 
+  setHidden(isHidden: boolean): void {
+    this.#isHidden = isHidden;
+    this.draw(true);
+  }
+
   open(link: Link): void {
     goTo(link, this.tutor, this.#places);
   }
@@ -118,7 +125,10 @@ class HtmlTutor implements Site {
       hasPageOfChanges: true,
       underlinesTerms: true,
       showsTraceAsScene: () => asksForTrace(this.#model()),
-      hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
+      // A replay waits until it can be seen. A talk's audience sees it on their own screens.
+      hidesCluster: ({ overlay, policy, screen, state }) =>
+        ((screen === 'list' || screen === 'skills') && !overlay) ||
+        (this.#isHidden && state.isSlowly && !policy.isScripted),
       onChange: () => this.draw(false),
       onLoaded: () => this.draw(true),
       commands: {
@@ -147,6 +157,7 @@ class HtmlTutor implements Site {
       return;
     }
     this.#syncOutput();
+    if (this.#isHidden) return;
     show({
       ...frameOf(tutor, model, () => this.#home()),
       place: model.isLoading ? undefined : placeOf(tutor, this.#places, this.#firstLink),

@@ -59,6 +59,14 @@ test.each([
 });
 
 test.each([
+  ['scale', 'deployment'],
+  ['rollout restart', 'deployment'],
+  ['delete', 'pod'],
+])('kubectl %s without a kind names one that it can work on: %s', (typed, kind) => {
+  expect(remark(`kubectl ${typed}`, 'error: refused')).toContain(`such as \`${kind}\``);
+});
+
+test.each([
   ['pod.spec.containers.imagen', 'pod.spec.containers.image'],
   ['readinessProbe', 'pod.spec.containers.readinessProbe'],
 ])('explain %s becomes %s', (typed, meant) => {

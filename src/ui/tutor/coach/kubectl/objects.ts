@@ -90,7 +90,7 @@ export function targetOf({ operands, path }: Call): Target | undefined {
 }
 
 /** @returns the kinds that the command can work on, the likeliest first */
-function kindsFor({ path }: Call): readonly string[] {
+export function kindsFor({ path }: Call): readonly string[] {
   if (path === 'scale') return ['deployment', 'statefulset', 'replicaset'];
   if (path.startsWith('rollout')) return workloads;
   if (path === 'expose') return ['deployment', 'pod', 'service'];

@@ -8,7 +8,7 @@ import { nameOf, objects, text } from '../../../../sim/lib/fields.ts';
 import { code, type Evidence, mayName } from '../evidence.ts';
 import { isComputed, unquoted } from '../shell-words.ts';
 import { type Call, type Comparison, flagNamed, hasFlag, isFileCall, type Repair, rewritten, valueIn } from './call.ts';
-import { isKnownKind, kindMeant, kindsWith, namespaceOf, targetOf } from './objects.ts';
+import { isKnownKind, kindMeant, kindsFor, kindsWith, namespaceOf, targetOf } from './objects.ts';
 
 const withOperands = (call: Call, operands: readonly string[], reason?: string): Repair => ({
   words: rewritten(call, { operands }),
@@ -141,7 +141,11 @@ export const kindOperand: Comparison = (call, evidence) => {
   const needsName = !/^(get|describe|rollout .*)$/.test(path) && !selectsMany(call);
   const [first, second, ...rest] = operands;
   if (first === undefined || first.includes('='))
-    return withOperands(call, [holes.kind, ...(needsName ? [holes.name] : []), ...operands], corrections.needsKind);
+    return withOperands(
+      call,
+      [holes.kind, ...(needsName ? [holes.name] : []), ...operands],
+      corrections.needsKind(code(kindsFor(call)[0] ?? 'pod')),
+    );
   if (first === holes.kind || isComputed(first)) return undefined;
   const [kinds = '', name] = first.split('/');
   const unknown = kinds.split(',').find((kind) => !isKnownKind(kind, evidence));
