@@ -1,7 +1,8 @@
 /** Composing a command by tapping. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { OPENERS } from '../../../src/lessons/course.ts';
 import { commandsOf } from '../../../src/ui/tutor/coach/shell-words.ts';
+import { Dispatcher } from '../../../src/ui/tutor/input/dispatcher.ts';
 import {
   choicesAfter,
   commandsOfLesson,
@@ -11,6 +12,8 @@ import {
   withWord,
 } from '../../../src/ui/tutor/shell/composing.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
+import { fakeLesson } from '../ink/fake-cluster.ts';
+import { openStep } from '../ink/open-fake.ts';
 
 const sources = (more: Partial<Sources>): Sources => ({ commands: [], completions: [], lastOutput: '', ...more });
 
@@ -44,7 +47,7 @@ test.each(OPENERS)('taps lead to every plain command that solves a task of %s, i
 
 test('a word that the solution computes comes from the shell, or from the table that was printed last', () => {
   const put = 'ssh cp-2 etcdctl put answer 42';
-  expect(tapped(put, sources({ commands: commandsOfOpener('etcd'), completions: ['cp-2'] }))).toBe(put);
+  expect(tapped(put, sources({ commands: commandsOfOpener('etcd'), completions: ['cp-1', 'cp-2'] }))).toBe(put);
   const lastOutput = 'CONTAINER       IMAGE\n5e1f0a   nginx\n';
   const onNode = sources({ commands: commandsOfOpener('kubelet'), completions: ['hello.yaml'], lastOutput });
   expect(choicesAfter('ssh node-2 crictl stop -t 5 ', onNode)).toEqual(['5e1f0a']);
@@ -63,9 +66,29 @@ test('the choices do not single out the solution', () => {
 
 test.each([
   ['kubectl scale', 'kubectl scale ', 'kubectl '],
-  ['kubectl scale deployment web --replicas=NÚMERO', 'kubectl scale deployment web --replicas=', 'kubectl scale deployment web '],
+  [
+    'kubectl scale deployment web --replicas=NÚMERO',
+    'kubectl scale deployment web --replicas=',
+    'kubectl scale deployment web ',
+  ],
   ['ssh MACHINE etcdctl put KEY VALUE', 'ssh ', ''],
   ['kubectl get pods -A', 'kubectl get pods -A ', 'kubectl get pods '],
 ])('a tap on "%s" begins at "%s", and goes back to "%s"', (command, start, back) => {
   expect([startOf(command), withoutLastWord(start)]).toEqual([start, back]);
+});
+
+test('only an opener offers choices, and a line that was begun with them counts as offered', async () => {
+  const noteOffer = vi.fn();
+  const app = await openStep({ ...fakeLesson, isOpener: true, isSecret: false });
+  const { run, shell } = app.tutor;
+  Object.assign(run ?? {}, { noteOffer, commands: () => ['kubectl scale deployment web'] });
+  const compose = (line: string) => new Dispatcher(app.tutor, []).perform({ kind: 'compose', line });
+  compose('kubectl scale deployment NAME');
+  await expect.poll(() => shell?.terminal.choices).toEqual({ line: 'kubectl scale deployment ', words: ['web'] });
+  await app.run('web');
+  await app.run('kubectl get pods');
+  expect(noteOffer.mock.calls).toEqual([['kubectl scale deployment web']]);
+  app.change({ isOpener: false });
+  compose('kubectl scale deployment NAME');
+  expect([shell?.terminal.editor.line, shell?.terminal.choices]).toEqual(['kubectl scale deployment NAME ', undefined]);
 });

@@ -91,14 +91,60 @@ inBrowser('the tab for why asks before it gives the answer of a lesson away', as
   await learner.sees(/Why: [\s\S]*selector/);
 });
 
-inBrowser('the scene keeps its height, and the shell has the rest of the window', async () => {
-  const learner = await visit(`${await serveWeb()}#view=sandbox`);
+inBrowser(
+  'the scene keeps its height, the shell has the rest of the window, and a hidden tab draws nothing',
+  async () => {
+    const learner = await visit(`${await serveWeb()}#view=sandbox`);
+    await learner.isInLesson();
+    const scene = await boxOf(learner, '.figure');
+    await learner.enters('seq 1001 1100');
+    await learner.sees(/^1100$/m);
+    expect((await boxOf(learner, '.shell')).height).toBeGreaterThan(250);
+    expect(await boxOf(learner, '.figure')).toEqual(scene);
+
+    const setHidden = (isHidden: boolean) =>
+      learner.page.evaluate(`Object.defineProperty(document, 'hidden', { value: ${isHidden}, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'))`);
+    await setHidden(true);
+    await learner.enters('echo $((6 * 7))');
+    await learner.page.waitForTimeout(1_500);
+    expect(await learner.screen()).not.toMatch(/^42$/m);
+    await setHidden(false);
+    await learner.sees(/^42$/m);
+  },
+);
+
+inBrowser('a phone composes a command by tapping, sees its replay, and then all options of a question', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=scheduler`, {
+    ...phone,
+    viewport: { width: 390, height: 664 },
+  });
+  const { page } = learner;
   await learner.isInLesson();
-  const scene = await boxOf(learner, '.figure');
-  await learner.enters('seq 1001 1100');
-  await learner.sees(/^1100$/m);
-  expect((await boxOf(learner, '.shell')).height).toBeGreaterThan(250);
-  expect(await boxOf(learner, '.figure')).toEqual(scene);
+  await page.locator('.usable', { hasText: 'kubectl scale' }).tap();
+  for (const name of ['deployment', 'batch', '--replicas=', '1'])
+    await page.locator('.choices').getByRole('button', { name, exact: true }).tap();
+  await learner.sees('$ kubectl scale deployment batch --replicas=1');
+  await page.getByRole('textbox').tap();
+  await learner.press('Enter');
+  await page.locator('.sc-replay').waitFor();
+  await page.locator('.keys').waitFor({ state: 'hidden' });
+  expect((await boxOf(learner, '.pane')).height).toBeGreaterThan(250);
+  await learner.taps('Skip the replay');
+  await learner.taps('Next step');
+  await page.locator('.question').waitFor();
+  for (const viewport of [
+    { width: 390, height: 664 },
+    { width: 680, height: 420 },
+  ]) {
+    await page.setViewportSize(viewport);
+    const hiddenPixels = async () => {
+      const [text, question] = [await boxOf(learner, '.reading'), await boxOf(learner, '.question')];
+      return Math.max(text.y - question.y, question.y + question.height - text.y - text.height);
+    };
+    await expect.poll(hiddenPixels).toBeLessThanOrEqual(0);
+    expect((await boxOf(learner, '.cu-drawing')).height).toBeGreaterThan(80);
+  }
 });
 
 inBrowser('the editor stands below the task on a phone, and keeps its text behind another tab', async () => {

@@ -1,5 +1,5 @@
 /** The screen of a lesson, the sandbox and an exam's task. */
-import { memo, useEffect, useRef } from 'react';
+import { memo, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Frame, Goal, Question, Work } from '../frame/frame.ts';
 import type { Editing } from '../messages.ts';
 import { Buttons, Control, keepFocus } from './controls.tsx';
@@ -83,18 +83,30 @@ const Step = memo(function Step({
   const words = useWords();
   const reading = useRef<HTMLDivElement>(null);
   const isAsking = question?.isDue === true;
-  useEffect(() => {
-    if (id) reading.current?.scrollTo(0, 0);
+  const task = useRef<HTMLDivElement>(null);
+  // The text is measured once for each step, so that the picture on a phone keeps its size within the step.
+  useLayoutEffect(() => {
+    const text = reading.current;
+    if (!id || !text) return;
+    text.scrollTo(0, 0);
+    const height = text.scrollHeight + (task.current?.scrollHeight ?? 0);
+    text.closest<HTMLElement>('.work')?.style.setProperty('--text', `${height}px`);
   }, [id]);
   // The style sheet keeps room for all options. Where the text leaves them too little, its beginning scrolls away.
   useEffect(() => {
     const text = reading.current;
     const asked = text?.querySelector('.question');
     if (!id || !isAsking || !text || !asked) return;
-    text.parentElement?.style.setProperty('--question', `${asked.clientHeight}px`);
-    text.scrollBy(0, Math.max(0, asked.getBoundingClientRect().bottom + 8 - text.getBoundingClientRect().bottom));
+    const show = () => {
+      text.parentElement?.style.setProperty('--question', `${asked.clientHeight}px`);
+      text.scrollBy(0, Math.max(0, asked.getBoundingClientRect().bottom + 4 - text.getBoundingClientRect().bottom));
+    };
+    show();
+    // An observer must not change the size that it reports.
+    const observer = new ResizeObserver(() => requestAnimationFrame(show));
+    observer.observe(text);
+    return () => observer.disconnect();
   }, [id, isAsking]);
-  const task = useRef<HTMLDivElement>(null);
   const hasVerdict = verdicts.length > 0;
   // On a phone, many goals would hide the verdict below them.
   useEffect(() => {
