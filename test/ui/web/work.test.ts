@@ -32,3 +32,8 @@ test('an exercise says why its scene is empty, until it is solved', () => {
   expect(JSON.stringify(figure(false))).toContain('The scene is hidden');
   expect(figure(true)).toEqual([]);
 });
+
+test('where the cluster is not as a step expects, the main button names only what it does', () => {
+  const { buttons } = workOf({ ...modelOf({ difference: 'It differs.' }), step: 'different' }, 'lesson');
+  expect(buttons.at(-1)).toMatchObject({ label: 'Get the expected cluster', action: { kind: 'enter' } });
+});

@@ -137,7 +137,7 @@ function mainButton(model: PageModel): Button[] {
   const keepsTry = project !== undefined && model.terminal?.isBusy === true;
   if (next?.kind === 'wayOut' && !keepsTry)
     return main(`${next.label} (${shownAs(next.key)})`, { kind: 'key', name: next.key });
-  if (isCommandInPrompt(model) || ((state.isSlowly || model.terminal?.choices) && model.terminal?.editor.line))
+  if (isCommandInPrompt(model) || isComposing(model) || (state.isSlowly && model.terminal?.editor.line))
     return main(words.run, { kind: 'key', name: 'enter' });
   if (state.isSlowly && next?.kind === 'enter') return main(next.label, { kind: 'enter' });
   if (next?.kind === 'command') return main(`${words.run}: ${next.line}`, { kind: 'line', line: next.line });
@@ -147,9 +147,15 @@ function mainButton(model: PageModel): Button[] {
   // A follower who taps “Next step” after a vote would leave the speaker.
   if ((step === 'read' || step === 'solved') && model.follower?.isFollowing()) return [];
   if (next?.kind !== 'enter') return [];
+  // The terminal's label also names the other choice, which is to play on.
+  if (step === 'different') return main(words.expectedCluster, { kind: 'enter' });
   // The terminal's label for an answered question names the keys that change the answer.
   const isAnswered = step === 'read' && model.lesson?.question?.isOpen === true;
   return main(isAnswered ? text.prompt.step.read : next.label, { kind: 'enter' });
+}
+
+function isComposing({ terminal }: PageModel): boolean {
+  return terminal?.choices !== undefined && terminal.editor.line !== '';
 }
 
 function otherButtons(model: PageModel): Button[] {
@@ -162,6 +168,8 @@ function otherButtons(model: PageModel): Button[] {
   if (model.textPage) return [];
   if (!lesson) return words('faults', 'slowly', 'undo');
   const { hasMore, isSolved, needsHelp = !isSolved } = lesson;
+  // A phone has room for one row of buttons.
+  if (isComposing(model)) return words(needsHelp && 'hint');
   if (policy.isAfterExam) return reviewButtons(model);
   if (policy.canSkip) return exerciseButtons(lesson, model);
   const declining = decliningWordOf(model);

@@ -30,7 +30,7 @@ export const Output = memo(function Output({
   // An audience reads a long output from its beginning, and so does a learner with a long hint.
   useLayoutEffect(() => {
     const last = pane.current?.querySelector('.printed:last-child');
-    const isFromStart = isForRoom || blocks.at(-1)?.text === '';
+    const isFromStart = isForRoom || (blocks.at(-1)?.note && blocks.at(-1)?.text === '');
     if (pane.current && last && isFromStart)
       pane.current.scrollTo(0, Math.min(0, pane.current.clientHeight - last.clientHeight - 20));
   }, [blocks, isForRoom]);

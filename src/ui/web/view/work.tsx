@@ -98,7 +98,8 @@ const Step = memo(function Step({
     const asked = text?.querySelector('.question');
     if (!id || !isAsking || !text || !asked) return;
     const show = () => {
-      text.parentElement?.style.setProperty('--question', `${asked.clientHeight}px`);
+      const height = asked.clientHeight + (task.current?.scrollHeight ?? 0);
+      text.parentElement?.style.setProperty('--question', `${height}px`);
       text.scrollBy(0, Math.max(0, asked.getBoundingClientRect().bottom + 4 - text.getBoundingClientRect().bottom));
     };
     show();
