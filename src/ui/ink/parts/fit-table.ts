@@ -1,6 +1,6 @@
-/** Narrows the tables of the shell's output by leaving out whole columns. A row always keeps its name, its status and what a flag has asked for. */
+/** Narrows the tables of the shell's output by leaving out whole columns, and by shortening a wide one. A row always keeps its name, its status and what a flag has asked for. */
 
-import { cells, columnsOf, toWidth, withoutColours } from '../../tutor/line.ts';
+import { cells, clip, columnsOf, toWidth, withoutColours } from '../../tutor/line.ts';
 import { askedColumns } from '../../tutor/shell/asked-columns.ts';
 import { isSentence } from '../../tutor/shell/tables.ts';
 
@@ -22,9 +22,14 @@ export interface FittedTable {
 interface Ranking {
   readonly essential: readonly number[];
   readonly others: readonly number[];
+  /** Those of the others that are neither minor nor empty. */
+  readonly useful: readonly number[];
 }
 
 const gap = 2;
+/** A column of more cells is wide. It stays if it can have `narrowestCut` of them. */
+const widestNarrow = 24;
+const narrowestCut = 16;
 /** Of the columns that continue a row in a further line. */
 const tierIndent = '    ';
 const tabWidth = 8;
@@ -84,18 +89,36 @@ export function fitTable(
   const end = ranking.essential.at(-1) ?? 0;
   const usualNeeds = needs.with(end, Math.min(needs[end] ?? 0, sizes[end]?.[Math.floor(all.length / 2)] ?? 0));
   const isTiered = asked.length > 0 && tiersOf(ranking.essential, usualNeeds, room).length > 1;
-  const tiers = isTiered ? filledTiers(ranking, needs, room) : [keptColumns(ranking, needs, room)];
+  const cut = isTiered ? undefined : withWideColumn(ranking, needs, room);
+  const tiers = isTiered ? filledTiers(ranking, needs, room) : [cut?.kept ?? keptColumns(ranking, needs, room)];
+  // At the end of a row the wide column is wrapped, like any long line.
+  const cellOf = (text: string, column: number) =>
+    column === cut?.column && column !== cut.kept.at(-1)
+      ? toWidth(clip(text, cut.width - gap), cut.width)
+      : toWidth(text, widths[column] ?? 0);
   const lineOf = (row: Cells) =>
     tiers
       .map((tier) =>
         tier
-          .map((column) => toWidth(row[column] ?? '', widths[column] ?? 0))
+          .map((column) => cellOf(row[column] ?? '', column))
           .join('')
           .trimEnd(),
       )
       .filter((text) => text !== '')
       .join(`\n${indent}${tierIndent}`);
   return { lines: all.map((row) => indent + lineOf(row)), hiddenColumns: names.length - tiers.flat().length };
+}
+
+/** A useful column that is too wide goes before the minor ones, in the room that is left. @returns undefined if there is none, or too little room */
+function withWideColumn(ranking: Ranking, needs: readonly number[], room: number) {
+  const whole = keptColumns({ ...ranking, others: ranking.useful }, needs, room);
+  const width = whole.reduce((free, each) => free - (needs[each] ?? 0), room);
+  const column = ranking.useful.find((each) => !whole.includes(each) && (needs[each] ?? 0) > widestNarrow);
+  if (column === undefined) return undefined;
+  const kept = [...whole, column].sort((a, b) => a - b);
+  // Names alone say nothing.
+  const isOnlyValue = kept.length === 2 && kept[1] === column;
+  return width >= narrowestCut || isOnlyValue ? { column, width, kept } : undefined;
 }
 
 /** Breaks every row between the same columns, so that each cell stays below its name. @returns the columns of each line */
@@ -183,7 +206,8 @@ function rankColumns(names: Cells, rows: readonly Cells[], asked: readonly numbe
     .sort((a, b) => a.rank - b.rank);
   const columns = ranked.map(({ column }) => column);
   const count = ranked.filter(({ rank }) => rank === essentialRank).length;
-  return { essential: columns.slice(0, count), others: columns.slice(count) };
+  const useful = ranked.flatMap(({ column, rank }) => (rank > essentialRank && rank <= ranks.length ? column : []));
+  return { essential: columns.slice(0, count), others: columns.slice(count), useful };
 }
 
 function rankOfColumn(name: string, values: readonly string[]): number {

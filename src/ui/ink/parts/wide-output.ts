@@ -1,4 +1,4 @@
-/** Handles output wider than the pane: a table loses whole columns, because wrapped rows are hard to read; a sentence is wrapped. */
+/** Handles output wider than the pane: a table loses whole columns or the end of a wide one, because wrapped rows are hard to read; a sentence is wrapped. */
 import { cells, clip, splitAt, withoutColours } from '../../tutor/line.ts';
 import { isFramedRow, isTableRow, startOfSentence } from '../../tutor/shell/tables.ts';
 import {

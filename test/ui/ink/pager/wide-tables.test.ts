@@ -162,3 +162,29 @@ test('a table with a frame keeps the frame', () => {
     hiddenColumns: 2,
   });
 });
+
+test('a wide last column is wrapped, so kubectl auth whoami shows the user at every width', () => {
+  const identity = [
+    'ATTRIBUTE                                           VALUE',
+    'Username                                            kubernetes-admin',
+    'Groups                                              [kubeadm:cluster-admins system:authenticated]',
+    `Extra: authentication.kubernetes.io/credential-id   [X509SHA256=${'3f'.repeat(32)}]`,
+  ];
+  expect(shown(identity, 78).rows[1]).toMatch(/^Username +kubernetes-admin$/);
+  for (let width = 38; width < 140; width += 5) {
+    const { hiddenColumns, rows } = shown(identity, width);
+    expect(rows.join('').replaceAll(' ', '')).toBe(identity.join('').replaceAll(' ', ''));
+    expect([hiddenColumns, rows.filter(({ length }) => length > width)]).toEqual([0, []]);
+  }
+});
+
+test('a wide column in the middle is shortened, and the age goes for it', () => {
+  const ingresses = [
+    'NAME   CLASS   HOSTS                                                    PORTS   AGE',
+    'shop   nginx   shop.example.com,www.shop.example.com,api.shop.example   80      3m',
+  ];
+  expect(shown(ingresses, 50)).toEqual({
+    rows: ['NAME  CLASS  HOSTS                           PORTS', 'shop  nginx  shop.example.com,www.shop.exa…  80'],
+    hiddenColumns: 1,
+  });
+});

@@ -144,6 +144,12 @@ describe('the components', () => {
     ]);
   });
 
+  test('ToDo leaves out a finding that does not fit on the rule, instead of cutting it', async () => {
+    const goals = [goal('The site answers every visitor.', 'Service web selects no pods at all.')];
+    const rows = mount(<ToDo height={2} shape="stacked" />, await open({ goals, commands: ['ls'] }, 50));
+    expect(rows()[0]).toMatch(/^── ○ The site answers every visitor ─+$/);
+  });
+
   test('ToDo keeps the goal in view while a command is on offer, and shows a message on its rule', async () => {
     const app = await open({ commands: ['ls'] }, 44);
     const rows = mount(<ToDo height={2} shape="stacked" />, app);
