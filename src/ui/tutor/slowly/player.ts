@@ -63,6 +63,8 @@ interface Play {
   state: 'closed' | 'playing' | 'resting';
   /** It has ended or was skipped before, so the user knows the outcome. */
   isRepeated: boolean;
+  /** A step's film was skipped, and the cluster has yet to reach its last hop. */
+  isBehind?: boolean;
   /** The headline that the live picture had when the rest began. */
   atRest?: { readonly headline: string | undefined } | undefined;
 }
@@ -180,6 +182,7 @@ export class SlowlyPlayer {
   skip(): boolean {
     const play = this.#play;
     if (!play || play.state === 'closed') return false;
+    play.isBehind ||= play.state === 'playing' && movesClock(play.request) && !play.isRepeated;
     this.#enter(play, 'closed');
     return true;
   }
@@ -220,6 +223,7 @@ export class SlowlyPlayer {
     // A film has its words in one language.
     if (replay?.kind === 'film' && replay.language !== play.request.language()) this.stop();
     else if (play.state === 'playing') this.#playOn(play, elapsedMs, endMs);
+    else if (play.isBehind) this.#catchUp(play, endMs);
     else if (play.state === 'resting' && this.#hasNews(play)) this.#enter(play, 'closed');
   }
 
@@ -243,10 +247,19 @@ export class SlowlyPlayer {
     if (playback.travel(endMs)) this.revision++;
     if (playback.index > play.farthest) {
       this.#expected = undefined;
-      if (request.isOfStep && !request.leavesClock) this.#source.skipTo(timeOfHop(play));
+      if (movesClock(request)) this.#source.skipTo(timeOfHop(play));
       request.onBeat?.(playback.replay, ++play.farthest);
     }
     if (playback.isOver) this.#end(play);
+  }
+
+  /** The cluster, and so the goals, get where the whole film would have brought them. */
+  #catchUp(play: Play, endMs: number): void {
+    const { done, value } = play.playback ? { done: true, value: play.playback.replay } : oneSlice(play.search, endMs);
+    if (!done) return;
+    play.isBehind = false;
+    const last = value?.beats.at(-1);
+    if (last) this.#source.skipTo(last.atUs);
   }
 
   #search(play: Play, endMs: number): Playback | undefined {
@@ -287,6 +300,10 @@ export class SlowlyPlayer {
     play.atRest ??= { headline };
     return play.atRest.headline !== headline;
   }
+}
+
+function movesClock({ isOfStep, leavesClock }: ReplayRequest): boolean {
+  return isOfStep === true && !leavesClock;
 }
 
 function timeOfHop({ playback }: Play): number {

@@ -190,3 +190,16 @@ test('a learner who skips the replay gets the reply at once', async () => {
   app.press('esc');
   expect(app.screen()).toContain('give no rank');
 });
+
+test.each([
+  ['before its first hop', 0],
+  ['at its first hop', 200],
+])('a replay that is skipped %s brings the cluster to its last hop', async (_, watchedMs) => {
+  await open();
+  for (const line of ['next', 'next', 'ssh node-1 systemctl stop kubelet']) await app.run(line);
+  const atUs = nowUs();
+  pass(watchedMs);
+  press('esc');
+  expect(app.screen()).not.toMatch(counter);
+  expect(nowUs() - atUs).toBeGreaterThan(40_000_000);
+});
