@@ -78,7 +78,6 @@ solutions: [["kubectl get pods"]]
       ),
       'x/lesson.yaml:9: steps[1].ask.observeat: unknown field, did you mean observeAt?',
       'x/lesson.yaml:12: goals.reachable.podReady: unknown field, did you mean podsReady?',
-      expect.stringMatching(/^x\/lesson\.yaml:12: goals\.reachable: needs exactly one of podsReady,/),
       "x/lesson.yaml:10: steps[2].goals: there is no goal 'reachabel', did you mean reachable?",
     ]);
   });

@@ -16,6 +16,7 @@ import {
 import { MODES, TRACKS } from '../lesson.ts';
 import { breaksField, fixShape, settleField, solutionsField } from '../task/fields.ts';
 import { marksField } from '../task/mark.ts';
+import { explained } from './clear-complaints.ts';
 import { clock } from './fault-shapes.ts';
 import { awaited, conditions, forbidden, goal, hint, premise, weakFix } from './predicate-shapes.ts';
 import { projectShape, stageShape } from './project-shapes.ts';
@@ -127,7 +128,7 @@ export const lessonShape = fields('A lesson', {
       ask: optional(question),
       premise: oneOrMore(
         'What its text assumes, before its own commands and its task. If that is false, Enter gives the expected cluster',
-        text('A premise or a goal'),
+        explained(text('A premise or a goal'), 'the name of an entry of premises or goals; write the condition there'),
       ),
       holdClock: optional(flag('The clock stands while the learner reads, because the step is about a timer', false)),
       goals: list('Goals that this step is about', text('A goal')),
@@ -162,7 +163,15 @@ export const lessonShape = fields('A lesson', {
     1,
   ),
   goals: named('What must be true in the end. The text of each is under the heading ## goal <name>', goal),
-  premises: optional(named('What steps assume. The text of each is under the heading ## premise <name>', premise)),
+  premises: optional(
+    explained(
+      named(
+        'What steps assume. The text of each is under the heading ## premise <name>',
+        explained(premise, 'a condition, such as { nodesReady: 3 }'),
+      ),
+      'a map from names to conditions, such as all-up: { nodesReady: 3 }',
+    ),
+  ),
   forbid: list('Short cuts that do not count', forbidden),
   shortCuts: rulingsShape(),
   hints: list('Hints, from general to specific', hint),

@@ -1,5 +1,6 @@
 /** Parses `lesson.yaml`, or returns complaints that say what is wrong, where, and how to fix it. */
 
+import { isRecord } from '../../sim/lib/is-record.ts';
 import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import { readYaml, type SchemaError, type YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import type { Question, WrittenLesson } from '../lesson.ts';
@@ -7,6 +8,7 @@ import type { Project } from '../projects/project.ts';
 import type { Goal, WeakCondition } from '../task/goal.ts';
 import type { Mark } from '../task/mark.ts';
 import { hasGoals } from '../tasks.ts';
+import { clearComplaints } from './clear-complaints.ts';
 import { lessonShape } from './lesson-schema.ts';
 import type { StageData } from './project-shapes.ts';
 
@@ -25,8 +27,14 @@ export type ProjectData = Omit<Project, 'stages' | 'sources'> & {
 };
 
 export function readLessonYaml(file: string, text: string, complaints: SchemaError[]): LessonData | undefined {
-  const root = readYaml(file, text, complaints);
-  if (root === undefined) return undefined;
+  const found: SchemaError[] = [];
+  const root = readYaml(file, text, found);
+  const data = root && readLesson(root);
+  complaints.push(...clearComplaints(found));
+  return data;
+}
+
+function readLesson(root: YamlPosition): LessonData {
   const { world, goals: namedGoals, forbid, steps, project, ...read } = lessonShape.read(root);
   const stages = steps.flatMap(({ id, stage }) => (stage ? [{ id, ...stage }] : []));
   if (project && stages.length === 0) root.at('project').complain('needs a step with a stage');
@@ -101,6 +109,8 @@ function checkMarks(root: YamlPosition, { marks, steps }: LessonData, goals: rea
 
 /** A step names premises and goals alike, so their names must differ. */
 function checkPremises(root: YamlPosition, { premises = {}, steps }: LessonData, goals: readonly string[]): void {
+  // Premises of the wrong type have their complaint, and no names.
+  if (root.at('premises').value !== undefined && !isRecord(root.at('premises').value)) return;
   const names = Object.keys(premises);
   for (const name of names)
     if (goals.includes(name)) root.at('premises').at(name).complain('is also the name of a goal; choose another name');

@@ -1,5 +1,7 @@
 /** Schemas for predicates: goals, conditional hints, forbidden shortcuts. */
 
+import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
+import { findKind } from '../../sim/k8s/api/kinds.ts';
 import {
   fields,
   flag,
@@ -26,6 +28,7 @@ import {
   type WeakCondition,
   type WeakFix,
 } from '../task/goal.ts';
+import { explained } from './clear-complaints.ts';
 
 const access = {
   as: text('The user: system:serviceaccount:shop:robot'),
@@ -286,14 +289,29 @@ const requestShapes = {
     text('This command succeeds on the laptop, in a copy of the cluster: kubectl exec web -- test -f /data/a'),
   ),
   experiment: optional(
-    fields('Once all pods of a workload are Ready, this script succeeds in a copy of the cluster', {
-      on: text('The workload: deployment/web'),
-      run: text('It may take ten minutes, and use $POD, hang and restarts_within SECONDS'),
-    }),
+    explained(
+      fields('Once all pods of a workload are Ready, this script succeeds in a copy of the cluster', {
+        on: mapped(text('The workload: deployment/web'), checkWorkload),
+        run: explained(
+          text('It may take ten minutes, and use $POD, hang and restarts_within SECONDS'),
+          'one script; for several lines, write run: |',
+        ),
+      }),
+      'a map with on and run, such as { on: deployment/web, run: hang; restarts_within 60 }',
+    ),
   ),
   apiWritable: optional(flag('A write through the API server succeeds', true)),
   answers: optional(text('The API server answers a GET request for this path: /api/v1/nodes/node-1/proxy/healthz')),
 };
+
+/** An experiment on something without pods would wait for ever. */
+function checkWorkload(target: string, place: YamlPosition): string {
+  const { kind, name } = partsOfTarget(target);
+  const hasPods = /^(Deployment|StatefulSet|DaemonSet|ReplicaSet|Job|Pod)$/.test(findKind(kind)?.kind ?? '');
+  if (target !== '' && !(hasPods && name))
+    place.complain('must name a workload, such as deployment/web or statefulset/shop/db');
+  return target;
+}
 
 /** Collects the predicates from the parsed fields. */
 function predicatesOf(read: Partial<ReadAll<typeof passiveShapes & typeof requestShapes>>): Predicate[] {
@@ -421,7 +439,12 @@ const situation = {
     ),
   ),
   notRun: optional(text('The learner has not yet run a command with this text')),
-  failed: optional(text('A command with this text has ended with an error and changed nothing')),
+  failed: optional(
+    explained(
+      text('A command with this text has ended with an error and changed nothing'),
+      'a part of one command, such as kubectl apply',
+    ),
+  ),
   goal: optional(text('This goal is met')),
   ...passiveShapes,
   met: flag('With false, the goal or the condition on the cluster must not hold', true),
