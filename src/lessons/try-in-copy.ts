@@ -8,7 +8,7 @@ import { enter, type Prepared } from './start/prepare.ts';
 import { letPass } from './start/unseen.ts';
 import type { Goal } from './task/goal.ts';
 import { withinLimit } from './time-limit.ts';
-import type { Typed } from './verify/proving.ts';
+import type { Typed } from './type-line.ts';
 
 export interface Tried {
   /** The status and the output of each line. A line that does not end is interrupted, as with Ctrl-C. */

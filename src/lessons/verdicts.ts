@@ -6,6 +6,7 @@
 
 import type { Lesson, Question } from './lesson.ts';
 import type { LessonPlay } from './lesson-play.ts';
+import { standingAt } from './premises/standing.ts';
 import { unsolved } from './run-state.ts';
 import { hasGoals } from './tasks.ts';
 import { commandsIn } from './texts/commands-in.ts';
@@ -66,8 +67,8 @@ function whyUnmarked(run: LessonPlay, askedAt: number): Verdict['unmarked'] {
   return isPassed ? 'untried' : undefined;
 }
 
-function hasDiffered({ lesson, state }: LessonPlay, index: number): boolean {
-  return state.standings?.[lesson.steps[index]?.id ?? '']?.difference !== undefined;
+function hasDiffered(run: LessonPlay, index: number): boolean {
+  return standingAt(run, index).difference !== undefined;
 }
 
 /** False for a hypothesis, and for a question for thought, which the last step answers in words. */

@@ -7,7 +7,7 @@ import { differenceOf, PremiseWatch } from '../../src/lessons/premises/premise-w
 import { createRun } from '../../src/lessons/run.ts';
 import { AT_START, type SavedRun } from '../../src/lessons/run-state.ts';
 import { enter, prepare } from '../../src/lessons/start/prepare.ts';
-import { typeLine } from '../../src/lessons/verify/proving.ts';
+import { typeLine } from '../../src/lessons/type-line.ts';
 import { lessons } from './all-lessons.ts';
 
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;

@@ -10,6 +10,7 @@ import { realLessonOf } from '../../src/lessons/real/real-lesson.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
+import * as typing from '../../src/lessons/type-line.ts';
 import * as proving from '../../src/lessons/verify/proving.ts';
 import { verifyLesson } from '../../src/lessons/verify/verify.ts';
 import type { SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
@@ -98,14 +99,15 @@ test('verify proves each task after the earlier steps', async () => {
 });
 
 test('verify plays the steps once, for the tasks, the commands and the questions', async () => {
-  const lines = vi.spyOn(proving, 'typeLine');
+  const lines = vi.spyOn(typing, 'typeLine');
+  const scripts = vi.spyOn(proving, 'typeLines');
   const { checks } = await verifyLesson(sequence, 1);
   expect(checks.map(({ name }) => name)).toEqual(
     expect.arrayContaining(['command in the text runs', 'how guess went can be seen']),
   );
-  // The proofs of the tasks call `typeLines`; this counts what the checks of the texts type besides.
-  expect(lines).not.toHaveBeenCalled();
-  lines.mockRestore();
+  // The proofs of the tasks call `typeLines`, and the checks of the texts type nothing besides.
+  expect(lines).toHaveBeenCalledTimes(scripts.mock.calls.flatMap(([, script]) => script).length);
+  for (const spy of [lines, scripts]) spy.mockRestore();
 });
 
 test('verify plays the steps again for a language with other commands', async () => {

@@ -1,9 +1,8 @@
 /** Notices when the learner's cluster differs from the one that the open step expects, and records that in the run. */
-import { isCacheWrite, isChange } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import { textCommandsAt } from '../demonstration.ts';
 import type { LessonPlay } from '../lesson-play.ts';
-import { watchRewinds } from '../rewinds.ts';
+import { isUndoable, watchRewinds } from '../rewinds.ts';
 import { unsolved } from '../run-state.ts';
 import { hasGoals, taskFor } from '../tasks.ts';
 import { commandsEqualTo } from '../texts/same-command.ts';
@@ -16,7 +15,7 @@ import {
   premisesAt,
   settlePremises,
 } from './check-premises.ts';
-import type { Difference, Standing } from './standing.ts';
+import { type Difference, type Standing, standingAt } from './standing.ts';
 
 /** A premise that sends requests costs a copy of the cluster, and so does a look at whether a false one comes true. */
 const CHEAP_CHECK_EVERY_US = SECOND;
@@ -69,9 +68,10 @@ export class PremiseWatch {
   get holdsClock(): boolean {
     const { lesson, state } = this.#run;
     const { index, isSettling } = this.#currentVisit();
-    const step = lesson.steps[this.#isOpen(index) ? index : state.farthest];
+    const at = this.#isOpen(index) ? index : state.farthest;
+    const step = lesson.steps[at];
     if (!step?.holdClock || isSettling) return false;
-    const { difference, isBegun } = state.standings?.[step.id] ?? {};
+    const { difference, isBegun } = standingAt(this.#run, at);
     if (difference) return false;
     const open = unsolved(step.goals, state);
     // A repair needs time to take effect, and goals need time to count.
@@ -183,7 +183,7 @@ export class PremiseWatch {
   }
 
   #hasChangeSince(inputs: number): boolean {
-    return this.#run.prepared.world.inputsSince(inputs).some(({ input }) => isChange(input) && !isCacheWrite(input));
+    return this.#run.prepared.world.inputsSince(inputs).some(isUndoable);
   }
 
   #isOpen(index: number): boolean {
@@ -192,21 +192,17 @@ export class PremiseWatch {
   }
 
   #standing(): Standing {
-    return this.#run.state.standings?.[this.#stepId()] ?? {};
+    return standingAt(this.#run, this.#visit.index);
   }
 
   #note(standing: Standing): void {
-    this.#run.noteStanding(this.#stepId(), standing);
-  }
-
-  #stepId(): string {
-    return this.#run.lesson.steps[this.#visit.index]?.id ?? '';
+    this.#run.noteStanding(this.#run.lesson.steps[this.#visit.index]?.id ?? '', standing);
   }
 }
 
 /** @returns how the cluster differs from what a step expects, unless the learner has done the step's work anyway and the difference ends with it */
-export function differenceOf({ lesson, state }: LessonPlay, index = state.stepIndex): Difference | undefined {
-  const { difference, isBegun } = state.standings?.[lesson.steps[index]?.id ?? ''] ?? {};
-  const lasts = difference?.kind === 'premise' && lastingPremisesAt(lesson, index).includes(difference.name);
+export function differenceOf(run: LessonPlay, index = run.state.stepIndex): Difference | undefined {
+  const { difference, isBegun } = standingAt(run, index);
+  const lasts = difference?.kind === 'premise' && lastingPremisesAt(run.lesson, index).includes(difference.name);
   return isBegun && !lasts ? undefined : difference;
 }

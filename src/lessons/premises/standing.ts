@@ -14,3 +14,13 @@ export interface Standing {
 
 /** By the id of the step. */
 export type Standings = Readonly<Record<string, Standing>>;
+
+interface RunWithStandings {
+  readonly lesson: { readonly steps: readonly { readonly id: string }[] };
+  readonly state: { readonly standings?: Standings | undefined };
+}
+
+/** @param index  of a step */
+export function standingAt({ lesson, state }: RunWithStandings, index: number): Standing {
+  return state.standings?.[lesson.steps[index]?.id ?? ''] ?? {};
+}

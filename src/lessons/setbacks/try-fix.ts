@@ -8,7 +8,7 @@ import { letPass } from '../start/unseen.ts';
 import type { Fix, Work } from '../task/task.ts';
 import { isSlowly } from '../texts/slowly.ts';
 import { typeInCopy } from '../try-in-copy.ts';
-import type { Typed } from '../verify/proving.ts';
+import type { Typed } from '../type-line.ts';
 
 export interface OpenTask extends Work {
   /** The lines that bring a new shell to where the solutions begin. */

@@ -8,7 +8,8 @@ import type { Prepared } from '../start/prepare.ts';
 import { assignmentAt, standaloneTask, stepsBetween, taskFor } from '../tasks.ts';
 import { commandsIn } from '../texts/commands-in.ts';
 import { isSlowly } from '../texts/slowly.ts';
-import { type CheckResult, result, type Typed, typeLine } from './proving.ts';
+import { type Typed, typeLine } from '../type-line.ts';
+import { type CheckResult, result } from './proving.ts';
 import { type Play, type Typist, typistsFor, WAIT } from './typist.ts';
 
 /**

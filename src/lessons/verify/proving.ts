@@ -1,13 +1,11 @@
 /** The results of all proofs, and the ways in which proofs type commands. */
 import { InputError } from '../../platform/input-error.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
-import { SECOND } from '../../sim/lib/units.ts';
-import { readingSeconds } from '../demonstration.ts';
 import type { LessonLanguage } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { Fix } from '../task/task.ts';
-import { isSlowly } from '../texts/slowly.ts';
 import { withinLimit } from '../time-limit.ts';
+import { MAX_COMMAND_SECONDS, type Typed, typeLine } from '../type-line.ts';
 
 export interface CheckResult {
   readonly name: string;
@@ -22,21 +20,12 @@ export interface Check extends CheckResult {
   readonly seed: number;
 }
 
-/** A typed line with its result. */
-export interface Typed {
-  readonly line: string;
-  readonly exitCode: number;
-  readonly output: string;
-}
-
 /** How many seeds to test, or a list of them. */
 export type Seeds = number | readonly number[];
 
 /** How long to wait after a wrong fix, or none. */
 export const WATCH_SECONDS = 120;
-/** A command that still runs after this time is interrupted, as with Ctrl-C. */
-const MAX_COMMAND_SECONDS = 3_600;
-/** The same for a whole script. */
+/** A script that still runs after this time is interrupted, as with Ctrl-C. */
 const MAX_SCRIPT_SECONDS = 1_800;
 
 export function seedList(seeds: Seeds, first: number): readonly number[] {
@@ -108,20 +97,4 @@ export function typeScript({ gateway, shell }: Prepared, script: Fix, write = (_
 
 function errorOf(line: string, output: string, exitCode: number): string {
   return `${line}: ${output.trim().split('\n')[0] ?? ''} (exit ${exitCode})`;
-}
-
-/** Runs a command in the learner's shell, which keeps variables and the current directory. */
-export async function typeLine(
-  { gateway, shell, world }: Prepared,
-  line: string,
-  pauseSeconds = readingSeconds,
-): Promise<Typed> {
-  if (isSlowly(line)) return { line, exitCode: 0, output: '' };
-  let output = '';
-  const write = (text: string) => {
-    output += text;
-  };
-  const exitCode = await withinLimit(gateway, MAX_COMMAND_SECONDS, (signal) => shell.run(line, write, signal));
-  world.advance(pauseSeconds * SECOND);
-  return { line, exitCode, output };
 }

@@ -4,7 +4,7 @@
  */
 import { SECOND } from '../../sim/lib/units.ts';
 import type { Prepared } from '../start/prepare.ts';
-import { type Typed, typeLine } from './proving.ts';
+import { type Typed, typeLine } from '../type-line.ts';
 
 /** Types one line after the other, as in a copy of the lesson's start that nobody else uses. */
 export type Typist = (line: string) => Promise<Typed>;

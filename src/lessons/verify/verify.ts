@@ -8,6 +8,7 @@ import { restartRuling } from '../short-cuts/restart-watch.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { type Work, withClusterSeed } from '../task/task.ts';
 import { type LessonTask, lastTask, stepsBetween, tasksOf } from '../tasks.ts';
+import { typeLine } from '../type-line.ts';
 import type { Arrival } from './grader.ts';
 import { provePictures } from './prove-pictures.ts';
 import { proveProject } from './prove-project.ts';
@@ -22,7 +23,6 @@ import {
   runScripts,
   type Seeds,
   seedList,
-  typeLine,
   typeLines,
   withSeed,
 } from './proving.ts';

@@ -4,7 +4,7 @@ import { exerciseFiles, readExercise } from '../../../src/lessons/skills/exercis
 import { lessonOfExercise } from '../../../src/lessons/skills/steps.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
-import { typeLine } from '../../../src/lessons/verify/proving.ts';
+import { typeLine } from '../../../src/lessons/type-line.ts';
 
 /** Opens a built-in exercise without a screen. */
 export async function playExercise(id: string) {

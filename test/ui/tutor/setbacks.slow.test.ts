@@ -4,7 +4,7 @@ import { createRun } from '../../../src/lessons/run.ts';
 import { openCluster } from '../../../src/lessons/start/open-cluster.ts';
 import { lastTask, tasksOf } from '../../../src/lessons/tasks.ts';
 import { tryInCopy } from '../../../src/lessons/try-in-copy.ts';
-import { typeLine } from '../../../src/lessons/verify/proving.ts';
+import { typeLine } from '../../../src/lessons/type-line.ts';
 import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
 import { History } from '../../../src/ui/tutor/cluster/history.ts';
 import { viewOf } from '../../../src/ui/tutor/lessons/lesson-view.ts';

@@ -1,7 +1,8 @@
 /** Carries out one beat: types and runs its commands, and lets time pass. The simulated times are the same at any speed. */
-import { awaitedAt, awaitState, nothingAwaited } from '../../../lessons/awaited.ts';
-import { opensEditor, readingSeconds } from '../../../lessons/demonstration.ts';
+import { awaitedAt, nothingAwaited } from '../../../lessons/awaited.ts';
+import { opensEditor } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
+import { playLines } from '../../../lessons/play-step.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
@@ -32,24 +33,20 @@ const unseenLimitUs = 300 * SECOND;
  */
 export async function perform(workspace: Workspace, beat: Beat, take: Take, isSeen: boolean): Promise<boolean> {
   const { cluster, lesson } = workspace;
-  const lines = linesOf(beat);
-  for (const [index, line] of lines.entries()) {
-    if (index > 0) await pass(cluster, take, readingSeconds * SECOND, 2);
-    if (isSeen && beat.kind === 'command') await typeAndRun(workspace, line, take);
-    else await runUnseen(workspace, line, take, beat.kind === 'command');
-  }
   const state = 'awaits' in beat ? awaitedAt(lesson, beat.step) : nothingAwaited;
-  const isReached = await awaitState(
-    cluster.world,
-    state,
-    lines.length > 0 ? readingSeconds : 0,
-    (us, waited, holds) => {
+  const isCommand = beat.kind === 'command';
+  const isReached = await playLines(cluster.world, linesOf(beat), state, {
+    async type(line, pauseSeconds) {
+      await (isSeen && isCommand ? typeAndRun(workspace, line, take) : runUnseen(workspace, line, take, isCommand));
+      if (pauseSeconds > 0) await pass(cluster, take, pauseSeconds * SECOND, 2);
+    },
+    wait(us, waited, holds) {
       take.signal.throwIfAborted();
       take.enter(holds ? 'goals.met' : 'wait.began');
       // The first seconds pass as they would in a real cluster. A long wait gets faster.
       return pass(cluster, take, us, waited < 5 ? Number.POSITIVE_INFINITY : waited < 20 ? 4 : 1);
     },
-  );
+  });
   take.signal.throwIfAborted();
   return isReached;
 }

@@ -5,7 +5,7 @@ import type { LessonPlay } from '../../../../src/lessons/lesson-play.ts';
 import { createRun } from '../../../../src/lessons/run.ts';
 import type { SavedRun } from '../../../../src/lessons/run-state.ts';
 import { enter, prepare } from '../../../../src/lessons/start/prepare.ts';
-import { typeLine } from '../../../../src/lessons/verify/proving.ts';
+import { typeLine } from '../../../../src/lessons/type-line.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { focusOf } from '../../../../src/ui/tutor/lessons/lesson-frame.ts';
