@@ -7,7 +7,7 @@
 import { text } from '../../../lib/fields.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
-import { noteMutation } from '../gates.ts';
+import { beginCheck, noteMutation } from '../gates.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { kindOfChange } from '../request.ts';
 import { mutatingPlugins } from './admission-mutating.ts';
@@ -53,6 +53,8 @@ export function runValidatingPlugins(admission: Admission, object: KubeObject | 
   for (const name of enabledPlugins(admission)) {
     const refused = validatingPlugins.get(name)?.(admission, object);
     if (refused === undefined) continue;
+    // The real plugins of both phases refuse a deletion in the first, which deletions skip here.
+    if (admission.operation === 'DELETE' && mutatingPlugins.has(name)) beginCheck(admission.request, 'mutation');
     admission.request.refusedBy = { kind: 'plugin', name };
     return refused;
   }

@@ -75,10 +75,7 @@ export function proposeDelete(server: Server, request: ApiRequest, kind: Kind): 
   if (old === undefined) return refuseAt(request, 'storage', notFound(resource, attributes.name));
   if (kind.plural === 'priorityclasses' && /^system-(cluster|node)-critical$/.test(attributes.name)) {
     const detail = 'this is a system priority class and cannot be deleted';
-    return refuseAt(request, 'mutation', forbidden(resource, attributes.name, detail), {
-      kind: 'plugin',
-      name: 'NamespaceLifecycle',
-    });
+    return refuseAt(request, 'storage', forbidden(resource, attributes.name, detail));
   }
   const broken = preconditionConflict(kind, old, options);
   if (broken !== undefined) return refuseAt(request, 'storage', broken);
