@@ -55,7 +55,7 @@ async function playLesson({ caption, show, sees, type, enter, skipReplay }, capt
   await enter();
 
   caption(captions.cut);
-  await sees('┃ ● cp-3');
+  await sees('◆ cp-3');
   show(2.5);
   await type('fault inject power cp-3');
   show(1.2);
@@ -70,7 +70,7 @@ async function playLesson({ caption, show, sees, type, enter, skipReplay }, capt
   caption(captions.result);
   // This rule follows the words “Goal met”, and is longer than any arrow.
   await sees('━'.repeat(40));
-  await sees('▸┃ ● cp-1');
+  await sees('◆ cp-1');
   show(5, { isStill: true });
 }
 

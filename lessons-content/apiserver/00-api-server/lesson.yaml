@@ -32,7 +32,7 @@ world:
         kubectl config set-credentials robot --token=$(kubectl create token robot --duration=720h)
         kubectl config set-credentials stranger --token=made-up
         kubectl get deployment web -o yaml | sed 's/nginx:1.27/nginx:1.29/' > copy.yaml
-picture: [close-up/api-server]
+picture: [close-up/api-server, deployment/web]
 requests: visitor
 premises:
   serving: { process: { process: cp-1/kube-apiserver }, and: [{ etcdHealthy: 1 }] }
@@ -61,7 +61,7 @@ steps:
     decoys: [["kubectl apply -f copy.yaml"], ["grep -v ' resourceVersion:' copy.yaml | kubectl replace -f -"]]
   - { id: webhook, premise: [serving, configured, guarding], slowly: true }
   - { id: no-answer, premise: [serving, configured], ask: { options: [unchecked, pending, refused], answer: refused, observeAt: harmless, shownBy: ["failed calling webhook"] } }
-  - { id: harmless, premise: [serving, website, configured, no-tea] }
+  - { id: harmless, picture: [close-up/api-server, deployment/guard/guard], premise: [serving, website, configured, no-tea] }
   - id: lab
     premise: [serving, configured, stopped]
     goals: [guarding, exempt]

@@ -31,18 +31,17 @@ steps:
   - { id: who-chooses, premise: first, ask: { options: [api-server, members, flags], answer: members, observeAt: elect } }
   - id: elect
     premise: first
-    picture: [chart/etcd]
     slowly: true
     goals: [elected]
     solution: ["fault inject power cp-3"]
     decoys: [["fault inject power cp-2"], ["fault inject power cp-1", "fault inject power cp-3"]]
   - id: what-works
     premise: one-off
-    picture: [close-up/etcd]
     ask: { options: [nothing, website, reads], answer: website, observeAt: second, shownBy: ["Error: context deadline exceeded", "Error: etcdserver: request timed out"] }
-  - { id: second, premise: one-off }
+  - { id: second, premise: one-off, picture: [chart/etcd] }
   - id: majority
     premise: alone
+    picture: [close-up/etcd]
     slowly: true
     goals: [writable, whole]
     solution: ["fault heal power cp-3; sleep 30", "fault heal power cp-2"]

@@ -26,7 +26,7 @@ world:
     - { at: 8s, clock: "13:50", run: "kubectl create deployment promo --image=nginx --replicas=3" }
     - { at: 40s, clock: "14:20", run: "ssh cp-1 'mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 40; mv /var/lib/etcd /root/broken; etcdutl snapshot restore /root/etcd.db --data-dir /var/lib/etcd; mv /root/etcd.yaml /etc/kubernetes/manifests; sleep 30; crictl stop $(crictl ps -q --name kube-apiserver); sleep 45'" }
     - { at: 41s, clock: "14:30", run: "kubectl scale deployment shop --replicas=5" }
-picture: [close-up/etcd]
+picture: [close-up/etcd, revisions]
 marks: { at: etcd, en: restore rewound revisions, es: la revisión retrocedió }
 changeLog:
   - { en: "13:50 Deployment promo created", es: "13:50 se crea el Deployment promo" }

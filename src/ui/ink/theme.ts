@@ -189,6 +189,7 @@ const asciiFor: Readonly<Record<string, string>> = {
   '┳': '+',
   '┻': '+',
   '╋': '+',
+  '╂': '+',
   '╌': '-',
   '┆': ':',
   '◂': '<',

@@ -61,16 +61,15 @@ export function informersOf({ memory }: Process): [string, Informer][] {
   return Object.entries(informers).filter((entry): entry is [string, Informer] => isInformer(entry[1]));
 }
 
-/** The processes of the first cluster whose watches wait for a later revision than this one, and the highest revision that they have seen. */
-export function clientsAheadOf(
-  state: KernelState,
-  revision: number,
-): { readonly count: number; readonly seen: number } {
-  const seen = [...state.processes.values()]
+/** The processes of the first cluster that watch the API, each with the highest revision that it has seen. */
+export function watchingClientsOf(state: KernelState): { readonly program: string; readonly seen: number }[] {
+  return [...state.processes.values()]
     .filter(({ exitCode, host }) => exitCode === undefined && state.hosts.get(host)?.cluster === undefined)
-    .map((process) => Math.max(...informersOf(process).map(([, { resourceVersion }]) => Number(resourceVersion))))
-    .filter((each) => each > revision);
-  return { count: seen.length, seen: Math.max(0, ...seen) };
+    .map((process) => ({
+      program: process.program,
+      seen: Math.max(0, ...informersOf(process).map(([, { resourceVersion }]) => Number(resourceVersion) || 0)),
+    }))
+    .filter(({ seen }) => seen > 0);
 }
 
 function isInformer(value: unknown): boolean {

@@ -6,8 +6,8 @@ import type { PaneSize } from '../parts/pane.ts';
 import type { TabLines } from '../parts/xray/tab-lines.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { drawController } from './controller.ts';
-import { drawEtcd } from './etcd.ts';
 import { apiServerInScene } from './in-scene/api-server.ts';
+import { etcdInScene } from './in-scene/etcd.ts';
 import { schedulerInScene } from './in-scene/scheduler.ts';
 import { drawKubelet } from './kubelet.ts';
 import { drawPacket } from './packet.ts';
@@ -43,7 +43,7 @@ function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
     case 'apiServer':
       return apiServerInScene(closeUp, room, theme);
     case 'etcd':
-      return drawEtcd(closeUp, room, theme);
+      return etcdInScene(closeUp, room, theme);
     case 'scheduler':
       // The X-ray draws the same table as a lesson, and has room for all its details.
       return schedulerInScene(closeUp, room, theme);

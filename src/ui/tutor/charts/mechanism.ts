@@ -1,8 +1,17 @@
+import { controlsOfEtcd } from '../close-ups/etcd/mechanism.ts';
+import type { PictureControl } from '../controls/control.ts';
+import { deletionOf, replicasOf } from '../controls/objects.ts';
+import { switchOf } from '../controls/switches.ts';
+import type { Subject } from '../scene/subject.ts';
+import { workloadNamed } from '../scene/workloads.ts';
 import type { Mechanism } from '../slowly/narrator.ts';
 import type { Chart } from './chart.ts';
 import { chartOf } from './chart-of.ts';
+import { chosenPods } from './chosen.ts';
 import { ChartNarrator } from './narrator.ts';
 import { sourceOf } from './sources.ts';
+
+const mostOfAKind = 3;
 
 /** @param name  from the entry `chart/NAME` */
 export function chartMechanism(name: string): Mechanism<Chart> {
@@ -15,5 +24,27 @@ export function chartMechanism(name: string): Mechanism<Chart> {
       const source = sourceOf(subject.world, name, subject.entries);
       return source ? new ChartNarrator(source, subject, change) : { after: () => [], patienceUs: () => 0 };
     },
+    controlsOf: (subject) => controlsOfChart(name, subject),
   };
+}
+
+/** A program's chart has the switches of its copies. The charts of pods and keys have the controls of what the entries name. */
+function controlsOfChart(name: string, subject: Subject): PictureControl[] {
+  if (name === 'etcd') return controlsOfEtcd(subject);
+  const { entries, language, world } = subject;
+  const source = sourceOf(world, name, entries);
+  if (!source) return [];
+  if (source.isInner) {
+    const workloads = entries.flatMap((entry) => workloadNamed(world, entry) ?? []).slice(0, mostOfAKind);
+    const pods = chosenPods(world, entries).slice(0, mostOfAKind);
+    return [
+      ...workloads.flatMap((workload) => replicasOf(workload, language)),
+      ...pods.flatMap((pod) => deletionOf(pod, language)),
+    ];
+  }
+  // The tokens are sorted by their last move, but a switch must keep its place.
+  const hosts = [...new Set(source.tokens().flatMap(({ host }) => host ?? []))].sort().slice(0, mostOfAKind);
+  return hosts.flatMap((host) =>
+    switchOf(world.kernel.state, `${host}/${name}`, language).map((control) => ({ ...control, name: host })),
+  );
 }

@@ -1,5 +1,4 @@
-/** Draws etcd's members in a ring, beside their logs and the newest entries. */
-import type { ReactNode } from 'react';
+/** Draws etcd's members as cards in a ring, with their logs, their election timers and their wires. */
 import {
   type Column,
   captionsOf,
@@ -7,168 +6,239 @@ import {
   marksOf,
   waitingColumn,
 } from '../../tutor/close-ups/etcd/columns.ts';
-import type { EntryState, EtcdCloseUp, Member, Wire } from '../../tutor/close-ups/etcd/data.ts';
-import { Sign, signs } from './shapes.tsx';
+import type { EntryState, EtcdCloseUp, Majority, Member, Revisions, Wire } from '../../tutor/close-ups/etcd/data.ts';
+import { ControlsAt } from '../view/picture-controls.tsx';
+import { Sign, signs, variables } from './shapes.tsx';
 
+/** From 0 to 1, across the centres of the outermost cards. */
 interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-const width = 320;
-const columnsShown = 6;
+/** The room for a card's committed entries, in cells. A run of entries is narrower than a cell. */
+const logRoom = { few: 4.3, many: 3.3, run: 0.6 };
 const entriesNamed = 5;
-const signalSigns = { sends: '→', gets: '←', misses: '✗' };
+const mostDigits = 4;
 
 export function Etcd(etcd: EtcdCloseUp) {
+  const { members, revisions, topic } = etcd;
+  if (members.length === 0) return null;
+  if (topic === 'revisions') return <History {...revisions} />;
   return (
-    etcd.members.length > 0 && (
-      <div className="cu-etcd">
-        <Ring {...etcd} />
-        <Logs {...etcd} />
+    <div className="cu-etcd">
+      <Ring {...etcd} />
+      <Entries {...etcd} />
+      <div className={members.length > 1 ? 'cu-raft-aside' : undefined}>
+        <History {...revisions} />
       </div>
-    )
+    </div>
   );
 }
 
-function Ring({ members, wires, majority, headline }: EtcdCloseUp) {
-  const count = members.length;
-  const radius = count > 3 ? 24 : 30;
-  const centre = { x: width / 2, y: count < 3 ? 45 : count === 3 ? 180 : 160 };
-  const reach = count === 1 ? 0 : count === 3 ? 112 : 96;
-  const places = members.map((_, at): Point => {
-    const angle = 2 * Math.PI * (at / count - (count === 2 ? 0.25 : 0));
-    return { x: centre.x + reach * Math.sin(angle), y: centre.y - reach * Math.cos(angle) };
-  });
-  // Only a triangle has no wires across its middle.
-  const meterY = count === 3 ? centre.y + 8 : centre.y + (count < 3 ? 95 : 180);
-  const height = count === 3 ? 304 : meterY + 26;
+function Ring(etcd: EtcdCloseUp) {
+  const { members, wires, majority, move, places } = etcd;
+  const points = pointsOf(members.length);
+  const ends = move ? [move.from, ...move.to].map(({ key }) => key) : [];
+  const served = ends.includes('client') ? points[members.findIndex(({ name }) => ends.includes(name))] : undefined;
+  const room = members.length > 3 ? logRoom.many : logRoom.few;
+  const columns = committedColumns(
+    etcd,
+    (tried) => tried.reduce((sum, { isRun }) => sum + (isRun ? logRoom.run : 1), 0) <= room,
+  );
+  const log = { columns, waiting: waitingColumn(etcd), named: captionsOf(etcd)[0]?.index };
   return (
-    <svg className="cu-ring" viewBox={`0 0 ${width} ${height}`} role="img" aria-label={headline.text}>
-      {wires.map((wire) => {
-        const [from, to] = [places[wire.from], places[wire.to]];
-        return (
-          from &&
-          to && <WireView key={`${wire.from} ${wire.to}`} state={wire.state} from={from} to={to} gap={radius + 5} />
-        );
-      })}
-      <g className={`cu-majority ${majority.health}`} transform={`translate(${centre.x} ${meterY})`}>
-        <text y={4}>{majority.text}</text>
-        <text y={21} className="cu-small">
-          {majority.rule}
+    <div
+      className={move ? 'cu-raft cu-raft-step' : 'cu-raft'}
+      data-members={members.length > 3 ? 'many' : members.length}
+    >
+      <div className="cu-raft-client" data-place="client">
+        <small>{places.client}</small>
+        <ControlsAt at="client" />
+      </div>
+      <div className="cu-raft-ring">
+        {served && <ClientWire to={served} />}
+        {wires.map((wire) => {
+          const [from, to] = [points[wire.from], points[wire.to]];
+          return from && to && <WireView key={`${wire.from} ${wire.to}`} wire={wire} from={from} to={to} />;
+        })}
+        {members.map((member, at) => (
+          <Card key={member.name} member={member} point={points[at] ?? { x: 0, y: 0 }} log={log} />
+        ))}
+      </div>
+      {members.length === 1 && (
+        <small className="cu-raft-disk" data-place="disk">
+          {places.disk}
+        </small>
+      )}
+      <Meter {...majority} />
+    </div>
+  );
+}
+
+/** The corners of a regular polygon, stretched to fill the room. */
+function pointsOf(count: number): Point[] {
+  if (count < 3) return Array.from({ length: count }, (_, at) => ({ x: count === 1 ? 0.5 : at, y: 1 }));
+  const corners = Array.from({ length: count }, (_, at) => (2 * Math.PI * at) / count);
+  const width = 2 * Math.max(...corners.map(Math.sin));
+  const height = 1 - Math.min(...corners.map(Math.cos));
+  return corners.map((angle) => ({ x: 0.5 - Math.sin(angle) / width, y: (1 - Math.cos(angle)) / height }));
+}
+
+function WireView({
+  wire: { beat, state },
+  from,
+  to,
+}: {
+  readonly wire: Wire;
+  readonly from: Point;
+  readonly to: Point;
+}) {
+  const percent = (share: number) => `${100 * share}%`;
+  const ends = variables({ '--x': from.x, '--y': from.y, '--to-x': to.x, '--to-y': to.y });
+  return (
+    <div className="cu-raft-wire" data-state={state} style={ends} aria-hidden="true">
+      <svg aria-hidden="true">
+        <line x1={percent(from.x)} y1={percent(from.y)} x2={percent(to.x)} y2={percent(to.y)} />
+      </svg>
+      {(state === 'cut' || state === 'dead') && <i data-sign="✗" />}
+      {beat !== undefined && <span key={beat} className="cu-raft-beat" />}
+    </div>
+  );
+}
+
+/** A client may talk to any member, so its wire is drawn only while it does. */
+function ClientWire({ to }: { readonly to: Point }) {
+  return (
+    <div className="cu-raft-wire" data-state="client" style={variables({ '--x': to.x, '--y': to.y })}>
+      <svg aria-hidden="true">
+        <line x2="100%" y2="100%" />
+      </svg>
+    </div>
+  );
+}
+
+interface Log {
+  readonly columns: readonly Column[];
+  readonly waiting: Column | undefined;
+  /** The index of the entry that the caption names. */
+  readonly named: number | undefined;
+}
+
+function Card({ member, point, log }: { readonly member: Member; readonly point: Point; readonly log: Log }) {
+  const { name, host, health, isLeader, isLit, remark, role, term, timer } = member;
+  const cell = (column: Column) => (
+    <Cell key={column.from} column={column} member={member} isNamed={column.from === log.named} />
+  );
+  return (
+    <div
+      className={`cu-raft-card ${health}${isLeader ? ' cu-raft-leader' : ''}${isLit ? ' cu-raft-lit' : ''}`}
+      style={variables({ '--x': point.x, '--y': point.y })}
+      data-place={name}
+    >
+      <Dial member={member} />
+      <b>{name}</b>
+      <ControlsAt at={host} />
+      <span className="cu-raft-role">
+        <span>{role}</span> {term !== '' && <span>· {term}</span>}
+      </span>
+      <div className="cu-raft-log" aria-hidden="true">
+        {log.columns.map(cell)}
+        <span className="cu-raft-bar" />
+        {log.waiting ? cell(log.waiting) : <span className="cu-raft-cell" data-state="absent" />}
+      </div>
+      <small className={remark.health === 'good' ? 'off' : remark.health}>
+        <span>{remark.text}</span>
+        {timer && (
+          <span>
+            <span className="cu-raft-wide">{timer.name}</span> {timer.text}
+          </span>
+        )}
+      </small>
+    </div>
+  );
+}
+
+/** The election timer as a ring that empties. A member without one has its sign there. */
+function Dial({ member: { health, isLeader, timer } }: { readonly member: Member }) {
+  const phase = timer && (timer.left === 0 ? 'out' : timer.left < 1 ? 'running' : 'full');
+  return (
+    <svg className="cu-raft-dial" viewBox="0 0 40 40" data-timer={phase} aria-hidden="true">
+      <circle cx={20} cy={20} r={17} />
+      {timer && <circle cx={20} cy={20} r={17} pathLength={1} style={variables({ '--left': timer.left })} />}
+      {timer ? (
+        <path d="M20 11v9l6 4" />
+      ) : (
+        <text x={20} y={26}>
+          {isLeader ? '◆' : signs[health]}
         </text>
-      </g>
-      {members.map((member, at) => {
-        const place = places[at] ?? centre;
-        return (
-          <MemberView
-            key={member.name}
-            member={member}
-            place={place}
-            radius={radius}
-            isUpper={count > 2 && place.y < centre.y - 5}
-          />
-        );
-      })}
+      )}
     </svg>
   );
 }
 
-function WireView({
-  state,
-  from,
-  to,
-  gap,
+function Cell({
+  column,
+  member,
+  isNamed,
 }: {
-  readonly state: Wire['state'];
-  readonly from: Point;
-  readonly to: Point;
-  readonly gap: number;
-}) {
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-  const end = length - gap;
-  return (
-    <g className={`cu-wire cu-${state}`} transform={`translate(${from.x} ${from.y}) rotate(${degrees})`}>
-      <path
-        className="cu-line"
-        d={state === 'cut' ? `M${gap} 0H${length / 2 - 12}M${length / 2 + 12} 0H${end}` : `M${gap} 0H${end}`}
-      />
-      {state === 'cut' && <path d={`M${length / 2 - 6} -6l12 12m0 -12l-12 12`} />}
-      {(state === 'leads' || state === 'vote') && <path d={`M${end - 7} -6l7 6l-7 6`} />}
-    </g>
-  );
-}
-
-function MemberView(props: {
+  readonly column: Column;
   readonly member: Member;
-  readonly place: Point;
-  readonly radius: number;
-  readonly isUpper: boolean;
+  readonly isNamed: boolean;
 }) {
-  const { member, place, radius, isUpper } = props;
-  const { name, health, isLeader, role, term, vote } = member;
-  const y = isUpper ? -radius - 24 : radius + 20;
-  const isSmall = radius < 30;
+  const marks = marksOf(member, column);
+  if (column.isRun)
+    return (
+      <span className="cu-raft-run">
+        {marks.map((state, at) => (
+          <Mark key={at} state={state} />
+        ))}
+      </span>
+    );
+  const [state] = marks;
+  const label = column.label.length > mostDigits ? `…${column.label.slice(1 - mostDigits)}` : column.label;
   return (
-    <g className={`cu-member ${health}${isLeader ? ' cu-leader' : ''}`} transform={`translate(${place.x} ${place.y})`}>
-      <circle className="cu-halo" r={radius + 4} />
-      <circle r={radius} />
-      <text className="cu-name" y={4.5}>
-        {name}
-      </text>
-      <text className="cu-role" y={y}>
-        {isLeader ? '◆ ' : health !== 'good' && `${signs[health]} `}
-        {role}
-      </text>
-      <text className="cu-small" y={y + 14}>
-        {(isSmall ? [health === 'working' ? vote : term] : [term, vote]).filter(Boolean).join(' · ')}
-      </text>
-    </g>
+    <span className={isNamed ? 'cu-raft-cell cu-raft-named' : 'cu-raft-cell'} data-state={state}>
+      {state === 'conflict' ? '✗' : state !== 'absent' && label}
+    </span>
   );
 }
 
-function Logs(etcd: EtcdCloseUp) {
-  const { title, members, majority, obstacle, legend, revisions } = etcd;
-  const columns = committedColumns(etcd, ({ length }) => length <= columnsShown);
-  const waiting = waitingColumn(etcd);
-  const captions = captionsOf(etcd).slice(0, entriesNamed);
-  const strip = (content: (column: Column) => ReactNode) => (
-    <div className="cu-log-strip" aria-hidden="true">
-      {columns.map((column) => (
-        <span key={column.from} className={column.from === captions[0]?.index ? 'cu-log-named' : undefined}>
-          {content(column)}
-        </span>
-      ))}
-      <span className="cu-log-waiting">{waiting && content(waiting)}</span>
-    </div>
-  );
+function Mark({ state }: { readonly state: EntryState }) {
+  return <i className="cu-raft-mark" data-state={state} data-sign={state === 'conflict' ? '✗' : ''} />;
+}
+
+/** One dot for each voter. The dots before the bar make a majority. */
+function Meter({ count, health, needed, text, voters }: Majority) {
   return (
-    <div className="cu-raft">
-      <div className="cu-log">
-        <b>{title}</b>
-        {strip(({ label }) => label)}
-        <span className={majority.health}>{majority.brief}</span>
-      </div>
-      {members.map((member) => (
-        <LogRow key={member.name} member={member}>
-          {strip((column) =>
-            marksOf(member, column).map((state, at) => <Mark key={at} state={state} isRun={column.isRun} />),
-          )}
-        </LogRow>
-      ))}
-      {obstacle && (
-        <p className={`cu-note ${obstacle.health}`}>
-          <Sign health={obstacle.health} />
-          {obstacle.text}
-        </p>
-      )}
-      <ol className="cu-entries">
-        {captions.map(({ index, state, what, status }) => (
-          <li key={`${index} ${state}`}>
-            <Mark state={state} /> <b>{index}</b> {what} <small>{status}</small>
-          </li>
+    <p className={`cu-raft-meter ${health}`}>
+      <span aria-hidden="true">
+        {Array.from({ length: voters }, (_, at) => (
+          <i key={at} data-is-counted={at < count} data-is-last={at === needed - 1} />
         ))}
+      </span>
+      <b>{text}</b>
+    </p>
+  );
+}
+
+function Entries(etcd: EtcdCloseUp) {
+  const { legend, obstacle } = etcd;
+  return (
+    <>
+      <ol className="cu-raft-entries">
+        {obstacle && (
+          <li className={obstacle.health}>
+            <Sign health={obstacle.health} /> <b>{obstacle.text}</b>
+          </li>
+        )}
+        {captionsOf(etcd)
+          .slice(0, entriesNamed)
+          .map(({ index, state, what, status }, at) => (
+            <li key={`${index} ${state}`} className={at > 0 ? 'cu-raft-aside' : undefined}>
+              <Mark state={state} /> <b>{index}</b> <code>{what}</code> <small>{status}</small>
+            </li>
+          ))}
       </ol>
       <p className="cu-legend">
         {(['committed', 'written', 'absent', 'conflict'] as const).map((state) => (
@@ -177,39 +247,39 @@ function Logs(etcd: EtcdCloseUp) {
           </span>
         ))}
         <span>
-          <Mark state="committed" isRun /> {legend.run}
+          <span className="cu-raft-run">
+            <Mark state="committed" />
+            <Mark state="committed" />
+          </span>{' '}
+          {legend.run}
         </span>
       </p>
-      <p className={members.length > 1 ? 'cu-revisions cu-aside' : 'cu-revisions'}>
-        {revisions.title}
-        {revisions.spans.map(({ end, kind, label }) => (
-          <span key={kind} data-kind={kind}>
-            <small>{label}</small> <b>{end}</b>
-          </span>
-        ))}
-      </p>
-    </div>
+    </>
   );
 }
 
-function LogRow({ member, children }: { readonly member: Member; readonly children: ReactNode }) {
-  const { name, health, isLeader, isLit, role, remark, signal } = member;
+/** The spans from left to right, and below them one row for each kind of client, which ends in the span of its revision. */
+function History({ readers, spans, title }: Revisions) {
   return (
-    <div className={isLit ? 'cu-log cu-log-lit' : 'cu-log'}>
-      <span className={isLeader ? 'cu-log-leader' : health}>
-        {isLeader ? '◆' : signs[health]} <b>{name}</b> {role}
-      </span>
-      {children}
-      <span className={remark.health === 'good' ? 'off' : remark.health}>
-        <i className="cu-log-signal" aria-hidden="true" data-sign={signal && signalSigns[signal]} />
-        {remark.text}
-      </span>
+    <div className="cu-revisions" style={variables({ '--spans': spans.length })}>
+      <b>{title}</b>
+      {spans.map(({ end, kind, label }) => (
+        <p key={kind} data-kind={kind}>
+          {label} <b>{end}</b>
+        </p>
+      ))}
+      {readers.map(({ health, name, span, text }) => (
+        <div
+          key={`${name} ${span}`}
+          className={health}
+          style={variables({ '--span': spans.findIndex(({ kind }) => kind === span) + 1 })}
+        >
+          <span>{name}</span>
+          <b>
+            <Sign health={health} /> {text}
+          </b>
+        </div>
+      ))}
     </div>
-  );
-}
-
-function Mark({ state, isRun = false }: { readonly state: EntryState; readonly isRun?: boolean }) {
-  return (
-    <i className={`cu-log-mark cu-${state}${isRun ? ' cu-log-run' : ''}`} data-sign={state === 'conflict' ? '✗' : ''} />
   );
 }

@@ -23,12 +23,21 @@ async function after(...lines: string[]) {
 }
 
 /** Revisions depend on everything that the cluster has done. */
-const steady = (text: string) => text.replace(/(rev\.|revision) \d+/g, '$1 N').replace(/×\d+/g, '×N');
+const steady = (text: string) => text.replace(/(rev\.|revision|■) \d+/g, '$1 N').replace(/×\d+/g, '×N');
 const shown = (picture: ApiServerCloseUp) => `\n${steady(drawn(picture))}\n`;
 
 test('the gates are the first tab of the API server, and routine requests have no row', async () => {
   expect(inspect(small, 'cp-1/kube-apiserver')?.tabs[0]).toBe('closeUp');
-  expect((await after('sleep 10')).picture().rows).toEqual([]);
+  const idle = (await after('sleep 10')).picture('es');
+  expect(idle.rows).toEqual([]);
+  expect(`\n${drawn(idle, 66)}\n`).toMatchInlineSnapshot(`
+    "
+    API server ●       TLS┏━━authn━━┳authz┳muta━┳valida┳admite┓ etcd
+                          ┃         ┃     ┃     ┃      ┃      ┃
+                          ┃         ┃     ┃     ┃      ┃      ┃
+    Cada petición de kubectl pasará por estas puertas, en orden.
+    "
+  `);
 });
 
 test('each request ends at the gate that refused it', async () => {
@@ -42,11 +51,11 @@ test('each request ends at the gate that refused it', async () => {
   );
   expect(shown(cluster.picture())).toMatchInlineSnapshot(`
     "
-    API server ●          TLS who are you? may you? mutate valid? admit etcd
-    list pods             ✓ ─ ✗ 401 invalid bearer token
-    delete pod web        ✓ ─ ✓ robot ──── ✗ 403 no role allows it
-    create configmap Menu ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✗ 422 metadata.name
-    create configmap menu ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
+    API server ●  TLS┏authentication┳authorization┳mutate┳validation┳admit┓ etcd
+    list pods       ✓┫✗ 401 invalid bearer token  ┃      ┃          ┃     ┃
+    delete pod web  ✓╂── ✓ robot ───┫✗ 403 no role allows it        ┃     ┃
+    create cm Menu  ✓╂── ✓ admin ───╂───── ✓ ─────╂─ ✓ ──┫✗ 422 metadata.name
+    create cm menu  ✓╂── ✓ admin ───╂───── ✓ ─────╂─ ✓ ──╂─── ✓ ────╂─ ✓ ─╂■ N
     "
   `);
 });
@@ -59,10 +68,10 @@ test('an old resourceVersion is refused by the storage, before validation', asyn
   );
   expect(shown(cluster.picture())).toMatchInlineSnapshot(`
     "
-    API server ●          TLS who are you? may you? mutate valid? admit etcd
-    create configmap menu ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
-    patch configmap menu  ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
-    update configmap menu ✓ ─ ✓ admin ──── ✓ ────── ✓ ───────────────── ✗ 409
+    API server ●  TLS┏authentication┳authorization┳mutate┳validation┳admit┓ etcd
+    create cm menu  ✓╂── ✓ admin ───╂───── ✓ ─────╂─ ✓ ──╂─── ✓ ────╂─ ✓ ─╂■ N
+    patch cm menu   ✓╂── ✓ admin ───╂───── ✓ ─────╂─ ✓ ──╂─── ✓ ────╂─ ✓ ─╂■ N
+    update cm menu  ✓╂── ✓ admin ───╂───── ✓ ─────╂─ ✓ ──╂──────────╂─────┫✗ 409
     ╰ the object has been modified; please apply your changes to the latest …
     "
   `);
@@ -75,10 +84,10 @@ test('the refusals of a controller share one row, and its success follows', asyn
   );
   expect(shown(cluster.picture())).toMatchInlineSnapshot(`
     "
-    API server ●          TLS who are you? may you? mutate valid? admit etcd
-    create quota share    ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
-    create deploy songs   ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
-    create pod songs-…    ✓ ─ ✓ replicaset ✓ ────── ✓+ ─── ✓ ──── ✗ 403 quota ×N
+    API server ●  TLS┏authentication┳authorization┳mutate┳validation┳admit┓ etcd
+    create quota    ✓╂── ✓ admin ───╂───── ✓ ─────╂─ ✓ ──╂─── ✓ ────╂─ ✓ ─╂■ N
+    create deploy   ✓╂── ✓ admin ───╂───── ✓ ─────╂─ ✓ ──╂─── ✓ ────╂─ ✓ ─╂■ N
+    create pod      ✓╂ ✓ replicaset ╂───── ✓ ─────╂─ ✓+ ─╂─── ✓ ────┫✗ 403 ×N
     ╰ failed quota: share: must specify limits.memory for: nginx
     "
   `);
@@ -108,6 +117,44 @@ test('the 401 of a component goes when it restarts with a new certificate', asyn
   expect(drawn(cluster.picture())).not.toContain('401 kube-scheduler');
 });
 
+test('the headline explains the last row, also when a read follows the refusals of a controller', async () => {
+  const { picture, type } = await after(
+    'kubectl create quota none --hard=pods=0',
+    'kubectl create deployment a --image=nginx',
+  );
+  await type('kubectl get pods');
+  expect(picture().rows.at(-1)).toMatchObject({ rank: 0, verb: 'list' });
+  expect(picture().headline.text).toMatch(/^A read/);
+  await type('true', 10);
+  expect(picture().rows.at(-1)).toMatchObject({ rank: 0, user: 'replicaset' });
+  expect(picture().headline.health).toBe('broken');
+});
+
+test('the buttons end at different gates, also when pressed again, and the switch of etcd closes the last one', async () => {
+  const { picture, type, world } = await after();
+  const controls = () =>
+    apiServerMechanism.controlsOf?.({ world, language: 'en', focus: undefined, entries: [] }) ?? [];
+  const press = async (wanted: string, seconds = 1) => {
+    await type(
+      controls().flatMap((each) => (each.name === wanted && 'line' in each ? each.line : []))[0] ?? 'false',
+      seconds,
+    );
+    const row = picture().rows.at(-1);
+    return `${GATES[row?.marks.length ?? 0]} ${row?.end.sign}`;
+  };
+  const ends: string[] = [];
+  for (const name of ['Read', 'Write', 'Write', 'No rights', 'Invalid']) ends.push(await press(name));
+  expect(ends).toEqual(['storage ✓', 'storage ■', 'storage ■', 'authorization ✗', 'validation ✗']);
+  await press('etcd', 8);
+  expect(picture().storageFault).toBe('stopped');
+  expect(await press('Write', 0)).toMatch(/✗$/);
+});
+
+test('NamespaceLifecycle refuses a deletion in the mutating phase', async () => {
+  const { picture } = await after('kubectl delete namespace default');
+  expect(picture().rows.at(-1)?.marks).toHaveLength(GATES.indexOf('mutation'));
+});
+
 test('a stopped API server keeps its rows', async () => {
   const cluster = await after(
     addWebhook,
@@ -117,10 +164,10 @@ test('a stopped API server keeps its rows', async () => {
   );
   expect(shown(cluster.picture())).toMatchInlineSnapshot(`
     "
-    API server ✗ stopped  TLS who are you? may you? mutate valid? admit etcd
-    create webhook guard  ✓ ─ ✓ admin ──── ✓ ────── ✓ ──── ✓ ──── ✓ ─── ■ rev. N
-    create pod web        ✓ ─ ✓ admin ──── ✓ ────── ✓+ ─── ✓ ──── ✗ 500 webhook
-    list pods             ✗ no route to host
+    API ✗ stopped TLS┏authentication┳authorization┳mutate┳validation┳admit┓ etcd ✗
+    create webhook  ✓╂── ✓ admin ───╂───── ✓ ─────╂─ ✓ ──╂─── ✓ ────╂─ ✓ ─╂■ N
+    create pod web  ✓╂── ✓ admin ───╂───── ✓ ─────╂─ ✓+ ─╂─── ✓ ────┫✗ 500 webhook
+    list pods       ✗ no route to host            ┃      ┃          ┃     ┃
     ╰ dial tcp 192.168.56.11:6443: connect: no route to host
     "
   `);
@@ -141,9 +188,24 @@ test('a replay passes gate by gate, and ends with the watches', async () => {
       "Only now do those who watch this object hear of the change.",
     ]
   `);
+  const stops = ['client', ...GATES, 'watches'];
+  expect(stills.map(({ picture: { move } }) => [move?.from.key, move?.to[0]?.key])).toEqual(
+    stops.slice(1).map((stop, at) => [stops[at], stop]),
+  );
   const pictures = stills.map(({ picture }) => drawn(picture));
   expect(new Set(pictures).size).toBe(stills.length);
   expect(pictures.at(-1)).toContain('kube-scheduler');
+  expect(`\n${drawn(stills[3]!.picture, 110, 14)}\n`).toMatchInlineSnapshot(`
+    "
+    API server ●          ┏━━TLS━━┓ ┏authentication┓ ┏authorization┓ ┏mutate━┓ ┏━validation━┓ ┏admit━┓  etcd
+                          ┃secure?┃ ┃ who are you? ┃ ┃  may you?   ┃ ┃change?┃ ┃well formed?┃ ┃allow?┃
+                          ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
+    create pod web        ╂── ✓ ──╂─╂── ✓ admin ───╂─╂───── ✓ ─────╂─╂✓+     ┃ ┃            ┃ ┃      ┃
+                          ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
+    ╰ ServiceAccount set volumeMounts, serviceAccountName, volumes; Priority set priority, preemptionPolicy;
+      DefaultTolerationSeconds set tolerations
+    "
+  `);
   for (const { picture } of cluster.stills('es')) expectToFit(picture);
   await cluster.type('fault inject power node-1');
   expect(cluster.stills()).toEqual([]);

@@ -3,6 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { committedColumns } from '../../../../src/ui/tutor/close-ups/etcd/columns.ts';
 import { etcdMechanism } from '../../../../src/ui/tutor/close-ups/etcd/mechanism.ts';
+import type { Move } from '../../../../src/ui/tutor/close-ups/frame.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
 
 let healthy: World;
@@ -17,10 +18,19 @@ function cluster() {
     expectToFit(watched.picture('es'));
     const stills = watched.stills();
     for (const { picture } of stills) expectToFit(picture);
-    return ['', ...stills.map(({ sentence }) => sentence), '', drawn(watched.picture()), ''].join('\n');
+    return [
+      '',
+      ...stills.map(({ picture, sentence }) => `${sentence} [${wayOf(picture.move)}]`),
+      '',
+      drawn(watched.picture()),
+      '',
+    ].join('\n');
   };
   return { ...watched, named, story };
 }
+
+const wayOf = (move: Move | undefined) =>
+  move && `${move.from.key} ${move.isLost ? '✗' : '→'} ${move.to.map(({ key }) => key).join(' ')}: ${move.label}`;
 
 const drop = (host: string | undefined, chain: string, verb = '-I') =>
   `ssh ${host} iptables ${verb} ${chain} -p tcp --dport 2380 -j DROP`;
@@ -30,12 +40,12 @@ test('a write goes through the leader to a majority', async () => {
   await type(`ssh ${named('follower')} etcdctl put k v`, 3);
   expect(story()).toMatchInlineSnapshot(`
     "
-    cp-1 gets the write, and forwards it to the leader, cp-3.
-    cp-3 adds it to its log as entry 412. It does not count yet.
-    cp-2 copies the entry, and will confirm it once it is on disk.
-    The leader knows that 2 of 3 have it, a majority, and commits it.
-    cp-1 applies the entry, and only now answers the client.
-    The leader has passed the commit on: 3 of 3 know that it counts.
+    cp-1 gets the write, but only the leader may add to the log. [client → cp-1: write]
+    cp-1 forwards it. cp-3 adds entry 412, which does not count yet. [cp-1 → cp-3: write]
+    cp-2 copies the entry, and will confirm it once it is on disk. [cp-3 → cp-2: 412 k]
+    The leader knows that 2 of 3 have it, a majority, and commits it. [cp-2 → cp-3: I have 412]
+    cp-1 applies the entry, and only now answers the client. [cp-1 → client: OK]
+    The leader has passed the commit on: 3 of 3 know that it counts. [cp-3 → cp-1 cp-2: commit 412]
 
     etcd · term 2        407 408 409 410 411 412 …415┃      3 connected, 2 needed
     ● cp-1 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂╮ copies the log
@@ -61,37 +71,84 @@ test('the leader loses power, then a second member, and one returns', async () =
   await type(`fault inject power ${first}`, 5);
   expect(story()).toMatchInlineSnapshot(`
     "
-    The heartbeats of cp-3 stop. Each follower waits a random time.
-    After 1.57 s of silence, cp-1 asks: would you vote for me?
-    A majority would elect cp-1, so it starts term 3 and calls a vote.
-    cp-2 gives its one vote to cp-1, whose log is up to date.
-    cp-1 wins with 2 of 3 votes, and opens term 3 in the log.
-    2 of 3 is a majority: etcd takes writes, with no member to spare.
+    The heartbeats of cp-3 stop. Each follower waits a random time. [cp-3 ✗ cp-1 cp-2: heartbeat]
+    After 1.57 s of silence, cp-1 asks: would you vote for me? [cp-1 → cp-2: pre-vote?]
+    A majority would elect cp-1, so it starts term 3 and calls a vote. [cp-1 → cp-2: vote for me]
+    cp-2 gives its one vote to cp-1, whose log is up to date. [cp-2 → cp-1: yes]
+    cp-1 wins with 2 of 3 votes, and opens term 3 in the log. [cp-1 → cp-2: heartbeat]
+    2 of 3 is a majority: etcd takes writes, with no member to spare. [cp-1 → cp-2: heartbeat]
 
     etcd · term 3        409 410 411 412  ⋯  414 …417┃      2 connected, 2 needed
     ◆ cp-1 leader         ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ─╮ sends its log
     ● cp-2 follower       ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ◂┤ copies the log
-    ✗ cp-3 down           ■   ■   ■   ■   ▪   ·  ··· ┃      ✗╯ 4 entries behind
+    ✗ cp-3 no power       ■   ■   ■   ■   ▪   ·  ··· ┃      ✗╯ 4 entries behind
     ■ 412 put configmaps/default/hello · committed, on 3 of 3
     "
   `);
   await type(`fault inject power ${named('follower')}`, 5);
   expect(story()).toMatchInlineSnapshot(`
     "
-    cp-2 stops. Its log stays on its disk, and it is still a member.
-    cp-1 no longer hears from a majority, so it steps down.
-    cp-1 asks who would vote for it, but reaches no majority.
-    1 of 3 is no majority: nobody can lead, and nothing is written.
+    cp-2 stops. Its log stays on its disk, and it is still a member. [cp-1 ✗ cp-2: heartbeat]
+    cp-1 no longer hears from a majority, so it steps down. [cp-1 ✗ cp-2 cp-3: heartbeat]
+    cp-1 asks who would vote for it, but reaches no majority. [cp-1 ✗ cp-2 cp-3: pre-vote?]
+    1 of 3 is no majority: nobody can lead, and nothing is written. [cp-1 ✗ cp-2 cp-3: pre-vote?]
 
     etcd · term 3        409 410 411 412  ⋯  414 …417┃418   1 connected, 2 needed
     ◐ cp-1 pre-candidate  ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ □    ─╮ 1 vote, needs 2
-    ✗ cp-2 down           ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ ·    ✗┤ does not answer
-    ✗ cp-3 down           ■   ■   ■   ■   ▪   ·  ··· ┃ ·    ✗╯ 4 entries behind
+    ✗ cp-2 no power       ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ ·    ✗┤ does not answer
+    ✗ cp-3 no power       ■   ■   ■   ■   ▪   ·  ··· ┃ ·    ✗╯ 4 entries behind
     ■ 412 put configmaps/default/hello             ✗ No majority, so no new writes
     "
   `);
   await type(`fault heal power ${first}`);
   expect(story()).toContain(`The leader sends ${first} the entries that it has missed.`);
+});
+
+test('the timers run down without heartbeats, and the shortest one calls the election', async () => {
+  const { type, named, picture, stills, world } = cluster();
+  const shares = () => picture().members.flatMap(({ timer }) => timer?.left ?? []);
+  expect(shares()).toEqual([1, 1]);
+  await type(`fault inject power ${named('leader')}`);
+  const before = shares();
+  world.advance(500_000);
+  expect(shares().map((left, at) => left > 0 && left < (before[at] ?? 0) - 0.2)).toEqual([true, true]);
+  world.advance(5_000_000);
+  expect(`\n${drawn(stills()[1]!.picture, 100, 16)}\n`).toMatchInlineSnapshot(`
+    "
+                                   ╭────────────────────────────────────╮
+                                   │ ◐ cp-1 pre-candidate · term 2      │
+                   ╭╌╌╌✗╌╌╌╌╌╌╌╌╌╌╌┤     ■407 ■408 ■409 ■410 ■411 ┃     ├───────────────╮
+                   ┆               │ asks for pre-votes                 │               │
+                   ┆               ╰──────── timer ░░░░░░░░░░░░ 0.00 s ─╯               │
+                   ┆                                                                    │
+                   ┆                                                               pre-vote? ▾
+                   ┆                                                                    │
+                   ┆                                                                    │
+    ╭──────────────┴─────────────────────╮                        ╭─────────────────────┴──────────────╮
+    │ ✗ cp-3 no power · term 2           │                        │ ● cp-2 follower · term 2           │
+    │     ■407 ■408 ■409 ■410 ■411 ┃     ├╌╌╌╌╌╌╌╌╌╌╌✗╌╌╌╌╌╌╌╌╌╌╌╌┤     ■407 ■408 ■409 ■410 ■411 ┃     │
+    │ does not answer                    │                        │ no heartbeat                       │
+    ╰────────────────────────────────────╯                        ╰──────── timer ███░░░░░░░░░ 0.37 s ─╯
+                                         ●●┃○ 2 connected, 2 needed
+    ◐ New writes wait for a leader
+    "
+  `);
+});
+
+test('each press of Write adds an entry of its own, and ends without a majority too', async () => {
+  const { type, picture, world } = cluster();
+  const subject = { world, language: 'en', focus: undefined, entries: [] } as const;
+  const press = (at: string) =>
+    type(
+      etcdMechanism.controlsOf?.(subject).flatMap((each) => (each.at === at && 'line' in each ? each.line : []))[0] ??
+        '',
+      4,
+    );
+  for (const at of ['client', 'cp-3', 'client']) await press(at);
+  expect(picture().entries.map(({ what }) => what)).toEqual(expect.arrayContaining(['put key-1', 'put key-2']));
+  expect(picture().members[2]).toMatchObject({ role: 'no power', timer: undefined });
+  await press('cp-2');
+  expect(await press('client')).toMatch(/^Error: .*\n$/);
 });
 
 test('a leader that is stopped cleanly hands over', async () => {
@@ -174,15 +231,31 @@ test.each([2, 3])('the picture agrees with etcdctl after random faults, seed %i'
 });
 
 test('the revisions show a compaction, and the clients that a restore has left ahead', async () => {
-  const { type, picture } = watch(etcdMechanism, booted('single'));
+  const { type, picture } = watch(etcdMechanism, booted('single'), ['revisions']);
   const kinds = () => picture().revisions.spans.map(({ kind }) => kind);
   await type("ssh cp-1 'etcdctl compaction 100; etcdctl snapshot save old.db'");
-  expect(drawn(picture())).toMatch(/revisions ░+ compacted ░+ 100 ━+ kept ━+ \d+ now$/m);
+  await type('ssh cp-1 etcdctl watch k --rev=60');
+  expect(`\n${drawn(picture()).replace(/\d+ now/, 'NNN now')}\n`).toMatchInlineSnapshot(`
+    "
+    ● etcd has forgotten the changes before revision 100
+    revisions   ░░░░░░░░ compacted ░░░░░░░░ 100  ━━━━━━━━━ kept ━━━━━━━━━ NNN now
+    your watch  ✗ from 60
+    "
+  `);
   await type("ssh cp-1 'for i in $(seq 200); do etcdctl put k $i; done'; kubectl run web --image=nginx:1.27", 3);
   await type("ssh cp-1 'mv /etc/kubernetes/manifests/etcd.yaml .'", 10);
   expect(kinds()).toEqual(['compacted', 'kept']);
   await type("ssh cp-1 'mv /var/lib/etcd lost; etcdutl snapshot restore old.db --data-dir /var/lib/etcd'");
   await type("ssh cp-1 'mv etcd.yaml /etc/kubernetes/manifests'", 20);
   expect(kinds().slice(-2)).toEqual(['kept', 'ahead']);
+  expect(`\n${drawn(picture())}\n`).toMatchInlineSnapshot(`
+    "
+    revisions                ━━━━━━ kept ━━━━━━ 268 now ╌╌╌╌ not reached ╌╌╌╌ 449
+    your watch               ● from 60
+    kube-controller-manager ─────────────────────────── ▲ has seen 449
+    kube-proxy ×2           ─────────────────────────── ▲ has seen 449
+    kube-scheduler          ─────────────────────────── ▲ has seen 449 +2
+    "
+  `);
   expectToFit(picture('es'));
 });

@@ -1,12 +1,13 @@
 /** Reads one etcd cluster: its member list, who reaches whom, and how far the logs agree. */
 import type { EtcdMember } from '../../../k8s/api/protocols/etcd-maintenance.ts';
 import { NONE, type RaftEntry } from '../../../k8s/etcd/raft/message.ts';
+import { electionDeadlineUs } from '../../../k8s/etcd/raft/raft.ts';
 import type { EtcdDisk, Pending, Server } from '../../../k8s/etcd/server-memory.ts';
 import type { KernelState, Process } from '../../../kernel/state.ts';
 import { compareText } from '../../../lib/fields.ts';
 import { memoizeLast } from '../../../lib/memoize-last.ts';
 import { SECOND } from '../../../lib/units.ts';
-import { clientsAheadOf } from '../caches.ts';
+import { watchingClientsOf } from '../caches.ts';
 import { clusterStore, etcdDiskOf, isEtcdDisk, listedAmong } from '../etcd.ts';
 import { type ProcessOf, processesRunning } from '../processes.ts';
 import { type RaftMember, readMember } from '../raft.ts';
@@ -27,8 +28,8 @@ export interface EtcdCluster {
   readonly alarm: string | undefined;
   readonly revision: number;
   readonly compactRevision: number;
-  /** Only after a restore. */
-  readonly clientsAhead: ReturnType<typeof clientsAheadOf> | undefined;
+  /** Only after a restore, which can leave them ahead of etcd. */
+  readonly clients: ReturnType<typeof watchingClientsOf>;
 }
 
 /** A place in the member list. Only `entries` changes when the world runs on. */
@@ -47,6 +48,10 @@ export interface Seat extends Pick<RaftMember, 'committed' | 'last' | 'name' | '
   readonly successor: string | undefined;
   /** Its random election timeout. */
   readonly timeoutUs: number;
+  /** When its election timer last started again, and how much of it is left. */
+  readonly heardAtUs: number;
+  readonly leftUs: number;
+  readonly hasPower: boolean;
   /** Names of the running members that get its messages. */
   readonly sendsTo: readonly string[];
   /** The last index at which its log agrees with the newest. */
@@ -92,7 +97,7 @@ export function etcdClusterWithId(state: KernelState, id: string | undefined): E
   const isRestored = store.mvcc.revision > store.appliedIndex && store.mvcc === clusterStore(state);
   return {
     id,
-    clientsAhead: isRestored ? clientsAheadOf(state, store.mvcc.revision) : undefined,
+    clients: isRestored ? watchingClientsOf(state) : [],
     ...compared(
       seats.sort(
         (a, b) => Number(a.role === 'unstarted') - Number(b.role === 'unstarted') || compareText(a.name, b.name),
@@ -185,6 +190,9 @@ function seatsOf(state: KernelState, copies: readonly Copy[], members: ReadonlyM
       follows: names.get(server?.raft.lead ?? NONE),
       successor: names.get(server?.raft.leadTransferee ?? NONE),
       timeoutUs: server?.raft.randomizedTimeoutUs ?? 0,
+      heardAtUs: server?.raft.lastHeardUs ?? 0,
+      leftUs: server ? Math.max(0, electionDeadlineUs(server.raft) - state.now) : 0,
+      hasPower: state.hosts.get(host)?.powered !== false,
       sendsTo: copies.filter((other) => delivers(state, copy, other)).map(nameOf),
       agreed: last,
       pending: [...(server?.pending.values() ?? [])],
@@ -222,6 +230,9 @@ function emptySeat(state: KernelState, { id, name, peerUrls, isLearner }: EtcdMe
     follows: undefined,
     successor: undefined,
     timeoutUs: 0,
+    heardAtUs: 0,
+    leftUs: 0,
+    hasPower: state.hosts.get(host)?.powered !== false,
     sendsTo: [],
     last: 0,
     committed: 0,

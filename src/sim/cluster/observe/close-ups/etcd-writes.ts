@@ -35,6 +35,16 @@ export function userWritesIn(inputs: readonly LoggedInput[], most: number): User
   return writes;
 }
 
+/** @returns the revision from which the user's last watch of etcd has started, if it named one */
+export function lastWatchedRevision(inputs: readonly LoggedInput[], sinceUs: number): number | undefined {
+  for (let index = inputs.length - 1; index >= 0 && inputs[index]!.at >= sinceUs; index--) {
+    const { input } = inputs[index]!;
+    const isWatch = input.type === 'request' && text(input.body, 'method') === 'Watch';
+    if (isWatch && integer(input.body, 'startRevision') > 0) return integer(input.body, 'startRevision');
+  }
+  return undefined;
+}
+
 function keyOfApiRequest(request: unknown): string | undefined {
   const path = parseApiPath(text(request, 'path'));
   if (path.type !== 'resource' || /^(exec|attach|portforward|proxy|token)$/.test(path.subresource)) return undefined;
@@ -59,8 +69,9 @@ export function isRequestOf({ target, revision }: UserWrite, request: unknown): 
   return revision === undefined || integer(list(request, 'compare')[0], 'operand') <= revision;
 }
 
-export function isEntryOf(write: UserWrite, { type, data }: RaftEntry): boolean {
-  return type === 'ConfChange' ? write.target === MEMBERS : isRequestOf(write, at(data, 'mutation'));
+export function isEntryOf(write: UserWrite, { type, term, data }: RaftEntry): boolean {
+  // The entries of term 1 list the founding members.
+  return type === 'ConfChange' ? write.target === MEMBERS && term > 1 : isRequestOf(write, at(data, 'mutation'));
 }
 
 /** @returns the write in words, if this member has taken it and no log has it yet */

@@ -1,4 +1,11 @@
-/** The gates as columns, and each request as a line that runs from the left until it is stopped or stored. The X-ray draws the same in its larger room. */
+/**
+ * Draws the gates as arches, and each request as a line that runs through their posts until it is stopped or stored. The X-ray draws the same in its larger room.
+ * ```
+ * API server ● TLS┏authentication┳authorization┳mutate┳validation┳admit┓ etcd
+ * delete pod web ✓╂─ ✓ robot ────┫✗ 403 no role allows it        ┃     ┃
+ * create cm menu ✓╂─ ✓ admin ────╂───── ✓ ─────╂─ ✓ ──╂─── ✓ ────╂─ ✓ ─╂■ 456
+ * ```
+ */
 import {
   type ApiServerCloseUp,
   markSigns,
@@ -11,83 +18,146 @@ import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
 import { ink } from '../shapes.ts';
 
-/** Widths, each with the gap that follows it. They depend only on the room and the language. */
-interface Columns {
+/** They depend only on the room and the language. */
+interface Layout {
   readonly label: number;
-  readonly gates: readonly number[];
+  /** The width inside each gate. */
+  readonly widths: readonly number[];
   readonly names: readonly string[];
-  readonly isWide: boolean;
+  /** Each gate has two posts of its own. Otherwise neighbours share a post, and TLS has none. */
+  readonly isApart: boolean;
 }
+
+const leastWidths = { longNames: 76, apart: 100, user: 9 };
+/** From this height on, the names have their own rows. */
+const tallRoom = 9;
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
 
 export function apiServerInScene(closeUp: ApiServerCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
-  const columns = columnsOf(closeUp, width);
-  const head = headOf(closeUp, columns, theme).slice(0, height >= 8 && columns.isWide ? 2 : 1);
-  const first = closeUp.rows.find(({ rank }) => rank === 0);
-  if (!first) return [...head, '', ink(theme, 'dim', closeUp.whenEmpty)];
+  const layout = layoutOf(closeUp, width);
+  const head = headOf(closeUp, layout, height >= tallRoom, theme);
+  const posts = ' '.repeat(layout.label) + theme.paint('dim', emptyGates(layout).join(''));
+  const first = closeUp.rows.at(-1);
+  if (!first) return [...head, posts, posts, clip(ink(theme, 'dim', closeUp.whenEmpty), width)];
   // A replay keeps the rows of the detail free, so that the requests do not move.
   const detailRows = first.detail === '' && closeUp.lit === undefined ? 0 : height >= 8 ? 2 : 1;
-  const mostRows = Math.max(1, height - head.length - detailRows);
-  const rows = closeUp.rows.filter(({ rank }) => rank < mostRows);
-  const detail = detailLines(first, { width, height: Math.min(3, height - head.length - rows.length) }, theme);
-  const lines = rows.flatMap((row) =>
-    row === first
-      ? [lineOf(row, columns, closeUp.lit !== undefined, theme), ...detail]
-      : lineOf(row, columns, false, theme),
+  const free = Math.max(1, height - head.length - detailRows);
+  const isSpaced = free >= 9;
+  const rows = closeUp.rows.filter(({ rank }) => rank < (isSpaced ? Math.floor((free - 1) / 2) : free));
+  const lines = rows.flatMap((row) => [
+    ...(isSpaced ? [posts] : []),
+    lineOf(row, layout, row === first && closeUp.lit !== undefined, theme),
+  ]);
+  const feet = lines.length < free && (isSpaced || lines.length === 1) ? [posts] : [];
+  const detail = detailLines(
+    first,
+    { width, height: Math.min(3, height - head.length - lines.length - feet.length) },
+    theme,
   );
-  return [...head, ...lines];
+  return [...head, ...lines, ...feet, ...detail];
 }
 
-function columnsOf({ gates }: ApiServerCloseUp, width: number): Columns {
-  const [isNarrow, isWide] = [width < 74, width >= 108];
-  const names = gates.map(({ name, shortName }) => (isNarrow ? shortName : name));
-  const widths = gates.map(({ term }, index) => {
-    if (index === gates.length - 1) return isNarrow ? 9 : width < 90 ? 10 : 14;
-    if (isWide) return index === 0 ? 8 : cells(term) + 1;
-    return Math.max(1, cells(names[index] ?? '')) + (width < 90 ? 1 : 2);
+function layoutOf({ gates }: ApiServerCloseUp, width: number): Layout {
+  const isApart = width >= leastWidths.apart;
+  const names = gates.map(({ names }) => names.at(width >= leastWidths.longNames ? 0 : -1) ?? '');
+  const widths = gates.map(({ question }, index) => {
+    if (index === gates.length - 1) return isApart ? 11 : width < 84 ? 7 : 10;
+    if (isApart) return Math.max(cells(names[index] ?? ''), cells(question));
+    return index === 0 ? 1 : Math.max(cells(names[index] ?? ''), index === userGate ? leastWidths.user : 5);
   });
-  return { label: Math.max(8, width - sum(widths)), gates: widths, names, isWide };
+  const posts = (gates.length - 1) * (isApart ? 3 : 1);
+  return { label: Math.max(8, width - sum(widths) - posts), widths, names, isApart };
 }
 
-function headOf({ servers, gates, lit }: ApiServerCloseUp, columns: Columns, theme: Theme): string[] {
+/**
+ * One row through all gates.
+ * @param post  the post on that side of a gate
+ * @returns     two pieces for each gate: its left post, and the rest
+ */
+function across(
+  { isApart, widths }: Layout,
+  inside: (gate: number, room: number) => string,
+  post: (gate: number, side: 'left' | 'right') => string,
+  gap = ' ',
+): string[] {
+  return widths.flatMap((room, gate) => {
+    if (!isApart) return [gate === 0 ? '' : post(gate, 'left'), inside(gate, room)];
+    if (gate === widths.length - 1) return ['', inside(gate, room)];
+    return [post(gate, 'left'), inside(gate, room) + post(gate, 'right') + gap];
+  });
+}
+
+function emptyGates(layout: Layout): string[] {
+  return across(
+    layout,
+    (_, room) => ' '.repeat(room),
+    () => '┃',
+  );
+}
+
+function headOf(
+  { servers, storageFault, gates, lit }: ApiServerCloseUp,
+  layout: Layout,
+  isTall: boolean,
+  theme: Theme,
+): string[] {
+  const { isApart, label, names } = layout;
+  const last = gates.length - 1;
   const state = servers
     .map(({ health, text }) => (servers.length === 1 && text !== '' ? theme.state(health, text) : theme.glyph(health)))
     .join('');
+  // The name of a first gate without posts reaches into the title's room.
+  const overhang = isApart ? 0 : cells(names[0] ?? '') - 1;
   const titles = ['API server', 'API'].map((name) => `${theme.paint('bold', name)} ${state}`);
-  const title = titles.find((each) => cells(each) < columns.label) ?? state;
-  const line = (start: string, texts: readonly string[]) =>
-    toWidth(start, columns.label) + texts.map((text, index) => toWidth(text, columns.gates[index] ?? 0)).join('');
-  return [
-    line(
-      title,
-      columns.names.map((name, index) => ink(theme, index === lit ? 'selected' : undefined, name)),
-    ),
-    line(
-      '',
-      gates.map(({ term }, index) => ink(theme, 'dim', index === 0 ? '' : term)),
-    ),
-  ];
+  const title = toWidth(titles.find((each) => cells(each) < label - overhang) ?? state, label - overhang);
+  const nameAt = (gate: number) => ink(theme, gate === lit ? 'selected' : 'bold', names[gate] ?? '');
+  const store = ` ${nameAt(last)}${storageFault === undefined ? '' : ` ${theme.glyph('broken')}`}`;
+  const lintel = (gate: number, room: number) => (gate === last ? store : centred(nameAt(gate), room, '━', theme));
+  const corner = (gate: number, side: 'left' | 'right') => {
+    if (isApart) return side === 'left' ? '┏' : '┓';
+    return gate === 1 ? '┏' : gate === last ? '┓' : '┳';
+  };
+  const top = across(
+    layout,
+    (gate, room) => (gate === 0 && !isApart ? nameAt(gate) : lintel(gate, room)),
+    (gate, side) => theme.paint('dim', corner(gate, side)),
+  );
+  const question = (gate: number, room: number) =>
+    gate === last
+      ? ` ${ink(theme, 'bad', clip(storageFault ?? '', room - 1))}`
+      : centred(ink(theme, 'dim', gates[gate]?.question ?? ''), room, ' ', theme);
+  const below = ' '.repeat(label) + across(layout, question, () => theme.paint('dim', '┃')).join('');
+  return [title + top.join(''), ...(isTall && isApart ? [below] : [])];
 }
 
-function lineOf(row: RequestRow, columns: Columns, isLit: boolean, theme: Theme): string {
+function lineOf(row: RequestRow, layout: Layout, isLit: boolean, theme: Theme): string {
   const { marks, end, count, rank } = row;
-  const passed = marks.map((mark, index) => {
-    const width = columns.gates[index] ?? 0;
-    const name = index === userGate ? row.user : index === 0 && columns.isWide ? row.server : '';
-    const sign = theme.paint('good', markSigns[mark]);
-    const start =
-      mark === 'skipped' ? '' : `${sign} ${name && `${ink(theme, undefined, shortened(name, width - 3))} `}`;
-    const wire = '─'.repeat(Math.max(0, width - cells(start) - (marks[index + 1] === 'skipped' ? 0 : 1)));
-    return toWidth(start + theme.paint('dim', wire), width);
-  });
-  const room = sum(columns.gates.slice(marks.length));
+  const { isApart } = layout;
+  const passed = (gate: number, room: number) => {
+    const mark = marks[gate] ?? 'skipped';
+    const name = gate === userGate ? row.user : gate === 0 && isApart ? row.server : '';
+    const text =
+      theme.paint('good', markSigns[mark]) + (name && ` ${ink(theme, undefined, shortened(name, room - 2))}`);
+    return centred(text !== '' && cells(text) + 2 <= room ? ` ${text} ` : text, room, '─', theme);
+  };
+  const post = (gate: number) =>
+    gate === marks.length && end.health === 'broken' ? theme.paint('bad', '┫') : theme.paint('dim', '╂');
+  const reach = 2 * marks.length + 1;
+  const way = across(layout, passed, post, theme.paint('dim', '─')).slice(0, reach).join('');
+  const closed = emptyGates(layout).slice(reach).join('');
   const texts = end.texts.map((text) => `${end.sign} ${ink(theme, undefined, text)}`);
-  const counted = count > 1 ? texts.slice(0, Math.max(1, texts.length - 1)).map((text) => `${text} ×${count}`) : [];
-  const ending = [...counted, ...texts].find((text) => cells(text) <= room) ?? end.sign;
-  const label = ink(theme, rank === 0 ? 'bold' : undefined, labelWithin(row, columns.label - 1));
+  const counted = count > 1 ? texts.map((text) => `${text} ×${count}`) : [];
+  const ending = [...counted, ...texts].find((text) => cells(text) <= cells(closed)) ?? end.sign;
+  const label = ink(theme, rank === 0 ? 'bold' : undefined, labelWithin(row, layout.label - 1));
   const style = (isLit && solidStyle[end.health]) || healthStyle[end.health];
-  return `${toWidth(label, columns.label)}${passed.join('')}${theme.paint(style, ending)}`;
+  return `${toWidth(label, layout.label)}${way}${theme.paint(style, ending)}${theme.paint('dim', closed.slice(cells(ending)))}`;
+}
+
+function centred(text: string, width: number, filler: string, theme: Theme): string {
+  const rest = Math.max(0, width - cells(text));
+  const fill = (length: number) => theme.paint('dim', filler.repeat(length));
+  return fill(Math.floor(rest / 2)) + text + fill(Math.ceil(rest / 2));
 }
 
 /** Gives up the kind's long name first, then the middle of the object's name, then that name, and at last the verb or the kind. */

@@ -1,5 +1,5 @@
 /**
- * Draws each member of etcd with the end of its log. The entries to the left of the bar are committed.
+ * Draws each member of etcd with the end of its log. The entries to the left of the bar are committed. A larger room gets a ring of cards.
  * ```
  * etcd · term 3    411 …430┃431  2 connected, 2 needed
  * ◆ cp-1 leader     ■  ▪▪▪ ┃ □   ─╮ sends its log
@@ -17,57 +17,44 @@ import {
   waitingColumn,
 } from '../../../tutor/close-ups/etcd/columns.ts';
 import type { Caption, EntryState, EtcdCloseUp, Member } from '../../../tutor/close-ups/etcd/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells, clip, ends, neutraliseLine, splitAt, toWidth, wrap } from '../../../tutor/line.ts';
+import { cells, clip, ends, splitAt, toWidth, wrap } from '../../../tutor/line.ts';
 import type { PaneSize } from '../../parts/pane.ts';
-import { healthStyle, type Style, type Theme } from '../../theme.ts';
+import { healthStyle, type Theme } from '../../theme.ts';
 import { flow, ink, statementLine, widthOf } from '../shapes.ts';
-import { revisionLine } from './etcd-revisions.ts';
+import { revisionChart, revisionLine } from './etcd-revisions.ts';
+import { ringOf } from './etcd-ring.ts';
+import { captionText, markOf, shortened, styleOf, titleOf } from './etcd-signs.ts';
 
-const longestName = 10;
 const roleWidth = 13;
 /** The arrows and the remarks. */
 const remarkWidth = 22;
 const widestTable = 96;
+const mostFooterRows = 6;
 
-const marks: Readonly<Record<EntryState, readonly [string, Style]>> = {
-  committed: ['■', 'good'],
-  written: ['□', 'warn'],
-  conflict: ['✗', 'bad'],
-  absent: ['·', 'dim'],
-};
-
-export function etcdInScene(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
-  const { members, majority, headline } = etcd;
+export function etcdInScene(etcd: EtcdCloseUp, room: PaneSize, theme: Theme): string[] {
+  const { members, headline, topic } = etcd;
+  const { width, height } = room;
   if (members.length === 0) return [clip(statementLine(headline, theme), width)];
+  if (topic === 'revisions') return revisionChart(etcd, { width: Math.min(width, widestTable), height }, theme);
+  const ring = ringOf(etcd, { width, height: height - 1 }, theme);
+  if (!ring) return table(etcd, room, theme);
+  const gap = height - ring.length > 3 ? [''] : [];
+  const below = footer(etcd, { width, height: Math.min(mostFooterRows, height - ring.length - gap.length) }, theme);
+  return [...ring, ...gap, ...below].map((line) => clip(line, width));
+}
+
+function table(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
+  const { members, majority } = etcd;
   if (members.length + 2 > height) return crowded(etcd, { width, height }, theme);
   const rest = height - members.length - 1;
   const gap = rest > 3 ? [''] : [];
   const [header, ...logs] = logRows(etcd, members, Math.min(width, widestTable) - remarkWidth, theme);
   return [
-    `${header}${theme.paint(healthStyle[majority.health], majority.brief)}`,
+    `${header}${theme.paint(healthStyle[majority.health], majority.text)}`,
     ...members.map((member, at) => `${logs[at]}${arrowAt(at, members, theme)} ${remarkOf(member, theme)}`),
     ...gap,
     ...footer(etcd, { width, height: rest - gap.length }, theme),
   ].map((line) => clip(line, width));
-}
-
-export function styleOf({ isLeader, health }: Member): Style {
-  return isLeader ? 'info' : healthStyle[health];
-}
-
-export function titleOf({ isLeader, health, name }: Member): string {
-  return `${isLeader ? '◆' : glyphs[health]} ${shortened(name, longestName)}`;
-}
-
-export function markOf(state: EntryState, isRun = false): readonly [string, Style] {
-  return isRun && state === 'committed' ? ['▪', 'good'] : marks[state];
-}
-
-/** `■ 412 put configmaps/default/hello` */
-export function captionText({ index, state, what }: Caption, width: number): string {
-  const start = index === undefined ? '▸ ' : `${marks[state][0]} ${index} `;
-  return `${start}${shortened(what, width - cells(start))}`;
 }
 
 /** The members take all rows, so the other facts stand beside them. Healthy followers are the first to be left out. */
@@ -85,9 +72,9 @@ function crowded(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): 
   const [caption] = captionsOf(etcd);
   const facts = [
     ...(hasHeader ? [] : [theme.paint('bold', etcd.title) + (hidden > 0 ? ` · +${hidden}` : '')]),
-    theme.paint(healthStyle[majority.health], majority.brief),
+    theme.paint(healthStyle[majority.health], majority.text),
     ...(obstacle ? wrap(obstacle.text, side).map((line) => ink(theme, healthStyle[obstacle.health], line)) : []),
-    ...(caption ? [captionText(caption, side), ink(theme, marks[caption.state][1], caption.status)] : []),
+    ...(caption ? [captionText(caption, side), ink(theme, markOf(caption.state)[1], caption.status)] : []),
     ...ranked.filter(hasNews).map((member) => `${shortened(member.name, 6)} ${remarkOf(member, theme)}`),
   ];
   return (hasHeader ? [`${header}   `, ...rows] : rows).map((row, at) => clip(`${row}${facts[at] ?? ''}`, width));
@@ -137,7 +124,11 @@ function arrowAt(at: number, members: readonly Member[], theme: Theme): string {
   return `${end}${theme.paint('info', at === first ? '╮' : at === last ? '╯' : '┤')}`;
 }
 
-function remarkOf({ remark: { health, text }, isLit }: Member, theme: Theme): string {
+/** A timer that runs down follows the remark, where it fits. */
+function remarkOf({ remark, isLit, timer }: Member, theme: Theme): string {
+  const { health } = remark;
+  const timed = timer && timer.left < 1 && health === 'warning' ? `${remark.text} ${timer.text}` : remark.text;
+  const text = cells(timed) <= remarkWidth - 3 ? timed : remark.text;
   return ink(theme, isLit ? 'bold' : health === 'good' ? 'dim' : healthStyle[health], text);
 }
 
@@ -162,7 +153,7 @@ function footer(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): s
 }
 
 function captionLine(caption: Caption, width: number, theme: Theme): string {
-  const [, style] = marks[caption.state === 'absent' ? 'written' : caption.state];
+  const [, style] = markOf(caption.state === 'absent' ? 'written' : caption.state);
   const [sign, rest] = splitAt(captionText(caption, width - cells(caption.status) - 3), 1);
   return `${theme.paint(style, sign)}${rest} ${theme.paint('dim', '·')} ${ink(theme, style, caption.status)}`;
 }
@@ -186,14 +177,4 @@ function paintedMark(state: EntryState, isRun: boolean, theme: Theme): string {
 
 function centred(text: string, width: number): string {
   return toWidth(' '.repeat(Math.max(0, Math.floor((width - cells(text)) / 2))) + text, width);
-}
-
-/** Neutralises a name or a key, and leaves out its middle if it is too long. */
-function shortened(text: string, width: number): string {
-  const safe = neutraliseLine(text);
-  if (cells(safe) <= width) return safe;
-  const withoutMiddle = safe.replace(/(?<=\w)\/.+\//, '/…/');
-  if (cells(withoutMiddle) <= width) return withoutMiddle;
-  const [, end] = splitAt(safe, cells(safe) - Math.floor((width - 1) / 2));
-  return `${splitAt(safe, width - 1 - cells(end))[0]}…${end}`;
 }

@@ -15,8 +15,9 @@ export function drawApiServer(canvas: Canvas, { gates, rows, lit }: ApiServerClo
   const height = Math.max(1, Math.min(7, area.height - otherRows));
   const gap = Number(area.height > height + otherRows);
   const y = area.y + 2;
-  for (const [index, { name }] of gates.entries()) {
+  for (const [index, { names }] of gates.entries()) {
     const place = { ...column(index), y, height };
+    const name = names.find((each) => cells(each) <= place.width) ?? names.at(-1) ?? '';
     const mark = row?.marks[index];
     if (index === row?.marks.length) drawBlock(canvas, { health: row.end.health, isLit: true }, place, row.end.sign);
     else if (mark && mark !== 'skipped') drawBlock(canvas, { health: 'good', isLit: true }, place, markSigns[mark]);

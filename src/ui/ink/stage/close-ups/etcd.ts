@@ -10,8 +10,7 @@ import {
 } from '../../../tutor/close-ups/etcd/columns.ts';
 import type { EtcdCloseUp, Member } from '../../../tutor/close-ups/etcd/data.ts';
 import type { Canvas } from '../../canvas.ts';
-import { wireStyles } from '../../close-ups/etcd.ts';
-import { captionText, markOf, titleOf } from '../../close-ups/in-scene/etcd.ts';
+import { captionText, markOf, titleOf, wireStyles } from '../../close-ups/in-scene/etcd-signs.ts';
 import { type Area, columnsIn, drawBlock, fill, middleOf, writeCentred, writeLabel } from '../../panorama/blocks.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';
 
@@ -54,7 +53,7 @@ export function drawEtcd(canvas: Canvas, etcd: EtcdCloseUp, area: Area): void {
       `${captionText(caption, area.width - caption.status.length - 3)} · ${caption.status}`,
     );
   const style = majority.health === 'good' ? 'good' : (solidStyle[majority.health] ?? 'bold');
-  writeLabel(canvas, verdict, style, `${majority.text} · ${majority.rule}`, majority.text);
+  writeLabel(canvas, verdict, style, majority.text);
 }
 
 function drawMember(canvas: Canvas, member: Member, area: Area): void {

@@ -12,7 +12,7 @@ import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Statement } from '../frame.ts';
 import type { ApiServerCloseUp } from './data.ts';
 import { labelOf, rowOf, verdictOf } from './row.ts';
-import { serversOf } from './servers.ts';
+import { serversOf, storageFaultOf } from './servers.ts';
 import type { ApiServerWords } from './words.ts';
 
 export interface Choice {
@@ -33,40 +33,42 @@ export function apiServerCloseUp(state: KernelState, choice: Choice, words: ApiS
   const { sinceUs = 0, untilUs = Number.POSITIVE_INFINITY, about } = choice;
   const all = apiRequests(state);
   const servers = serversOf(state, words);
-  return lastCloseUp([all, state.nextLife, words, sinceUs, untilUs, about, JSON.stringify(servers)], () => {
-    const chosen = all.filter(({ at, isByUser }) => at <= untilUs && (at >= sinceUs || !isByUser));
-    const requests = folded(chosen.filter((each) => !hasOldCredentials(state, each)));
-    const ranked = byImportance(requests, about).slice(0, mostRows);
-    const rows = requests
-      .filter((request) => ranked.includes(request))
-      .map((request) => ({
-        ...rowOf(request, words),
-        rank: ranked.indexOf(request),
-        server: servers.length > 1 ? request.host : '',
-      }));
-    const notes = servers
-      .filter(({ host, health }) => host !== '' && health !== 'good')
-      .map(({ host, health, text }) => ({ health, text: words.serverState(host, text) }));
-    const gates = GATES.map((gate) => words.gates[gate]).map(([name = '', shortName = '', term = '']) => ({
-      name,
-      shortName,
-      term,
-    }));
-    const spoken = ranked.length === 0 ? [words.whenEmpty] : ranked.slice(0, 3).map((each) => spokenOf(each, words));
-    const headline = headlineOf(servers, ranked[0], words);
-    return {
-      of: 'apiServer',
-      headline,
-      spoken,
-      notes,
-      links: [],
-      servers,
-      gates,
-      rows,
-      whenEmpty: words.whenEmpty,
-      lit: undefined,
-    };
-  });
+  const storageFault = storageFaultOf(state, servers, words);
+  return lastCloseUp(
+    [all, state.nextLife, words, storageFault, sinceUs, untilUs, about, JSON.stringify(servers)],
+    () => {
+      const chosen = all.filter(({ at, isByUser }) => at <= untilUs && (at >= sinceUs || !isByUser));
+      const requests = folded(chosen.filter((each) => !hasOldCredentials(state, each) && !isReadOfDrain(each, chosen)));
+      const ranked = byImportance(requests, about).slice(0, mostRows);
+      const rows = [...requests.filter((request) => ranked.indexOf(request) > 0), ...ranked.slice(0, 1)].map(
+        (request) => ({
+          ...rowOf(request, words),
+          rank: ranked.indexOf(request),
+          server: servers.length > 1 ? request.host : '',
+        }),
+      );
+      const notes = servers
+        .filter(({ host, health }) => host !== '' && health !== 'good')
+        .map(({ host, health, text }) => ({ health, text: words.serverState(host, text) }));
+      const gates = GATES.map((key) => ({ key, ...words.gates[key] }));
+      const spoken = ranked.length === 0 ? [words.whenEmpty] : ranked.slice(0, 3).map((each) => spokenOf(each, words));
+      const headline = headlineOf(servers, ranked[0], words);
+      return {
+        of: 'apiServer',
+        headline,
+        spoken: storageFault === undefined ? spoken : [...spoken, `etcd: ${storageFault}.`],
+        notes,
+        links: [],
+        servers,
+        storageFault,
+        gates,
+        rows,
+        whenEmpty: words.whenEmpty,
+        client: words.client,
+        lit: undefined,
+      };
+    },
+  );
 }
 
 /** A component that has restarted since its 401 has read its credentials again. */
@@ -104,21 +106,21 @@ function folded(requests: readonly SeenRequest[]): SeenRequest[] {
 
 /** After a refused eviction, `kubectl drain` reads which pods are left. */
 function isReadOfDrain(request: SeenRequest, requests: readonly SeenRequest[]): boolean {
-  const { at, target, wantsTable } = request;
-  if (isWrite(request) || wantsTable || target.subresource !== '') return false;
+  const { at, isByUser, target, wantsTable } = request;
+  if (!isByUser || isWrite(request) || wantsTable || target.subresource !== '') return false;
   if (!['pods', 'daemonsets'].includes(target.resource)) return false;
   return requests.some((each) => each.refusedBy?.kind === 'budget' && each.at < at && at - each.at < drainPauseUs);
 }
 
-/** The user's latest request is always among the first two. A read that works does not displace a program that is still refused. */
+/** The user's latest request is always among the first two. It is the first, unless it worked and a program's request has followed. */
 function byImportance(requests: readonly SeenRequest[], about: number | undefined): SeenRequest[] {
   const newest = requests.toReversed();
-  const own = newest.find((each) => each.isByUser && !isReadOfDrain(each, requests));
+  const own = newest.find((each) => each.isByUser);
   const action = newest.find((each) => each.isByUser && (isWrite(each) || hasFailed(each)));
   const programs = newest.filter(({ isByUser, endedAt = 0 }) => !isByUser && endedAt >= (action?.at ?? 0));
   const isOwnFirst = own !== undefined && (hasFailed(own) || own.outcome.kind === 'waiting');
-  const refused = programs[0] && hasFailed(programs[0]) ? programs[0] : undefined;
-  const first = newest.find(({ id }) => id === about) ?? (isOwnFirst ? own : refused);
+  const later = programs.slice(0, 1).find(({ endedAt = 0 }) => endedAt >= (own?.at ?? 0));
+  const first = newest.find(({ id }) => id === about) ?? (isOwnFirst ? own : later);
   const lockedOut = programs.filter(({ gate }) => gate === 'authentication');
   return [...new Set([first, own, programs[0], ...lockedOut, action, ...newest])].filter((each) => each !== undefined);
 }

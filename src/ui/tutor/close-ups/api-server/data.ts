@@ -5,12 +5,26 @@ export interface ApiServerCloseUp extends Frame {
   readonly of: 'apiServer';
   /** The text is empty for one that serves. */
   readonly servers: readonly (Statement & { readonly host: string })[];
-  readonly gates: readonly { readonly name: string; readonly shortName: string; readonly term: string }[];
-  /** Oldest first. */
+  /** Why etcd can store nothing; undefined if it can. */
+  readonly storageFault: string | undefined;
+  /** The last one is etcd. */
+  readonly gates: readonly GateNames[];
+  /** Oldest first. The last one has rank 0. */
   readonly rows: readonly RequestRow[];
   readonly whenEmpty: string;
+  /** The name of the place from which requests come. */
+  readonly client: string;
   /** In a replay, the index of the gate that acts on the row of rank 0. */
   readonly lit: number | undefined;
+}
+
+export interface GateNames {
+  /** Its place in the page. */
+  readonly key: string;
+  /** Longest first: `authentication`, `authn`. */
+  readonly names: readonly string[];
+  /** `who are you?` */
+  readonly question: string;
 }
 
 export interface RequestRow {

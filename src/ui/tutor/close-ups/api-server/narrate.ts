@@ -9,8 +9,10 @@ import {
 } from '../../../../sim/cluster/observe/close-ups/api-requests.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
+import { shortened } from '../../shortened.ts';
 import type { Change } from '../../slowly/change.ts';
 import type { Narrator, Still } from '../../slowly/narrator.ts';
+import type { Move, Stop } from '../frame.ts';
 import { apiServerCloseUp, type Choice } from './api-server.ts';
 import { type ApiServerCloseUp, markSigns, type RequestRow, userGate } from './data.ts';
 import { accountOf, labelOf, mutationsOf, verdictOf } from './row.ts';
@@ -22,6 +24,7 @@ type Step = Still<ApiServerCloseUp>;
 const longestWaitUs = 65 * SECOND;
 /** For the watches and the controllers. */
 const aftermathUs = SECOND / 2;
+const longestLabel = 14;
 
 export function narrateRequest(
   state: KernelState,
@@ -55,10 +58,22 @@ export function narrateRequest(
       const steps = gateSteps(picture, request, words);
       if (request.outcome.kind !== 'stored') return steps;
       const clients = [...(listeners.get(request.outcome.revision) ?? [])].sort();
-      if (clients.length > 0)
-        steps.push({ picture: withRow(picture, { detail: words.heardBy(clients.join(', ')) }), sentence: words.heard });
+      if (clients.length > 0) {
+        const heard = withRow(picture, { detail: words.heardBy(clients.join(', ')) });
+        const move = {
+          label: `rev. ${request.outcome.revision}`,
+          from: stopAt(picture, GATES.length - 1),
+          to: [{ key: 'watches', name: 'watches' }],
+        };
+        steps.push({ picture: { ...heard, move }, sentence: words.heard });
+      }
       const next = apiRequests(state).find((each) => !each.isByUser && each.at > request.at && hasFailed(each));
-      if (next) steps.push({ picture: pictureOf(next, state.now), sentence: words.followed(accountOf(next.user)) });
+      if (next) {
+        const refused = pictureOf(next, state.now);
+        const row = refused.rows.at(-1);
+        const move = row && { ...moveTo(refused, row, row.marks.length), from: stopAt(refused, -1), isLost: true };
+        steps.push({ picture: { ...refused, move }, sentence: words.followed(accountOf(next.user)) });
+      }
       return steps;
     },
   };
@@ -74,9 +89,26 @@ function gateSteps(picture: ApiServerCloseUp, request: SeenRequest, words: ApiSe
     const detail = lit >= GATES.indexOf('mutation') ? mutationsOf(request, words) : '';
     const sentence = passSentence(lit, request, words);
     const partial = withRow(picture, { marks: row.marks.slice(0, lit), end, detail });
-    return [{ picture: { ...partial, headline, spoken: [sentence], lit }, sentence }];
+    return [{ picture: { ...partial, headline, spoken: [sentence], lit, move: moveTo(picture, row, lit) }, sentence }];
   });
-  return [...passed, { picture: { ...picture, lit: row.marks.length }, sentence: verdictOf(request, words) }];
+  const lit = row.marks.length;
+  const move = { ...moveTo(picture, row, lit), isLost: hasFailed(request) };
+  return [...passed, { picture: { ...picture, lit, move }, sentence: verdictOf(request, words) }];
+}
+
+/** The request comes from the last gate that has checked it. */
+function moveTo(picture: ApiServerCloseUp, { kinds, marks, verb }: RequestRow, gate: number): Move {
+  const before = marks.slice(0, gate).findLastIndex((mark) => mark !== 'skipped');
+  const label =
+    kinds.map((kind) => `${verb} ${kind}`).find(({ length }) => length <= longestLabel) ??
+    shortened(verb, longestLabel);
+  return { label, from: stopAt(picture, before), to: [stopAt(picture, gate)] };
+}
+
+/** Before the first gate is the client. */
+function stopAt({ client, gates }: ApiServerCloseUp, index: number): Stop {
+  const gate = gates[index];
+  return gate ? { key: gate.key, name: gate.names[0] ?? '' } : { key: 'client', name: client };
 }
 
 function withRow(picture: ApiServerCloseUp, fields: Partial<RequestRow>): ApiServerCloseUp {

@@ -1,4 +1,5 @@
 /** The API servers of the first cluster, also those that do not run. */
+import { etcdClusterOf } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import { processesRunning } from '../../../../sim/cluster/observe/processes.ts';
 import type { KernelState, Process } from '../../../../sim/cluster/world.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
@@ -21,6 +22,20 @@ export function serversOf(state: KernelState, words: ApiServerWords): ApiServerC
     host,
     ...stateOf(process, words),
   }));
+}
+
+/** An API server notices only after a while that etcd is gone. Of an etcd on other machines, this knows nothing. */
+export function storageFaultOf(
+  state: KernelState,
+  servers: ApiServerCloseUp['servers'],
+  { states }: ApiServerWords,
+): string | undefined {
+  const cluster = etcdClusterOf(
+    state,
+    servers.map(({ host }) => host),
+  );
+  if (!cluster || cluster.able >= cluster.needed) return undefined;
+  return cluster.able === 0 ? states.stopped : states.noMajority;
 }
 
 function stateOf(process: Process | undefined, { states }: ApiServerWords): Statement {

@@ -3,13 +3,14 @@ import type { Frame, Statement } from '../frame.ts';
 
 export interface EtcdCloseUp extends Frame {
   readonly of: 'etcd';
+  /** `revisions`: the history of the keys is drawn in place of the members. */
+  readonly topic: 'log' | 'revisions';
   /** `etcd · term 3` */
   readonly title: string;
   readonly members: readonly Member[];
   /** One for each pair of members, by their positions. */
   readonly wires: readonly Wire[];
-  /** `3 of 3 can vote`, `majority: 2`, and both in at most 22 cells. */
-  readonly majority: Statement & { readonly rule: string; readonly brief: string };
+  readonly majority: Majority;
   /** Why no write can succeed now. */
   readonly obstacle: Statement | undefined;
   /** The highest index that any member knows to be committed. */
@@ -19,8 +20,34 @@ export interface EtcdCloseUp extends Frame {
   /** The user's write, while a member holds it and no log has it. */
   readonly held: Caption | undefined;
   /** The history of the keys that the log has produced, oldest first. */
-  readonly revisions: { readonly title: string; readonly spans: readonly RevisionSpan[] };
+  readonly revisions: Revisions;
+  /** The names of the places that are no members. */
+  readonly places: Readonly<Record<'client' | 'disk', string>>;
   readonly legend: Readonly<Record<'absent' | 'committed' | 'conflict' | 'run' | 'written', string>>;
+}
+
+/** Counts the connected voters; in a step of a replay, the votes or the copies of an entry. */
+export interface Majority {
+  readonly health: Health;
+  readonly count: number;
+  readonly needed: number;
+  readonly voters: number;
+  /** `2 connected, 2 needed`, in at most 22 cells. */
+  readonly text: string;
+}
+
+export interface Revisions {
+  readonly title: string;
+  readonly spans: readonly RevisionSpan[];
+  /** One for each kind of client, those in trouble first. */
+  readonly readers: readonly Reader[];
+}
+
+export interface Reader extends Statement {
+  /** `kubelet ×4` */
+  readonly name: string;
+  /** Where its revision lies. */
+  readonly span: RevisionSpan['kind'];
 }
 
 export interface RevisionSpan {
@@ -33,6 +60,7 @@ export interface RevisionSpan {
 
 export interface Member {
   readonly name: string;
+  readonly host: string;
   readonly health: Health;
   readonly isLeader: boolean;
   readonly role: string;
@@ -42,6 +70,8 @@ export interface Member {
   readonly vote: string;
   /** Indexes in its log. The entries after `agreed` conflict with a newer log. */
   readonly log: { readonly committed: number; readonly agreed: number; readonly last: number };
+  /** Its election timer. A leader, a learner and a stopped member have none. */
+  readonly timer: Timer | undefined;
   /** What it does, or what is wrong with it. */
   readonly remark: Statement;
   /** Its part in the messages of the leader or a candidate, or in those of a replay's step. */
@@ -50,11 +80,21 @@ export interface Member {
   readonly isLit: boolean;
 }
 
+export interface Timer {
+  /** The share that is left, from 0 to 1. Heartbeats keep it at 1. */
+  readonly left: number;
+  /** `timer`, and the time that is left: `1.57 s` */
+  readonly name: string;
+  readonly text: string;
+}
+
 export interface Wire {
   readonly from: number;
   readonly to: number;
   /** `vote`: `from` has given its vote to the candidate `to`. `leads`: `from` replicates its log to `to`. */
   readonly state: 'cut' | 'dead' | 'idle' | 'leads' | 'vote';
+  /** Only for `leads`: the simulated second of the last heartbeat. */
+  readonly beat?: number;
 }
 
 export type EntryState = 'absent' | 'committed' | 'conflict' | 'written';

@@ -25,22 +25,37 @@ function messageStep(
   { row }: TracedEvent,
   words: EtcdWords,
 ): Step | undefined {
-  const { steps } = words;
+  const { steps, messages } = words;
+  const named = (wanted: string) => seats.filter((seat) => seat.name === wanted);
   const { name, successor, vote, term } = by;
   if (successor !== undefined && was.successor === undefined) {
     const sentence = row.event.type === 'SIGTERM' ? steps.handsOver : steps.moves;
-    return { sentence: sentence(name, successor), act: { by, to: successor } };
+    return {
+      sentence: sentence(name, successor),
+      act: { by, to: successor },
+      message: { label: messages.takeOver, from: by, to: named(successor) },
+    };
   }
   if (row.event.type === 'MsgTimeoutNow' && by.role === 'candidate')
-    return { sentence: steps.takesOver(name, term), act: { by } };
+    return { sentence: steps.takesOver(name, term), act: { by }, tally: { of: 'votes', count: 1 } };
   if (vote !== '' && vote !== name && (vote !== was.vote || term !== was.term)) {
-    const isNeeded = seats.filter((seat) => seat.term === term && seat.vote === vote).length <= needed;
-    if (isNeeded) return { sentence: steps.votes(name, vote), act: { by, to: vote, remark: words.votedFor(vote) } };
+    const given = seats.filter((seat) => seat.term === term && seat.vote === vote).length;
+    if (given <= needed)
+      return {
+        sentence: steps.votes(name, vote),
+        act: { by, to: vote, remark: words.votedFor(vote) },
+        message: { label: messages.yes, from: by, to: named(vote) },
+        tally: { of: 'votes', count: given },
+      };
   }
   if (leader || row.event.type !== 'MsgPreVoteResp' || at(row.event, 'reject') !== true) return undefined;
   const voter = seats.find(({ process }) => process === row.from);
   if (!voter || voter.agreed <= by.agreed) return undefined;
-  return { sentence: steps.refusesVote(voter.name, name), act: { by: voter, to: name, remark: words.remarks.refuses } };
+  return {
+    sentence: steps.refusesVote(voter.name, name),
+    act: { by: voter, to: name, remark: words.remarks.refuses },
+    message: { label: messages.no, from: voter, to: [by] },
+  };
 }
 
 function roleStep(
@@ -52,12 +67,22 @@ function roleStep(
   const { name, role, term } = by;
   const act = { by };
   if (role === was.role) return undefined;
-  if (role === 'leader') return { sentence: steps.wins(name, needed, voters, term), act, entry: by.entries.at(-1) };
+  if (role === 'leader')
+    return {
+      sentence: steps.wins(name, needed, voters, term),
+      act,
+      entry: by.entries.at(-1),
+      tally: { of: 'votes', count: needed },
+    };
   if (voters === 1 && was.role !== 'leader') return undefined;
   if (role === 'candidate')
-    return { sentence: (was.role === 'preCandidate' ? steps.campaigns : steps.campaignsAtOnce)(name, term), act };
+    return {
+      sentence: (was.role === 'preCandidate' ? steps.campaigns : steps.campaignsAtOnce)(name, term),
+      act,
+      tally: { of: 'votes', count: 1 },
+    };
   if (role === 'preCandidate') {
-    const asks = { by, remark: remarks.asks };
+    const asks = { by, remark: remarks.asks, hasTimedOut: true };
     if (was.follows !== undefined) return { sentence: steps.timesOut(name, was.timeoutUs), act: asks };
     if (leader) return undefined;
     return { sentence: (reachOf(by, seats) < needed ? steps.asksInVain : steps.asks)(name), act: asks };

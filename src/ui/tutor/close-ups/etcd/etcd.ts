@@ -4,9 +4,11 @@ import type { RaftEntry, UserWrite } from '../../../../sim/cluster/observe/close
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Statement } from '../frame.ts';
 import type { CloseUpWords } from '../words.ts';
-import type { EtcdCloseUp, RevisionSpan } from './data.ts';
+import type { EtcdCloseUp, Majority } from './data.ts';
 import { entriesOf, heldOf } from './entries.ts';
 import { type Act, favouriteOf, memberOf, votesOf, wiresOf } from './members.ts';
+import { type Message, moveOf } from './messages.ts';
+import { revisionsOf, spokenRevisions } from './revisions.ts';
 import type { EtcdWords } from './words.ts';
 
 /** A step of a replay, and the parts of the picture that it lights. */
@@ -14,6 +16,10 @@ export interface Step {
   readonly sentence: string;
   readonly act?: Act;
   readonly entry?: RaftEntry | undefined;
+  /** Without one, the step shows the heartbeat or the call for votes that is under way. */
+  readonly message?: Message | undefined;
+  /** What the majority is counted in, if not in connected members. */
+  readonly tally?: { readonly of: 'copies' | 'votes'; readonly count: number };
 }
 
 export function etcdCloseUp(state: KernelState, host: string, { etcd: words }: CloseUpWords): EtcdCloseUp {
@@ -36,23 +42,21 @@ export function pictureOfCluster(
   );
   const picture: Omit<EtcdCloseUp, 'spoken'> = {
     of: 'etcd',
+    topic: 'log',
     title: `etcd · ${words.term(leader?.term ?? Math.max(...seats.map(({ term }) => term)))}`,
     headline: headlineOf(cluster, health, words),
     notes: cuts.length > 0 ? [{ health: 'broken', text: words.cut(cuts.join(', ')) }] : [],
     links: [],
     members: seats.map((seat) => memberOf(seat, cluster, step?.act, words)),
     wires,
-    majority: {
-      health,
-      text: words.canVote(able, voters),
-      rule: words.needs(needed),
-      brief: words.quorum(able, needed),
-    },
+    majority: majorityOf(cluster, health, step, words),
     obstacle: obstacleOf(cluster, words),
     committed,
     entries: entriesOf(cluster, writes, step?.entry, words),
     held: writes?.[0] && heldOf(writes[0], cluster, words),
-    revisions: { title: words.revisions.title, spans: spansOf(cluster, words) },
+    revisions: revisionsOf(cluster, undefined, words),
+    places: words.places,
+    move: step && moveOf(step, cluster, words),
     legend: words.legend,
   };
   return { ...picture, spoken: spokenOf(picture, words) };
@@ -61,6 +65,7 @@ export function pictureOfCluster(
 export function pictureWithoutData(host: string, words: EtcdWords): EtcdCloseUp {
   return {
     of: 'etcd',
+    topic: 'log',
     title: 'etcd',
     headline: { health: 'off', text: words.noData(host) },
     spoken: [],
@@ -68,12 +73,13 @@ export function pictureWithoutData(host: string, words: EtcdWords): EtcdCloseUp 
     links: [],
     members: [],
     wires: [],
-    majority: { health: 'off', text: '', rule: '', brief: '' },
+    majority: { health: 'off', count: 0, needed: 0, voters: 0, text: '' },
     obstacle: undefined,
     committed: 0,
     entries: [],
     held: undefined,
-    revisions: { title: '', spans: [] },
+    revisions: { title: '', spans: [], readers: [] },
+    places: words.places,
     legend: words.legend,
   };
 }
@@ -89,12 +95,17 @@ export function obstacleOf(
   return alarm === undefined ? undefined : { health: 'broken', text: obstacles.alarm(alarm) };
 }
 
-function spansOf({ clientsAhead, compactRevision, revision }: EtcdCluster, { revisions }: EtcdWords): RevisionSpan[] {
-  const spans: RevisionSpan[] = [{ kind: 'kept', label: revisions.kept, end: revisions.now(revision) }];
-  if (compactRevision > 0) spans.unshift({ kind: 'compacted', label: revisions.compacted, end: `${compactRevision}` });
-  if (clientsAhead?.count)
-    spans.push({ kind: 'ahead', label: revisions.ahead(clientsAhead.count), end: `${clientsAhead.seen}` });
-  return spans;
+function majorityOf(
+  { able, committed, needed, voters }: EtcdCluster,
+  health: Statement['health'],
+  step: Step | undefined,
+  words: EtcdWords,
+): Majority {
+  if (!step?.tally) return { health, count: able, needed, voters, text: words.tallies.connected(able, needed) };
+  const { count, of } = step.tally;
+  // Copies count only once the leader has heard of them.
+  const isReached = of === 'copies' ? (step.entry?.index ?? 0) <= committed : count >= needed;
+  return { health: isReached ? 'good' : 'warning', count, needed, voters, text: words.tallies[of](count, needed) };
 }
 
 function headlineOf(cluster: EtcdCluster, health: Statement['health'], words: EtcdWords): Statement {
@@ -120,9 +131,9 @@ function spokenOf(
     ...members.map(
       ({ name, role, remark }) => `${name}: ${role}${remark.health === 'warning' ? '' : `, ${remark.text}`}`,
     ),
-    `${majority.text}; ${majority.rule}`,
+    majority.text,
     obstacle?.text,
-    ...revisions.spans.map(({ end, kind, label }) => kind !== 'kept' && words.revisions.upTo(end, label)),
+    ...spokenRevisions(revisions, words),
     held && `${held.what}: ${held.status}`,
     entry && `${words.entry(entry.index)}, ${entry.what}: ${entry.status}`,
   ].flatMap((sentence) => (sentence ? `${sentence}.` : []));

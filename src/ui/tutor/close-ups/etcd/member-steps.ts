@@ -24,22 +24,35 @@ export function followMembers(start: EtcdCluster | undefined, words: EtcdWords) 
       if (!was) continue;
       const isAway = !before.leader || !areLinked(was, before.leader);
       if (isAway && was.agreed < before.committed) lagging.add(seat.id);
-      if (was.isUp !== seat.isUp) found.push({ sentence: lifeSentence(was, seat, cluster, words), act: { by: seat } });
-      else if (was.agreed < was.last && seat.agreed === seat.last && seat.agreed > was.agreed) {
+      const fromLeader = (label: string) => cluster.leader && { label, from: cluster.leader, to: [seat] };
+      if (was.isUp !== seat.isUp) {
+        const others = cluster.seats.filter((other) => other !== seat);
+        const message = was.role === 'leader' ? { label: words.messages.heartbeat, from: seat, to: others } : undefined;
+        found.push({ sentence: lifeSentence(was, seat, cluster, words), act: { by: seat }, message });
+      } else if (was.agreed < was.last && seat.agreed === seat.last && seat.agreed > was.agreed) {
         lagging.delete(seat.id);
         const act = { by: seat, remark: words.remarks.replaces };
         found.push({
           sentence: words.steps.replaces(seat.name, was.last - was.agreed),
           act,
           entry: logEntryAt(seat, was.agreed + 1),
+          message: fromLeader(rangeOf(was.agreed + 1, seat.last)),
         });
       } else if (seat.agreed >= cluster.committed && lagging.delete(seat.id) && seat.last > was.last) {
-        const sentence = seat.offset > was.last ? words.steps.getsSnapshot : words.steps.catchesUp;
-        found.push({ sentence: sentence(seat.name), act: { by: seat, remark: words.remarks.catchesUp } });
+        const isSnapshot = seat.offset > was.last;
+        found.push({
+          sentence: (isSnapshot ? words.steps.getsSnapshot : words.steps.catchesUp)(seat.name),
+          act: { by: seat, remark: words.remarks.catchesUp },
+          message: fromLeader(isSnapshot ? words.messages.snapshot : rangeOf(was.last + 1, seat.last)),
+        });
       }
     }
     return found;
   };
+}
+
+function rangeOf(first: number, last: number): string {
+  return first < last ? `${first}–${last}` : `${last}`;
 }
 
 function lifeSentence(was: Seat, seat: Seat, { committed, seats }: EtcdCluster, { steps }: EtcdWords): string {

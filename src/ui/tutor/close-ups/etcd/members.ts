@@ -5,9 +5,10 @@ import {
   reachOf,
   type Seat,
 } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Health } from '../../health.ts';
 import type { Statement } from '../frame.ts';
-import type { Member, Wire } from './data.ts';
+import type { Member, Timer, Wire } from './data.ts';
 import type { EtcdWords } from './words.ts';
 
 /** The member that acts in a step of a replay. */
@@ -16,6 +17,8 @@ export interface Act {
   /** The receiver of its message, if it sends one to a single member. */
   readonly to?: string | undefined;
   readonly remark?: string;
+  /** Its election timer has just run out, and has started again in the same event. */
+  readonly hasTimedOut?: boolean;
 }
 
 const healthOf: Readonly<Record<Seat['role'], Health>> = {
@@ -57,20 +60,34 @@ export function isolationOf(seat: Seat, { seats }: EtcdCluster): 'both' | 'incom
 }
 
 export function memberOf(seat: Seat, cluster: EtcdCluster, act: Act | undefined, words: EtcdWords): Member {
-  const { name, role, term, vote, committed, agreed, last } = seat;
+  const { name, host, role, term, vote, committed, agreed, last } = seat;
   const isLit = act?.by.id === seat.id;
   return {
     name,
+    host,
     health: healthOf[role],
     isLeader: role === 'leader',
-    role: words.roles[role],
+    role: seat.hasPower ? words.roles[role] : words.noPower,
     term: term === 0 ? '' : words.term(term),
     vote: isCandidate(seat) ? words.votes(votesOf(seat), cluster.needed) : vote && words.votedFor(vote),
     log: { committed, agreed, last },
+    timer: timerOf(seat, cluster, isLit && act.hasTimedOut === true, words),
     remark: isLit && act.remark ? { health: 'working', text: act.remark } : remarkOf(seat, cluster, words),
     signal: signalOf(seat, cluster, act),
     isLit,
   };
+}
+
+/** A timer that ten heartbeats a second restart is shown as full, so that a healthy picture stands still. */
+function timerOf(seat: Seat, { seats }: EtcdCluster, hasTimedOut: boolean, words: EtcdWords): Timer | undefined {
+  const { isUp, isVoter, role, timeoutUs } = seat;
+  if (!isUp || !isVoter || role === 'leader' || timeoutUs === 0) return undefined;
+  const leftUs = hasTimedOut ? 0 : hearsLeader(seat, seats) ? timeoutUs : Math.min(timeoutUs, seat.leftUs);
+  return { left: leftUs / timeoutUs, name: words.timer, text: words.seconds(leftUs) };
+}
+
+function hearsLeader({ follows, name }: Seat, seats: readonly Seat[]): boolean {
+  return seats.some((other) => other.name === follows && other.role === 'leader' && other.sendsTo.includes(name));
 }
 
 /** A candidate has voted for itself, even while that vote is on its way to the disk. */
@@ -102,8 +119,8 @@ function followerRemark(seat: Seat, { seats, committed }: EtcdCluster, { remarks
   const behind = committed - seat.agreed;
   if (seat.agreed < seat.last) return { health: 'broken', text: remarks.conflicts(seat.last - seat.agreed) };
   if (behind > entriesUnderWay) return { health: 'warning', text: remarks.behind(behind) };
-  if (followed?.role !== 'leader' || !followed.sendsTo.includes(seat.name))
-    return { health: 'warning', text: followed && seat.isVoter ? remarks.timeout(seat.timeoutUs) : remarks.noLeader };
+  if (!hearsLeader(seat, seats))
+    return { health: 'warning', text: followed && seat.isVoter ? remarks.noHeartbeat : remarks.noLeader };
   return { health: 'good', text: seat.isVoter ? remarks.copies : remarks.learns };
 }
 
@@ -127,7 +144,8 @@ export function wiresOf({ seats }: EtcdCluster): Wire[] {
     if (!areLinked(a, b)) return wire(a, b, isCut(a, b) ? 'cut' : 'dead');
     for (const [one, other] of [[a, b] as const, [b, a] as const]) {
       if (isCandidate(other) && other.votes.includes(one.name)) return wire(one, other, 'vote');
-      if (one.role === 'leader' && other.follows === one.name) return wire(one, other, 'leads');
+      if (one.role === 'leader' && other.follows === one.name)
+        return { ...wire(one, other, 'leads'), beat: Math.floor(other.heardAtUs / SECOND) };
     }
     return wire(a, b, 'idle');
   };

@@ -4,10 +4,11 @@ import { count, verb } from '../plural.ts';
 export const seconds = (us: number, point = '.') => `${(us / 1_000_000).toFixed(2).replace('.', point)} s`;
 
 export const stepsEnglish = {
-  forwards: (name: string, other: string) => `${name} gets the write, and forwards it to the leader, ${other}.`,
+  forwards: (name: string) => `${name} gets the write, but only the leader may add to the log.`,
   holds: (name: string) => `${name} gets the write, but knows no leader. The write waits.`,
   takes: (name: string, index: number) => `The leader, ${name}, adds the write to its log as entry ${index}.`,
-  appends: (name: string, index: number) => `${name} adds it to its log as entry ${index}. It does not count yet.`,
+  appends: (sender: string, name: string, index: number) =>
+    `${sender} forwards it. ${name} adds entry ${index}, which does not count yet.`,
   copies: (name: string) => `${name} copies the entry, and will confirm it once it is on disk.`,
   commits: (needed: number, all: number) =>
     `The leader knows that ${needed} of ${all} have it, a majority, and commits it.`,
@@ -68,10 +69,10 @@ export const stepsEnglish = {
 };
 
 export const stepsSpanish: typeof stepsEnglish = {
-  forwards: (name, other) => `${name} recibe la escritura y la reenvía al líder, ${other}.`,
+  forwards: (name) => `${name} recibe la escritura, pero solo el líder añade al log.`,
   holds: (name) => `${name} recibe la escritura, pero no conoce a ningún líder: espera.`,
   takes: (name, index) => `El líder, ${name}, añade la escritura a su log: entrada ${index}.`,
-  appends: (name, index) => `${name} la añade a su log como entrada ${index}. Todavía no cuenta.`,
+  appends: (sender, name, index) => `${sender} la reenvía. ${name} añade la entrada ${index}, que aún no cuenta.`,
   copies: (name) => `${name} copia la entrada, y avisará cuando la tenga en disco.`,
   commits: (needed, all) => `El líder sabe que ${needed} de ${all} la tienen, una mayoría, y la confirma.`,
   commitsAlone: (name) => `${name} es la mayoría por sí solo: ya en disco, queda confirmada.`,

@@ -1,0 +1,69 @@
+/** The message that travels in a step of a replay. */
+import type { EtcdCluster, Seat } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
+import type { RaftEntry } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
+import { entryWords } from '../../../../sim/cluster/observe/raft.ts';
+import { shortened } from '../../shortened.ts';
+import type { Move, Stop } from '../frame.ts';
+import type { EtcdCloseUp } from './data.ts';
+import { type Act, favouriteOf, isCandidate } from './members.ts';
+import type { EtcdWords } from './words.ts';
+
+type Party = Seat | keyof EtcdCloseUp['places'];
+
+export interface Message {
+  readonly label: string;
+  readonly from: Party;
+  readonly to: readonly Party[];
+  /** Between members, this follows from their links. */
+  readonly isLost?: boolean;
+}
+
+const longestLabel = 14;
+
+/** `584 hello` */
+export function labelOfEntry(entry: RaftEntry): string {
+  const name = /[^/ ]*$/.exec(entryWords(entry))?.[0] ?? '';
+  return `${entry.index} ${shortened(name, longestLabel - `${entry.index} `.length)}`.trim();
+}
+
+/** A message is drawn on the ways where it arrives. If there are none, it is drawn as lost. */
+export function moveOf(
+  step: { readonly act?: Act; readonly message?: Message | undefined },
+  cluster: EtcdCluster,
+  words: EtcdWords,
+): Move | undefined {
+  const message = step.message ?? routineMessage(step.act?.by, cluster, words);
+  if (!message || message.to.length === 0) return undefined;
+  const { label, from, to } = message;
+  const reached = to.filter(
+    (each) => typeof from === 'string' || typeof each === 'string' || from.sendsTo.includes(each.name),
+  );
+  const stopOf = (party: Party): Stop =>
+    typeof party === 'string' ? { key: party, name: words.places[party] } : { key: party.name, name: party.name };
+  const isLost = message.isLost === true || reached.length === 0;
+  return { label, from: stopOf(from), to: (isLost ? to : reached).map(stopOf), isLost };
+}
+
+/** A candidate keeps asking for votes, and a leader keeps sending heartbeats. */
+function routineMessage(actor: Seat | undefined, cluster: EtcdCluster, { messages }: EtcdWords): Message | undefined {
+  const { leader, seats } = cluster;
+  const isOwn = actor && (isCandidate(actor) || actor.role === 'leader');
+  const from = isOwn ? actor : (leader ?? favouriteOf(cluster));
+  const others = (sender: Seat) => seats.filter(({ id }) => id !== sender.id);
+  // A leader that has just stepped down has sent its last heartbeats in vain.
+  if (!from)
+    return actor?.isUp
+      ? {
+          label: messages.heartbeat,
+          from: actor,
+          to: others(actor).filter(({ name }) => !actor.sendsTo.includes(name)),
+        }
+      : undefined;
+  const to = actor && !isOwn ? [actor] : others(from);
+  if (from.role === 'leader') return { label: messages.heartbeat, from, to };
+  return {
+    label: from.role === 'candidate' ? messages.vote : messages.preVote,
+    from,
+    to: to.filter(({ isVoter }) => isVoter),
+  };
+}
