@@ -131,7 +131,7 @@ test('with the X-ray open, the word plays in the picture of the X-ray', async ()
   expect(app.tutor.state.isSlowly).toBe(false);
   await app.run('slowly');
   pass(500);
-  expect(app.screen()).toMatch(/who are you\?.*← 1\/\d →/s);
+  expect(app.screen()).toMatch(/authentication.*← 1\/\d →/s);
 });
 
 test('the picture stays as it was while the command runs', async () => {
