@@ -33,7 +33,7 @@ world:
   files: [batch.yaml, urgent.yaml]
   breaks:
     - { at: 0s, run: "kubectl drain node-3 --ignore-daemonsets --delete-emptydir-data" }
-picture: [close-up/scheduler]
+picture: [close-up/scheduler, deployment/batch, pod/urgent]
 requests: visitor
 steps:
   - { id: place, premise: [works, two-workers, sized], slowly: true, goals: [placed], shortCuts: { impostor: remark }, solution: ["kubectl scale deployment batch --replicas=1"] }

@@ -66,7 +66,8 @@ function upperWire(loop: Loop, widths: readonly number[], theme: Theme): string 
 }
 
 function lowerWire(loop: Loop, width: number, theme: Theme): string {
-  const { api, pods, lit } = loop;
+  const { api, lit } = loop;
+  const pods = loop.pods.more > 0 ? [] : loop.pods.items;
   const room = width - 7;
   const text = painted(api, room, theme) || clip(painted(api, Number.POSITIVE_INFINITY, theme), room);
   const signs =

@@ -3,7 +3,6 @@
 import { machineWordsIn } from '../../tutor/scene/machines/words.ts';
 import { type Component, isTrouble, type MachinesScene, type NodePlace, type Note } from '../../tutor/scene/scene.ts';
 import { toneSigns } from '../../tutor/scene/signs.ts';
-import { barCells } from '../close-ups/in-scene/scheduler.ts';
 import { stripOf } from './columns.ts';
 import { withNotes } from './notes.ts';
 import { boxOf, figuresOf, jointOf, lookOf, nameOf, pillOf, signsOf, toneStyles, wireOf } from './shapes.ts';
@@ -120,7 +119,8 @@ function boxRows(holder: Holder, notes: readonly Note[], narrowest: number): Phr
 
 function gaugeOf({ cpu }: Holder, width: number): { bar: Phrase; figures: Phrase } {
   if (!cpu) return { bar: [], figures: [] };
-  const { free, taken } = barCells(cpu, barWidth);
+  const taken = Math.min(barWidth, Math.round((barWidth * cpu.requested) / Math.max(1, cpu.allocatable)));
+  const free = barWidth - taken;
   return {
     bar: width < widthWithBar ? [] : [span('█'.repeat(taken)), span('·'.repeat(free), 'dim')],
     figures: width < widthWithSpaces ? figuresOf(cpu) : [span(' '), ...figuresOf(cpu), span(' ')],

@@ -1,5 +1,6 @@
 /** Draws a controller's loop, the pods of each set, and its last actions. */
 import type { Cell, ControllerCloseUp, Loop } from '../../tutor/close-ups/controller/data.ts';
+import { ControlsAt, ControlView, useControls } from '../view/picture-controls.tsx';
 import { More, Pod, Sign } from './shapes.tsx';
 
 const actionsShown = 3;
@@ -47,26 +48,48 @@ export function Controller({ loop, sets, actions, actionsTitle }: ControllerClos
   );
 }
 
-function Ring({ controller, subject, status, stations, api, isHalted, lit }: Loop) {
+/** The stations stand in a ring, which the API server closes at the bottom. */
+function Ring({ controller, subject, status, stations, api, pods, isHalted, lit }: Loop) {
+  const controls = useControls();
+  const replicas = controls.find(({ kind }) => kind === 'replicas');
+  const switches = controls.filter(({ kind }) => kind === 'switch');
   return (
     <div className={isHalted ? 'cu-loop cu-loop-halted' : 'cu-loop'}>
-      <p className="cu-loop-title">
-        <b>{controller}</b> <Fact cell={subject} longest={40} /> <Fact cell={status} longest={50} />
-      </p>
-      <ol>
-        {stations.map(({ id, label, caption, lines }) => (
-          <li key={id} aria-current={id === lit ? 'step' : undefined}>
-            <b>{label}</b> <small>{caption}</small>
-            {lines.map((line, at) => (
-              <Fact key={at} cell={line} longest={14} />
+      <div className="cu-loop-title">
+        <b>{controller}</b> <Fact cell={subject} longest={26} /> <Fact cell={status} longest={32} />
+        {switches.length > 0 && (
+          <span className="cu-loop-switches">
+            <small>controller manager</small>
+            {switches.map((control) => (
+              <ControlView key={control.at} control={control} />
             ))}
-          </li>
-        ))}
-      </ol>
-      <div className="cu-loop-return">
-        <p aria-current={lit === 'api' ? 'step' : undefined}>
-          <Fact cell={api} longest={110} />
-        </p>
+          </span>
+        )}
+      </div>
+      {stations.map(({ id, label, caption, lines }) => (
+        <div key={id} className="cu-loop-station" data-place={id} aria-current={id === lit ? 'step' : undefined}>
+          <p>
+            <b>{label}</b> <small>{caption}</small>
+          </p>
+          {lines.map((line, at) => (
+            <Fact key={at} cell={line} longest={id === 'reconcile' ? 17 : 14} />
+          ))}
+        </div>
+      ))}
+      <i className="cu-loop-port" data-place="api/watch" />
+      <i className="cu-loop-port" data-place="api/write" />
+      <div className="cu-loop-api" aria-current={lit === 'api' ? 'step' : undefined}>
+        <Fact cell={api} longest={76} />
+        {replicas && <ControlView control={replicas} />}
+        <div className="cu-pods">
+          {pods.items.map((pod, at) => (
+            <div key={pod.id || at}>
+              <Pod pod={pod} />
+              <ControlsAt at={pod.id} />
+            </div>
+          ))}
+          <More of={pods} />
+        </div>
       </div>
     </div>
   );

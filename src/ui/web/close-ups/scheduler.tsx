@@ -1,131 +1,239 @@
-/** Draws the scheduler: a pod, and for each node its requests, the filters' verdict and its score. */
-import type { Load, SchedulerCloseUp } from '../../tutor/close-ups/scheduler/data.ts';
-import { listOf, type NodeRow, rowsOf } from '../../tutor/close-ups/scheduler/rows.ts';
+/** Draws the scheduler: nodes as containers, pods as blocks that fill them, and below them the decision about one pod. */
+import type { ReactNode } from 'react';
+import type { Load, PodBlock, SchedulerCloseUp } from '../../tutor/close-ups/scheduler/data.ts';
+import {
+  decidersOf,
+  listOf,
+  mostColumns,
+  type NodeRow,
+  rowsOf,
+  scaleOf,
+  sizeOf,
+} from '../../tutor/close-ups/scheduler/rows.ts';
 import { glyphs } from '../../tutor/health.ts';
-import { More, Opener, Pod, variables } from './shapes.tsx';
+import { ControlsAt, ControlView, useControls } from '../view/picture-controls.tsx';
+import { More, Opener, variables } from './shapes.tsx';
+
+type Deciders = ReturnType<typeof decidersOf>;
+
+const mostDeciders = 3;
 
 export function Scheduler(scheduler: SchedulerCloseUp) {
-  const { pod, explanation, plugins, queue, labels } = scheduler;
-  const rows = rowsOf(scheduler, 5);
-  const best = Math.max(1, ...rows.map(({ total = 0 }) => total));
+  const { pod, explanation, labels, move } = scheduler;
+  const rows = rowsOf(scheduler, mostColumns);
+  const deciders = decidersOf(scheduler, rows).slice(0, mostDeciders);
   return (
-    <div className="cu-scheduler">
+    <div
+      className="cu-scheduler"
+      data-lands={move?.to[0]?.key.startsWith('node/') || undefined}
+      style={variables({ '--columns': Math.max(1, rows.length), '--scale': scaleOf(rows) })}
+    >
       <Header {...scheduler} />
-      {explanation && <p>{explanation}</p>}
-      <ul className="cu-candidates">
+      <div className="cu-yard">
+        <Queue {...scheduler} />
         {rows.map((row) => (
-          <li key={row.names.items[0]} data-lit={row.lit} className={row.choice && `cu-chosen ${row.choice.health}`}>
-            <NodeCells row={row} owner={pod?.owner} />
-            <Judgement row={row} best={best} />
-          </li>
+          <Node key={row.names.items[0]} row={row} podLabel={pod?.label} />
         ))}
-      </ul>
-      <p className="cu-legend">
-        <span>
-          <i className="cu-key cu-requested" />
-          {labels.requested}
-        </span>
-        <span>
-          <i className="cu-key cu-own-share" />
-          {labels.own}
-        </span>
-        {plugins.map(({ name, about }, at) => (
-          <span key={name}>
-            <i className={`cu-key cu-plugin-${at % 6}`} />
-            <b>{about}</b> <span className="cu-plugin-name">{name}</span>
-          </span>
-        ))}
-      </p>
-      {queue.items.length > 0 && (
-        <div className="cu-pods">
-          <p className="cu-title">{labels.queue}</p>
-          {queue.items.map((each) => (
-            <Pod key={each.id} pod={each} />
-          ))}
-          <More of={queue} />
-        </div>
-      )}
+      </div>
+      <div className="cu-decision">
+        <Status {...scheduler} />
+        {explanation ? (
+          <p className="cu-explanation">{explanation}</p>
+        ) : (
+          <>
+            <p className="cu-scorers">
+              <span>{rows.some(({ total }) => total !== undefined) && labels.points}</span>
+              {deciders.map(({ name, about }) => (
+                <small key={name} title={name}>
+                  {about}
+                </small>
+              ))}
+            </p>
+            {rows.map((row) => (
+              <Judgement key={row.names.items[0]} row={row} deciders={deciders} />
+            ))}
+          </>
+        )}
+      </div>
     </div>
   );
 }
 
-function Header({ pod, trouble, status, age, step }: SchedulerCloseUp) {
+function Header({ trouble }: SchedulerCloseUp) {
+  const controls = useControls();
+  const replicas = controls.find(({ kind }) => kind === 'replicas');
   return (
-    <p className="cu-scheduling" data-lit={step?.at === 'queue' ? step.at : undefined}>
-      <span className="cu-title">scheduler</span>
-      {trouble && (
-        <b className={`cu-toned ${trouble.health}`}>
-          {glyphs[trouble.health]} {trouble.text}
-        </b>
-      )}
+    <div className="cu-deciding">
+      <div data-place="api">
+        <span>
+          {replicas ? <small>API server</small> : <b>API server</b>}
+          {replicas && <b>{replicas.name}</b>}
+        </span>
+        {replicas && <ControlView control={replicas} />}
+      </div>
+      <hr className={trouble && 'cu-unheard'} />
+      <div data-place="scheduler" className={trouble?.health}>
+        <span>
+          <b>scheduler</b>
+          {trouble && (
+            <small className="cu-toned">
+              {glyphs[trouble.health]} {trouble.text}
+            </small>
+          )}
+        </span>
+        {controls
+          .filter(({ at }) => at.endsWith('/kube-scheduler'))
+          .map((control) => (
+            <ControlView key={control.at} control={control} />
+          ))}
+      </div>
+    </div>
+  );
+}
+
+function Queue({ queue, labels }: SchedulerCloseUp) {
+  const count = sizeOf(queue);
+  return (
+    <div className="cu-bin cu-waiting">
+      <div className="cu-stack">
+        {queue.items.map((block) => (
+          <Block key={block.id} block={block} />
+        ))}
+        <i className="cu-landing" data-place="queue" />
+      </div>
+      <b>{labels.queue}</b>
+      <small className={count > 0 ? 'cu-toned warning' : undefined}>{count} Pending</small>
+    </div>
+  );
+}
+
+function Node({
+  row: { names, node, trial },
+  podLabel,
+}: {
+  readonly row: NodeRow;
+  readonly podLabel?: string | undefined;
+}) {
+  const landings = names.items.map((name) => <i key={name} className="cu-landing" data-place={`node/${name}`} />);
+  if (!node)
+    return (
+      <div className="cu-bin">
+        <div className="cu-stack">
+          <b className="cu-several">× {sizeOf(names)}</b>
+          {landings}
+        </div>
+        <b title={listOf(names)}>{listOf(names, 1)}</b>
+      </div>
+    );
+  const { name, load, blocks, weightless, mark } = node;
+  return (
+    <div className={mark?.health === 'broken' ? 'cu-bin cu-dead' : 'cu-bin'}>
+      <div className="cu-stack" style={variables({ '--amount': load.allocatable })}>
+        <div className={mark ? 'cu-walls cu-closed' : 'cu-walls'}>
+          {mark && (
+            <small className={`cu-toned ${mark.health}`}>
+              {glyphs[mark.health]} {mark.text}
+            </small>
+          )}
+        </div>
+        {blocks.map((block) => (
+          <Block key={block.id || block.label} block={block}>
+            <ControlsAt at={block.id} />
+          </Block>
+        ))}
+        {weightless.items.length > 0 && (
+          <p className="cu-weightless">
+            {weightless.items.map(({ id, label, health }) => (
+              <i key={id} className={`cu-toned ${health}`} title={label}>
+                {glyphs[health]}
+                <ControlsAt at={id} />
+              </i>
+            ))}
+            <More of={weightless} />
+          </p>
+        )}
+        {trial && (
+          <div
+            className={`cu-block cu-trial ${trial.fits ? 'working' : 'broken'}`}
+            style={variables({ '--amount': trial.amount })}
+          >
+            <span>{podLabel}</span>
+          </div>
+        )}
+        {landings}
+      </div>
+      <b title={name}>{name}</b>
+      <small>{load.text}</small>
+      <ControlsAt at={name} />
+    </div>
+  );
+}
+
+function Block({ block, children }: { readonly block: PodBlock; readonly children?: ReactNode }) {
+  const { id, label, amount, isOwn, isLeaving } = block;
+  return (
+    <div
+      className={`cu-block${isOwn ? ' cu-own-pod' : ''}${isLeaving ? ' cu-leaving' : ''}`}
+      style={variables({ '--amount': amount })}
+      title={id.split('/').at(-1) || label}
+    >
+      <span>{isLeaving ? <s>{label}</s> : label}</span>
+      {children}
+    </div>
+  );
+}
+
+function Status({ pod, status, age }: SchedulerCloseUp) {
+  return (
+    <p className="cu-standing">
+      <b className={`cu-toned ${status.health}`}>{status.text}</b>
       {pod && (
         <Opener id={pod.id} className="cu-applicant">
-          <b>{pod.shortName}</b> {pod.asks}
+          {pod.shortName} · {pod.amount}
         </Opener>
       )}
-      <span className={`cu-toned cu-standing ${status.health}`}>
-        {status.text}
-        <small>{age}</small>
-      </span>
+      <small>{age}</small>
     </p>
   );
 }
 
-function NodeCells({ row: { names, node }, owner }: { readonly row: NodeRow; readonly owner: string | undefined }) {
-  if (!node?.load) return <b className="cu-several">{listOf(names)}</b>;
-  const { name, load, replicas } = node;
+function Judgement({ row, deciders }: { readonly row: NodeRow; readonly deciders: Deciders }) {
+  const { verdict, total, node, choice, lit } = row;
   return (
-    <>
-      <b>{name}</b>
-      <LoadBar {...load} />
-      <small>
-        {load.text} {load.now[0] && `(${load.now[0]}) `}
-        {replicas.items.map(({ id, health }) => (
-          <i key={id} className={`cu-toned ${health}`}>
-            {glyphs[health]}
-          </i>
-        ))}
-        <More of={replicas} /> {replicas.items.length > 0 && owner}
-      </small>
-    </>
-  );
-}
-
-export function LoadBar({ requested, own, allocatable }: Load) {
-  const share = (amount: number) => variables({ '--share': Math.min(1, amount / Math.max(1, allocatable)) });
-  return (
-    <span className={own > 0 && requested + own > allocatable ? 'cu-load cu-overfull' : 'cu-load'} aria-hidden="true">
-      <i className="cu-requested" style={share(requested)} />
-      {own > 0 && <i className="cu-own-share" style={share(own)} />}
-    </span>
-  );
-}
-
-function Judgement({ row: { verdict, total, node, choice }, best }: { readonly row: NodeRow; readonly best: number }) {
-  return (
-    <span className="cu-judgement">
-      {verdict?.fits && <b className="cu-toned good">✓</b>}
-      {verdict?.fits === false && (
-        <b className="cu-toned broken" title={[verdict.plugin, ...verdict.reasons].join(' · ')}>
-          ✗ {verdict.why[0]}
-        </b>
-      )}
-      {total !== undefined && (
+    <div className={choice ? `cu-judgement cu-chosen ${choice.health}` : 'cu-judgement'} data-lit={lit}>
+      {verdict?.fits === false ? (
         <>
-          <span className="cu-points" aria-hidden="true">
-            {node?.scores.map((score, at) => (
-              <i key={at} className={`cu-plugin-${at % 6}`} style={variables({ '--share': score / best })} />
-            ))}
-          </span>
-          <b>{node ? total : `≤ ${total}`}</b>
+          <b className="cu-toned broken" title={[verdict.plugin, ...verdict.reasons].join(' · ')}>
+            ✗ {verdict.why.at(node?.free ? -1 : 0)}
+          </b>
+          <small>{choice ? choice.because || choice.text : node?.free}</small>
         </>
-      )}
-      {choice && (
-        <b className="cu-toned">
-          ◂ {choice.text}
-          {choice.because && `: ${choice.because}`}
+      ) : (
+        <b className={choice ? 'cu-toned' : undefined} title={choice?.because}>
+          {verdict && '✓'} {total !== undefined && (node ? total : `≤ ${total}`)} {choice && '▴ '}
+          <span>{choice?.text}</span>
         </b>
       )}
+      {total !== undefined &&
+        deciders.map(({ name, at, best }) => {
+          const points = node?.scores[at];
+          return (
+            points !== undefined && (
+              <span key={name} className={points === best ? 'cu-points cu-best' : 'cu-points'}>
+                <i style={variables({ '--share': points / Math.max(1, ...deciders.map((each) => each.best)) })} />
+                {points}
+              </span>
+            )
+          );
+        })}
+    </div>
+  );
+}
+
+export function LoadBar({ requested, allocatable }: Load) {
+  return (
+    <span className="cu-load" aria-hidden="true">
+      <i style={variables({ '--share': Math.min(1, requested / Math.max(1, allocatable)) })} />
     </span>
   );
 }

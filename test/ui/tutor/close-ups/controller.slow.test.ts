@@ -28,6 +28,7 @@ async function story(cluster: ReturnType<typeof open>, line: string, seconds = 5
   const stills = cluster.stills();
   for (const { picture, sentence } of [...stills, ...cluster.stills('es')]) {
     expectToFit(picture);
+    expect(picture.move?.label, sentence).toMatch(/^.{1,16}$/);
     expect(sentence.length, sentence).toBeLessThanOrEqual(68);
   }
   return ['', ...stills.map(({ sentence }) => sentence), drawn(cluster.picture()), ''].join('\n');
@@ -46,10 +47,10 @@ test('a deleted pod goes round the loop, also in a session that has no record of
     It counts afresh: 3 wanted, 2 found, so 1 too few.
     It asks the API server to create 1 pod.
     The watch brings the result: 3 wanted, 3 found. The loop rests.
-    replicaset-controller · ReplicaSet web-59d47fbbb           last round, 7 s ago
+    replicaset-controller · ReplicaSet web-59d47fbbb                          idle
     ╭▸ watch ──────▸ cache ─────▸ queue ──────▸ reconcile ──────▸ write ─────────╮
-    │  pod …6ltlb    wants 3      [web-…7fbbb]  wanted 3 ●●●      create 1 pod   │
-    │  deleted       3 → 2 pods                 found  2 ●●◌      ✓ web-…8qxw9   │
+    │  no news       wants 3      [ ]           wanted 3 ●●●      nothing        │
+    │                3 pods                     found  3 ●●●                     │
     ╰─ API server now: wants 3, has 3 ●●● ◂──────────────────────────────────────╯
     "
   `);
@@ -57,10 +58,27 @@ test('a deleted pod goes round the loop, also in a session that has no record of
   expect(cluster.stills()).toEqual([]);
 });
 
+test('the controls scale the workload, stop the manager and delete each pod', () => {
+  const controls = controllerMechanism.controlsOf?.({
+    world,
+    language: 'en',
+    focus: undefined,
+    entries: ['deployment/web'],
+  });
+  expect(controls?.map(({ at }) => at).sort()).toEqual([
+    'cp-1/kube-controller-manager',
+    'deployment/default/web',
+    ...open()
+      .picture()
+      .loop.pods.items.map(({ id }) => id)
+      .sort(),
+  ]);
+});
+
 test('a pod is released with its label, and adopted with it', async () => {
   const cluster = open();
   expect(await story(cluster, `kubectl label ${aPod} app-`)).toMatch(/no longer matches.*1 more without owner/s);
-  expect(await story(cluster, 'kubectl label pods --all app=web')).toMatch(/adopts 1 pod.*1 too many.*3 → 4 pods/s);
+  expect(await story(cluster, 'kubectl label pods --all app=web')).toMatch(/adopts 1 pod.*1 too many.*found {2}3/s);
 });
 
 test('a refused write shows its error and its back-off', async () => {
@@ -78,9 +96,9 @@ test('a refused write shows its error and its back-off', async () => {
     It never gives up, but waits twice as long after each failure.
     replicaset-controller · ReplicaSet web-59d47fbbb        ✗ fails, and backs off
     ╭▸ watch ──────▸ cache ─────▸ queue ──────▸ reconcile ──────▸ write ─────────╮
-    │  ReplicaSet    wants 5      [web-…7fbbb]  wanted 5 ●●●●●    create 2 pods  │
-    │  scaled        3 pods       retry in 4 s  found  3 ●●●◌◌    ✗ failed ×11   │
-    ╰─ API server: ✗ 403 exceeded quota: few, requested: pods=1, used … ◂────────╯
+    │  no news       wants 5      [web-…7fbbb]  wanted 5 ●●●●●    create 2 pods  │
+    │                3 pods       retry in 4 s  found  3 ●●●◌◌    ✗ failed ×11   │
+    ╰─ API server: ✗ 403 exceeded quota: few, requested: pods=1, used … ●●●◌◌ ◂──╯
     "
   `);
 });
@@ -119,10 +137,10 @@ test('a rollout is told by the Deployment controller, and a deletion by the garb
     It can spare old pods now: their ReplicaSet goes from 2 to 1.
     It can spare old pods now: their ReplicaSet goes from 1 to 0.
     The watch brings the result: 3 wanted, 3 found. The loop rests.
-    replicaset-controller · old ReplicaSet web-…7fbbb         last round, 16 s ago
+    replicaset-controller · ReplicaSet web-79f7d7d7f9                         idle
     ╭▸ watch ──────▸ cache ─────▸ queue ──────▸ reconcile ──────▸ write ─────────╮
-    │  ReplicaSet    wants 0      [web-…7fbbb]  wanted 0          delete 1 pod   │
-    │  scaled        1 pod                      found  1 ●        ✓ web-…6ltlb   │
+    │  no news       wants 3      [ ]           wanted 3 ●●●      nothing        │
+    │                3 pods                     found  3 ●●●                     │
     ╰─ API server now: wants 3, has 3 ●●● ◂──────────────────────────────────────╯
     "
   `);
@@ -142,8 +160,8 @@ test('a finalizer keeps a namespace', async () => {
     A finalizer keeps an object, and that keeps the namespace.
     namespace-controller · Namespace trial                 ▲ waits for a finalizer
     ╭▸ watch ──────▸ cache ─────▸ queue ──────▸ reconcile ──────▸ write ─────────╮
-    │  Namespace     1 object     [trial]       wanted 0          delete content │
-    │  deleted                    due in 6 s    found  1 ●        ▲ finalizer    │
+    │  no news       1 object     [trial]       wanted 0          delete content │
+    │                             due in 6 s    found  1 ●        ▲ finalizer    │
     ╰─ API server now: Terminating · ConfigMap kept remains ◂────────────────────╯
     "
   `);
@@ -172,8 +190,7 @@ test.each([
 test('an orphaned ReplicaSet still replaces its pods', async () => {
   const cluster = open();
   await cluster.type('kubectl delete deployment web --cascade=orphan', 1);
-  await cluster.type(`kubectl delete ${aPod}`, 1);
-  expect(drawn(cluster.picture())).toMatch(/create 1 pod.*no web, 3 pods left/s);
+  expect(await story(cluster, `kubectl delete ${aPod}`, 1)).toMatch(/create 1 pod.*no web, 3 pods left/s);
 });
 
 const commands = [
@@ -208,12 +225,11 @@ async function expectToAgreeWithKubectl(cluster: ReturnType<typeof open>): Promi
     expect(events).toMatch(/FailedCreate.*exceeded quota/);
   } else expect(drawn(picture)).toContain(`now: wants ${wanted.trim()}, has ${owned}`);
 
-  const [, verb, count, name] = /^(create|delete) (\d+) pods? (?:✓ (web\S+))?/.exec(write) ?? [];
+  const [, verb, count] = /^(create|delete) (\d+) pod/.exec(write) ?? [];
   const [asked = 0, found = 0] = textAt(picture, 'reconcile').match(/\d+/g)?.map(Number) ?? [];
   if (verb) expect(verb === 'create' ? asked - found : found - asked).toBe(Number(count));
-  // The recorder combines and drops Events once there are many.
-  if (name && !events.includes('combined')) expect(events.toLowerCase()).toContain(`${verb}d pod: ${name}`);
-  if (picture.loop.status.texts[0] === '✗ frozen') expect([asked, found]).toEqual([Number(wanted), owned]);
+  if (/^(✗ frozen|idle)$/.test(picture.loop.status.texts[0] ?? ''))
+    expect([asked, found]).toEqual([Number(wanted), owned]);
 }
 
 test.each([1, 2, 3, 4])('the picture agrees with kubectl over random commands and faults, seed %i', async (seed) => {

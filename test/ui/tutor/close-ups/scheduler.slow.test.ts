@@ -31,12 +31,14 @@ function sentences(cluster: Cluster, language: 'en' | 'es' = 'en'): string {
   const stills = cluster.stills(language);
   for (const { picture, sentence } of stills) {
     expectToFit(picture);
+    expect(picture.move?.label, sentence).toMatch(/^.{1,16}$/);
+    expect(picture.move?.to.length, sentence).toBeGreaterThan(0);
     expect(sentence.length, sentence).toBeLessThanOrEqual(68);
   }
   return stills.map(({ sentence }) => sentence).join('\n');
 }
 
-test('a pod is filtered, scored and bound, and keeps the numbers that it was judged by', async () => {
+test('a pod is filtered, scored and bound, and its decision stays beside the present load', async () => {
   const cluster = fresh(['pod/report']);
   await cluster.type(`${run('a', 3, { nodeName: 'node-1' })}; ${run('b', 2, { nodeName: 'node-2' })}`, 1);
   await cluster.type(run('report', 1.5), 1);
@@ -51,11 +53,11 @@ test('a pod is filtered, scored and bound, and keeps the numbers that it was jud
   await cluster.type('kubectl delete pod a', 10);
   expect(sentences(cluster)).toBe('');
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
-    "scheduler: report requests 1.5 CPU          filter  score             10 s ago
-    cp-1   ███▒▒▒▒▒▸ 0.85+1.5 of 2              ✗ untolerated taint
-    node-1 ██████▒▒▸ 3+1.5 of 4     now 0       ✗ Insufficient cpu
-    node-2 ████▒▒▒·  2+1.5 of 4                 ✓ ■■■■  416
-    node-3 ▒▒▒·····  0+1.5 of 4                 ✓ ■■■■■ 442 ◂ bound: more room"
+    "scheduler  [■] one pod’s CPU request          ║ last decision: report
+    cp-1   [sys]·······│                ⊘ taint   ║ ✗ untolerated taint
+    node-1 ························│    0/4 CPU   ║ ✗ Insufficient cpu: 1 CPU free
+    node-2 [b■■■■■■■■■]············│    2/4 CPU   ║ ✓ 416
+    node-3 [report■]···············│    1.5/4 CPU ║ ✓ 442 ◂ bound: more room"
   `);
 });
 
@@ -64,11 +66,11 @@ test('a pod that fits nowhere waits, and one of higher priority preempts', async
   await cluster.type(`kubectl cordon node-2 node-3; kubectl create priorityclass high --value=9; ${run('a', 3)}`, 2);
   await cluster.type(run('b', 3), 1);
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
-    "scheduler: b requests 3 CPU                 Pending: no node fits
-    cp-1   ███▒▒▒▒▒▸ 0.85+3 of 2                ✗ untolerated taint
-    node-1 ██████▒▒▸ 3+3 of 4                   ✗ Insufficient cpu
-    node-2 ▒▒▒▒▒▒··  0+3 of 4                   ✗ cordoned
-    node-3 ▒▒▒▒▒▒··  0+3 of 4                   ✗ cordoned"
+    "scheduler: b requests 3 CPU                   ║ Pending: no node fits
+    cp-1   [sys]·······│               ⊘ taint    ║ ✗ untolerated taint
+    node-1 [a■■■■■■■■■■■■■■]╌╌╌╌╌╌│╌╌▸ 3/4 CPU    ║ ✗ Insufficient cpu: 1 CPU free
+    node-2 ·······················│    ⊘ cordoned ║ ✗ cordoned
+    node-3 ·······················│    ⊘ cordoned ║ ✗ cordoned"
   `);
   await cluster.type(run('urgent', 3, { priorityClassName: 'high' }), 5);
   expect(sentences(cluster)).toMatchInlineSnapshot(`
@@ -98,11 +100,11 @@ test('replicas wait for a stopped scheduler, and then one is told whole', async 
   expect(sentences(cluster)).toBe('The scheduler stops. Bound pods stay, and new ones will wait.');
   await cluster.type('kubectl create deployment web --image=nginx:1.27 --replicas=3', 1);
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
-    "scheduler ✗ stopped: web-…-p66d6 +0 CPU     Pending: nobody picks a node
-    cp-1   ███·····  0.75 of 2 CPU
-    node-1 ········  0 of 4 CPU
-    node-2 ········  0 of 4 CPU
-    node-3 ········  0 of 4 CPU"
+    "scheduler ✗ stopped: web-…-p66d6 +0 CPU       ║ Pending: no active scheduler
+    cp-1   [sys]········│                 ⊘ taint ║
+    node-1 ··························│    0/4 CPU ║
+    node-2 ··························│    0/4 CPU ║
+    node-3 ··························│    0/4 CPU ║"
   `);
   await cluster.type(start);
   expect(sentences(cluster)).toMatchInlineSnapshot(`
@@ -116,6 +118,56 @@ test('replicas wait for a stopped scheduler, and then one is told whole', async 
     Next, web-…-zpbxd goes to node-3: spreads pods.
     Each pod is placed on its own: 3 bound, 0 Pending."
   `);
+});
+
+test('replicas are told in the order of their decisions, and fill the nodes one by one', async () => {
+  const cluster = fresh(['deployment/batch']);
+  await cluster.type('kubectl create deployment batch --image=nginx:1.27 --replicas=0');
+  await cluster.type('kubectl set resources deployment batch --requests=cpu=3', 2);
+  expect(cluster.picture().pod).toBeUndefined();
+  await cluster.type('kubectl scale deployment batch --replicas=4', 2);
+  const results = cluster.stills().filter(({ picture }) => !picture.step);
+  const placed = results.map(({ picture }) =>
+    picture.groups.flatMap(({ nodes }) => nodes.items.flatMap(({ blocks }) => blocks.filter(({ isOwn }) => isOwn))),
+  );
+  expect(placed.map(({ length }) => length)).toEqual([1, 2, 3, 3]);
+  expect(results.at(-1)?.sentence).toContain('fits on none');
+  cluster.picture();
+  await cluster.type('fault inject power node-3');
+  expect(drawn(cluster.picture(), 66)).toMatchInlineSnapshot(`
+    "scheduler: batch-…-gcnfb +3 CPU        ║ Pending: no node fits
+    cp-1   [■■]·····│           ⊘ taint    ║ ✗ untolerated taint
+    node-1 [batch■■■■■■]╌╌╌╌│╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
+    node-2 [batch■■■■■■]╌╌╌╌│╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
+    node-3 [batch■■■■■■]╌╌╌╌│╌▸ ✗ no power ║ ✗ no room: 1 CPU free"
+  `);
+  expect(drawn(cluster.picture(), 100, 18)).toMatchInlineSnapshot(`
+    "scheduler: batch-…-gcnfb requests 3 CPU
+                                         ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮   ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮   ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮
+                                         ┆     gcnfb      ┆   ┆     gcnfb      ┆   ┆     gcnfb      ┆
+                                        │┆                ┆│ │┆                ┆│ ┆┆                ┆┆
+                                        │╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯│ │╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯│ ┆╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯┆
+                                        │                  │ │                  │ ┆                  ┆
+                                        │                  │ │                  │ ┆                  ┆
+                   │                  │ │      batch       │ │      batch       │ ┆      batch       ┆
+                   │                  │ │                  │ │                  │ ┆                  ┆
+                   │      system      │ │                  │ │                  │ ┆                  ┆
+                   │▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀│ │▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀│ │▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀│ ┆▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀┆
+                   ╰────── cp-1 ──────╯ ╰───── node-1 ─────╯ ╰───── node-2 ─────╯ ╰╌╌╌╌╌ node-3 ╌╌╌╌╌╯
+                         ⊘ taint              3/4 CPU              3/4 CPU             ✗ no power
+    ═ Pending: no node fits                              ═══════════════════════════════════════════════
+                   ✗ untolerated taint      ✗ 1 CPU free         ✗ 1 CPU free         ✗ 1 CPU free
+
+
+    "
+  `);
+  const subject = { world: cluster.world, language: 'en', focus: undefined, entries: ['deployment/batch'] } as const;
+  expect(
+    schedulerMechanism
+      .controlsOf?.(subject)
+      .map(({ kind }) => kind)
+      .join(' '),
+  ).toBe('replicas switch switch switch switch delete delete delete switch');
 });
 
 test('a pod that does not take the usual way says why', async () => {
@@ -149,15 +201,11 @@ async function expectToAgreeWithKubectl(cluster: Cluster): Promise<void> {
       text,
     ).toContain(`available: ${counts.sort().join(', ')}.`);
   }
-  for (const { verdict, nodes } of groups)
-    for (const { name, load } of nodes.items) {
-      if (!load) throw new Error(`${name} has no numbers`);
+  for (const { nodes } of groups)
+    for (const { name, load, blocks } of nodes.items) {
       const [, cpu = ''] = /^ {2}cpu +(\S+) \(/m.exec(await cluster.type(`kubectl describe node ${name}`)) ?? [];
-      const actual = resourceBaseUnits('cpu', cpu);
-      if (load.now.length > 0) expect(load.now[0], text).toBe(`now ${actual / 1_000}`);
-      else expect(load.requested + (choice?.isBound && choice.node === name ? load.own : 0), text).toBe(actual);
-      if (verdict?.fits || verdict?.plugin === 'NodeResourcesFit')
-        expect(load.own === 0 || load.requested + load.own <= load.allocatable, text).toBe(verdict.fits);
+      const sum = blocks.reduce((all, { amount }) => all + amount, 0);
+      expect([load.requested, sum], text).toEqual(Array(2).fill(resourceBaseUnits('cpu', cpu)));
     }
 }
 

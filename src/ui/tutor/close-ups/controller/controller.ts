@@ -9,7 +9,7 @@ import type { CloseUpWords } from '../words.ts';
 import type { ControllerCloseUp, Part, PodSet } from './data.ts';
 import { loopOf } from './loop.ts';
 import { isSettled, spokenOf } from './sentences.ts';
-import { type Situation, situationOf } from './situation.ts';
+import { atPresent, type Situation, situationOf } from './situation.ts';
 import { sumOf } from './sum.ts';
 import type { ControllerWords } from './words.ts';
 
@@ -27,7 +27,7 @@ export function controllerCloseUp(
 ): ControllerCloseUp {
   const situation = situationOf(state, subject.id);
   const { manager, stored, cached = stored } = situation;
-  const closeUp = presentOf(situation, all);
+  const closeUp = closeUpOf(atPresent(situation), all);
   const troubled = cached?.sets.flatMap(({ pods }) => pods).find((pod) => /working|broken/.test(tileOf(pod).health));
   return {
     ...closeUp,
@@ -39,24 +39,31 @@ export function controllerCloseUp(
   };
 }
 
-/** For a lesson. A difference lasts only milliseconds, so the sum and the headline stay at the last one that was corrected. */
+/** For a lesson: the present, or with `lit` a step of a round. */
 export function workloadCloseUp(situation: Situation, all: CloseUpWords, lit?: Part): ControllerCloseUp {
-  const words = all.controller;
-  const closeUp = presentOf(situation, all, lit);
-  const { round, stored, name } = situation;
-  if (!stored || round?.finding.of !== 'pods') return closeUp;
-  const { wanted, found } = round.finding;
-  if (!round.isOver) return { ...closeUp, sum: sumOf(wanted, found, false, words) };
-  const gained = round.action.verb === 'create' ? round.written : round.action.verb === 'delete' ? -round.written : 0;
-  // A first creation and a scale-down set a scene up or tidy it, so the sum does not stay at them.
-  const isSetUp = round.trigger?.type === (gained > 0 ? 'added' : 'scaled');
-  const isCorrection = gained !== 0 && found + gained === wanted && !isSetUp;
-  if (!isCorrection || wanted !== stored.wanted || !isSettled(stored) || stored.end) return closeUp;
-  const headline: Statement = { health: 'good', text: words.corrected(name, wanted, found) };
-  return { ...closeUp, headline, sum: sumOf(wanted, found, true, words) };
+  const { round } = situation;
+  if (!round || !lit) return closeUpOf(atPresent(situation), all, lit);
+  const closeUp = closeUpOf({ ...situation, isPast: true }, all, lit);
+  if (round.finding.of !== 'pods') return closeUp;
+  return { ...closeUp, sum: sumOf(round.finding.wanted, round.finding.found, false, all.controller) };
 }
 
-function presentOf(situation: Situation, all: CloseUpWords, lit?: Part): ControllerCloseUp {
+/** For a slide, which has no replay. A difference lasts only milliseconds, so the picture stays at the last one that was corrected. */
+export function correctionCloseUp(situation: Situation, all: CloseUpWords): ControllerCloseUp | undefined {
+  const words = all.controller;
+  const { round, stored, name } = situation;
+  if (!stored || round?.finding.of !== 'pods' || !round.isOver) return undefined;
+  const { wanted, found } = round.finding;
+  const gained = round.action.verb === 'create' ? round.written : round.action.verb === 'delete' ? -round.written : 0;
+  // A first creation and a scale-down set a scene up or tidy it, so the picture does not stay at them.
+  const isSetUp = round.trigger?.type === (gained > 0 ? 'added' : 'scaled');
+  const isCorrection = gained !== 0 && found + gained === wanted && !isSetUp;
+  if (!isCorrection || wanted !== stored.wanted || !isSettled(stored) || stored.end) return undefined;
+  const headline: Statement = { health: 'good', text: words.corrected(name, wanted, found) };
+  return { ...closeUpOf({ ...situation, isPast: true }, all), headline, sum: sumOf(wanted, found, true, words) };
+}
+
+function closeUpOf(situation: Situation, all: CloseUpWords, lit?: Part): ControllerCloseUp {
   const words = all.controller;
   const tally = situation.cached ?? situation.stored;
   return {

@@ -22,8 +22,8 @@ export interface Loop {
   readonly stations: readonly Station[];
   /** What is stored now, or the error of a failing write. */
   readonly api: Cell;
-  /** The stored pods and the missing ones, if they are few. */
-  readonly pods: readonly PodTile[];
+  /** The stored pods, the missing ones, and those that have lost their owner. */
+  readonly pods: Some<PodTile>;
   readonly isHalted: boolean;
   /** The part that acts in this step of a replay. */
   readonly lit: Part | undefined;

@@ -1,6 +1,7 @@
-/** The loop of a workload's controller: with a round in it, or at rest. */
+/** The loop of a workload's controller: at present, or in a replay with a past round in it. */
 import { keyStatus, type Round } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
-import { missingTile, tileOf } from '../pieces.ts';
+import type { PodTile } from '../frame.ts';
+import { byAge, missingTile, tileOf } from '../pieces.ts';
 import {
   apiCell,
   type Contents,
@@ -22,13 +23,15 @@ import type { Situation } from './situation.ts';
 const mostPods = 10;
 
 export function loopOf(situation: Situation, words: LoopWords, lit: Part | undefined): Loop {
-  const { round, halt } = situation;
+  const { round, halt, isPast } = situation;
+  const contents = round && isPast ? roundContents(situation, round, words) : presentContents(situation, words);
   return {
     controller: (round ?? situation).controller,
     subject: subjectOf(situation, words),
     status: statusOf(situation, words),
-    stations: stationsOf(round ? roundContents(situation, round, words) : restContents(situation, words), words, lit),
-    ...(round?.failure ? { api: errorCell(round.failure), pods: [] } : storedSide(situation, words)),
+    stations: stationsOf(contents, words, lit),
+    api: round?.failure ? errorCell(round.failure) : storedCell(situation, words),
+    pods: podsOf(situation, words),
     isHalted: halt !== undefined,
     lit,
   };
@@ -36,7 +39,8 @@ export function loopOf(situation: Situation, words: LoopWords, lit: Part | undef
 
 function subjectOf(situation: Situation, words: LoopWords): Cell {
   const { round, stored } = situation;
-  const { kind, name } = round ?? situation;
+  const [onlySet] = stored?.sets.length === 1 && situation.controller === stored.controllers.at(-1) ? stored.sets : [];
+  const { kind, name } = round ?? (onlySet?.name ? onlySet : situation);
   if (name === '') return plain();
   const isOld = kind === 'ReplicaSet' && stored?.kind === 'Deployment' && stored.sets[0]?.name !== name;
   const names = namesOf(name);
@@ -53,10 +57,8 @@ function statusOf({ state, halt, isStale, round }: Situation, words: LoopWords):
     : cell('working', `◐ ${words.working}`);
 }
 
-function restContents(
-  { halt, cached, stored, isStale, manager, name, unfinished }: Situation,
-  words: LoopWords,
-): Contents {
+function presentContents(situation: Situation, words: LoopWords): Contents {
+  const { halt, cached, stored, isStale, manager, name, unfinished, round } = situation;
   const resting = restingContents(halt, words);
   if (!manager || halt === 'starting') return resting;
   if (!cached)
@@ -66,20 +68,24 @@ function restContents(
   return {
     ...resting,
     ...(unfinished && { queue: [keyCell(unfinished.name)] }),
+    ...(round && workCells(situation, round, words)),
     ...(isStale && !halt && { watch: [cell('warning', words.late)] }),
     cache: [marked(wanted !== stored?.wanted, words.wants(wanted)), marked(found !== stored?.found, words.pods(found))],
     reconcile: halt === 'switchedOff' ? [] : comparison(wanted, found, words),
   };
 }
 
-function roundContents({ state, manager }: Situation, round: Round, words: LoopWords): Contents {
+function roundContents(situation: Situation, round: Round, words: LoopWords): Contents {
+  return { watch: triggerCells(round, words), ...findingCells(round, words), ...workCells(situation, round, words) };
+}
+
+/** The key of a round, and its write. */
+function workCells({ state, manager }: Situation, round: Round, words: LoopWords): Contents {
   const { controller, key, name, failure, otherKeys, action } = round;
   const retry = failure && manager && keyStatus(state, manager, controller, key);
   const waiting = retry?.dueInUs === undefined ? [] : [cell('warning', words.retryIn(duration(retry.dueInUs)))];
   return {
-    watch: triggerCells(round, words),
     queue: [keyCell(name), ...(otherKeys > 0 && !retry ? [cell('off', words.others(otherKeys))] : waiting)],
-    ...findingCells(round, words),
     write: [
       plain(words.action(action)),
       retry ? cell('broken', words.failed(retry.failures)) : resultCell(round, words),
@@ -126,13 +132,10 @@ function resultCell({ isOver, written, writtenName, action }: Round, words: Loop
   );
 }
 
-function storedSide({ state, stored, strays, name }: Situation, words: LoopWords): Pick<Loop, 'api' | 'pods'> {
+function storedCell({ state, stored, strays, name }: Situation, words: LoopWords): Cell {
   if (!stored) {
     const facts = name === '' ? [words.noWorkload] : namesOf(name).map((each) => words.absent(each, strays.length));
-    return {
-      api: apiCell(state, 'unrevealed', facts, words),
-      pods: strays.length > mostPods ? [] : strays.map(tileOf),
-    };
+    return apiCell(state, 'unrevealed', facts, words);
   }
   const { wanted, found, ready, sets, end } = stored;
   const old = sets.reduce((sum, set) => sum + (set.isOld ? set.found : 0), 0);
@@ -144,12 +147,16 @@ function storedSide({ state, stored, strays, name }: Situation, words: LoopWords
     strays.length > 0 && words.strays(strays.length),
   ].filter(Boolean);
   const facts = remarks.map((_, at) => [counts, ...remarks.slice(0, remarks.length - at)].join(' · '));
-  const tiles = () => [
-    ...stored.active.map(tileOf),
-    ...Array.from({ length: wanted - found }, () => missingTile('', 'warning')),
-  ];
-  return {
-    api: apiCell(state, wanted === found ? 'unrevealed' : 'warning', [...facts, counts], words),
-    pods: Math.max(wanted, found) > mostPods || strays.length > 0 ? [] : tiles(),
-  };
+  return apiCell(state, wanted === found ? 'unrevealed' : 'warning', [...facts, counts], words);
+}
+
+export function podsOf({ stored, strays }: Situation, words: LoopWords): Loop['pods'] {
+  const { active = [], wanted = 0, found = 0 } = stored ?? {};
+  const missing = Math.max(0, wanted - found);
+  const items = [
+    ...active.slice(0, mostPods).sort(byAge).map(tileOf),
+    ...Array.from({ length: Math.min(mostPods, missing) }, () => missingTile('', 'warning')),
+    ...strays.slice(0, mostPods).map((pod): PodTile => ({ ...tileOf(pod), health: 'off', state: words.stray })),
+  ].slice(0, mostPods);
+  return { items, more: active.length + missing + strays.length - items.length };
 }

@@ -2,7 +2,10 @@
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Narrator } from '../../slowly/narrator.ts';
+import type { Move } from '../frame.ts';
+import { namesOf } from './cells.ts';
 import type { ControllerCloseUp, Part } from './data.ts';
+import { moveBetween } from './moves.ts';
 import { deletionOf, type NamespacePhase, namespaceCloseUp } from './namespace.ts';
 import { concernsManager } from './narrator.ts';
 import type { ControllerWords } from './words.ts';
@@ -23,11 +26,22 @@ export function narrateNamespace(
     if (seen.has(phase) || (isEarly && !isEnd)) return [];
     seen.add(phase);
     const sentence = halt ? words.story.halts[halt] : words.story.namespace[phase];
-    return [{ picture: namespaceCloseUp(deletion, words, isEnd ? undefined : litParts[phase]), sentence }];
+    const picture = namespaceCloseUp(deletion, words, isEnd ? undefined : litParts[phase]);
+    const move = halt
+      ? moveBetween('api', 'watch', [words.loop.moves.news], words.loop, true)
+      : moveIn(phase, name, words);
+    return [{ picture: { ...picture, move }, sentence }];
   };
   return {
     after: (event) => (concernsManager(state, event) ? look(false) : []),
     patienceUs: () => (seen.size > 1 && (litParts[deletion.phase] || deletion.key?.isDeleting) ? 40 : 1) * SECOND,
     end: () => look(true),
   };
+}
+
+function moveIn(phase: NamespacePhase, name: string, { loop }: ControllerWords): Move {
+  if (phase === 'waiting') return moveBetween('cache', 'queue', namesOf(name), loop);
+  if (phase === 'deleting') return moveBetween('write', 'api', loop.deleteContent, loop);
+  const news = { active: loop.triggers.added, held: 'finalizer', gone: loop.triggers.deleted };
+  return moveBetween('api', 'watch', [news[phase]], loop);
 }

@@ -90,7 +90,7 @@ export function namespaceCloseUp(deletion: Deletion, all: ControllerWords, lit?:
       api: key?.failure
         ? errorCell(key.failure)
         : apiCell(state, isTerminating ? 'warning' : 'unrevealed', storedFacts(deletion, words), words),
-      pods: [],
+      pods: { items: [], more: 0 },
       isHalted: halt !== undefined,
       lit,
     },
@@ -114,7 +114,7 @@ function contentsOf(
       ...(key?.dueInUs !== undefined && { queue: [keyCell(name)] }),
     };
   return {
-    watch: [plain('Namespace'), plain(words.triggers.deleted)],
+    watch: [cell('off', words.quiet)],
     cache,
     queue: [keyCell(name), ...(key?.dueInUs === undefined ? [] : [cell('off', words.dueIn(duration(key.dueInUs)))])],
     reconcile: comparison(0, found, words),

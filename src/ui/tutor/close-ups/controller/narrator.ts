@@ -10,10 +10,12 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Change } from '../../slowly/change.ts';
 import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
+import type { Move } from '../frame.ts';
 import { actingCopy } from '../pieces.ts';
 import type { CloseUpWords } from '../words.ts';
 import { workloadCloseUp } from './controller.ts';
 import { type ControllerCloseUp, type Part, type Station, stationIds } from './data.ts';
+import { lastMove, moveBetween, moveTo } from './moves.ts';
 import { isRollout, isSettled, outcomeOf, sentenceAt } from './sentences.ts';
 import { isRoutine, outlineOf, type Situation, situationOf, workloadOf } from './situation.ts';
 
@@ -113,8 +115,9 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
     const stations = stationsToTell(round, this.#told);
     this.#told.push(round);
     const situation = { ...this.#now(), round };
+    const { story, loop } = this.#words.controller;
     return stations.map((station) =>
-      this.#still(situation, sentenceAt(station, round, this.#words.controller.story), station),
+      this.#still(situation, sentenceAt(station, round, story), station, moveTo(station, round, loop)),
     );
   }
 
@@ -123,16 +126,23 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
     if (this.#hasToldFailure || status === conflict || !this.#told.some(({ number }) => number === round.number))
       return [];
     this.#hasToldFailure = true;
-    return [this.#still({ ...this.#now(), round }, this.#words.controller.story.refused(status), 'api')];
+    const { story, loop } = this.#words.controller;
+    const move = moveBetween('api', 'write', [status === 0 ? loop.moves.noAnswer : String(status)], loop, true);
+    return [this.#still({ ...this.#now(), round }, story.refused(status), 'api', move)];
   }
 
   #now(): Situation {
     return situationOf(this.#state, this.#id);
   }
 
-  #still(situation: Situation, sentence: string, lit?: Part): Step {
+  #still(
+    situation: Situation,
+    sentence: string,
+    lit?: Part,
+    move: Move = lastMove(situation, this.#words.controller.loop),
+  ): Step {
     this.#steps++;
-    return { picture: workloadCloseUp(situation, this.#words, lit), sentence };
+    return { picture: { ...workloadCloseUp(situation, this.#words, lit), move }, sentence };
   }
 }
 

@@ -30,6 +30,8 @@ export interface Situation {
   readonly strays: readonly Pod[];
   /** Undefined if there is none, or if a halt or a stale cache matters more. */
   readonly round: Round | undefined;
+  /** The picture shows `round` as it happened, and not the present. */
+  readonly isPast?: boolean;
   /** A round whose key is still in the queue. */
   readonly unfinished: Round | undefined;
 }
@@ -61,6 +63,11 @@ export function situationOf(state: KernelState, named: string | undefined): Situ
     unfinished: round?.failure || !round?.isOver ? round : undefined,
     round: halt || (isStale && round?.isOver) ? undefined : round,
   };
+}
+
+/** Leaves out a round that is over, because its numbers are no longer true. */
+export function atPresent(situation: Situation): Situation {
+  return { ...situation, round: situation.round && situation.unfinished };
 }
 
 /** Equal for two tallies that a controller would treat alike. */

@@ -14,10 +14,11 @@ export interface SchedulerCloseUp extends Frame {
   /** Nodes with the same verdict: those without one, the refused ones in the order of the filters, and those that fit. */
   readonly groups: readonly NodeGroup[];
   readonly choice: Choice | undefined;
-  /** Those that gave points. The one that has decided is the last. */
-  readonly plugins: readonly { readonly name: string; readonly about: string }[];
-  readonly queue: Some<PodTile>;
-  readonly labels: Readonly<Record<'requested' | 'own' | 'free' | 'queue' | 'various', string>>;
+  /** Those that gave points. The one that has decided is the last, and those that gave all nodes the same come first. */
+  readonly plugins: readonly { readonly name: string; readonly about: string; readonly differs: boolean }[];
+  /** All pods without a node, the pod in focus first. */
+  readonly queue: Some<PodBlock>;
+  readonly labels: Readonly<Record<'legend' | 'queue' | 'points' | 'various', string>>;
   /** The part that acts in a step of a replay. The parts after it are not drawn yet. */
   readonly step?: Step;
 }
@@ -28,12 +29,13 @@ interface ScheduledPod extends PodTile {
   readonly name: string;
   /** `web-…-jw7zc` */
   readonly shortName: string;
-  /** The name of its workload. */
-  readonly owner: string;
+  readonly isBound: boolean;
   /** `requests 1.5 CPU` */
   readonly asks: string;
   /** `1.5 CPU` */
   readonly amount: string;
+  /** In the units of a `Load`. */
+  readonly request: number;
 }
 
 export interface NodeGroup {
@@ -53,27 +55,45 @@ export interface Verdict {
   readonly why: readonly string[];
 }
 
-export interface NodeFacts {
+export interface NodeFacts extends NodeNow {
   readonly name: string;
-  readonly load: Load | undefined;
-  /** The other pods of the same workload that are on the node now. */
-  readonly replicas: Some<PodTile>;
+  /** `1.5 CPU free`: what the filter saw, if it found too little. Otherwise empty. */
+  readonly free: string;
   /** In the order of `plugins`. */
   readonly scores: readonly number[];
   /** Undefined unless several nodes fit. */
   readonly total: number | undefined;
 }
 
-/** Beside a verdict, these are the numbers that the scheduler judged by. */
+/** The node at present, whatever the scheduler has decided earlier. */
+export interface NodeNow {
+  readonly load: Load;
+  /** From the bottom up. Their amounts add up to the load. */
+  readonly blocks: readonly PodBlock[];
+  /** Pods of the workload in focus that request nothing, and so have no block. */
+  readonly weightless: Some<PodTile>;
+  /** Why the node gets no ordinary pod. It is `broken` if the node is dead. */
+  readonly mark: Statement | undefined;
+}
+
+/** What the pods of a node request of one resource. CPU is in millicores, and everything else in whole units. */
 export interface Load {
-  /** By the other pods. */
   readonly requested: number;
-  readonly own: number;
   readonly allocatable: number;
-  /** `3+1.5 of 4` */
+  /** `4.5/6 CPU` */
   readonly text: string;
-  /** The node's requests now, if other pods have come or gone since. The longest wording first. */
-  readonly now: readonly string[];
+}
+
+/** A pod, as large as its request. */
+export interface PodBlock {
+  /** The id of the pod's tile; empty if the block sums up several pods. */
+  readonly id: string;
+  /** The name of its workload, or else its own. */
+  readonly label: string;
+  readonly amount: number;
+  /** It belongs to the workload of the pod in focus. */
+  readonly isOwn: boolean;
+  readonly isLeaving: boolean;
 }
 
 /** The node that the pod has, or is meant to get. */

@@ -1,11 +1,12 @@
 /** Groups the nodes by the verdict of the filters. */
 import { isOver } from '../../../../sim/cluster/observe/objects.ts';
 import { lackingResources } from '../../../../sim/cluster/observe/scheduler.ts';
+import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Node, Pod } from '../../../../sim/k8s/api/types.ts';
-import { some, tileOf } from '../pieces.ts';
+import { some } from '../pieces.ts';
 import type { NodeFacts, NodeGroup, Verdict } from './data.ts';
-import { loadOf } from './loads.ts';
-import { replicasOf } from './pods.ts';
+import { amountOf } from './loads.ts';
+import { nodeNow } from './nodes.ts';
 import { byNumber } from './rows.ts';
 import { columnsOf } from './scores.ts';
 import type { Situation } from './situation.ts';
@@ -15,12 +16,13 @@ const mostInGroup = 8;
 const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
 
 export function groupsOf(
+  { hosts }: KernelState,
   situation: Situation,
   stored: readonly Node[],
   pods: readonly Pod[],
   words: SchedulerWords,
 ): NodeGroup[] {
-  const { decision, pod, node: chosen } = situation;
+  const { decision, node: chosen } = situation;
   const { feasible = [], rejected, scores, loads } = decision ?? {};
   const nodes = new Map(stored.map((node) => [node.metadata.name, node]));
   const places = new Map([...feasible, ...(rejected?.keys() ?? [])].map((name, at) => [name, at]));
@@ -34,14 +36,13 @@ export function groupsOf(
   const factsOf = (name: string): NodeFacts => {
     const at = places.get(name);
     const here = pods.filter((each) => each.spec.nodeName === name && !isOver(each));
-    const replicas = some(
-      pod ? replicasOf(pod, here).filter(({ metadata }) => metadata.uid !== pod.metadata.uid) : [],
-      3,
-    );
+    const machine = { node: nodes.get(name), isOff: hosts.get(name)?.powered === false, pods: here };
+    const free = Math.max(0, (loads?.allocatable[at ?? -1] ?? 0) - (loads?.requested[at ?? -1] ?? 0));
+    const lacksRoom = loads && lackingResources(rejected?.get(name)?.reasons ?? []).includes(loads.resource);
     return {
       name,
-      load: loadOf(situation, nodes.get(name), here, at, words),
-      replicas: { ...replicas, items: replicas.items.map(tileOf) },
+      ...nodeNow(machine, situation, words),
+      free: lacksRoom ? words.free(amountOf(loads.resource, free)) : '',
       scores: columns.flatMap(({ points }) => points[at ?? -1] ?? []),
       total: scores?.totals[at ?? -1],
     };

@@ -1,4 +1,4 @@
-/** Tells what a command means for the scheduler: the whole way of the first pod, and the results of the next ones. */
+/** Tells what a command means for the scheduler: the whole way of the first pod, and the results of the next ones, in the order of the decisions. */
 import { clusterStore, type EtcdStore } from '../../../../sim/cluster/observe/etcd.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
@@ -8,6 +8,7 @@ import type { Change } from '../../slowly/change.ts';
 import type { Narrator, TracedEvent } from '../../slowly/narrator.ts';
 import { storedPods } from '../pieces.ts';
 import type { SchedulerCloseUp } from './data.ts';
+import { moveOf, sumMove, watchMove } from './moves.ts';
 import { isStatic, isWaiting, namedPods, podInFocus, shortName } from './pods.ts';
 import { pictureOf } from './scheduler.ts';
 import { type Schedulers, type Situation, schedulersIn, situationOf, type Trouble } from './situation.ts';
@@ -38,6 +39,8 @@ export class SchedulerNarrator implements Narrator<SchedulerCloseUp> {
   private trouble: Trouble | undefined;
   private searchedAtUs = 0;
   private progress = 0;
+  /** The pods that were decided after the one that is being told. */
+  private untold: readonly Pod[] = [];
   private othersTold = 0;
   private lastTold: Situation | undefined;
   /** Told at the end, if nothing else has happened. */
@@ -70,7 +73,7 @@ export class SchedulerNarrator implements Narrator<SchedulerCloseUp> {
     if (!isDue && progress === this.progress) return [];
     this.progress = progress;
     const open = storedPods(this.state).filter((pod) => !this.placed.has(pod.metadata.uid) && !isStatic(pod));
-    return [...this.tellTrouble(), ...open.flatMap((pod) => this.tellPod(pod))];
+    return [...this.tellTrouble(), ...this.tellInOrder(open)];
   }
 
   /** A pod that waits may get its turn after a grace period, or when a Lease has run out. */
@@ -87,12 +90,19 @@ export class SchedulerNarrator implements Narrator<SchedulerCloseUp> {
     const live = this.live();
     const picture = pictureOf(this.state, live, this.words);
     if (live.phase === 'queued' && !this.known.has(live.pod?.metadata.uid))
-      return [{ picture, sentence: `${picture.headline.text}.` }];
+      return [
+        {
+          picture: { ...picture, move: moveOf(picture, live.phase, this.words) },
+          sentence: `${picture.headline.text}.`,
+        },
+      ];
     if (this.moved.size === 0 && !this.trouble) return this.retryInVain ?? [];
     const isTold = live.pod?.metadata.uid === this.lastTold?.pod?.metadata.uid && moved.length <= this.othersTold + 1;
     if (isTold || moved.length < 2) return [];
     const waiting = moved.filter(isWaiting).length;
-    return [{ picture, sentence: this.words.steps.sum(moved.length - waiting, waiting) }];
+    const bound = moved.length - waiting;
+    const move = sumMove(bound, waiting, this.words);
+    return [{ picture: { ...picture, move }, sentence: this.words.steps.sum(bound, waiting) }];
   }
 
   private read(pod: Pod | undefined): Situation {
@@ -109,7 +119,29 @@ export class SchedulerNarrator implements Narrator<SchedulerCloseUp> {
     this.trouble = trouble;
     // A scheduler decides in the very event in which it starts to lead, and that decision gets its own steps.
     const picture = pictureOf(this.state, trouble ? this.live() : beforeDecision(this.live()), this.words);
-    return [{ picture, sentence: this.words.turns[trouble ?? 'works'] }];
+    const move = watchMove(trouble !== undefined);
+    return [{ picture: { ...picture, move }, sentence: this.words.turns[trouble ?? 'works'] }];
+  }
+
+  /** A binding takes longer than the next decision, so the later pods wait until an earlier one has its result. */
+  private tellInOrder(open: readonly Pod[]): Stills {
+    const decisions = this.schedulers.flatMap(({ memory }) => memory.decisions).sort((a, b) => a.atUs - b.atUs);
+    const ranks = new Map<Uid, number>(decisions.map(({ uid }, at) => [uid, at]));
+    const rankOf = ({ metadata }: Pod) => ranks.get(metadata.uid) ?? -1;
+    const decided = open.filter((pod) => rankOf(pod) >= 0).sort((a, b) => rankOf(a) - rankOf(b));
+    this.untold = decided;
+    const stills = open.flatMap((pod) => (rankOf(pod) < 0 ? this.tellPod(pod) : []));
+    for (const [at, pod] of decided.entries()) {
+      this.untold = decided.slice(at + 1);
+      stills.push(...this.tellPod(pod));
+      if (this.read(pod).phase === 'chosen') break;
+    }
+    return stills;
+  }
+
+  private resultPicture(now: Situation): SchedulerCloseUp {
+    const picture = pictureOf(this.state, now, this.words, this.untold);
+    return { ...picture, move: moveOf(picture, now.phase, this.words) };
   }
 
   private tellPod(pod: Pod): Stills {
@@ -123,32 +155,31 @@ export class SchedulerNarrator implements Narrator<SchedulerCloseUp> {
     const now = this.read(pod);
     const isNewAttempt = now.decision !== undefined && now.decision !== before?.decision;
     if (now.phase === before?.phase) {
-      if (isNewAttempt && now.phase === 'unschedulable') this.retryInVain ??= this.tellWhole(now, true, shortName(pod));
+      if (isNewAttempt && now.phase === 'unschedulable') this.retryInVain ??= this.tellWhole(now, true, pod);
       return [];
     }
     if (now.phase === 'queued' || (before && now.phase === 'unattended')) return [];
-    // The other pods wait until the first one has its result.
-    if (uid !== lead && (now.phase === 'chosen' || this.known.get(lead)?.phase === 'chosen')) return [];
+    if (uid !== lead && now.phase === 'chosen') return [];
     this.moved.add(uid);
     if (pod.spec.nodeName) this.placed.add(uid);
     this.known.set(uid, now);
-    const stills =
-      uid === lead ? this.tellWhole(now, isNewAttempt, shortName(pod)) : this.tellBriefly(now, shortName(pod));
+    const stills = uid === lead ? this.tellWhole(now, isNewAttempt, pod) : this.tellBriefly(now, shortName(pod));
     if (stills.length > 0) this.lastTold = now;
     return stills;
   }
 
-  private tellWhole(now: Situation, isNewAttempt: boolean, name: string): Stills {
-    const picture = pictureOf(this.state, now, this.words);
-    const sentence = resultOf(now, name, this.words);
-    const steps = isNewAttempt ? decisionSteps(picture, now, this.words) : [];
-    return sentence === undefined ? steps : [...steps, { picture, sentence }];
+  private tellWhole(now: Situation, isNewAttempt: boolean, pod: Pod): Stills {
+    const sentence = resultOf(now, shortName(pod), this.words);
+    const steps = isNewAttempt
+      ? decisionSteps(pictureOf(this.state, now, this.words, [pod, ...this.untold]), now, this.words)
+      : [];
+    return sentence === undefined ? steps : [...steps, { picture: this.resultPicture(now), sentence }];
   }
 
   private tellBriefly(now: Situation, name: string): Stills {
     if (this.othersTold >= mostOthers || (now.phase !== 'bound' && now.phase === this.lastTold?.phase)) return [];
     this.othersTold++;
-    const picture = pictureOf(this.state, now, this.words);
+    const picture = this.resultPicture(now);
     const sentence =
       now.phase === 'bound'
         ? this.words.steps.next(name, now.node, picture.choice?.because ?? '')

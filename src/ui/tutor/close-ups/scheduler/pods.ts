@@ -5,7 +5,7 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { Subject } from '../../scene/subject.ts';
-import { isOfSystem, podsOfEntry } from '../../scene/workloads.ts';
+import { isOfSystem, podsOfEntry, workloadNamed } from '../../scene/workloads.ts';
 import { shortened } from '../../shortened.ts';
 import { keyOf, storedPods } from '../pieces.ts';
 
@@ -29,10 +29,10 @@ export function ownerName({ metadata }: Pod): string {
   return metadata.ownerReferences?.[0]?.name.replace(`-${metadata.labels?.['pod-template-hash']}`, '') ?? '';
 }
 
-export function replicasOf(pod: Pod, pods: readonly Pod[]): Pod[] {
-  const owner = ownerName(pod);
-  if (owner === '') return [];
-  return pods.filter((each) => each.metadata.namespace === pod.metadata.namespace && ownerName(each) === owner);
+/** Whether it is the other pod, or belongs to the same workload. */
+export function isSibling(pod: Pod, other: Pod | undefined): boolean {
+  if (!other || pod.metadata.namespace !== other.metadata.namespace) return false;
+  return pod.metadata.uid === other.metadata.uid || (ownerName(pod) !== '' && ownerName(pod) === ownerName(other));
 }
 
 /** `web-…-jw7zc` */
@@ -41,16 +41,17 @@ export function shortName({ metadata }: Pod): string {
   return shortened(name, 20);
 }
 
-/** The pods that a lesson's `picture` names. */
-export function namedPods({ entries, world }: Subject): readonly Pod[] {
-  return lastNamed([storedPods(world.kernel.state), ...entries], () =>
+/** The pods that a lesson's `picture` names; undefined if it names neither a pod nor a workload that exists. */
+export function namedPods({ entries, world }: Subject): readonly Pod[] | undefined {
+  const pods = lastNamed([storedPods(world.kernel.state), ...entries], () =>
     entries.flatMap((entry) => podsOfEntry(world, entry)),
   );
+  return pods.length > 0 || entries.some((entry) => workloadNamed(world, entry)) ? pods : undefined;
 }
 
 /** A pod that preempts, or else the pod that was created or bound last. A replica that waits stands for its workload. */
 export function podInFocus(state: KernelState, named?: readonly Pod[]): Pod | undefined {
-  const pods = named?.length ? named : storedPods(state);
+  const pods = named ?? storedPods(state);
   return lastChosen([pods], () => {
     const staying = pods.filter((pod) => !pod.metadata.deletionTimestamp && !isStatic(pod));
     const own = staying.filter((pod) => pods === named || isWaiting(pod) || !isOfSystem(pod.metadata.namespace));
@@ -59,7 +60,11 @@ export function podInFocus(state: KernelState, named?: readonly Pod[]): Pod | un
     const last = latest(state, own.length > 0 ? own : staying.filter(isFree));
     return (
       waiting.find(({ status }) => status?.nominatedNodeName) ??
-      (last && latest(state, replicasOf(last, waiting))) ??
+      (last &&
+        latest(
+          state,
+          waiting.filter((pod) => isSibling(pod, last)),
+        )) ??
       last
     );
   });

@@ -11,10 +11,15 @@ export interface NodeRow {
   readonly total: number | undefined;
   readonly choice: Choice | undefined;
   readonly lit: Step['at'] | undefined;
+  /** The waiting pod, tried on top of the node's blocks. */
+  readonly trial: { readonly amount: number; readonly fits: boolean } | undefined;
 }
 
+/** How many nodes stand side by side in the page. */
+export const mostColumns = 5;
+
 export function rowsOf(closeUp: SchedulerCloseUp, most: number): NodeRow[] {
-  const { choice, step, labels } = closeUp;
+  const { choice, labels } = closeUp;
   const parts = partsOf(closeUp, most);
   const isChosen = ({ nodes }: NodeGroup) => nodes.items[0]?.name === choice?.node;
   // Where even a row for each verdict is too much, the refusals share one.
@@ -23,7 +28,7 @@ export function rowsOf(closeUp: SchedulerCloseUp, most: number): NodeRow[] {
   return [...parts.filter((part) => !shared.includes(part)), ...joined(shared, labels.various)]
     .sort((a, b) => Number(isChosen(b)) - Number(isChosen(a)) || Number(!a.verdict) - Number(!b.verdict))
     .slice(0, most)
-    .map((part) => rowOf(part, isChosen(part) ? choice : undefined, step))
+    .map((part) => rowOf(part, isChosen(part) ? choice : undefined, closeUp))
     .sort(
       (a, b) =>
         Math.sign(a.names.more) - Math.sign(b.names.more) || byNumber(a.names.items[0] ?? '', b.names.items[0] ?? ''),
@@ -67,18 +72,38 @@ function joined(parts: readonly NodeGroup[], why: string): readonly NodeGroup[] 
   return [{ verdict: { fits: false, order, plugin: '', reasons: [], why: [why] }, nodes: { items, more } }];
 }
 
-function rowOf({ nodes, verdict }: NodeGroup, choice: Choice | undefined, step: Step | undefined): NodeRow {
+function rowOf({ nodes, verdict }: NodeGroup, choice: Choice | undefined, { step, pod }: SchedulerCloseUp): NodeRow {
   const [first] = nodes.items;
   const reached = step?.at === 'queue' ? -1 : step?.at === 'filter' ? step.order : Infinity;
   const acts = { queue: false, filter: verdict?.order === reached, score: verdict?.fits, choice: choice !== undefined };
+  const node = sizeOf(nodes) === 1 ? first : undefined;
+  const shown = verdict && verdict.order <= reached ? verdict : undefined;
+  const amount = pod?.isBound === false ? pod.request : 0;
+  const fits = node !== undefined && node.load.requested + amount <= node.load.allocatable;
+  const isTried = amount > 0 && shown && (fits ? shown.fits : node?.free);
   return {
     names: { items: nodes.items.map(({ name }) => name).sort(byNumber), more: nodes.more },
-    node: sizeOf(nodes) === 1 ? first : undefined,
-    verdict: verdict && verdict.order <= reached ? verdict : undefined,
+    node,
+    verdict: shown,
     total: reached === Infinity ? first?.total : undefined,
     choice: !step || step.at === 'choice' ? choice : undefined,
     lit: step && acts[step.at] ? step.at : undefined,
+    trial: isTried ? { amount, fits } : undefined,
   };
+}
+
+/** The plugins whose points differ between the nodes, the deciding one first. `at` is their place in a node's `scores`. */
+export function decidersOf({ plugins }: SchedulerCloseUp, rows: readonly NodeRow[]) {
+  const scored = rows.flatMap(({ node, total }) => (node && total !== undefined ? node : []));
+  return (scored.length > 0 ? plugins : [])
+    .map((plugin, at) => ({ ...plugin, at, best: Math.max(...scored.map(({ scores }) => scores[at] ?? 0)) }))
+    .filter(({ differs }) => differs)
+    .reverse();
+}
+
+/** The size of the largest node, which gives all blocks their scale. */
+export function scaleOf(rows: readonly NodeRow[]): number {
+  return Math.max(1, ...rows.map(({ node }) => node?.load.allocatable ?? 0));
 }
 
 /** `cp-1, cp-2 +4` */

@@ -1,4 +1,4 @@
-/** The close-up of the scheduler: one pod, and for each node its requests, the filters' verdict and its score. */
+/** The close-up of the scheduler: the nodes with their pods at present, and for one pod the filters' verdicts and the scores. */
 import { createStoreReader } from '../../../../sim/cluster/observe/changes.ts';
 import { clusterStore } from '../../../../sim/cluster/observe/etcd.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
@@ -8,21 +8,24 @@ import { actingCopy, podLink, some, standbyNotes, storedPods, tileOf } from '../
 import type { CloseUpWords } from '../words.ts';
 import type { SchedulerCloseUp } from './data.ts';
 import { groupsOf } from './groups.ts';
-import { amountOf } from './loads.ts';
+import { amountOf, shareOf, unitOf } from './loads.ts';
+import { blockOf } from './nodes.ts';
 import { outcomeOf } from './outcome.ts';
-import { isWaiting, ownerName, podInFocus, shortName } from './pods.ts';
-import { listOf, rowsOf } from './rows.ts';
+import { isWaiting, podInFocus, shortName } from './pods.ts';
+import { listOf, type NodeRow, rowsOf, sizeOf } from './rows.ts';
 import { columnsOf, meritOf } from './scores.ts';
 import { type Situation, schedulersIn, situationOf } from './situation.ts';
 import type { SchedulerWords } from './words.ts';
 
 const nodeReader = createStoreReader('nodes', (object) => object as Node);
+const none: readonly Pod[] = [];
+const mostWaiting = 4;
 const lastPicture = memoizeLast<SchedulerCloseUp>();
 
 /** @param subject  a scheduler's machine, a pod, or the pods to choose from */
 export function schedulerCloseUp(
   state: KernelState,
-  { host, pod, among }: { readonly host?: string; readonly pod?: Pod; readonly among?: readonly Pod[] },
+  { host, pod, among }: { readonly host?: string; readonly pod?: Pod; readonly among?: readonly Pod[] | undefined },
   words: CloseUpWords,
 ): SchedulerCloseUp {
   const situation = situationOf(state, schedulersIn(state), pod ?? podInFocus(state, among));
@@ -35,16 +38,27 @@ export function schedulerCloseUp(
   };
 }
 
-export function pictureOf(state: KernelState, situation: Situation, words: SchedulerWords): SchedulerCloseUp {
+/** @param untold  pods whose binding a replay has not reached, so they are drawn as waiting */
+export function pictureOf(
+  state: KernelState,
+  situation: Situation,
+  words: SchedulerWords,
+  untold = none,
+): SchedulerCloseUp {
   const { pod, decision, phase, trouble } = situation;
   const pods = storedPods(state);
   const nodes = nodeReader.read(clusterStore(state));
   const age = decision ? ageOf((state.now - decision.atUs) / 1_000_000, words) : '';
-  return lastPicture([pods, nodes, pod, decision, phase, trouble, age, words], () => {
-    const amount = amountOf(situation);
+  const off = nodes.filter(({ metadata }) => state.hosts.get(metadata.name)?.powered === false);
+  return lastPicture([pods, nodes, pod, decision, phase, trouble, age, words, untold, ...off], () => {
+    const { resource, own } = shareOf(situation);
+    const amount = amountOf(resource, own);
+    const isFocus = ({ metadata }: Pod) => Number(metadata.uid === pod?.metadata.uid);
+    const waiting = pods.filter((each) => isWaiting(each) || untold.includes(each));
+    const placed = pods.filter((each) => !untold.includes(each));
     const queue = some(
-      pods.filter((each) => isWaiting(each) && each.metadata.uid !== pod?.metadata.uid),
-      4,
+      waiting.sort((a, b) => isFocus(b) - isFocus(a)),
+      mostWaiting,
     );
     const picture: SchedulerCloseUp = {
       of: 'scheduler',
@@ -56,15 +70,20 @@ export function pictureOf(state: KernelState, situation: Situation, words: Sched
         ...tileOf(pod),
         name: pod.metadata.name,
         shortName: shortName(pod),
-        owner: ownerName(pod),
+        isBound: Boolean(pod.spec.nodeName) && !untold.includes(pod),
         asks: words.asks(amount),
         amount,
+        request: own,
       },
       age,
-      groups: groupsOf(situation, nodes, pods, words),
-      plugins: columnsOf(decision).map(({ plugin }) => ({ name: plugin, about: meritOf(plugin, situation, words) })),
-      queue: { ...queue, items: queue.items.map(tileOf) },
-      labels: words.labels,
+      groups: groupsOf(state, situation, nodes, placed, words),
+      plugins: columnsOf(decision).map(({ plugin, differs }) => ({
+        name: plugin,
+        about: meritOf(plugin, situation, words),
+        differs,
+      })),
+      queue: { ...queue, items: queue.items.map((each) => blockOf(each, situation)) },
+      labels: { ...words.labels, legend: words.legend(unitOf(resource)) },
     };
     return withSpoken(picture, words);
   });
@@ -72,18 +91,29 @@ export function pictureOf(state: KernelState, situation: Situation, words: Sched
 
 export function withSpoken(picture: SchedulerCloseUp, words: SchedulerWords): SchedulerCloseUp {
   const { pod, explanation } = picture;
-  const rows = rowsOf(picture, 6).map(({ names, node, verdict, total, choice }) => {
-    const facts = [
-      node?.load && words.spoken.load(node.load.text),
-      node?.load?.now[0],
-      verdict && (verdict.fits ? words.spoken.fits : words.spoken.refused(verdict.why[0] ?? '')),
-      node && total !== undefined && words.spoken.points(total),
-      choice?.text,
-      choice?.because,
-    ].filter(Boolean);
-    return facts.length > 0 ? `${listOf(names)}: ${facts.join(', ')}` : '';
-  });
-  const sentences = [pod ? `${pod.name} ${pod.asks}` : '', explanation, ...rows];
+  const rows = rowsOf(picture, 6);
+  const listed = (factsOf: (row: NodeRow) => (string | false | undefined)[]) =>
+    rows.flatMap((row) => {
+      const facts = factsOf(row).filter(Boolean);
+      return facts.length > 0 ? `${listOf(row.names)}: ${facts.join(', ')}` : [];
+    });
+  const present = listed(({ node }) => [node?.mark?.text, node && words.spoken.load(node.load.text)]);
+  const decision = listed(({ node, verdict, total, choice }) => [
+    verdict && (verdict.fits ? words.spoken.fits : words.spoken.refused(verdict.why[0] ?? '')),
+    verdict && node?.free,
+    node && total !== undefined && words.spoken.points(total),
+    choice?.text,
+    choice?.because,
+  ]);
+  const waiting = sizeOf(picture.queue);
+  const sentences = [
+    ...present,
+    waiting > 0 ? `${waiting} Pending` : '',
+    pod?.isBound ? picture.status.text : '',
+    pod ? `${pod.name} ${pod.asks}` : '',
+    explanation,
+    ...decision,
+  ];
   return { ...picture, spoken: sentences.filter(Boolean).map((sentence) => `${sentence}.`) };
 }
 

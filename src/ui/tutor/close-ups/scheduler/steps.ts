@@ -2,6 +2,7 @@
 import type { Still } from '../../slowly/narrator.ts';
 import type { SchedulerCloseUp, Step } from './data.ts';
 import { filterKey } from './groups.ts';
+import { moveOf } from './moves.ts';
 import { sizeOf } from './rows.ts';
 import { withSpoken } from './scheduler.ts';
 import { meritOf, victoryOf } from './scores.ts';
@@ -18,7 +19,8 @@ export function decisionSteps(picture: SchedulerCloseUp, situation: Situation, w
   const still = (step: Step, sentence: string) => {
     const headline = { health: 'working', text: words.undecided(name) } as const;
     const status = { health: 'off', text: words.status.chosen } as const;
-    return { picture: withSpoken({ ...picture, step, headline, status, explanation: '', notes: [] }, words), sentence };
+    const partial = withSpoken({ ...picture, step, headline, status, explanation: '', notes: [] }, words);
+    return { picture: { ...partial, move: moveOf(partial, situation.phase, words) }, sentence };
   };
   const stills = [still({ at: 'queue' }, decision?.attempt === 1 ? steps.enters(name) : steps.returns(name))];
   for (const group of picture.groups) {

@@ -14,5 +14,5 @@ export function cpuOf({ world }: Subject, name: string): Load | undefined {
   const node = all(world, 'Node').find(({ metadata }) => metadata.name === name);
   const pods = all(world, 'Pod').filter(({ spec }) => spec.nodeName === name);
   const [requested, allocatable] = [requestedBy(pods, 'cpu'), allocatableOf(node, 'cpu')];
-  return node && { requested, own: 0, allocatable, text: `${requested / 1_000}/${allocatable / 1_000}`, now: [] };
+  return node && { requested, allocatable, text: `${requested / 1_000}/${allocatable / 1_000}` };
 }

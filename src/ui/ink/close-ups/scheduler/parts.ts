@@ -1,0 +1,99 @@
+/** What the two drawings of the scheduler share: the lengths of the blocks, and the words of the decision. */
+import type { PodBlock, SchedulerCloseUp } from '../../../tutor/close-ups/scheduler/data.ts';
+import { type NodeRow, sizeOf } from '../../../tutor/close-ups/scheduler/rows.ts';
+import { glyphs } from '../../../tutor/health.ts';
+import { cells } from '../../../tutor/line.ts';
+import { shortened } from '../../../tutor/shortened.ts';
+import type { Canvas } from '../../canvas.ts';
+import type { RowSpace } from '../../panorama/sketch.ts';
+import { healthStyle, type Style, solidStyle } from '../../theme.ts';
+
+export interface Span {
+  readonly start: number;
+  readonly length: number;
+}
+
+/** A node in cells, counted from its floor. */
+export interface Stack {
+  readonly size: number;
+  readonly blocks: readonly (Span & { readonly block: PodBlock })[];
+  readonly used: number;
+  /** It ends beyond `size` exactly if the pod does not fit. */
+  readonly trial: Span | undefined;
+}
+
+/**
+ * Each block gets at least one cell, as long as the node has one left.
+ * @param perCell  how much of the resource one cell holds
+ * @param reach    where a block that sticks out is cut
+ */
+export function stackOf({ node, trial }: NodeRow, perCell: number, reach: number): Stack {
+  const size = Math.max(1, Math.round((node?.load.allocatable ?? 0) / perCell));
+  const top = trial?.fits ? size - 1 : size;
+  let [used, sum] = [0, 0];
+  const blocks = (node?.blocks ?? []).flatMap((block) => {
+    const start = used;
+    sum += block.amount;
+    used = Math.min(top, Math.max(start + 1, Math.round(sum / perCell)));
+    return used > start ? { block, start, length: used - start } : [];
+  });
+  if (!trial) return { size, blocks, used, trial };
+  const wanted = Math.max((trial.fits ? used : size) + 1, Math.round((sum + trial.amount) / perCell));
+  return { size, blocks, used, trial: { start: used, length: Math.min(trial.fits ? size : reach, wanted) - used } };
+}
+
+/** @returns the first text that fits, or else the last */
+export function fitting(texts: readonly string[], width: number): string {
+  return texts.find((text) => cells(text) <= width) ?? texts.at(-1) ?? '';
+}
+
+/** A node's mark takes the place of its figures. */
+export function figuresOf({ node }: NodeRow): { readonly text: string; readonly style: Style | undefined } {
+  if (!node?.mark) return { text: node?.load.text ?? '', style: undefined };
+  return { text: `${glyphs[node.mark.health]} ${node.mark.text}`, style: healthStyle[node.mark.health] };
+}
+
+/** The scheduler, and the pod that waits. Without one, there is room to say what a block is. */
+export function writeTitle(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, width }: RowSpace): void {
+  const { pod, trouble, step, labels, queue } = closeUp;
+  let used = 0;
+  const add = (style: Style | undefined, ...texts: string[]) => {
+    used += canvas.write(x + used, y, fitting(texts, width - used), style, width - used);
+  };
+  add(undefined, 'scheduler');
+  if (trouble) add(healthStyle[trouble.health], ` ${glyphs[trouble.health]} ${trouble.text}`);
+  if (pod && !pod.isBound) {
+    add(undefined, ': ');
+    add(step?.at === 'queue' ? 'notice' : 'bold', shortened(pod.shortName, width - used));
+    add('accent', ` ${pod.asks}`, ` +${pod.amount}`, '');
+  } else add('dim', `  [■] ${labels.legend}`, '');
+  if (sizeOf(queue) > Number(pod?.isBound === false)) add('warn', ` · ${sizeOf(queue)} Pending`, '');
+}
+
+/** What the verdicts below it are: the last decision, or why the pod waits. */
+export function writeStatus(canvas: Canvas, { status, pod, age }: SchedulerCloseUp, { x, y, width }: RowSpace): void {
+  const names = pod?.isBound ? [pod.shortName, pod.label].map((name) => `${status.text}: ${name}`) : [];
+  const text = fitting([...names, status.text], width);
+  const used = canvas.write(x, y, text, healthStyle[status.health], width);
+  if (used + cells(age) + 1 < width) canvas.write(x + width - cells(age), y, age, 'dim');
+}
+
+/** Each list has the longest wording first. */
+export function verdictOf({ verdict, total, choice, node, lit }: NodeRow) {
+  const points = total === undefined ? '' : ` ${total}${node ? '' : ' max'}`;
+  const whys = verdict?.why ?? [];
+  const refusals = node?.free ? [...whys.map((why) => `${why}: ${node.free}`), node.free] : whys;
+  const isRefused = verdict?.fits === false;
+  const isLit = lit === 'filter' || lit === 'score';
+  const health = isRefused ? 'broken' : 'good';
+  return {
+    texts: isRefused ? refusals.map((why) => `✗ ${why}`) : [verdict ? `✓${points}` : ''],
+    style: (isLit ? solidStyle : healthStyle)[health],
+    marks: !choice
+      ? ['']
+      : choice.because
+        ? [`${choice.text}: ${choice.because}`, isRefused ? choice.because : choice.text, choice.text]
+        : [choice.text],
+    markStyle: choice && (lit === 'choice' ? solidStyle : healthStyle)[choice.health],
+  };
+}
