@@ -6,7 +6,7 @@ export interface Beat {
   /** `direct`: the user's change on a machine. `again`: later pods go the way of the first ones. */
   readonly kind: FactKind | 'again' | 'direct';
   readonly facts: readonly Fact[];
-  /** The moment to show: all its facts have happened. */
+  /** The moment to show: all its facts have happened, although their Events may still be on the way. */
   readonly atUs: number;
 }
 
@@ -36,6 +36,7 @@ export function createBeats({ direct, atUs }: Change): Beats {
   const byTopic = new Map<string, OpenBeat>();
   const waves = new Map<string, OpenBeat>();
   const known = new Set<string>();
+  const bound = new Set<string>();
   /** The last fact of each pod that repeats an earlier beat. */
   const repeated = new Map<string, Fact>();
   /** The last new change of a Service. kube-proxy writes its rules more often, but only this makes them differ. */
@@ -50,6 +51,9 @@ export function createBeats({ direct, atUs }: Change): Beats {
       const identity = `${topic} ${name} ${actor}`;
       if (known.has(identity)) return false;
       known.add(identity);
+      if (kind === 'bound') bound.add(name);
+      // An Event is stored later than the attempt that it reports, and the next attempt may overtake it.
+      if (isUnschedulable(fact) && bound.has(name)) return false;
       const isPod = subject.kind === 'Pod';
       const told = byTopic.get(topic);
       const beat: OpenBeat = told ?? { kind, facts: [], atUs: fact.atUs };
@@ -72,7 +76,7 @@ export function createBeats({ direct, atUs }: Change): Beats {
       if (isPod && !wave && beat.wave) waves.set(name, beat.wave);
       if (kind === 'stored' && subject.kind === 'Service') serviceChange ||= kind;
       beat.facts.push(fact);
-      beat.atUs = fact.atUs;
+      if (!isUnschedulable(fact)) beat.atUs = fact.atUs;
       return true;
     },
     all() {
@@ -103,6 +107,10 @@ export function actorsOf({ facts, kind }: Beat, change: Change): readonly string
   if (kind === 'direct') return change.hosts;
   if (kind === 'asked' || kind === 'unanswered') return ['kubectl'];
   return kind === 'stored' ? ['etcd'] : facts.map(({ actor }) => actor);
+}
+
+export function isUnschedulable({ kind, actor }: Fact): boolean {
+  return kind === 'warning' && actor.endsWith('/kube-scheduler');
 }
 
 /** Facts with the same topic fit in one sentence. */

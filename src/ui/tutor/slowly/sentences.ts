@@ -5,7 +5,7 @@ import { type Fact, VERBS } from '../../../sim/cluster/observe/consequences/fact
 import { describeFault, FAULTS } from '../../../sim/cluster/world.ts';
 import { text } from '../../../sim/lib/fields.ts';
 import { cells, clip, neutralise } from '../line.ts';
-import type { Beat } from './beats.ts';
+import { type Beat, isUnschedulable } from './beats.ts';
 import type { Change } from './change.ts';
 import type { Story } from './story.ts';
 import { type SlowlyWords, slowlyWords } from './words.ts';
@@ -28,7 +28,9 @@ export function captionAt(story: Story, index: number, language: LessonLanguage)
   const fitting = (['names', 'counts', 'kinds'] as const)
     .map((detail) => numbered(sentenceAt(story, index, language, detail)))
     .find((caption) => cells(caption) <= longestCaption);
-  return fitting ?? numbered(slowlyWords[language].brief[beats[index]?.kind ?? 'again']);
+  const beat = beats[index];
+  const kind = beat?.facts.some(isUnschedulable) ? 'unschedulable' : (beat?.kind ?? 'again');
+  return fitting ?? numbered(slowlyWords[language].brief[kind]);
 }
 
 /** @returns plain text */

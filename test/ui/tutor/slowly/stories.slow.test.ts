@@ -152,3 +152,13 @@ test('a handout has the sentences below the word', async () => {
   for (const line of ['kubectl apply -f web.yaml', 'despacio']) await demonstrate(line, (more) => text.push(more));
   expect(text.join('')).toMatch(/\$ despacio\n1\. Pides al API server que cree el Deployment web\.\n2\. /);
 });
+
+test('a hop in which the scheduler finds no node is shown before any pod has one', async () => {
+  await type('kubectl apply -f web.yaml');
+  await type('kubectl uncordon node-1');
+  const found = story()!;
+  const index = found.beats.findIndex(({ kind }) => kind === 'warning');
+  const firstBinding = found.beats.find(({ kind }) => kind === 'bound')?.facts[0];
+  expect(found.beats[index]?.atUs).toBeLessThan(firstBinding?.atUs ?? 0);
+  expect(captionAt(found, index, 'en')).toContain('finds no node');
+});
