@@ -52,7 +52,8 @@ test('requests fail until the cluster notices a lost machine, and each switch po
   await demo.flip('node-2');
   expect(demo.cluster.faults.broken()).toEqual(['power node-1']);
   demo.cluster.rewind(10_000_000);
-  expect(demo.view('en').off).toEqual(['node-1', 'node-2']);
+  const off = demo.view('en').switches.flatMap(({ at, isOn }) => (isOn ? [] : at));
+  expect([off, demo.lastFlip()]).toEqual([['node-1', 'node-2'], undefined]);
 });
 
 test('an API server without etcd never looks well until etcd is back', async () => {
@@ -99,7 +100,7 @@ test("the terminal's first screen serves the website, and one key breaks and fix
     return [fails, demo.cluster.faults.broken().length, healthOf('cp-1/kube-apiserver')];
   };
   expect(await press(/\$ fault inject power (node-\d) *\n \1 has no power/, 20)).toEqual([true, 1, 'good']);
-  expect(await press(/\$ fault heal 1 *\n node-\d has power again/, 90)).toEqual([false, 0, 'good']);
+  expect(await press(/\$ fault heal power (node-\d) *\n \1 has power again/, 90)).toEqual([false, 0, 'good']);
   expect(await press(/The API server is removed/, 40)).toEqual([false, 0, 'broken']);
   expect(await press(/The manifest is back.*\n Press x to switch a node off/, 40)).toEqual([false, 0, 'good']);
 });

@@ -89,7 +89,7 @@ test('the blocks of the output are made again only after it has changed', () => 
 test('the first page has the drawing for the width of the window, and both if that is unknown', () => {
   const demo = {
     picture: noCluster.panorama('en'),
-    off: [],
+    switches: [],
     line: '',
     output: '',
   };

@@ -11,11 +11,31 @@ inBrowser('a switch of the first page stops its component, whose close-up opens 
   await isMoving(visitor);
   await page.getByRole('switch', { name: 'scheduler' }).click();
   await page.getByRole('button', { name: 'scheduler removed' }).waitFor();
+  await page.getByRole('link', { name: 'How the scheduler works' }).waitFor();
   await page.getByRole('button', { name: 'Delete a pod' }).click();
   await visitor.sees('1 Pending');
   await page.getByRole('button', { name: 'etcd running' }).press('Enter');
   await visitor.sees('X-ray: cp-1/etcd');
   expect(await page.locator('dialog .close-up').count()).toBe(1);
+
+  // Back closes the X-ray, and neither its button nor its link leaves an entry in the history.
+  const dialog = page.locator('dialog');
+  const depth = () => page.evaluate('history.state?.depth ?? 0');
+  await page.goBack();
+  await dialog.waitFor({ state: 'detached' });
+  for (const [role, name] of [
+    ['button', 'Close'],
+    ['link', 'How etcd works'],
+  ] as const) {
+    await expect.poll(depth, { timeout: 30_000 }).toBe(0);
+    await page.getByRole('button', { name: 'etcd running' }).press('Enter');
+    await dialog.getByRole(role, { name }).click();
+    await dialog.waitFor({ state: 'detached' });
+  }
+  await page.waitForURL(/learn\/etcd/);
+  await page.goBack();
+  await page.getByRole('switch', { name: 'scheduler' }).waitFor();
+  expect(await depth()).toBe(0);
 });
 
 inBrowser('a pod that is gone keeps its wire, on which a request is lost', async () => {

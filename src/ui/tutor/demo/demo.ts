@@ -2,19 +2,24 @@
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
 import type { Files } from '../../../platform/files.ts';
-import type { PodView } from '../cluster/parts-view.ts';
+import { isTrue } from '../../../sim/cluster/observe/objects.ts';
+import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { WorldProvider } from '../cluster/provider.ts';
+import type { Switch } from '../controls/control.ts';
+import { deletionOf } from '../controls/objects.ts';
+import { switchOf } from '../controls/switches.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import type { Focus } from '../scene/focus.ts';
+import { podsOfEntry } from '../scene/workloads.ts';
 import type { Language } from '../text/language.ts';
-import type { ClusterProvider } from '../view.ts';
 import { type Flip, switchAfter } from './demo-key.ts';
-import { demoLesson, demoSpeed } from './demo-world.ts';
+import { demoLesson, demoSpeed, demoSwitches } from './demo-world.ts';
 
 export interface DemoView {
   readonly picture: Panorama;
-  /** The switches that are off, the latest last: parts such as `cp-1/etcd`, and machines such as `node-1`. */
-  readonly off: readonly string[];
+  readonly switches: readonly Switch[];
+  /** The place of the switch that was used last. */
+  readonly touched?: string | undefined;
   /** The last command and what it has printed. */
   readonly line: string;
   readonly output: string;
@@ -22,12 +27,6 @@ export interface DemoView {
 
 /** The build keeps the first view for the static page. */
 export type DemoViews = Readonly<Record<Language, DemoView>>;
-
-/** The switches after one of them was flipped. */
-interface Position extends Flip {
-  readonly atUs: number;
-  readonly off: readonly string[];
-}
 
 const focus: Focus = {
   lesson: {
@@ -54,96 +53,87 @@ export async function openDemo(files?: Files): Promise<Demo> {
 
 /** A method that changes the cluster resolves when its command has ended. */
 export class Demo {
-  readonly cluster: ClusterProvider;
-  #positions: readonly Position[] = [];
+  readonly cluster: WorldProvider;
+  /** The switch that was used last, for the caption. Its position is read from the cluster. */
+  #touched: { readonly id: string; readonly line: string; readonly inputs: number } | undefined;
   #line = '';
   #output = '';
   #queue = Promise.resolve();
   /** Without etcd, kubectl waits for a long time. The next click interrupts it. */
   #kubectl = new AbortController();
 
-  constructor(cluster: ClusterProvider) {
+  constructor(cluster: WorldProvider) {
     this.cluster = cluster;
   }
 
   readonly view = (language: Language): DemoView => ({
     picture: this.cluster.panorama(language, true),
-    off: this.#position()?.off ?? [],
+    switches: demoSwitches.flatMap((id) => switchOf(this.cluster.world.kernel.state, id, language)),
+    touched: this.#touched?.id,
     line: this.#line,
     output: this.#output,
   });
 
+  /** @returns undefined also if a rewind has taken it back */
   lastFlip(): Flip | undefined {
-    return this.#position();
+    const touched = this.#touched;
+    if (!touched || this.cluster.world.inputCount <= touched.inputs) return undefined;
+    return { id: touched.id, line: touched.line, isOff: this.#switchOf(touched.id)?.isOn === false };
   }
 
-  flip(id: string): Promise<void> {
-    return this.#flip(() => id);
+  /** @param isOn  the wanted position; by default the other one */
+  flip(id: string, isOn?: boolean): Promise<void> {
+    return this.#flip(() => id, isOn);
   }
 
   /** Flips the switch that `switchAfter` names. */
   flipNext(): Promise<void> {
-    return this.#flip(() => switchAfter(this.lastFlip()) ?? this.#nodeOfWebsite());
+    return this.#flip(() => switchAfter(this.lastFlip()) ?? this.#bestPod()?.spec.nodeName ?? 'node-1');
   }
 
   deletePod(): Promise<void> {
     this.#kubectl.abort();
     this.#kubectl = new AbortController();
-    return this.#run(() => `kubectl delete pod ${this.#bestPod()?.name ?? '-l app=web'} --wait=false`, this.#kubectl);
+    return this.#run(() => {
+      const pod = this.#bestPod();
+      return pod && deletionOf(pod, 'en')[0]?.line;
+    }, this.#kubectl);
   }
 
   /** @param choose  is called when the earlier commands have ended */
-  #flip(choose: () => string): Promise<void> {
+  #flip(choose: () => string, isOn?: boolean): Promise<void> {
     this.#kubectl.abort();
     return this.#run(() => {
-      const [id, before] = [choose(), this.#position()?.off ?? []];
-      const isOff = !before.includes(id);
-      // A machine starts its kubelet when it boots.
-      const others = before.filter((each) => each !== id && each !== `${id}/kubelet`);
-      const line = switchCommand(id, !isOff, this.cluster.faults.broken());
-      const off = isOff ? [...others, id] : others;
-      this.#positions = [...this.#positions, { id, isOff, line, off, atUs: this.cluster.moment().atUs }];
-      return line;
+      const control = this.#switchOf(choose());
+      if (!control || control.isOn === isOn) return undefined;
+      this.#touched = { id: control.at, line: control.line, inputs: this.cluster.world.inputCount };
+      return control.line;
     });
   }
 
-  #run(command: () => string, { signal } = new AbortController()): Promise<void> {
+  /** @param command  returns undefined if there is nothing to do */
+  #run(command: () => string | undefined, { signal } = new AbortController()): Promise<void> {
     this.#queue = this.#queue.then(async () => {
-      if (signal.aborted) return;
-      [this.#line, this.#output] = [command(), ''];
+      const line = signal.aborted ? undefined : command();
+      if (line === undefined) return;
+      [this.#line, this.#output] = [line, ''];
       const write = (text: string) => {
         this.#output += text;
       };
-      await this.cluster.shell().run(this.#line, write, signal);
+      await this.cluster.shell().run(line, write, signal);
     });
     return this.#queue;
   }
 
-  /** The switches go back with a rewind. */
-  #position(): Position | undefined {
-    const nowUs = this.cluster.moment().atUs;
-    this.#positions = this.#positions.filter(({ atUs }) => atUs <= nowUs);
-    return this.#positions.at(-1);
+  #switchOf(id: string): Switch | undefined {
+    return switchOf(this.cluster.world.kernel.state, id, 'en')[0];
   }
 
-  /** A pod of the website, if possible a ready one. */
-  #bestPod(): PodView | undefined {
-    const pods = this.cluster.cluster().pods.filter(({ name }) => name.startsWith('web-'));
-    return pods.find(({ health }) => health === 'good') ?? pods[0];
+  /** A pod of the website that is not being deleted, if possible a ready one. */
+  #bestPod(): Pod | undefined {
+    const pods = podsOfEntry(this.cluster.world, 'pods/default/app=web').filter(
+      ({ metadata }) => !metadata.deletionTimestamp,
+    );
+    return pods.find((pod) => isTrue(pod, 'Ready')) ?? pods[0];
   }
-
-  #nodeOfWebsite(): string {
-    return this.#bestPod()?.node || 'node-1';
-  }
-}
-
-function switchCommand(id: string, isOn: boolean, faults: readonly string[]): string {
-  const [host, program] = id.split('/');
-  if (program === undefined)
-    return isOn ? `fault heal ${faults.indexOf(`power ${host}`) + 1}` : `fault inject power ${host}`;
-  if (program === 'kubelet') return `ssh ${host} systemctl ${isOn ? 'start' : 'stop'} kubelet`;
-  // The kubelet would restart a killed kube-proxy, and removing its DaemonSet needs the control plane.
-  if (program === 'kube-proxy') return `ssh ${host} pkill -${isOn ? 'CONT' : 'STOP'} kube-proxy`;
-  const [from, to] = isOn ? ['/root', '/etc/kubernetes/manifests'] : ['/etc/kubernetes/manifests', '/root'];
-  return `ssh ${host} mv ${from}/${program}.yaml ${to}/`;
 }

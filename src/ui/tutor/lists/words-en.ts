@@ -7,7 +7,7 @@ export const homeEnglish = {
   firstRepair: 'Fix your first broken cluster',
   dueToday: (size: string) => `Today: ${size} · incidents, exams`,
   sandbox: 'Sandbox',
-  sandboxNote: 'Play with this website and its cluster',
+  sandboxNote: 'Play with a copy of this cluster',
   sandboxAbout:
     'A cluster of your own with no task: type commands, break things with `fault inject`, watch every part, rewind and try again. There, `menu` starts other clusters and opens what was saved.',
   lists: {

@@ -8,7 +8,7 @@ export const homeSpanish: typeof homeEnglish = {
   firstRepair: 'Arregla tu primer clúster roto',
   dueToday: (size) => `Hoy: ${size} · incidentes, exámenes`,
   sandbox: 'Modo libre',
-  sandboxNote: 'Juega con este sitio web y su clúster',
+  sandboxNote: 'Juega con una copia de este clúster',
   sandboxAbout:
     'Un clúster propio y sin tarea: escribe comandos, rompe cosas con `fault inject`, mira cada pieza, vuelve atrás y prueba otra vez. Allí, con `menú` empiezas otro clúster o abres lo guardado.',
   lists: {

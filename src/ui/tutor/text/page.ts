@@ -7,6 +7,7 @@ const english = {
   facts: 'Every component is simulated live, so no outcome is scripted. No account, no server. Also in your terminal:',
   demo: {
     invitation: 'Switch something off. Does the website notice? Time runs four times as fast here.',
+    starting: 'The cluster is starting in your browser. It will follow your touch in a moment…',
     deletePod: 'Delete a pod',
     /** By the program that was switched off. Each text says what the program is for; the simulation shows what happens without it. */
     about: {
@@ -147,6 +148,7 @@ const spanish: typeof english = {
     'Cada componente se simula en vivo: ningún resultado sigue un guion. Sin cuenta ni servidor. También en tu terminal:',
   demo: {
     invitation: 'Apaga algo. ¿Lo nota el sitio web? Aquí el tiempo corre cuatro veces más rápido.',
+    starting: 'El clúster está arrancando en tu navegador. Enseguida hará lo que pediste…',
     deletePod: 'Borrar un pod',
     about: {
       node: 'Esta máquina se quedó sin corriente. ¿Cuánto tarda el clúster en notarlo y mover sus pods?',

@@ -21,8 +21,8 @@ import {
 import { plainShape, type Sketch, shapeOf, switchRoom, toggleOf } from './sketch.ts';
 
 export interface Card extends Thing {
-  /** A `pill` passes requests on, and a `tag` is a stored object. */
-  readonly shape: 'pill' | 'tag' | 'visitor';
+  /** A `pill` passes requests on, a `part` is a program, and a `tag` is a stored object. */
+  readonly shape: 'part' | 'pill' | 'tag' | 'visitor';
   /** `Service`; empty if the name says it. */
   readonly kind: string;
 }
@@ -82,8 +82,10 @@ function linesOf(card: Card): Line[] {
 const marginOf = ({ isNarrow }: Sketch) => (isNarrow ? 13 : 17);
 
 function cardWidth(sketch: Sketch, card: Card): number {
-  const text = Math.max(...linesOf(card).map(([line, font]) => widthOf(line, font)));
-  const toggle = toggleOf(sketch, card, '') ? switchRoom : 0;
+  // kube-proxy keeps its width while it is frozen, so that its switch stays under the finger.
+  const least = card.shape === 'part' ? widthOf(sketch.words.writesRules, 'mono') : 0;
+  const text = Math.max(least, ...linesOf(card).map(([line, font]) => widthOf(line, font)));
+  const toggle = toggleOf(sketch, card) ? switchRoom : 0;
   return Math.min(
     sketch.isNarrow ? sketch.width : sketch.width * 0.6,
     Math.max(targetSize, text) + toggle + 2 * marginOf(sketch),
@@ -133,7 +135,7 @@ export function drawCards(sketch: Sketch, chains: readonly (readonly Card[])[], 
 
 function drawCard(sketch: Sketch, card: Card, area: Rectangle): void {
   const lines = linesOf(card);
-  const room = area.width - (toggleOf(sketch, card, '') ? switchRoom : 0);
+  const room = area.width - (toggleOf(sketch, card) ? switchRoom : 0);
   const labels = lines.map(
     ([text, font, tone], row): Label => ({
       x: room / 2,

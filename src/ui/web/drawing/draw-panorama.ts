@@ -1,5 +1,6 @@
 /** Draws the panorama for SVG. */
 import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
+import type { Switch } from '../../tutor/controls/control.ts';
 import { describePanorama, describeRequests } from '../../tutor/panorama/describe-panorama.ts';
 import type { Panorama, Requests } from '../../tutor/panorama/panorama.ts';
 import type { Language } from '../../tutor/text/language.ts';
@@ -7,7 +8,7 @@ import { drawRequests } from './cards.ts';
 import type { Drawing, Shape } from './drawing.ts';
 import { drawWires, flightOfTrip, flightsOfMessages } from './flights.ts';
 import { layOut } from './layout.ts';
-import { createSketch, type Switches } from './sketch.ts';
+import { createSketch } from './sketch.ts';
 
 export interface DrawOptions {
   readonly width: number;
@@ -15,7 +16,7 @@ export interface DrawOptions {
   readonly isStage?: boolean;
   /** Without it nothing travels. */
   readonly traffic?: TrafficView | undefined;
-  readonly switches?: Switches | undefined;
+  readonly switches?: readonly Switch[] | undefined;
   /** Further classes for some boxes, by their keys. */
   readonly marks?: ReadonlyMap<string, string>;
 }

@@ -46,7 +46,7 @@ export interface Shape extends Rectangle {
   readonly name?: string | undefined;
   readonly action?: PageAction | undefined;
   /** A switch in the shape's upper right corner. */
-  readonly toggle?: { readonly name: string; readonly isOn: boolean; readonly action: PageAction } | undefined;
+  readonly toggle?: { readonly id: string; readonly name: string; readonly isOn: boolean } | undefined;
 }
 
 export interface Label {

@@ -30,7 +30,7 @@ export function layOut(sketch: Sketch, panorama: Panorama): { readonly nodesTop:
   const { isNarrow, isStage, width } = sketch;
   const { nodes, requests } = panorama;
   const cardsTop = requests ? drawRequests(sketch, requests, isStage && !isNarrow) - 4 : 0;
-  const cardsBottom = isStage ? drawWay(sketch, panorama, cardsTop) : drawCards(sketch, wayOf(panorama), cardsTop);
+  const cardsBottom = isStage ? drawWay(sketch, panorama, cardsTop) : drawWayAsCards(sketch, panorama, cardsTop);
   const nodesTop = cardsBottom > cardsTop ? cardsBottom + 26 : cardsTop;
   const nodeHeight = nodeHeightOf(sketch);
   for (const [index, node] of nodes.entries()) {
@@ -42,17 +42,28 @@ export function layOut(sketch: Sketch, panorama: Panorama): { readonly nodesTop:
   return { nodesTop, height: others.length === 0 ? bottom : drawCards(sketch, others, bottom + 12) };
 }
 
-/** Outside a talk, the cards are drawn only if a visitor sends requests over them. */
-function wayOf({ proxy, service, visitor }: Panorama): Card[][] {
-  if (!visitor || !service) return [];
-  const between: Card[] = proxy ? [{ ...proxy, shape: 'pill', kind: 'kube-proxy' }] : [];
-  return [
-    [
-      { ...visitor, detail: undefined, shape: 'visitor', kind: '' },
-      ...between,
-      { ...service, shape: 'pill', kind: 'Service' },
-    ],
+/**
+ * Outside a talk, the cards are drawn only if a visitor sends requests over them. kube-proxy only writes the Service's rules, so it stands off their way.
+ * @returns the y below the cards
+ */
+function drawWayAsCards(sketch: Sketch, { proxy, service, visitor }: Panorama, top: number): number {
+  if (!visitor || !service) return top;
+  const { isNarrow, places, wires, words } = sketch;
+  const way: Card[] = [
+    { ...visitor, detail: undefined, shape: 'visitor', kind: '' },
+    { ...service, shape: 'pill', kind: 'Service' },
   ];
+  if (!proxy) return drawCards(sketch, [way], top);
+  const writer: Card[] = [{ ...proxy, detail: proxy.detail ?? words.writesRules, shape: 'part', kind: 'kube-proxy' }];
+  const bottom = isNarrow
+    ? drawCards(sketch, [way], drawCards(sketch, [writer], top) + 16)
+    : drawCards(sketch, [way, writer], top);
+  const [from, to] = [places.get(proxy.key), places.get(service.key)];
+  if (!from || !to) return bottom;
+  const [x] = topOf(to);
+  const arrow: Point[] = isNarrow ? [[x, bottomOf(from)[1]], topOf(to)] : [leftOf(from), rightOf(to)];
+  for (const path of [pathOf(arrow), arrowhead(arrow)]) wires.push({ kind: 'plane', health: 'unrevealed', path });
+  return bottom;
 }
 
 /** The visitor stands between the DNS, which it needs for names, and the Service. @returns the y below them */

@@ -38,7 +38,7 @@ export function drawBlock(sketch: Sketch, thing: Thing, kind: ShapeKind, area: R
   const names = [name, name.replace('kube-', '')];
   const signed = (each: string) => (health === 'unrevealed' ? each : `${glyphs[health]} ${each}`);
   const texts = names.map(isRemoved ? sketch.words.without : signed);
-  const room = { ...area, width: area.width - (toggleOf(sketch, thing, name) ? switchRoom : 0) };
+  const room = { ...area, width: area.width - (toggleOf(sketch, thing) ? switchRoom : 0) };
   const label = centred(room, fontsOf(sketch)[1], ...texts, ...names);
   sketch.shapes.push({ ...shapeOf(sketch, thing, kind, area, [label]), looks: `${looksOf(sketch, thing)} solid` });
 }

@@ -1,16 +1,10 @@
 /** The panorama while it is being laid out from top to bottom. */
+import type { Switch } from '../../tutor/controls/control.ts';
 import { isTrouble, type Thing } from '../../tutor/panorama/panorama.ts';
 import { type Words, wordsIn } from '../../tutor/panorama/words.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import { xrayOf } from '../frame/parts.ts';
 import type { Label, Point, Rectangle, Shape, ShapeKind, Wire } from './drawing.ts';
-
-/** The switches of the first page. */
-export interface Switches {
-  /** The parts and machines that have a switch: `cp-1/etcd`, `node-1`. */
-  readonly all: readonly string[];
-  readonly off: readonly string[];
-}
 
 export interface Sketch {
   readonly width: number;
@@ -18,7 +12,8 @@ export interface Sketch {
   /** The panorama is drawn for a talk. Elsewhere its font is smaller, and its pods carry the name of their workload. */
   readonly isStage: boolean;
   readonly words: Words;
-  readonly switches: Switches | undefined;
+  /** Only the first page has any. */
+  readonly switches: readonly Switch[] | undefined;
   readonly frames: Shape[];
   readonly wires: Wire[];
   readonly shapes: Shape[];
@@ -31,7 +26,12 @@ export interface Sketch {
 const narrowBelow = 560;
 const smallestTarget = 28;
 
-export function createSketch(width: number, language: Language, isStage: boolean, switches?: Switches): Sketch {
+export function createSketch(
+  width: number,
+  language: Language,
+  isStage: boolean,
+  switches?: readonly Switch[],
+): Sketch {
   const empty = { frames: [], wires: [], shapes: [], places: new Map(), ways: new Map() };
   return { ...empty, width, isNarrow: width < narrowBelow, isStage, words: wordsIn[language], switches };
 }
@@ -39,10 +39,9 @@ export function createSketch(width: number, language: Language, isStage: boolean
 /** The room that a switch takes from a line of text. */
 export const switchRoom = 34;
 
-export function toggleOf({ switches }: Sketch, { id = '' }: Pick<Thing, 'id'>, name: string): Shape['toggle'] {
-  const own = id.replace(/^node\//, '');
-  if (!switches?.all.includes(own)) return undefined;
-  return { name, isOn: !switches.off.includes(own), action: { kind: 'flip', id: own } };
+export function toggleOf({ switches }: Sketch, { id = '' }: Pick<Thing, 'id'>): Shape['toggle'] {
+  const control = switches?.find(({ at }) => at === id.replace(/^node\//, ''));
+  return control && { id: control.at, name: control.label, isOn: control.isOn };
 }
 
 /** The shape of a thing: a click opens its close-up. @param title  what it is called, uncut */
@@ -66,7 +65,7 @@ export function shapeOf(
     name: [title, word, detail].filter(Boolean).join(' '),
     // On a phone, small shapes are too close together for a finger.
     action: id === undefined || (sketch.isNarrow && area.height < smallestTarget) ? undefined : xrayOf(id),
-    toggle: toggleOf(sketch, thing, title),
+    toggle: toggleOf(sketch, thing),
   };
 }
 

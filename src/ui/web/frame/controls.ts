@@ -6,7 +6,7 @@ import type { Link } from '../link.ts';
 export type PageAction =
   | Action
   | { readonly kind: 'open'; readonly link: Link }
-  | { readonly kind: 'flip'; readonly id: string }
+  | { readonly kind: 'flip'; readonly id: string; readonly isOn: boolean }
   | { readonly kind: 'deletePod' }
   | { readonly kind: 'endTalk' }
   /** Answers the tutor's question before something is lost. */

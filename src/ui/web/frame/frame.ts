@@ -27,6 +27,8 @@ export interface Frame {
   readonly place?: Link | undefined;
   /** How many actions the worker had carried out when it made this frame. Undefined in a static page. */
   readonly handled?: number;
+  /** How many times the action `close` has something to close: sheets, views, and the steps inside them. */
+  readonly layers?: number;
   /** A message, or what is being opened. */
   readonly status?: string;
   /** Answers the question in `status`. In `work`, the main button does that. */
@@ -96,6 +98,10 @@ export interface Home {
   readonly wide: Drawing | undefined;
   readonly buttons: readonly Button[];
   readonly advice: string;
+  /** The lesson about the component that is switched off. */
+  readonly opener: Button | undefined;
+  /** False until the simulator has loaded. */
+  readonly isRunning: boolean;
   readonly command: string;
 }
 

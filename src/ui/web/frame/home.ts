@@ -1,7 +1,6 @@
 /** The first page. */
 
 import type { DemoView } from '../../tutor/demo/demo.ts';
-import { demoSwitches } from '../../tutor/demo/demo-world.ts';
 import { clip, withoutColours } from '../../tutor/line.ts';
 import { entriesOf } from '../../tutor/lists/entries.ts';
 import type { Learner } from '../../tutor/lists/row.ts';
@@ -10,6 +9,7 @@ import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
 import type { Home } from './frame.ts';
+import { openerButton } from './opener.ts';
 import { linkRowOf } from './pages/list.ts';
 import { commandButton } from './parts.ts';
 
@@ -27,11 +27,11 @@ export function homeOf(
   cluster?: ClusterProvider,
 ): Home {
   const words = pageText[language];
-  // A machine without power has no kubelet to switch.
-  const all = demoSwitches.filter((id) => !demo.off.some((machine) => id.startsWith(`${machine}/`)));
-  const draw = (width: number) =>
-    drawPanorama(demo.picture, { width, traffic: cluster?.traffic(), switches: { all, off: demo.off } });
-  const stopped = demo.off.at(-1);
+  const { picture, switches, touched } = demo;
+  const draw = (width: number) => drawPanorama(picture, { width, traffic: cluster?.traffic(), switches });
+  const off = switches.filter(({ isOn }) => !isOn);
+  const stopped = off.find(({ at }) => at === touched) ?? off.at(-1);
+  const [, program] = stopped?.at.split('/') ?? [];
   const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
   return {
     entries: entriesOf(learner, textFor(language)).map((entry, index) => ({
@@ -45,7 +45,10 @@ export function homeOf(
       { label: words.demo.deletePod, action: { kind: 'deletePod' } },
       commandButton('pause', cluster?.clock().isPaused ? words.resume : words.pause),
     ],
-    advice: stopped === undefined ? words.demo.invitation : (words.demo.about[stopped.split('/')[1] ?? 'node'] ?? ''),
+    advice: stopped === undefined ? words.demo.invitation : (words.demo.about[program ?? 'node'] ?? ''),
+    // The cluster knows of a machine only through its kubelet.
+    opener: stopped && openerButton(program ?? 'kubelet', learner, language)[0],
+    isRunning: cluster !== undefined,
     command: demo.line === '' ? '' : `$ ${demo.line}\n${clip(lastLine, longestOutput)}`,
   };
 }

@@ -48,7 +48,18 @@ export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame
     clock: (screen.pane ?? screen.talk?.speaker ?? view) && clockOf(model),
     pager: pager && pagerViewOf(pager, language),
     sheet: sheetOf(model),
+    layers: layersOf(model, (screen.work ?? screen.talk?.speaker) !== undefined),
   };
+}
+
+/** @param hasScene  the screen has a scene, which `map` switches without covering anything */
+function layersOf({ overlay, state, window }: PageModel, hasScene: boolean): number {
+  const { find, menu, overlays, xray } = state;
+  const views = overlay === undefined ? [] : overlays.slice(hasScene ? overlays.indexOf('map') + 1 : 0);
+  const stepsIn = (view: (typeof views)[number]) =>
+    view === 'xray' ? xray.opened.length : view === 'menu' ? menu.path.length : 0;
+  const isAsking = find.asking !== undefined && find.asking.kind !== 'filter';
+  return views.reduce((sum, view) => sum + 1 + stepsIn(view), Number(isAsking) + Number(window !== undefined));
 }
 
 function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial<Frame> {

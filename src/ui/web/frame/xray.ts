@@ -9,13 +9,18 @@ import { type TabContent, tabContent } from '../../tutor/xray/tabs/tab-content.t
 import { chartBlocks } from '../chart/blocks.ts';
 import { closeUpBlocks } from '../close-ups/blocks.ts';
 import type { Block, Sheet } from './frame.ts';
+import { openerButton } from './opener.ts';
 import { backButton, filterField, type PageModel } from './parts.ts';
 
 export function xraySheet(model: PageModel): Sheet {
   const { cluster, state, text } = model;
   const inspection = cluster.inspect(state.partId, state.xray.tab);
   const id = inspection?.id ?? state.partId;
-  const head = { title: text.xray.title(id), buttons: state.xray.opened.length > 0 ? [backButton(model)] : [] };
+  // In a lesson, the link would lead away from the task.
+  const opener =
+    model.policy.texts === 'sandbox' ? openerButton(id.replace(/^[^/]*\//, ''), model, state.language) : [];
+  const buttons = [...(state.xray.opened.length > 0 ? [backButton(model)] : []), ...opener];
+  const head = { title: text.xray.title(id), buttons };
   if (!inspection) return { ...head, id: `xray ${id}`, blocks: [line(dim(text.xray.none))] };
   const { health, tabs, view } = inspection;
   const content = tabContent(view, text);

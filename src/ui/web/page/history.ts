@@ -1,5 +1,6 @@
 /** Keeps the address at the learner's place, so that links, Back and reload work as on any site. */
 import { addressOf, type Link, parseLink } from '../link.ts';
+import { addLayers, dropLayers, isSettled, layersLeft, pushScreen, whenSettled } from './layers.ts';
 
 /** This script is one folder below the site's root. */
 export const root = new URL('..', import.meta.url).href;
@@ -13,37 +14,57 @@ export function currentLink(): Link {
   return location.hash === '' && link.lang === undefined ? { lesson: document.body.dataset['lesson'] } : link;
 }
 
-/** @param mayPush  another screen gets an entry in the history */
-export function followPlace(place: Link, mayPush: boolean): void {
+/**
+ * @param place    undefined while it is not known
+ * @param layers   how many dialogs, sheets and views are open above it
+ * @param mayPush  another screen gets an entry in the history
+ */
+export function followPlace(place: Link | undefined, layers: number, mayPush: boolean): void {
   // Frames of the old screen still arrive during a reload, and must not put its address back.
-  isReloading &&= screenOf(place) === lastScreen;
-  if (isReloading) return;
+  isReloading &&= !place || screenOf(place) === lastScreen;
+  if (isReloading || !isSettled()) return;
   const here = currentLink();
-  const isNew = mayPush && lastScreen !== undefined && screenOf(here) !== screenOf(place);
-  const isAtRoot = here.lang === undefined && location.hash === '' && screenOf(here) === screenOf(place);
-  lastScreen = screenOf(place);
-  if (!isAtRoot && urlOf(place) !== location.href)
-    history[isNew ? 'pushState' : 'replaceState'](null, '', urlOf(place));
+  const isNew = mayPush && place !== undefined && lastScreen !== undefined && screenOf(here) !== screenOf(place);
+  dropLayers(isNew ? 0 : layers);
+  if (!isSettled()) return;
+  if (place) {
+    const isAtRoot = here.lang === undefined && location.hash === '' && screenOf(here) === screenOf(place);
+    lastScreen = screenOf(place);
+    if (isNew) pushScreen(urlOf(place));
+    else if (!isAtRoot && urlOf(place) !== location.href) history.replaceState(history.state, '', urlOf(place));
+  }
   if (isNew) scrollTo(0, 0);
+  addLayers(layers);
 }
 
-export function listenForHistory(open: (link: Link) => void): void {
+/** @param close  gets the number of layers that Back has left; 0 if the history has only moved between them */
+export function listenForHistory(open: (link: Link) => void, close: (layers: number) => void): void {
   // Relative addresses would lead elsewhere once the page has another one.
   for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel$=icon], link[rel=manifest]'))
     link.setAttribute('href', link.href);
-  addEventListener('popstate', () => open(currentLink()));
+  addEventListener('popstate', () => {
+    const left = layersLeft();
+    if (left === undefined) open(currentLink());
+    else close(left);
+  });
 }
 
 /** Starts the page again at this link. */
 export function reopen(link: Link): void {
-  // An address that names the link stays as it is, because a mistyped lesson has no page.
-  if (addressOf(link) !== addressOf({ ...currentLink(), lang: link.lang })) history.pushState(null, '', urlOf(link));
-  reload();
+  leave(() => {
+    // An address that names the link stays as it is, because a mistyped lesson has no page.
+    if (addressOf(link) !== addressOf({ ...currentLink(), lang: link.lang })) pushScreen(urlOf(link));
+    location.reload();
+  });
 }
 
-export function reload(): void {
+/** @param load  loads another document. It is called when no layer is left in the history */
+export function leave(load: () => void): void {
   isReloading = true;
-  location.reload();
+  whenSettled(() => {
+    dropLayers(0);
+    whenSettled(load);
+  });
 }
 
 /** Keeps `?embed` and `?screen-reader`. */

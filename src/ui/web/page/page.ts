@@ -1,12 +1,12 @@
 /** Entry point of the page. The tutor runs in a Web Worker; this thread only draws its frames and sends it the learner's actions. */
 import { pageText } from '../../tutor/text/page.ts';
 import type { Frame } from '../frame/frame.ts';
-import { formatLink, parseLink } from '../link.ts';
+import { formatLink, type Link, parseLink } from '../link.ts';
 import type { ToPage, ToWorker } from '../messages.ts';
 import type { Host, PageState } from '../view/host.ts';
 import { copyText } from './clipboard.ts';
 import { listenForDrops } from './dropped-folder.ts';
-import { followPlace, listenForHistory, reload, reopen, root, urlOf } from './history.ts';
+import { followPlace, leave, listenForHistory, reopen, root, urlOf } from './history.ts';
 import { listenForKeys } from './keys.ts';
 import { askToKeepStorage } from './persistence.ts';
 import { setPreference } from './preferences.ts';
@@ -34,6 +34,19 @@ const words = () => pageText[state.frame.language];
 function change(changes: Partial<PageState>): void {
   state = { ...state, ...changes };
   draw(state);
+  if ('frame' in changes || 'dialog' in changes) keepHistory();
+}
+
+/** A frame's history would become part of the course page's, and a follower's place is the speaker's. */
+function keepHistory(): void {
+  const { dialog, ended, frame } = state;
+  const { handled, layers = 0, place } = frame;
+  if (start.isEmbedded || start.seat !== undefined || (handled ?? sent) !== sent) return;
+  followPlace(
+    handled === undefined ? undefined : place,
+    (ended ? 0 : layers) + Number(dialog !== undefined),
+    !start.isPlain,
+  );
 }
 
 const host: Host = {
@@ -42,11 +55,13 @@ const host: Host = {
   copy: copyText,
   act(action) {
     // Until the tutor has loaded, the other static page is readable sooner.
-    if (action.kind === 'open' && state.frame.handled === undefined) return location.assign(urlOf(action.link));
+    if (action.kind === 'open' && state.frame.handled === undefined)
+      return leave(() => location.assign(urlOf(action.link)));
     // A try tests what the learner sees in the editor.
     if (state.editing && action.kind === 'command' && action.command === 'try') send({ type: 'finishEdited' });
     sent++;
     send({ type: 'action', action });
+    if (state.frame.home) change({ pending: [...(state.pending ?? []), action] });
   },
   hasAnswered: (handled) => handled === sent,
   ask: (dialog) => change({ dialog }),
@@ -59,8 +74,10 @@ const host: Host = {
     setPreference('screen', start.isPlain ? 'terminal' : 'plain');
     if (start.isPlain) query.delete('screen-reader');
     else query.set('screen-reader', '');
-    history.replaceState(null, '', `?${query}${location.hash}`);
-    location.reload();
+    leave(() => {
+      history.replaceState(null, '', `?${query}${location.hash}`);
+      location.reload();
+    });
   },
 };
 
@@ -101,12 +118,10 @@ function handle(message: ToPage): unknown {
 }
 
 function showFrame(frame: Frame): void {
-  const { handled, language, place } = frame;
+  const { handled, language } = frame;
   if (state.frame.handled === undefined && handled !== undefined) keepForOffline();
   else if (handled !== undefined && language !== state.frame.language) setPreference('language', language);
-  // A frame's history would become part of the course page's, and a follower's place is the speaker's.
-  if (place && handled === sent && !start.isEmbedded && start.seat === undefined) followPlace(place, !start.isPlain);
-  change({ frame });
+  change(handled === sent ? { frame, pending: [] } : { frame });
 }
 
 /** Browsers have service workers only on HTTPS and localhost. A room is of no use offline. */
@@ -120,6 +135,22 @@ function download(name: string, text: string | Uint8Array): void {
   const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
   Object.assign(document.createElement('a'), { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+function openFromHistory(link: Link): void {
+  const needsRestart =
+    state.frame.handled === undefined || state.ended || start.isPlain || start.link.present !== undefined;
+  if (needsRestart) leave(() => location.reload());
+  // Back keeps the language that was chosen meanwhile, unless the fragment names one.
+  else host.act({ kind: 'open', link: { ...link, lang: parseLink(location.hash).lang } });
+}
+
+/** The page's own dialog lies above the tutor's layers. */
+function closeLayers(count: number): void {
+  const closesDialog = count > 0 && state.dialog !== undefined;
+  for (let left = count - Number(closesDialog); left > 0; left--) host.act({ kind: 'close' });
+  if (closesDialog) host.ask(undefined);
+  else keepHistory();
 }
 
 function end(sentence: string, details = ''): void {
@@ -143,13 +174,7 @@ visualViewport?.addEventListener('resize', () => {
 });
 listenForDrops((files) => send({ type: 'dropped', files }));
 listenForKeys(host, () => state);
-listenForHistory((link) => {
-  const needsRestart =
-    state.frame.handled === undefined || state.ended || start.isPlain || start.link.present !== undefined;
-  if (needsRestart) reload();
-  // Back keeps the language that was chosen meanwhile, unless the fragment names one.
-  else host.act({ kind: 'open', link: { ...link, lang: parseLink(location.hash).lang } });
-});
+listenForHistory(openFromHistory, closeLayers);
 staticPageFor(
   start,
   served.frame,

@@ -50,7 +50,7 @@ export function App(state: PageState) {
   );
 }
 
-function Screen({ editing, ended, frame, isEmbedded, plain }: PageState) {
+function Screen({ editing, ended, frame, isEmbedded, pending, plain }: PageState) {
   const words = useWords();
   if (ended)
     return (
@@ -70,5 +70,5 @@ function Screen({ editing, ended, frame, isEmbedded, plain }: PageState) {
     return <WorkView editing={editing} frame={frame} work={frame.work} takesFocus={isEmbedded === false} />;
   if (frame.talk) return <TalkView frame={frame} talk={frame.talk} />;
   if (frame.page) return <PageView key={frame.page.id} sheet={frame.page} />;
-  return frame.home ? <HomeView home={frame.home} /> : <main />;
+  return frame.home ? <HomeView home={frame.home} pending={pending} /> : <main />;
 }

@@ -207,7 +207,7 @@ type SwitchProps = NonNullable<Shape['toggle']> & {
   readonly height: number;
 };
 
-function Switch({ action, height, isOn, name, x }: SwitchProps) {
+function Switch({ height, id, isOn, name, x }: SwitchProps) {
   return (
     <g
       className="switch"
@@ -215,7 +215,7 @@ function Switch({ action, height, isOn, name, x }: SwitchProps) {
       aria-checked={isOn}
       aria-label={name}
       transform={`translate(${x} 0)`}
-      {...usePressing(action)}
+      {...usePressing({ kind: 'flip', id, isOn: !isOn })}
     >
       <rect className="target" {...useTargetArea(targetSize, height)} />
       <g transform={`translate(10 ${height / 2 - 8})`}>

@@ -1,11 +1,20 @@
 /** The first page: one sentence, six entries, and a cluster to switch off. */
+import type { Drawing, Shape } from '../drawing/drawing.ts';
+import type { PageAction } from '../frame/controls.ts';
 import type { Home } from '../frame/frame.ts';
-import { Buttons } from './controls.tsx';
+import { Buttons, Control } from './controls.tsx';
 import { DrawingView } from './drawing.tsx';
 import { useWords } from './host.ts';
 import { Rows } from './pages/list.tsx';
 
-export function HomeView({ home: { advice, buttons, command, entries, narrow, wide } }: { readonly home: Home }) {
+interface HomeProps {
+  readonly home: Home;
+  readonly pending: readonly PageAction[] | undefined;
+}
+
+export function HomeView({ home, pending = [] }: HomeProps) {
+  const { advice, buttons, command, entries, isRunning, opener } = home;
+  const [narrow, wide] = [home.narrow, home.wide].map((drawing) => drawing && withFlips(drawing, pending));
   const words = useWords();
   return (
     <main className="home">
@@ -16,7 +25,10 @@ export function HomeView({ home: { advice, buttons, command, entries, narrow, wi
         <Rows rows={entries} />
       </div>
       <section className="demo" aria-label={words.picture}>
-        <p role="status">{advice}</p>
+        <p role="status">
+          {pending.length > 0 && !isRunning ? words.demo.starting : advice}{' '}
+          {opener && <Control action={opener.action}>{opener.label}</Control>}
+        </p>
         {narrow && <DrawingView className={wide ? 'narrow' : ''} drawing={narrow} />}
         {wide && <DrawingView className={narrow ? 'wide' : ''} drawing={wide} />}
         <div className="console">
@@ -29,4 +41,16 @@ export function HomeView({ home: { advice, buttons, command, entries, narrow, wi
       </p>
     </main>
   );
+}
+
+/** A switch moves when it is touched, also if its command must wait for the simulator. */
+function withFlips(drawing: Drawing, pending: readonly PageAction[]): Drawing {
+  const wanted = new Map(
+    pending.flatMap((action) => (action.kind === 'flip' ? [[action.id, action.isOn] as const] : [])),
+  );
+  const flipped = (shape: Shape): Shape => {
+    const { toggle } = shape;
+    return toggle ? { ...shape, toggle: { ...toggle, isOn: wanted.get(toggle.id) ?? toggle.isOn } } : shape;
+  };
+  return wanted.size === 0 ? drawing : { ...drawing, shapes: drawing.shapes.map(flipped) };
 }

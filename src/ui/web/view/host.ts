@@ -17,6 +17,8 @@ export interface PageState {
   /** Undefined in a static page, which cannot know. */
   readonly isEmbedded?: boolean;
   readonly hasStorageFailed?: boolean;
+  /** The actions on the first page that the worker has not carried out yet, oldest first. */
+  readonly pending?: readonly PageAction[];
   readonly dialog?: PageDialog | undefined;
   readonly editing?: Editing | undefined;
   /** Replaces the screen, for screen readers. */

@@ -16,10 +16,10 @@ export interface Site {
   open(link: Link): void;
 }
 
-export function performOnPage(action: PageAction, site: Site): void {
+/** Resolves when the frame can show the action's effect. */
+export async function performOnPage(action: PageAction, site: Site): Promise<void> {
   const { dispatcher, tutor } = site;
-  const changeDemo = (change: (demo: Demo) => unknown) =>
-    void tutor.demo?.open().then(change).then(tutor.view.onChange);
+  const changeDemo = (change: (demo: Demo) => unknown) => tutor.demo?.open().then(change).then(tutor.view.onChange);
   dispatcher.dismissMessage();
   if (action.kind !== 'field' && action.kind !== 'submit' && action.kind !== 'close') leaveField(tutor);
   const asked = commandToConfirm(tutor.state);
@@ -27,8 +27,9 @@ export function performOnPage(action: PageAction, site: Site): void {
   if (action.kind === 'confirm') {
     if (asked) tutor.give(asked);
   } else if (action.kind === 'open') site.open(action.link);
-  else if (action.kind === 'flip') changeDemo((demo) => demo.flip(action.id));
-  else if (action.kind === 'deletePod') changeDemo((demo) => demo.deletePod());
+  else if (action.kind === 'flip') await changeDemo((demo) => demo.flip(action.id, action.isOn));
+  // Without etcd, kubectl waits for a long time.
+  else if (action.kind === 'deletePod') void changeDemo((demo) => demo.deletePod());
   else if (action.kind === 'guess') site.follower()?.vote(action.option);
   else if (action.kind === 'watch') site.follower()?.watch(action.isWatching);
   else if (action.kind === 'endTalk') void endTalk(tutor);

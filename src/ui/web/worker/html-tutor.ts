@@ -95,7 +95,7 @@ class HtmlTutor implements Site {
     this.#queue = this.#queue.then(async () => {
       await until(() => !isLoading());
       await loadLazyFiles();
-      if (!isStale) performOnPage(action, this);
+      if (!isStale) await performOnPage(action, this);
       this.#clockHolder.follow();
       this.#handledActions++;
       this.draw(true);

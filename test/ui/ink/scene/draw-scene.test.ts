@@ -187,6 +187,15 @@ you ─▸ ( API server ) ─▸ ( etcd )
   `);
 });
 
+test('a note below its box does not seem to continue a note that had to stand apart', () => {
+  const notes = [note('symptom', 'node-2', 'NotReady'), note('symptom', 'node-3', '1 ImagePullBackOff')];
+  expect(
+    drawn({ ...machines, notes })
+      .split('\n')
+      .at(-1),
+  ).toBe('✗ node-2: NotReady   ✗ node-3: 1 ImagePullBackOff');
+});
+
 test('no scene outgrows its size or cuts a word, whatever its names and notes are', () => {
   for (const length of [1, 9, 20, 40, 63]) {
     const name = 'n'.repeat(length);

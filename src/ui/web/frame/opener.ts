@@ -1,0 +1,19 @@
+/** The link from a component to the lesson that explains how it works. */
+import type { Learner } from '../../tutor/lists/row.ts';
+import { openerOf } from '../../tutor/scene/component-of.ts';
+import type { Language } from '../../tutor/text/language.ts';
+import { linkToLesson } from '../link.ts';
+import type { Button } from './controls.ts';
+
+/** @returns no button or one */
+export function openerButton(
+  program: string,
+  { allLessons }: Pick<Learner, 'allLessons'>,
+  language: Language,
+): Button[] {
+  const opener = openerOf(program);
+  const lesson = allLessons.find(({ id }) => id === opener);
+  return lesson
+    ? [{ label: `${lesson.title} ›`, action: { kind: 'open', link: linkToLesson(lesson.id, language) } }]
+    : [];
+}
