@@ -1,16 +1,16 @@
-/** The X-ray has the drawing of the scene, or a list where the stations have no room. */
+/** The X-ray has the tracks of the scene, or a list where the stations have no room. */
 import { type KubeletCloseUp, shownPods } from '../../tutor/close-ups/kubelet/data.ts';
 import { wrap } from '../../tutor/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { healthStyle, type Theme } from '../theme.ts';
-import { kubeletInScene } from './in-scene/kubelet.ts';
+import { kubeletTracks } from './in-scene/kubelet.ts';
 import { flow, ink } from './shapes.ts';
 
 const narrowestTrack = 66;
 
 export function drawKubelet(kubelet: KubeletCloseUp, room: PaneSize, theme: Theme): string[] {
   if (room.width >= narrowestTrack)
-    return kubeletInScene(kubelet, { ...room, height: Math.max(5, room.height) }, theme);
+    return kubeletTracks(kubelet, { ...room, height: Math.max(5, room.height) }, theme);
   const { pods, stations, outages, heartbeat } = kubelet;
   const rows = shownPods(pods, pods.items.length).flatMap(({ shortName, health, label, track, why, message }) => [
     ...flow(

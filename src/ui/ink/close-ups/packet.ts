@@ -2,8 +2,8 @@
 import type { PacketCloseUp } from '../../tutor/close-ups/packet/data.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import type { Theme } from '../theme.ts';
-import { packetInScene } from './in-scene/packet.ts';
+import { packetBranches } from './in-scene/packet.ts';
 
 export function drawPacket(closeUp: PacketCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
-  return closeUp.way ? packetInScene(closeUp, { width, height: Math.max(5, height) }, theme) : [];
+  return closeUp.way ? packetBranches(closeUp, { width, height: Math.max(5, height) }, theme) : [];
 }

@@ -5,8 +5,8 @@ import type { Theme } from '../../theme.ts';
 import { apiServerInScene } from './api-server.ts';
 import { controllerInScene } from './controller.ts';
 import { etcdInScene } from './etcd.ts';
-import { kubeletInScene } from './kubelet.ts';
-import { packetInScene } from './packet.ts';
+import { kubeletInScene } from './kubelet-node.ts';
+import { packetInScene } from './packet-kernel.ts';
 import { schedulerInScene } from './scheduler.ts';
 
 /** @param room  at least five rows of 66 cells */

@@ -22,7 +22,7 @@ interface Columns {
 
 export const trackSigns = { passed: '✓', skipped: '·', lost: glyphs.off } as const;
 
-export function kubeletInScene(kubelet: KubeletCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
+export function kubeletTracks(kubelet: KubeletCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
   const { host, pods, stations, title } = kubelet;
   const gap = width >= 100 ? 3 : width >= 88 ? 2 : 1;
   const columns = {
@@ -106,7 +106,7 @@ function whyLine(pod: PodRow, columns: Columns, theme: Theme): string {
 }
 
 /** Groups of lines, each shown whole or not at all. */
-function detailsOf({ backOff, containers, message }: PodRow, width: number, theme: Theme): string[][] {
+export function detailsOf({ backOff, containers, message }: PodRow, width: number, theme: Theme): string[][] {
   const rungs = backOff?.steps.map((step, at) =>
     at === backOff.at ? theme.paint('warn', `[${step}]`) : theme.paint('dim', step),
   );

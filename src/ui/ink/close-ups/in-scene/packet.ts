@@ -34,7 +34,7 @@ interface Arm {
 const remarkWidth = 12;
 const fewestVisits = 4;
 
-export function packetInScene(
+export function packetBranches(
   { headline, proxy, way }: PacketCloseUp,
   { width, height }: PaneSize,
   theme: Theme,
@@ -120,9 +120,10 @@ function bodyOf(pen: Pen, width: number, rows: number): string[] {
 /** The last chains that fit, one below the other. */
 function stairsOf({ way, wire, label }: Pen, rows: number, indent: number, hasService: boolean): string[] {
   if (way.chains.length === 0) return [wire(hasReached(way, 'chance'), '╰─', '┗━')];
-  return [...way.chains.entries()].slice(-rows).map(([at, { kind, service }], y) => {
+  return [...way.chains.entries()].slice(-rows).map(([at, { isFilter, kind, service }], y) => {
     const name = label(at, undefined, hasService && service ? `${kind} ${service}` : kind);
-    return `${' '.repeat(y * indent)}${wire(hasReached(way, at), '╰▸', '┗▸')} ${name}`;
+    const jump = isFilter ? label(undefined, 'dim', '⋯ filter') : wire(hasReached(way, at), '╰▸', '┗▸');
+    return `${' '.repeat(isFilter ? 0 : y * indent)}${jump} ${name}`;
   });
 }
 

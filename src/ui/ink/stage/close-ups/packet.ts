@@ -43,16 +43,16 @@ function drawChains(canvas: Canvas, way: PacketWay, area: Area): Point {
   const step = Math.min(4, Math.floor(area.height / Math.max(1, chains.length)));
   const height = step > 2 ? 3 : 1;
   let exit = { x: area.x + 2, y: area.y };
-  for (const [index, [at, { kind, service }]] of chains.entries()) {
+  for (const [index, [at, { isFilter, kind, service }]] of chains.entries()) {
     const y = area.y + (index + 1) * step - height;
     const isReached = hasReached(way, at);
-    if (step > height) canvas.write(area.x + 2, y - 1, '▾', isReached ? 'info' : 'border');
+    if (step > height) canvas.write(area.x + 2, y - 1, isFilter ? '┆' : '▾', isReached ? 'info' : 'border');
     const isSolid = way.acting === undefined ? service !== '' : way.acting === at;
     drawBlock(
       canvas,
       { health: isSolid ? 'working' : 'unrevealed', isLit: true },
       { ...area, y, height },
-      `${kind} ${service}`.trim(),
+      isFilter ? `filter ${kind}` : `${kind} ${service}`.trim(),
       kind,
     );
     exit = { x: area.x + area.width, y: y + Math.floor(height / 2) };

@@ -5,10 +5,26 @@ import { count } from '../plural.ts';
 export const STATIONS = ['volumes', 'sandbox', 'network', 'image', 'init', 'start', 'probes'] as const;
 export type Station = (typeof STATIONS)[number];
 
+/** The keys of the places between which a replay moves things. `pod` is the pod that it follows. */
+export type Place = 'api' | 'kubelet' | 'manifests' | 'node' | 'pod' | 'runtime';
+
+/** So many pods are drawn beside a lesson, and have controls. */
+export const leadingPods = 3;
+
 export interface KubeletCloseUp extends Frame {
   readonly of: 'kubelet';
   readonly host: string;
   readonly title: string;
+  /** The states of the machine and of its two daemons. */
+  readonly machine: Statement;
+  readonly kubelet: Statement;
+  readonly runtime: Statement;
+  /** The kubelet can reach the API server. */
+  readonly isConnected: boolean;
+  /** The node has a static pod. */
+  readonly hasManifests: boolean;
+  /** The word on the button that stops a container. */
+  readonly stop: string;
   readonly stations: readonly string[];
   /** Those that matter most come first. */
   readonly pods: Some<PodRow>;
@@ -24,12 +40,16 @@ export interface NodeFact extends Statement {
 
 export interface PodRow {
   readonly uid: string;
+  /** Its id in the X-ray. */
+  readonly id: string;
   readonly name: string;
   /** Without the hash of its template: `web-…-jw7zc`. */
   readonly shortName: string;
   /** Its position among the rows, which does not depend on its state. */
   readonly order: number;
   readonly isLit: boolean;
+  /** What the API server has, as `kubectl get` prints it. */
+  readonly stored: Statement;
   /** The stations behind it. It stands at the next one. */
   readonly track: readonly ('lost' | 'passed' | 'skipped')[];
   readonly health: Health;

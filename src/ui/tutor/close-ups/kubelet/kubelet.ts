@@ -7,8 +7,8 @@ import type { Statement } from '../frame.ts';
 import { podLink } from '../pieces.ts';
 import type { CloseUpWords } from '../words.ts';
 import { type KubeletCloseUp, type NodeFact, STATIONS } from './data.ts';
-import { type NodeReading, readNode } from './node.ts';
-import { hasJustExited, type PlacedPod, podRow, termsOf } from './pod-row.ts';
+import { type NodeReading, type Outage, readNode } from './node.ts';
+import { hasJustExited, type PlacedPod, podRow, termsOf, wordingOf } from './pod-row.ts';
 import { healthOf, type SituationKind, situationOf } from './situation.ts';
 import type { KubeletWords } from './words.ts';
 
@@ -66,11 +66,24 @@ export function pictureOfNode(node: NodeReading, emphasis: Emphasis, words: Kube
     links: linked ? [podLink(linked)] : [],
     host,
     title: words.of(host),
+    machine: outages.includes('power') ? { health: 'broken', text: words.outages.power } : { health: 'good', text: '' },
+    kubelet: daemonState(outages, 'kubeletStopped', 'kubeletFrozen', words),
+    runtime: daemonState(outages, 'runtimeStopped', 'runtimeFrozen', words),
+    isConnected: node.isKubeletActive && !outages.includes('api') && !outages.includes('kubeletStopped'),
+    hasManifests: node.pods.some(({ isStatic }) => isStatic),
+    stop: words.stop,
     stations: STATIONS.map((station) => words.stations[station]),
     pods: { items, more: node.pods.length - items.length },
     outages: outages.map((outage) => ({ health: 'broken', text: words.outages[outage], isLit: lit === 'outage' })),
     heartbeat: heartbeatOf(node, lit, words),
   };
+}
+
+function daemonState(outages: readonly Outage[], stopped: Outage, frozen: Outage, { daemon }: KubeletWords): Statement {
+  if (outages.includes('power') || outages.includes(stopped)) return { health: 'broken', text: daemon.stopped };
+  return outages.includes(frozen)
+    ? { health: 'broken', text: daemon.frozen }
+    : { health: 'good', text: daemon.running };
 }
 
 /** Those that matter most come first. `order` ignores their states: the learner's pods before the system's, and the newest first. */
@@ -107,7 +120,7 @@ function statementOn(node: NodeReading, placed: PlacedPod, words: KubeletWords) 
     situation: { kind, station },
   } = placed;
   const terms = termsOf(node, placed, words);
-  const { label, sentence } = words.situations[kind](terms);
+  const { label, sentence } = wordingOf(node, placed, terms, words);
   const state = [label, terms.cause, terms.gist].filter(Boolean).join(', ');
   const deletion = pod.stored?.metadata.deletionTimestamp === undefined ? '' : ` ${words.deleted}`;
   return {
@@ -120,7 +133,7 @@ function statementOn(node: NodeReading, placed: PlacedPod, words: KubeletWords) 
 }
 
 function heartbeatOf(
-  { lease, isReady, isTainted, outages }: NodeReading,
+  { lease, isReady, isTainted, judgedMs, outages }: NodeReading,
   lit: Emphasis['lit'],
   words: KubeletWords,
 ): NodeFact[] {
@@ -128,8 +141,10 @@ function heartbeatOf(
   const renewal: Statement = lease
     ? { health: lease.isLate ? 'warning' : 'good', text: ageOf(lease.ageSeconds) }
     : { health: 'off', text: words.noLease };
+  // A node that has recovered is Ready again before its kubelet renews the Lease.
+  const isOverdue = outages.length > 0 && lease !== undefined && judgedMs <= lease.renewedMs;
   const verdict: Statement = isReady
-    ? { health: 'good', text: lease?.isLate || outages.length > 0 ? words.stillReady : words.ready }
+    ? { health: 'good', text: isOverdue ? words.stillReady : words.ready }
     : { health: 'broken', text: isReady === undefined ? words.noNode : 'NotReady' };
   const taint: NodeFact = { health: 'broken', text: words.taint, isLit: lit === 'taint' };
   return [{ ...renewal, isLit: lit === 'lease' }, { ...verdict, isLit: lit === 'node' }, ...(isTainted ? [taint] : [])];

@@ -2,6 +2,7 @@ import { standInOn } from '../../scene/programs.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { textFor } from '../../text/language.ts';
 import { choiceOf } from './choice.ts';
+import { controlsOfNode } from './controls.ts';
 import type { KubeletCloseUp } from './data.ts';
 import { pictureOfNode } from './kubelet.ts';
 import { KubeletNarrator } from './narrator.ts';
@@ -18,6 +19,12 @@ export const kubeletMechanism: Mechanism<KubeletCloseUp> = {
     return standIn
       ? pictureOfStandIn(node, standIn, { chosen }, words, subject.language)
       : pictureOfNode(node, { chosen }, words);
+  },
+  controlsOf(subject) {
+    const { language, world } = subject;
+    const { host, chosen } = choiceOf(subject);
+    const words = textFor(language).xray.closeUps.kubelet;
+    return host === undefined ? [] : controlsOfNode(readNode(world.kernel.state, host), chosen, language, words);
   },
   narrate: (subject, change) => new KubeletNarrator(subject, change),
 };

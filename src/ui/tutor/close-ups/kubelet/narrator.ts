@@ -12,6 +12,7 @@ import { storedPods } from '../pieces.ts';
 import { addressedPods, candidateHosts, choiceOf, touchedHosts } from './choice.ts';
 import type { KubeletCloseUp } from './data.ts';
 import { type Emphasis, pictureOfNode, rankedPods } from './kubelet.ts';
+import { type Message, messageAcross, moveOf } from './moves.ts';
 import { type NodeReading, readNode } from './node.ts';
 import { PodStory } from './pod-story.ts';
 import type { SituationKind } from './situation.ts';
@@ -123,18 +124,16 @@ export class KubeletNarrator implements Narrator<KubeletCloseUp> {
     // A change of the heartbeat may be the late result of an earlier command.
     const isOwn = this.#told.size > 0 || this.#showsLate || last.outages.length === 0;
     const steps = [...outageSteps(last, node, this.#words), ...(isOwn ? heartbeatSteps(last, node, this.#words) : [])];
-    return steps.flatMap(([lit, sentence]) => {
+    return steps.flatMap(([lit, sentence, message]) => {
       if (this.#told.has(sentence)) return [];
       this.#told.add(sentence);
-      return {
-        sentence,
-        picture: pictureOfNode(node, { chosen: this.#chosen, followed: this.#story?.uid, lit }, this.#words),
-      };
+      const picture = pictureOfNode(node, { chosen: this.#chosen, followed: this.#story?.uid, lit }, this.#words);
+      return { sentence, picture: { ...picture, move: moveOf(message, node) } };
     });
   }
 }
 
-type NodeStep = readonly [lit: Emphasis['lit'], sentence: string];
+type NodeStep = readonly [lit: Emphasis['lit'], sentence: string, message: Message];
 
 function isMoved(before: Pod | undefined, { metadata, spec }: Pod): boolean {
   if (!before || before.spec.nodeName !== spec.nodeName) return true;
@@ -148,20 +147,32 @@ function outageSteps(last: NodeReading, { outages, host }: NodeReading, words: K
   const begun = outages.find((outage) => !last.outages.includes(outage));
   const ended = last.outages.find((outage) => !outages.includes(outage));
   // One outage can hide another, which has not ended then.
-  if (begun && ended !== 'power') return [['outage', words.outageBegins[begun](host)]];
-  return ended ? [[undefined, words.outageEnds[ended]]] : [];
+  if (begun && ended !== 'power') return [['outage', words.outageBegins[begun](host), messageAcross(begun, words)]];
+  return ended ? [[undefined, words.outageEnds[ended], messageAcross(ended, words)]] : [];
 }
 
 function heartbeatSteps(
   last: NodeReading,
   { lease, isReady, isTainted }: NodeReading,
-  { heartbeat }: KubeletWords,
+  { heartbeat, messages }: KubeletWords,
 ): NodeStep[] {
   const steps: NodeStep[] = [];
   if (lease && lease.isLate !== last.lease?.isLate)
-    steps.push(['lease', lease.isLate ? heartbeat.late : heartbeat.renewed]);
-  if (isReady !== undefined && isReady !== last.isReady)
-    steps.push(['node', isReady ? heartbeat.ready : lease?.isLate ? heartbeat.silent : heartbeat.notReady]);
-  if (isTainted !== last.isTainted) steps.push(['taint', isTainted ? heartbeat.tainted : heartbeat.untainted]);
+    steps.push(
+      lease.isLate
+        ? ['lease', heartbeat.late, ['kubelet', 'api', 'Lease', 'lost']]
+        : ['lease', heartbeat.renewed, ['kubelet', 'api', 'Lease']],
+    );
+  if (isReady !== undefined && isReady !== last.isReady) {
+    if (isReady) steps.push(['node', heartbeat.ready, ['kubelet', 'api', 'Ready']]);
+    else if (lease?.isLate) steps.push(['node', heartbeat.silent, ['manager', 'node', 'NotReady']]);
+    else steps.push(['node', heartbeat.notReady, ['kubelet', 'api', 'NotReady']]);
+  }
+  if (isTainted !== last.isTainted)
+    steps.push(
+      isTainted
+        ? ['taint', heartbeat.tainted, ['api', 'node', 'NoExecute']]
+        : ['taint', heartbeat.untainted, ['api', 'node', messages.untainted]],
+    );
   return steps;
 }

@@ -8,7 +8,7 @@ import { integer, objects, text } from '../../../../sim/lib/fields.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { storedPods } from '../pieces.ts';
 
-type Outage = 'api' | 'kubeletFrozen' | 'kubeletStopped' | 'power' | 'runtimeFrozen' | 'runtimeStopped';
+export type Outage = 'api' | 'kubeletFrozen' | 'kubeletStopped' | 'power' | 'runtimeFrozen' | 'runtimeStopped';
 export type NodeReading = ReturnType<typeof readNode>;
 
 const lastBound = memoizeLast<readonly Pod[]>();
@@ -20,6 +20,7 @@ export function readNode(state: KernelState, host: string) {
   const stored = storedPods(state);
   const bound = lastBound([stored, name], () => stored.filter(({ spec }) => spec.nodeName === name));
   const node = objectNamed(state, `node/${name}`);
+  const ready = objects(node, 'status', 'conditions').find((each) => text(each, 'type') === 'Ready');
   const nowMs = wallMs(state, host);
   const runtime = daemonOn(state, host, 'containerd');
   return {
@@ -35,6 +36,8 @@ export function readNode(state: KernelState, host: string) {
     outages: outagesOn(state, host),
     pods: podsOnNode(state, host, kubelet, bound),
     lease: leaseOf(state, name, nowMs),
+    /** When the Node's condition Ready last changed. */
+    judgedMs: Date.parse(text(ready, 'lastTransitionTime')),
     /** Undefined without a Node. */
     isReady: node && isTrue(node, 'Ready'),
     isTainted: objects(node, 'spec', 'taints').some((taint) => text(taint, 'effect') === 'NoExecute'),
@@ -68,5 +71,5 @@ function leaseOf(state: KernelState, node: string, nowMs: number) {
   if (Number.isNaN(renewedMs)) return undefined;
   const ageSeconds = Math.max(0, Math.floor((nowMs - renewedMs) / 1_000));
   // The kubelet renews it after a quarter of its duration.
-  return { ageSeconds, isLate: ageSeconds > integer(lease, 'spec', 'leaseDurationSeconds') / 3 };
+  return { renewedMs, ageSeconds, isLate: ageSeconds > integer(lease, 'spec', 'leaseDurationSeconds') / 3 };
 }

@@ -6,7 +6,10 @@ import {
   plannedEvictionMs,
 } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
+import { summarizePod } from '../../../../sim/k8s/api/pods/pod-row.ts';
+import { podHealth } from '../../cluster/cluster-view.ts';
 import { shortened } from '../../shortened.ts';
+import type { Statement } from '../frame.ts';
 import { actingCopy } from '../pieces.ts';
 import { type PodRow, STATIONS } from './data.ts';
 import type { NodeReading } from './node.ts';
@@ -28,16 +31,15 @@ const longestName = 20;
 export function podRow(node: NodeReading, placed: PlacedPod, words: KubeletWords): Omit<PodRow, 'isLit' | 'order'> {
   const { pod, situation } = placed;
   const terms = termsOf(node, placed, words);
-  const { label, why = [] } = words.situations[situation.kind](terms);
+  const { label, why = [] } = wordingOf(node, placed, terms, words);
   const restarts = pod.containers.reduce((sum, { newest }) => sum + (newest?.config.attempt ?? 0), 0);
   const isRestarted =
     why.length === 0 && situation.container && isRunning(situation.container) && hasJustExited(node, pod);
-  // The node controller overrules a kubelet that cannot report.
-  const isOverruled =
-    situation.kind === 'ready' && node.isReady === false && pod.stored && !isTrue(pod.stored, 'Ready');
   return {
     uid: pod.uid,
+    id: `pod/${pod.namespace}/${pod.name}`,
     name: pod.name,
+    stored: storedState(node, pod, words),
     shortName: terms.pod,
     track: STATIONS.slice(0, STATIONS.indexOf(situation.station)).map((station) => {
       if (station === 'sandbox' || station === 'network') return pod.sandbox ? 'passed' : 'lost';
@@ -46,7 +48,7 @@ export function podRow(node: NodeReading, placed: PlacedPod, words: KubeletWords
       return station === 'volumes' && pod.spec && !pod.spec.volumes?.length ? 'skipped' : 'passed';
     }),
     health: healthOf[situation.kind],
-    label: isOverruled ? words.onlyRuns : label,
+    label,
     briefFact: restarts > 0 ? `↺ ${restarts}` : '',
     facts: [restarts > 0 ? words.restarts(restarts) : '', pod.isStatic ? words.static : ''].filter(Boolean),
     why: [
@@ -58,6 +60,25 @@ export function podRow(node: NodeReading, placed: PlacedPod, words: KubeletWords
     backOff: situation.backOffMs ? ladderOf(terms.wait) : undefined,
     containers: pod.containers.map((container) => containerRow(container, pod, words)),
   };
+}
+
+/** A pod is not called Ready if the API no longer has it, or if the node controller has overruled a kubelet that cannot report. */
+export function wordingOf(node: NodeReading, { pod, situation }: PlacedPod, terms: Terms, words: KubeletWords) {
+  const isOverruled = pod.stored ? node.isReady === false && !isTrue(pod.stored, 'Ready') : !pod.isStatic;
+  return (situation.kind === 'ready' && isOverruled ? words.onlyRuns : words.situations[situation.kind])(terms);
+}
+
+function storedState(node: NodeReading, pod: NodePod, words: KubeletWords): Statement {
+  if (!pod.stored) return { health: 'off', text: words.notStored };
+  const { ready, status, total } = summarizePod(pod.stored);
+  const health = isStale(node, pod) ? 'warning' : podHealth(status, ready === total);
+  return { health, text: `${ready}/${total} ${status}` };
+}
+
+/** The API has a running container that has ended, and no kubelet reports that. */
+function isStale({ hasStandIn, outages }: NodeReading, { containers, stored }: NodePod): boolean {
+  const isReported = stored?.status?.containerStatuses?.some(({ state }) => state?.running) === true;
+  return isReported && (outages.length > 0 || hasStandIn) && !containers.some(isRunning);
 }
 
 export function hasJustExited({ nowMs }: NodeReading, { containers }: NodePod): boolean {
@@ -129,11 +150,7 @@ function inApi(node: NodeReading, { pod, situation }: PlacedPod, words: KubeletW
   const manager = node.isTainted ? actingCopy(node.state, 'kube-controller-manager') : undefined;
   const dueMs = manager?.paused === false ? plannedEvictionMs(manager.memory, pod) : undefined;
   if (dueMs !== undefined) return words.evictedIn(Math.max(0, Math.ceil((dueMs - node.state.now / 1_000) / 1_000)));
-  const isStale =
-    !runs &&
-    (node.outages.length > 0 || node.hasStandIn) &&
-    stored.status?.containerStatuses?.some(({ state }) => state?.running);
-  return isStale ? words.staleStatus : '';
+  return isStale(node, pod) ? words.staleStatus : '';
 }
 
 function ladderOf(seconds: number): PodRow['backOff'] {

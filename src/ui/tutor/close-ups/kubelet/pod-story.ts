@@ -2,8 +2,9 @@
 import type { Still } from '../../slowly/narrator.ts';
 import type { KubeletCloseUp } from './data.ts';
 import { pictureOfNode } from './kubelet.ts';
+import { type Message, messageOf, moveOf } from './moves.ts';
 import type { NodeReading } from './node.ts';
-import { type PlacedPod, termsOf } from './pod-row.ts';
+import { type PlacedPod, termsOf, wordingOf } from './pod-row.ts';
 import { type SituationKind, situationOf } from './situation.ts';
 import type { KubeletWords } from './words.ts';
 
@@ -46,43 +47,54 @@ export class PodStory {
 
   stepsAt(node: NodeReading): Still<KubeletCloseUp>[] {
     if (this.#isOver) return [];
+    const { deleted, gone, manifestChanged, manifestRead, messages } = this.#words;
     const pod = node.pods.find(({ uid }) => uid === this.uid);
     if (!pod) {
       // A static pod is unknown for a moment while its kubelet starts.
       if (!this.#isDeleted) return [];
       this.#isOver = true;
-      return this.#name ? [this.#still(node, this.#words.gone(this.#name))] : [];
+      return this.#name ? [this.#still(node, gone(this.#name), ['kubelet', 'api', messages.gone])] : [];
     }
     const placed = { pod, situation: situationOf(node, pod) };
     this.#name ||= termsOf(node, placed, this.#words).pod;
     if (isDeleted(placed) && !this.#isDeleted) {
       this.#isDeleted = true;
-      return [this.#still(node, pod.isStatic ? this.#words.manifestChanged : this.#words.deleted)];
+      const message: Message = [pod.isStatic ? 'manifests' : 'api', 'kubelet', messages.deletion];
+      return [this.#still(node, pod.isStatic ? manifestChanged : deleted, message)];
     }
-    return placed.situation.kind === this.#kind ? [] : this.#enter(node, placed);
+    if (placed.situation.kind === this.#kind) return [];
+    const isRead = pod.isStatic && this.#kind === undefined && placed.situation.station === 'volumes';
+    const read = isRead ? [this.#still(node, manifestRead(this.#name), ['manifests', 'kubelet', messages.spec])] : [];
+    return [...read, ...this.#enter(node, placed)];
   }
 
   #enter(node: NodeReading, placed: PlacedPod): Still<KubeletCloseUp>[] {
     const { kind, container } = placed.situation;
     if (untold.includes(kind) || (this.#kind === 'off' && kind === 'dead')) return [];
-    const sentence = this.#sentenceOn(node, placed);
+    const [sentence, message] = this.#stepOn(node, placed);
     const key = kind === 'exited' ? `${kind} ${container?.newest?.id}` : kind;
     const isRepeated = this.#told.has(key) && kind !== 'ready';
     this.#kind = kind;
     this.#told.add(key);
     this.#isOver = !this.#isDeleted && (endings.includes(kind) || (isRepeated && kind === 'sigterm'));
-    return isRepeated ? [] : [this.#still(node, sentence)];
+    return isRepeated ? [] : [this.#still(node, sentence, message)];
   }
 
-  #sentenceOn(node: NodeReading, placed: PlacedPod): string {
+  #stepOn(node: NodeReading, placed: PlacedPod): readonly [sentence: string, message: Message] {
     const { kind } = placed.situation;
-    if (this.#kind === 'unwatched' && kind === 'ready') return this.#words.adopted;
-    if (this.#kind === 'network' && kind === 'starting') return this.#words.imagePresent;
-    return this.#words.situations[kind](termsOf(node, placed, this.#words)).sentence;
+    const words = this.#words;
+    const terms = termsOf(node, placed, words);
+    if (this.#kind === 'unwatched' && kind === 'ready') return [words.adopted, messageOf('unwatched', terms, words)];
+    const hasImage = this.#kind === 'network' && kind === 'starting';
+    return [
+      hasImage ? words.imagePresent : wordingOf(node, placed, terms, words).sentence,
+      messageOf(kind, terms, words),
+    ];
   }
 
-  #still(node: NodeReading, sentence: string): Still<KubeletCloseUp> {
-    return { picture: pictureOfNode(node, { followed: this.uid, lit: 'pod' }, this.#words), sentence };
+  #still(node: NodeReading, sentence: string, message: Message): Still<KubeletCloseUp> {
+    const picture = pictureOfNode(node, { followed: this.uid, lit: 'pod' }, this.#words);
+    return { picture: { ...picture, move: moveOf(message, node, this.#name) }, sentence };
   }
 }
 

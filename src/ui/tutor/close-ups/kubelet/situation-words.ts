@@ -23,7 +23,7 @@ export interface Terms {
   readonly left: number;
 }
 
-type Wording = (terms: Terms) => {
+export type Wording = (terms: Terms) => {
   /** Beside the pod's sign. At the last station, 8 cells fit. */
   readonly label: string;
   /** Below its row. */

@@ -1,7 +1,12 @@
 import { count } from '../plural.ts';
-import { situationsEnglish, situationsSpanish } from './situation-words.ts';
+import { situationsEnglish, situationsSpanish, type Wording } from './situation-words.ts';
 
 const age = (seconds: number) => (seconds < 600 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`);
+
+const onlyRuns: Wording = ({ pod }) => ({
+  label: 'running',
+  sentence: `${pod} runs, but the API does not count it as Ready.`,
+});
 
 export const kubeletEnglish = {
   of: (host: string) => `kubelet on ${host}`,
@@ -25,6 +30,18 @@ export const kubeletEnglish = {
     runtimeFrozen: 'containerd frozen',
     api: 'cannot reach the API',
   },
+  daemon: { running: 'running', stopped: 'stopped', frozen: 'frozen' },
+  messages: {
+    spec: 'pod spec',
+    specs: 'pod specs',
+    status: 'status',
+    volumes: 'volumes',
+    deletion: 'deletion',
+    gone: 'pod is gone',
+    untainted: 'no taint',
+  },
+  stop: 'stop',
+  stopContainer: (container: string, pod: string) => `Stop the container ${container} of ${pod}`,
   outageBegins: {
     power: (host: string) => `${host} has no power: no kubelet, and no containers.`,
     kubeletStopped: (host: string) => `The kubelet on ${host} is down: nobody starts or restarts pods.`,
@@ -60,7 +77,8 @@ export const kubeletEnglish = {
   inApi: (how: 'absent' | 'deleted' | 'evicted', runs: boolean) =>
     `${{ absent: 'not', deleted: 'deleted', evicted: 'evicted' }[how]} in the API${runs ? ', but it still runs here' : ''}`,
   evictedIn: (seconds: number) => `tolerates the taint: evicted in ${age(seconds)}`,
-  onlyRuns: 'running',
+  onlyRuns,
+  notStored: 'not in the API',
   staleStatus: 'the API still says Running',
   needsNoApi: 'a static pod comes from a manifest, and needs no API',
   static: 'static',
@@ -74,6 +92,7 @@ export const kubeletEnglish = {
   limit: (memory: string) => `limit ${memory}`,
   deleted: 'The pod is deleted in the API. Only its kubelet can stop it.',
   gone: (pod: string) => `Nothing of ${pod} is left on the node.`,
+  manifestRead: (pod: string) => `The kubelet reads ${pod} from a file on its node.`,
   manifestChanged: 'Its manifest has changed or gone, so the kubelet stops the pod.',
   adopted: 'It takes over the running container, without restarting it.',
   imagePresent: 'The image is already on the node, so the container starts at once.',
@@ -103,6 +122,18 @@ export const kubeletSpanish: KubeletWords = {
     runtimeFrozen: 'containerd congelado',
     api: 'sin conexión con la API',
   },
+  daemon: { running: 'activo', stopped: 'parado', frozen: 'congelado' },
+  messages: {
+    spec: 'spec del pod',
+    specs: 'specs de pods',
+    status: 'estado',
+    volumes: 'volúmenes',
+    deletion: 'borrado',
+    gone: 'pod eliminado',
+    untainted: 'sin taint',
+  },
+  stop: 'parar',
+  stopContainer: (container, pod) => `Parar el contenedor ${container} de ${pod}`,
   outageBegins: {
     power: (host) => `${host} está apagado: no hay kubelet ni contenedores.`,
     kubeletStopped: (host) => `El kubelet de ${host} está caído: nadie inicia ni reinicia pods.`,
@@ -138,7 +169,8 @@ export const kubeletSpanish: KubeletWords = {
   inApi: (how, runs) =>
     `${{ absent: 'no está', deleted: 'borrado', evicted: 'desalojado' }[how]} en la API${runs ? ', pero aquí sigue corriendo' : ''}`,
   evictedIn: (seconds) => `tolera el taint: desalojo en ${age(seconds)}`,
-  onlyRuns: 'corre',
+  onlyRuns: ({ pod }) => ({ label: 'corre', sentence: `${pod} corre, pero la API no lo cuenta como Ready.` }),
+  notStored: 'no está en la API',
   staleStatus: 'la API aún dice Running',
   needsNoApi: 'un pod estático sale de un manifiesto y no necesita la API',
   static: 'estático',
@@ -152,6 +184,7 @@ export const kubeletSpanish: KubeletWords = {
   limit: (memory) => `límite ${memory}`,
   deleted: 'El pod se borra en la API. Solo su kubelet puede detenerlo.',
   gone: (pod) => `No queda nada de ${pod} en el nodo.`,
+  manifestRead: (pod) => `El kubelet lee ${pod} de un archivo de su nodo.`,
   manifestChanged: 'Su manifiesto cambió o ya no está: el kubelet detiene el pod.',
   adopted: 'Se hace cargo del contenedor que ya corre, sin reiniciarlo.',
   imagePresent: 'La imagen ya está en el nodo: el contenedor arranca enseguida.',

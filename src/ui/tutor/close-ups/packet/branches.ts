@@ -39,7 +39,8 @@ export function branchesOf(
     return backend.state === 'stale' || backend.state === 'missing' ? 2 : Number(lost.has(backend.target));
   };
   const branchOf = (backend: Backend): Branch => {
-    const { rule, target } = backend;
+    const { host, rule, target } = backend;
+    const isNodeOff = state.hosts.get(host ?? '')?.powered === false;
     const share = stickyTarget === undefined ? (rule?.share ?? 0) : Number(target === stickyTarget);
     const ended = requests.filter((sent) => sent.target === target && (sent.hasEnded || isFailure(sent)));
     return {
@@ -47,8 +48,10 @@ export function branchesOf(
       share: rule ? `${share > 0 && share < 0.01 ? '<1' : Math.round(share * 100)} %` : '',
       chain: rule?.chains.slice(tree.chains.length).at(-1) ?? '',
       target,
-      pod: podOf(backend, words),
-      node: backend.host ?? '',
+      // The API calls a pod Running long after its machine has lost its power.
+      pod: { ...podOf(backend, words), ...(isNodeOff && { health: 'broken' }) },
+      node: host ?? '',
+      isNodeOff,
       state: backend.state,
       remark: remarkOn(state, backend, forwarding, words),
       visits: ended.slice(-mostVisits).map((sent) => (isFailure(sent) ? 'failed' : 'ok')),
@@ -103,8 +106,9 @@ function remarkOn(
   const { listed, pod, rule, target } = backend;
   if (backend.state === 'missing') return { health: 'warning', text: remarks.missing };
   if (backend.state === 'stale') return { health: 'broken', text: remarks.stale };
-  if (!rule) return { health: 'off', text: listed === 'ready' ? remarks.elsewhere : remarks[listed ?? 'removed'] };
   const deafness = deafnessOf(state, backend);
+  if (deafness === 'off') return { health: 'broken', text: remarks.off };
+  if (!rule) return { health: 'off', text: listed === 'ready' ? remarks.elsewhere : remarks[listed ?? 'removed'] };
   const trouble = rule.verdict ?? (deafness && remarks[deafness]);
   if (trouble) return { health: 'broken', text: trouble };
   if (pod?.metadata.deletionTimestamp) return { health: 'working', text: remarks.terminating };

@@ -21,6 +21,8 @@ export interface PacketWish {
   readonly caller?: string | undefined;
   /** The machine whose rules or kube-proxy the user has touched last. */
   readonly touched?: { readonly host: string; readonly atUs: number } | undefined;
+  /** The user's last ping from a machine, which leaves no recorded connection. */
+  readonly ping?: { readonly host: string; readonly ip: string; readonly atUs: number } | undefined;
 }
 
 export interface PacketChoice {
@@ -70,6 +72,8 @@ export function choose(state: KernelState, wish: PacketWish): PacketChoice {
   const packets = all.filter((each) => wish.service !== undefined || each.service === service).map(({ sent }) => sent);
   const own = packets.findLast(({ isOfCommand, attempt, atUs }) => isOfCommand && isHeld(attempt.host, atUs));
   const { touched } = wish;
+  const pinged = choiceOfPing(state, wish, Math.max(own?.atUs ?? -1, touched?.atUs ?? -1));
+  if (pinged) return pinged;
   const isTouched = touched && touched.atUs > (own?.atUs ?? -1) && isHeld(touched.host, touched.atUs);
   const host = wish.host ?? (isTouched ? touched.host : own?.attempt.host);
   if (own && own.attempt.host === host && state.now - own.atUs < heldUs) return choiceOf(own, service);
@@ -82,6 +86,16 @@ export function choose(state: KernelState, wish: PacketWish): PacketChoice {
   );
   const sent = steadiest(state, usable, wish.caller);
   return sent ? choiceOf(sent, service) : withoutRequest(state, service, host, wish.caller);
+}
+
+/** @returns undefined unless a Service's address was pinged lately, and after `sinceUs` */
+function choiceOfPing(state: KernelState, wish: PacketWish, sinceUs: number): PacketChoice | undefined {
+  if (!wish.ping || wish.ping.atUs <= sinceUs || state.now - wish.ping.atUs >= heldUs) return undefined;
+  const { host, ip } = wish.ping;
+  const attempt: Attempt = { host, fromHost: host, fromPodIp: undefined, ip, port: 0, protocol: 'icmp' };
+  const { service } = serviceCalledBy(state, serviceIndexOf(state), attempt);
+  if (service === undefined || service !== (wish.service ?? service)) return undefined;
+  return { service, host, attempt, caller: host, sent: undefined };
 }
 
 /** The Service that the user has called or changed last; undefined if they have called an address without one. */

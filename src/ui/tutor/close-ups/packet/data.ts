@@ -2,10 +2,16 @@ import type { Frame, PodTile, Some, Statement } from '../frame.ts';
 
 export interface PacketCloseUp extends Frame {
   readonly of: 'packet';
+  /** The machine whose rules are shown. */
+  readonly host: { readonly name: string; readonly isOn: boolean } | undefined;
   /** The node's kube-proxy, or the learner's program in its place, and its state; undefined without a node. */
-  readonly proxy: (Statement & { readonly name: string }) | undefined;
+  readonly proxy: Writer | undefined;
   /** Undefined if there are no rules to follow. The headline then says why. */
   readonly way: PacketWay | undefined;
+}
+
+export interface Writer extends Statement {
+  readonly name: string;
 }
 
 /** What the present rules of one node do with a connection from one caller to one address. */
@@ -17,6 +23,10 @@ export interface PacketWay {
   readonly table: string;
   /** `written 4 s ago`; may be empty. */
   readonly age: string;
+  /** What the API has for this port: `3 ready in the API`. */
+  readonly endpoints: string;
+  /** On the arrow from kube-proxy to the rules; empty while kube-proxy cannot write any. */
+  readonly writes: string;
   readonly chains: readonly PacketChain[];
   /** Where the packet ends if no rule translates it. */
   readonly end: (Statement & { readonly about: string }) | undefined;
@@ -37,6 +47,23 @@ export interface PacketWay {
 /** A number is the index of a chain. */
 export type ActingPart = 'caller' | number | 'chance' | 'target' | 'pod' | 'api' | 'proxy' | 'rules';
 
+/** Where a replay moves things. A number is the index of a chain, `kernel` is where a packet enters the chains, and a rule or a pod is named by its target. */
+export type Place =
+  | 'api'
+  | 'caller'
+  | 'end'
+  | 'kernel'
+  | 'proxy'
+  | 'rules'
+  | number
+  | { readonly rule: string }
+  | { readonly pod: string };
+
+export function placeKey(place: Place): string {
+  if (typeof place !== 'object') return String(place);
+  return 'rule' in place ? `rule ${place.rule}` : `pod ${place.pod}`;
+}
+
 export interface PacketChain {
   /** As the tool prints it. */
   readonly name: string;
@@ -44,6 +71,8 @@ export interface PacketChain {
   readonly kind: string;
   /** The Service's name, at the last of its own chains; else empty. */
   readonly service: string;
+  /** No rule jumps to it: the packet meets this filter after the chains that could have translated it. */
+  readonly isFilter: boolean;
 }
 
 export interface Branch {
@@ -57,6 +86,7 @@ export interface Branch {
   readonly target: string;
   readonly pod: PodTile;
   readonly node: string;
+  readonly isNodeOff: boolean;
   readonly state: 'current' | 'missing' | 'stale' | 'unused';
   readonly remark: Statement | undefined;
   /** The latest requests that this node has sent there, oldest first. */
@@ -70,6 +100,13 @@ export interface Branch {
 export function fewer<Item extends Pick<Branch, 'importance'>>({ items, more }: Some<Item>, most: number): Some<Item> {
   const kept = new Set(items.toSorted((a, b) => b.importance - a.importance).slice(0, Math.max(0, most)));
   return { items: items.filter((item) => kept.has(item)), more: more + items.length - kept.size };
+}
+
+/** The rows of a large drawing. The number of the rules that are left out takes a row too. */
+export function shownBranches({ branches, unreached }: Pick<PacketWay, 'branches' | 'unreached'>, rows = 6) {
+  const room = rows - Math.sign(unreached.items.length);
+  const rules = fewer(branches, branches.items.length + branches.more > room ? room - 1 : room);
+  return { rules, others: fewer(unreached, rows - Math.max(1, rules.items.length + Math.sign(rules.more))) };
 }
 
 /** Whether the request has come as far as this part. */

@@ -35,7 +35,7 @@ export function diagnose(
 
 function withoutDnat(forwarding: Forwarding, words: PacketWords): Diagnosis {
   const {
-    attempt: { host, ip, port },
+    attempt: { host, ip, port, protocol },
     backends,
     inApi,
     isLocal,
@@ -51,6 +51,7 @@ function withoutDnat(forwarding: Forwarding, words: PacketWords): Diagnosis {
     return ['broken', words.filtered(name, host), isOfRanges ? findings.sourceRanges : findings.filtered];
   }
   if (proxy === 'absent') return ['broken', unknown, findings.noNode];
+  if (protocol === 'icmp') return ['broken', words.ping(name, host), findings.ping];
   if (inApi === 'otherPorts') return ['broken', words.unknown(`${name}:${port}`, host), findings.noPort(port)];
   if (inApi === 'nothing')
     return service ? ['broken', words.deleted(name, host), findings.deleted] : ['off', unknown, findings.noService];

@@ -1,12 +1,13 @@
 import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
-import type { Input, World } from '../../../../sim/cluster/world.ts';
+import { type Input, isChange, type World } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import { standInOn, statusOfProgram } from '../../scene/programs.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { textFor } from '../../text/language.ts';
 import { choose, type PacketWish } from './choice.ts';
+import { controlsOfChoice } from './controls.ts';
 import type { PacketCloseUp } from './data.ts';
 import { narrateRequests } from './narrate-requests.ts';
 import { narrateRules } from './narrate-rules.ts';
@@ -22,6 +23,11 @@ export const packetMechanism: Mechanism<PacketCloseUp> = {
     const program = standInOn(choice.host, 'kube-proxy', subject);
     const standIn = program && statusOfProgram(program, subject.language);
     return closeUpOfChoice(state, choice, textFor(subject.language).xray.closeUps.packet, standIn);
+  },
+  controlsOf(subject) {
+    const { language, world } = subject;
+    const choice = choose(world.kernel.state, wishOf(subject));
+    return controlsOfChoice(world, choice, language, textFor(language).xray.closeUps.packet);
   },
   narrate(subject, change) {
     const { state } = subject.world.kernel;
@@ -43,11 +49,13 @@ function wishOf(
   const named = (kind: string) => entries.map(fullTarget).find((target) => target.startsWith(`${kind}/`));
   const node = named('node') ?? named('machine');
   const last = inputs.findLast(({ input }) => hostTouchedBy(input) !== '');
+  const ping = inputs.findLast(({ input }) => isChange(input) || text(input, 'protocol') === 'icmp');
   return {
     service: named('service')?.slice('service/'.length),
     host: node && partsOfTarget(node).name,
     caller: named('pod') ?? entries.find((entry) => entry === 'laptop'),
     touched: last && { host: hostTouchedBy(last.input), atUs: last.at },
+    ping: ping?.input.type === 'packet' ? { host: ping.input.host, ip: ping.input.to, atUs: ping.at } : undefined,
   };
 }
 

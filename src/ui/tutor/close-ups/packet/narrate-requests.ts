@@ -8,10 +8,11 @@ import type { Narrator, Still } from '../../slowly/narrator.ts';
 import { isFailure, resultOf } from './branches.ts';
 import { choiceOf, type PacketWish, packetsToServices } from './choice.ts';
 import type { ActingPart, PacketCloseUp, PacketWay } from './data.ts';
+import { destinationOf, lostPacket, type Message, moveOf, placeBefore } from './moves.ts';
 import { closeUpOfChoice } from './packet.ts';
 import type { PacketWords } from './words.ts';
 
-type Step = readonly [part: ActingPart, sentence: string];
+type Step = readonly [part: ActingPart, sentence: string, message: Message];
 
 const shortWaitUs = 1_000_000;
 const longWaitUs = 10_000_000;
@@ -46,6 +47,10 @@ export function narrateRequests(
   const isOwn = ({ id, caller, isOfCommand }: SentPacket) =>
     !earlier.has(id) && !told.has(id) && (isOfCommand || (told.size === 0 && pods.includes(caller)));
   const pictureOf = (sent: SentPacket) => closeUpOfChoice(state, choiceOf({ ...sent, isOfCommand: true }), words);
+  const withEnd = (picture: PacketCloseUp, sent: SentPacket): PacketCloseUp => ({
+    ...picture,
+    move: picture.way && moveOf(lastMessage(picture.way, sent, words), picture.way, words),
+  });
 
   function stillsOf(sent: SentPacket): Still<PacketCloseUp>[] {
     const isFirst = begun.size === 0;
@@ -67,14 +72,14 @@ export function narrateRequests(
             sent.target ?? way.end?.text ?? words.noDnat,
             resultOf(sent, words).text,
           );
-    return [...stills, { picture, sentence }];
+    return [...stills, { picture: withEnd(picture, sent), sentence }];
   }
 
   return {
     after() {
       const own = told.size < mostRequests ? sentPacketsOf(state).filter(isOwn) : [];
       const lookup = own.find((sent) => sent.isLookup && isFailure(sent));
-      if (lookup) failedLookup ??= { picture: pictureOf(lookup), sentence: words.steps.lookupFails };
+      if (lookup) failedLookup ??= { picture: withEnd(pictureOf(lookup), lookup), sentence: words.steps.lookupFails };
       if (own.length === 0) return [];
       const shown = packetsToServices(state, wish.service)
         .map(({ sent }) => sent)
@@ -85,7 +90,7 @@ export function narrateRequests(
     patienceUs: () => (begun.size > told.size || (pods.length > 0 && begun.size === 0) ? longWaitUs : shortWaitUs),
     end() {
       const open = sentPacketsOf(state).find(({ id, hasEnded }) => begun.has(id) && !told.has(id) && !hasEnded);
-      if (open) return [{ picture: pictureOf(open), sentence: words.steps.silent }];
+      if (open) return [{ picture: withEnd(pictureOf(open), open), sentence: words.steps.silent }];
       return failedLookup && begun.size === 0 ? [failedLookup] : [];
     },
   };
@@ -110,7 +115,8 @@ function stillsOnTheWay(
   if (!way) return [];
   const { attempt, packet } = sent;
   const calls = machineAt(state, attempt) ? words.steps.callsMachine : words.steps.calls;
-  const first: Step = ['caller', calls(way.caller, way.addresses.at(-1) ?? '')];
+  const address = destinationOf(way);
+  const first: Step = ['caller', calls(way.caller, address), ['caller', 'kernel', address]];
   const hasArrived =
     way.request && (sent.target !== undefined || attempt.fromHost === attempt.host || packet.host === attempt.host);
   // The mark of a packet that has already failed would tell its end too early.
@@ -122,21 +128,24 @@ function stillsOnTheWay(
     branches: { ...way.branches, items },
     request: { id: sent.id, health: 'working', text: '' },
   };
-  return [first, ...(hasArrived ? stepsThrough(way, sent, words) : [])].map(([acting, sentence]) => ({
-    picture: { ...picture, notes: [], way: { ...underWay, acting } },
+  return [first, ...(hasArrived ? stepsThrough(way, sent, words) : [])].map(([acting, sentence, message]) => ({
+    picture: { ...picture, notes: [], move: moveOf(message, way, words), way: { ...underWay, acting } },
     sentence,
   }));
 }
 
-function stepsThrough({ branches, chains, end }: PacketWay, { packet }: SentPacket, { steps }: PacketWords): Step[] {
+function stepsThrough(way: PacketWay, { packet }: SentPacket, { steps }: PacketWords): Step[] {
+  const { branches, chains, end } = way;
+  const address = destinationOf(way);
   const taken = branches.items.find(({ isLit }) => isLit);
-  if (taken && packet.translation?.chain === '') return [['target', steps.tracked(taken.target)]];
+  if (taken && packet.translation?.chain === '')
+    return [['target', steps.tracked(taken.target), ['kernel', { pod: taken.target }, taken.target]]];
   const isStopped = end !== undefined && packet.filters.some(({ passes }) => !passes);
   const passed = chains
     .map(({ kind }, at): Step => {
       const isLast = end !== undefined && at === chains.length - 1;
       const role = isLast ? (isStopped ? 'filter' : 'noMatch') : (chainRoles.get(kind) ?? 'other');
-      return [at, steps.chains[role](kind)];
+      return [at, steps.chains[role](kind), [placeBefore(at), at, address]];
     })
     .slice(-mostChains);
   if (!taken) return passed;
@@ -145,7 +154,19 @@ function stepsThrough({ branches, chains, end }: PacketWay, { packet }: SentPack
     : branches.items.length === 1
       ? steps.onlyRule
       : steps.picks(taken.target);
-  return [...passed, ['chance', choice], ['target', steps.dnat(taken.target)]];
+  const { target } = taken;
+  return [
+    ...passed,
+    ['chance', choice, [placeBefore(chains.length), { rule: target }, address]],
+    ['target', steps.dnat(target), [{ rule: target }, { pod: target }, target]],
+  ];
+}
+
+/** The answer, or the packet that gets none. */
+function lastMessage(way: PacketWay, sent: SentPacket, words: PacketWords): Message {
+  const { answer, hasEnded, packet, target } = sent;
+  if (!hasEnded || packet.outcome !== 'delivered' || answer?.isFromServer === false) return lostPacket(way, target);
+  return [target === undefined ? 'end' : { pod: target }, 'caller', resultOf(sent, words).text];
 }
 
 function ending({ headline, way }: PacketCloseUp, sent: SentPacket, words: PacketWords): string {
@@ -157,7 +178,7 @@ function ending({ headline, way }: PacketCloseUp, sent: SentPacket, words: Packe
     if (answer?.isFromServer === false) return steps.silent;
     return target ? steps.answers(result) : steps.answersItself(packet.host, result);
   }
-  if (packet.outcome === 'refused') return steps.refused(target ?? way.addresses.at(-1) ?? '');
+  if (packet.outcome === 'refused') return steps.refused(target ?? destinationOf(way));
   if (way.end && way.request && [packet.host, attempt.fromHost].includes(attempt.host))
     return steps.ends(way.end.text, way.finding.text);
   const stop = packet.filters.find(({ passes }) => !passes);

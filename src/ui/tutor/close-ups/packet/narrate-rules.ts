@@ -14,7 +14,8 @@ import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
 import { endOfName, storedPods, tileOf } from '../pieces.ts';
 import { isFailure } from './branches.ts';
 import { choose, hasPower, type PacketChoice, type PacketWish } from './choice.ts';
-import type { ActingPart, PacketCloseUp } from './data.ts';
+import type { ActingPart, PacketCloseUp, PacketWay } from './data.ts';
+import { destinationOf, lostPacket, type Message, moveOf } from './moves.ts';
 import { closeUpOfChoice } from './packet.ts';
 import type { PacketWords } from './words.ts';
 
@@ -28,6 +29,8 @@ interface Observation {
 interface News {
   readonly sentence: string;
   readonly acting?: ActingPart;
+  /** What travels. It is missing only if the node has no rules to draw. */
+  readonly message?: Message | ((way: PacketWay) => Message);
   /** News of such a kind is told only once. */
   readonly kind?: 'heard' | 'cutOff' | 'deleted' | 'deaf' | 'unready' | 'lost';
 }
@@ -36,6 +39,8 @@ const shortWaitUs = 1_500_000;
 /** Enough for a pod to start, and to pass its readiness probe. */
 const longestWaitUs = 30_000_000;
 const mostStills = 12;
+const serviceObject: Message = ['api', 'proxy', 'Service'];
+const slice: Message = ['api', 'proxy', 'EndpointSlice'];
 
 export function narrateRules(
   state: KernelState,
@@ -50,6 +55,8 @@ export function narrateRules(
     return { after: () => [], patienceUs: () => 0 };
   let before = observe(state, choose(state, wish));
   const hadService = before.forwarding?.inApi === 'port';
+  // The failures before the replay are unknown, so a count would be too low.
+  const wasStale = before.forwarding?.backends.some((each) => each.state === 'stale') === true;
   let count = 0;
   let toldAtUs = change.endUs;
   let busyAtUs = 0;
@@ -57,12 +64,15 @@ export function narrateRules(
   const oldPods = new Set(storedPods(state).map(({ metadata }) => metadata.uid));
   const startUs = state.now;
   const lostIds = new Set<number>();
-  const stillOf = ({ acting, sentence }: News): Still<PacketCloseUp> => {
+  const stillOf = ({ acting, message, sentence }: News): Still<PacketCloseUp> => {
     const picture = closeUpOfChoice(state, before.choice, words);
-    return {
-      sentence,
-      picture: acting ? { ...picture, way: picture.way && { ...picture.way, acting, request: undefined } } : picture,
-    };
+    const { way } = picture;
+    if (!way || !message) return { sentence, picture };
+    const [from, to, label, fate] = typeof message === 'function' ? message(way) : message;
+    const isUnheard =
+      to === 'proxy' && before.forwarding && (isDown(before.forwarding) || before.forwarding.proxy === 'cutOff');
+    const move = moveOf([from, to, label, isUnheard ? 'lost' : fate], way, words);
+    return { sentence, picture: { ...picture, move, way: acting ? { ...way, acting, request: undefined } : way } };
   };
   return {
     after(event) {
@@ -93,7 +103,8 @@ export function narrateRules(
         busyAtUs = state.now;
       return Math.min(longestWaitUs, Math.max(0, busyAtUs - toldAtUs) + shortWaitUs);
     },
-    end: () => (count > 0 && before.forwarding ? [stillOf({ sentence: closing(before, lostIds.size, words) })] : []),
+    end: () =>
+      count > 0 && before.forwarding ? [stillOf(closing(before, wasStale ? undefined : lostIds.size, words))] : [],
   };
 }
 
@@ -155,27 +166,45 @@ function newsOf(before: Observation, after: Observation, words: PacketWords): Ne
     old.attempt.host !== now.attempt.host
   ) {
     const isNew = now.inApi === 'port' && !after.choice.sent && now.tree.choices.length === 0 && !now.tree.verdict;
-    if (isNew) return [{ acting: 'api', sentence: changes.created(now.attempt.ip) }];
+    if (isNew) return [{ acting: 'api', sentence: changes.created(now.attempt.ip), message: serviceObject }];
     return before.choice.service !== after.choice.service && isOutdated(now)
-      ? [{ acting: 'api', sentence: changes.differs }]
+      ? [{ acting: 'api', sentence: changes.differs, message: slice }]
       : [];
   }
   const [deaf] = added(before.deaf, after.deaf);
+  const lost = lostToStaleRule(after);
   const news: (News | false | undefined)[] = [
     newsOfRules(old, now, words),
     newsOfApi(old, now, words),
     newsOfProxy(old, now, words),
-    deaf && { kind: 'deaf', acting: 'api', sentence: changes.deaf(nameOf(deaf)) },
-    lostToStaleRule(after) && { kind: 'lost', sentence: changes.lost },
+    deaf && { kind: 'deaf', acting: 'api', sentence: changes.deaf(nameOf(deaf)), message: lostAt(deaf.target) },
+    lost && { kind: 'lost', sentence: changes.lost, message: lostAt(lost.target) },
   ];
   return news.flatMap((each) => each || []);
 }
 
-function newsOfRules(old: Forwarding, now: Forwarding, { changes }: PacketWords): News | undefined {
+function lostAt(target: string | undefined) {
+  return (way: PacketWay) => lostPacket(way, target);
+}
+
+/** A pod's state goes to the EndpointSlice. If the pod has left the drawing, the slice goes on to kube-proxy. */
+function stateOf({ target }: Backend, label: string) {
+  return ({ branches, unreached }: PacketWay): Message =>
+    [...branches.items, ...unreached.items].some((each) => each.target === target && !each.pod.isMissing)
+      ? [{ pod: target }, 'api', label]
+      : slice;
+}
+
+function newsOfRules(old: Forwarding, now: Forwarding, { changes, messages }: PacketWords): News | undefined {
   if (old.attempt.fromHost !== now.attempt.fromHost) return undefined;
   if (old.tree === now.tree || JSON.stringify(old.tree) === JSON.stringify(now.tree)) return undefined;
   const isByProxy = now.written !== old.written && now.written?.isByHand === false;
-  return { acting: 'rules', sentence: isByProxy ? whatProxyWrote(now, changes) : changes.edited(now.attempt.host) };
+  const acting = 'rules';
+  if (!isByProxy)
+    return { acting, sentence: changes.edited(now.attempt.host), message: ['kernel', 'rules', messages.edit] };
+  const { choices, verdict } = now.tree;
+  const written = choices.length > 0 ? messages.rules(choices.length) : (verdict ?? messages.noRules);
+  return { acting, sentence: whatProxyWrote(now, changes), message: ['proxy', 'rules', written] };
 }
 
 function whatProxyWrote(
@@ -189,41 +218,60 @@ function whatProxyWrote(
   return isFallback ? changes.fallsBack : changes.writes(choices.length);
 }
 
-function newsOfApi(old: Forwarding, now: Forwarding, { changes }: PacketWords): News | undefined {
+function newsOfApi(old: Forwarding, now: Forwarding, { changes, messages }: PacketWords): News | undefined {
   const acting = 'api';
   if (old.inApi !== now.inApi)
-    return { acting, sentence: now.inApi === 'port' ? changes.created(now.attempt.ip) : changes.deleted };
+    return {
+      acting,
+      sentence: now.inApi === 'port' ? changes.created(now.attempt.ip) : changes.deleted,
+      message: serviceObject,
+    };
   if (old.isLocal !== now.isLocal && old.attempt.fromHost === now.attempt.fromHost)
-    return { acting, sentence: now.isLocal ? changes.local : changes.cluster };
+    return { acting, sentence: now.isLocal ? changes.local : changes.cluster, message: serviceObject };
   const newly = (holds: (backend: Backend) => boolean, from = old, to = now) =>
     added(from.backends.filter(holds), to.backends.filter(holds));
   const isReady = ({ listed }: Backend) => listed === 'ready';
   const names = (backends: readonly Backend[]) =>
     backends.length > 2 ? `${backends.length} endpoints` : backends.map(nameOf).join(', ');
   const [come, gone] = [newly(isReady), newly(isReady, now, old)];
-  if (come.length > 0) return { acting, sentence: changes.listed(names(come)) };
-  if (gone.length > 0) return { acting, sentence: changes.unlisted(names(gone)) };
+  if (come[0]) return { acting, sentence: changes.listed(names(come)), message: stateOf(come[0], messages.ready) };
+  if (gone[0]) return { acting, sentence: changes.unlisted(names(gone)), message: stateOf(gone[0], messages.unready) };
   const [deleted] = newly(({ pod, rule }) => rule !== undefined && pod?.metadata.deletionTimestamp !== undefined);
-  if (deleted) return { kind: 'deleted', acting, sentence: changes.terminating(nameOf(deleted)) };
+  if (deleted) {
+    const message: Message = ['api', { pod: deleted.target }, messages.deletion];
+    return { kind: 'deleted', acting, sentence: changes.terminating(nameOf(deleted)), message };
+  }
   const [unready] = newly(({ listed, rule }) => listed === 'unready' && !rule);
-  return unready && { kind: 'unready', acting, sentence: changes.unready(nameOf(unready)) };
+  return (
+    unready && {
+      kind: 'unready',
+      acting,
+      sentence: changes.unready(nameOf(unready)),
+      message: stateOf(unready, messages.unready),
+    }
+  );
 }
 
 function newsOfProxy(old: Forwarding, now: Forwarding, { changes }: PacketWords): News | undefined {
-  const acting = 'proxy';
+  const news = { acting: 'proxy', message: slice } as const;
   if (old.proxy === now.proxy || now.proxy === 'absent') return undefined;
-  if (isDown(now)) return { acting, sentence: changes.stops };
-  if (isDown(old)) return { acting, sentence: changes.returns };
-  if (now.proxy === 'cutOff') return { kind: 'cutOff', acting, sentence: changes.cutOff };
-  return now.proxy === 'due' && isOutdated(now) ? { kind: 'heard', acting, sentence: changes.hears } : undefined;
+  if (isDown(now)) return { ...news, sentence: changes.stops };
+  if (isDown(old)) return { ...news, sentence: changes.returns };
+  if (now.proxy === 'cutOff') return { ...news, kind: 'cutOff', sentence: changes.cutOff };
+  return now.proxy === 'due' && isOutdated(now) ? { ...news, kind: 'heard', sentence: changes.hears } : undefined;
 }
 
-function closing({ forwarding, deaf }: Observation, lost: number, { changes }: PacketWords): string {
-  if (forwarding && isOutdated(forwarding)) return isDown(forwarding) ? changes.nobodyWrites : changes.notYet;
-  if (deaf[0]) return changes.stillListed(nameOf(deaf[0]));
-  if (forwarding?.tree.choices.every(({ verdict }) => verdict)) return changes.noWay;
-  if (forwarding && isDown(forwarding)) return changes.untilChange;
-  return lost > 0 ? changes.inStepAfterLoss(lost) : changes.inStep;
+/** @param lost  the requests that stale rules have lost; undefined if that is not known */
+function closing({ forwarding, deaf }: Observation, lost: number | undefined, { changes }: PacketWords): News {
+  if (forwarding && isOutdated(forwarding))
+    return { sentence: isDown(forwarding) ? changes.nobodyWrites : changes.notYet, message: slice };
+  if (deaf[0]) return { sentence: changes.stillListed(nameOf(deaf[0])), message: lostAt(deaf[0].target) };
+  if (forwarding?.tree.choices.every(({ verdict }) => verdict))
+    return { sentence: changes.noWay, message: lostAt(forwarding.tree.choices[0]?.target) };
+  const message = (way: PacketWay): Message => ['caller', 'kernel', destinationOf(way)];
+  if (forwarding && isDown(forwarding)) return { sentence: changes.untilChange, message };
+  if (lost === undefined) return { sentence: changes.inStepAgain, message };
+  return { sentence: lost > 0 ? changes.inStepAfterLoss(lost) : changes.inStep, message };
 }
 
 function lostToStaleRule({ choice: { sent }, forwarding }: Observation): PacketChoice['sent'] {

@@ -7,7 +7,7 @@ import {
   type ProxyState,
   proxyStateOf,
 } from '../../../../sim/cluster/observe/packets/forwarding.ts';
-import { machineAt } from '../../../../sim/cluster/observe/packets/services.ts';
+import { machineAt, serviceCalledBy, serviceIndexOf } from '../../../../sim/cluster/observe/packets/services.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Service } from '../../../../sim/k8s/api/types.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
@@ -67,12 +67,15 @@ export function closeUpOfChoice(
   const { headline, finding } = diagnose(state, forwarding, words);
   const lit = sent && stillHasWay(forwarding, sent) ? sent : undefined;
   const age = written && formatDuration(Math.max(1_000_000, state.now - written.atUs));
-  const address = joinHostPort(state.hostByIp.get(attempt.ip) ?? attempt.ip, attempt.port);
+  const called = state.hostByIp.get(attempt.ip) ?? attempt.ip;
+  const address = attempt.protocol === 'icmp' ? `ping ${called}` : joinHostPort(called, attempt.port);
   const way: PacketWay = {
     caller: choice.caller === undefined ? words.aClient : shortName(choice.caller),
     addresses: sent?.balancer ? [sent.balancer, address] : [address],
     table: words.table(tool, attempt.host),
     age: age ? (written.isByHand ? words.edited : words.written)(age) : '',
+    endpoints: endpointsOf(state, forwarding, words),
+    writes: proxy === 'absent' || writer.health === 'broken' ? '' : words.writes,
     chains: chainsOf(forwarding),
     end: endOf(state, forwarding, words),
     ...branchesOf(state, forwarding, lit, words),
@@ -93,6 +96,7 @@ export function closeUpOfChoice(
     ],
     notes: [...notesOn(state, forwarding, words), { health: 'off', text: latest }],
     links: [],
+    host: { name: attempt.host, isOn: true },
     proxy: writer,
     way,
   };
@@ -116,6 +120,7 @@ function withoutRules(
     spoken: choice.host && proxy ? [`${words.of(choice.host, proxy.name)}: ${proxy.text}.`] : [],
     notes: [],
     links: [],
+    host: choice.host === undefined ? undefined : { name: choice.host, isOn: hasPower(state, choice.host) },
     proxy,
     way: undefined,
   };
@@ -146,13 +151,20 @@ function stillHasWay({ attempt, tree }: Forwarding, { packet, target }: SentPack
   );
 }
 
-function chainsOf({ tree: { chains, service = '' } }: Forwarding): PacketChain[] {
+function endpointsOf(state: KernelState, { attempt, service = '' }: Forwarding, words: PacketWords): string {
+  const index = serviceIndexOf(state);
+  const port = serviceCalledBy(state, index, attempt).port ?? index.ports.get(service)?.[0];
+  return port ? words.endpoints(port.endpoints.filter(({ ready }) => ready).length) : words.noSlice;
+}
+
+function chainsOf({ tree: { chains, choices, service = '', verdict } }: Forwarding): PacketChain[] {
   const kinds = chains.map((name) => /^(KUBE-[A-Z]+)-[A-Z\d]{16}$|^([a-z]+)-[A-Z\d]{8}-/.exec(name)?.slice(1).join(''));
   const lastOwn = kinds.findLastIndex(Boolean);
   return chains.map((name, at) => ({
     name,
     kind: kinds[at] ?? name,
     service: at === lastOwn ? shortName(service) : '',
+    isFilter: verdict !== undefined && choices.length === 0 && at === chains.length - 1,
   }));
 }
 
@@ -178,7 +190,10 @@ function notesOn(state: KernelState, { attempt, proxy, tool }: Forwarding, words
 /** @param isOwn  the request is the user's. Those of a steady client would be read out every second. */
 function spokenOf(way: PacketWay, isOwn: boolean, words: PacketWords): string[] {
   const { addresses, branches, caller, chains, end, finding, request, table, unreached } = way;
-  const passed = [...chains.map(({ kind }) => kind), ...(end ? [end.text, end.about] : [])].join(', ');
+  const passed = [
+    ...chains.map(({ isFilter, kind }) => (isFilter ? `filter ${kind}` : kind)),
+    ...(end ? [end.text, end.about] : []),
+  ].join(', ');
   const rows = [...branches.items, ...unreached.items].map(({ target, pod, share, remark }) =>
     [share ? words.spokenRule(share, target) : target, pod.label, remark?.text].filter(Boolean).join(', '),
   );
