@@ -44,6 +44,16 @@ describe('a chart shows', () => {
     `);
   });
 
+  test('the same boxes in each round of a crash loop', () => {
+    const tops = ['Running', 'Stopping', 'Exited', 'CrashLoopBackOff', 'Pulling'].map((state) => {
+      const lines = drawChart(chartOf(machineOf('container'), [token('shop', state)], 'en'), 78, 5, theme);
+      expect(lines.join('\n')).toContain('shop');
+      return lines.find((line) => line.includes('Running'))?.match(/[A-Z]\w+/g);
+    });
+    expect(tops[0]).toContain('CrashLoopBackOff');
+    for (const top of tops) expect(top).toEqual(tops[0]);
+  });
+
   test('the states that a step names, and those between them', () => {
     const chart = chartOf(
       etcd,

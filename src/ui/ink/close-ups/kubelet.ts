@@ -9,8 +9,7 @@ import { flow, ink } from './shapes.ts';
 const narrowestTrack = 66;
 
 export function drawKubelet(kubelet: KubeletCloseUp, room: PaneSize, theme: Theme): string[] {
-  if (room.width >= narrowestTrack)
-    return kubeletTracks(kubelet, { ...room, height: Math.max(5, room.height) }, theme);
+  if (room.width >= narrowestTrack) return kubeletTracks(kubelet, { ...room, height: Math.max(5, room.height) }, theme);
   const { pods, stations, outages, heartbeat } = kubelet;
   const rows = shownPods(pods, pods.items.length).flatMap(({ shortName, health, label, track, why, message }) => [
     ...flow(

@@ -11,6 +11,8 @@ interface Account {
   readonly resting: readonly string[];
   /** Other states get no box, so that the whole cycle always fits. */
   readonly showsOnlyMain?: true;
+  /** Detours that get no box, because an instance takes them in each round and the boxes would keep changing. A line below names it. */
+  readonly boxless?: readonly string[];
   /** A replay tells a transition for each instance, and not only for the first that takes it. */
   readonly tellsEach?: true;
 }
@@ -155,6 +157,7 @@ export const accounts: Readonly<Record<string, Account>> = {
   container: {
     main: 'Pulling Creating Starting Running Exited CrashLoopBackOff Pulling',
     resting: ['Running', 'Completed', 'Error', 'CrashLoopBackOff', 'ImagePullBackOff', 'CreateContainerConfigError'],
+    boxless: ['Stopping'],
     causes: {
       'ContainerCreating Pulling': ['its turn comes', 'le toca'],
       'ContainerCreating Adopted': ['it exists already', 'ya existía'],

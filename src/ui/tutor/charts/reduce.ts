@@ -31,7 +31,8 @@ function statesOf(machine: Machine, main: readonly string[], paths: Paths, stepT
   const all = namesOf(machine);
   const named = all.filter((name) => stepText.includes(`\`${name}\``));
   const places = named.map((name) => main.indexOf(name)).filter((place) => place >= 0);
-  const passed = paths.flat().filter((name) => !accounts[machine.machine]?.showsOnlyMain || main.includes(name));
+  const { boxless = [], showsOnlyMain } = accounts[machine.machine] ?? {};
+  const passed = paths.flat().filter((name) => (showsOnlyMain ? main.includes(name) : !boxless.includes(name)));
   const before = all.slice(0, all.indexOf(main[0] ?? '')).filter((name) => !main.includes(name));
   // If a copy has turned off the main cycle, what lies beyond that turn does not matter now.
   const aside = passed.filter((name) => !main.includes(name) && !before.includes(name));

@@ -1,7 +1,7 @@
 /** Draws what the API server believes beside what the node really has: its kubelet, its runtime, and a track through the stations for each pod. */
 import type { ReactNode } from 'react';
-import type { Statement } from '../../tutor/close-ups/frame.ts';
 import {
+  type Daemon,
   type KubeletCloseUp,
   leadingPods,
   otherPods,
@@ -42,11 +42,11 @@ export function Kubelet(closeUp: KubeletCloseUp) {
         </p>
         <div className="cu-daemons">
           <Wire className="cu-to-api" isCut={!isConnected} />
-          <Daemon name="kubelet" place="kubelet" state={kubelet}>
+          <DaemonBox place="kubelet" state={kubelet}>
             <ControlsAt at={`${host}/kubelet`} />
-          </Daemon>
-          <Wire className="cu-to-runtime" isCut={kubelet.health !== 'good' || runtime.health !== 'good'} />
-          <Daemon name="containerd" place="runtime" state={runtime} />
+          </DaemonBox>
+          <Wire className="cu-to-runtime" isCut={kubelet.health === 'broken' || runtime.health === 'broken'} />
+          <DaemonBox place="runtime" state={runtime} />
         </div>
         <code className="cu-manifests" hidden={!hasManifests} {...at('manifests')}>
           manifests/
@@ -77,17 +77,16 @@ function Wire({ className, isCut }: { readonly className: string; readonly isCut
 }
 
 interface DaemonProps {
-  readonly name: string;
   readonly place: Place;
-  readonly state: Statement;
+  readonly state: Daemon;
   readonly children?: ReactNode;
 }
 
-function Daemon({ children, name, place, state }: DaemonProps) {
+function DaemonBox({ children, place, state }: DaemonProps) {
   return (
     <div className={`cu-daemon ${state.health}`} {...at(place)}>
       <p>
-        <b>{name}</b>
+        <b>{state.name}</b>
         <small>{state.text}</small>
       </p>
       {children}

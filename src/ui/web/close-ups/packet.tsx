@@ -44,7 +44,10 @@ export function Packet({ host, proxy, way }: PacketCloseUp) {
     <div className={`cu-packet ${request?.health ?? 'off'}`}>
       <Actors host={host.name} proxy={proxy} way={way} />
       <div className={`cu-packet-kernel${acts(way, 'rules')}`}>
-        <small>{age ? `${table}, ${age}` : table}</small>
+        <small>
+          <b>kernel · </b>
+          {age ? `${table}, ${age}` : table}
+        </small>
       </div>
       <Chains way={way} />
       <Rules way={way} />

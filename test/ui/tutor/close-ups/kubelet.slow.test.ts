@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { type World, wallMs } from '../../../../src/sim/cluster/world.ts';
 import type { KubeletCloseUp } from '../../../../src/ui/tutor/close-ups/kubelet/data.ts';
 import { kubeletMechanism } from '../../../../src/ui/tutor/close-ups/kubelet/mechanism.ts';
+import { buttonsOf } from '../../../../src/ui/tutor/controls/control.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
 
 let website: World;
@@ -30,14 +31,22 @@ function look(cluster: Cluster): string {
   return drawn(cluster.picture());
 }
 
+/** The drawing in a large terminal. */
+const large = (picture: KubeletCloseUp) => `\n${drawn(picture, 100, 19)}`;
+
+function moveIn({ move }: KubeletCloseUp): string {
+  return `${move?.label}: ${move?.from.name} ${move?.isLost ? '✗' : '→'} ${move?.to[0]?.name}`;
+}
+
 function replay(cluster: Cluster): string {
   const stills = cluster.stills();
   for (const [at, { picture, sentence }] of stills.entries()) {
     expectToFit(picture);
+    expect(picture.move, sentence).toBeDefined();
     expect(sentence.length, sentence).toBeLessThanOrEqual(68);
     expect(picture).not.toEqual(stills[at - 1]?.picture);
   }
-  return stills.map(({ sentence }) => sentence).join('\n');
+  return stills.map(({ picture, sentence }) => `${sentence} [${moveIn(picture)}]`).join('\n');
 }
 
 describe('a pod', () => {
@@ -116,6 +125,36 @@ test('a pod on a node that is cut off stops being shown as Ready when the contro
   expect(look(cluster)).toMatch(/web-.*● Ready/);
   await cluster.type('sleep 40');
   expect(look(cluster)).toMatch(/web-.*● running/);
+  await cluster.type('ssh node-1 iptables -D OUTPUT 1');
+  for (let looks = 0; looks < 80; looks++) {
+    cluster.world.advance(250_000);
+    expect(drawn(cluster.picture())).not.toContain('still Ready');
+  }
+  expect(look(cluster)).toContain('node Ready');
+});
+
+test('a pod that is deleted by force runs on without being called Ready', async () => {
+  const cluster = fresh('node/node-1');
+  await cluster.type('fault inject cut node-1 cp-1', 1);
+  await cluster.type('kubectl delete pod -l app=web --force', 1);
+  const orphan = cluster.picture().pods.items.find(({ stored }) => stored.health === 'off');
+  expect(orphan).toMatchObject({ label: 'running', why: ['not in the API, but it still runs here'] });
+});
+
+test('the controls stop the kubelet and a container, while the API still says Running', async () => {
+  const cluster = fresh('node/node-1');
+  const subject = { world: cluster.world, language: 'en', focus: undefined, entries: ['node/node-1'] } as const;
+  const press = async (name: RegExp) => {
+    const control = kubeletMechanism.controlsOf?.(subject).find((each) => name.test(each.name));
+    await cluster.type(buttonsOf(control!)[0]!.line, 5);
+  };
+  await press(/^kubelet/);
+  await press(/^stop/);
+  expect(large(cluster.stills()[0]!.picture)).toMatchInlineSnapshot();
+  await press(/^kubelet/);
+  expect(cluster.picture().pods.items[0]?.briefFact).toBe('↺ 1');
+  await press(/^node-1/);
+  expect(large(cluster.picture('es'))).toMatchInlineSnapshot();
 });
 
 test('a kubelet that starts replaces a dead container at once, whichever of its lists arrives first', async () => {

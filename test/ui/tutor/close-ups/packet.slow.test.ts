@@ -3,6 +3,7 @@ import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';
 import { runAllSteps, type World } from '../../../../src/sim/cluster/world.ts';
 import { hashText } from '../../../../src/sim/kernel/hash.ts';
 import { packetMechanism } from '../../../../src/ui/tutor/close-ups/packet/mechanism.ts';
+import { buttonsOf } from '../../../../src/ui/tutor/controls/control.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
 
 const seeds = Number(process.env['SEEDS'] ?? 3);
@@ -30,7 +31,16 @@ function open(...entries: string[]) {
     for (const language of ['en', 'es'] as const) expectToFit(cluster.picture(language));
     return `\n${drawn(cluster.picture())}\n`;
   };
-  return { ...cluster, look, sentences: () => cluster.stills().map(({ sentence }) => sentence) };
+  const sentences = () =>
+    cluster.stills().map(({ picture, sentence }) => {
+      expect(picture.move, sentence).toBeDefined();
+      return sentence;
+    });
+  const subject = { world: cluster.world, language: 'en', focus: undefined, entries } as const;
+  const control = (name: string) => packetMechanism.controlsOf?.(subject).find((each) => each.name === name);
+  /** Presses the control's last button. */
+  const press = (name: string, seconds: number) => cluster.type(buttonsOf(control(name)!).at(-1)!.line, seconds);
+  return { ...cluster, control, look, press, sentences };
 }
 
 test("the user's packet is replayed, and stays lit while the same pod goes on calling", async () => {
@@ -43,6 +53,14 @@ test("the user's packet is replayed, and stays lit while the same pod goes on ca
     'Chance decides, not load: this time it is 10.244.1.2:80.',
     'DNAT rewrites the packet’s destination to 10.244.1.2:80.',
     'It arrives (HTTP 200); conntrack undoes the DNAT for the reply.',
+  ]);
+  expect(stills().map(({ picture: { move } }) => `${move?.label} to ${move?.to[0]?.name}`)).toEqual([
+    '10.96.0.80:80 to kernel',
+    '10.96.0.80:80 to KUBE-SERVICES',
+    '10.96.0.80:80 to KUBE-SVC',
+    '10.96.0.80:80 to DNAT',
+    '10.244.1.2:80 to d624s',
+    'HTTP 200 to visitor',
   ]);
   expect(new Set(stills().map((still) => drawn(still.picture))).size).toBe(6);
   const { request } = picture().way!;
@@ -93,7 +111,7 @@ kube-proxy ✗ stopped                      no Service has this address and port
 });
 
 test('the policy Local drops packets on a node without a pod', async () => {
-  const { look, sentences, type } = open('laptop', 'service/web', 'node/cp-1');
+  const { look, picture, sentences, type } = open('laptop', 'service/web', 'node/cp-1');
   await type(patch({ externalTrafficPolicy: 'Local' }), 2);
   expect(sentences()).toEqual([
     'The policy is now Local: only this node’s pods should have rules.',
@@ -102,13 +120,40 @@ test('the policy Local drops packets on a node without a pod', async () => {
     'With these rules, new connections reach no pod from this node.',
   ]);
   await type('curl -m 1 cp-1:30080');
+  expect(`\n${drawn(picture(), 100, 18)}`).toMatchInlineSnapshot();
   expect(look()).toBe(`
 laptop ━▸ cp-1:30080  ✗ dropped              iptables of cp-1, written 3 s ago
 ┗▸ KUBE-NODEPORTS               not local 10.244.1.2:80    ● d624s
  ┗▸ KUBE-EXT web                not local 10.244.2.2:80    ● dmsw2
-  ┗▸ KUBE-EXTERNAL-SERVICES ━━▸ ✗ DROP  the caller gets no answer
+⋯ filter KUBE-EXTERNAL-SERVICES ━━▸ ✗ DROP  the caller gets no answer
 kube-proxy ● running                          policy Local, and no pod on cp-1
 `);
+});
+
+test('the switch of kube-proxy follows a typed patch, and takes it back', async () => {
+  const { control, picture, press, sentences, type } = open('service/web', 'pod/visitor');
+  await type(stopProxy, 5);
+  expect(control('kube-proxy')).toMatchObject({ isOn: false });
+  await press('d624s', 8);
+  await press('web', 8);
+  await press('node-2', 1);
+  expect(`\n${drawn(picture(), 110, 24)}`).toMatchInlineSnapshot();
+  await press('node-2', 0);
+  await press('kube-proxy', 15);
+  expect(picture().proxy?.text).toBe('running');
+  // Requests have failed since before this command, so its replay cannot count them.
+  expect(sentences().at(-1)).not.toMatch(/\d/);
+  await press('kube-proxy', 5);
+  expect(picture().proxy?.text).toBe('stopped');
+});
+
+test('a ping is drawn as lost, in the place of the request before it', async () => {
+  const { look, picture, press, type } = open('service/web', 'pod/visitor');
+  expect(await press('Send', 1)).toContain('200 OK');
+  await type('ssh node-1 ping -c 1 -W 1 10.96.0.80');
+  expect(look()).toMatchInlineSnapshot();
+  await press('Send', 1);
+  expect(picture().way?.request?.text).toBe('HTTP 200');
 });
 
 /** Follows the jumps in the output of `iptables-save -t nat`. @returns `CHAIN CHAIN… target odds` for each DNAT rule */

@@ -1,5 +1,11 @@
 /** The kubelet in a large room: what the API server believes, beside the node with its daemons and the pods' tracks. */
-import { type KubeletCloseUp, leadingPods, otherPods, type PodRow, shownPods } from '../../../tutor/close-ups/kubelet/data.ts';
+import {
+  type KubeletCloseUp,
+  leadingPods,
+  otherPods,
+  type PodRow,
+  shownPods,
+} from '../../../tutor/close-ups/kubelet/data.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';
 import { Canvas } from '../../canvas.ts';
@@ -43,7 +49,10 @@ export function kubeletInScene(closeUp: KubeletCloseUp, room: PaneSize, theme: T
   const others = otherPods(pods, shown.length);
   if (others !== '') canvas.write(room.width - cells(others) - 4, canvas.height - 1, ` ${others} `, 'dim');
   const details = pods.items[0] ? detailsOf(pods.items[0], room.width, theme).flat() : [];
-  const below = Array.from({ length: Math.min(mostDetails, room.height - canvas.height) }, (_, at) => details[at] ?? '');
+  const below = Array.from(
+    { length: Math.min(mostDetails, room.height - canvas.height) },
+    (_, at) => details[at] ?? '',
+  );
   return [...canvas.rows(theme), ...below];
 }
 
@@ -51,16 +60,16 @@ function drawDaemons(canvas: Canvas, closeUp: KubeletCloseUp, { x, width }: Pick
   const { isConnected, kubelet, move, runtime } = closeUp;
   const [y, height] = [2, 3];
   const [left, right] = [x + Math.min(17, width - 2 * daemonWidth - 18), x + width - daemonWidth];
-  for (const [at, name, state] of [
-    [left, 'kubelet', kubelet],
-    [right, 'containerd', runtime],
+  for (const [at, state] of [
+    [left, kubelet],
+    [right, runtime],
   ] as const) {
-    drawBox(canvas, { x: at, y, width: daemonWidth, height }, name, state.health === 'broken');
+    drawBox(canvas, { x: at, y, width: daemonWidth, height }, state.name, state.health === 'broken');
     writeState(canvas, { x: at + 2, y: y + 1 }, state, daemonWidth - 3);
   }
   drawWire(canvas, { x: apiWidth, y: y + 1, width: left - apiWidth }, ['api', 'kubelet'], !isConnected, move);
   const between = { x: left + daemonWidth, y: y + 1, width: right - left - daemonWidth };
-  drawWire(canvas, between, ['kubelet', 'runtime'], kubelet.health !== 'good' || runtime.health !== 'good', move);
+  drawWire(canvas, between, ['kubelet', 'runtime'], kubelet.health === 'broken' || runtime.health === 'broken', move);
   if (move?.from.key === 'manifests') {
     const used = canvas.write(left, y - 1, labelOf(move, '▾'), styleOf(move));
     canvas.write(left + used + 1, y - 1, 'manifests/', 'dim');

@@ -12,7 +12,6 @@ import {
   type Writer,
 } from '../../../tutor/close-ups/packet/data.ts';
 import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
 import { Canvas, cellsAlong, type Point } from '../../canvas.ts';
 import { type Area, writeCentred } from '../../panorama/blocks.ts';
 import type { PaneSize } from '../../parts/pane.ts';
@@ -39,7 +38,7 @@ export function packetInScene(closeUp: PacketCloseUp, room: PaneSize, theme: The
   const apart = room.width >= 104 ? 6 : 2;
   const kernel = { x: 0, y: headRows, width: room.width - podWidth - apart, height: canvas.height - headRows - 1 };
   canvas.frame(kernel.x, kernel.y, kernel.width, kernel.height);
-  const caption = ` ${age ? `${table}, ${age}` : table} `;
+  const caption = ` kernel · ${age ? `${table}, ${age}` : table} `;
   canvas.write(2, kernel.y + kernel.height - 1, caption, acting === 'rules' ? 'selected' : 'dim', kernel.width - 4);
   drawActors(canvas, way, proxy, kernel.width, move);
   const body = { ...kernel, y: kernel.y + 1, height: kernel.height - 2 };
@@ -96,7 +95,13 @@ function drawChains(canvas: Canvas, way: PacketWay, { y: top, height }: Area): P
       canvas.write(trunk + 2, box.y, ' filter ', 'dim');
     } else drawWay(canvas, way, hasReached(way, at), wire);
     const style = way.acting === at ? 'notice' : 'bold';
-    writeCentred(canvas, { x: box.x + 1, y: box.y + 1, width: box.width - 2 }, style, ` ${`${kind} ${service}`.trim()} `, kind);
+    writeCentred(
+      canvas,
+      { x: box.x + 1, y: box.y + 1, width: box.width - 2 },
+      style,
+      ` ${`${kind} ${service}`.trim()} `,
+      kind,
+    );
     exit = { x: box.x + box.width - 1, y: box.y + 1 };
   }
   return exit;
@@ -110,7 +115,10 @@ function drawRules(canvas: Canvas, way: PacketWay, exit: Point, body: Area): voi
   const step = Math.min(4, Math.floor(body.height / rows.length));
   const span = (rows.length - 1) * step;
   const margin = step >= 3 ? 1 : 0;
-  const top = Math.max(body.y + margin, Math.min(exit.y - Math.floor(span / 2), body.y + body.height - 1 - margin - span));
+  const top = Math.max(
+    body.y + margin,
+    Math.min(exit.y - Math.floor(span / 2), body.y + body.height - 1 - margin - span),
+  );
   const [fork, x] = [chainWidth + 2, Math.max(chainWidth + 5, body.width - ruleWidth - 2)];
   const wayTo = (index: number): Point[] => {
     const y = top + index * step;
@@ -139,7 +147,13 @@ function drawBranch(canvas: Canvas, way: PacketWay, branch: Branch, { x, y, widt
   const hasRule = state === 'current' || state === 'stale';
   const isActing = isLit && (way.acting === 'chance' || way.acting === 'target');
   const style = isActing ? 'notice' : state === 'stale' ? 'bad' : hasRule ? 'bold' : 'dim';
-  const used = canvas.write(x, y, hasRule ? ` ${chance.padEnd(4)} DNAT ${target} ` : `${' '.repeat(11)}${target}`, style, width);
+  const used = canvas.write(
+    x,
+    y,
+    hasRule ? ` ${chance.padEnd(4)} DNAT ${target} ` : `${' '.repeat(11)}${target}`,
+    style,
+    width,
+  );
   const box = { x: canvas.width - podWidth, y: y - 1, width: podWidth, height: 3 };
   if (hasRule) {
     const isTaken = isLit && hasReached(way, 'target');
@@ -147,7 +161,8 @@ function drawBranch(canvas: Canvas, way: PacketWay, branch: Branch, { x, y, widt
     const colour = isTaken && way.request ? healthStyle[way.request.health] : state === 'stale' ? 'bad' : 'border';
     canvas.write(x + used, y, `${stroke.repeat(box.x - x - used - 1)}▸`, colour);
   }
-  if (height >= 3) drawBox(canvas, box, isNodeOff ? `${node} ${glyphs.broken}` : node || pod.label, pod.isMissing || isNodeOff, 'dim');
+  if (height >= 3)
+    drawBox(canvas, box, isNodeOff ? `${node} ${glyphs.broken}` : node || pod.label, pod.isMissing || isNodeOff, 'dim');
   const name = `${pod.isMissing ? '◌' : glyphs[pod.health]} ${pod.label}`;
   let column = box.x + 2;
   column += Math.max(10, canvas.write(column, y, name, healthStyle[pod.health]) + 1);

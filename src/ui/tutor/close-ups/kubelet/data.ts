@@ -17,8 +17,8 @@ export interface KubeletCloseUp extends Frame {
   readonly title: string;
   /** The states of the machine and of its two daemons. */
   readonly machine: Statement;
-  readonly kubelet: Statement;
-  readonly runtime: Statement;
+  readonly kubelet: Daemon;
+  readonly runtime: Daemon;
   /** The kubelet can reach the API server. */
   readonly isConnected: boolean;
   /** The node has a static pod. */
@@ -32,6 +32,10 @@ export interface KubeletCloseUp extends Frame {
   readonly outages: readonly NodeFact[];
   /** The Lease, and what the control plane concludes from it. */
   readonly heartbeat: readonly NodeFact[];
+}
+
+export interface Daemon extends Statement {
+  readonly name: string;
 }
 
 export interface NodeFact extends Statement {

@@ -1,5 +1,6 @@
 /** The kubelet's close-up in a project, where a program of the learner does the kubelet's work. */
 import type { ProgramView } from '../../cluster/parts-view.ts';
+import { statusOfProgram } from '../../scene/programs.ts';
 import type { Language } from '../../text/language.ts';
 import type { KubeletCloseUp } from './data.ts';
 import { type Emphasis, pictureOfNode } from './kubelet.ts';
@@ -26,17 +27,20 @@ const spanish: typeof english = {
 
 const wordsIn: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
 
-/** A kubelet that is out on purpose is no outage. The scene's caption has the program's own state. */
+/** A kubelet that is out on purpose is no outage. */
 export function pictureOfStandIn(
   node: NodeReading,
-  { file }: ProgramView,
+  program: ProgramView,
   emphasis: Emphasis,
   words: KubeletWords,
   language: Language,
 ): KubeletCloseUp {
   const own = wordsIn[language];
   const outages = node.outages.filter((outage) => outage !== 'kubeletStopped');
-  const picture = pictureOfNode({ ...node, outages, hasStandIn: true }, emphasis, naming(file, words, own));
+  const picture = {
+    ...pictureOfNode({ ...node, outages, hasStandIn: true }, emphasis, naming(program.file, words, own)),
+    kubelet: statusOfProgram(program, language),
+  };
   const isSilent = outages.length === 0 && node.isReady === false;
   return isSilent ? { ...picture, headline: { health: 'broken', text: own.notReady(node.host) } } : picture;
 }

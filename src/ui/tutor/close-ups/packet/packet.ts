@@ -69,6 +69,7 @@ export function closeUpOfChoice(
   const age = written && formatDuration(Math.max(1_000_000, state.now - written.atUs));
   const called = state.hostByIp.get(attempt.ip) ?? attempt.ip;
   const address = attempt.protocol === 'icmp' ? `ping ${called}` : joinHostPort(called, attempt.port);
+  const writer = standIn ?? proxyIn(proxy, words);
   const way: PacketWay = {
     caller: choice.caller === undefined ? words.aClient : shortName(choice.caller),
     addresses: sent?.balancer ? [sent.balancer, address] : [address],
@@ -83,7 +84,6 @@ export function closeUpOfChoice(
     request: lit && { ...resultOf(lit, words), id: lit.id },
     finding,
   };
-  const writer = standIn ?? proxyIn(proxy, words);
   const latest = sent
     ? words.latest(formatTime(sent.atUs, false), way.caller, resultOf(sent, words).text)
     : words.noRequest(attempt.host);
