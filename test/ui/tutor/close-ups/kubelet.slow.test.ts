@@ -61,16 +61,16 @@ describe('a pod', () => {
       Lease renewed 2 s ago ─▸ node Ready                                     +1 pod"
     `);
     expect(replay(cluster)).toMatchInlineSnapshot(`
-      "crash is bound to node-3. Nothing of it runs yet.
-      The kubelet first mounts the volumes of crash.
-      It asks containerd for a sandbox, which the containers will share.
-      The CNI plugin gives the sandbox its address, 10.244.3.3.
-      containerd pulls busybox:1.37 from its registry.
-      containerd creates the container in the sandbox, and starts it.
-      The container's process ends (exit 3).
-      The kubelet starts a new container in the same pod.
-      The container's process ends (exit 3).
-      It keeps ending, so the kubelet waits 10 s: CrashLoopBackOff."
+      "crash is bound to node-3. Nothing of it runs yet. [pod spec: API server → kubelet]
+      The kubelet first mounts the volumes of crash. [volumes: kubelet → crash]
+      It asks containerd for a sandbox, which the containers will share. [RunPodSandbox: kubelet → containerd]
+      The CNI plugin gives the sandbox its address, 10.244.3.3. [10.244.3.3: containerd → crash]
+      containerd pulls busybox:1.37 from its registry. [PullImage: kubelet → containerd]
+      containerd creates the container in the sandbox, and starts it. [StartContainer: kubelet → containerd]
+      The container's process ends (exit 3). [exit 3: containerd → kubelet]
+      The kubelet starts a new container in the same pod. [StartContainer: kubelet → containerd]
+      The container's process ends (exit 3). [exit 3: containerd → kubelet]
+      It keeps ending, so the kubelet waits 10 s: CrashLoopBackOff. [CrashLoopBackOff: kubelet → API server]"
     `);
     await cluster.type('kubectl create configmap other');
     expect(replay(cluster)).toBe('');
@@ -80,10 +80,10 @@ describe('a pod', () => {
     const cluster = fresh();
     await cluster.type(killNginx, 5);
     expect(replay(cluster)).toMatchInlineSnapshot(`
-      "The container's process ends (exit 137).
-      The kubelet starts a new container in the same pod.
-      web-…-66kjj runs, and waits for its readiness probe.
-      web-…-66kjj has passed every station and is Ready."
+      "The container's process ends (exit 137). [exit 137: containerd → kubelet]
+      The kubelet starts a new container in the same pod. [StartContainer: kubelet → containerd]
+      web-…-66kjj runs, and waits for its readiness probe. [readiness?: kubelet → web-…-66kjj]
+      web-…-66kjj has passed every station and is Ready. [Ready: kubelet → API server]"
     `);
   });
 
@@ -110,11 +110,11 @@ describe('a pod', () => {
     );
     await cluster.type('kubectl delete pod deaf --grace-period=5');
     expect(replay(cluster)).toMatchInlineSnapshot(`
-      "The pod is deleted in the API. Only its kubelet can stop it.
-      The grace period begins, and the preStop hook runs first.
-      The process gets SIGTERM, and may use the rest of its grace period.
-      The process has not ended by itself: SIGKILL ends it (exit 137).
-      Nothing of deaf is left on the node."
+      "The pod is deleted in the API. Only its kubelet can stop it. [deletion: API server → kubelet]
+      The grace period begins, and the preStop hook runs first. [preStop: kubelet → deaf]
+      The process gets SIGTERM, and may use the rest of its grace period. [SIGTERM: containerd → deaf]
+      The process has not ended by itself: SIGKILL ends it (exit 137). [SIGKILL: containerd → deaf]
+      Nothing of deaf is left on the node. [pod is gone: kubelet → API server]"
     `);
   });
 });
@@ -150,11 +150,53 @@ test('the controls stop the kubelet and a container, while the API still says Ru
   };
   await press(/^kubelet/);
   await press(/^stop/);
-  expect(large(cluster.stills()[0]!.picture)).toMatchInlineSnapshot();
+  expect(large(cluster.stills()[0]!.picture)).toMatchInlineSnapshot(`
+    "
+    ╭ API server ────────────╮  ╭ node-1 ──────────────────────────────────────────────────────────────╮
+    │                        │  │                                                                      │
+    │ Lease 9 s old          │  │                  ╭ kubelet ╌╌╌╌╮                     ╭ containerd ─╮ │
+    │ node still Ready       │╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌╌╌╌┆ ✗ stopped   ┆╌╌╌╌╌ ✗ exit 0 ╌╌╌╌╌╌│ ● running   │ │
+    │                        │  │                  ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╯                     ╰─────────────╯ │
+    │                        │  │                                                                      │
+    │                        │  │ volumes    sandbox    network    image    init    start    probes    │
+    │ web-…-66kjj            │  │    ✓ ━━━━━━━━ ✓ ━━━━━━━━ ✓ ━━━━━━━ ✓ ━━━━━ · ━━━━━━ ✗ ╌╌╌╌╌╌ ○       │
+    │ ▲ 1/1 Running          │  │ web-…-66kjj  ✗ exit 0                                                │
+    │                        │  │ the API still says Running · nobody restarts it                      │
+    │                        │  │                                                                      │
+    │ kube-proxy-22jbm       │  │    ✓ ━━━━━━━━ ✓ ━━━━━━━━ ✓ ━━━━━━━ ✓ ━━━━━ · ━━━━━━ ● ╌╌╌╌╌╌ ○       │
+    │ ● 1/1 Running          │  │ kube-proxy-22jbm  ● still running                                    │
+    │                        │  │ nobody probes it, and nobody would restart it                        │
+    │                        │  │                                                                      │
+    │                        │  │                                                                      │
+    │                        │  │                                                                      │
+    │                        │  │                                                                      │
+    ╰────────────────────────╯  ╰──────────────────────────────────────────────────────────────────────╯"
+  `);
   await press(/^kubelet/);
   expect(cluster.picture().pods.items[0]?.briefFact).toBe('↺ 1');
   await press(/^node-1/);
-  expect(large(cluster.picture('es'))).toMatchInlineSnapshot();
+  expect(large(cluster.picture('es'))).toMatchInlineSnapshot(`
+    "
+    ╭ API server ────────────╮  ╭ node-1 ✗ apagado ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮
+    │                        │  ┆                                                                      ┆
+    │ Lease de hace 9 s      │  ┆                  ╭ kubelet ╌╌╌╌╮                     ╭ containerd ╌╮ ┆
+    │ nodo aún Ready         │╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌╌╌╌┆ ✗ parado    ┆╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌╌╌╌┆ ✗ parado    ┆ ┆
+    │                        │  ┆                  ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╯                     ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╯ ┆
+    │                        │  ┆                                                                      ┆
+    │                        │  ┆ volúmenes    sandbox    red    imagen    init    arranque    probes  ┆
+    │ web-…-66kjj            │  ┆     ⊘ ╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌ ○ ╌╌╌╌╌ ○ ╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌╌ ○     ┆
+    │ ▲ 1/1 Running          │  ┆ web-…-66kjj  ✗ no corre nada · 1 reinicio                            ┆
+    │                        │  ┆ la API aún dice Running                                              ┆
+    │                        │  ┆                                                                      ┆
+    │ kube-proxy-22jbm       │  ┆     ⊘ ╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌ ○ ╌╌╌╌╌ ○ ╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌╌ ○     ┆
+    │ ▲ 1/1 Running          │  ┆ kube-proxy-22jbm  ✗ no corre nada                                    ┆
+    │                        │  ┆ la API aún dice Running                                              ┆
+    │                        │  ┆                                                                      ┆
+    │                        │  ┆                                                                      ┆
+    │                        │  ┆                                                                      ┆
+    │                        │  ┆                                                                      ┆
+    ╰────────────────────────╯  ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯"
+  `);
 });
 
 test('a kubelet that starts replaces a dead container at once, whichever of its lists arrives first', async () => {
@@ -170,11 +212,11 @@ test('without its kubelet, a pod runs on after its eviction, and stays dead once
   const cluster = fresh();
   await cluster.type('ssh node-1 systemctl stop kubelet', 70);
   expect(replay(cluster)).toMatchInlineSnapshot(`
-    "The kubelet on node-1 is down: nobody starts or restarts pods.
-    web-…-66kjj runs on: a container needs no kubelet.
-    The Lease is the node's heartbeat, and it is no longer renewed.
-    Without a heartbeat, the controller manager marks the node NotReady.
-    A NoExecute taint evicts each pod when its toleration runs out."
+    "The kubelet on node-1 is down: nobody starts or restarts pods. [pod specs: API server ✗ kubelet]
+    web-…-66kjj runs on: a container needs no kubelet. [Running: containerd ✗ kubelet]
+    The Lease is the node's heartbeat, and it is no longer renewed. [Lease: kubelet ✗ API server]
+    Without a heartbeat, the controller manager marks the node NotReady. [NotReady: controller manager → node-1]
+    A NoExecute taint evicts each pod when its toleration runs out. [NoExecute: API server → node-1]"
   `);
   expect(look(cluster)).toMatchInlineSnapshot(`
     "kubelet on node-1  volumes sandbox network image init start probes

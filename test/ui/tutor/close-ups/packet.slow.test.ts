@@ -120,11 +120,31 @@ test('the policy Local drops packets on a node without a pod', async () => {
     'With these rules, new connections reach no pod from this node.',
   ]);
   await type('curl -m 1 cp-1:30080');
-  expect(`\n${drawn(picture(), 100, 18)}`).toMatchInlineSnapshot();
+  expect(`\n${drawn(picture(), 100, 18)}`).toMatchInlineSnapshot(`
+    "
+    ╭ laptop ────────────╮              ╭ kube-proxy ──╮                    ╭ EndpointSlice ───────────╮
+    │ ✗ dropped          │              │ ● running    │────────────────────│ 2 ready in the API       │
+    ╰─────┳──────────────╯              ╰──────────────╯                    ╰──────────────────────────╯
+          ┃ cp-1:30080                          ┆
+          ┃                                     ▾ writes the rules
+    ╭─────╋──────────────────────────────────────────────────────────────╮
+    │ ╭───┻────────────────────╮                                         │
+    │ │     KUBE-NODEPORTS     │                                         │
+    │ ╰───┳────────────────────╯  ┏━━━━━━━━━━ ✗ DROP                     │
+    │ ╭───┻────────────────────╮  ┃           the caller gets no answer  │
+    │ │      KUBE-EXT web      │  ┃                                      │  ╭ node-1 ──────────────────╮
+    │ ╰───┆────────────────────╯  ┃                     10.244.1.2:80    │  │ ● d624s   not local      │
+    │ ╭───┆─ filter ───────────╮  ┃                                      │  ╰──────────────────────────╯
+    │ │ KUBE-EXTERNAL-SERVICES ┣━━┛                                      │  ╭ node-2 ──────────────────╮
+    │ ╰────────────────────────╯                        10.244.2.2:80    │  │ ● dmsw2   not local      │
+    │                                                                    │  ╰──────────────────────────╯
+    ╰─ kernel · iptables of cp-1, written 3 s ago ───────────────────────╯
+      policy Local, and no pod on cp-1"
+  `);
   expect(look()).toBe(`
 laptop ━▸ cp-1:30080  ✗ dropped              iptables of cp-1, written 3 s ago
-┗▸ KUBE-NODEPORTS               not local 10.244.1.2:80    ● d624s
- ┗▸ KUBE-EXT web                not local 10.244.2.2:80    ● dmsw2
+┗▸ KUBE-NODEPORTS                   not local 10.244.1.2:80    ● d624s
+ ┗▸ KUBE-EXT web                    not local 10.244.2.2:80    ● dmsw2
 ⋯ filter KUBE-EXTERNAL-SERVICES ━━▸ ✗ DROP  the caller gets no answer
 kube-proxy ● running                          policy Local, and no pod on cp-1
 `);
@@ -137,7 +157,30 @@ test('the switch of kube-proxy follows a typed patch, and takes it back', async 
   await press('d624s', 8);
   await press('web', 8);
   await press('node-2', 1);
-  expect(`\n${drawn(picture(), 110, 24)}`).toMatchInlineSnapshot();
+  expect(`\n${drawn(picture(), 110, 24)}`).toMatchInlineSnapshot(`
+    "
+    ╭ visitor ───────────╮                        ╭ kube-proxy ╌╌╮                    ╭ EndpointSlice ───────────╮
+    │ ✗ no route         │                        ┆ ✗ stopped    ┆╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌╌╌╌│ 3 ready in the API       │
+    ╰─────┳──────────────╯                        ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯                    ╰──────────────────────────╯
+          ┃ 10.96.0.80:80                                 ✗
+          ┃
+    ╭─────╋────────────────────────────────────────────────────────────────────╮
+    │     ┃                                                                    │
+    │     ┃                                                                    │      ╭ no pod ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮
+    │ ╭───┻────────────────────╮  ┏━━━━━━━━━━━━━━━━ 1/2  DNAT 10.244.1.2:80 ━━━━━━━━━▸┆ ◌ no pod  stale rule ✗✗✗ ┆
+    │ │     KUBE-SERVICES      │  ┃                                            │      ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯
+    │ ╰───┳────────────────────╯  ┃                                            │      ╭ node-2 ✗ ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮
+    │     ┃                       ┣──────────────── rest DNAT 10.244.2.2:80 ─────────▸┆ ✗ dmsw2   node is off ■■ ┆
+    │     ┃                       ┃                                            │      ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯
+    │ ╭───┻────────────────────╮  ┃                                            │      ╭ node-1 ──────────────────╮
+    │ │      KUBE-SVC web      ┣━━┛                           10.244.1.3:80    │      │ ● h9x4x   no rule        │
+    │ ╰────────────────────────╯                                               │      ╰──────────────────────────╯
+    │                                                                          │      ╭ node-3 ──────────────────╮
+    │                                                         10.244.3.3:80    │      │ ● w72tw   no rule        │
+    │                                                                          │      ╰──────────────────────────╯
+    ╰─ kernel · iptables of node-3, written 39 s ago ──────────────────────────╯
+      the API has 2 endpoints with no rule"
+  `);
   await press('node-2', 0);
   await press('kube-proxy', 15);
   expect(picture().proxy?.text).toBe('running');
@@ -151,7 +194,15 @@ test('a ping is drawn as lost, in the place of the request before it', async () 
   const { look, picture, press, type } = open('service/web', 'pod/visitor');
   expect(await press('Send', 1)).toContain('200 OK');
   await type('ssh node-1 ping -c 1 -W 1 10.96.0.80');
-  expect(look()).toMatchInlineSnapshot();
+  expect(look()).toMatchInlineSnapshot(`
+    "
+    node-1 ─▸ ping 10.96.0.80                 iptables of node-1, written 19 s ago
+    ╰▸ KUBE-SERVICES ──▸ ✗ no DNAT  no rule matches: the packet is lost
+
+
+    kube-proxy ● running                  the rules match only a protocol and port
+    "
+  `);
   await press('Send', 1);
   expect(picture().way?.request?.text).toBe('HTTP 200');
 });

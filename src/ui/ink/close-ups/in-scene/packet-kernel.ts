@@ -91,7 +91,7 @@ function drawChains(canvas: Canvas, way: PacketWay, { y: top, height }: Area): P
     const wire = [from, { x: trunk, y: box.y }];
     canvas.frame(box.x, box.y, box.width, box.height);
     if (isFilter) {
-      canvas.line(wire, 'border', true);
+      for (const { x, y } of cellsAlong(wire)) canvas.put(x, y, '┆', 'border');
       canvas.write(trunk + 2, box.y, ' filter ', 'dim');
     } else drawWay(canvas, way, hasReached(way, at), wire);
     const style = way.acting === at ? 'notice' : 'bold';
