@@ -103,6 +103,28 @@ test('a refused write shows its error and its back-off', async () => {
   `);
 });
 
+test('a large room gets a ring of boxes', () => {
+  expect(`\n${drawn(open().picture(), 90, 16)}`).toMatchInlineSnapshot(`
+    "
+    ╭──────── cache ────────╮       ╭──────── queue ────────╮       ╭────── reconcile ──────╮
+    │       its copy        │       │      names only       │       │       compares        │
+    │        wants 3        │──────▸│          [ ]          │──────▸│     wanted 3 ●●●      │
+    │        3 pods         │       │                       │       │     found  3 ●●●      │
+    ╰───────────────────────╯       ╰───────────────────────╯       ╰───────────────────────╯
+                ▴                                                               ▾
+    ╭──────── watch ────────╮                                       ╭──────── write ────────╮
+    │       the news        │         replicaset-controller         │     asks the API      │
+    │        no news        │       ReplicaSet web-59d47fbbb        │        nothing        │
+    │                       │                 idle                  │                       │
+    ╰───────────────────────╯                                       ╰───────────────────────╯
+                ▴                                                               ▾
+    ╭───────────────────────────────────────────────────────────────────────────────────────╮
+    │                            API server now: wants 3, has 3                             │
+    │                            ● 6ltlb    ● cljdg    ● tmhpq                              │
+    ╰───────────────────────────────────────────────────────────────────────────────────────╯"
+  `);
+});
+
 test('a frozen manager keeps its stale cache', async () => {
   const cluster = open();
   await cluster.type(freeze);

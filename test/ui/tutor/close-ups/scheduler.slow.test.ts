@@ -53,9 +53,9 @@ test('a pod is filtered, scored and bound, and its decision stays beside the pre
   await cluster.type('kubectl delete pod a', 10);
   expect(sentences(cluster)).toBe('');
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
-    "scheduler  [■] one pod’s CPU request          ║ last decision: report
+    "scheduler  [■] one pod’s CPU request          ║ last decision · 10 s ago
     cp-1   [sys]·······│                ⊘ taint   ║ ✗ untolerated taint
-    node-1 ························│    0/4 CPU   ║ ✗ Insufficient cpu: 1 CPU free
+    node-1 ························│    0/4 CPU   ║ ✗ no room: 1 CPU free
     node-2 [b■■■■■■■■■]············│    2/4 CPU   ║ ✓ 416
     node-3 [report■]···············│    1.5/4 CPU ║ ✓ 442 ◂ bound: more room"
   `);
@@ -68,7 +68,7 @@ test('a pod that fits nowhere waits, and one of higher priority preempts', async
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
     "scheduler: b requests 3 CPU                   ║ Pending: no node fits
     cp-1   [sys]·······│               ⊘ taint    ║ ✗ untolerated taint
-    node-1 [a■■■■■■■■■■■■■■]╌╌╌╌╌╌│╌╌▸ 3/4 CPU    ║ ✗ Insufficient cpu: 1 CPU free
+    node-1 [a■■■■■■■■■■■■■■]╌╌╌╌╌╌│╌╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
     node-2 ·······················│    ⊘ cordoned ║ ✗ cordoned
     node-3 ·······················│    ⊘ cordoned ║ ✗ cordoned"
   `);
@@ -132,7 +132,6 @@ test('replicas are told in the order of their decisions, and fill the nodes one 
   );
   expect(placed.map(({ length }) => length)).toEqual([1, 2, 3, 3]);
   expect(results.at(-1)?.sentence).toContain('fits on none');
-  cluster.picture();
   await cluster.type('fault inject power node-3');
   expect(drawn(cluster.picture(), 66)).toMatchInlineSnapshot(`
     "scheduler: batch-…-gcnfb +3 CPU        ║ Pending: no node fits
@@ -155,9 +154,9 @@ test('replicas are told in the order of their decisions, and fill the nodes one 
                    │▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀│ │▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀│ │▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀│ ┆▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀▀┆
                    ╰────── cp-1 ──────╯ ╰───── node-1 ─────╯ ╰───── node-2 ─────╯ ╰╌╌╌╌╌ node-3 ╌╌╌╌╌╯
                          ⊘ taint              3/4 CPU              3/4 CPU             ✗ no power
-    ═ Pending: no node fits                              ═══════════════════════════════════════════════
-                   ✗ untolerated taint      ✗ 1 CPU free         ✗ 1 CPU free         ✗ 1 CPU free
-
+    ══ Pending: no node fits ═══════════════════════════════════════════════════════════════════════════
+                   ✗ untolerated taint   ✗ Insufficient cpu   ✗ Insufficient cpu   ✗ Insufficient cpu
+                                             1 CPU free           1 CPU free           1 CPU free
 
     "
   `);

@@ -14,7 +14,7 @@ import type { Canvas } from '../../canvas.ts';
 import { type Area, columnsIn, drawEmptyPlace, fill, writeCentred, writeLabel } from '../../panorama/blocks.ts';
 import type { RowSpace } from '../../panorama/sketch.ts';
 import { healthStyle } from '../../theme.ts';
-import { figuresOf, type Span, type Stack, stackOf, verdictOf, writeStatus, writeTitle } from './parts.ts';
+import { figuresOf, type Span, type Stack, stackOf, statusOf, verdictOf, writeTitle } from './parts.ts';
 
 /** The title, the nodes' floor and figures, and the decision's heading, verdicts and choice. */
 const fixedRows = 6;
@@ -31,8 +31,7 @@ export function drawColumns(canvas: Canvas, closeUp: SchedulerCloseUp, area: Are
   const deciders = decidersOf(closeUp, rows).slice(0, pluginRows);
   writeTitle(canvas, closeUp, area);
   canvas.write(x, floor + 2, '═'.repeat(width), 'border');
-  canvas.write(x + 1, floor + 2, ' '.repeat(Math.min(width - 2, 52)));
-  writeStatus(canvas, closeUp, { x: x + 2, y: floor + 2, width: Math.min(width - 4, 50) });
+  canvas.write(x + 2, floor + 2, ` ${statusOf(closeUp, width - 6)} `, healthStyle[closeUp.status.health], width - 2);
   for (const [at, line] of wrap(closeUp.explanation, width)
     .slice(0, 2 + pluginRows)
     .entries())
@@ -41,13 +40,14 @@ export function drawColumns(canvas: Canvas, closeUp: SchedulerCloseUp, area: Are
   if (deciders.length > 0) canvas.write(x, floor + 3, closeUp.labels.points, 'dim');
   for (const [index, row] of rows.entries()) {
     const line = (below: number) => ({ ...column(index), y: floor + below });
-    const { texts, style, marks, markStyle } = verdictOf(row);
+    const { texts, free, style, marks, markStyle } = verdictOf(row);
     const figures = figuresOf(row);
     if (row.node) drawNode(canvas, row, stackOf(row, perCell, reach), closeUp.pod?.label ?? '', line(0));
     writeLabel(canvas, line(0), 'bold', ...[3, 2, 1].map((most) => listOf(row.names, most)));
     writeCentred(canvas, line(1), figures.style ?? 'dim', figures.text);
     writeLabel(canvas, line(3), style ?? 'bold', ...texts);
     if (markStyle) writeCentred(canvas, line(4), markStyle, ...marks.map((mark) => `▴ ${mark}`));
+    else writeCentred(canvas, line(4), 'dim', free);
     for (const [below, { at, best }] of deciders.entries()) {
       const points = row.node?.scores[at];
       if (points !== undefined) writeCentred(canvas, line(5 + below), points === best ? 'bold' : 'dim', String(points));

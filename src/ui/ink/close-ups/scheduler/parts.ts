@@ -23,7 +23,7 @@ export interface Stack {
 }
 
 /**
- * Each block gets at least one cell, as long as the node has one left.
+ * Each pod gets at least one cell, as long as the node has one left.
  * @param perCell  how much of the resource one cell holds
  * @param reach    where a block that sticks out is cut
  */
@@ -34,7 +34,7 @@ export function stackOf({ node, trial }: NodeRow, perCell: number, reach: number
   const blocks = (node?.blocks ?? []).flatMap((block) => {
     const start = used;
     sum += block.amount;
-    used = Math.min(top, Math.max(start + 1, Math.round(sum / perCell)));
+    used = Math.min(top, Math.max(start + Number(block.id !== ''), Math.round(sum / perCell)));
     return used > start ? { block, start, length: used - start } : [];
   });
   if (!trial) return { size, blocks, used, trial };
@@ -71,23 +71,21 @@ export function writeTitle(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, wi
 }
 
 /** What the verdicts below it are: the last decision, or why the pod waits. */
-export function writeStatus(canvas: Canvas, { status, pod, age }: SchedulerCloseUp, { x, y, width }: RowSpace): void {
+export function statusOf({ status, pod, age }: SchedulerCloseUp, width: number): string {
   const names = pod?.isBound ? [pod.shortName, pod.label].map((name) => `${status.text}: ${name}`) : [];
-  const text = fitting([...names, status.text], width);
-  const used = canvas.write(x, y, text, healthStyle[status.health], width);
-  if (used + cells(age) + 1 < width) canvas.write(x + width - cells(age), y, age, 'dim');
+  const dated = age === '' ? [] : [...names, status.text].map((text) => `${text} · ${age}`);
+  return fitting([...dated, ...names, status.text], width);
 }
 
 /** Each list has the longest wording first. */
 export function verdictOf({ verdict, total, choice, node, lit }: NodeRow) {
   const points = total === undefined ? '' : ` ${total}${node ? '' : ' max'}`;
-  const whys = verdict?.why ?? [];
-  const refusals = node?.free ? [...whys.map((why) => `${why}: ${node.free}`), node.free] : whys;
   const isRefused = verdict?.fits === false;
   const isLit = lit === 'filter' || lit === 'score';
   const health = isRefused ? 'broken' : 'good';
   return {
-    texts: isRefused ? refusals.map((why) => `✗ ${why}`) : [verdict ? `✓${points}` : ''],
+    texts: isRefused ? verdict.why.map((why) => `✗ ${why}`) : [verdict ? `✓${points}` : ''],
+    free: isRefused ? (node?.free ?? '') : '',
     style: (isLit ? solidStyle : healthStyle)[health],
     marks: !choice
       ? ['']

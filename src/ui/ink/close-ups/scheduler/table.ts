@@ -9,7 +9,7 @@ import type { Area } from '../../panorama/blocks.ts';
 import type { RowSpace } from '../../panorama/sketch.ts';
 import { healthStyle } from '../../theme.ts';
 import { widthOf } from '../shapes.ts';
-import { figuresOf, fitting, stackOf, verdictOf, writeStatus, writeTitle } from './parts.ts';
+import { figuresOf, fitting, stackOf, statusOf, verdictOf, writeTitle } from './parts.ts';
 
 export function drawTable(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, width, height }: Area): void {
   const rows = rowsOf(closeUp, Math.max(4, Math.ceil(height * 0.6)));
@@ -22,7 +22,7 @@ export function drawTable(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, wid
   const explanation = closeUp.explanation === '' ? [] : wrap(closeUp.explanation, right).slice(0, height - 1);
   const used = 1 + Math.max(rows.length, explanation.length);
   writeTitle(canvas, closeUp, { x, y, width: left });
-  writeStatus(canvas, closeUp, decision(0));
+  canvas.write(decision(0).x, y, statusOf(closeUp, right), healthStyle[closeUp.status.health], right);
   for (let row = 0; row < used; row++) canvas.write(x + left + 1, y + row, '║', 'border');
   for (const [at, line] of explanation.entries()) canvas.write(decision(0).x, y + 1 + at, line, undefined, right);
   for (const [at, row] of rows.entries()) {
@@ -70,7 +70,8 @@ function blockText({ label, isLeaving }: PodBlock, length: number): string {
 }
 
 function writeVerdict(canvas: Canvas, row: NodeRow, { x, y, width }: RowSpace): void {
-  const { texts, style, marks, markStyle } = verdictOf(row);
+  const { texts: plain, free, style, marks, markStyle } = verdictOf(row);
+  const texts = free ? [`${plain.at(-1)}: ${free}`, `✗ ${free}`] : plain;
   const starts = row.choice && row.verdict?.fits === false ? [...texts, '✗'] : texts;
   const pairs = marks.flatMap((mark) => starts.map((text) => ({ text, mark: mark && `◂ ${mark}` })));
   const pair = pairs.find(({ text, mark }) => cells(`${text} ${mark}`.trim()) <= width) ?? pairs.at(-1);

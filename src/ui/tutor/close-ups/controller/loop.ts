@@ -156,7 +156,12 @@ export function podsOf({ stored, strays }: Situation, words: LoopWords): Loop['p
   const items = [
     ...active.slice(0, mostPods).sort(byAge).map(tileOf),
     ...Array.from({ length: Math.min(mostPods, missing) }, () => missingTile('', 'warning')),
-    ...strays.slice(0, mostPods).map((pod): PodTile => ({ ...tileOf(pod), health: 'off', state: words.stray })),
+    ...strays
+      .slice(0, mostPods)
+      .map(
+        (pod): PodTile =>
+          pod.metadata.ownerReferences?.length ? tileOf(pod) : { ...tileOf(pod), health: 'off', state: words.stray },
+      ),
   ].slice(0, mostPods);
   return { items, more: active.length + missing + strays.length - items.length };
 }
