@@ -35,6 +35,7 @@ test('the gates are the first tab of the API server, and routine requests have n
     API server ●       TLS┏━━authn━━┳authz┳muta━┳valida┳admite┓ etcd
                           ┃         ┃     ┃     ┃      ┃      ┃
                           ┃         ┃     ┃     ┃      ┃      ┃
+                          ┃         ┃     ┃     ┃      ┃      ┃
     Cada petición de kubectl pasará por estas puertas, en orden.
     "
   `);
@@ -201,6 +202,13 @@ test('a replay passes gate by gate, and ends with the watches', async () => {
                           ┃secure?┃ ┃ who are you? ┃ ┃  may you?   ┃ ┃change?┃ ┃well formed?┃ ┃allow?┃
                           ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
     create pod web        ╂── ✓ ──╂─╂── ✓ admin ───╂─╂───── ✓ ─────╂─╂✓+     ┃ ┃            ┃ ┃      ┃
+                          ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
+                          ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
+                          ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
+                          ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
+                          ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
+                          ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
+                          ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
                           ┃       ┃ ┃              ┃ ┃             ┃ ┃       ┃ ┃            ┃ ┃      ┃
     ╰ ServiceAccount set volumeMounts, serviceAccountName, volumes; Priority set priority, preemptionPolicy;
       DefaultTolerationSeconds set tolerations

@@ -29,8 +29,9 @@ interface Layout {
 }
 
 const leastWidths = { longNames: 76, apart: 100, user: 9 };
-/** From this height on, the names have their own rows. */
+/** From this height on, each gate also shows its question. */
 const tallRoom = 9;
+const mostEmptyRows = 11;
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
 
@@ -38,8 +39,11 @@ export function apiServerInScene(closeUp: ApiServerCloseUp, { width, height }: P
   const layout = layoutOf(closeUp, width);
   const head = headOf(closeUp, layout, height >= tallRoom, theme);
   const posts = ' '.repeat(layout.label) + theme.paint('dim', emptyGates(layout).join(''));
+  const postsUpTo = (rows: number) => Array.from({ length: Math.max(0, rows) }, () => posts);
+  // The gates have their height before the first request, so that they do not grow with each.
+  const gateRows = Math.min(mostEmptyRows, height - head.length - (height >= tallRoom ? 2 : 1));
   const first = closeUp.rows.at(-1);
-  if (!first) return [...head, posts, posts, clip(ink(theme, 'dim', closeUp.whenEmpty), width)];
+  if (!first) return [...head, ...postsUpTo(gateRows), clip(ink(theme, 'dim', closeUp.whenEmpty), width)];
   // A replay keeps the rows of the detail free, so that the requests do not move.
   const detailRows = first.detail === '' && closeUp.lit === undefined ? 0 : height >= 8 ? 2 : 1;
   const free = Math.max(1, height - head.length - detailRows);
@@ -49,7 +53,7 @@ export function apiServerInScene(closeUp: ApiServerCloseUp, { width, height }: P
     ...(isSpaced ? [posts] : []),
     lineOf(row, layout, row === first && closeUp.lit !== undefined, theme),
   ]);
-  const feet = lines.length < free && (isSpaced || lines.length === 1) ? [posts] : [];
+  const feet = postsUpTo(Math.max(Math.min(free, gateRows) - lines.length, Number(isSpaced)));
   const detail = detailLines(
     first,
     { width, height: Math.min(3, height - head.length - lines.length - feet.length) },

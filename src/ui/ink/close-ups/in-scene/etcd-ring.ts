@@ -47,7 +47,7 @@ export function ringOf(etcd: EtcdCloseUp, room: PaneSize, theme: Theme): string[
   for (const card of cards) drawCard(canvas, card, etcd);
   for (const { from, to, state } of wires) {
     const way = wayBetween(cards, from, to);
-    if (way) drawWire(canvas, way, state);
+    if (way) drawWire(canvas, way, state, move === undefined);
   }
   if (move) drawMove(canvas, cards, move);
   drawMajority(canvas, majority);
@@ -57,7 +57,7 @@ export function ringOf(etcd: EtcdCloseUp, room: PaneSize, theme: Theme): string[
 
 function drawCard(canvas: Canvas, card: Card, etcd: EtcdCloseUp): void {
   const { x, y, width, member } = card;
-  const { health, isLeader, isLit, remark, role, term, timer, vote } = member;
+  const { health, isLeader, isLit, remark, role, term, timer } = member;
   const style = styleOf(member);
   canvas.frame(x, y, width, cardHeight, health === 'good' && !isLeader ? 'border' : style);
   const used = canvas.write(x + 2, y + 1, titleOf(member), isLit ? 'selected' : 'bold', width - 4);
@@ -65,8 +65,7 @@ function drawCard(canvas: Canvas, card: Card, etcd: EtcdCloseUp): void {
   const facts = [`${role} · ${term}`, role].find((text) => term !== '' && cells(text) <= width - 5 - used) ?? role;
   canvas.write(x + 3 + used, y + 1, facts, style, width - 5 - used);
   drawLog(canvas, card, etcd);
-  const text = remark.health === 'good' && vote !== '' && !isLeader && !isLit ? vote : remark.text;
-  canvas.write(x + 2, y + 3, text, remark.health === 'good' ? 'dim' : healthStyle[remark.health], width - 4);
+  canvas.write(x + 2, y + 3, remark.text, remark.health === 'good' ? 'dim' : healthStyle[remark.health], width - 4);
   if (!timer) return;
   const length = Math.min(width - 20, 12);
   const left = Math.ceil(timer.left * length);
@@ -118,14 +117,15 @@ function wayBetween(cards: readonly Card[], from: number, to: number): Point[] |
   ];
 }
 
-function drawWire(canvas: Canvas, way: readonly Point[], state: Wire['state']): void {
+/** @param hasTip  false beside a message, which may go the other way */
+function drawWire(canvas: Canvas, way: readonly Point[], state: Wire['state'], hasTip: boolean): void {
   const isBroken = state === 'cut' || state === 'dead';
   canvas.line(way, wireStyles[state], isBroken);
   const path = cellsAlong(way);
   const middle = path[Math.floor(path.length / 2)];
   if (isBroken && middle) canvas.put(middle.x, middle.y, '✗', state === 'cut' ? 'bad' : 'dim');
   const [tip, end] = path.slice(-2);
-  if ((state === 'leads' || state === 'vote') && tip && end)
+  if (hasTip && (state === 'leads' || state === 'vote') && tip && end)
     canvas.put(tip.x, tip.y, arrowOf(tip, end), wireStyles[state]);
 }
 

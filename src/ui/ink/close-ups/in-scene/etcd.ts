@@ -147,7 +147,9 @@ function footer(etcd: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): s
     return [ends(theme.paint('dim', captionText(first, width - cells(reason) - 2)), reason, width)];
   }
   const revisions = revisionLine(etcd.revisions, Math.min(width, widestTable), theme);
-  const extras = [...(etcd.members.length === 1 || height > 4 ? [revisions] : []), legendOf(etcd, width, theme)];
+  // Beside the indexes of several logs, a second counter needs a reason.
+  const showsRevisions = etcd.members.length === 1 || (height > 4 && etcd.revisions.spans.length > 1);
+  const extras = [...(showsRevisions ? [revisions] : []), legendOf(etcd, width, theme)];
   const named = captions.slice(0, Math.max(1, height - obstacle.length - extras.length));
   return [...obstacle, ...named.map((caption) => captionLine(caption, width, theme)), ...extras].slice(0, height);
 }

@@ -114,7 +114,15 @@ function replicationSteps(
       ? { label: messages.has(index), from: witness, to: [by] }
       : { label: labelOfEntry(entry), from: by, to: ['disk'] };
     const sentence = voters === 1 ? steps.commitsAlone(by.name) : steps.commits(needed, voters);
-    return [{ sentence, act: { by, remark: remarks.commits }, entry, message, tally: { of: 'copies', count: needed } }];
+    return [
+      {
+        sentence,
+        act: { by, remark: remarks.commits },
+        entry,
+        message,
+        tally: { of: 'copies', count: holders.length },
+      },
+    ];
   }
   if (!by.isVoter || holders.length >= needed || was.agreed >= index) return [];
   return [
