@@ -1,5 +1,5 @@
 /** Handles output wider than the pane: a table loses whole columns or the end of a wide one, because wrapped rows are hard to read; a sentence is wrapped. */
-import { cells, clip, splitAt, withoutColours } from '../../tutor/line.ts';
+import { cells, clip, columnsOf, splitAt, withoutColours } from '../../tutor/line.ts';
 import { isFramedRow, isTableRow, startOfSentence } from '../../tutor/shell/tables.ts';
 import {
   cellsOf,
@@ -56,7 +56,10 @@ export function fitLines(
     const { hiddenColumns, indexes, lines } =
       withFewerColumns(plainAt, table, width, commandOf(table.first)) ?? withLessPadding(lineAt, table);
     for (const [row, index] of indexes.entries())
-      fitted.set(index, { rows: (lines[row] ?? '').split('\n').flatMap((line) => rowsOf(line, width)), hiddenColumns });
+      fitted.set(index, {
+        rows: (lines[row] ?? '').split('\n').flatMap((line) => rowsOf(line, width, table.header !== undefined)),
+        hiddenColumns,
+      });
   }
   for (const index of shown)
     if (!fitted.has(index)) fitted.set(index, { rows: rowsOf(lineAt(index), width), hiddenColumns: 0 });
@@ -119,12 +122,14 @@ function withLessPadding(lineAt: LineAt, { shown }: Table): Narrowed {
   return { indexes, lines: withoutSharedPadding(indexes.map(lineAt)), hiddenColumns: 0 };
 }
 
-function rowsOf(line: string, width: number): string[] {
+/** @param hasHeader  so two columns are enough to make it a row of a table */
+function rowsOf(line: string, width: number, hasHeader = false): string[] {
   if (cells(line) <= width) return [line];
   const plain = withoutColours(line);
   if (isFramedRow(plain)) return [clip(line, width)];
   const indent = plain.length - plain.trimStart().length;
-  const below = isTableRow(plain) ? indent + shallowIndent : startOfSentence(plain) || indent;
+  const isRow = isTableRow(plain) || (hasHeader && columnsOf(plain).length === 2 && startOfSentence(plain) === 0);
+  const below = isRow ? indent + shallowIndent : startOfSentence(plain) || indent;
   return breakWords(line, width, below <= width / 2 ? below : shallowIndent);
 }
 

@@ -61,13 +61,15 @@ function roomOfMechanism(model: TerminalModel): PaneSize {
   // An opener teaches with its picture, and other lessons also with their output.
   const ofFurtherRows = lesson?.isOpener ? (isSideBySide(model) ? 6 / 7 : 2 / 3) : 1 / 3;
   const share = sceneSize.height + Math.floor(Math.max(0, state.height - usualHeight) * ofFurtherRows);
+  // A stage needs its rows for the verdicts.
+  const isPageOfProject = lesson?.project !== undefined && lesson.project.stageId === undefined;
   return {
     width: Math.max(sceneSize.width, Math.min(largestMechanism.width, width)),
-    height: lesson?.project ? rowsLeft(model, wideBand.rows) : Math.min(largestMechanism.height, share),
+    height: isPageOfProject ? rowsLeft(model, wideBand.rows) : Math.min(largestMechanism.height, share),
   };
 }
 
-/** The drawing at the end of a project takes the rows of the output too. */
+/** The drawing before and after a project's stages takes the rows of the output too. */
 function rowsLeft(model: TerminalModel, most: number): number {
   const left = model.state.height - rowsAroundPanorama - openPage(model).rows.length;
   return Math.max(sceneSize.height, Math.min(left, most));

@@ -46,8 +46,12 @@ export function sceneOfFailure(
       ? words.failsAt(`${object.kind} ${object.metadata.name}`)
       : words.failsWhen(failure.doing?.[language]);
   const mark: Note = { moment: 'cause', tone: 'failing', at: undefined, text };
+  // In one row, the notes go before the headline, and a mere fact must not push it out.
   if (scene.kind === 'closeUp')
-    return { ...withFailingHeadline(scene, text), notes: [...(failure.firstLoss ? [mark] : []), ...scene.notes] };
+    return {
+      ...withFailingHeadline(scene, text),
+      notes: [...(failure.firstLoss ? [mark] : []), ...scene.notes.filter(isTrouble)],
+    };
   const notes = [{ ...mark, at: object && placeFor(scene, targetOf(object))?.key }, ...scene.notes];
   return scene.kind === 'path' ? { ...scene, notes, paths: scene.paths.map(withoutSuccess) } : { ...scene, notes };
 }

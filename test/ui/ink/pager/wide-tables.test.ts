@@ -170,7 +170,7 @@ test('a wide last column is wrapped, so kubectl auth whoami shows the user at ev
     'Groups                                              [kubeadm:cluster-admins system:authenticated]',
     `Extra: authentication.kubernetes.io/credential-id   [X509SHA256=${'3f'.repeat(32)}]`,
   ];
-  expect(shown(identity, 78).rows[1]).toMatch(/^Username +kubernetes-admin$/);
+  expect(shown(identity, 78).rows.join('\n')).toMatch(/^Username +kubernetes-admin\nGroups +\S+\n {4}system:/m);
   for (let width = 38; width < 140; width += 5) {
     const { hiddenColumns, rows } = shown(identity, width);
     expect(rows.join('').replaceAll(' ', '')).toBe(identity.join('').replaceAll(' ', ''));
