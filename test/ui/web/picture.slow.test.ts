@@ -29,7 +29,7 @@ inBrowser('a switch of the first page stops its component, whose close-up opens 
   ] as const) {
     await expect.poll(depth, { timeout: 30_000 }).toBe(0);
     await page.getByRole('button', { name: 'etcd running' }).press('Enter');
-    await dialog.getByRole(role, { name }).click();
+    await dialog.getByRole(role, { name, exact: role === 'button' }).click();
     await dialog.waitFor({ state: 'detached' });
   }
   await page.waitForURL(/learn\/etcd/);
