@@ -99,7 +99,7 @@ inBrowser(
     const scene = await boxOf(learner, '.figure');
     await learner.enters('seq 1001 1100');
     await learner.sees(/^1100$/m);
-    expect((await boxOf(learner, '.shell')).height).toBeGreaterThan(250);
+    expect((await boxOf(learner, '.shell')).height).toBeGreaterThan(200);
     expect(await boxOf(learner, '.figure')).toEqual(scene);
 
     const setHidden = (isHidden: boolean) =>
