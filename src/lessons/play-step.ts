@@ -7,7 +7,7 @@ import type { Lesson } from './lesson.ts';
 import type { Prepared } from './start/prepare.ts';
 import { type Typed, typeLine } from './type-line.ts';
 
-export interface LinePlayer {
+interface LinePlayer {
   /** Runs the line, and then lets this time pass. */
   type(line: string, pauseSeconds: number): Promise<void>;
   /** Lets time pass after the last line. */

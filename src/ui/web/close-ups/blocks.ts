@@ -3,12 +3,14 @@ import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
 import type { PictureControl } from '../../tutor/controls/control.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { TabView } from '../../tutor/xray/inspection.ts';
+import type { SceneBlock } from '../scene/block.ts';
 
 export interface CloseUpBlock {
   readonly kind: 'closeUp';
   readonly closeUp: CloseUp;
   /** The close-up is shown with the scene, and has only its headline and the main part of its drawing. */
   readonly isCompact?: boolean;
+  readonly heading?: SceneBlock['heading'];
   readonly controls?: readonly PictureControl[];
 }
 

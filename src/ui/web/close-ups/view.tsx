@@ -1,5 +1,6 @@
 /** Draws a close-up: its headline, its drawing, its notes and its links. */
 import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
+import { TrialHeading } from '../scene/trial-heading.tsx';
 import { ControlsContext } from '../view/picture-controls.tsx';
 import { Scaled } from '../view/talk/fit.tsx';
 import { ApiServer } from './api-server.tsx';
@@ -12,7 +13,11 @@ import { Packet } from './packet.tsx';
 import { Scheduler } from './scheduler.tsx';
 import { Opener, Sign } from './shapes.tsx';
 
-export function CloseUpView({ block: { closeUp, controls = [], isCompact } }: { readonly block: CloseUpBlock }) {
+export function CloseUpView({
+  block: { closeUp, controls = [], heading, isCompact },
+}: {
+  readonly block: CloseUpBlock;
+}) {
   const { headline, notes, links } = closeUp;
   const drawing = (
     <div className="cu-drawing">
@@ -22,6 +27,7 @@ export function CloseUpView({ block: { closeUp, controls = [], isCompact } }: { 
   );
   return (
     <div className={isCompact ? 'close-up cu-compact' : 'close-up'}>
+      <TrialHeading heading={heading} />
       <p className={`cu-headline ${headline.health}`}>
         <Sign health={headline.health} />
         {headline.text}

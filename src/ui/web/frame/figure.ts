@@ -86,7 +86,7 @@ export function sceneBlocks(
       return [{ kind: 'scene', scene, description, drawing, link, heading }, ...bar];
     }
     case 'closeUp':
-      return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true, controls }, captionOf(scene)];
+      return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true, controls, heading }, captionOf(scene)];
     case 'chart':
       return [chartBlock(scene.chart, width), ...bar, captionOf(scene)];
     case 'empty':

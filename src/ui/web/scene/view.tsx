@@ -6,6 +6,7 @@ import type { SceneBlock } from './block.ts';
 import { MachineCards, PanoramaView } from './machines.tsx';
 import { isSentence, Notes, notesApartFrom } from './notes.tsx';
 import { PathView } from './path.tsx';
+import { TrialHeading } from './trial-heading.tsx';
 import { useLayout } from './use-layout.ts';
 import { Headline } from './visitor.tsx';
 
@@ -17,11 +18,7 @@ export function SceneView({ block }: { readonly block: SceneBlock }) {
     scene.kind === 'machines' ? scene.notes.filter(isSentence) : notesApartFrom(scene.notes, placesOf(scene));
   return (
     <div ref={box} className="sc-scene" data-kind={scene.kind} role="group" aria-label={description}>
-      {heading && (
-        <strong className="sc-trial" data-state={heading.state}>
-          {heading.text}
-        </strong>
-      )}
+      <TrialHeading heading={heading} />
       {scene.kind === 'path' && (
         <div className="sc-paths">
           {scene.paths.map((path, index) => (
