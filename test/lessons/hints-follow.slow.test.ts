@@ -174,3 +174,12 @@ test('the note on a repair names the change that has let the pod start, although
     { en: 'failurePolicy Fail → Ignore for a while', es: 'failurePolicy Fail → Ignore por un rato' },
   ]);
 });
+
+test('the note on an added file ends when the file is removed again', async () => {
+  const { run, type } = await open('kubelet', 'static');
+  const repairs = () => run.moments().flatMap(({ repair }) => repair?.text.en || []);
+  await type('ssh node-2 cp menu.yaml /etc/kubernetes/manifests', 'true', 'true', 'true');
+  expect(repairs()).toEqual(['menu.yaml added']);
+  await type('ssh node-2 rm /etc/kubernetes/manifests/menu.yaml');
+  expect(repairs()).toEqual([]);
+});

@@ -1,5 +1,6 @@
 /** Records the learner's edits and the moments at which problems went, through undo and saving. */
 import { revisionOf } from '../../sim/cluster/observe/etcd.ts';
+import { fileOn } from '../../sim/cluster/observe/machines.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { Rewind } from '../rewinds.ts';
@@ -71,13 +72,18 @@ export class MomentWatch {
    * @returns        the same object until it changes
    */
   after(sources: readonly unknown[], readProblems: () => readonly Problem[]): readonly Moment[] {
-    const [last, all] = [this.#last, [this.#edits, ...sources]];
+    const reverted = this.#revertedEdits();
+    const [last, all] = [this.#last, [this.#edits, reverted.length, ...sources]];
     if (last?.sources.every((source, at) => source === all[at])) return last.moments;
     const problems = readProblems();
     this.#noteEnds(problems);
-    const key = JSON.stringify([problems, [...this.#ends]]);
+    const key = JSON.stringify([problems, [...this.#ends], reverted.length]);
     const isSame = last?.sources[0] === this.#edits && last.key === key;
-    this.#last = { sources: all, key, moments: isSame ? last.moments : momentsOf(problems, this.#edits, this.#ends) };
+    this.#last = {
+      sources: all,
+      key,
+      moments: isSame ? last.moments : momentsOf(problems, this.#edits, this.#ends, reverted),
+    };
     return this.#last.moments;
   }
 
@@ -98,6 +104,15 @@ export class MomentWatch {
       content && content.length > MAX_SAVED_LENGTH ? hidden(content) : content;
     const edits = this.edits().map((edit) => ({ ...edit, before: short(edit.before), after: short(edit.after) }));
     return { edits, ends: Object.fromEntries(this.#ends) };
+  }
+
+  /** No edit is recorded once a task is solved, so a file that is as before its last edit is found by reading it. */
+  #revertedEdits(): Edit[] {
+    const latest = new Map(this.#edits.map((edit) => [edit.id, edit]));
+    return [...latest.values()].filter(({ before, id, kind }) => {
+      const colon = id.indexOf(':');
+      return kind === 'file' && fileOn(this.#world.kernel.state, id.slice(0, colon), id.slice(colon + 1)) === before;
+    });
   }
 
   #noteEnds(problems: readonly Problem[]): void {

@@ -14,11 +14,15 @@ export interface End {
   readonly atUs: number;
 }
 
-/** @param ends  by the key of the problem */
+/**
+ * @param ends      by the key of the problem
+ * @param reverted  the edits that the learner has taken back since
+ */
 export function momentsOf(
   problems: readonly Problem[],
   edits: readonly Edit[],
   ends: ReadonlyMap<string, End>,
+  reverted: readonly Edit[] = [],
 ): Moment[] {
   const inputsOf = ({ key }: Problem) => ends.get(key)?.inputs ?? Number.MAX_SAFE_INTEGER;
   const taken: Edit[] = [];
@@ -47,7 +51,8 @@ export function momentsOf(
     const chosen = end && choose();
     const seemsGone = chosen !== undefined || (cure !== undefined && end !== undefined);
     if (chosen && at !== undefined) taken.push(chosen.edit);
-    const repair = end && isMended(problem, chosen) ? repairOf(chosen, end) : undefined;
+    const isReverted = reverted.some(({ id, inputs }) => id === chosen?.edit.id && inputs === chosen.edit.inputs);
+    const repair = end && !isReverted && isMended(problem, chosen) ? repairOf(chosen, end) : undefined;
     moments.set(problem, {
       task,
       at,
