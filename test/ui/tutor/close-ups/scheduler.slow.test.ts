@@ -53,7 +53,7 @@ test('a pod is filtered, scored and bound, and its decision stays beside the pre
   await cluster.type('kubectl delete pod a', 10);
   expect(sentences(cluster)).toBe('');
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
-    "scheduler  [■] one pod’s CPU request          ║ last decision · 10 s ago
+    "scheduler  [■] one pod’s CPU request          ║ last decision: report
     cp-1   [sys]·······│                ⊘ taint   ║ ✗ untolerated taint
     node-1 ························│    0/4 CPU   ║ ✗ no room: 1 CPU free
     node-2 [b■■■■■■■■■]············│    2/4 CPU   ║ ✓ 416

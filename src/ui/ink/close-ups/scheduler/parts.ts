@@ -73,8 +73,8 @@ export function writeTitle(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, wi
 /** What the verdicts below it are: the last decision, or why the pod waits. */
 export function statusOf({ status, pod, age }: SchedulerCloseUp, width: number): string {
   const names = pod?.isBound ? [pod.shortName, pod.label].map((name) => `${status.text}: ${name}`) : [];
-  const dated = age === '' ? [] : [...names, status.text].map((text) => `${text} · ${age}`);
-  return fitting([...dated, ...names, status.text], width);
+  const dated = (text: string) => (age === '' ? [text] : [`${text} · ${age}`, text]);
+  return fitting([...names, status.text].flatMap(dated), width);
 }
 
 /** Each list has the longest wording first. */
