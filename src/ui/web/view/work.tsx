@@ -31,7 +31,7 @@ export function WorkView({
     <main
       className="work"
       data-zoomed={isZoomed || undefined}
-      data-mechanism={figure.some(({ kind }) => kind === 'caption') || undefined}
+      data-mechanism={figure.some(({ kind }) => kind === 'closeUp' || kind === 'chart') || undefined}
       data-picture-first={isPictureFirst || undefined}
       data-new-output={hasNewOutput || undefined}
       data-asking={question?.isDue || undefined}
