@@ -10,5 +10,5 @@ test('unknown pictures and a replay without a mechanism fail', () => {
   const failed = (picture: string[]) => provePictures({ ...lesson, picture }, world).map(({ name }) => name);
   expect(failed(['close-up/etcd', 'chart/kubelet', 'chart/pod'])).toEqual([]);
   expect(failed(['close-up/nope', 'chart/x'])).toEqual(['picture close-up/nope', 'picture chart/x']);
-  expect(failed(['machines'])).toEqual(['step write: slowly']);
+  expect(failed(['machines'])).toEqual(['step write: slowly', 'step elect: slowly']);
 });

@@ -1,5 +1,10 @@
 /** The steps in which a member loses the lead, hands it over, or wins it. */
-import { type EtcdCluster, reachOf, type Seat } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
+import {
+  areLinked,
+  type EtcdCluster,
+  reachOf,
+  type Seat,
+} from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import { at } from '../../../../sim/lib/fields.ts';
 import type { TracedEvent } from '../../slowly/narrator.ts';
 import type { Step } from './etcd.ts';
@@ -62,7 +67,7 @@ function roleStep(
   was: Seat,
   by: Seat,
   { seats, leader, needed, voters }: EtcdCluster,
-  { steps, remarks }: EtcdWords,
+  { steps, remarks, messages }: EtcdWords,
 ): Step | undefined {
   const { name, role, term } = by;
   const act = { by };
@@ -88,5 +93,8 @@ function roleStep(
     return { sentence: (reachOf(by, seats) < needed ? steps.asksInVain : steps.asks)(name), act: asks };
   }
   if (was.role !== 'leader' || was.successor !== undefined) return undefined;
-  return { sentence: term > was.term ? steps.deposed(name, term) : steps.stepsDown(name), act };
+  if (term > was.term) return { sentence: steps.deposed(name, term), act };
+  const silent = seats.filter((other) => !areLinked(by, other));
+  const message = { label: messages.heartbeat, from: by, to: silent, isLost: true };
+  return { sentence: steps.stepsDown(name), act, message };
 }

@@ -49,17 +49,8 @@ function routineMessage(actor: Seat | undefined, cluster: EtcdCluster, { message
   const { leader, seats } = cluster;
   const isOwn = actor && (isCandidate(actor) || actor.role === 'leader');
   const from = isOwn ? actor : (leader ?? favouriteOf(cluster));
-  const others = (sender: Seat) => seats.filter(({ id }) => id !== sender.id);
-  // A leader that has just stepped down has sent its last heartbeats in vain.
-  if (!from)
-    return actor?.isUp
-      ? {
-          label: messages.heartbeat,
-          from: actor,
-          to: others(actor).filter(({ name }) => !actor.sendsTo.includes(name)),
-        }
-      : undefined;
-  const to = actor && !isOwn ? [actor] : others(from);
+  if (!from) return undefined;
+  const to = actor && !isOwn ? [actor] : seats.filter(({ id }) => id !== from.id);
   if (from.role === 'leader') return { label: messages.heartbeat, from, to };
   return {
     label: from.role === 'candidate' ? messages.vote : messages.preVote,
