@@ -1,0 +1,82 @@
+/** A click on a picture's control runs a real command, in the places that offer controls. */
+import { expect, onTestFinished, test } from 'vitest';
+import { buttonsOf, stepOf } from '../../../src/ui/tutor/controls/control.ts';
+import { offeredControls } from '../../../src/ui/tutor/controls/offered.ts';
+import { touch } from '../../../src/ui/tutor/controls/touch.ts';
+import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
+import { booted } from '../tutor/close-ups/watched-cluster.ts';
+import { activityOf } from '../tutor/talk-activity.ts';
+import { type OpenTutor, openTutor } from './open-tutor.ts';
+
+async function open(opening: TutorOpening): Promise<OpenTutor> {
+  const screen = await openTutor(5, 'en', opening);
+  onTestFinished(screen.close);
+  await screen.settled();
+  return screen;
+}
+
+async function sandboxWithWebsite(): Promise<OpenTutor> {
+  const screen = await open({ world: booted('small'), isOld: true, isRunning: true });
+  await screen.run('kubectl create deployment web --image=nginx --replicas=2');
+  await screen.sees('[-] web 2 [+]');
+  return screen;
+}
+
+test('in the sandbox, the controls run their commands, and undo takes them back', async () => {
+  const screen = await sandboxWithWebsite();
+  screen.type('kubectl get');
+  screen.click('[+]');
+  screen.click('[+]');
+  await screen.sees('[-] web 4 [+]');
+  await screen.settled();
+  expect(screen.screen()).toContain('$ kubectl scale deployment web --replicas=4');
+  expect(screen.tutor.shell?.terminal.editor.line).toBe('kubectl get');
+
+  screen.press('ctrl+u');
+  screen.click('[● node-1]');
+  await screen.sees('[✗ node-1]');
+  expect(screen.screen()).toContain('$ fault inject power node-1');
+  await screen.run('undo');
+  await screen.sees('[● node-1]');
+
+  await screen.run('ssh node-2');
+  screen.click('[-]');
+  await screen.sees('The controls run their commands on the laptop.');
+  await screen.run('exit');
+  await screen.run('mouse');
+  expect(screen.screen()).not.toContain('[+]');
+});
+
+test('a control interrupts the command of another one that waits for the cluster', async () => {
+  const screen = await sandboxWithWebsite();
+  await screen.run('ssh cp-1 pkill -STOP kube-apiserver');
+  screen.click('[+]');
+  screen.click('[● node-1]');
+  await screen.sees('[✗ node-1]');
+  expect(screen.screen()).toMatch(/--replicas=3\s+\$ fault inject power node-1/);
+});
+
+test('a lesson that is no opener has no controls, and ignores a touch', async () => {
+  const screen = await open({ lessonId: 'whose-pod' });
+  const [button] = screen.tutor.cluster.controls('en').flatMap(buttonsOf);
+  expect(button).toBeDefined();
+  expect(offeredControls(screen.tutor.model())).toEqual([]);
+  touch(screen.tutor, button!.key);
+  expect(screen.tutor.shell?.terminal.lastOutput).toBeUndefined();
+});
+
+test('a touch in a demo opens the shell, and the next key returns to the script', async () => {
+  const screen = await open({ lessonId: 'controllers', talk: { lessons: ['controllers'] } });
+  await expect.poll(() => activityOf(screen.tutor), { timeout: 120_000 }).toBe('resting');
+  const replicas = () => offeredControls(screen.tutor.model()).find((control) => control.kind === 'replicas')!;
+  expect(screen.screen()).not.toContain('[+]');
+  touch(screen.tutor, stepOf(replicas(), 'more')!.key);
+  await screen.sees('[-] web 4 [+]');
+  await screen.settled();
+  screen.click('[+]');
+  await screen.sees('[-] web 5 [+]');
+  await screen.settled();
+  screen.tutor.give('endSlowly');
+  screen.press('f9');
+  await expect.poll(() => replicas().count, { timeout: 120_000 }).toBe(3);
+});
