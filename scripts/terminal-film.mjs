@@ -13,6 +13,9 @@ const [halfWidth, halfHeight] = [CELL.width / 2, CELL.height / 2];
 const LINES = {
   '─': (count) => `m${-halfWidth} 0h${count * CELL.width}`,
   '━': (count) => `m${-halfWidth} 0h${count * CELL.width}`,
+  '╌': (count) => `m${-halfWidth} 0${`m1 0h${halfWidth - 2}m1 0`.repeat(2 * count)}`,
+  '█': (count) => LINES['─'](count),
+  '░': (count) => LINES['╌'](count),
   '│': () => `m0 ${-halfHeight}v${CELL.height}`,
   '┃': () => `m0 ${-halfHeight}v${CELL.height}`,
   '▌': () => `m${-halfWidth / 2} ${-halfHeight}v${CELL.height}`,
@@ -29,7 +32,18 @@ const LINES = {
   '╰': () => cornerOf(1, -1),
   '╯': () => cornerOf(-1, -1),
 };
-const LINE_WIDTHS = { '━': 3, '┃': 3, '┳': 3, '┏': 3, '┓': 3, '┗': 3, '┛': 3, '▌': halfWidth };
+const LINE_WIDTHS = {
+  '━': 3,
+  '┃': 3,
+  '┳': 3,
+  '┏': 3,
+  '┓': 3,
+  '┗': 3,
+  '┛': 3,
+  '▌': halfWidth,
+  '█': CELL.height,
+  '░': halfHeight,
+};
 
 /** @param right  1 if the corner opens to the right, otherwise -1. @param down  likewise */
 function cornerOf(right, down) {

@@ -261,9 +261,9 @@ export const packetSpanish: PacketWords = {
     elsewhere: 'no es local',
   },
   findings: {
+    even: (percent) => `con ese sorteo, cada pod recibe el ${percent} %`,
     uneven: (least, most) => `las partes van del ${least} al ${most} %`,
     unmatched: (percent) => `el ${percent} % no cumple ninguna regla`,
-    even: (percent) => `con ese sorteo, cada pod recibe el ${percent} %`,
     random: 'el kernel sortea una regla por conexión',
     single: 'un endpoint: una regla se lo lleva todo',
     unattended: 'las reglas quedan y el kernel reenvía',
