@@ -73,9 +73,10 @@ inBrowser('released links open their lists, and rows lead to the right exam and 
   await sees('Next beat');
   // Like a lesson, a talk gets its entry in the history only when its cluster has started.
   await page.waitForURL(/present=scheduler/);
-  // A demo has no drawing of the cluster, so its close-up gets the width of the stage.
-  const closeUpWidth = async () => (await page.locator('.close-up').boundingBox())?.width;
-  await expect.poll(closeUpWidth, { timeout: 60_000 }).toBeGreaterThan(900);
+  // A demo has no drawing of the cluster, so its close-up has the whole stage, and grows until it meets the stage's height.
+  const boxOf = (selector: string) => page.locator(selector).boundingBox();
+  await expect.poll(async () => (await boxOf('.close-up'))?.height, { timeout: 60_000 }).toBeGreaterThan(400);
+  expect((await boxOf('.figure'))?.width).toBeGreaterThan(900);
   await page.goBack();
   await sees('The short talk');
 });

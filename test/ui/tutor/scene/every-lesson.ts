@@ -43,6 +43,7 @@ const beginWell = [
   'drain-hangs',
   'etcd-farewell',
   'etcd-lost-pages',
+  'expired-certificates',
   'first-rollout',
   'kind-not-found',
   'local-only',
