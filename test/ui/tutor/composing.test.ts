@@ -85,6 +85,10 @@ test('only an opener offers choices, and a line that was begun with them counts 
   const compose = (line: string) => new Dispatcher(app.tutor, []).perform({ kind: 'compose', line });
   compose('kubectl scale deployment NAME');
   await expect.poll(() => shell?.terminal.choices).toEqual({ line: 'kubectl scale deployment ', words: ['web'] });
+  // A control's command in between leaves the composed line as it is.
+  shell?.runForUser(() => 'fault inject power node-1');
+  await app.settled();
+  noteOffer.mockClear();
   await app.run('web');
   await app.run('kubectl get pods');
   expect(noteOffer.mock.calls).toEqual([['kubectl scale deployment web']]);

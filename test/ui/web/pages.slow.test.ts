@@ -75,7 +75,8 @@ inBrowser('released links open their lists, and rows lead to the right exam and 
   await page.waitForURL(/present=scheduler/);
   // A demo has no drawing of the cluster, so its close-up has the whole stage, and grows until it meets the stage's height.
   const boxOf = (selector: string) => page.locator(selector).boundingBox();
-  await expect.poll(async () => (await boxOf('.close-up'))?.height, { timeout: 60_000 }).toBeGreaterThan(400);
+  const shareOfHeight = async () => (await boxOf('.close-up'))!.height / (await boxOf('.figure'))!.height;
+  await expect.poll(shareOfHeight, { timeout: 60_000 }).toBeGreaterThan(0.8);
   expect((await boxOf('.figure'))?.width).toBeGreaterThan(900);
   await page.goBack();
   await sees('The short talk');

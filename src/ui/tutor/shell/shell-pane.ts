@@ -196,10 +196,11 @@ export class ShellPane {
       pane.#waitingForUser = Math.max(0, pane.#waitingForUser - 1);
       const line = lineOf(pane);
       if (line === undefined) return;
-      const draft = pane.terminal.editor;
+      const { choices, editor: draft } = pane.terminal;
       pane.submit(line);
       pane.#isForUser = pane.terminal.isBusy;
       pane.#replaceLine(draft.line, draft.cursor);
+      pane.terminal.choices = choices;
     });
   }
 
