@@ -78,7 +78,7 @@ test('after quitting, the cluster is offered in the menu at the next start', asy
   await again.sees('Your last cluster was kept', 20_000);
   again.enters('menu');
   await again.sees('Open: last-cluster');
-  for (let i = 0; i < 11; i++) again.press('down');
+  for (let i = 0; i < 12; i++) again.press('down');
   again.press('enter');
   await again.sees('This is the moment that was saved', 60_000);
   again.type('kubectl get configmap mine\r');

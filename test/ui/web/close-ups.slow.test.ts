@@ -28,7 +28,7 @@ for (const [device, options] of [
     await learner.sees('service/web exposed');
     await enters('xray deployment/web');
     await shows(/web wants 2 pods and has 2: nothing to do/);
-    await closeUp.locator('button.cu-pod').first().click();
+    await closeUp.locator('button.cu-pod:visible').first().click();
     await shows(/has passed every station/);
     await enters('xray service/web');
     await shows(/over 2 endpoints/);
