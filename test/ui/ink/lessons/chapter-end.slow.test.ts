@@ -9,7 +9,7 @@ test('a test ends with how it works beside the close-up, and Enter leads to what
   await app.settled();
   app.close();
   await playByScreen(app, 'es', () => {});
-  expect(app.screen()).toMatch(/Causa\..*Cómo funciona\..*scheduler: web-/s);
+  expect(app.screen()).toMatch(/Causa\..*Cómo funciona\..*scheduler .*última decisión: web-/s);
   while (app.screen().includes('seguir leyendo')) await app.run('');
   await app.run('');
   expect(app.screen()).toMatch(/Tres frases(.*•){3}.*2 +Construir.*Enter ▸ siguiente capítulo: kubelet/s);
