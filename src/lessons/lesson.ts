@@ -1,5 +1,6 @@
 /** Data types of a lesson: its steps and its texts. `task/task.ts` has those of its task. */
 
+import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import type { Premise } from './premises/premise.ts';
 import type { Project, Stage } from './projects/project.ts';
 import type { Rulings } from './short-cuts/rules.ts';
@@ -63,9 +64,21 @@ export interface Lesson extends Task {
   readonly review?: { readonly study: string | undefined };
   /** The folder from which a written lesson was loaded. */
   readonly folder?: string;
-  /** The lesson comes from a folder that the user named. */
+  /** Present if it was read from a single file, see `demo/`. */
+  readonly demo?: DemoSource;
+  /** The lesson comes from a folder or a file that the user named. */
   readonly isFromPack?: boolean;
   readonly texts: Readonly<Record<LessonLanguage, LessonText>>;
+}
+
+/** What a demo keeps of its Markdown file or shell script. */
+export interface DemoSource {
+  /** The path, as the user gave it. */
+  readonly file: string;
+  /** By step id, the line of the file at which each command of the step begins. */
+  readonly commandLines: Readonly<Record<string, readonly number[]>>;
+  /** What the demo leaves out, such as a block that looks like commands. */
+  readonly warnings: readonly SchemaError[];
 }
 
 /** A lesson that an author has written in a folder. Unlike an exercise or an incident, it has a place in the course. */

@@ -1,11 +1,12 @@
 /**
  * Loads lessons from folders: `<root>/<track>/<nn>-<id>/{lesson.yaml,en.md,es.md,…}`. Lessons are data only, and no file outside a lesson's
- * folder is read.
+ * folder is read. A root may also be the single file of a demo.
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
 import { plainText } from '../sim/lib/schema/plain-text.ts';
 import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
+import { loadDemo } from './demo/load-demo.ts';
 import { type LessonLanguage, TRACKS, type WrittenLesson, type WrittenText } from './lesson.ts';
 import { minutesOf } from './minutes.ts';
 import { loadProject, withEmptyHome } from './projects/load-project.ts';
@@ -37,13 +38,14 @@ export function loadLessons(
   const complaints: SchemaError[] = [];
   const lessons = [...known];
   for (const root of roots) {
-    if (files.list(root) === undefined) {
-      complaints.push({ file: root, line: 0, field: '', message: 'there is no such folder' });
+    const isFolder = files.list(root) !== undefined;
+    if (!isFolder && files.stat(root) === undefined) {
+      const message = `there is no such ${/\.\w+$/.test(root) ? 'file' : 'folder'}`;
+      complaints.push({ file: root, line: 0, field: '', message });
       continue;
     }
-    const own = isLesson(files, root) ? [root] : [];
-    for (const folder of [...own, ...lessonFolders(files, root)]) {
-      const lesson = loadLesson(files, folder, complaints, lessons);
+    for (const path of isFolder ? lessonFoldersIn(files, root) : [root]) {
+      const lesson = isFolder ? loadLesson(files, path, complaints, lessons) : loadDemo(files, path, complaints);
       if (lesson === undefined) continue;
       const twin = lessons.find(({ id }) => id === lesson.id);
       if (twin === undefined) lessons.push(lesson);
@@ -51,10 +53,10 @@ export function loadLessons(
       else if (known.includes(twin) && releasedStepIds(twin) === undefined) lessons[lessons.indexOf(twin)] = lesson;
       else
         complaints.push({
-          file: joinPath(folder, 'lesson.yaml'),
+          file: isFolder ? joinPath(path, 'lesson.yaml') : path,
           line: 1,
           field: 'id',
-          message: `'${lesson.id}' is also the id of ${twin.folder}`,
+          message: `'${lesson.id}' is also the id of ${twin.demo?.file ?? twin.folder}`,
         });
     }
   }
@@ -111,6 +113,11 @@ function joined(first: TaskWorld, own: TaskWorld): TaskWorld {
     files: { ...first.files, ...own.files },
     timeline: [...first.timeline, ...own.timeline],
   };
+}
+
+/** @returns the folders of lessons: this one, and those below it */
+export function lessonFoldersIn(files: Files, root: string): string[] {
+  return [...(isLesson(files, root) ? [root] : []), ...lessonFolders(files, root)];
 }
 
 /** WrittenLesson folders below a root, sorted; does not follow links. */

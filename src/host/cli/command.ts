@@ -22,6 +22,8 @@ export interface Command {
   readonly operands: string;
   readonly flags: readonly Flag[];
   readonly operandLimit: number;
+  /** Its operands are lessons, so each may also be the file of a demo or the folder of a pack. */
+  readonly takesLessons?: boolean;
   readonly example: string;
   /** It has no result to report, so it ends when nobody reads its output. */
   readonly runsUntilStopped?: boolean;

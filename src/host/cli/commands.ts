@@ -103,7 +103,8 @@ export const commands: readonly ListedCommand[] = [
     group: 'learn',
     summary: 'open a lesson or a project',
     about: 'open a lesson, play it automatically, or present it to an audience',
-    operands: '[LESSON…]',
+    operands: '[LESSON|FILE…]',
+    takesLessons: true,
     flags: [
       { name: 'auto', about: 'play the first solution automatically; without a terminal, print a transcript' },
       {
@@ -266,7 +267,8 @@ export const commands: readonly ListedCommand[] = [
     name: 'handout',
     group: 'present',
     about: 'print lessons as one HTML page with every command and answer',
-    operands: 'LESSON…',
+    operands: 'LESSON|FILE…',
+    takesLessons: true,
     flags: [
       { name: 'link', value: 'URL', about: 'URL of the web page with these lessons; the handout links to it' },
       language,
@@ -339,7 +341,8 @@ export const commands: readonly ListedCommand[] = [
     summary: 'test that lessons start unsolved and can be solved',
     about:
       'test that lessons, exercises and exam tasks start unsolved, that their solutions pass and that wrong fixes do not',
-    operands: '[LESSON…]',
+    operands: '[LESSON|FILE…]',
+    takesLessons: true,
     flags: [
       {
         name: 'seeds',

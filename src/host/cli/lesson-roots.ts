@@ -1,6 +1,12 @@
+import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
 
 /** @returns the lesson folders in K8SD_LESSONS, separated as in PATH */
 export function ownRoots(environment: Readonly<Record<string, string | undefined>>): string[] {
   return (environment['K8SD_LESSONS'] ?? '').split(delimiter).filter((root) => root !== '');
+}
+
+/** Whether an operand names a file or a folder, and neither the id of a lesson nor a word to search for. */
+export function isPath(operand: string): boolean {
+  return /\.(md|markdown|mdx|sh|bash|zsh)$/i.test(operand) || (/[./\\]/.test(operand) && existsSync(operand));
 }

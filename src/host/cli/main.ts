@@ -15,6 +15,7 @@ import { createNodePlatform } from '../nodejs/platform.ts';
 import { type Command, type CommandContext, complain, exitStatus } from './command.ts';
 import { commands, examplesFlag, hasOwnProgram, tutorCommand } from './commands.ts';
 import { parseFlags } from './flags.ts';
+import { isPath } from './lesson-roots.ts';
 import { withSystemLocale } from './user-system.ts';
 
 /** Called by bin/k8s-descompuesto.cjs. Sets `process.exitCode` instead of exiting, so that no output is lost. */
@@ -108,7 +109,11 @@ async function runCommand(command: Command, words: readonly string[], context: C
   }
   const start = await command.load();
   try {
-    return await start(result.parsed, { ...context, platform: { ...context.platform, examples, sharedFolder } });
+    const namesPaths = command.takesLessons && result.parsed.operands.some(isPath);
+    const parsed = namesPaths
+      ? (await import('./named-paths.ts')).withPathsAsLessons(result.parsed, context.platform.files)
+      : result.parsed;
+    return await start(parsed, { ...context, platform: { ...context.platform, examples, sharedFolder } });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return complain(context, error.message, error.status);

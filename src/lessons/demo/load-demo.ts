@@ -1,0 +1,99 @@
+/** Loads a demo: one Markdown file or shell script, which becomes an ordinary lesson without goals. */
+import type { Files } from '../../platform/files.ts';
+import { fileNameOf, folderOf } from '../../platform/path.ts';
+import { isBinary } from '../../sim/lib/bytes.ts';
+import { plainText } from '../../sim/lib/schema/plain-text.ts';
+import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
+import type { WrittenLesson, WrittenText } from '../lesson.ts';
+import { minutesOf } from '../minutes.ts';
+import { emptyWorld } from '../task/task.ts';
+import { readFrontMatter } from './front-matter.ts';
+import type { Piece, Warn } from './pieces.ts';
+import { readMarkdown } from './read-markdown.ts';
+import { readScript } from './read-script.ts';
+import { idOf, stepsOf } from './steps.ts';
+
+const MAX_BYTES = 256 * 1024;
+/** More text below the title does not fit the title's slide, and becomes a step. */
+const MAX_SUMMARY_LENGTH = 240;
+const SEED = 1;
+
+/** It keeps the file's ending, so that `scheduler.md` does not take the place of the lesson `scheduler`. */
+export function idOfDemo(file: string): string {
+  const name = fileNameOf(file);
+  // Many folders have a README.md, and progress is kept by id.
+  const id = idOf(/^(readme|index|en|es)\./i.test(name) ? `${fileNameOf(folderOf(file))} ${name}` : name);
+  return /^[a-z].*-/.test(id) ? id : `demo-${id}`;
+}
+
+export function loadDemo(files: Files, file: string, complaints: SchemaError[]): WrittenLesson | undefined {
+  const fail = (message: string) => void complaints.push({ file, line: 0, field: '', message });
+  if ((files.stat(file)?.bytes ?? 0) > MAX_BYTES) return fail('is larger than 256 kB; split it into several demos');
+  const text = files.read(file);
+  if (text === undefined) return fail('cannot be read; check that it exists, and that you may read it');
+  if (isBinary(text) || !(isScript(file, text) || /\.(md|markdown|mdx)$/i.test(file)))
+    return fail('is no demo; name a Markdown file, a shell script or a folder of lessons');
+  return readDemo(file, text, complaints);
+}
+
+export function readDemo(file: string, text: string, complaints: SchemaError[]): WrittenLesson | undefined {
+  // Spaces at the end of a line would break a `\` or the end of a here-document. Text from a web page has no-break spaces.
+  const lines = text.split(/\r\n?|\n/).map((line) => plainText(line).replaceAll('\u00a0', ' ').trimEnd());
+  const warnings: SchemaError[] = [];
+  const warn: Warn = (line, message) => void warnings.push({ file, line, field: '', message });
+  const matter = readFrontMatter(file, lines, complaints, warn);
+  if (matter === undefined) return undefined;
+  const pieces = isScript(file, text) ? readScript(lines, warn) : readMarkdown(lines, matter.lineCount, warn);
+  if (pieces.every(({ kind }) => kind === 'note' || kind === 'rule')) {
+    complaints.push(
+      warnings[0] ?? { file, line: 0, field: '', message: 'is empty; write a heading and a shell block' },
+    );
+    return undefined;
+  }
+  const { title = fileNameOf(file), summary, body } = splitTitle(pieces, matter.title);
+  const { steps, texts, checkpoints, commandLines } = stepsOf(body, isScript(file, text) ? '' : title);
+  const words: WrittenText = { title, subject: '', summary, success: '', hints: {}, goals: {}, weak: {}, ...texts };
+  const lesson = {
+    id: idOfDemo(file),
+    track: 'demos',
+    level: 1,
+    mode: 'learn',
+    folder: folderOf(file),
+    demo: { file, commandLines, warnings },
+    world: emptyWorld(matter.cluster, SEED),
+    picture: ['stage'],
+    steps,
+    texts: { en: words, es: words },
+    presenter: { notes: Object.keys(texts.notes).length > 0, checkpoints },
+    goals: {},
+    solutions: [],
+    decoys: [],
+    hints: [],
+    weak: [],
+    forbid: [],
+    changeLog: [],
+    prerequisites: [],
+    concepts: [],
+    skills: [],
+    certs: [],
+    sources: [],
+    teaches: { commands: [], terms: [] },
+    needs: { commands: [], terms: [] },
+  } satisfies Omit<WrittenLesson, 'minutes'>;
+  return { ...lesson, minutes: minutesOf(lesson) };
+}
+
+function isScript(file: string, text: string): boolean {
+  return /\.(sh|bash|zsh)$/i.test(file) || /^#!.*sh\b/.test(text);
+}
+
+/** The title is the first heading, if nothing stands above it and it is a `#`. A short text below it is the summary. */
+function splitTitle(pieces: readonly Piece[], given: string | undefined) {
+  const isShown = ({ kind }: Piece) => kind !== 'note' && kind !== 'picture' && kind !== 'rule';
+  const [first, second, third] = pieces.filter(isShown);
+  if (first?.kind !== 'heading' || first.depth > 1 || !second || (given ?? first.text) !== first.text)
+    return { title: given, summary: '', body: pieces };
+  const isSummary = second.kind === 'text' && third?.kind === 'heading' && second.markdown.length <= MAX_SUMMARY_LENGTH;
+  const body = pieces.filter((piece) => piece !== first && !(isSummary && piece === second));
+  return { title: first.text, summary: isSummary ? second.markdown : '', body };
+}

@@ -1,0 +1,37 @@
+/** What the readers of a Markdown file and of a shell script find, in the order of the file. `steps.ts` groups it into steps. */
+
+export interface Command {
+  readonly kind: 'command';
+  /** It has several lines if the shell needs them all, as for a here-document. */
+  readonly text: string;
+  /** From 1. */
+  readonly line: number;
+  /** A presenter runs it unseen. */
+  readonly isOffstage?: boolean;
+}
+
+export interface Prose {
+  readonly kind: 'text';
+  readonly markdown: string;
+}
+
+export interface Vote {
+  readonly kind: 'vote';
+  readonly options: readonly string[];
+  /** The index of the right option. */
+  readonly answer: number;
+}
+
+export type Piece =
+  | Command
+  | Prose
+  | Vote
+  | { readonly kind: 'heading'; readonly depth: number; readonly text: string }
+  /** A horizontal rule, which ends a slide in most tools for slides. */
+  | { readonly kind: 'rule' }
+  | { readonly kind: 'note'; readonly text: string }
+  | { readonly kind: 'picture'; readonly entries: readonly string[] }
+  | { readonly kind: 'slowly' };
+
+/** Reports something that the demo leaves out. The demo still plays. */
+export type Warn = (line: number, message: string) => void;
