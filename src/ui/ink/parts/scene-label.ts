@@ -18,7 +18,7 @@ export function sceneLabel(model: TerminalModel, width: number): Row | undefined
 }
 
 /** `cp-1 ━━ 584 hello ━━▸ cp-2, cp-3` */
-export function moveRow({ from, isLost, label, to }: Move, theme: Theme): Row {
+function moveRow({ from, isLost, label, to }: Move, theme: Theme): Row {
   const names = (stops: Move['to']) => theme.paint('bold', neutraliseLine(stops.map(({ name }) => name).join(', ')));
   const thing = theme.paint('selected', ` ${neutraliseLine(label)} `);
   const way = theme.paint(isLost ? 'bad' : 'accent', '━━') + thing;

@@ -2,7 +2,7 @@
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { isTyping } from '../../tutor/input/key-context.ts';
-import { cells, clip, withoutColours } from '../../tutor/line.ts';
+import { clip, withoutColours } from '../../tutor/line.ts';
 import { replayFillsStage } from '../../tutor/present/stage-view.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
@@ -13,7 +13,7 @@ import { sceneSize } from '../scene/sheet.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
 import { type Output, outputOf, promptRows } from '../work/output.ts';
-import { labelMargin, ruleRow } from '../work/rule.ts';
+import { freeWidth, labelMargin, ruleRow } from '../work/rule.ts';
 import { beatLines, blank, type Room, sceneLines, stripLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 
 export interface StageScroll extends Pick<Output, 'offset'> {
@@ -114,6 +114,5 @@ function ruleOver({ hiddenColumns, offset }: Output, above: number, hasControls:
     above > 0 ? text.shell.above(above) : isImprovising && hiddenColumns > 0 ? text.shell.wider(hiddenColumns) : '';
   const notice = clip(offset > 0 ? `↓ ${text.present.moreOutput}` : hint, width - labelMargin);
   const right = notice === '' ? undefined : { text: theme.paint(offset > 0 ? 'warn' : 'border', notice) };
-  const free = width - labelMargin - (right ? cells(notice) + labelMargin : 0);
-  return ruleRow({ left: hasControls ? sceneLabel(model, free) : undefined, right }, width, theme);
+  return ruleRow({ left: hasControls ? sceneLabel(model, freeWidth(width, right)) : undefined, right }, width, theme);
 }

@@ -9,7 +9,7 @@ import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Layout, wideBand } from './layout.ts';
 import { type Output, outputOf } from './output.ts';
-import { labelMargin, ruleRow } from './rule.ts';
+import { freeWidth, labelMargin, ruleRow } from './rule.ts';
 import { wordButton } from './words.ts';
 
 /** The menu of completions takes half of the output, and up to this many rows of a small one. */
@@ -34,7 +34,7 @@ export function outputPaneRows(model: TerminalModel, height: number, edge: BandE
   const menu = terminal?.menu ? rowsFrom(menuRows(terminal.menu, width, menuRoom, theme)).slice(0, room) : [];
   const output = outputIn(model, room - menu.length);
   const right = labelOf(output, model);
-  const free = width - labelMargin - (right ? cells(right.text) + labelMargin : 0);
+  const free = freeWidth(width, right);
   const left = isTextCut ? wayToText(model, free) : undefined;
   const from = Math.max(isDivided ? wideBand.divider + 1 : 0, left ? cells(left.text) + labelMargin : 0);
   const ofScene = hasWholeScene ? sceneLabel(model, free - from) : undefined;

@@ -17,6 +17,11 @@ export interface RuleLabels {
 /** A label has two cells of line beside it, and a space at each end. */
 export const labelMargin = 4;
 
+/** @returns the cells that a rule leaves for its other labels */
+export function freeWidth(width: number, right: Row | undefined): number {
+  return width - labelMargin - (right ? cells(right.text) + labelMargin : 0);
+}
+
 /** The left label is cut if both do not fit. The right one is left out if it does not fit alone. */
 export function ruleRow(labels: RuleLabels, width: number, theme: Theme): Row {
   const { joint, left: shortLeft, longerLeft, middle, right } = labels;

@@ -27,6 +27,6 @@ export function deletionOf({ metadata }: Pod, language: Language): Press[] {
   return [{ kind: 'delete', at: `pod/${namespace}/${name}`, name: endOfName(name), label, line }];
 }
 
-export function namespaceFlag(namespace = 'default'): string {
+function namespaceFlag(namespace = 'default'): string {
   return namespace === 'default' ? '' : ` -n ${namespace}`;
 }
