@@ -292,6 +292,10 @@ export interface LessonText {
   readonly notes?: Readonly<Record<string, string>>;
   /** The text that a talk shows until the result of a step is there, by step id. */
   readonly before?: Readonly<Record<string, string>>;
+  /** Replaces the summary in a talk, see `texts/stage-version.ts`. */
+  readonly opening?: string;
+  /** They replace the texts of the steps in a talk, by step id. */
+  readonly slides?: Readonly<Record<string, string>>;
   /** The names of a talk's parts, by the id of their first step. A part without one is named by its first headline. */
   readonly parts?: Readonly<Record<string, string>>;
   /** For a program in another language: the steps that have a section `## bash`, without it. */
@@ -300,4 +304,4 @@ export interface LessonText {
 
 /** A part that the author has left out is empty. */
 export type WrittenText = Required<Omit<LessonText, 'ticket' | RareSection>> & Pick<LessonText, RareSection>;
-type RareSection = 'before' | 'parts' | 'premises' | 'replies' | 'withoutBash';
+type RareSection = 'before' | 'opening' | 'parts' | 'premises' | 'replies' | 'slides' | 'withoutBash';

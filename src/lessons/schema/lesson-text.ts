@@ -13,12 +13,15 @@
  *     ## weak <key>           remark on a fix that works but is not a good one
  *     ## notes <step id>      speaker notes
  *     ## part <step id>       one line: the name of the talk's part that begins with this step
+ *     ## opening              what a presenter shows in the place of the summary
+ *     ## slide <step id>      what a presenter shows in the place of the step's text
  *     ## before <step id>     what a presenter shows until the result of the step is there
  *     ## bash <step id>       the end of a project's step, which is left out if the program is not the bash script
  */
 
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { Step, WrittenText } from '../lesson.ts';
+import { commandsIn } from '../texts/commands-in.ts';
 import { partStepsOf } from '../texts/parts.ts';
 import type { LessonData } from './lesson-yaml.ts';
 import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
@@ -50,12 +53,23 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   const weak: Record<string, string> = {};
   const notes: Record<string, string> = {};
   const before: Record<string, string> = {};
+  const slides: Record<string, string> = {};
   const bash: Record<string, string> = {};
   const parts: Record<string, string> = {};
   const replies: Record<string, string> = {};
-  const single = { subject: (data.concepts ?? []).slice(0, SUBJECT_CONCEPTS).join(', '), success: '' };
+  const single = { subject: (data.concepts ?? []).slice(0, SUBJECT_CONCEPTS).join(', '), success: '', opening: '' };
   const places = new Map(
-    Object.entries({ hint: hints, goal: goals, premise: premises, weak, notes, before, bash, part: parts }),
+    Object.entries({
+      hint: hints,
+      goal: goals,
+      premise: premises,
+      weak,
+      notes,
+      before,
+      slide: slides,
+      bash,
+      part: parts,
+    }),
   );
   const isNoStep = `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`;
   const partSteps = partStepsOf(data.steps, data.presenter?.checkpoints ?? []);
@@ -75,15 +89,20 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
     const place = places.get(word);
     if (place !== undefined && rest !== '') {
       if (place[rest] !== undefined) complain(section.line, section.heading, 'stands here twice');
-      if ((place === before || place === bash) && !data.steps.some(({ id }) => id === rest))
+      if ([before, slides, bash].includes(place) && !data.steps.some(({ id }) => id === rest))
         complain(section.line, section.heading, isNoStep);
+      if (place === slides && commandsIn(section.text).length > 0)
+        complain(section.line, section.heading, `has commands; move them to ## ${rest} or ## notes ${rest}`);
       if (place === parts && !partSteps.includes(rest))
         complain(section.line, section.heading, `begins no part; steps that do: ${partSteps.join(', ')}`);
       place[rest] = place === parts ? section.text.replace(/\s+/g, ' ') : section.text;
       continue;
     }
     const step = data.steps.find(({ id }) => id === section.heading);
-    if (step === undefined && (section.heading === 'subject' || section.heading === 'success')) {
+    if (
+      step === undefined &&
+      (section.heading === 'subject' || section.heading === 'success' || section.heading === 'opening')
+    ) {
       single[section.heading] = section.text;
       continue;
     }
@@ -110,6 +129,8 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
     ...text,
     ...(Object.keys(bash).length > 0 && { withoutBash }),
     ...(Object.keys(before).length > 0 && { before }),
+    ...(single.opening !== '' && { opening: single.opening }),
+    ...(Object.keys(slides).length > 0 && { slides }),
     ...(Object.keys(replies).length > 0 && { replies }),
     ...(Object.keys(parts).length > 0 && { parts }),
     ...(Object.keys(premises).length > 0 && { premises }),

@@ -7,6 +7,7 @@ import type { OutsideCommand } from '../../lessons/projects/outside-command.ts';
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
 import { openCluster } from '../../lessons/start/open-cluster.ts';
 import { enter } from '../../lessons/start/prepare.ts';
+import { stageVersionOf } from '../../lessons/texts/stage-version.ts';
 import type { Edit } from '../../platform/edit.ts';
 import type { Files } from '../../platform/files.ts';
 import { loadLazyFiles, withLazyFilesIfNeeded } from '../../platform/lazy-files.ts';
@@ -197,8 +198,9 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
 
 /** @returns the talk, its lessons, which have no progress, and what to say about an interrupted talk */
 async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']>, language: Language) {
-  const { library, opening, settings } = shared;
+  const { opening, settings } = shared;
   const { directory, platform } = settings;
+  const library = withStageVersions(shared.library);
   const hasFreshParts = asked.resumed && library.lessonOf(asked.resumed.lesson)?.presenter.freshParts;
   const { openTalk } = await import('./present/saved-talk.ts');
   const interrupted = await openTalk(platform.files, directory, asked.resumed, hasFreshParts);
@@ -215,9 +217,17 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
   };
   return {
     talk,
-    lessons: await lessonProviderOf(shared, undefined, resumed),
+    lessons: await lessonProviderOf({ ...shared, library }, undefined, resumed),
     message: aboutTalk(interrupted, language),
   };
+}
+
+function withStageVersions(library: OpenedLessons): OpenedLessons {
+  const lessonOf = (id: string) => {
+    const lesson = library.lessonOf(id);
+    return lesson && stageVersionOf(lesson);
+  };
+  return { ...library, lessonOf };
 }
 
 /** @param resumed  an interrupted talk. Its cluster is used once: if its lesson is opened again, it starts with a new cluster */
@@ -287,7 +297,7 @@ async function lessonProviderOf(
     practice: async (own) => new (await import('./practice/practice.ts')).PracticeSeries(own, shellOptions),
     openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
     now: () => new Date().toISOString(),
-    watch: opening.isWatched ? await watchIn(files, library.lessons()) : undefined,
+    watch: opening.isWatched ? await watchIn(files, library.lessons(), opening.talk !== undefined) : undefined,
   });
 }
 
@@ -335,7 +345,13 @@ function aboutWorld({ continued, lost = [], world }: TutorOpening, language: Lan
 }
 
 /** Reloads a lesson whenever its files change. */
-async function watchIn(files: Files, lessons: readonly Lesson[]): Promise<Watch> {
+async function watchIn(files: Files, lessons: readonly Lesson[], isTalk: boolean): Promise<Watch> {
   const { watchLesson } = await import('../../lessons/watch.ts');
-  return (folder, onRead) => watchLesson(files, folder, onRead, lessons);
+  return (folder, onRead) =>
+    watchLesson(
+      files,
+      folder,
+      (read) => onRead(isTalk && typeof read !== 'string' ? stageVersionOf(read) : read),
+      lessons,
+    );
 }

@@ -172,6 +172,8 @@ export interface LessonView extends StepView {
   readonly showsMore?: boolean;
   /** On the stage, the text before its question has a slide of its own. */
   readonly hasExplanation?: boolean;
+  /** The stage keeps this text until a replay has shown the step's result. */
+  readonly textBefore?: string | undefined;
   /** The sentences of all goals, Markdown. */
   readonly allGoals: readonly string[];
   /** Index of the first step with an open goal. */

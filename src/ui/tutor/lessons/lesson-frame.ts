@@ -7,7 +7,7 @@ import { pictureAt } from '../../../lessons/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../lessons/tasks.ts';
 import { splitDebrief } from '../../../lessons/texts/debrief.ts';
 import { isHypothesis, verdictOn } from '../../../lessons/verdicts.ts';
-import { explanationOf } from '../present/text-before.ts';
+import { explanationOf, textBefore } from '../present/text-before.ts';
 import type { Focus } from '../scene/focus.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView, StepView } from '../view.ts';
@@ -46,6 +46,7 @@ export function framed(
     hasMore: more.length > 0 && !showsMore,
     showsMore,
     hasExplanation: explanationOf(lesson, state.stepIndex, language) !== undefined,
+    textBefore: textBefore(lesson, state.stepIndex, language),
     allGoals: Object.keys(run.focus().goals).map((id) => texts.goals[id] ?? id),
     taskStep: Math.max(0, openStep),
     stepAfterRepair: stepAfterRepair(run),

@@ -3,6 +3,7 @@ import { demonstrationOf } from '../../../lessons/demonstration.ts';
 import { LANGUAGES, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { taskFor } from '../../../lessons/tasks.ts';
 import { partStepsOf } from '../../../lessons/texts/parts.ts';
+import { stageVersionOf } from '../../../lessons/texts/stage-version.ts';
 import { isHypothesis, observedAt } from '../../../lessons/verdicts.ts';
 import type { Language } from '../text/language.ts';
 import { slideOf } from './slide.ts';
@@ -37,7 +38,8 @@ export interface Script {
   readonly checkpoints: readonly number[];
 }
 
-export function scriptOf(lesson: WrittenLesson, language: Language): Script {
+export function scriptOf(written: WrittenLesson, language: Language): Script {
+  const lesson = stageVersionOf(written);
   const beats = beatsOf(lesson, language);
   const partSteps = partStepsOf(lesson.steps, lesson.presenter.checkpoints);
   const checkpoints = beats.flatMap(({ step }, index) =>

@@ -7,6 +7,7 @@ import { demonstrationOf, movesShell } from '../../../lessons/demonstration.ts';
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { commandsEqualTo } from '../../../lessons/texts/same-command.ts';
+import { stageVersionOf } from '../../../lessons/texts/stage-version.ts';
 import type { Leader } from '../cluster/leader.ts';
 import type { Remote } from '../medium/remote.ts';
 import { textFor } from '../text/language.ts';
@@ -113,17 +114,19 @@ export class Follower {
   /** @returns undefined while the follower looks at their own cluster, and after the talk */
   watched(): WatchedBeat | undefined {
     const speaker = this.#speaker;
-    const lesson = speaker && this.#lessonOf(speaker.lesson);
-    if (!this.#isWatching || !lesson || !speaker.beat || speaker.isOver) return undefined;
+    const written = speaker && this.#lessonOf(speaker.lesson);
+    if (!this.#isWatching || !written || !speaker.beat || speaker.isOver) return undefined;
+    const lesson = stageVersionOf(written);
     // The follower has opened another lesson.
     if (this.#view && this.#view.id !== lesson.id && !this.#moving) return undefined;
-    const { isBefore, isPaused, layout, options, page } = speaker.beat;
+    const { isBefore, isBeforeOutcome, isPaused, layout, options, page } = speaker.beat;
     const index = speaker.revealed ?? speaker.step;
     const asked = lesson.steps[index];
     const step = layout === 'answer' ? asked : lesson.steps[speaker.step];
     if (!step || !asked) return undefined;
     const texts = lesson.texts[this.#remote.language()];
-    const before = isBefore ? textBefore(lesson, lesson.steps.indexOf(step), this.#remote.language()) : undefined;
+    const before =
+      isBefore || isBeforeOutcome ? textBefore(lesson, lesson.steps.indexOf(step), this.#remote.language()) : undefined;
     const { headline, pages } = slideOf(before ?? texts.steps[step.id] ?? '', step.ask !== undefined);
     const hasOutput = layout === 'command' || layout === 'improvise';
     return {

@@ -93,7 +93,7 @@ interface StagePage extends SlidePage, Pick<Slide, 'headline' | 'isTitle'> {}
 const lastPages = createMemo<readonly StagePage[]>();
 
 /**
- * A lesson without a title slide gets a slide with its title and summary. Each part of a debrief has its own headline.
+ * A lesson without a title slide gets a slide with its title and summary. Each part of a summary or a debrief has its own headline.
  * @param before  stands in for the step's text
  */
 export function pagesOfStep(
@@ -104,12 +104,12 @@ export function pagesOfStep(
   const isVoteAlone = before === undefined && lesson?.hasExplanation === true;
   const text = isVoteAlone ? splitQuestion(lesson.text)[1] : (before ?? lesson?.text ?? '');
   const changes = changeLog.map((change) => `- ${change}`).join('\n');
-  return lastPages([text, changes, kind, stepIndex, title], () => {
+  return lastPages([text, changes, kind, stepIndex, summary, title], () => {
     const sections = kind === 'debrief' ? debriefParts(text) : [text];
     const slides = sections.map((section) => slideOf(section, question !== undefined));
     const [first] = slides;
     const opening = [
-      ...(first?.isTitle ? [] : [`# ${title}\n\n${summary}`]),
+      ...(first?.isTitle ? [] : debriefParts(`# ${title}\n\n${summary}`)),
       ...(changes === '' ? [] : [`**${words.lesson.changeLog}**\n\n${changes}`]),
     ].map((markdown) => slideOf(markdown, false));
     const withOpening = first?.isTitle && !question ? [...slides, ...opening] : [...opening, ...slides];
@@ -131,7 +131,10 @@ function contentOf(model: StageModel): [string, StageBody] {
       ? [present.tryIt, { layout: 'link', slide: cover, speaker, encore }]
       : [present.join, { layout: 'link', slide: cover, speaker, encore: undefined }];
   if (cover || !lesson) return ['', { layout: 'black' }];
-  const pages = pagesOfStep(model, stage.before);
+  const pages = pagesOfStep(
+    model,
+    stage.before ?? (model.cluster.slowly?.isBeforeOutcome ? lesson.textBefore : undefined),
+  );
   const page = Math.min(stage.page ?? 0, pages.length - 1);
   const { headline = '', isTitle, needsRoom, text = '' } = pages[page] ?? {};
   if (isImprovising) return [headline, { layout: 'improvise' }];
