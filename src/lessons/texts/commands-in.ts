@@ -6,15 +6,22 @@ const SH_BLOCK = /^( {0,3})(`{3,}|~{3,}) *(sh(?: continued)?) *\n([\s\S]*?)^ {0,
 
 /** Commands in a text: lines starting with `$ ` in fenced `sh` blocks. */
 export function commandsIn(markdown: string): string[] {
-  const commands: string[] = [];
-  for (const [, indent, , language, body = ''] of markdown.matchAll(SH_BLOCK)) {
+  return [...markdown.matchAll(SH_BLOCK)].flatMap(([, indent, , language, body = '']) => {
     const prompt = `${indent}$ `;
-    for (const line of body.split('\n')) {
-      if (line.startsWith(prompt)) commands.push(line.slice(prompt.length));
-      else if (language === CONTINUED && line.startsWith('>')) commands.push(`${commands.pop()}\n${line.slice(2)}`);
-    }
-  }
-  return commands;
+    return entriesOfCode(body, language).flatMap((entry) =>
+      entry.startsWith(prompt) ? entry.slice(prompt.length) : [],
+    );
+  });
+}
+
+export function hasCommands(language: string | undefined): boolean {
+  return ['sh', CONTINUED].includes(language?.trim() ?? '');
+}
+
+/** @returns the lines of a block of code. A command of several lines is one entry, without the `> `, so that it can be copied */
+export function entriesOfCode(code: string, language: string | undefined): string[] {
+  if (language?.trim() !== CONTINUED) return code.split('\n');
+  return code.split(/\n(?!>)/).map((entry) => entry.replace(/\n> ?/g, '\n'));
 }
 
 /** @returns the block in which `commandsIn` finds these commands, also those of several lines */

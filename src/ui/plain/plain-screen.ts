@@ -11,6 +11,7 @@ import { describePanorama, describeRequests } from '../tutor/panorama/describe-p
 import type { TextPageView } from '../tutor/practice/practice-view.ts';
 import { decliningWordOf } from '../tutor/project/to-do.ts';
 import { describeScene } from '../tutor/scene/describe-scene.ts';
+import { firstLineOf } from '../tutor/shell/long-commands.ts';
 import type { Note } from '../tutor/shell/scrollback.ts';
 import { skillMapOn } from '../tutor/skills/skill-map.ts';
 import type { GoalView } from '../tutor/task-view.ts';
@@ -182,7 +183,7 @@ function actionLines(model: ViewModel): string[] {
   const action = nextActionOf(model);
   const { enter } = model.text.prompt;
   if (!action) return [];
-  if (action.kind === 'command') return [`${enter}: ${action.line.replace(/\n.*/s, ' …')}`];
+  if (action.kind === 'command') return [`${enter}: ${firstLineOf(action.line)}`];
   if (action.kind === 'enter' && action.onEsc) return [`${enter}: ${action.label}. Esc: ${action.onEsc}.`];
   const word = decliningWordOf(model);
   const instead = word ? [`${nameOf(word, model.state.language)}: ${model.text.project.instead[word]}`] : [];

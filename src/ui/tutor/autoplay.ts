@@ -40,7 +40,9 @@ export function autoplay(tutor: Tutor): void {
     if (keys.length === 0 && next !== undefined) {
       commands = commands.slice(1);
       typed.add(next);
-      keys = [...next, 'enter'];
+      // The further lines of a command come at once, as if they were pasted.
+      const [first = '', further = ''] = next.split(/(\n.*)/s);
+      keys = [...first, ...(further === '' ? [] : [further]), 'enter'];
     }
     const key = keys.shift();
     if (key === 'enter') shell.press('enter', '');

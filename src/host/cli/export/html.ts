@@ -1,7 +1,9 @@
 /** Lessons as a single HTML file that needs no other file and no script. */
+
 import { getDefaults, type MarkedOptions, Parser, Renderer, type Tokens } from 'marked';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import { entriesOfCode } from '../../../lessons/texts/commands-in.ts';
 import { escaped, plainText } from '../../../sim/lib/schema/plain-text.ts';
 import type { Language } from '../../../ui/tutor/text/language.ts';
 
@@ -35,6 +37,10 @@ class SafeRenderer extends Renderer {
   /** After a tag such as `<code>`, the parser marks text as escaped, although it is not. */
   override text(token: Tokens.Text | Tokens.Escape): string {
     return super.text(token.type === 'text' ? { ...token, escaped: false } : token);
+  }
+
+  override code(token: Tokens.Code): string {
+    return super.code({ ...token, text: entriesOfCode(token.text, token.lang).join('\n') });
   }
 
   override link({ href, text }: Tokens.Link): string {

@@ -2,8 +2,10 @@
  * Writes a lesson's Markdown again from its tokens, with HTML, images and non-http links as plain text. The file goes to renderers that
  * allow all three.
  */
+
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import { entriesOfCode } from '../../../lessons/texts/commands-in.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { isWebLink } from './html.ts';
 
@@ -39,7 +41,7 @@ function block(token: MarkedToken): string {
     case 'text':
       return spans(token.tokens ?? [token]);
     case 'code':
-      return fenced(token.text, /^[\w-]*/.exec(token.lang ?? '')?.[0] ?? '');
+      return fenced(entriesOfCode(token.text, token.lang).join('\n'), /^[\w-]*/.exec(token.lang ?? '')?.[0] ?? '');
     case 'blockquote':
       return blocks(token.tokens).replace(/(?<![^\n])/g, '> ');
     case 'list':

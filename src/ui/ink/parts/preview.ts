@@ -1,8 +1,10 @@
 /** The screen while a cluster is set up: what can be read already, and a line of progress. */
+
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
 import type { Preview, PreviewedStep } from '../../../lessons/texts/preview.ts';
 import { block, neutraliseLine, toWidth, wrap } from '../../tutor/line.ts';
 import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
+import { firstLineOf } from '../../tutor/shell/long-commands.ts';
 import type { TutorState } from '../../tutor/state.ts';
 import { sceneSize } from '../scene/sheet.ts';
 import type { Theme } from '../theme.ts';
@@ -32,7 +34,7 @@ export function previewLines(
 /** Places the text as the working screen will, if the scene and the question have their usual heights. */
 function firstPage(markdown: string, step: PreviewedStep, size: ScreenSize, theme: Theme): string[] {
   const isBeside = isSideBySide({ lesson: step, state: size });
-  const commands = commandsIn(markdown).map((line) => wrap(line, size.width - besideCommand).length);
+  const commands = commandsIn(markdown).map((line) => wrap(firstLineOf(line), size.width - besideCommand).length);
   const taskRows = step.options > 0 ? step.options + 1 : 0;
   const pageSize = pageSizeIn(size, {
     scene: isBeside ? 'beside' : 'below',

@@ -4,6 +4,7 @@ import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { isTyping } from '../../tutor/input/key-context.ts';
 import { clip, withoutColours } from '../../tutor/line.ts';
 import { replayFillsStage } from '../../tutor/present/stage-view.ts';
+import { withShortCommands } from '../../tutor/shell/long-commands.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
@@ -36,7 +37,8 @@ export function stageScrollback({ isImprovising, state, terminal }: ViewModel): 
   const { scrollback = createScrollback() } = terminal ?? {};
   const from = isImprovising ? 0 : (state.stage.firstLine ?? 0);
   // A command may have cleared the screen.
-  return from < scrollback.lines.length ? { ...scrollback, lines: scrollback.lines.slice(from) } : scrollback;
+  const lines = scrollback.lines.slice(from < scrollback.lines.length ? from : 0);
+  return { ...scrollback, lines: isImprovising || state.isZoomed ? lines : withShortCommands(lines) };
 }
 
 export function shellLayout(caption: readonly string[], room: Room, model: TerminalModel) {

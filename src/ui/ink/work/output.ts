@@ -4,6 +4,7 @@ import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { neutralise, withoutColours, wrap } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { type Editor, searchResult } from '../../tutor/shell/line-editor.ts';
+import { shellLine } from '../../tutor/shell/long-commands.ts';
 import type { Note, Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { TerminalState } from '../../tutor/shell/shell-pane.ts';
 import { breakAnywhere, fitLines, outputRows } from '../parts/wide-output.ts';
@@ -31,7 +32,6 @@ export interface Output {
   readonly above: number;
 }
 
-const shellLine = /^([\w@.-]+:\S*|\/\S* )[$#] /;
 /** `watch` clears the screen, and repeats its command in this line. */
 const watchTitle = /^Every [\d.]+s: /;
 

@@ -2,7 +2,7 @@
 
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
-import { commandsIn } from '../../../lessons/texts/commands-in.ts';
+import { commandsIn, entriesOfCode, hasCommands } from '../../../lessons/texts/commands-in.ts';
 import { partsOfStrip, spokenStrip } from '../../../lessons/texts/strip-block.ts';
 import { sentencesOf } from '../../tutor/lessons/sentences.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
@@ -109,7 +109,7 @@ export function spaced<P extends Page>(page: P, most: number): P {
 }
 
 function leadsOn(markdown: string): boolean {
-  return /:$|^\*\*[^*]+\*\*$/.test(markdown.trim());
+  return /:$|^#+ |^\*\*[^*]+\*\*$/.test(markdown.trim());
 }
 
 function packed(pieces: readonly Piece[], most: number): Piece[][] {
@@ -141,7 +141,9 @@ function pageOf(pieces: readonly Piece[]): Page {
 
 /** @param most  no piece has more rows */
 function piecesOf(markdown: string, width: number, most: number, theme: Theme): Piece[] {
-  const tokens = blockTokensOf(neutralise(markdown)).filter(({ type }) => type !== 'space');
+  // A command keeps its tabs, which `<<-` needs.
+  const safe = markdown.replace(/[^\t]+/g, (text) => neutralise(text));
+  const tokens = blockTokensOf(safe).filter(({ type }) => type !== 'space');
   const pieces = tokens.flatMap((token, index) => {
     // Code stands out by its indentation and colour, and needs no empty rows.
     const hasGap = token.type !== 'code' && token.type !== 'list' && tokens[index - 1]?.type !== 'code';
@@ -174,7 +176,11 @@ function cutTo(piece: Piece, most: number): Piece[] {
 
 /** The `$` is not painted, because a tick may take its place. */
 function rowsOfCommand(line: string, width: number, theme: Theme): PageRow[] {
-  const lines = wrap(line, width - 4).map((part, row) => `  ${row === 0 ? '$' : ' '} ${theme.paint('code', part)}`);
+  const [first = '', ...further] = line.split('\n');
+  const lines = [
+    ...wrap(neutralise(first), width - 4).map((part, row) => `  ${row === 0 ? '$' : ' '} ${theme.paint('code', part)}`),
+    ...further.flatMap((each) => codeLines(each, width - 2, theme)).map((row) => `  ${row}`),
+  ];
   return rowsFrom(lines, { kind: 'line', line }).map((row, at) => ({
     ...row,
     command: { index: 0, line, isFirstRow: at === 0 },
@@ -202,13 +208,14 @@ function piecesOfBlock(token: Token, width: number, most: number, theme: Theme):
       ),
     ];
   if (token.type === 'code')
-    return String(token.text)
-      .split('\n')
-      .map((line) => {
-        const isCommand = token.lang?.trim() === 'sh' && line.startsWith('$ ');
-        const rows = isCommand ? rowsOfCommand(line.slice(2), width, theme) : rowsFrom(codeLines(line, width, theme));
-        return { rows, commands: Number(isCommand) };
-      });
+    return entriesOfCode(String(token.text), token.lang).flatMap((entry): Omit<Piece, 'hasGap'>[] => {
+      if (!hasCommands(token.lang) || !entry.startsWith('$ '))
+        return [{ rows: rowsFrom(codeLines(entry, width, theme)), commands: 0 }];
+      const rows = rowsOfCommand(entry.slice(2), width, theme);
+      if (!entry.includes('\n') || rows.length <= most / 2) return [{ rows, commands: 1 }];
+      // A manifest fills the pages row by row, and is offered when its end has been read.
+      return rows.map((row, at) => ({ rows: [row], commands: Number(at === rows.length - 1) }));
+    });
   if (token.type === 'list')
     return (token as Tokens.List).items.map((item, index) => {
       const list = { ...token, items: [item], start: (Number(token.start) || 1) + index };

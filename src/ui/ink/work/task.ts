@@ -1,4 +1,5 @@
 /** The rows of a step's task: its question, its goals, its next command, and the sentence to keep. */
+
 import type { Action } from '../../tutor/input/action.ts';
 import { splitQuestion } from '../../tutor/lessons/sentences.ts';
 import { goalSigns } from '../../tutor/lessons/step-markdown.ts';
@@ -6,6 +7,7 @@ import { statusOf, usualQuestion } from '../../tutor/lessons/to-do.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import { composeMarkdown, inlineLines } from '../../tutor/medium/markdown-lines.ts';
 import { literal } from '../../tutor/notes.ts';
+import { firstLineOf } from '../../tutor/shell/long-commands.ts';
 import type { GoalView } from '../../tutor/task-view.ts';
 import { type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -22,7 +24,7 @@ export function hanging(sign: string, markdown: string, { state, theme }: Termin
 /** @returns the row that offers a command, or several for a long one; of a here-document only the first line */
 export function commandRows(command: string, { state, text, theme }: TerminalModel): Row[] {
   const lead = `${text.prompt.enter} ▸ `;
-  const lines = wrap(neutralise(command.replace(/\n.*/s, ' …')), state.width - 2 - cells(lead)).map(
+  const lines = wrap(neutralise(firstLineOf(command)), state.width - 2 - cells(lead)).map(
     (line, row) => (row === 0 ? theme.paint('key', lead) : ' '.repeat(cells(lead))) + theme.paint('code', line),
   );
   return rowsFrom(lines, { kind: 'line', line: command });

@@ -4,6 +4,7 @@ import { movesShell } from '../../../lessons/demonstration.ts';
 import { commandsEqualTo } from '../../../lessons/texts/same-command.ts';
 import { clip } from '../line.ts';
 import { changesNote, literal, solutionNote } from '../notes.ts';
+import { firstLineOf } from '../shell/long-commands.ts';
 import { commandOnOffer } from '../step.ts';
 import type { Text } from '../text/en.ts';
 import type { Tutor } from '../tutor.ts';
@@ -158,7 +159,7 @@ function showBriefing(tutor: Tutor): void {
 /** @returns the undone command and its most important reverted change, if that is short */
 function describeUndone({ line, changes }: UndoneCommand, text: Text): string {
   const change = changes.slice(0, 1).map(describeChange).join();
-  return `${text.learning.undone(clip(line, longestQuote))}${change === '' || change.length > longestQuote ? '' : ` (${change})`}`;
+  return `${text.learning.undone(clip(firstLineOf(line), longestQuote))}${change === '' || change.length > longestQuote ? '' : ` (${change})`}`;
 }
 
 /** @returns for example `deployment default/web spec.replicas 0 → 3` */

@@ -1,6 +1,8 @@
 /** Renders Markdown as lines of text, for the terminal and for screen readers. */
+
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import { entriesOfCode } from '../../../lessons/texts/commands-in.ts';
 import { spokenStrip } from '../../../lessons/texts/strip-block.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { cells, neutralise, splitAt, toWidth, wrap } from '../line.ts';
@@ -16,6 +18,8 @@ interface Span {
   readonly text: string;
   readonly style: MarkdownStyle | undefined;
 }
+
+const narrowestColumn = 4;
 
 /** @returns the lines at `width` cells; none for empty text */
 export function composeMarkdown(markdown: string, width: number, painter: Painter): string[] {
@@ -48,11 +52,13 @@ function oneBlock(token: Token, width: number, painter: Painter): string[] {
     case 'code': {
       const { lang, text } = token as Tokens.Code;
       const spoken = spokenStrip(lang);
-      return [
-        ...(spoken ? wrap(spoken, width) : text.split('\n').flatMap((line) => codeLines(line, width, painter))),
-        '',
-      ];
+      const lines = entriesOfCode(text, lang).flatMap((entry) => entry.split('\n'));
+      return [...(spoken ? wrap(spoken, width) : lines.flatMap((line) => codeLines(line, width, painter))), ''];
     }
+    case 'html':
+      return token.raw.startsWith('<!--')
+        ? []
+        : [...wrapSpans([{ text: token.raw.trim(), style: undefined }], width, painter), ''];
     case 'blockquote':
       return [
         ...withoutLastBlank(blockLines(trimmed(token.tokens), width - 2, painter)).map((line) =>
@@ -72,7 +78,8 @@ function oneBlock(token: Token, width: number, painter: Painter): string[] {
 }
 
 /** Long commands are wrapped and indented, never cut, because the learner has to type them. A line of YAML keeps its indentation. */
-export function codeLines(line: string, width: number, painter: Painter): string[] {
+export function codeLines(code: string, width: number, painter: Painter): string[] {
+  const line = neutralise(code);
   const indent = ' '.repeat(Math.min(line.length - line.trimStart().length, width / 3));
   const rows = cells(line) <= width - 2 ? [line] : wrap(line, width - 4 - indent.length).map((row) => indent + row);
   return rows.map((row, index) => `${index === 0 ? '  ' : '    '}${painter.paint('code', row)}`);
@@ -96,12 +103,22 @@ function tableLines(table: Tokens.Table, width: number, painter: Painter): strin
       .join('');
   const rows = [table.header.map(plain), ...table.rows.map((row) => row.map(plain))];
   const widths = table.header.map((_, column) => Math.max(...rows.map((row) => cells(row[column] ?? ''))));
-  const fits = widths.reduce((sum, columnWidth) => sum + columnWidth + 2, 0) <= width + 2;
-  const shown = fits ? widths : widths.map(() => Math.max(4, Math.floor(width / widths.length) - 2));
-  return rows.map((row, index) => {
-    const line = row.map((cell, column) => toWidth(cell, shown[column] ?? 4)).join('  ');
-    return index === 0 ? painter.paint('bold', line) : line;
+  const shown = narrowed(widths, width - 2 * (widths.length - 1));
+  return rows.flatMap((row, index) => {
+    const wrapped = shown.map((columnWidth, column) => wrap(row[column] ?? '', columnWidth));
+    return Array.from({ length: Math.max(...wrapped.map(({ length }) => length)) }, (_, at) => {
+      const line = shown.map((columnWidth, column) => toWidth(wrapped[column]?.[at] ?? '', columnWidth)).join('  ');
+      return index === 0 ? painter.paint('bold', line) : line;
+    });
   });
+}
+
+/** Takes cells from the widest columns until all fit. */
+function narrowed(widths: readonly number[], room: number): number[] {
+  const upTo = (limit: number) => widths.map((width) => Math.min(width, limit));
+  let limit = Math.min(room, Math.max(...widths));
+  while (limit > narrowestColumn && upTo(limit).reduce((sum, width) => sum + width, 0) > room) limit--;
+  return upTo(Math.max(narrowestColumn, limit));
 }
 
 function withoutLastBlank(lines: string[]): string[] {

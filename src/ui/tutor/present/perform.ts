@@ -1,4 +1,5 @@
 /** Carries out one beat: types and runs its commands, and lets time pass. The simulated times are the same at any speed. */
+
 import { awaitedAt, nothingAwaited } from '../../../lessons/awaited.ts';
 import { opensEditor } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
@@ -6,6 +7,7 @@ import { playLines } from '../../../lessons/play-step.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
+import { withContinuedPrompts } from '../shell/long-commands.ts';
 import { freshLine, print } from '../shell/scrollback.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
 import { readWord } from '../words.ts';
@@ -67,7 +69,9 @@ async function pass(cluster: WorldProvider, take: Take, us: number, ticks: numbe
 
 async function typeAndRun({ onChange, shell }: Workspace, line: string, take: Take): Promise<void> {
   take.enter('typing.began');
-  for (let typed = 1; typed <= line.length && !take.isHurried; typed++) {
+  // The further lines come at once, as if they were pasted.
+  const [{ length } = ''] = line.split('\n');
+  for (let typed = 1; typed <= length && !take.isHurried; typed++) {
     shell.suggest(line.slice(0, typed));
     onChange();
     for (let pause = keystrokes[typed % keystrokes.length] ?? 0; pause > 0 && !take.isHurried; pause--) {
@@ -100,7 +104,7 @@ export async function runUnseen({ cluster, shell: { terminal } }: Workspace, lin
     }
   };
   take.enter('command.hidden');
-  write(`${shell.prompt()}${line}\n`);
+  write(`${shell.prompt()}${withContinuedPrompts(line)}\n`);
   void watch();
   await shell.run(line, write, limit.signal);
   isRunning = false;

@@ -8,6 +8,7 @@ import { textOfInput } from '../cluster/mirror.ts';
 import { WorldProvider } from '../cluster/provider.ts';
 import { clip, withoutColours } from '../line.ts';
 import { createMemo } from '../memo.ts';
+import { withShortCommands } from '../shell/long-commands.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClusterProvider, LessonView } from '../view.ts';
@@ -134,8 +135,7 @@ function outputOfStep({ shell, state }: Tutor): string[] {
   const { lines = [] } = shell?.terminal.scrollback ?? {};
   const { firstLine = 0 } = state.stage;
   // A command may have cleared the screen. The last line is unfinished.
-  return lines
-    .slice(firstLine < lines.length ? firstLine : 0, -1)
+  return withShortCommands(lines.slice(firstLine < lines.length ? firstLine : 0, -1))
     .slice(-maxLines)
     .filter((line) => typeof line === 'string')
     .map((line) => clip(withoutColours(line).replace(laptopPrompt, '$ '), maxColumns));

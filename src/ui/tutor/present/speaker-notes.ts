@@ -1,6 +1,8 @@
 /** Writes what `notes` shows in the speaker's second terminal, measures the time of the talk, and saves it as a rehearsal. */
+
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import type { Files } from '../../../platform/files.ts';
+import { firstLineOf } from '../shell/long-commands.ts';
 import type { Tutor } from '../tutor.ts';
 import { type Beat, openingHeadlineOf, type Script } from './beats.ts';
 import { boardPath, keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './board.ts';
@@ -119,7 +121,7 @@ export class SpeakerNotes {
   #describeNext(lesson: WrittenLesson, beat: Beat | undefined, nextLessonId = ''): string {
     const { language } = this.#tutor.state;
     const words = this.#tutor.text().present;
-    if (beat?.kind === 'command') return `$ ${beat.line}`;
+    if (beat?.kind === 'command') return `$ ${firstLineOf(beat.line)}`;
     if (beat?.kind === 'answer') return beat.question === beat.step ? words.room : words.verdict;
     if (beat) return openingHeadlineOf(lesson, beat, language) || lesson.texts[language].title;
     const following = this.#talk.lessonOf(nextLessonId);

@@ -12,6 +12,7 @@ import { commandsOfLine, type WordCommand } from '../words.ts';
 import { type CompletionMenu, withCandidates, withNextCandidate } from './completion.ts';
 import { type Choices, choicesAfter } from './composing.ts';
 import { createEditor, type Editor, insert, pressKey, remember, rememberMore } from './line-editor.ts';
+import { withContinuedPrompts } from './long-commands.ts';
 import {
   addNote,
   clear,
@@ -329,7 +330,7 @@ export class ShellPane {
   #discardLine(line: string): void {
     const { prompt, scrollback } = this.terminal;
     const { howToQuit, interrupted } = this.#host.text().shell;
-    print(scrollback, `${prompt}${line}${interrupted}\n`);
+    print(scrollback, `${prompt}${withContinuedPrompts(line)}${interrupted}\n`);
     if (line === '' && prompt === this.#homePrompt) this.tell({ tone: 'info', markdown: howToQuit });
     void this.cancelInput();
   }
@@ -343,7 +344,7 @@ export class ShellPane {
       prompt === continued ? rememberMore(editor, line) : remember(editor, /^\s*\d\s*$/.test(line) ? '' : line);
     markEntered(terminal.scrollback);
     if (this.#isAtShell && this.#host.obey(line)) return;
-    printCommand(terminal.scrollback, `${prompt}${line}`);
+    printCommand(terminal.scrollback, prompt + withContinuedPrompts(line));
     if (line.trim() !== '' || !this.#isOnHomeMachine) void this.#run(line);
   }
 

@@ -1,6 +1,8 @@
 /** Markdown as a tree of a few harmless elements. Lessons may come from untrusted authors, so HTML in them stays text. */
+
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import { entriesOfCode, hasCommands } from '../../../lessons/texts/commands-in.ts';
 import { partsOfStrip, spokenStrip } from '../../../lessons/texts/strip-block.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { decoded } from '../../tutor/medium/markdown-lines.ts';
@@ -135,6 +137,10 @@ function lessonCode(text: string, language: string | undefined): Rich | Rich[] {
   const spoken = spokenStrip(language);
   if (spoken !== undefined) return stripOf(text, spoken);
   if (language === 'sh') return commandsOf(text);
+  if (hasCommands(language))
+    return entriesOfCode(text, language).map((entry) =>
+      entry.startsWith('$ ') ? { command: entry.slice(2) } : codeBlock(entry),
+    );
   if (language === 'yaml')
     return { tag: 'pre', children: commentedLines(text, true), use: { kind: 'pattern', text, path: undefined } };
   return / # /.test(text) ? element('pre', ...commentedLines(text, false)) : codeBlock(text);

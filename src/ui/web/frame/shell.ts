@@ -8,6 +8,7 @@ import { holds } from '../../tutor/matching.ts';
 import { createMemo } from '../../tutor/memo.ts';
 import { withoutLastWord, withWord } from '../../tutor/shell/composing.ts';
 import { replaceWord, searchResult } from '../../tutor/shell/line-editor.ts';
+import { continuationAt, withShortCommands } from '../../tutor/shell/long-commands.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { ShellPane, TerminalState } from '../../tutor/shell/shell-pane.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
@@ -25,12 +26,15 @@ const noteBlocks = new WeakMap<Note, OutputBlock>();
 const lastOutput = createMemo<OutputBlock[]>();
 
 /** @returns the same array until the output has changed */
-export function outputOf({ state, terminal }: ViewModel, firstLine = 0): OutputBlock[] {
+export function outputOf({ isImprovising, policy, state, terminal }: ViewModel, firstLine = 0): OutputBlock[] {
   const { lines = [], revision } = terminal?.scrollback ?? {};
   const query = state.find.filters.shell ?? '';
   // A command may have cleared the screen.
   const from = firstLine < lines.length ? firstLine : 0;
-  return lastOutput([terminal, revision, lines.length, from, query], () => blocksOf(lines.slice(from), query));
+  const isOnStage = policy.isScripted && !isImprovising;
+  return lastOutput([terminal, revision, lines.length, from, query, isOnStage], () =>
+    blocksOf(isOnStage ? withShortCommands(lines.slice(from)) : lines.slice(from), query),
+  );
 }
 
 export function blocksOf(lines: readonly (Note | string)[], query: string): OutputBlock[] {
@@ -45,9 +49,10 @@ export function blocksOf(lines: readonly (Note | string)[], query: string): Outp
   return groups.map((group) => {
     if (!Array.isArray(group)) return noteBlock(group);
     const [first = '', ...rest] = group;
-    return typedLine.test(first)
-      ? { command: withoutColours(first).replace(laptopPrompt, '$ '), ...printed(rest) }
-      : printed(group);
+    if (!typedLine.test(first)) return printed(group);
+    const further = continuationAt(group, 0);
+    const command = withoutColours([first, ...further].join('\n')).replace(laptopPrompt, '$ ');
+    return { command, ...printed(rest.slice(further.length)) };
   });
 }
 

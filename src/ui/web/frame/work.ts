@@ -14,6 +14,7 @@ import {
 import type { ProjectView } from '../../tutor/project/project-view.ts';
 import { asArgument, decliningWordOf, projectAdviceOf } from '../../tutor/project/to-do.ts';
 import { latestOutputOf } from '../../tutor/shell/folding.ts';
+import { firstLineOf } from '../../tutor/shell/long-commands.ts';
 import type { QuestionView } from '../../tutor/task-view.ts';
 import { capitalized } from '../../tutor/text/capitalized.ts';
 import { pageText } from '../../tutor/text/page.ts';
@@ -140,7 +141,8 @@ function mainButton(model: PageModel): Button[] {
   if (isCommandInPrompt(model) || isComposing(model) || (state.isSlowly && model.terminal?.editor.line))
     return main(words.run, { kind: 'key', name: 'enter' });
   if (state.isSlowly && next?.kind === 'enter') return main(next.label, { kind: 'enter' });
-  if (next?.kind === 'command') return main(`${words.run}: ${next.line}`, { kind: 'line', line: next.line });
+  if (next?.kind === 'command')
+    return main(`${words.run}: ${firstLineOf(next.line)}`, { kind: 'line', line: next.line });
   if (project?.isLooking) return main(text.project.endLook, { kind: 'command', command: 'endLook' });
   if (project?.trying) return main(text.project.stopTry, { kind: 'command', command: 'stopTry' });
   if (project && step === 'task') return [{ ...wordButton('try', model), isPrimary: true }];
