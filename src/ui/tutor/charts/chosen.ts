@@ -6,7 +6,14 @@ import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { storedPods } from '../close-ups/pieces.ts';
 import { namedHosts } from '../scene/hosts.ts';
 import { generatedName } from '../scene/pods.ts';
-import { childrenOf, isOfSystem, podsOfEntry, workloadKindOf, workloadNamed, workloadsIn } from '../scene/workloads.ts';
+import {
+  childrenOf,
+  isOfSystem,
+  podsOfEntry,
+  workloadKindOf,
+  workloadsIn,
+  workloadsNamed,
+} from '../scene/workloads.ts';
 
 interface Key {
   readonly controller: string;
@@ -47,7 +54,7 @@ export function chosenKeys(world: World, entries: readonly string[]): readonly K
   return lastKeys([state, ...changes, ...entries], () => {
     const all = workloadsIn(world);
     const own = all.filter(({ metadata }) => !isOfSystem(metadata.namespace));
-    const named = entries.flatMap((entry) => workloadNamed(world, entry) ?? []);
+    const named = workloadsNamed(world, entries);
     return (entries.some(workloadKindOf) ? named : own.length > 0 ? own : all).flatMap((workload) => {
       const sets = childrenOf(world, workload).filter(
         (each) => each.kind === 'ReplicaSet' && (each.spec.replicas || each.status?.replicas),

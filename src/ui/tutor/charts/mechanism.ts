@@ -3,7 +3,7 @@ import type { PictureControl } from '../controls/control.ts';
 import { deletionOf, replicasOf } from '../controls/objects.ts';
 import { switchOf } from '../controls/switches.ts';
 import type { Subject } from '../scene/subject.ts';
-import { workloadNamed } from '../scene/workloads.ts';
+import { workloadsNamed } from '../scene/workloads.ts';
 import type { Mechanism } from '../slowly/narrator.ts';
 import type { Chart } from './chart.ts';
 import { chartOf } from './chart-of.ts';
@@ -35,7 +35,7 @@ function controlsOfChart(name: string, subject: Subject): PictureControl[] {
   const source = sourceOf(world, name, entries);
   if (!source) return [];
   if (source.isInner) {
-    const workloads = entries.flatMap((entry) => workloadNamed(world, entry) ?? []).slice(0, mostOfAKind);
+    const workloads = workloadsNamed(world, entries).slice(0, mostOfAKind);
     const pods = chosenPods(world, entries).slice(0, mostOfAKind);
     return [
       ...workloads.flatMap((workload) => replicasOf(workload, language)),

@@ -84,6 +84,7 @@ export class WorldProvider implements ClusterProvider {
   readonly #clock: ClusterClock;
   readonly #traffic: Traffic;
   readonly #scene = new DrawingMemo<Scene>();
+  readonly #presentScene = new DrawingMemo<Scene>();
   readonly #controls = new DrawingMemo<readonly PictureControl[]>();
   readonly #panorama = new DrawingMemo<Panorama>();
   readonly #wholePanorama = new DrawingMemo<Panorama>();
@@ -162,6 +163,7 @@ export class WorldProvider implements ClusterProvider {
     const [{ lookingAtUs, shown: world }, focus] = [this.history, this.#focus(language)];
     const { heldScene, shown: played } = isSwitched || lookingAtUs !== undefined ? noReplay : this.slowly;
     if (heldScene) return heldScene;
+    if (!played && world === this.world) return this.#sceneOfPresent(language, isSwitched);
     return this.#scene.read(
       world,
       [focus, language, isSwitched, this.#chosenScene, played, played?.index],
@@ -177,9 +179,8 @@ export class WorldProvider implements ClusterProvider {
 
   controls(language: Language, isSwitched = false): readonly PictureControl[] {
     const [{ world }, focus] = [this, this.#options.focus?.(language)];
-    return this.#controls.read(world, [focus, language, isSwitched], () =>
-      controlsOf(subjectOf(world, focus, language), isSwitched),
-    );
+    const scene = this.#sceneOfPresent(language, isSwitched);
+    return this.#controls.read(world, [focus, scene], () => controlsOf(subjectOf(world, focus, language), scene));
   }
 
   trace(count: number): readonly TraceRow[] {
@@ -300,6 +301,13 @@ export class WorldProvider implements ClusterProvider {
     if (this.#mirrored?.isPaused !== before?.isPaused) this.#clock.setPaused(false);
     if (this.#mirrored) this.history.catchUp();
     return this.#mirrored !== undefined;
+  }
+
+  #sceneOfPresent(language: Language, isSwitched: boolean): Scene {
+    const [{ world }, focus] = [this, this.#options.focus?.(language)];
+    return this.#presentScene.read(world, [focus, language, isSwitched, this.#chosenScene], () =>
+      sceneOf(world, focus, language, isSwitched, this.#chosenScene),
+    );
   }
 
   /** The goals' requests were sent in the present, and say nothing about an earlier moment. */

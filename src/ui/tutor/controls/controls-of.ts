@@ -2,8 +2,9 @@
 import { hostsOf } from '../scene/hosts.ts';
 import { mechanismOf } from '../scene/mechanism-of.ts';
 import { pathOf } from '../scene/path/path-of.ts';
+import { isMechanism, type PathScene, type Scene } from '../scene/scene.ts';
 import type { Subject } from '../scene/subject.ts';
-import { podsOfWorkload, type WorkloadObject, workloadNamed } from '../scene/workloads.ts';
+import { podsOfWorkload, workloadsNamed } from '../scene/workloads.ts';
 import type { PictureControl } from './control.ts';
 import { deletionOf, replicasOf } from './objects.ts';
 import { switchOf } from './switches.ts';
@@ -13,28 +14,24 @@ const mostControlPlanes = 3;
 const controlPlanePrograms = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'];
 
 /**
- * @param subject     its world is the present one, also while a replay shows the past
- * @param isSwitched  `map` shows the machines or the path instead of a mechanism
+ * @param subject  its world is the present one, also while a replay shows the past
+ * @param scene    the scene of that world
  */
-export function controlsOf(subject: Subject, isSwitched = false): readonly PictureControl[] {
-  const { entries, focus } = subject;
-  if (focus && !isSwitched && (entries.length === 0 || entries.includes('none'))) return [];
-  const mechanism = isSwitched ? undefined : mechanismOf(entries);
-  if (mechanism) return mechanism.controlsOf?.(subject) ?? [];
-  return [...workloadControls(subject), ...machineControls(subject)];
+export function controlsOf(subject: Subject, scene: Scene): readonly PictureControl[] {
+  if (scene.kind === 'empty') return [];
+  if (isMechanism(scene))
+    return (
+      mechanismOf(subject.entries)?.controlsOf?.(subject, scene.kind === 'chart' ? scene.chart : scene.closeUp) ?? []
+    );
+  return [...workloadControls(subject, scene.kind === 'path' ? scene : pathOf(subject)), ...machineControls(subject)];
 }
 
-function workloadControls(subject: Subject): PictureControl[] {
-  const { language, world } = subject;
-  const workload = firstWorkload(subject);
+/** The controls of the first workload on the first path. */
+function workloadControls({ language, world }: Subject, { paths: [path] }: PathScene): PictureControl[] {
+  const [workload] = workloadsNamed(world, path?.tiers.flatMap(({ box }) => box?.id || []) ?? []);
   if (!workload) return [];
   const pod = podsOfWorkload(world, workload).find(({ metadata }) => metadata.deletionTimestamp === undefined);
   return [...replicasOf(workload, language), ...(pod ? deletionOf(pod, language) : [])];
-}
-
-function firstWorkload(subject: Subject): WorkloadObject | undefined {
-  const [path] = pathOf(subject).paths;
-  return path?.tiers.flatMap(({ box }) => (box?.id ? (workloadNamed(subject.world, box.id) ?? []) : []))[0];
 }
 
 /** A component has a switch only where it has one copy, because stopping one of several would not show what it is for. */

@@ -27,6 +27,11 @@ export function workloadNamed(world: World, entry: string): WorkloadObject | und
   return kind && named(all(world, kind, namespace), name);
 }
 
+/** @returns the workloads that the entries name, in their order */
+export function workloadsNamed(world: World, entries: readonly string[]): WorkloadObject[] {
+  return entries.flatMap((entry) => workloadNamed(world, entry) ?? []);
+}
+
 export function templateOf(workload: WorkloadObject): Deployment['spec']['template'] {
   return (workload.kind === 'CronJob' ? workload.spec.jobTemplate : workload).spec.template;
 }

@@ -132,9 +132,7 @@ test('the headline explains the last row, also when a read follows the refusals 
 });
 
 test('the buttons end at different gates, also when pressed again, and the switch of etcd closes the last one', async () => {
-  const { picture, type, world } = await after();
-  const controls = () =>
-    apiServerMechanism.controlsOf?.({ world, language: 'en', focus: undefined, entries: [] }) ?? [];
+  const { controls, picture, type } = await after();
   const press = async (wanted: string, seconds = 1) => {
     await type(
       controls().flatMap((each) => (each.name === wanted && 'line' in each ? each.line : []))[0] ?? 'false',

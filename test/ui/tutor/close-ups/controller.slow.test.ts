@@ -59,13 +59,8 @@ test('a deleted pod goes round the loop, also in a session that has no record of
 });
 
 test('the controls scale the workload, stop the manager and delete each pod', () => {
-  const controls = controllerMechanism.controlsOf?.({
-    world,
-    language: 'en',
-    focus: undefined,
-    entries: ['deployment/web'],
-  });
-  expect(controls?.map(({ at }) => at).sort()).toEqual([
+  const controls = open().controls();
+  expect(controls.map(({ at }) => at).sort()).toEqual([
     'cp-1/kube-controller-manager',
     'deployment/default/web',
     ...open()

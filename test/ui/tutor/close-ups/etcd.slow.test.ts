@@ -136,14 +136,9 @@ test('the timers run down without heartbeats, and the shortest one calls the ele
 });
 
 test('each press of Write adds an entry of its own, and ends without a majority too', async () => {
-  const { type, picture, world } = cluster();
-  const subject = { world, language: 'en', focus: undefined, entries: [] } as const;
+  const { type, picture, controls } = cluster();
   const press = (at: string) =>
-    type(
-      etcdMechanism.controlsOf?.(subject).flatMap((each) => (each.at === at && 'line' in each ? each.line : []))[0] ??
-        '',
-      4,
-    );
+    type(controls().flatMap((each) => (each.at === at && 'line' in each ? each.line : []))[0] ?? '', 4);
   for (const at of ['client', 'cp-3', 'client']) await press(at);
   expect(picture().entries.map(({ what }) => what)).toEqual(expect.arrayContaining(['put key-1', 'put key-2']));
   expect(picture().members[2]).toMatchObject({ role: 'no power', timer: undefined });

@@ -143,9 +143,8 @@ test('a pod that is deleted by force runs on without being called Ready', async 
 
 test('the controls stop the kubelet and a container, while the API still says Running', async () => {
   const cluster = fresh('node/node-1');
-  const subject = { world: cluster.world, language: 'en', focus: undefined, entries: ['node/node-1'] } as const;
   const press = async (name: RegExp) => {
-    const control = kubeletMechanism.controlsOf?.(subject).find((each) => name.test(each.name));
+    const control = cluster.controls().find((each) => name.test(each.name));
     await cluster.type(buttonsOf(control!)[0]!.line, 5);
   };
   await press(/^kubelet/);

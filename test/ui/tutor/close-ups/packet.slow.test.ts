@@ -36,8 +36,7 @@ function open(...entries: string[]) {
       expect(picture.move, sentence).toBeDefined();
       return sentence;
     });
-  const subject = { world: cluster.world, language: 'en', focus: undefined, entries } as const;
-  const control = (name: string) => packetMechanism.controlsOf?.(subject).find((each) => each.name === name);
+  const control = (name: string) => cluster.controls().find((each) => each.name === name);
   /** Presses the control's last button. */
   const press = (name: string, seconds: number) => cluster.type(buttonsOf(control(name)!).at(-1)!.line, seconds);
   return { ...cluster, control, look, press, sentences };

@@ -160,10 +160,9 @@ test('replicas are told in the order of their decisions, and fill the nodes one 
 
     "
   `);
-  const subject = { world: cluster.world, language: 'en', focus: undefined, entries: ['deployment/batch'] } as const;
   expect(
-    schedulerMechanism
-      .controlsOf?.(subject)
+    watch(schedulerMechanism, cluster.world, ['deployment/batch'])
+      .controls()
       .map(({ kind }) => kind)
       .join(' '),
   ).toBe('replicas switch switch switch switch delete delete delete switch');

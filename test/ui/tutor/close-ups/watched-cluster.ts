@@ -26,6 +26,7 @@ export function watch<Picture>(mechanism: Mechanism<Picture>, world: World, entr
   const shell = createShell(createGateway(world));
   const typed: Typed[] = [];
   const subject = (language: Language) => ({ world, language, focus: undefined, entries });
+  const picture = (language: Language = 'en') => mechanism.pictureOf(subject(language)) as Picture;
   return {
     world,
     /** Runs a line, and lets some seconds pass. @returns its output */
@@ -36,7 +37,8 @@ export function watch<Picture>(mechanism: Mechanism<Picture>, world: World, entr
       world.advance(seconds * SECOND);
       return output.join('');
     },
-    picture: (language: Language = 'en') => mechanism.pictureOf(subject(language)) as Picture,
+    picture,
+    controls: () => mechanism.controlsOf?.(subject('en'), picture()) ?? [],
     /** The steps of `slowly` for the last line. */
     stills(language: Language = 'en') {
       const [change] = changesIn(world, typed.slice(-1), [...world.kernel.state.hosts.keys()], mechanism.followsReads);

@@ -5,7 +5,7 @@ import type { PictureControl, Press } from '../../controls/control.ts';
 import { replicasOf } from '../../controls/objects.ts';
 import { switchOf } from '../../controls/switches.ts';
 import type { Subject } from '../../scene/subject.ts';
-import { workloadNamed } from '../../scene/workloads.ts';
+import { workloadsNamed } from '../../scene/workloads.ts';
 import { serversOf, storageFaultOf } from './servers.ts';
 import type { ApiServerWords } from './words.ts';
 
@@ -29,8 +29,7 @@ export function apiServerControls({ entries, language, world }: Subject, words: 
   // One of several members would not stop etcd.
   const programs = hosts.length > 1 ? ['kube-apiserver'] : ['kube-apiserver', 'etcd'];
   return [
-    ...entries
-      .flatMap((entry) => workloadNamed(world, entry) ?? [])
+    ...workloadsNamed(world, entries)
       .slice(0, 1)
       .flatMap((workload) => replicasOf(workload, language)),
     send('read', 'get pods'),

@@ -150,7 +150,7 @@ function storedCell({ state, stored, strays, name }: Situation, words: LoopWords
   return apiCell(state, wanted === found ? 'unrevealed' : 'warning', [...facts, counts], words);
 }
 
-export function podsOf({ stored, strays }: Situation, words: LoopWords): Loop['pods'] {
+function podsOf({ stored, strays }: Situation, words: LoopWords): Loop['pods'] {
   const { active = [], wanted = 0, found = 0 } = stored ?? {};
   const missing = Math.max(0, wanted - found);
   const items = [

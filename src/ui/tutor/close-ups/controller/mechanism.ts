@@ -9,7 +9,6 @@ import { textFor } from '../../text/language.ts';
 import { copySwitchesOf } from '../copy-switches.ts';
 import { correctionCloseUp, workloadCloseUp } from './controller.ts';
 import type { ControllerCloseUp } from './data.ts';
-import { podsOf } from './loop.ts';
 import { deletionOf, namespaceCloseUp } from './namespace.ts';
 import { narrateNamespace } from './namespace-narrator.ts';
 import { WorkloadNarrator } from './narrator.ts';
@@ -32,15 +31,14 @@ export const controllerMechanism: Mechanism<ControllerCloseUp> = {
       ? narrateNamespace(state, namespace, words.controller)
       : new WorkloadNarrator(state, id, change, words);
   },
-  controlsOf(subject) {
+  controlsOf(subject, { loop }) {
     const { world, language } = subject;
-    const { state, words, id, namespace } = choiceOf(subject);
+    const { state, id, namespace } = choiceOf(subject);
     const switches = copySwitchesOf(state, 'kube-controller-manager', language);
     if (namespace) return switches;
-    const situation = situationOf(state, id ?? touchedLast(state));
-    const { stored, strays } = situation;
+    const { stored, strays } = situationOf(state, id ?? touchedLast(state));
     const workload = stored && workloadNamed(world, stored.id);
-    const { items } = podsOf(situation, words.controller.loop);
+    const { items } = loop.pods;
     const ids = items.slice(0, items.length > mostBesideEachOther ? 1 : undefined).map((tile) => tile.id);
     const pods = [...(stored?.active.slice(0, items.length) ?? []), ...strays.slice(0, items.length)];
     const deletions = pods.flatMap((pod) => podDeletionOf(pod, language)).filter(({ at }) => ids.includes(at));

@@ -4,7 +4,7 @@ import type { PictureControl } from '../../controls/control.ts';
 import { deletionOf, replicasOf } from '../../controls/objects.ts';
 import { switchOf } from '../../controls/switches.ts';
 import type { Subject } from '../../scene/subject.ts';
-import { ownerOf, workloadNamed } from '../../scene/workloads.ts';
+import { ownerOf, workloadsNamed } from '../../scene/workloads.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { textFor } from '../../text/language.ts';
 import { copySwitchesOf } from '../copy-switches.ts';
@@ -30,12 +30,12 @@ function pictureOf(subject: Subject): SchedulerCloseUp {
 }
 
 /** Blocks are lower than a finger, so only the workload's top pod on each node can be deleted. */
-function controlsOf(subject: Subject): PictureControl[] {
+function controlsOf(subject: Subject, picture: SchedulerCloseUp): PictureControl[] {
   const { world, language, entries } = subject;
   const { state } = world.kernel;
   const pod = podInFocus(state, namedPods(subject));
-  const workload = entries.flatMap((entry) => workloadNamed(world, entry) ?? [])[0] ?? (pod && ownerOf(world, pod));
-  const nodes = rowsOf(pictureOf(subject), mostColumns).flatMap(({ node }) => node ?? []);
+  const workload = workloadsNamed(world, entries)[0] ?? (pod && ownerOf(world, pod));
+  const nodes = rowsOf(picture, mostColumns).flatMap(({ node }) => node ?? []);
   const tops = nodes.flatMap(
     ({ blocks, weightless }) =>
       (blocks.findLast(({ isOwn, isLeaving }) => isOwn && !isLeaving) ?? weightless.items.at(-1))?.id ?? [],
