@@ -151,7 +151,7 @@ export class Coach {
     if (warning) this.#tell(shell, memory, warning, true);
     if (!isSentence(line)) memory.stepLines = [...memory.stepLines, line].slice(-mostLines);
     if (remark) this.#tryAndAdvise(shell, situation, adviceOf(remark)).catch(tutor.options.onBug);
-    else if (!isUnread && line !== '') this.#explainOutput(shell, situation);
+    else if (!isUnread && line !== '') this.#explainOutput(shell, situation, ended);
   }
 
   #readStep(memory: Memory): void {
@@ -272,7 +272,7 @@ export class Coach {
   }
 
   /** After a line that needs no remark: reminds of a file that was not applied, or explains a state in the output. */
-  #explainOutput(shell: ShellPane, situation: Situation): void {
+  #explainOutput(shell: ShellPane, situation: Situation, { isTouched }: EndedLine): void {
     const { hasFailed, language, line, output } = situation;
     const memory = this.#memoryOf(shell, situation.cluster);
     const isLooking = /^(sleep \S+ )?k(ubectl)? (get|describe|logs|exec|rollout status) [^>]*$/.test(line);
@@ -285,7 +285,9 @@ export class Coach {
     const notice = hasFailed ? undefined : errorIn(situation);
     const states = statesIn(output, language);
     if (this.#tutor.state.lesson?.hasQuestionAhead && states.length > 0) memory.waiting = states;
-    this.#explain(shell, memory, [...conveniencesIn(situation), ...(notice ? [notice] : []), ...states]);
+    // Remarks on how a command is typed wait for a later line, because the picture needs their room.
+    const conveniences = isTouched || this.#tutor.state.lesson?.isOpener ? [] : conveniencesIn(situation);
+    this.#explain(shell, memory, [...conveniences, ...(notice ? [notice] : []), ...states]);
   }
 
   /** @returns the remark on a line that bash has not run, because it belongs to an unfinished command or to a program */

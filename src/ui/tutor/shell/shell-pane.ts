@@ -62,6 +62,8 @@ export interface EndedLine {
   readonly output: string;
   readonly exitCode: number;
   readonly kubectlFailure?: KubectlFailure | undefined;
+  /** A control of the picture has run it. */
+  readonly isTouched?: boolean;
 }
 
 /** What a pane needs from the tutor. */
@@ -406,9 +408,17 @@ export class ShellPane {
     terminal.isWaiting = false;
     terminal.isBusy = false;
     this.#running = undefined;
+    const isTouched = this.#isForUser;
     this.#isForUser = false;
     terminal.prompt = this.#shell.prompt();
-    host.onEnd({ line, prompt, output: terminal.lastOutput, exitCode, kubectlFailure: this.#shell.kubectlFailure?.() });
+    host.onEnd({
+      line,
+      prompt,
+      output: terminal.lastOutput,
+      exitCode,
+      kubectlFailure: this.#shell.kubectlFailure?.(),
+      isTouched,
+    });
     this.#handleTypedAhead();
   }
 
