@@ -1,5 +1,6 @@
 /** Data types of a lesson: its steps and its texts. `task/task.ts` has those of its task. */
 
+import type { SharedFile } from '../platform/shared-folder.ts';
 import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import type { Premise } from './premises/premise.ts';
 import type { Project, Stage } from './projects/project.ts';
@@ -79,6 +80,8 @@ export interface DemoSource {
   readonly commandLines: Readonly<Record<string, readonly number[]>>;
   /** What the demo leaves out, such as a block that looks like commands. */
   readonly warnings: readonly SchemaError[];
+  /** In a demo that is handed out: the files that its commands read, each with its path. They take the place of its folder. */
+  readonly files?: readonly (readonly [string, SharedFile])[];
 }
 
 /** A lesson that an author has written in a folder. Unlike an exercise or an incident, it has a place in the course. */

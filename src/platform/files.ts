@@ -1,6 +1,7 @@
 /** File access for lessons and UI. */
 
 import type { SaveProblem } from './save-problem.ts';
+import type { ReadOnlyFolder } from './shared-folder.ts';
 import type { Snapshots } from './snapshots.ts';
 
 export interface Files {
@@ -26,6 +27,8 @@ export interface Files {
   list(folder: string): readonly string[] | undefined;
   /** Calls `onChange` when something in the folder changes. Undefined on platforms where no other program changes files. */
   readonly watch?: (folder: string, onChange: () => void) => void;
+  /** Opens the folder whose files the commands of a demo use. Undefined in a browser, where the demo brings its files. */
+  readonly openDemoFolder?: (path: string) => Promise<ReadOnlyFolder>;
   /** @returns a file that the build ships with the program; undefined in the source tree */
   asset(name: string): string | undefined;
   readonly snapshots?: Snapshots;

@@ -1,4 +1,4 @@
-/** The user's folder that `--files` names. */
+/** The user's folder that `--files` names, or in which a demo lies. */
 import type { SaveProblem } from './save-problem.ts';
 
 export const MAX_ENTRIES = 5_000;
@@ -49,10 +49,23 @@ export type FolderRefusal =
   /** It would replace a file, and could not be read back for `undo`. */
   | 'large';
 
-export interface SharedFolder {
+export interface ReadOnlyFolder {
+  read(): FolderContent | FolderProblem;
+  /** Gets commands before they run. A folder that is too large to be read as a whole has the files that they name. */
+  expect?(commands: string): void;
+  /** @returns what those commands name, but the laptop never gets */
+  refused?(): readonly RefusedPath[];
+}
+
+export interface RefusedPath {
+  readonly path: string;
+  /** `leftOut`: it is in a folder such as `.ssh`. */
+  readonly cause: 'link' | 'outside' | 'large' | 'leftOut';
+}
+
+export interface SharedFolder extends ReadOnlyFolder {
   /** Absolute. */
   readonly path: string;
-  read(): FolderContent | FolderProblem;
   /** @param path  absolute, or relative to this folder */
   open(path: string): SharedFolder;
   create(): SaveProblem | undefined;

@@ -23,6 +23,7 @@ export const nodeFiles: Files = {
   stat: (path) => attempt(() => infoOf(path)),
   list: (folder) => attempt(() => readdirSync(folder).sort()),
   watch: (folder, onChange) => void watch(folder, onChange),
+  openDemoFolder: async (path) => (await import('./folder/demo-folder.ts')).openDemoFolder(path),
   asset: (name) => attempt(() => readFileSync(join(programFolder, name), 'utf8')),
   snapshots: {
     read: async (recipe) => (await snapshots()).read(recipe),

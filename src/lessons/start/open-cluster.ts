@@ -8,7 +8,9 @@ import { laptopPrompt } from '../../shell/laptop/machine/laptop-prompt.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import { type Booted, parseClusterSpec, type World, worldAfterBoot } from '../../sim/cluster/world.ts';
+import type { DemoSetting } from '../demo/demo-folder.ts';
 import type { Lesson } from '../lesson.ts';
+import { demoOptionsOf } from './demo-options.ts';
 import { type Prepared, prepare } from './prepare.ts';
 import { lessonRecipe } from './recipe.ts';
 
@@ -20,12 +22,13 @@ let last: { readonly recipe: string; readonly opened: Booted } | undefined;
  * @throws InputError if the lesson cannot be set up
  */
 export async function openCluster(
-  lesson: Pick<Lesson, 'id' | 'world'>,
+  lesson: Pick<Lesson, 'id' | 'world'> & DemoSetting,
   seed: number,
   options: ShellOptions,
   files?: Files,
 ): Promise<Prepared> {
-  return enterOnDemand(await openedWorld(lesson, seed, files), options);
+  const world = await openedWorld({ id: lesson.id, world: lesson.world }, seed, files);
+  return enterOnDemand(world, { ...options, ...(await demoOptionsOf(lesson, files, world)) });
 }
 
 /** Like `enter`, but the shell is loaded only for the first command, and knows nothing of what has happened before. */

@@ -8,8 +8,10 @@ import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import { parseClusterSpec, type World } from '../../sim/cluster/world.ts';
 import { plainText } from '../../sim/lib/schema/plain-text.ts';
+import type { DemoSetting } from '../demo/demo-folder.ts';
 import type { Start } from '../task/task.ts';
 import { sleepUntil } from '../texts/story-clock.ts';
+import { demoOptionsOf } from './demo-options.ts';
 
 export interface Prepared {
   readonly world: World;
@@ -27,13 +29,14 @@ const FAILED_STATUS = 1;
  * @throws       InputError if it cannot be built
  */
 export async function prepare(
-  task: Pick<Start, 'id' | 'world'>,
+  task: Pick<Start, 'id' | 'world'> & DemoSetting,
   seed = task.world.seed,
   options: ShellOptions = {},
   files?: Files,
 ): Promise<Prepared> {
   try {
-    return await runBackstory(task, await boot(task.world.cluster, seed, files), options);
+    const world = await boot(task.world.cluster, seed, files);
+    return await runBackstory(task, world, { ...options, ...(await demoOptionsOf(task, files, world)) });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     throw new InputError(`${task.id}: ${plainText(error.message).replace(/\s+/g, ' ')}`, error.status);

@@ -5,6 +5,7 @@
 
 import type { Edit } from '../../platform/edit.ts';
 import type { Brotli, Platform } from '../../platform/platform.ts';
+import type { ReadOnlyFolder } from '../../platform/shared-folder.ts';
 import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
 import { isUnfinished } from '../../sim/sh/parse/parse.ts';
@@ -32,7 +33,9 @@ export interface ShellOptions {
   /** Where the example files of kubernetes.io are read; without it, only a few are built in. */
   readonly examples?: Platform['examples'];
   /** Its files appear in the laptop's home. */
-  readonly sharedFolder?: Platform['sharedFolder'];
+  readonly sharedFolder?: ReadOnlyFolder | undefined;
+  /** If that is the folder of a demo: the demo's commands, whose images count like those of the files. */
+  readonly demoScript?: string | undefined;
   /** Returns the learner's current language; English by default. */
   readonly language?: (() => Language) | undefined;
   /** Take the place of the commands of the same names, on every machine. */
@@ -152,12 +155,13 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     if (unseen.length > 2 * UNSEEN_CHARACTERS) unseen = `…${unseen.slice(-UNSEEN_CHARACTERS)}`;
   });
   const { open } = memory;
-  const folderCopy = options.sharedFolder && new FolderCopy(gateway, options.sharedFolder, memory);
+  const folderCopy = options.sharedFolder && new FolderCopy(gateway, options.sharedFolder, memory, options.demoScript);
   const tellOfFolder = (print: (text: string) => void) => {
     const notice = folderCopy?.takeNotices();
     if (notice) print(cleanText(notice));
   };
-  const copyFolder = (print: (text: string) => void) => {
+  const copyFolder = (print: (text: string) => void, commands: string) => {
+    options.sharedFolder?.expect?.(commands);
     if (folderCopy) memory.home.sync();
     tellOfFolder(print);
   };
@@ -304,7 +308,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       if (unseen !== '') write(unseen);
       unseen = '';
       try {
-        copyFolder(write);
+        copyFolder(write, text);
         const status =
           text.trim() === '' && isAtPrompt() ? last().machine.task.status : await runHere(text, write, signal);
         if (last().question === undefined) notices.prompt.tell(write, text);
@@ -323,14 +327,14 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     complete: async (line, cursor) => {
       const { machine } = last();
       if (!isAtPrompt()) return { from: cursor, candidates: [] };
-      copyFolder(memory.show);
+      copyFolder(memory.show, line);
       return completeLine(line, cursor, machine, commandsFor(gateway.world, machine.host));
     },
     async runScript(
       text,
       { screen, signal = new AbortController().signal, stdin, onRefusal, onJobsLeft, keepsOutput = true } = {},
     ) {
-      copyFolder((notice) => screen?.err(notice));
+      copyFolder((notice) => screen?.err(notice), text);
       let stdout = '';
       let stderr = '';
       const collect: Screen = {

@@ -11,6 +11,8 @@ import type { ClusterSpec } from './spec/spec.ts';
 
 /** A repository on each line. */
 export const STAND_IN_LIST = '/etc/k8s-descompuesto/stand-in-images';
+/** With this line in the list, the stand-in of an own image is an expected limit. A demo sets it. */
+export const EXPECTED_STAND_INS = '# expected';
 
 export function standInListOf(state: KernelState): string {
   return state.hosts.get('laptop')?.files.get(STAND_IN_LIST)?.content ?? '';
@@ -21,12 +23,15 @@ export function registryIn({ images }: ClusterSpec): (state: KernelState) => Ima
   let last = { list: '', registry: registryOf(images) };
   return (state) => {
     const list = standInListOf(state);
-    if (list !== last.list) last = { list, registry: registryOf({ ...standInsOf(list), ...images }) };
+    if (list !== last.list) {
+      const expectsStandIns = list.split('\n').includes(EXPECTED_STAND_INS);
+      last = { list, registry: { ...registryOf({ ...standInsOf(list), ...images }), expectsStandIns } };
+    }
     return last.registry;
   };
 }
 
 function standInsOf(list: string): OwnImages {
-  const names = list.split('\n').filter((name) => name !== '');
+  const names = list.split('\n').filter((name) => name !== '' && name !== EXPECTED_STAND_INS);
   return Object.fromEntries(names.map((name) => [name, {}]));
 }

@@ -5,6 +5,7 @@ import type { Lesson } from '../../lessons/lesson.ts';
 import { type OpenedLessons, openLessons, projectsIn } from '../../lessons/open-lessons.ts';
 import type { OutsideCommand } from '../../lessons/projects/outside-command.ts';
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
+import { demoOptionsOf } from '../../lessons/start/demo-options.ts';
 import { openCluster } from '../../lessons/start/open-cluster.ts';
 import { enter } from '../../lessons/start/prepare.ts';
 import { stageVersionOf } from '../../lessons/texts/stage-version.ts';
@@ -264,7 +265,7 @@ async function lessonProviderOf(
       const earlier = left && { history: left.lesson.run.typed, inputsBefore: left.lesson.inputsBefore };
       const { createRun } = await import('../../lessons/run.ts');
       const prepared = before
-        ? enter(before, { ...shellOptions, earlier })
+        ? enter(before, { ...shellOptions, ...(await demoOptionsOf(lesson, files)), earlier })
         : await openCluster(lesson, seed, shellOptions, files);
       // The machines of some clusters follow from their add-ons.
       await withLazyFilesIfNeeded(() => allHostsOf(prepared.world.spec));

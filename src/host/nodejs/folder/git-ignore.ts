@@ -68,6 +68,6 @@ function isRepository(folder: string): boolean {
 }
 
 /** `a/b/c` is in `a` and `a/b`. */
-function foldersOf(path: string): string[] {
+export function foldersOf(path: string): string[] {
   return [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
 }

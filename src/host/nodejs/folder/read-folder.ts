@@ -35,7 +35,7 @@ export interface FolderMemory {
   readonly gitSettings: KnownSettings;
 }
 
-interface Entry {
+export interface Entry {
   readonly path: string;
   /** The path to which a link leads; otherwise the same as `path`. */
   readonly target: string;
@@ -54,12 +54,19 @@ export function isTooLarge(bytes: Uint8Array): boolean {
   );
 }
 
-/** @returns undefined if the folder is too large */
-export function contentOf(root: string, { gitSettings, readings }: FolderMemory): FolderContent | undefined {
+/**
+ * @param list  finds the files to read, with the `.gitignore` files above them
+ * @returns undefined if the folder is too large
+ */
+export function contentOf(
+  root: string,
+  { gitSettings, readings }: FolderMemory,
+  list: (root: string, unreadable: string[]) => readonly Entry[] | undefined = filesBelow,
+): FolderContent | undefined {
   const files = new Map<string, SharedFile>();
   const large: string[] = [];
   const unreadable: string[] = [];
-  const entries = filesBelow(root, unreadable);
+  const entries = list(root, unreadable);
   if (entries === undefined) return undefined;
   // The folder is read before every command, and starting git takes too long for that.
   if (entries.some(({ path, status }) => readings.get(path)?.stamp !== stampOf(status))) forgetAnswers(gitSettings);
@@ -85,12 +92,15 @@ export function contentOf(root: string, { gitSettings, readings }: FolderMemory)
   return { files, large, unreadable };
 }
 
-/** @returns those of outer folders first; undefined if they are too many */
-function filesBelow(root: string, unreadable: string[]): Entry[] | undefined {
+/**
+ * @param prefix  a folder below the root, with its slash
+ * @returns those of outer folders first; undefined if they are too many
+ */
+export function filesBelow(root: string, unreadable: string[], prefix = '', most = MAX_ENTRIES): Entry[] | undefined {
   const files: Entry[] = [];
-  const paths = pathsIn(root, '');
+  const paths = pathsIn(root, prefix);
   for (const path of paths) {
-    if (paths.length > MAX_ENTRIES) return undefined;
+    if (paths.length > most) return undefined;
     ifReadable(path, unreadable, () => {
       const entry = entryAt(root, path);
       if (entry?.status.isDirectory()) for (const inner of pathsIn(root, `${path}/`)) paths.push(inner);
@@ -111,7 +121,7 @@ function ifReadable<Result>(path: string, unreadable: string[], read: () => Resu
   }
 }
 
-function pathsIn(root: string, prefix: string): string[] {
+export function pathsIn(root: string, prefix: string): string[] {
   const names = readdirSync(join(root, prefix));
   // macOS may list ñ as n and a tilde, and takes both spellings. The simulated Linux gets the one that a keyboard types.
   const typed = (name: string) => {
@@ -125,7 +135,7 @@ function pathsIn(root: string, prefix: string): string[] {
 }
 
 /** A link counts only if it leads to a file that is read too. */
-function entryAt(root: string, path: string): Entry | undefined {
+export function entryAt(root: string, path: string): Entry | undefined {
   const own = lstatSync(join(root, path));
   if (!own.isSymbolicLink()) return { path, target: path, status: own };
   const real = attempt(() => realpathSync(join(root, path)));

@@ -1,7 +1,7 @@
 /** The folder of `--files` on the real disk. */
 import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { FolderProblem, SharedFolder } from '../../../platform/shared-folder.ts';
+import type { FolderContent, FolderProblem, SharedFolder } from '../../../platform/shared-folder.ts';
 import { createFolder } from '../save-file.ts';
 import { isSystemError } from '../system-error.ts';
 import { contentOf, type FolderMemory } from './read-folder.ts';
@@ -14,17 +14,20 @@ export function openSharedFolder(given: string): SharedFolder {
   const memory: FolderMemory = { readings: new Map(), gitSettings: new Map() };
   return {
     path: root,
-    read() {
-      try {
-        return contentOf(realpathSync(root), memory) ?? { cause: 'tooLarge', path: given };
-      } catch (error) {
-        if (!isSystemError(error)) throw error;
-        return { cause: CAUSES[error.code] ?? 'unreadable', path: given };
-      }
-    },
+    read: () => contentOrProblem(given, () => contentOf(realpathSync(root), memory)),
     open: (path) => openSharedFolder(resolve(root, path)),
     create: () => createFolder(root),
     write: (path, file, found) => writeInto(root, path, file, found),
     setAside: (path, how) => setAside(root, path, how),
   };
+}
+
+/** @param read  gives undefined if the folder is too large */
+export function contentOrProblem(path: string, read: () => FolderContent | undefined): FolderContent | FolderProblem {
+  try {
+    return read() ?? { cause: 'tooLarge', path };
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    return { cause: CAUSES[error.code] ?? 'unreadable', path };
+  }
 }

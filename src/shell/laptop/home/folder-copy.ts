@@ -1,6 +1,11 @@
-/** The folder of `--files` in `shell` and the sandbox. Nothing is written back, and the unknown images that its files name run as stand-ins. */
-import type { SharedFolder } from '../../../platform/shared-folder.ts';
-import { STAND_IN_LIST, standInListOf, unknownRepositoryOf } from '../../../sim/cluster/observe/images.ts';
+/** The folder of `--files` in `shell` and the sandbox, and that of a demo. Nothing is written back, and the unknown images that its files name run as stand-ins. */
+import type { ReadOnlyFolder } from '../../../platform/shared-folder.ts';
+import {
+  EXPECTED_STAND_INS,
+  STAND_IN_LIST,
+  standInListOf,
+  unknownRepositoryOf,
+} from '../../../sim/cluster/observe/images.ts';
 import { withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import type { Gateway } from '../gateway.ts';
 import type { SessionMemory } from '../session-memory.ts';
@@ -13,7 +18,7 @@ const MAX_IMAGES = 500;
 const MAX_NAMED = 3;
 /** In a manifest, in the values of a chart, in a kustomization, or in a command of a course's text. */
 const IMAGE =
-  /(?:(?:^[ \t-]*|[{,] ?)"?(?:image|repository|newName)"?: *|--image[= ])["']?([a-z\d][\w./:@-]{1,250})(?=["',}]|\s*$|\s+[#\\-])/gm;
+  /(?:(?:^[ \t-]*|[{,] ?)"?(?:image|repository|newName)"?: *|--image[= ])["']?([a-z\d][\w./:@-]{1,250})(?=["',}]|\s*(?:$|[;|&>)])|\s+[#\\-])/gm;
 
 const STAND_INS = {
   en: (names: string) => `these images are not simulated, so each runs as a stand-in that only answers HTTP: ${names}.`,
@@ -21,25 +26,37 @@ const STAND_INS = {
     `estas imágenes no están simuladas, así que cada una corre como un sustituto que solo responde HTTP: ${names}.`,
 };
 
+type Memory = Pick<SessionMemory, 'home' | 'language'>;
+
 export class FolderCopy {
   readonly #gateway: Gateway;
-  readonly #memory: SessionMemory;
+  readonly #memory: Memory;
+  readonly #isDemo: boolean;
   /** The names of images in the files so far, each with its repository if that is unknown. */
   readonly #images = new Map<string, string | undefined>();
   /** The repositories that have become stand-ins since the last `takeNotices`. */
   readonly #newStandIns: string[] = [];
   readonly #sentences: string[] = [];
 
-  constructor(gateway: Gateway, folder: SharedFolder, memory: SessionMemory) {
+  /** @param script  the commands of the demo that the folder belongs to. Its stand-ins get no notice, which a whole room would read */
+  constructor(gateway: Gateway, folder: ReadOnlyFolder, memory: Memory, script?: string) {
     const { home, language } = memory;
     const reader = new FolderReader(folder, (notice) => this.#sentences.push(describeFolderNotice(notice, language())));
     this.#gateway = gateway;
     this.#memory = memory;
     home.onText = (text) => this.#findImages(text);
+    this.#isDemo = script !== undefined;
+    let isFirst = true;
     home.sync = () => {
-      home.copyChanged(reader.read());
+      const files = reader.read();
+      if (isFirst && script !== undefined) {
+        home.takeOverCopies(files);
+        this.#findImages(script);
+      }
+      isFirst = false;
+      home.copyChanged(files);
       // A rewind may have shortened the list.
-      this.#addStandIns([...this.#images.values()]);
+      this.#addStandIns([...this.#images.values(), this.#isDemo ? EXPECTED_STAND_INS : undefined]);
     };
   }
 
@@ -47,7 +64,8 @@ export class FolderCopy {
   takeNotices(): string {
     const language = this.#memory.language();
     const names = this.#newStandIns.splice(0).map((name) => name.replace(/^docker\.io\/(library\/)?/, ''));
-    const standIns = names.length > 0 ? [STAND_INS[language](nameList(names, language, MAX_NAMED))] : [];
+    const standIns =
+      names.length > 0 && !this.#isDemo ? [STAND_INS[language](nameList(names, language, MAX_NAMED))] : [];
     return [...this.#sentences.splice(0), ...standIns].map((sentence) => `k8s-descompuesto: ${sentence}\n`).join('');
   }
 

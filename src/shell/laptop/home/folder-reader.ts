@@ -4,8 +4,8 @@ import {
   type FolderProblem,
   MAX_BINARY_BYTES,
   MAX_FILE_BYTES,
+  type ReadOnlyFolder,
   type SharedFiles,
-  type SharedFolder,
 } from '../../../platform/shared-folder.ts';
 import { isWithin } from '../../../sim/lib/paths.ts';
 import type { Language } from '../command.ts';
@@ -34,12 +34,12 @@ export function describeFolderNotice(notice: FolderNotice, language: Language): 
 export class FolderReader {
   /** Set while the whole folder cannot be read. */
   problem: FolderProblem | undefined;
-  readonly #folder: SharedFolder;
+  readonly #folder: ReadOnlyFolder;
   readonly #notify: (notice: FolderNotice) => void;
   #files: SharedFiles = new Map();
   #reported: ReadonlySet<string> = new Set();
 
-  constructor(folder: SharedFolder, notify: (notice: FolderNotice) => void) {
+  constructor(folder: ReadOnlyFolder, notify: (notice: FolderNotice) => void) {
     this.#folder = folder;
     this.#notify = notify;
   }

@@ -26,6 +26,8 @@ export interface HomeContent {
 
 export class LaptopHome {
   readonly privateFiles = new PrivateFiles((path) => this.noteUsed(path.slice(HOME.length)));
+  /** The copied files that a command has read or moved while they had their real text. */
+  readonly read = new Set<string>();
   /** Set by the source of the files. `rewind` calls it before and after going back, because the rest of its line may use them. */
   sync: () => void = () => {};
   /** Gets the text of each file that is copied, and of each private file that is used. */
@@ -54,6 +56,27 @@ export class LaptopHome {
       const copy = this.#copies.get(name);
       return copy === undefined || copy.file !== files.get(name) || isLost(copy);
     });
+  }
+
+  /** An earlier shell may have copied these files into the world. What commands have done to them since then stays. */
+  takeOverCopies(files: SharedFiles): void {
+    const { inputCount, inputs } = this.#gateway.world;
+    for (const [index, logged] of inputs.entries()) {
+      const { input } = logged;
+      if (input.type !== 'write-file' || !isFolderCopy(logged)) continue;
+      const name = input.path.slice(HOME.length);
+      const file = files.get(name);
+      const isSame = file?.text === input.content && !file.isPrivate;
+      const copy = { file: isSame ? file : undefined, inputs: inputCount - inputs.length + index + 1 };
+      this.#copies.set(name, copy);
+    }
+  }
+
+  /** Call it when a command gets the text of a file on the laptop. @param path  absolute */
+  noteRead(path: string): void {
+    const name = path.slice(HOME.length);
+    const file = path.startsWith(HOME) ? this.#copies.get(name)?.file : undefined;
+    if (file && !file.isPrivate && this.#fileAt(path)?.text === file.text) this.read.add(name);
   }
 
   /** Also replaces the edits on the laptop. @param line  the user's command that has changed the files, if one has */

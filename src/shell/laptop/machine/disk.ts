@@ -26,7 +26,7 @@ import { journal } from '../../../sim/linux/systemd/systemd-units.ts';
 import { defaultMode } from '../../../sim/sh/files.ts';
 import type { Disk } from '../../../sim/sh/host.ts';
 import type { Gateway } from '../gateway.ts';
-import type { PrivateFiles } from '../home/private-files.ts';
+import type { LaptopHome } from '../home/laptop-home.ts';
 import { containerdOf, isDirectory, isPermanent, namesIn } from './directories.ts';
 import { parameterChange, parameterOf } from './kernel-settings.ts';
 import { commandOf } from './typed-commands.ts';
@@ -62,7 +62,8 @@ export function usualMode(path: string, kind: 'directory' | 'file' = 'file'): nu
   return PRIVATE.test(path) ? 0o600 : PLAIN.mode;
 }
 
-export function createDisk(gateway: Gateway, host: string, privateFiles?: PrivateFiles): MachineDisk {
+export function createDisk(gateway: Gateway, host: string, home?: LaptopHome): MachineDisk {
+  const privateFiles = home?.privateFiles;
   let unwritten: Unwritten | undefined;
   // A rewind replaces the state.
   const machine = () => hostOf(gateway.world.kernel.state, host);
@@ -85,7 +86,10 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
   }
 
   function noteRead(given: string): void {
-    if (privateFiles && privateAt(real(given))) privateFiles.noteRead(real(given));
+    if (!home) return;
+    const path = real(given);
+    if (privateAt(path)) home.privateFiles.noteRead(path);
+    else if (unwritten?.path !== path) home.noteRead(path);
   }
 
   /** Leaves the mark of a removal, which a rewind takes back. */
@@ -216,6 +220,7 @@ export function createDisk(gateway: Gateway, host: string, privateFiles?: Privat
     if (!PRIVATE.test(to)) keepMode(path);
     if (machine().files.has(real(path))) {
       takeFromEtcd(to);
+      noteRead(path);
       return change({ type: 'rename-file', host, path, to }) === undefined;
     }
     if (!machine().disks.has(path) || isWithin(to, path) || isPermanent(machine(), path)) return false;

@@ -102,7 +102,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
   const bridge: Bridge = { host, user, memory, driver: () => driver };
   const commands = commandsOf(own, bridge);
   const programs = programsOf(commands);
-  const disk = createDisk(gateway, host, host === 'laptop' ? memory.home.privateFiles : undefined);
+  const disk = createDisk(gateway, host, host === 'laptop' ? memory.home : undefined);
   const io = createHost({
     downloader: memory,
     gateway,

@@ -10,7 +10,7 @@ const MAX_COMMAND_LENGTH = 80;
 
 /**
  * @param ports  on which it will listen
- * @returns the sentence, which is expected if the cluster file describes what runs
+ * @returns the sentence, which is expected if the cluster file describes what runs, and in a demo
  */
 export function ownNotice(
   io: Io,
@@ -27,7 +27,7 @@ export function ownNotice(
   const guess = listens === undefined && ports.length > 0 ? " The image's real ports are not checked." : '';
   return {
     text: `not simulated: ${what}. A stand-in runs in its place, and ${does}.${guess}`,
-    isExpected: isDescribed && (isEntrypoint || isCommand),
+    isExpected: imageRegistry(io).expectsStandIns === true || (isDescribed && (isEntrypoint || isCommand)),
   };
 }
 

@@ -7,7 +7,7 @@ import { commandOf, isSimulatedProgram, resolveCommand } from '../../linux/conta
 import { catalogue, registryOf } from '../programs.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 
-export { STAND_IN_LIST, standInListOf } from '../stand-in-images.ts';
+export { EXPECTED_STAND_INS, STAND_IN_LIST, standInListOf } from '../stand-in-images.ts';
 
 export function knownImages() {
   return catalogue.names().map((name) => {

@@ -57,6 +57,8 @@ export interface RegistryServer {
 
 /** All registries that a cluster can reach. Their content never changes. */
 export interface ImageRegistry<Image = RegistryImage> {
+  /** The user needs no notice when a stand-in runs for an own image. */
+  readonly expectsStandIns?: boolean;
   /** Looks up an image by tag or digest. */
   lookUp(image: string): LookupResult<Image>;
   /** The same, without the user's own images. */

@@ -1,0 +1,100 @@
+/**
+ * Finds the files and folders that commands name, without listing the folder around them. It runs nothing: each word that is a path counts,
+ * seen from the top or from a folder that another word has named. It also follows the words of scripts, kustomizations and charts.
+ */
+import { lstatSync, readdirSync, type Stats } from 'node:fs';
+import { join, posix } from 'node:path';
+import type { RefusedPath } from '../../../platform/shared-folder.ts';
+import { attempt } from '../attempt.ts';
+import { textOfSmallFile } from '../read-text.ts';
+import { foldersOf } from './git-ignore.ts';
+import { entryAt, isLeftOut } from './read-folder.ts';
+
+/** The files through which a folder names others. */
+const INDEXES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization', 'Chart.yaml'];
+/** Other files, such as scripts, may name further ones. */
+const NAMES_NOTHING = /\.(ya?ml|json|md|txt|html|png|jpe?g|pdf|tgz)$/i;
+/** Each word is looked up in each named folder, so both have a limit. */
+const MAX_LOOK_UPS = 50_000;
+
+export class NamedFiles {
+  /** All paths are below the root. */
+  readonly files = new Set<string>();
+  readonly folders = new Set<string>();
+  readonly refused = new Map<string, RefusedPath['cause']>();
+  readonly #root: string;
+  #lookUpsLeft = 0;
+
+  constructor(root: string) {
+    this.#root = root;
+  }
+
+  /** @returns the files that these commands name */
+  add(commands: string): string[] {
+    const found = new Set<string>();
+    const texts = [{ text: commands, from: ['', ...this.folders] }];
+    this.#lookUpsLeft = MAX_LOOK_UPS;
+    for (const { text, from } of texts) {
+      const bases = new Set(from);
+      for (const word of pathsIn(text)) {
+        const paths = new Set([...bases].map((base) => posix.join(base, word).replace(/\/$/, '')));
+        const inside = [...paths].filter((path) => !/^\.\.(\/|$)/.test(path));
+        const kinds = inside.map((path) => ({ path, kind: this.#kindOf(path) }));
+        for (const { path, kind } of kinds) {
+          if (kind === 'folder') bases.add(path);
+          if (kind === undefined || found.has(path)) continue;
+          found.add(path);
+          const isKnown = this.files.has(path) || this.folders.has(path);
+          this[kind === 'file' ? 'files' : 'folders'].add(path);
+          if (!isKnown) texts.push(...(kind === 'file' ? this.#scriptAt(path, bases) : this.#indexesIn(path)));
+        }
+        const outside = [...paths].find((path) => !inside.includes(path) && /[^./]/.test(path));
+        if (outside && kinds.every(({ kind }) => !kind) && this.#statusOf(outside))
+          this.refused.set(outside, 'outside');
+      }
+    }
+    return [...found].filter((path) => this.files.has(path));
+  }
+
+  #scriptAt(path: string, bases: ReadonlySet<string>) {
+    if (NAMES_NOTHING.test(path)) return [];
+    return [{ text: textOfSmallFile(join(this.#root, path)), from: [...bases, posix.dirname(path)] }];
+  }
+
+  /** It also notes the folder's links that lead out. */
+  #indexesIn(folder: string) {
+    const entries = attempt(() => readdirSync(join(this.#root, folder), { withFileTypes: true })) ?? [];
+    for (const entry of entries) if (entry.isSymbolicLink()) this.#kindOf(`${folder}/${entry.name}`);
+    return entries
+      .filter((entry) => entry.isFile() && INDEXES.includes(entry.name))
+      .map(({ name }) => ({ text: textOfSmallFile(join(this.#root, folder, name)), from: [folder] }));
+  }
+
+  /** @returns undefined if nothing is there that the laptop may get */
+  #kindOf(path: string): 'file' | 'folder' | undefined {
+    if (path === '.' || !this.#statusOf(path)) return undefined;
+    if (isLeftOut(path)) return void this.refused.set(path, 'leftOut');
+    const isBehindLink = foldersOf(path).some((folder) => this.#statusOf(folder)?.isDirectory() !== true);
+    const entry = isBehindLink ? undefined : attempt(() => entryAt(this.#root, path));
+    if (!entry) return void this.refused.set(path, 'link');
+    return entry.status.isFile() ? 'file' : entry.status.isDirectory() ? 'folder' : undefined;
+  }
+
+  #statusOf(path: string): Stats | undefined {
+    if (this.#lookUpsLeft-- <= 0) return undefined;
+    return attempt(() => lstatSync(join(this.#root, path), { throwIfNoEntry: false }));
+  }
+}
+
+/** @returns the words that may be relative paths. Of `$dir/app.yaml` that is the end, and of `manifests/*.yaml` the folder */
+function pathsIn(text: string): Set<string> {
+  const words = text.matchAll(/"([^"\n]* [^"\n]*)"|'([^'\n]* [^'\n]*)'/g);
+  const spaced = [...words].map(([, double, single]) => double ?? single ?? '');
+  const escaped = (text.match(/\S+(?:(?<=\\) \S+)+/g) ?? []).map((word) => word.replaceAll('\\ ', ' '));
+  const plain = text.replace(/["']/g, '').split(/[\s=@,;:|&<>()`[\]]+/);
+  const paths = [...plain, ...spaced, ...escaped].map((word) =>
+    word.replace(/^(?:~|\/root|\$\w+|\$\{[^}]*\})?\/+/, '').replace(/[^/]*[*?${].*/, ''),
+  );
+  // Windows would read a backslash as a separator.
+  return new Set(paths.filter((path) => path !== '' && !path.includes('\\')));
+}
