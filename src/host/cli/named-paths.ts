@@ -1,6 +1,6 @@
 /** Lets a command take a file or a folder where it takes the id of a lesson: `learn talk.md` is `learn talk-md --lessons talk.md`. */
 import { loadLibrary } from '../../lessons/library.ts';
-import { lessonFoldersIn } from '../../lessons/load.ts';
+import { lessonFoldersIn, loadLessons } from '../../lessons/load.ts';
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { joinPath } from '../../platform/path.ts';
@@ -32,8 +32,9 @@ function rootOf(path: string, files: Files): string {
 }
 
 function idsIn(root: string, files: Files): string[] {
-  const { lessons, complaints } = loadLibrary(files, [root]);
-  const ids = lessons.filter(({ isFromPack }) => isFromPack).map(({ id }) => id);
+  // A pack's lesson may continue a built-in one. A demo cannot, so it is read without them.
+  const { lessons, complaints } = files.list(root) ? loadLibrary(files, [root]) : loadLessons(files, [root]);
+  const ids = lessons.filter(({ demo, isFromPack }) => demo ?? isFromPack).map(({ id }) => id);
   if (complaints[0] && ids.length === 0) throw new InputError(formatSchemaError(complaints[0]), exitStatus.failed);
   return ids;
 }

@@ -1,5 +1,5 @@
 /** Reads the optional YAML between two lines `---` at the top of a demo. */
-import { parseClusterSpec } from '../../sim/cluster/world.ts';
+import { NAMED_CLUSTERS, parseClusterSpec } from '../../sim/cluster/world.ts';
 import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import { readYaml, type SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { Warn } from './pieces.ts';
@@ -36,7 +36,10 @@ export function readFrontMatter(
   const { value = USUAL_CLUSTER } = root.at('cluster');
   const cluster = typeof value === 'string' ? value : JSON.stringify(value);
   const parsed = parseClusterSpec(cluster);
-  if (!parsed.ok) return void root.at('cluster').complain(parsed.errors.join('; '));
+  if (!parsed.ok) {
+    const unknown = `there is no cluster '${cluster}'; choose one of ${Object.keys(NAMED_CLUSTERS).join(', ')}`;
+    return void root.at('cluster').complain(cluster.includes(':') ? parsed.errors.join('; ') : unknown);
+  }
   const title = root.at('title');
   return { lineCount: end + 1, title: title.value === undefined ? undefined : title.typed, cluster };
 }

@@ -14,6 +14,7 @@ const NOT_PLAYED = 'this block looks like commands, but is not played; to play i
 
 /** Its groups are the indentation with the signs of quotes and lists, the fence, and the language. */
 const OPENING = /^([\s>]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?!.*`)|~{3,})\s*\{?\.?([\w-]*)/;
+const CLOSING = /^[\s>]*(`{3,}|~{3,})\s*(?:\{\{[^{}]*\}\})?$/;
 const HEADING = /^ {0,3}(#{1,6})\s+(.*)$/;
 const UNDERLINE = /^ {0,3}(?:={3,}|-{3,})$/;
 const RULE = /^ {0,3}(?:-{3,}|\*{3,}|_{3,})$/;
@@ -81,11 +82,11 @@ class MarkdownReader {
     const [opening, before = '', fence = '', label = ''] = OPENING.exec(this.#line) ?? [];
     if (opening === undefined) return false;
     const line = this.#at + 1;
-    const indent = new RegExp(`^[ \\t${before.includes('>') ? '>' : ''}]{0,${before.length}}`);
-    const closing = new RegExp(`^[\\s>]*${fence}+\\s*(?:\\{\\{[^{}]*\\}\\})?$`);
+    const indent = before.includes('>') ? /^[\s>]*/ : /^\s*/;
+    const unindented = (text: string) => text.slice(0, before.length).replace(indent, '') + text.slice(before.length);
+    const isClosed = () => CLOSING.exec(this.#line)?.[1]?.startsWith(fence) === true;
     const lines: string[] = [];
-    for (this.#at++; this.#at < this.#lines.length && !closing.test(this.#line); this.#at++)
-      lines.push(this.#line.replace(indent, ''));
+    for (this.#at++; this.#at < this.#lines.length && !isClosed(); this.#at++) lines.push(unindented(this.#line));
     if (this.#at === this.#lines.length) this.#warn(line, `this block has no end; close it with ${fence}`);
     const isExecuted = EXEC.test(this.#line);
     this.#at++;
@@ -172,7 +173,7 @@ class MarkdownReader {
     }
     const ticked = items.filter(({ isTicked }) => isTicked).length;
     if (ticked === 1 && items.length > 1 && items.length <= MAX_OPTIONS) {
-      const options = items.map(({ text }) => text.replace(/\s*<!--.*-->/, ''));
+      const options = items.map(({ text }) => text.replace(/<!--.*-->/, '').trim());
       this.#add({ kind: 'vote', options, answer: items.findIndex(({ isTicked }) => isTicked) });
     } else {
       this.#warn(

@@ -7,6 +7,9 @@ const PROMPT = /^\s*(?:[$%❯➜]|\[?[\w.-]+@[\w.-]+[^$#]{0,60}[$#]|[\w.-]+(?::~
 /** Programs that tutorials use often. One of them marks a line as a command where a block does not say so. */
 const USUAL_PROGRAM =
   /^(?:sudo +)?(?:kubectl|k|helm|kustomize|kubeadm|crictl|etcdctl|minikube|kind|docker|git|curl|wget|ssh|cat|echo|export|cd|ls|mkdir|sleep|watch|systemctl|journalctl|openssl|fault|why)(?: +[^\s:=]|$)/;
+/** A variable, a script, a loop, or a program with a flag or a file. */
+const OWN_COMMAND =
+  /^(?:[A-Z_]+=\S|\.\/\S+\.sh|(?:for|while|until|if) .*; *(?:do|then)\b|[a-z][\w-]* (?:\S+ ){0,2}(?:--?[a-z]|\S+\.(?:json|ya?ml)\b))/;
 /** How commands print: a table's head, a sentence, `pod/web created`, `name: web`, JSON, or an ellipsis. */
 const OUTPUT =
   /^(?:[A-Z][\w'()-]*[:,.!]?(?:\s|$)|[a-z][\w.-]*(?:\/\S+| "[^"]*") [a-z ()]+$|[a-z][\w.-]*:(?:\s|$)|[{[]\s*(?:"|$)|\.\.\.|…|<|\d[\w.:/-]*(?:\s|$))/;
@@ -38,7 +41,7 @@ export function piecesOfBlock(text: ShellText, isSession: boolean, warn: Warn): 
     return piecesOf({ ...text, lines }, (line) => (PROMPT.test(line) ? line.replace(PROMPT, '') : undefined), warn);
   let isOutput = isSession;
   const commandIn = (line: string) => {
-    if (PROMPT.test(line) || USUAL_PROGRAM.test(line)) isOutput = false;
+    if (PROMPT.test(line) || USUAL_PROGRAM.test(line) || OWN_COMMAND.test(line)) isOutput = false;
     else if (OUTPUT.test(line)) isOutput = true;
     return isOutput ? undefined : line.replace(PROMPT, '');
   };
@@ -96,7 +99,7 @@ function piecesOf(
 /** @returns the comment without its `#`, and without the signs that only decorate it */
 export function textOfComment(line: string): string {
   if (/^#(!| *shellcheck )/.test(line)) return '';
-  return line.replace(/^#+[\s#]*(?:[=*~-]{2,}\s*)?|\s+[#=*~-]{2,}$|\s+#$/g, '');
+  return line.replace(/^#+[\s#]*(?:[=*~-]{2,}\s*)?|\s(?:[#=*~-]{2,}|#)$/g, '').trimEnd();
 }
 
 /** @returns the first line with as many of the following ones as the shell would ask for; undefined if they are not enough */
