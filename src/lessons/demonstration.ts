@@ -5,6 +5,7 @@ import type { Prepared } from './start/prepare.ts';
 import { solutionAt, stepsBetween, taskFor } from './tasks.ts';
 import { commandsIn } from './texts/commands-in.ts';
 import { isSlowly } from './texts/slowly.ts';
+import { leaveInputFor, runUnattended } from './unattended.ts';
 
 /** Pause between two commands, for reading the output. */
 export const readingSeconds = 3;
@@ -12,15 +13,12 @@ export const readingSeconds = 3;
 export const goalLimitUs = 1_200_000_000;
 
 /** Runs a command in the lesson's shell, then lets the time pass in which a person reads its output. @param write  gets the prompt, the command and the output */
-export async function demonstrate(
-  { shell, world }: Prepared,
-  line: string,
-  write: (text: string) => void,
-): Promise<void> {
-  write(`${shell.prompt()}${line}\n`);
+export async function demonstrate(prepared: Prepared, line: string, write: (text: string) => void): Promise<void> {
+  await leaveInputFor(prepared, line);
+  write(`${prepared.shell.prompt()}${line}\n`);
   if (isSlowly(line)) return;
-  await shell.run(line, write, new AbortController().signal);
-  world.advance(readingSeconds * 1_000_000);
+  write((await runUnattended(prepared, line)).output);
+  prepared.world.advance(readingSeconds * 1_000_000);
 }
 
 export function textCommandsAt({ steps, texts }: Lesson, index: number, language: LessonLanguage): readonly string[] {

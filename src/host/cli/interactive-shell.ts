@@ -3,7 +3,7 @@
 import { createInterface, type Interface } from 'node:readline';
 import { enter } from '../../lessons/start/prepare.ts';
 import type { Edit } from '../../platform/edit.ts';
-import { cleanText } from '../../shell/laptop/clean-text.ts';
+import { cleanText, type Write } from '../../shell/laptop/clean-text.ts';
 import type { Gateway, Pace } from '../../shell/laptop/gateway.ts';
 import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -95,8 +95,8 @@ export async function runInteractiveShell(
   let shell = openShell(world);
   const isOutermost = () => !shell.isNested() && shell.prompt() !== '> ';
   // `watch` redraws the whole screen each time.
-  const write = (text: string) => {
-    stdout.write(text.replace(/^Every [\d.]+s: /, `${CLEAR_SCREEN}$&`));
+  const write: Write = (text, how) => {
+    stdout.write(how === 'redraw' ? CLEAR_SCREEN : text);
     if (text !== '') endsLine = text.endsWith('\n');
   };
 

@@ -4,8 +4,8 @@ import type { Crash } from '../../sim/cluster/world.ts';
 import type { LessonLanguage } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { Fix } from '../task/task.ts';
-import { withinLimit } from '../time-limit.ts';
-import { MAX_COMMAND_SECONDS, type Typed, typeLine } from '../type-line.ts';
+import { MAX_COMMAND_SECONDS, withinLimit } from '../time-limit.ts';
+import { type Typed, typeLine } from '../type-line.ts';
 
 export interface CheckResult {
   readonly name: string;

@@ -1,4 +1,5 @@
 /** The interface of a command on the virtual machines, and the context that it runs in. */
+import type { Outlook } from '../../sim/lib/linux/outlook.ts';
 import type { Gateway } from './gateway.ts';
 import type { MachineFiles } from './machine/files.ts';
 import type { SessionMemory } from './session-memory.ts';
@@ -41,6 +42,8 @@ export interface CommandIo {
   stderr(text: string): void;
   /** Declares that from now on the command only waits for more output, like `tail -f`: in a pipeline it exits when its reader exits. */
   follow(): void;
+  /** Declares how to find out whether the command will end by itself. Without it, only a command that follows is endless. */
+  expect(outlook: () => Outlook): void;
   /** Runs another command line on this machine and returns its output. */
   run(line: string): Promise<CommandOutput>;
   /** Runs a command line whose output goes where this command's output goes. @returns its exit status */

@@ -27,6 +27,8 @@ export interface CallOptions extends Timeouts {
   /** Default tcp. */
   readonly protocol?: 'tcp' | 'udp' | undefined;
   readonly connection?: ConnectionUse | undefined;
+  /** Gets the id of the call. */
+  readonly onOpen?: ((call: CallId) => void) | undefined;
 }
 
 /** Limits how fast virtual time passes while a command waits. */
@@ -291,6 +293,7 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
       yield { end: { ok: false, error: call } };
       return;
     }
+    options.onOpen?.(call);
     const openedAt = world.now;
     const queue: ReplyChunk[] = [];
     let ended = false;
@@ -385,7 +388,7 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
       return () => alarms.delete(alarm);
     },
     countRound() {
-      for (const alarm of roundAlarms) if (--alarm.left === 0) alarm.ring();
+      for (const alarm of [...roundAlarms]) if (--alarm.left === 0 && roundAlarms.delete(alarm)) alarm.ring();
     },
     alarmAfterRounds(left, ring) {
       const alarm = { left, ring };

@@ -1,22 +1,27 @@
 /** Line-based terminal in a pod, for the simulated laptop: `kubectl exec -it POD -- sh`, `kubectl run -it`. */
 
-import { inputReaderOf } from '../../sim/cluster/observe/streams.ts';
+import { inputReaderOf, outlookOfCall } from '../../sim/cluster/observe/streams.ts';
 import type { ExecOutput, StreamInput } from '../../sim/k8s/api/protocols/cri.ts';
 import type { CallResult } from '../../sim/k8s/kubectl/connection.ts';
 import type { CallId } from '../../sim/kernel/io.ts';
+import type { Outlook } from '../../sim/lib/linux/outlook.ts';
 import { endOfPaged } from '../../sim/lib/linux/paged-output.ts';
+import { REDRAW } from '../../sim/lib/linux/redraw.ts';
 import type { Gateway } from './gateway.ts';
 import { resultOf } from './gateway.ts';
 
 export interface PodTerminal {
   /** Text before the cursor: a shell's prompt or a program's question. */
   prompt(): string;
+  outlook(): Outlook;
   /** Ctrl-C while only the reading program runs. */
   interrupt(): Promise<void>;
   /** Types a line and waits until a program reads input again. @returns the last event if the command has exited */
   run(line: string, write: (text: string) => void, signal: AbortSignal): Promise<CallResult | undefined>;
 }
 
+/** With this sequence, `watch` and `top` begin a new screen. */
+const CLEAR = '\x1b[H\x1b[J';
 /** Time that output needs to arrive. */
 const TRAVEL_MS = 10;
 /** Longest wait for the echo of typed text. There is none while a password is typed. */
@@ -55,7 +60,7 @@ export async function openPodTerminal(
       else if (expected !== '') received = received.replace(/^\n/, '');
       expected = '';
       const length = isAll ? received.length : Math.max(received.lastIndexOf('\n') + 1, endOfPaged(received));
-      if (length > 0) show(plain(received.slice(0, length)));
+      if (length > 0) show(plain(received.slice(0, length).replaceAll(CLEAR, REDRAW)));
       received = received.slice(length);
     };
     let unfinishedSince: number | undefined;
@@ -86,6 +91,7 @@ export async function openPodTerminal(
   if (end !== undefined) return { end };
   const terminal: PodTerminal = {
     prompt: () => plain(received),
+    outlook: () => outlookOfCall(world.kernel.state, call, world.now),
     async interrupt() {
       feed({ stdin: '\x03' });
       await follow('^C\n', () => undefined, new AbortController().signal);

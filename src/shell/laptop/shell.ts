@@ -8,6 +8,7 @@ import type { Brotli, Platform } from '../../platform/platform.ts';
 import type { ReadOnlyFolder } from '../../platform/shared-folder.ts';
 import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
+import type { Outlook } from '../../sim/lib/linux/outlook.ts';
 import { isUnfinished } from '../../sim/sh/parse/parse.ts';
 import { CLEAR_SCREEN, cleanText, type Write, writeClean } from './clean-text.ts';
 import { INTERRUPTED, type Language, type ShellCommand } from './command.ts';
@@ -69,6 +70,10 @@ export interface Shell {
   prompt(): string;
   /** Whether `exit` would return to another shell: after `ssh` or `sudo -i`, or in a pod. */
   isNested(): boolean;
+  /** Whether the running line will end by itself. */
+  outlook(): Outlook;
+  /** What takes the next line instead of a machine's shell: a pod, or a command that has asked a question. */
+  inputReader(): 'pod' | 'question' | undefined;
   /** The last failure of kubectl in the latest typed line. */
   kubectlFailure(): KubectlFailure | undefined;
   /** The calls of kubectl, ssh and the other asynchronous commands in the latest typed line. */
@@ -277,6 +282,8 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       return `${machine.user}@${machine.host}:${where}${machine.user === 'root' ? '#' : '$'} `;
     },
     isNested: () => terminals.length > 1,
+    outlook: () => last().pod?.terminal.outlook() ?? last().machine.outlook(),
+    inputReader: () => last().question?.kind ?? last().pod?.kind,
     kubectlFailure: () => memory.kubectlFailure,
     endedCommands: () => memory.ended,
     whyOrigin: () => memory.whyOrigin,

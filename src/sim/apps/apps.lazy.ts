@@ -5,6 +5,7 @@ import { APPS } from './apps.ts';
 import { OTHER_IMAGES } from './catalogue/other-images.ts';
 import { programsOf } from './programs.ts';
 
+export { outlookOf } from '../sh/interpreter/outlook.ts';
 export { terminalReader } from './busybox/busybox.machine.ts';
 export { publishedImage } from './catalogue/publishers.ts';
 

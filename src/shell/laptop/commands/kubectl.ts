@@ -92,6 +92,7 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
     stdout: (text) => io.stdout(text),
     stderr: (text) => io.stderr(text),
     follow: () => io.follow(),
+    expect: (outlook) => io.expect(() => outlook),
     connect: (target) =>
       withEtcdTools(
         connectToApi(target, {
@@ -99,6 +100,7 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
           host,
           signal,
           userAgent,
+          expect: io.expect,
           ...(isTerminal && io.memory.enter !== undefined
             ? { enterPod: (terminal: PodTerminal) => enterPod(io, terminal) }
             : {}),

@@ -129,7 +129,9 @@ export function commandIo(run: ShellRun, bridge: Bridge, gateway: Gateway, signa
     isOutputClosed: () => output?.k === 'pipe' && !hasEnd(me, output.pipe, 'read'),
     stdout: (text) => print(output?.k === 'console' ? text : withoutPaging(text), 1),
     stderr: (text) => print(text, 2),
+    expect: (outlook) => driver.expect(task, outlook),
     follow() {
+      if (driver.outlookOfCall(task) === undefined) driver.expect(task, () => 'endless');
       if (output?.k === 'console') driver.follow();
       if (output?.k !== 'pipe') return;
       output.pipe.isFollowed = true;

@@ -4,6 +4,7 @@
  */
 
 import type { AnswerEvent, TypedCommand } from '../../../sim/cluster/world.ts';
+import type { Outlook } from '../../../sim/lib/linux/outlook.ts';
 import type { Host } from '../../../sim/sh/host.ts';
 import { hasFatalSignal } from '../../../sim/sh/interpreter/handle-signals.ts';
 import { isThrottled, runTasks } from '../../../sim/sh/interpreter/scheduler.ts';
@@ -29,6 +30,10 @@ export interface Driver {
   /** Aborts the asynchronous commands of these tasks. @returns whether all of them have ended */
   abortCalls(tasks: readonly Task[]): boolean;
   isForeground(task: Task): boolean;
+  /** Sets how to find the outlook of the task's asynchronous command. */
+  expect(task: Task, outlook: () => Outlook): void;
+  /** @returns undefined if the task has no asynchronous command that has declared one */
+  outlookOfCall(task: Task): Outlook | undefined;
   /** Says that the output to the screen has no end. */
   follow(): void;
 }
@@ -66,6 +71,7 @@ export function createDriver(options: DriverOptions): Driver {
   const { world } = options.gateway;
   const takeTurn = createTurns(MAX_TURN_MS);
   const calls = new Map<Task, AbortController>();
+  const outlooks = new WeakMap<Task, () => Outlook>();
   /** Open requests by call. */
   const requests = new Map<number, { readonly pid: number; readonly stop: () => void }>();
   const answers = new Set<{ readonly pid: number; readonly event: FetchEvent }>();
@@ -173,12 +179,15 @@ export function createDriver(options: DriverOptions): Driver {
     flush,
     isForeground: options.isForeground,
     follow: options.follow,
+    expect: (task, outlook) => void outlooks.set(task, outlook),
+    outlookOfCall: (task) => outlooks.get(task)?.(),
     call(task, work) {
       const controller = new AbortController();
       calls.set(task, controller);
       void options.gateway.runInTurn(async (gateway) => {
         await work(gateway, controller.signal).catch(options.failed);
         calls.delete(task);
+        outlooks.delete(task);
         task.wait = undefined;
         changed();
       });

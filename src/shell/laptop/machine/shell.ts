@@ -1,12 +1,14 @@
 /** bash on the laptop or a node: the interpreter of the containers, with the machine as its host. It keeps its state between lines. */
 
 import { limitIn } from '../../../sim/lib/limit.ts';
+import type { Outlook } from '../../../sim/lib/linux/outlook.ts';
 import { reportEndedJobs } from '../../../sim/sh/builtins/jobs.ts';
 import { runTrap } from '../../../sim/sh/builtins/traps.ts';
 import { expandText } from '../../../sim/sh/expansion/expand.ts';
 import { declaration } from '../../../sim/sh/expansion/variable-text.ts';
 import { pushArgv } from '../../../sim/sh/interpreter/frames.ts';
 import { functionText } from '../../../sim/sh/interpreter/function-text.ts';
+import { outlookOf } from '../../../sim/sh/interpreter/outlook.ts';
 import { exitShell, familyOf } from '../../../sim/sh/interpreter/processes.ts';
 import { runScript } from '../../../sim/sh/interpreter/statements.ts';
 import { returnToPrompt } from '../../../sim/sh/session.ts';
@@ -40,6 +42,8 @@ export interface MachineShell {
   runLine(text: string, screen: Screen, signal: AbortSignal): Promise<RunResult>;
   /** Runs a script as `bash -c` does; the shell ends with it. */
   runScript(text: string, screen: Screen, signal: AbortSignal, stdin?: string): Promise<RunResult>;
+  /** Of the line or the script that runs. */
+  outlook(): Outlook;
   /** Starts as the child of a shell with this directory and environment. Its own start-up files win over them. */
   inherit(cwd: string, env: ReadonlyMap<string, string> | undefined): void;
   /** Takes over the variables, aliases and functions of another shell, but stays in its own directory. */
@@ -236,6 +240,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
     task,
     jobs,
     hangUp,
+    outlook: () => outlookOf(me, task, gateway.world.now, (each) => driver.outlookOfCall(each) ?? 'ends'),
     signal(name) {
       if (lastSignal === 'KILL' || lastSignal === name) return;
       lastSignal = name;

@@ -2,7 +2,9 @@
  * What kubectl needs from its environment: a connection to an API server, files, and standard streams.
  * The shell implements it over the simulated world, tests over recorded objects.
  */
+
 import type { JsonObject } from '../../lib/is-record.ts';
+import type { Outlook } from '../../lib/linux/outlook.ts';
 import type { Stream, Task } from './task.ts';
 
 export interface HttpRequest {
@@ -162,6 +164,8 @@ export interface CommandContext {
   onAttach?(pod: string): void;
   /** Declares that the command now only prints, so that `| head` may end it when it closes the pipe. */
   follow?(): void;
+  /** Declares whether the command will end by itself, until the next call. */
+  expect?(outlook: Outlook): void;
   connect(target: ConnectionTarget): ApiConnection;
   /** Opens a file in $EDITOR and returns the new text. Absent: the text stays unchanged. */
   edit?(text: string, path: string): Task<string>;

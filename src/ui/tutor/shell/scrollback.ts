@@ -29,6 +29,8 @@ export interface Scrollback {
   commandAt: number;
   /** Index of the first line since the learner last entered a command, a word or an answer. */
   enteredAt: number;
+  /** Index of the line at which the running command draws its screen, as `watch` does. */
+  screenAt?: number | undefined;
   /** The output for which the screen makes room, and the tutor's `textTurn` when it was printed. */
   latest?: { readonly lines: readonly (Note | string)[]; readonly textTurn: number } | undefined;
 }
@@ -62,6 +64,7 @@ export function removeNote(scrollback: Scrollback, key: string): void {
   replaceLines(scrollback, at, lines.slice(at + 1));
   if (at < scrollback.commandAt) scrollback.commandAt--;
   if (at < scrollback.enteredAt) scrollback.enteredAt--;
+  if (scrollback.screenAt !== undefined && at < scrollback.screenAt) scrollback.screenAt--;
 }
 
 /** Adds output. A clear-screen sequence clears; other control characters are made visible. */
@@ -77,7 +80,16 @@ export function print(scrollback: Scrollback, text: string): void {
   const dropped = lines.splice(0, Math.max(0, lines.length - lineLimit));
   scrollback.commandAt = Math.max(0, scrollback.commandAt - dropped.length);
   scrollback.enteredAt = Math.max(0, scrollback.enteredAt - dropped.length);
+  scrollback.screenAt &&= Math.max(0, scrollback.screenAt - dropped.length);
   scrollback.revision++;
+}
+
+/** Erases the screen that the running command has drawn before. The tutor's notes stay, above the next one. */
+export function redraw(scrollback: Scrollback): void {
+  const { lines, screenAt } = scrollback;
+  if (screenAt === undefined) freshLine(scrollback);
+  else replaceLines(scrollback, screenAt, [...lines.slice(screenAt).filter((line) => typeof line !== 'string'), '']);
+  scrollback.screenAt = lines.length - 1;
 }
 
 /** What is printed from now on answers a new line of the learner. */
@@ -88,6 +100,7 @@ export function markEntered(scrollback: Scrollback): void {
 /** Adds a command line with its prompt. */
 export function printCommand(scrollback: Scrollback, line: string): void {
   scrollback.commandAt = scrollback.lines.length - 1;
+  scrollback.screenAt = undefined;
   print(scrollback, `${line}\n`);
 }
 
@@ -101,6 +114,7 @@ export function clear(scrollback: Scrollback): void {
   scrollback.offset = 0;
   scrollback.commandAt = 0;
   scrollback.enteredAt = 0;
+  scrollback.screenAt = undefined;
 }
 
 function cutLong(line: string): string {

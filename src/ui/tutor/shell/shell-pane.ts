@@ -22,6 +22,7 @@ import {
   type Note,
   print,
   printCommand,
+  redraw,
   removeNote,
   type Scrollback,
 } from './scrollback.ts';
@@ -397,7 +398,7 @@ export class ShellPane {
       const commands = this.#isAtShell ? commandsOfLine(line, host.available?.()) : [line];
       for (const command of commands) {
         if (commands.length === 1 || !host.obey(command))
-          exitCode = await this.#shell.run(command, (output, paged) => this.#takeOutput(output, paged), signal);
+          exitCode = await this.#shell.run(command, (output, how) => this.#takeOutput(output, how), signal);
         if (signal.aborted) break;
       }
     } catch (error) {
@@ -422,9 +423,12 @@ export class ShellPane {
     this.#handleTypedAhead();
   }
 
-  #takeOutput(output: string, paged: PagedPiece | undefined): void {
+  #takeOutput(output: string, how: PagedPiece | 'redraw' | undefined): void {
     if (output === CLEAR_SCREEN) clear(this.terminal.scrollback);
-    else if (paged && this.#host.page?.(paged)) this.#host.onChange();
+    else if (how === 'redraw') {
+      redraw(this.terminal.scrollback);
+      this.terminal.lastOutput = '';
+    } else if (how && this.#host.page?.(how)) this.#host.onChange();
     else if (output !== '') this.addOutput(output);
   }
 }

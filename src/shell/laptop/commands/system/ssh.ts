@@ -72,6 +72,7 @@ export const ssh: ShellCommand = {
     if (typeof reached === 'string') return report(reached, io.signal.aborted ? INTERRUPTED : 255);
     const { host } = reached;
     if (flags.has('-N')) {
+      io.expect(() => 'endless');
       if (!flags.has('-f')) await io.gateway.wait(() => false, io.signal);
       return io.signal.aborted ? INTERRUPTED : 0;
     }
@@ -90,6 +91,7 @@ export const ssh: ShellCommand = {
       return io.gateway.waitOutside(enter({ kind: 'host', host, user }));
     }
     const machine = io.memory.open(host, user, io.gateway);
+    io.expect(machine.outlook);
     const canPage = flags.has('-t') && io.isTerminal;
     const screen: Screen = { out: io.stdout, err: io.stderr, isFull: io.isOutputFull, follow: io.follow, canPage };
     const [script, stdin] = command.length === 0 ? [io.stdin, undefined] : [command.join(' '), io.stdin || undefined];

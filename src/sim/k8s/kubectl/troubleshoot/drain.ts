@@ -144,6 +144,7 @@ function* evictAll(session: Session, pods: readonly JsonObject[]): Task<void> {
   const deleting = flags.is('disable-eviction');
   while (leaving.length > 0) {
     if (session.context.signal?.aborted === true) throw new Interrupted();
+    const count = leaving.length;
     const requested: PendingEviction[] = [];
     for (const each of leaving) if (yield* advance(session, each, deleting, deadlineMs, failures)) requested.push(each);
     leaving = [];
@@ -151,6 +152,8 @@ function* evictAll(session: Session, pods: readonly JsonObject[]): Task<void> {
       const stays = each.nextMs !== undefined || (yield* waitGone(session, each.pod, deleting, deadlineMs, failures));
       if (stays) leaving.push(each);
     }
+    const isRefused = leaving.length === count && leaving.every(({ nextMs }) => nextMs !== undefined);
+    session.context.expect?.(isRefused ? (timeoutMs === 0 ? 'blocked' : 'polls') : 'ends');
     if (leaving.length > 0) yield* connection.sleep(1000);
   }
   throwAll(failures);

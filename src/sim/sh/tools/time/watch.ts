@@ -1,5 +1,6 @@
-/** `watch`. In a container it draws on the screen. The terminal of the machines cannot be cleared, so there it prints one result after the other. */
+/** `watch`. In a container it clears the screen for each result. On a machine it marks the result, so that the terminal can replace the one before. */
 
+import { REDRAW } from '../../../lib/linux/redraw.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
@@ -78,7 +79,8 @@ function showResult(run: ShellRun, state: WatchState): Wait | number {
   if (output !== undefined) {
     const title = `Every ${seconds.toFixed(1)}s: ${state.command}    ${io.hostname}: ${formatDate(io.wallMs(), '%c')}\n\n`;
     const text = (state.isBare ? '' : title) + output.text;
-    write(run, isOnMachine(run) ? `${text}\n` : CLEAR + text);
+    if (!isOnMachine(run)) write(run, CLEAR + text);
+    else write(run, task.files[1]?.k === 'console' ? REDRAW + text : `${text}\n`);
     state.before = output.text;
   }
   if (state.endsAtError === true && status !== 0) return 8;
