@@ -3,7 +3,7 @@ import type { IncidentFacts, IncidentProof, IncidentTrial, SystemTrial } from '.
 import { type LessonProof, proofOf } from '../../lessons/verify/verify.ts';
 import { createJobQueue } from '../nodejs/job-queue.ts';
 import { type IncidentSubject, mayRunIn } from './incidents/verify.ts';
-import type { AnyTrial, Verifiers } from './verify-threads.ts';
+import type { AnyTrial, TrialResult, Verifiers } from './verify-threads.ts';
 
 export interface Subject {
   readonly id: string;
@@ -15,7 +15,7 @@ export interface Incidents {
   readonly subjects: readonly IncidentSubject[];
 }
 
-export interface Proof extends LessonProof {
+export interface Proof extends LessonProof, Pick<TrialResult, 'rehearsal'> {
   /** Of incidents. */
   readonly drawn?: readonly IncidentFacts[];
 }
@@ -69,8 +69,9 @@ function inOrder<Each, Result>(subjects: readonly Each[], queue: (subject: Each)
   return all;
 }
 
-function proofFrom(id: string, results: readonly IncidentProof[]): Proof {
+function proofFrom(id: string, results: readonly TrialResult[]): Proof {
   const checks = results.flatMap((result) => result.checks);
   const drawn = results.flatMap(({ facts }) => facts ?? []);
-  return { ...proofOf({ id }, checks), ...(drawn.length > 0 && { drawn }) };
+  const rehearsal = results.find((result) => result.rehearsal)?.rehearsal;
+  return { ...proofOf({ id }, checks), ...(drawn.length > 0 && { drawn }), ...(rehearsal && { rehearsal }) };
 }

@@ -11,6 +11,7 @@ import {
   type SystemTrial,
 } from '../../lessons/incidents/verify.ts';
 import { type ExerciseTrial, runExerciseTrial } from '../../lessons/skills/prove.ts';
+import { type Rehearsal, type RehearsalTrial, rehearse } from '../../lessons/verify/rehearsal/rehearse.ts';
 import { runTrial, type Trial } from '../../lessons/verify/verify.ts';
 import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
@@ -19,13 +20,17 @@ import { createJobQueue } from '../nodejs/job-queue.ts';
 
 const ROLE = 'verifier';
 
-export type AnyTrial = Trial | TaskTrial | IncidentTrial | SystemTrial | ExerciseTrial;
+export type AnyTrial = Trial | TaskTrial | IncidentTrial | SystemTrial | ExerciseTrial | RehearsalTrial;
+
+export interface TrialResult extends IncidentProof {
+  readonly rehearsal?: Rehearsal;
+}
 
 export interface Verifiers {
   /** Number of trials that run at the same time. */
   readonly count: number;
   /** Queues the trial for the next free thread. */
-  verify(trial: AnyTrial): Promise<IncidentProof>;
+  verify(trial: AnyTrial): Promise<TrialResult>;
   close(): Promise<void>;
 }
 
@@ -44,8 +49,9 @@ export function openVerifiers(count: number): Verifiers {
   };
 }
 
-async function verifyHere(trial: AnyTrial): Promise<IncidentProof> {
+async function verifyHere(trial: AnyTrial): Promise<TrialResult> {
   await loadLazyFilesOnOldNode();
+  if ('rehearsed' in trial) return rehearse(trial, nodeFiles);
   if ('plan' in trial) return runIncidentTrial(trial, nodeFiles);
   if ('system' in trial) return runSystemTrial(trial, nodeFiles);
   if ('exercise' in trial) return { checks: await runExerciseTrial(trial, nodeFiles) };

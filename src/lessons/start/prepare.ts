@@ -5,7 +5,7 @@ import { InputError } from '../../platform/input-error.ts';
 import { advanceInPieces, bootedWorld } from '../../shell/boot/booted-world.ts';
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
-import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
+import type { ScriptResult, Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import { parseClusterSpec, type World } from '../../sim/cluster/world.ts';
 import { plainText } from '../../sim/lib/schema/plain-text.ts';
 import type { DemoSetting } from '../demo/demo-folder.ts';
@@ -18,6 +18,9 @@ export interface Prepared {
   readonly gateway: Gateway;
   readonly shell: Shell;
 }
+
+/** Gets the result of each command of the backstory. */
+type OnBreak = (script: string, result: ScriptResult) => void;
 
 const SECOND = 1_000_000;
 /** As for a lesson that cannot be loaded. */
@@ -33,10 +36,11 @@ export async function prepare(
   seed = task.world.seed,
   options: ShellOptions = {},
   files?: Files,
+  onBreak: OnBreak = () => {},
 ): Promise<Prepared> {
   try {
     const world = await boot(task.world.cluster, seed, files);
-    return await runBackstory(task, world, { ...options, ...(await demoOptionsOf(task, files, world)) });
+    return await runBackstory(task, world, { ...options, ...(await demoOptionsOf(task, files, world)) }, onBreak);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     throw new InputError(`${task.id}: ${plainText(error.message).replace(/\s+/g, ' ')}`, error.status);
@@ -53,7 +57,12 @@ export async function boot(cluster: string, seed: number, files?: Files): Promis
 }
 
 /** Applies the manifests to a booted world, and runs the faults and commands of the timeline. */
-async function runBackstory(task: Pick<Start, 'world'>, world: World, options: ShellOptions = {}): Promise<Prepared> {
+async function runBackstory(
+  task: Pick<Start, 'world'>,
+  world: World,
+  options: ShellOptions,
+  onBreak: OnBreak,
+): Promise<Prepared> {
   const prepared = enter(world, options);
   const { gateway, shell } = prepared;
   if (task.world.clock !== undefined) await sleepUntil(task.world.clock, gateway, shell);
@@ -76,7 +85,7 @@ async function runBackstory(task: Pick<Start, 'world'>, world: World, options: S
       if (!result.ok)
         throw new InputError(`the fault ${fault.kind} cannot be injected: ${result.error}`, FAILED_STATUS);
     }
-    if (run !== undefined) await shell.runScript(run);
+    if (run !== undefined) onBreak(run, await shell.runScript(run));
   }
   await advanceInPieces(world, task.world.settleSeconds * SECOND);
   shell.forgetHistory();

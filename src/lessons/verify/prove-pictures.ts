@@ -4,19 +4,23 @@ import type { Lesson } from '../lesson.ts';
 import { CLOSE_UPS, INNER_CHARTS, namesMechanism, pictureAt } from '../pictures.ts';
 import { type CheckResult, result } from './proving.ts';
 
+const KNOWN = [...CLOSE_UPS.map((name) => `close-up/${name}`), ...INNER_CHARTS.map((name) => `chart/${name}`)];
+
+export const NO_SUCH_PICTURE = `there is no such picture; use ${KNOWN.join(', ')} or chart/PROGRAM`;
+
 /** @returns only the checks that fail */
-export function provePictures(lesson: Lesson, { kernel }: World): CheckResult[] {
-  const known = [...CLOSE_UPS.map((name) => `close-up/${name}`), ...INNER_CHARTS.map((name) => `chart/${name}`)];
-  const exists = (entry: string) => known.includes(entry) || kernel.programs.get(entry.replace('chart/', ''))?.machine;
-  const entries = new Set([lesson, ...lesson.steps].flatMap(({ picture = [] }) => picture).filter(namesMechanism));
-  const unknown = [...entries].filter((entry) => !exists(entry));
+export function provePictures(lesson: Lesson, world: World): CheckResult[] {
   const unplayed = lesson.steps.filter(({ slowly }, index) => slowly && !pictureAt(lesson, index).some(namesMechanism));
   return [
-    ...unknown.map((entry) =>
-      result(`picture ${entry}`, false, `there is no such picture; use ${known.join(', ')} or chart/PROGRAM`),
-    ),
+    ...unknownMechanisms(lesson, world).map((entry) => result(`picture ${entry}`, false, NO_SUCH_PICTURE)),
     ...unplayed.map(({ id }) =>
       result(`step ${id}: slowly`, false, 'it has no effect; add a close-up or a chart to the picture'),
     ),
   ];
+}
+
+export function unknownMechanisms(lesson: Lesson, { kernel }: World): string[] {
+  const exists = (entry: string) => KNOWN.includes(entry) || kernel.programs.get(entry.replace('chart/', ''))?.machine;
+  const entries = new Set([lesson, ...lesson.steps].flatMap(({ picture = [] }) => picture).filter(namesMechanism));
+  return [...entries].filter((entry) => !exists(entry));
 }

@@ -1,4 +1,4 @@
-/** `verify`: tests that lessons, exam tasks and exercises start unsolved, that every solution solves them and that no decoy does. It also proves incidents. */
+/** `verify`: tests that lessons, exam tasks and exercises start unsolved, that every solution solves them and that no decoy does. It also proves incidents, and rehearses demos. */
 
 import { availableParallelism } from 'node:os';
 import { loadTasks } from '../../../lessons/exam/library.ts';
@@ -33,6 +33,7 @@ import { ownRoots } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { numberRange, wholeNumber } from '../numbers.ts';
 import { type Incidents, type Proof, proveIncidents, proveSubjects, type Subject, SYSTEMS } from '../verify-order.ts';
+import { reportOf } from '../verify-report.ts';
 import { openVerifiers } from '../verify-threads.ts';
 
 const MAX_SEEDS = 1_000;
@@ -71,12 +72,7 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
   const warn = (warning: string) => complain(context, `warning: ${warning}`, exitStatus.good);
   for await (const proof of prove(subjects, jobs, warn)) {
     proofs.push(proof);
-    if (isJson) continue;
-    context.stdout.write(`${proof.ok ? 'ok ' : 'BAD'} ${proof.id}: ${proof.checks.length} checks\n`);
-    for (const { seed, lang, name, ok, detail, warning } of proof.checks) {
-      if (!ok) context.stdout.write(`    seed ${seed}${lang ? ` ${lang}` : ''}: ${name}: ${detail}\n`);
-      if (warning !== undefined) context.stdout.write(`    warning: ${name}: ${warning}\n`);
-    }
+    if (!isJson) context.stdout.write(reportOf(proof, lessons.find(({ id }) => id === proof.id)?.demo?.file));
   }
   // The JSON lists unhealthy systems first.
   proofs.sort((a, b) => Number(b.id.startsWith(SYSTEMS)) - Number(a.id.startsWith(SYSTEMS)));
@@ -150,8 +146,13 @@ function lessonsToProve(
   if (inPacks.some(({ skills }) => skills.length > 0)) complaints.push(...unknownSkills(inPacks, loadSkills(files)));
   // A short version is not among `lessons`; the laws are checked in the whole one.
   const withLaws = (lesson: WrittenLesson) => !lesson.isFromPack && lessons.includes(lesson);
-  const trialsFor = (subject: WrittenLesson | TaskTemplate) =>
-    'world' in subject ? trialsOf(subject, seeds, withLaws(subject)) : taskTrialsOf(subject, seeds);
+  const trialsFor = (subject: WrittenLesson | TaskTemplate): Subject['trials'] => {
+    if (!('world' in subject)) return taskTrialsOf(subject, seeds);
+    const rehearsal = inPacks.includes(subject) && !subject.project ? [{ rehearsed: subject }] : [];
+    return subject.demo ? rehearsal : [...trialsOf(subject, seeds, withLaws(subject)), ...rehearsal];
+  };
+  if (parsed.values.has('seeds') && chosen.some((subject) => 'world' in subject && subject.demo))
+    complain(context, '--seeds has no effect on a demo, which always plays with the same seed.', exitStatus.good);
   return [...proved.map((subject) => ({ id: subject.id, trials: trialsFor(subject) })), ...exercises];
 }
 

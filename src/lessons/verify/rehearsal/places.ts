@@ -1,0 +1,62 @@
+/** Finds the lines of an author's files that a warning is about. A demo knows the lines of its commands; a pack's are searched for. */
+import type { Files } from '../../../platform/files.ts';
+import { joinPath } from '../../../platform/path.ts';
+import { textCommandsAt } from '../../demonstration.ts';
+import type { LessonLanguage, WrittenLesson } from '../../lesson.ts';
+
+export interface Place {
+  readonly file: string;
+  /** From 1; 0 for the whole file. */
+  readonly line: number;
+}
+
+export interface Warning extends Place {
+  readonly kind: 'fails' | 'endless' | 'limit' | 'pods' | 'picture' | 'notPlayed';
+  readonly message: string;
+}
+
+export class Places {
+  /** The demo's file, or the pack's `lesson.yaml`. */
+  readonly mainFile: string;
+  /** The demo's file, or the pack's texts in this language. */
+  readonly textFile: string;
+  readonly #lesson: WrittenLesson;
+  readonly #language: LessonLanguage;
+  readonly #files: Files;
+
+  constructor(lesson: WrittenLesson, language: LessonLanguage, files: Files) {
+    const { demo, folder } = lesson;
+    const texts = [language, 'en', 'es'].map((name) => joinPath(folder, `${name}.md`));
+    this.mainFile = demo?.file ?? joinPath(folder, 'lesson.yaml');
+    this.textFile = demo?.file ?? texts.find((file) => files.stat(file) !== undefined) ?? this.mainFile;
+    this.#lesson = lesson;
+    this.#language = language;
+    this.#files = files;
+  }
+
+  /** @param repeat  how often the step has had the same command before @returns undefined for a command of a solution */
+  ofCommand(step: number, command: string, repeat: number): Place | undefined {
+    const { demo, steps } = this.#lesson;
+    const id = steps[step]?.id ?? '';
+    const file = this.textFile;
+    if (demo) {
+      const commands = textCommandsAt(this.#lesson, step, this.#language);
+      return { file, line: demo.commandLines[id]?.filter((_, at) => commands[at] === command)[repeat] ?? 0 };
+    }
+    const lines = this.linesOf(file);
+    const heading = lines.findIndex((line) => line.trim() === `## ${id}`);
+    const prompted = `$ ${command.split('\n')[0]}`.trim();
+    const found = lines.flatMap((line, at) => (at > heading && line.trim() === prompted ? at + 1 : []));
+    const line = found[repeat] ?? found[0];
+    return line === undefined ? undefined : { file, line };
+  }
+
+  /** @returns the first line that has all these texts, or else the whole file */
+  search(file: string, ...texts: readonly string[]): Place {
+    return { file, line: this.linesOf(file).findIndex((line) => texts.every((text) => line.includes(text))) + 1 };
+  }
+
+  linesOf(file: string): string[] {
+    return (this.#files.read(file) ?? '').split(/\r\n?|\n/);
+  }
+}

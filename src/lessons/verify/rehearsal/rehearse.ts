@@ -1,0 +1,160 @@
+/**
+ * The rehearsal of a demo, or of a pack's texts: it plays them once, as a presenter does, and says with file and line what goes wrong.
+ * A failure may be the point of a demo, so all of it is warnings.
+ */
+import type { Files } from '../../../platform/files.ts';
+import { joinPath } from '../../../platform/path.ts';
+import type { ScriptResult } from '../../../shell/laptop/shell.ts';
+import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import { SECOND } from '../../../sim/lib/units.ts';
+import { looksLikeCommands } from '../../demo/shell-text.ts';
+import { demonstrationOf, opensEditor, textCommandsAt } from '../../demonstration.ts';
+import { LANGUAGES, type LessonLanguage, type WrittenLesson } from '../../lesson.ts';
+import { playStep } from '../../play-step.ts';
+import { isUndoable } from '../../rewinds.ts';
+import { type Prepared, prepare } from '../../start/prepare.ts';
+import { commandsIn } from '../../texts/commands-in.ts';
+import { type Check, crashCheck, failedStart, withSeed } from '../proving.ts';
+import { errorIn, nameOf, problemOf } from './command-problems.ts';
+import { PictureWatch } from './picture-watch.ts';
+import { type Place, Places, type Warning } from './places.ts';
+import { PodWatch, START_SECONDS } from './pod-watch.ts';
+
+export interface RehearsalTrial {
+  readonly rehearsed: WrittenLesson;
+}
+
+export interface Rehearsal {
+  /** How many have run. */
+  readonly commands: number;
+  /** In the order of their lines. */
+  readonly warnings: readonly Warning[];
+}
+
+/** After the last command, a pod that runs has this time to crash. */
+const LEAST_SECONDS = 15;
+const LOOK_SECONDS = 5;
+const SHELL_FENCE = /^ {0,3}(`{3,}|~{3,}) *(?:bash|console|shell|sh|zsh|)\s*$/;
+
+/** @returns only the checks that fail: the cluster does not start, or the simulator has a bug */
+export async function rehearse(
+  { rehearsed: lesson }: RehearsalTrial,
+  files: Files,
+): Promise<{ readonly checks: readonly Check[]; readonly rehearsal: Rehearsal }> {
+  const [english, spanish] = LANGUAGES.map((language) => JSON.stringify(linesOf(lesson, language)));
+  const first = await playOnce(lesson, 'en', files);
+  const second = english === spanish ? undefined : await playOnce(lesson, 'es', files);
+  const all = [...first.warnings, ...(second?.warnings ?? []), ...notPlayedIn(lesson, files)];
+  const unique = new Map(all.map((warning) => [`${warning.file}:${warning.line} ${warning.message}`, warning]));
+  const warnings = [...unique.values()].sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
+  // The proof of a pack has these checks already.
+  const checks = lesson.demo ? withSeed(lesson.world.seed, first.failed) : [];
+  return { checks, rehearsal: { commands: first.commands, warnings } };
+}
+
+/** By step. At a task, a presenter of a pack types only the solution, but a learner may type the commands of the text first. */
+function linesOf(lesson: WrittenLesson, language: LessonLanguage): string[][] {
+  return demonstrationOf(lesson, language).map((lines, step) => [
+    ...textCommandsAt(lesson, step, language).filter((line) => !lines.includes(line)),
+    ...lines,
+  ]);
+}
+
+async function playOnce(lesson: WrittenLesson, language: LessonLanguage, files: Files) {
+  const places = new Places(lesson, language, files);
+  const warnings: Warning[] = [];
+  const onBreak = (script: string, result: ScriptResult) => warnings.push(...failedBreak(script, result, places));
+  let prepared: Prepared;
+  try {
+    prepared = await prepare(lesson, lesson.world.seed, {}, files, onBreak);
+  } catch (problem) {
+    return { commands: 0, warnings, failed: [failedStart(problem)] };
+  }
+  const { shell, world } = prepared;
+  world.stopKeyframes();
+  const pods = new PodWatch(world, (workload) => placeInStart(lesson, workload, places));
+  const pictures = new PictureWatch(lesson, world);
+  let commands = 0;
+  let inputs = world.inputCount;
+  let lastChange: Place | undefined;
+  const look = () => {
+    pods.look(lastChange);
+    pictures.look();
+  };
+  for (const [step, lines] of linesOf(lesson, language).entries()) {
+    const typed: string[] = [];
+    await playStep(prepared, lesson, step, lines, async (command) => {
+      const place = places.ofCommand(step, command.line, typed.filter((line) => line === command.line).length);
+      typed.push(command.line);
+      commands++;
+      if (world.inputsSince(inputs).some(isUndoable))
+        lastChange = place ?? places.search(places.mainFile, command.line);
+      inputs = world.inputCount;
+      look();
+      // In a pack, an editor is the learner's work.
+      if (!place || (!lesson.demo && opensEditor(command.line))) return;
+      const problem = problemOf(command, shell.endedCommands(), (text) => pods.hasMet(text));
+      if (problem) warnings.push({ ...place, ...problem });
+    });
+    look();
+  }
+  for (let waited = 0; waited < LEAST_SECONDS || (pods.isUndecided && waited < START_SECONDS); waited += LOOK_SECONDS) {
+    world.advance(LOOK_SECONDS * SECOND);
+    look();
+  }
+  warnings.push(...pods.warnings(), ...pictures.warnings(places));
+  return { commands, warnings, failed: crashCheck(world.crashes) };
+}
+
+/** A script has only the status of its last command, so an error of an earlier one counts too. */
+function failedBreak(script: string, { exitCode, stderr }: ScriptResult, places: Places): Warning[] {
+  const error = errorIn(stderr) ?? (exitCode === 0 ? undefined : stderr.trim().split('\n')[0]);
+  if (error === undefined) return [];
+  const [first = ''] = script.trim().split('\n');
+  // YAML may have escaped the quotes.
+  const place = places.search(places.mainFile, first.replace(/["'\\].*/, ''));
+  return [{ ...place, kind: 'fails', message: `world.breaks: ${nameOf(script.trim())} fails: ${error}` }];
+}
+
+/** The line of a manifest that names the workload. */
+function placeInStart({ folder, world }: WrittenLesson, workload: KubeObject | undefined, places: Places): Place {
+  const name = workload?.metadata.name ?? '';
+  const manifests = workload ? world.manifests.filter(({ text }) => text.includes(`kind: ${workload.kind}`)) : [];
+  const found = [
+    ...manifests.map((manifest) => places.search(joinPath(folder, manifest.name), 'name:', name)),
+    places.search(places.mainFile, workload ? name : 'cluster:'),
+  ];
+  return found.find(({ line }) => line > 0) ?? { file: places.mainFile, line: 0 };
+}
+
+function notPlayedIn(lesson: WrittenLesson, files: Files): Warning[] {
+  const kind = 'notPlayed';
+  if (lesson.demo) {
+    const { commandLines, file, warnings } = lesson.demo;
+    const left = warnings.map(({ line, message }): Warning => ({ file, line, kind, message }));
+    const message = 'no command is played; put the commands between ```sh and ```';
+    return Object.values(commandLines).flat().length > 0 ? left : [...left, { file, line: 1, kind, message }];
+  }
+  const message = 'this block looks like commands, but is not played; begin it with ```sh, and each command with "$ "';
+  return LANGUAGES.flatMap((language) => {
+    const places = new Places(lesson, language, files);
+    const file = places.textFile;
+    return unplayedBlocks(places.linesOf(file)).map((line): Warning => ({ file, line, kind, message }));
+  });
+}
+
+/** @returns the numbers of their first lines */
+function unplayedBlocks(lines: readonly string[]): number[] {
+  const found: number[] = [];
+  for (let at = 0; at < lines.length; at++) {
+    const opening = lines[at] ?? '';
+    const fence = /^ {0,3}(`{3,}|~{3,})/.exec(opening)?.[1];
+    if (fence === undefined) continue;
+    const end = lines.findIndex((line, index) => index > at && line.trim().startsWith(fence));
+    if (end < 0) break;
+    const isPlayed = commandsIn(lines.slice(at, end + 1).join('\n')).length > 0;
+    if (!isPlayed && SHELL_FENCE.test(opening) && looksLikeCommands(lines.slice(at + 1, end))) found.push(at + 1);
+    at = end;
+  }
+  return found;
+}
