@@ -89,6 +89,6 @@ export function movesShell(line: string): boolean {
 /** The lines that bring a new shell to where the required commands before this step have led. */
 export function shellMovesUpTo(lesson: Lesson, index: number): string[] {
   return stepsBetween(-1, index)
-    .flatMap((step) => requiredCommandsAt(lesson, step, 'en'))
+    .flatMap((step) => (lesson.demo ? scriptOf : requiredCommandsAt)(lesson, step, 'en'))
     .filter(movesShell);
 }

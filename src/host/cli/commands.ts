@@ -21,7 +21,7 @@ const lessonFolders: Flag = {
   name: 'lessons',
   value: 'DIR',
   isList: true,
-  about: 'folder with your own lessons (repeatable)',
+  about: 'folder with your own lessons, or the file of a demo (repeatable)',
 };
 export const examplesFlag: Flag = {
   name: 'examples',
@@ -102,7 +102,7 @@ export const commands: readonly ListedCommand[] = [
     name: 'learn',
     group: 'learn',
     summary: 'open a lesson or a project',
-    about: 'open a lesson, play it automatically, or present it to an audience',
+    about: 'open a lesson or a Markdown file of yours, play it automatically, or present it to an audience',
     operands: '[LESSON|FILE…]',
     takesLessons: true,
     flags: [
@@ -158,6 +158,14 @@ export const commands: readonly ListedCommand[] = [
     ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto learn first-look --lang es',
+    more: {
+      title: 'Your own demo, from a Markdown file or a shell script',
+      rows: async () => [
+        ['present it', 'k8s-descompuesto learn talk.md --present'],
+        ['write it', 'k8s-descompuesto learn talk.md --present --watch'],
+        ['rehearse it', 'k8s-descompuesto verify talk.md'],
+      ],
+    },
     load: async () => (await import('./commands/learn.ts')).runLearn,
   },
   {
@@ -244,9 +252,10 @@ export const commands: readonly ListedCommand[] = [
     group: 'present',
     summary: 'show speaker notes and a clock in a second terminal',
     about: 'show speaker notes and a clock for `learn --present` in a second terminal',
-    operands: '',
-    flags: [language],
-    operandLimit: 0,
+    operands: '[LESSON|FILE]',
+    takesLessons: true,
+    flags: [language, lessonFolders],
+    operandLimit: 1,
     example: 'k8s-descompuesto notes',
     runsUntilStopped: true,
     load: async () => (await import('./commands/notes.ts')).runNotes,

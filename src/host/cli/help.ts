@@ -12,7 +12,7 @@ const version: Flag = { name: 'version', short: 'V', about: 'print the version' 
 
 const headings: Readonly<Record<ListedCommand['group'], string>> = {
   learn: 'Learn',
-  present: 'Present (start a talk with `learn LESSON --present`)',
+  present: 'Present (start a talk with `learn LESSON --present`, or with a FILE of yours)',
   test: 'Test',
   write: 'Write lessons',
 };

@@ -8,18 +8,21 @@ import type { Parsed } from './flags.ts';
 
 const NAME = 'k8s-descompuesto';
 
-/** @returns the words of this command line that the next start needs too */
-export function lastingWords(parsed: Parsed): string[] {
+/** @param demo  the file of the demo that it opens. @returns the words of this command line that the next start needs too */
+export function lastingWords(parsed: Parsed, demo?: string): string[] {
   const { lists, operands, switches } = parsed;
   const values = parsed.values.has('run') ? new Map([['files', '.'], ...parsed.values]) : parsed.values;
   const folders = (flag: string) =>
-    [lists.get(flag) ?? values.get(flag) ?? []].flat().map((path) => `--${flag} ${quotePath(resolve(path))}`);
+    [lists.get(flag) ?? values.get(flag) ?? []]
+      .flat()
+      .filter((path) => path !== demo)
+      .map((path) => `--${flag} ${quotePath(resolve(path))}`);
   // Without its project, `--files` would open a sandbox.
   const project = values.has('files') && operands.length > 0 ? ['learn', ...operands] : [];
   const screen = ['screen-reader', 'no-alt-screen', 'large'].filter((flag) => switches.has(flag));
   const run = values.has('run') ? flagWords(parsed, ['run', 'speed']) : [];
   return [
-    ...project,
+    ...(demo === undefined ? project : ['learn', quotePath(resolve(demo))]),
     ...run,
     ...['files', 'lessons', 'examples'].flatMap(folders),
     ...screen.map((flag) => `--${flag}`),

@@ -1,4 +1,5 @@
 /** Plays a lesson by itself, typing at the prompt as a learner would; the user may type too. */
+import { opensEditor } from '../../lessons/demonstration.ts';
 import { isSlowly } from '../../lessons/texts/slowly.ts';
 import { isLastPage, isUnanswered } from './step.ts';
 import type { Tutor } from './tutor.ts';
@@ -8,11 +9,14 @@ const tickMs = 60;
 const ticksPerCharacter = 0.25;
 const minTicks = 30;
 const maxTicks = 250;
+/** A command of a demo may never end, as `watch` does. */
+const maxBusyTicks = 250;
 
 export function autoplay(tutor: Tutor): void {
   let place = '';
   let stepIndex = -1;
   let wait = 0;
+  let busyTicks = 0;
   /** Remaining characters of the command being typed. */
   let keys: string[] = [];
   let commands: readonly string[] = [];
@@ -27,11 +31,13 @@ export function autoplay(tutor: Tutor): void {
     }
     if (stepIndex !== lesson.stepIndex) {
       ({ stepIndex } = lesson);
-      // Do not repeat commands, except those of a solution.
-      commands = run.autoplay.commands.filter(
-        (command) => lesson.kind === 'do' || isSlowly(command) || !typed.has(command),
+      // Do not repeat commands, except those of a solution or a demo.
+      commands = run.autoplay.commands.filter((command) =>
+        lesson.isDemo ? !opensEditor(command) : lesson.kind === 'do' || isSlowly(command) || !typed.has(command),
       );
     }
+    busyTicks = shell.terminal.isBusy ? busyTicks + 1 : 0;
+    if (lesson.isDemo && busyTicks > maxBusyTicks) shell.interrupt();
     if (tutor.cluster.slowly?.isPlaying || wait-- > 0 || shell.terminal.isBusy) return;
     if (!isLastPage(state)) return tutor.give('next');
     // Once the evidence has been printed, answer without running more commands.

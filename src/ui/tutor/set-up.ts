@@ -1,7 +1,7 @@
 /** Creates the tutor on any platform: lessons, clusters, shells and saved progress. */
 
 import { commandWordsOf, type ExamPlan } from '../../lessons/exam/plan.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson, WrittenLesson } from '../../lessons/lesson.ts';
 import { type OpenedLessons, openLessons, projectsIn } from '../../lessons/open-lessons.ts';
 import type { OutsideCommand } from '../../lessons/projects/outside-command.ts';
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
@@ -62,6 +62,8 @@ export interface TutorSettings {
   readonly outside?: OutsideEditor | undefined;
   /** The public address of the page, for the last slide of a talk. */
   readonly site?: string | undefined;
+  /** Absent in a browser. */
+  readonly absolutePath?: (path: string) => string;
   /** The editor of a browser. */
   readonly edit?: Edit;
   /** Gives the user's own kubectl access to a cluster; absent in a browser. */
@@ -201,7 +203,9 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
 async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']>, language: Language) {
   const { opening, settings } = shared;
   const { directory, platform } = settings;
-  const library = withStageVersions(shared.library);
+  const edited = new Map<string, WrittenLesson>();
+  const library = withStageVersions(shared.library, edited);
+  const watch = opening.isWatched ? await watchIn(platform.files, library.lessons()) : undefined;
   const hasFreshParts = asked.resumed && library.lessonOf(asked.resumed.lesson)?.presenter.freshParts;
   const { openTalk } = await import('./present/saved-talk.ts');
   const interrupted = await openTalk(platform.files, directory, asked.resumed, hasFreshParts);
@@ -213,6 +217,11 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
     isUnsaved: interrupted !== undefined && 'file' in interrupted && interrupted.bug !== undefined,
     isAuto: opening.isAuto === true,
     lessonOf: library.lessonOf,
+    watch: (lesson, onRead) =>
+      watch?.(lesson, (read) => {
+        if (typeof read !== 'string') edited.set(lesson.id, read);
+        onRead(read);
+      }),
     directory,
     now: () => Date.now(),
   };
@@ -223,9 +232,10 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
   };
 }
 
-function withStageVersions(library: OpenedLessons): OpenedLessons {
+/** @param edited  the lessons that `--watch` has read again, by id */
+function withStageVersions(library: OpenedLessons, edited: ReadonlyMap<string, WrittenLesson>): OpenedLessons {
   const lessonOf = (id: string) => {
-    const lesson = library.lessonOf(id);
+    const lesson = edited.get(id) ?? library.lessonOf(id);
     return lesson && stageVersionOf(lesson);
   };
   return { ...library, lessonOf };
@@ -247,6 +257,7 @@ async function lessonProviderOf(
   return createLessonProvider({
     files,
     attach: settings.attach,
+    absolutePath: settings.absolutePath,
     heads: library.heads,
     relevance: library.relevance,
     lessons: library.lessons,
@@ -298,7 +309,8 @@ async function lessonProviderOf(
     practice: async (own) => new (await import('./practice/practice.ts')).PracticeSeries(own, shellOptions),
     openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
     now: () => new Date().toISOString(),
-    watch: opening.isWatched ? await watchIn(files, library.lessons(), opening.talk !== undefined) : undefined,
+    // A talk is opened again instead, because its beats change too.
+    watch: opening.isWatched && store ? await watchIn(files, library.lessons()) : undefined,
   });
 }
 
@@ -346,13 +358,7 @@ function aboutWorld({ continued, lost = [], world }: TutorOpening, language: Lan
 }
 
 /** Reloads a lesson whenever its files change. */
-async function watchIn(files: Files, lessons: readonly Lesson[], isTalk: boolean): Promise<Watch> {
+async function watchIn(files: Files, lessons: readonly Lesson[]): Promise<Watch> {
   const { watchLesson } = await import('../../lessons/watch.ts');
-  return (folder, onRead) =>
-    watchLesson(
-      files,
-      folder,
-      (read) => onRead(isTalk && typeof read !== 'string' ? stageVersionOf(read) : read),
-      lessons,
-    );
+  return (lesson, onRead) => watchLesson(files, lesson, onRead, lessons);
 }

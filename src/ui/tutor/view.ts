@@ -5,7 +5,7 @@
 
 import type { Cure } from '../../lessons/cure.ts';
 import type { ReviewRequest } from '../../lessons/exam/review.ts';
-import type { Ticket } from '../../lessons/lesson.ts';
+import type { DemoSource, Ticket } from '../../lessons/lesson.ts';
 import type { Attempt } from '../../lessons/skills/attempt.ts';
 import type { OnPreview, Preview } from '../../lessons/texts/preview.ts';
 import type { Tried } from '../../lessons/try-in-copy.ts';
@@ -143,6 +143,8 @@ export interface StepView {
   readonly hasMechanism?: boolean;
   /** The lesson opens a chapter of the course. */
   readonly isOpener?: boolean;
+  /** It has no task, and each of its commands builds on those before. */
+  readonly isDemo?: boolean;
   /** After each command, the mechanism on the screen replays what the command has set off. */
   readonly playsSlowly?: boolean | undefined;
   /** True if this step is done. Unfinished steps can be skipped too. */
@@ -481,6 +483,8 @@ export interface LessonRun {
     readonly lost: readonly string[];
     /** The lesson would make another cluster now. */
     readonly hasOldCluster: boolean;
+    /** Set if it is a demo from the user's own file. */
+    readonly demo?: DemoSource | undefined;
   };
   /** Commands from before the lesson was saved. */
   readonly typedBefore: readonly string[];

@@ -18,7 +18,6 @@ import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/present/resume.t
 import { readTalk } from '../../../src/ui/tutor/present/saved-talk.ts';
 import { keepLastAside } from '../../../src/ui/tutor/saving/unopened-session.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import type { LessonRun } from '../../../src/ui/tutor/view.ts';
 import { builtPlatform } from '../../ui/tutor/built-platform.ts';
 
@@ -62,7 +61,7 @@ async function open(opening?: TutorOpening) {
   const tutor = await start(opening);
   const run = await tutor.lessons.start('half-done');
   if (!run) throw new Error(tutor.message);
-  return { tutor, run, told: aboutArrival(run, textFor('en'), 'r') };
+  return { tutor, run, told: aboutArrival(run, 'en') };
 }
 
 async function type({ cluster }: LessonRun, line: string): Promise<string> {

@@ -12,7 +12,6 @@ import { SIMULATOR_ID } from '../../../src/sim/cluster/world.ts';
 import { aboutArrival } from '../../../src/ui/tutor/lessons/arrival.ts';
 import { readTalk } from '../../../src/ui/tutor/present/saved-talk.ts';
 import { keepLastAside } from '../../../src/ui/tutor/saving/unopened-session.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
 
 const released = (name: string) =>
@@ -60,7 +59,7 @@ test('a lesson starts again, and does not save over the file', async () => {
   await app.sees('This is our bug');
   await app.run('kubectl create configmap a');
   app.tutor.options.lessons.keep();
-  expect(aboutArrival(app.tutor.run!, textFor('en'), 'restart')).toContain('TypeError: not iterable');
+  expect(aboutArrival(app.tutor.run!, 'en')).toContain('TypeError: not iterable');
   expect(readdirSync(state('lessons'))).toEqual(['first-look.json']);
   expect(readFileSync(state('lessons/first-look.json'), 'utf8')).toBe(LESSON);
 });

@@ -6,6 +6,7 @@ import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { type OpenedLessons, openLessons } from '../../../lessons/open-lessons.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { explainSaveProblem, systemReason } from '../../../platform/save-problem.ts';
+import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { firstPreview } from '../../../ui/ink/first-preview.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { previewOfLesson } from '../../../ui/tutor/lessons/lesson-preview.ts';
@@ -19,9 +20,18 @@ import type { Parsed } from '../flags.ts';
 import { listeningFrom } from '../listening.ts';
 import { lessonsInstead } from '../no-such-lesson.ts';
 import { wholeNumber } from '../numbers.ts';
+import { lastingWords } from '../return-command.ts';
 import { openTutor, type Settled, settle, themeFor } from './tutor.ts';
 
 const terminalFlags = ['auto', 'examples', 'no-alt-screen', 'record', 'screen-reader', 'speed', 'watch'];
+
+/** By flag, why a demo cannot take it. */
+const notForDemos = {
+  on: "a demo's commands run only in the simulation",
+  run: 'a demo has no trials for a program of yours',
+  starter: 'a demo has no trials for a program of yours',
+  files: 'a demo reads the files of its own folder',
+};
 
 export const runLearn = withPlainOutput(async (parsed, context) => {
   const ids = parsed.operands;
@@ -39,6 +49,13 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     return complain(context, await lessonsInstead(words, library, settled.language), exitStatus.usage);
   }
   const named = ids.flatMap((each) => lessonOf(each) ?? []);
+  const demos = named.flatMap(({ demo }) => demo ?? []);
+  const notForDemo = Object.entries(notForDemos).find(([flag]) => demos.length > 0 && parsed.values.has(flag));
+  if (notForDemo) return complain(context, `${notForDemo[1]}: leave out --${notForDemo[0]}.`, exitStatus.usage);
+  // The tutor says it on its screen.
+  if (!settled.hasTerminal || parsed.values.has('export') || parsed.switches.has('browser'))
+    for (const warning of demos.flatMap(({ warnings }) => warnings))
+      context.stderr.write(`${formatSchemaError(warning)}\n`);
   const request = { parsed, library, language: settled.language, context };
   if (parsed.values.has('starter')) return (await import('../try/starter.ts')).writeStarter('learn', request);
   const command = parsed.values.has('run')
@@ -64,7 +81,12 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
   const chosen = minutes === undefined ? named : versionsFor(named, minutes);
   const chosenIds = chosen.map((lesson) => lesson.id);
   if (parsed.values.has('on'))
-    return (await import('../on-cluster/learn-on.ts')).learnOn(parsed, lessons(), settled.language, context);
+    return (await import('../on-cluster/learn-on.ts')).learnOn(
+      parsed,
+      lessons().filter(({ demo }) => !demo),
+      settled.language,
+      context,
+    );
   const misuse = misuseOfRoomOrExport(parsed) ?? misuseOfMinutes(parsed, minutes, named);
   const listening = misuse ?? listeningFrom(parsed);
   if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);
@@ -129,7 +151,7 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
           notice: aboutLength(named, minutes, language),
         }
       : undefined;
-    return openTutor(settled, context, {
+    return openTutor({ ...settled, lastingWords: lastingWords(parsed, demos[0]?.file) }, context, {
       lessonId: resumed?.lesson ?? chosenIds[0] ?? 'next',
       isAuto,
       isWatched,

@@ -1,14 +1,21 @@
 /** `notes`: shows speaker notes, the next beat and a clock in a second terminal, in sync with `learn --present`. */
 
+import { openLessons } from '../../../lessons/open-lessons.ts';
+import { quotePath } from '../../../platform/path.ts';
 import { listenForKeys } from '../../../ui/ink/input/key-input.ts';
 import { composeNotes } from '../../../ui/ink/parts/notes-screen.ts';
 import { plainFrame } from '../../../ui/ink/plain-frame.ts';
 import { createTheme, decideAscii, decideColour } from '../../../ui/ink/theme.ts';
+import { demoWords } from '../../../ui/tutor/lessons/own-demo-words.ts';
+import { block, wrap } from '../../../ui/tutor/line.ts';
 import { boardTime, readBoard } from '../../../ui/tutor/present/board.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { isRunning } from '../../nodejs/is-running.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
+import { ownRoots } from '../lesson-roots.ts';
+import { noSuchLesson } from '../no-such-lesson.ts';
+import { suggestedCommand } from '../return-command.ts';
 
 const pollMs = 250;
 const printedSize = { width: 80, height: 24 };
@@ -17,6 +24,12 @@ export const runNotes = withPlainOutput(async (parsed, context) => {
   const { environment, platform, stdin, stdout } = context;
   const language = decideLanguage(parsed.values.get('lang'), environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
+  const [id] = parsed.operands;
+  const roots = [...ownRoots(environment), ...(parsed.lists.get('lessons') ?? [])];
+  const library = id === undefined ? undefined : await openLessons(platform.files, roots);
+  const lesson = library?.lessonOf(id ?? '');
+  if (library && !lesson)
+    return complain(context, library.complaint || noSuchLesson(id ?? '', library.lessons()), exitStatus.usage);
   const directory = progressDirectory(environment);
   const hasTerminal = stdin.isTTY && stdout.isTTY;
   const theme = createTheme({
@@ -30,6 +43,12 @@ export const runNotes = withPlainOutput(async (parsed, context) => {
     const board = readBoard(platform.files, directory);
     const hasEnded = board !== undefined && !isRunning(board.pid);
     if (board && !hasEnded) seenAtMs = Date.now();
+    // The notes that another talk has left would be taken for those of the named one.
+    if (lesson && seenAtMs === undefined && board?.title !== lesson.texts[board?.language ?? language].title) {
+      const words = ['learn', quotePath(lesson.demo?.file ?? lesson.id), '--present'];
+      const command = suggestedCommand(words, lesson.demo ? [] : ['lessons'], parsed, context);
+      return block(wrap(demoWords[language].notPresented(command), width), width, height);
+    }
     // The notes use the language of the presentation unless --lang is given.
     const spoken = parsed.values.has('lang') ? language : (board?.language ?? language);
     return composeNotes(board, hasEnded ? (seenAtMs ?? boardTime(platform.files, directory)) : Date.now(), {

@@ -34,13 +34,13 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
     say();
     say(`── ${text.lesson.step(index + 1, lesson.steps.length)} ${'─'.repeat(40)}`);
     show(words.steps[step.id] ?? '');
-    const wordsOf = (option: string) => (words.options[`${step.id}/${option}`] ?? option).replaceAll('`', '');
+    const wordsOf = (option: string, id = step.id) => (words.options[`${id}/${option}`] ?? option).replaceAll('`', '');
     if (index === 0 && lesson.changeLog.length > 0) {
       say(`\n${text.lesson.changeLog}`);
       for (const entry of lesson.changeLog) say(`· ${entry[language]}`);
     }
     for (const option of optionOrder(lesson, step, lesson.world.seed)) say(`  · ${wordsOf(option)}`);
-    const maySkip = !taskFor(lesson, index).needsEarlierSteps;
+    const maySkip = !lesson.demo && !taskFor(lesson, index).needsEarlierSteps;
     for (const line of commandsBeforeAnswer(lesson, index, language)) {
       // Stop once the evidence for the answer has been printed, and do not repeat commands.
       if (maySkip && step.ask && run.seen(step.ask) !== undefined) break;
@@ -49,7 +49,10 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
       await demonstrate(line, (output) => context.stdout.write(output));
     }
     await awaitState(run.prepared.world, waitForOf(step), 0);
-    if (step.ask) {
+    // The commands of a later step decide the vote of a demo.
+    for (const { ask, id } of lesson.steps.slice(0, lesson.demo ? index : 0))
+      if (ask?.observeAt === step.id) say(`  ✓ ${wordsOf(ask.answer, id)}`);
+    if (step.ask && !(lesson.demo && step.ask.observeAt)) {
       const seen = run.seen(step.ask);
       run.answer(step.ask.answer);
       say(`  ✓ ${wordsOf(step.ask.answer)}`);

@@ -121,7 +121,7 @@ export function lessonCommands(tutor: Tutor) {
       if (!command && tutor.workspaces.returnToOwnCluster()) return;
       if (!command) return tutor.say(tutor.text().learning.nothingToUndo);
       cluster.setPaused(isPaused);
-      offerSolutionFrom(command.line, tutor);
+      offerAgainFrom(command.line, tutor);
       const text = tutor.text();
       if (!tutor.project) return tutor.say(describeUndone(command, text));
       const changes = command.changes.filter(({ kind, subject }) => kind !== 'file' || !subject.includes('laptop'));
@@ -134,16 +134,16 @@ export function lessonCommands(tutor: Tutor) {
   };
 }
 
-/** Makes an undone command of the solution due again, with those that ran after it. */
-function offerSolutionFrom(line: string, tutor: Tutor): void {
+/** Makes an undone command of a solution or a demo due again, with those that ran after it. */
+function offerAgainFrom(line: string, tutor: Tutor): void {
   const { lesson, reading } = tutor.state;
-  const solution = lesson?.solution ?? [];
-  const equal = commandsEqualTo(line, solution);
-  const undone = reading.ran.findLastIndex((index) => equal.includes(solution[index] ?? ''));
+  const commands = (lesson?.isDemo ? lesson.commands : lesson?.solution) ?? [];
+  const equal = commandsEqualTo(line, commands);
+  const undone = reading.ran.findLastIndex((index) => equal.includes(commands[index] ?? ''));
   if (undone < 0) return;
   // `undo` leaves the shell where it is.
   for (const index of reading.ran.slice(undone))
-    if (!movesShell(solution[index] ?? '')) tutor.send({ type: 'command.failed', index });
+    if (!movesShell(commands[index] ?? '')) tutor.send({ type: 'command.failed', index });
 }
 
 /** Brings back the text, and adds the recent changes to it. */

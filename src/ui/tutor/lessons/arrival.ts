@@ -1,15 +1,24 @@
-/** What the learner is told about the saved cluster when a lesson opens. */
-import type { Text } from '../text/en.ts';
-import type { LessonRun } from '../view.ts';
+/** What the learner is told when a lesson opens: about the saved cluster, and about the file of a demo. */
 
-/** @param restart  the key or word that starts the lesson again. @returns '' for a lesson that begins */
-export function aboutArrival({ arrival, arrivalNotes }: LessonRun, { lesson, save }: Text, restart: string): string {
+import { type Language, textFor } from '../text/language.ts';
+import type { LessonRun } from '../view.ts';
+import { nameOf } from '../words.ts';
+import { aboutWarnings } from './own-demo.ts';
+
+/** @returns '' if there is nothing to say */
+export function aboutArrival(run: LessonRun, language: Language): string {
+  const { demo } = run.arrivalNotes ?? {};
+  return [aboutCluster(run, language), demo && aboutWarnings(demo, language)].filter(Boolean).join('\n');
+}
+
+function aboutCluster({ arrival, arrivalNotes }: LessonRun, language: Language): string {
   if (arrival === 'new') return '';
+  const { lesson, save } = textFor(language);
   const { keptAside, lost = [], hasOldCluster } = arrivalNotes ?? {};
   if (keptAside) return `${lesson.arrival.fresh} ${save.keptAside(keptAside)}`;
   return [
     lost.length === 0 ? lesson.arrival[arrival] : lesson.arrival.partly,
-    ...(hasOldCluster ? [lesson.arrival.changed(restart)] : []),
+    ...(hasOldCluster ? [lesson.arrival.changed(nameOf('restart', language))] : []),
     ...(lost.length === 0 ? [] : [save.notCarriedOver(lost)]),
   ].join(' ');
 }

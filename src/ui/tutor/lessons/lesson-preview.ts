@@ -1,13 +1,16 @@
 /** The step at which a lesson or a project will open, found without its cluster. */
+
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { showsMechanism } from '../../../lessons/pictures.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import type { Preview } from '../../../lessons/texts/preview.ts';
 import { type LessonProgress, type Progress, passedIn } from '../saving/progress-file.ts';
 import type { Language } from '../text/language.ts';
+import { soloVersionOf } from './own-demo.ts';
 import { splitQuestion } from './sentences.ts';
 
-export function previewOfLesson(lesson: Lesson, progress: Progress): Preview {
+export function previewOfLesson(written: Lesson, progress: Progress): Preview {
+  const lesson = soloVersionOf(written);
   const { id, project, steps, texts } = lesson;
   const index = openingStep(lesson, progress.lessons[id]);
   const step = steps[index];

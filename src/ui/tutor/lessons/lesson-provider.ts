@@ -26,7 +26,9 @@ import { nextIncident, type UnfinishedIncident, unfinishedIncidents } from './in
 import type { Incidents, OpenedIncident } from './incidents.ts';
 import { listLessons } from './lesson-list.ts';
 import { previewOfLesson } from './lesson-preview.ts';
+import type { Watch } from './lesson-reload.ts';
 import { type LessonServices, type OpenLesson, type OpenLessonOptions, openLesson } from './open-lesson.ts';
+import { soloVersionOf } from './own-demo.ts';
 
 export interface LessonProviderOptions extends LessonServices {
   /** Metadata for the list of lessons. */
@@ -82,6 +84,11 @@ const keysRead = () => new Promise<void>((resolve) => setTimeout(resolve, 0)).th
 export function createLessonProvider(options: LessonProviderOptions): LessonProvider {
   const { files, heads, store } = options;
   const progress = () => store?.progress ?? emptyProgress;
+  // A speaker and the followers have the same steps.
+  const isAlone = store !== undefined && !options.startsAnew;
+  const asPlayed = <Whole extends Lesson>(lesson: Whole) => (isAlone ? soloVersionOf(lesson) : lesson);
+  const watch: Watch = (lesson, onRead) =>
+    options.watch?.(lesson, (read) => onRead(typeof read === 'string' ? read : asPlayed(read)));
   let open: OpenLesson | undefined;
   const copies: string[] = [];
   const isKnown = ({ id }: LessonHead) => progress().lessons[id]?.done === true || progress().placed?.includes(id);
@@ -95,8 +102,9 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   const openWith = async (lesson: Lesson, own: OwnOptions): Promise<OpenLesson> => {
     const times = (timesOpened.get(lesson.id) ?? 0) + 1;
     timesOpened.set(lesson.id, times);
-    open = await openLesson(lesson, {
+    open = await openLesson(asPlayed(lesson), {
       ...options,
+      watch: options.watch && watch,
       onShare: () => {},
       isReopened: () => timesOpened.get(lesson.id) !== times,
       knownTerms: new Set(heads.filter(isKnown).flatMap(({ glossaryTerms }) => glossaryTerms)),
@@ -153,7 +161,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     },
     previewOf(id) {
       const lesson = options.lessonOf(id);
-      return lesson && store && !options.startsAnew ? previewOfLesson(lesson, store.progress) : undefined;
+      return lesson && isAlone ? previewOfLesson(lesson, store.progress) : undefined;
     },
     async start(id, onShare = () => {}, onPreview = () => {}) {
       const plan = incidentPlanOf(id, options);

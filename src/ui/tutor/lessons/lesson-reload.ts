@@ -1,10 +1,13 @@
-/** Reloads an open lesson when its files change, for `learn --watch`. Errors are shown above the text. */
-import type { Lesson } from '../../../lessons/lesson.ts';
+/** Reloads an open lesson when its files change, for `learn --watch`. Errors and warnings are shown above the text. */
+
+import type { Lesson, WrittenLesson } from '../../../lessons/lesson.ts';
+import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
+import { literal } from '../notes.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
 
 /** Calls `onRead` after each change with the new lesson, or with its errors. */
-export type Watch = (folder: string, onRead: (read: Lesson | string) => void) => void;
+export type Watch = (lesson: Lesson, onRead: (read: WrittenLesson | string) => void) => void;
 
 export class LessonReload {
   /** The latest version of the lesson. */
@@ -19,11 +22,11 @@ export class LessonReload {
   constructor(lesson: Lesson, onRewrite: (lesson: Lesson) => void, watch: Watch | undefined) {
     this.lesson = lesson;
     this.#openWorld = JSON.stringify(lesson.world);
-    if (lesson.folder === undefined) return;
-    watch?.(lesson.folder, (read) => {
+    watch?.(lesson, (read) => {
       this.#hasChanged = true;
       this.revision++;
-      this.#errors = typeof read === 'string' ? read : '';
+      const [problem = ''] = typeof read === 'string' ? [read] : (read.demo?.warnings.map(formatSchemaError) ?? []);
+      this.#errors = literal(problem);
       if (typeof read === 'string') return;
       this.lesson = read;
       onRewrite(read);

@@ -55,8 +55,9 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
   const goals = text.ticket && state.stepIndex === 0 && isRepairUnderWay(run) ? Object.keys(lesson.goals) : due;
   // Hints disappear when the task is done; the solution stays on the task's page, to compare.
   const task = run.focus();
-  const needsHelp =
-    Object.keys(task.goals).some((goal) => !state.solved.includes(goal)) || Object.keys(lesson.goals).length === 0;
+  const isDemo = lesson.demo !== undefined;
+  const isExercise = !isDemo && Object.keys(lesson.goals).length === 0;
+  const needsHelp = Object.keys(task.goals).some((goal) => !state.solved.includes(goal)) || isExercise;
   // A remark about what the learner did must not answer the question beside it.
   const asksForCause = step.ask !== undefined && isHypothesis(step.ask) && state.answers[step.id] === undefined;
   const solution = run.isSolutionShown() && (needsHelp || hasGoals(step)) ? (fitted ?? task.solutions[0] ?? []) : [];
@@ -118,12 +119,19 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     show: step.show,
     hasMechanism: showsMechanism(lesson, state.stepIndex),
     isOpener: OPENERS.includes(lesson.id),
+    isDemo,
     playsSlowly: step.slowly,
     isStepDone: run.isStepDone(),
     isSolved: run.isSolved(),
     needsHelp,
     isFinished: run.isFinished(),
   };
+}
+
+/** A follower learns the answer to a question when the speaker shows it to the room. */
+export function withoutAnswers(step: StepView): StepView {
+  const { question } = step;
+  return { ...step, verdicts: [], question: question && { ...question, answer: undefined } };
 }
 
 /** @returns the index of the step after the last task, if the learner has solved the lesson before reaching that task */

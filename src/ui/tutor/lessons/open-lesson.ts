@@ -33,7 +33,7 @@ import { componentOf } from '../scene/component-of.ts';
 import type { Focus } from '../scene/focus.ts';
 import { commandsOfLesson } from '../shell/composing.ts';
 import type { Language } from '../text/language.ts';
-import type { Autoplay, LessonRun, LessonSummary, LessonView, StepView, TutorShell } from '../view.ts';
+import type { Autoplay, LessonRun, LessonSummary, LessonView, TutorShell } from '../view.ts';
 import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
 import { GoalPredictor } from './goal-predictor.ts';
@@ -41,7 +41,8 @@ import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
 import { LessonReload, type Watch } from './lesson-reload.ts';
-import { progressOfCheck, taskOf, viewOf } from './lesson-view.ts';
+import { progressOfCheck, taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
+import { commandsRunAt, savedNameOf } from './own-demo.ts';
 import { ReadingClock } from './reading-clock.ts';
 import { SetbackWatch } from './setback-watch.ts';
 
@@ -60,6 +61,8 @@ export interface LessonServices {
   readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
   /** For authors: reloads an open lesson when its files change. */
   readonly watch?: Watch | undefined;
+  /** Absent in a browser, where a demo comes from a site and is not the reader's own file. */
+  readonly absolutePath?: ((path: string) => string) | undefined;
   /** A follower's lesson begins as the speaker's does: with the lesson's own seed, and without a saved cluster. */
   readonly startsAnew?: boolean | undefined;
   /** Current real time in RFC 3339, to schedule reviews. */
@@ -105,13 +108,14 @@ const restingShare = 4;
 const longestRestMs = 3_000;
 
 export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
+  const name = savedNameOf(lesson, options.absolutePath);
   const { files, onCopy, onShare, progressPath, startsAnew } = options;
   const policy = policyFor(lesson, options);
   const store = policy.isSaved ? options.store : undefined;
   const known = progressOf(store, lesson.id);
   // The file counts as read from now on, so a save of another tutor during the opening is noticed.
-  const file = store && shareLessonFile(files, progressPath, lesson.id, onCopy);
-  const saved = store && !startsAnew ? await openSavedLesson(files, progressPath, lesson.id, onShare) : undefined;
+  const file = store && shareLessonFile(files, progressPath, name, onCopy);
+  const saved = store && !startsAnew ? await openSavedLesson(files, progressPath, name, onShare) : undefined;
   const left = saved && 'world' in saved ? saved : undefined;
   const keptAside = saved && 'file' in saved ? saved : undefined;
   const seed = left?.lesson.seed ?? seedOf(lesson, startsAnew ? undefined : known);
@@ -124,12 +128,6 @@ export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Pr
 function policyFor({ review }: Lesson, { exercise, project }: OpenLessonOptions): Policy {
   if (review) return POLICIES.review;
   return POLICIES[project ? 'project' : (exercise?.mode ?? 'lesson')];
-}
-
-/** A follower learns the answer to a question when the speaker shows it to the room. */
-function withoutAnswers(step: StepView): StepView {
-  const { question } = step;
-  return { ...step, verdicts: [], question: question && { ...question, answer: undefined } };
 }
 
 /** `LessonRun` describes the methods that the tutor calls. */
@@ -189,7 +187,7 @@ export class OpenLesson implements LessonRun {
     this.#observed = run.state;
     // Without its cluster, a task that needs the earlier steps has nothing to build on.
     const isUnfinished = !left && !options.startsAnew && known && !known.done;
-    const resumeAt = isUnfinished && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
+    const resumeAt = isUnfinished && !lesson.demo && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
     for (let step = 0; step < resumeAt; step++) run.next();
     this.#premises = this.#watchPremises();
     // A file that does not open because of our bug stays, so that a later version can continue from it.
@@ -207,7 +205,8 @@ export class OpenLesson implements LessonRun {
     this.#markedGoals = new Set(left ? run.state.solved : []);
     this.#newTerms = policy.explainsTerms ? newTermsByStep(lesson, options.knownTerms) : [];
     this.arrival = left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
-    this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster: this.#saver.hasOtherCluster(lesson) };
+    const demo = options.absolutePath && lesson.demo;
+    this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster: this.#saver.hasOtherCluster(lesson), demo };
     this.typedBefore = left?.lesson.run.typed ?? [];
     this.#recordProgress();
   }
@@ -258,9 +257,11 @@ export class OpenLesson implements LessonRun {
       [...ofLesson, isFollowing, hasUsedView, holdsClock, this.#checkedPercents(), ...changes],
       () => {
         const ofRun = viewOf(run, run.state.farthest, language, this.#setbacks?.solution);
+        const isContinuedDemo = ofRun.isDemo && this.arrival === 'back' && ofRun.stepIndex === run.state.farthest;
         const step = {
           ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
           ...(holdsClock && { holdsClock }),
+          ...(isContinuedDemo && { ranBefore: commandsRunAt(run, this.typedBefore) }),
           newTerms: this.#newTerms[run.state.stepIndex] ?? [],
         };
         const view = this.#reload.withRemark(

@@ -7,6 +7,8 @@ const shortParagraph = 110;
 /** Takes the question off the end of a step's text, to stand above its options. @returns the text before it, and the question; that may be empty */
 export function splitQuestion(markdown: string): [string, string] {
   const last = blockTokensOf(markdown).findLast(({ type }) => type !== 'space');
+  if (last?.type === 'heading' && last.raw.includes('?'))
+    return [markdown.slice(0, markdown.lastIndexOf(last.raw.trim())).trim(), String(last.text)];
   if (last?.type !== 'paragraph') return [markdown, ''];
   const sentences = sentencesOf(last.raw.trim());
   const questionIndex = sentences.findLastIndex((sentence) => /\?\W*$/.test(sentence));

@@ -1,4 +1,4 @@
-/** The list behind "Present": the talk in two lengths, and each chapter's opener as a demo. */
+/** The list behind "Present": the user's own demos and lessons, the talk in two lengths, and each chapter's opener as a demo. */
 import { COMPONENTS, TALK } from '../../../lessons/course.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
@@ -19,7 +19,20 @@ export function presentRows(allLessons: readonly LessonSummary[], { course, home
         }),
       );
   const { demo, short, whole } = home.talk;
+  const own = allLessons
+    .filter(({ isFromPack, stages }) => isFromPack && !stages)
+    .map(
+      ({ id, minutes, subject, summary, title }): Choice => ({
+        kind: 'choice',
+        name: title,
+        note: subject,
+        about: summary,
+        figure: home.minutes(minutes),
+        leadsTo: { kind: 'talk', id },
+      }),
+    );
   return inSections(
+    own,
     [...rowsFor(TALK.id, whole.name, whole.note), ...rowsFor(TALK.id, short.name, short.note, TALK.shortMinutes)],
     COMPONENTS.flatMap((chapter) => rowsFor(chapter.id, demo(course.title(chapter)), course.idea(chapter))),
   );

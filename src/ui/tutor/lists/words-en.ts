@@ -32,7 +32,7 @@ export const homeEnglish = {
       name: 'Present',
       note: 'The talk, or a ten-minute demo of one component',
       about:
-        'Large print for a projector, with votes. Space goes on, and types the commands for you. For speaker notes, run `npx k8s-descompuesto notes` in a second terminal.',
+        'Large print for a projector, with votes. Space goes on, and types the commands for you. For speaker notes, run `npx k8s-descompuesto notes` in a second terminal. To present a Markdown file of your own: `npx k8s-descompuesto learn talk.md --present`.',
     },
     pack: {
       name: 'Your own lessons',

@@ -33,7 +33,7 @@ export const homeSpanish: typeof homeEnglish = {
       name: 'Presentar',
       note: 'La charla, o una demo de un componente en diez minutos',
       about:
-        'Letra grande para el proyector, con votaciones. Espacio avanza y escribe los comandos por ti. Para ver tus notas: `npx k8s-descompuesto notes` en otra terminal.',
+        'Letra grande para el proyector, con votaciones. Espacio avanza y escribe los comandos por ti. Para ver tus notas: `npx k8s-descompuesto notes` en otra terminal. Para presentar tu propio archivo Markdown: `npx k8s-descompuesto learn charla.md --present`.',
     },
     pack: {
       name: 'Tus propias lecciones',

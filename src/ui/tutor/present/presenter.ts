@@ -1,5 +1,6 @@
 /** Connects the talk's machine to the tutor: puts each lesson on the stage with a player and a projector, and saves the talk between beats. */
 import { encode } from 'uqr';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { soon } from '../../../platform/next-turn.ts';
 import { PACKAGE_ADDRESS } from '../../../sim/lib/project-address.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
@@ -48,7 +49,15 @@ export function present(tutor: Tutor, talk: Talk): void {
 
 interface OpenedLesson extends PresentedLesson {
   readonly id: string;
+  readonly script: Script;
   readonly player: Player;
+}
+
+function beatAfterEdit(script: Script, before: OpenedLesson): number {
+  return progressIn(script, {
+    progress: { beat: before.player.beat, bookmarks: [] },
+    steps: stepsOfBeats(before.script),
+  }).beat;
 }
 
 const hasWorld = (cluster: ClusterProvider): cluster is WorldProvider => 'world' in cluster;
@@ -64,6 +73,11 @@ class Presenter implements PresenterPort {
   readonly #lessons = new WeakMap<ClusterProvider, OpenedLesson>();
   /** The lesson on the stage, or the last one that was. */
   #last: OpenedLesson | undefined;
+  /** The ids of the lessons whose files are watched. */
+  readonly #watched = new Set<string>();
+  #reloading = Promise.resolve();
+  /** The lesson that is being opened again, because its files have changed. */
+  #edited: OpenedLesson | undefined;
   #isOpen = false;
   #isClosed = false;
 
@@ -174,6 +188,10 @@ class Presenter implements PresenterPort {
     const { resumed } = this.#talk;
     // Only the first lesson that is opened continues an interrupted talk.
     const saved = !this.#last && resumed?.lesson === lesson.id ? this.#resume(script, resumed, shell) : undefined;
+    const editedAt = this.#edited?.id === lesson.id ? beatAfterEdit(script, this.#edited) : undefined;
+    this.#edited = undefined;
+    if (!this.#watched.has(lesson.id)) this.#talk.watch?.(lesson, (read) => this.#reload(read));
+    this.#watched.add(lesson.id);
     if (!this.#program.includes(lesson.id))
       this.#program.splice(this.#program.indexOf(this.#last?.id ?? '') + 1, 0, lesson.id);
     const projector = new Projector(tutor, this.#talk, script, saved?.votes);
@@ -196,11 +214,23 @@ class Presenter implements PresenterPort {
       onBug: tutor.options.onBug,
     });
     const hasEncore = Boolean(lesson.presenter.encore);
-    this.#last = { id: lesson.id, beatCount: beats.length, checkpoints, hasEncore, player, projector };
+    this.#last = { id: lesson.id, script, beatCount: beats.length, checkpoints, hasEncore, player, projector };
     this.#lessons.set(cluster, this.#last);
+    if (editedAt !== undefined) return { type: 'lesson.opened', lesson: this.#last, beat: editedAt, isPlayed: true };
     // Without bookmarks, an interrupted talk has a fresh cluster.
     const isPlayed = saved !== undefined && (saved.bookmarks.length > 0 || !checkpoints.includes(saved.beat));
     return { type: 'lesson.opened', lesson: this.#last, beat: saved?.beat ?? 0, isPlayed };
+  }
+
+  /** The beats before the speaker's place are played again in a new cluster, because their commands may have changed. */
+  #reload(read: WrittenLesson | string): void {
+    const tutor = this.#tutor;
+    this.#reloading = this.#reloading.then(() => {
+      if (typeof read === 'string') return tutor.say(read);
+      if (!this.#isOpen || this.#last?.id !== read.id) return undefined;
+      this.#edited = this.#last;
+      return tutor.workspaces.loadLesson(read.id);
+    });
   }
 
   /** Call before the first beat, which overwrites the board of the interrupted talk. */

@@ -1,5 +1,6 @@
 /** The options of a talk of one or more lessons. `talk.machine.ts` says how a talk goes. */
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import type { Watch } from '../lessons/lesson-reload.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Room } from './room.ts';
 import type { SavedTalk } from './saved-talk.ts';
@@ -23,6 +24,8 @@ export interface Talk {
   readonly isAuto: boolean;
   /** Also finds lessons outside the talk, which the speaker may open from the list. */
   readonly lessonOf: (id: string) => WrittenLesson | undefined;
+  /** For `--watch`. After a change, `lessonOf` gives the new version. */
+  readonly watch?: Watch;
   /** Directory of the progress file, where `notes` reads. */
   readonly directory: string;
   /** Real time in epoch milliseconds. */

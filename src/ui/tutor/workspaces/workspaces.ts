@@ -13,7 +13,6 @@ import { openPrompt } from '../shell/prompt.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClusterProvider, LessonRun, TextPage, TutorShell } from '../view.ts';
-import { nameOf } from '../words.ts';
 
 export interface Workspace {
   readonly cluster: ClusterProvider;
@@ -289,7 +288,8 @@ export class Workspaces {
     const workspace = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
     if (!tutor.chosenTalk) this.#lastLesson = workspace;
     this.#enter(workspace);
-    if (run.arrival !== 'new') tutor.say(aboutArrival(run, tutor.text(), nameOf('restart', tutor.state.language)));
+    const news = aboutArrival(run, tutor.state.language);
+    if (news !== '') tutor.say(news);
   }
 
   #enterPage(page: TextPage): void {
