@@ -1,7 +1,4 @@
-/**
- * Distinguishes inputs that may change the cluster from read-only ones. Undo skips read-only inputs, and lessons made from a session leave
- * them out.
- */
+/** Distinguishes inputs that may change the cluster from read-only ones, which undo skips. */
 import type { Input } from './inputs.ts';
 
 /** Read-only methods of the API server, etcd, containerd and the learner's own programs. */

@@ -11,7 +11,7 @@ export type MenuChoice =
   | { readonly kind: 'command'; readonly line: string; readonly isWhole: boolean }
   | { readonly kind: 'cluster'; readonly name: (typeof clusterNames)[number] }
   | { readonly kind: 'open'; readonly path: string }
-  | { readonly kind: 'lesson' | 'save' | 'share' | 'website' };
+  | { readonly kind: 'demo' | 'save' | 'share' | 'website' };
 
 export interface MenuRow {
   readonly label: string;
@@ -56,7 +56,7 @@ function sandboxRows({ text, cluster, savedMoments }: ViewModel): readonly MenuR
   return [
     { label: sandbox.save, about: sandbox.saveAbout(time), choice: { kind: 'save' } },
     { label: sandbox.share, about: sandbox.shareAbout, choice: { kind: 'share' } },
-    { label: sandbox.lesson, about: sandbox.lessonAbout, choice: { kind: 'lesson' } },
+    { label: sandbox.demo, about: sandbox.demoAbout, choice: { kind: 'demo' } },
     ...clusterNames.map(
       (name): MenuRow => ({
         label: `${sandbox.newCluster} ${name}`,

@@ -4,6 +4,7 @@
  */
 
 import type { Cure } from '../../lessons/cure.ts';
+import type { Recording } from '../../lessons/demo/record/commands.ts';
 import type { ReviewRequest } from '../../lessons/exam/review.ts';
 import type { DemoSource, Ticket } from '../../lessons/lesson.ts';
 import type { Attempt } from '../../lessons/skills/attempt.ts';
@@ -381,8 +382,8 @@ export interface ClusterProvider {
    * @returns an error message if it is not possible
    */
   readonly attach?: ((directory: string, isShown: () => boolean) => Promise<Attached | string | undefined>) | undefined;
-  /** Generates a lesson template from the inputs of this session. @returns texts by file name */
-  lesson(id: string): Promise<Readonly<Record<string, string>>>;
+  /** What the user has typed, for writing a demo. Absent if the cluster is only a picture. */
+  recording?(): Recording;
   /** Rewinds by this much virtual time and pauses. */
   rewind(byUs: number): void;
   moment(): Moment;

@@ -302,7 +302,6 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     },
     save: () => '{}',
     attach: async () => 'nothing to attach to',
-    lesson: async () => ({}),
   };
   return provider;
 }

@@ -162,9 +162,11 @@ export class History implements HistoryProvider {
   }
 
   /** Records a shell command, so that it can be undone. */
-  typed(line: string): void {
+  typed(line: string): TypedCommand {
     this.#dropRewound();
-    this.#commands.push({ line, atUs: this.#world.now, inputs: this.#world.inputCount });
+    const command = { line, atUs: this.#world.now, inputs: this.#world.inputCount };
+    this.#commands.push(command);
+    return command;
   }
 
   /** Adds marks for new events. Call it before the trace's ring buffer overwrites them. @returns the first new mark */

@@ -37,6 +37,7 @@ import { DrawingMemo } from './drawing-memo.ts';
 import { History, type TypedCommand } from './history.ts';
 import type { Leader, SpeakerMoment } from './leader.ts';
 import { Mirror } from './mirror.ts';
+import { Recorder } from './recorder.ts';
 import { Traffic } from './traffic.ts';
 
 const interruptedStatus = 130;
@@ -83,6 +84,7 @@ export class WorldProvider implements ClusterProvider {
   readonly #options: WorldProviderOptions;
   readonly #clock: ClusterClock;
   readonly #traffic: Traffic;
+  readonly #recorder: Recorder;
   readonly #scene = new DrawingMemo<Scene>();
   readonly #presentScene = new DrawingMemo<Scene>();
   readonly #controls = new DrawingMemo<readonly PictureControl[]>();
@@ -123,6 +125,7 @@ export class WorldProvider implements ClusterProvider {
       commands: options.commands,
     });
     this.history = history;
+    this.#recorder = new Recorder(world, history);
     this.#missingPast = isResumed(world) ? world.rebuildPast(earliestUs) : undefined;
     this.#traffic = new Traffic(() => history.shown);
     // A lesson's cluster has always booted, even if it is broken by now.
@@ -230,9 +233,8 @@ export class WorldProvider implements ClusterProvider {
     return JSON.stringify(keyFolder ? sessionWithState(this.world, keyFolder) : sessionWithJobs(this.world));
   }
 
-  async lesson(id: string) {
-    const { lessonFromSession } = await import('../../../lessons/from-session.ts');
-    return lessonFromSession(id, this.world, this.history.commands);
+  recording() {
+    return this.#recorder.recording();
   }
 
   shell(): TutorShell {
@@ -346,8 +348,7 @@ export class WorldProvider implements ClusterProvider {
         }
         // A follower who has just arrived must not query a cluster that is still catching up.
         this.#passWithSpeaker(Number.POSITIVE_INFINITY);
-        this.history.typed(line);
-        return this.#clock.lendTo(() => opened.run(line, write, signal));
+        return this.#recorder.record(line, opened, () => this.#clock.lendTo(() => opened.run(line, write, signal)));
       },
     };
   }

@@ -50,7 +50,6 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     faults: { broken: () => [], next: () => ({ asks: 'KIND', words: [] }), about: () => '' },
     save: () => '{}',
     attach: async () => 'nothing to attach to',
-    lesson: async () => ({}),
   };
 }
 

@@ -1,20 +1,21 @@
-/** Commands of the sandbox menus: inject a fault; save, share and reopen a cluster. */
+/** Commands of the sandbox menus: inject a fault; save, share and reopen a cluster; write a demo. */
 
 import { quotePath } from '../../../platform/path.ts';
 import { keyFolderBeside } from '../../../shell/laptop/sessions/exact-state.ts';
 import { sessionFromText } from '../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../sim/cluster/world.ts';
+import { demoLesson } from '../demo/demo-world.ts';
 import { formatTime } from '../format-time.ts';
 import { type MenuChoice, menuRows } from '../menu.ts';
-import { lastMomentPath, momentName, sandboxDirectory, saveLesson, saveMoment } from '../saving/sandbox-files.ts';
+import { lastMomentPath, momentName, sandboxDirectory, saveDemo, saveMoment } from '../saving/sandbox-files.ts';
 import { keepLastAside } from '../saving/unopened-session.ts';
 import type { MenuKind } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 import { interruptTalk } from './present.ts';
 
 export function menuCommands(tutor: Tutor) {
-  const { brotli, download, files } = tutor.options.platform;
+  const { brotli, download, files, sharedFolder } = tutor.options.platform;
   const keyFolder = () => keyFolderBeside(files, tutor.options.progressPath);
   const directory = () => sandboxDirectory(tutor.options.progressPath);
 
@@ -42,16 +43,23 @@ export function menuCommands(tutor: Tutor) {
     tutor.send({ type: 'menu.navigated', path });
   };
   const timeNow = () => formatTime(tutor.cluster.clock().atUs, false).replaceAll(':', '-');
-  const makeLesson = async () => {
+  const makeDemo = async () => {
+    const { writeDemo } = await import('../../../lessons/demo/record/write-demo.ts');
     const { sandbox, save } = tutor.text();
-    const id = `my-lesson-${timeNow()}`;
-    const lesson = await tutor.cluster.lesson(id);
+    const recording = tutor.cluster.recording?.();
+    const start = tutor.sandbox.isWebsite ? demoLesson.world : undefined;
+    const demo = recording && writeDemo(recording, sandbox.inDemo, start);
+    // The message stays among the shell's lines, where its command can be copied.
+    tutor.send({ type: 'overlays.closed' });
+    if (!demo) return tutor.say(sandbox.noCommands);
+    const { gaps, markdown } = demo;
     if (download) {
-      for (const [name, text] of Object.entries(lesson)) download(name, text);
-      return tutor.say(sandbox.lessonDownloaded(id));
+      const name = `${sandbox.demoName}.md`;
+      download(name, markdown);
+      return tutor.say([...gaps, sandbox.demoDownloaded(name)].join(' '));
     }
-    const folder = saveLesson(files, directory(), id, lesson);
-    tutor.say(typeof folder === 'string' ? sandbox.lessonMade(id, quotePath(folder)) : save.problem(folder));
+    const path = saveDemo(files, sharedFolder?.path ?? '.', sandbox.demoName, markdown);
+    tutor.say(typeof path === 'string' ? [...gaps, sandbox.demoSaved(quotePath(path))].join(' ') : save.problem(path));
   };
   const proposedName = () => `${tutor.cluster.cluster().name}-${timeNow()}`;
   /** @returns the path; undefined after showing an error */
@@ -113,8 +121,8 @@ export function menuCommands(tutor: Tutor) {
         return void tell(replaceCluster(() => tutor.workspaces.openWebsite()));
       case 'open':
         return void tell(replaceCluster(() => openFile(choice.path)));
-      case 'lesson':
-        return void tell(makeLesson());
+      case 'demo':
+        return void tell(makeDemo());
       case 'save':
         return tutor.send({ type: 'inputLine.opened', kind: 'name', proposal: proposedName() });
       case 'share':

@@ -1,4 +1,4 @@
-/** Files of the sandbox, all beside the progress file: saved sessions, shared texts and generated lessons. */
+/** Files of the sandbox: saved sessions and shared texts beside the progress file, and demos in the user's own folder. */
 import type { Files } from '../../../platform/files.ts';
 import { fileNameOf, folderOf, joinPath } from '../../../platform/path.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
@@ -46,19 +46,10 @@ export function hasLastMoment(files: Files, directory: string): boolean {
   return files.stat(lastMomentPath(directory)) !== undefined;
 }
 
-/** @returns the lesson's folder, or the problem if saving failed */
-export function saveLesson(
-  files: Files,
-  directory: string,
-  id: string,
-  lesson: Readonly<Record<string, string>>,
-): string | SaveProblem {
-  const folder = joinPath(directory, id);
-  for (const [name, text] of Object.entries(lesson)) {
-    const problem = files.save(joinPath(folder, name), text);
-    if (problem) return problem;
-  }
-  return folder;
+/** Numbers the name if it is taken. @returns the path, or the problem if saving failed */
+export function saveDemo(files: Files, folder: string, name: string, markdown: string): string | SaveProblem {
+  const path = freePath(files, name, (each) => joinPath(folder, `${each}.md`));
+  return files.save(path, markdown) ?? path;
 }
 
 /** @returns the saved sessions, newest first */
@@ -73,8 +64,12 @@ export function savedMoments(files: Files, directory: string): readonly SavedMom
 
 /** @returns a path with this name, numbered if necessary, at which there is no file yet */
 export function freeMomentPath(files: Files, directory: string, name: string): string {
+  return freePath(files, name, (each) => momentPath(directory, each));
+}
+
+function freePath(files: Files, name: string, pathOf: (name: string) => string): string {
   for (let number = 1; ; number++) {
-    const candidate = momentPath(directory, number === 1 ? name : `${name}-${number}`);
+    const candidate = pathOf(number === 1 ? name : `${name}-${number}`);
     if (files.stat(candidate) === undefined) return candidate;
   }
 }

@@ -15,8 +15,8 @@ export const sandboxEnglish = {
   saveAbout: (time: string) => `cluster, faults and all, as of ${time}`,
   share: 'Share this moment',
   shareAbout: 'a text that brings its reader here',
-  lesson: 'Make a lesson of this session',
-  lessonAbout: 'what you broke and how you fixed it',
+  demo: 'Make a demo of this session',
+  demoAbout: 'your commands, as a Markdown file',
   newCluster: 'New cluster:',
   website: 'website',
   websiteAbout: 'small, with a website and its visitor',
@@ -37,11 +37,20 @@ export const sandboxEnglish = {
   shared: (path: string) => `Copy the text, or send the file; it opens with: k8s-descompuesto --state ${path}`,
   savedInBrowser: 'Saved in this browser; this menu opens it.',
   sharedInBrowser: '`copy` copies the text. The menu at the top (F10) makes a link or a file of it.',
-  lessonDownloaded: (id: string) =>
-    `Move the downloaded files into a folder ${id}, write its words, then: k8s-descompuesto verify ${id} --lessons ${id}`,
   name: 'Name',
-  lessonMade: (id: string, folder: string) =>
-    `Write its words, then: k8s-descompuesto verify ${id} --lessons ${folder}`,
+  demoName: 'my-demo',
+  demoSaved: (path: string) => `Your demo is saved. Present it: \`k8s-descompuesto learn ${path} --present\``,
+  demoDownloaded: (name: string) =>
+    `Your demo is downloaded. Present it in a terminal: \`k8s-descompuesto learn ${name} --present\``,
+  noCommands: 'A demo is made of the commands that you type here, so type some first. `# A comment` becomes a heading.',
+  inDemo: {
+    title: 'My demo',
+    start: 'A website and its visitor',
+    unknownStart:
+      'The demo starts with an empty cluster, so add the commands for what this one had when you opened it.',
+    otherSeed: 'A demo has its own random seed, so its pods may run on other nodes.',
+    leftOut: (command: string) => `\`${command}\` is left out; add its change by hand.`,
+  },
   lastKept: 'Your last cluster was kept: `menu` opens it.',
   previousKept: (name: string) => `Your previous cluster was kept as ${name}: \`menu\` opens it.`,
   opening: (percent: number) => `Replaying it, up to where it was saved: ${percent} %`,

@@ -14,8 +14,8 @@ export const sandboxSpanish: SandboxText = {
   saveAbout: (time) => `el clúster y sus averías, en ${time}`,
   share: 'Compartir este momento',
   shareAbout: 'un texto que trae aquí a quien lo abra',
-  lesson: 'Hacer una lección de esta sesión',
-  lessonAbout: 'lo que rompiste y cómo lo reparaste',
+  demo: 'Hacer una demo de esta sesión',
+  demoAbout: 'tus comandos, en un archivo Markdown',
   newCluster: 'Clúster nuevo:',
   website: 'sitio web',
   websiteAbout: 'small, con un sitio web y su visitante',
@@ -36,10 +36,21 @@ export const sandboxSpanish: SandboxText = {
   shared: (path) => `Copia el texto o manda el archivo; se abre con: k8s-descompuesto --state ${path}`,
   savedInBrowser: 'Guardado en este navegador; este menú lo abre.',
   sharedInBrowser: '`copiar` copia el texto. El menú de arriba (F10) crea un enlace o un archivo.',
-  lessonDownloaded: (id) =>
-    `Mueve los archivos descargados a una carpeta ${id}, escribe sus textos y luego: k8s-descompuesto verify ${id} --lessons ${id}`,
   name: 'Nombre',
-  lessonMade: (id, folder) => `Escribe sus textos y luego: k8s-descompuesto verify ${id} --lessons ${folder}`,
+  demoName: 'mi-demo',
+  demoSaved: (path) => `Tu demo está guardada. Preséntala: \`k8s-descompuesto learn ${path} --present\``,
+  demoDownloaded: (name) =>
+    `Tu demo se descargó. Preséntala en una terminal: \`k8s-descompuesto learn ${name} --present\``,
+  noCommands:
+    'Una demo se hace con los comandos que escribes aquí, así que escribe algunos primero. `# Un comentario` será un título.',
+  inDemo: {
+    title: 'Mi demo',
+    start: 'Un sitio web y su visitante',
+    unknownStart:
+      'La demo empieza con un clúster vacío, así que añade los comandos para lo que este tenía cuando lo abriste.',
+    otherSeed: 'Una demo tiene su propia semilla aleatoria, así que sus pods pueden correr en otros nodos.',
+    leftOut: (command) => `\`${command}\` queda fuera; añade su cambio a mano.`,
+  },
   lastKept: 'Tu último clúster se guardó: con `menú` lo abres.',
   previousKept: (name) => `Tu clúster anterior se guardó como ${name}: con \`menú\` lo abres.`,
   opening: (percent) => `Reviviéndolo hasta donde se guardó: ${percent} %`,

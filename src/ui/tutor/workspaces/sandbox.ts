@@ -60,9 +60,13 @@ export class Sandbox {
     this.markAsSaved();
   }
 
+  get isWebsite(): boolean {
+    return this.#website !== undefined && this.#cluster === this.#website;
+  }
+
   /** Such a cluster can be opened again without a file, so it must not replace the saved one. */
   get isUnchangedWebsite(): boolean {
-    return this.#website !== undefined && this.#cluster === this.#website && this.#changes() === '';
+    return this.isWebsite && this.#changes() === '';
   }
 
   /** Whether another cluster would replace work that has no name in the menu. */

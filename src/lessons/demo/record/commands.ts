@@ -1,0 +1,87 @@
+/** Turns the typed lines of a sandbox into the commands of a demo, which must have the same effect in a new cluster. */
+import { INTERRUPTED } from '../../../shell/laptop/command.ts';
+import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
+import { SECOND } from '../../../sim/lib/units.ts';
+import { readingSeconds } from '../../demonstration.ts';
+import { isUndoable } from '../../rewinds.ts';
+import { EditedFiles, withoutEditors } from './edits.ts';
+import { PodVariables } from './pod-variables.ts';
+import type { Entry, TypedLine } from './typed-lines.ts';
+
+export interface Recording {
+  readonly world: World;
+  /** Without those that were undone. */
+  readonly lines: readonly TypedLine[];
+  /** The times at which something worth seeing has happened in the cluster, in order. */
+  readonly eventsUs: readonly number[];
+}
+
+const CONTINUED = '> ';
+const SYNTAX_ERROR = 2;
+const UNKNOWN_PROGRAM = 127;
+/** They are about the session, not about the cluster. */
+const OF_SESSION = /^(?:clear|reset|help|history|rewind|share)(?: [^;&|]*)?$/;
+/** A demo may stop a command such as `watch` after this time, so the rest of it counts as a wait. */
+const WATCH_SECONDS = 60;
+const WAIT_UNIT_SECONDS = 5;
+/** Longer than any usual timeout of Kubernetes. After it, the user was away. */
+const MAX_WAIT_SECONDS = 600;
+
+export function entriesOf({ eventsUs, lines, world }: Recording): Entry[] {
+  const commands = wholeCommands(lines);
+  const inputsOf = (index: number) => world.inputsSince(commands[index]?.inputs ?? 0, commands[index + 1]?.inputs);
+  const files = new EditedFiles(world);
+  const pods = new PodVariables();
+  const entries: Entry[] = [];
+  let lastEndUs: number | undefined;
+  const waitUntil = (atUs: number) => entries.push(...waitOf(eventsUs, lastEndUs ?? atUs, atUs));
+  for (const [index, command] of commands.entries()) {
+    const inputs = inputsOf(index);
+    const text = command.line.trim();
+    files.noteCopies(inputs);
+    if (/^#[^\n]*$/.test(text)) entries.push({ kind: 'heading', text: text.replace(/^[#\s]+/, '') });
+    else if (!isNoise(command, inputs)) {
+      waitUntil(command.atUs);
+      const own = withoutEditors({ ...command, line: text }, inputs, files);
+      entries.push(...own.flatMap((entry) => pods.replaceNames(entry, command)));
+      const isStopped = (command.end?.exitCode ?? INTERRUPTED) === INTERRUPTED;
+      const latestUs = isStopped ? command.atUs + WATCH_SECONDS * SECOND : world.now;
+      lastEndUs = Math.min(command.end?.atUs ?? world.now, latestUs);
+    }
+  }
+  waitUntil(world.now);
+  return entries;
+}
+
+/** Joins the lines of a here-document or a loop. A command that was given up, or undone, has no last line and is left out. */
+function wholeCommands(lines: readonly TypedLine[]): TypedLine[] {
+  const commands: TypedLine[] = [];
+  let begun: TypedLine | undefined;
+  for (const typed of lines) {
+    const { end, line, pods, prompt } = typed;
+    const isGivenUp = line === '' && end?.exitCode === INTERRUPTED;
+    const whole: TypedLine =
+      begun && prompt === CONTINUED
+        ? { ...begun, line: `${begun.line}\n${line}`, pods: [...begun.pods, ...pods], end }
+        : typed;
+    begun = end?.prompt === CONTINUED ? whole : undefined;
+    if (!begun && !isGivenUp && whole.line.trim() !== '') commands.push(whole);
+  }
+  return commands;
+}
+
+/** Any other failure may be the point of the demo. */
+function isNoise({ end, line }: TypedLine, inputs: readonly LoggedInput[]): boolean {
+  const isUnparsed = end?.exitCode === SYNTAX_ERROR && inputs.length === 0 && /^[^\w\s]|[(){};]/.test(line);
+  const isTypo = end?.exitCode === UNKNOWN_PROGRAM || end?.isMistyped === true || isUnparsed;
+  return OF_SESSION.test(line.trim()) || (isTypo && !inputs.some(isUndoable));
+}
+
+/** A presenter pauses only briefly. If the cluster was still changing after that, the next command may depend on it. */
+function waitOf(eventsUs: readonly number[], fromUs: number, toUs: number): Entry[] {
+  const untilUs = Math.min(toUs, fromUs + MAX_WAIT_SECONDS * SECOND);
+  const seconds = ((eventsUs.findLast((atUs) => atUs <= untilUs) ?? 0) - fromUs) / SECOND;
+  if (seconds <= readingSeconds) return [];
+  const rounded = Math.ceil((seconds - readingSeconds) / WAIT_UNIT_SECONDS) * WAIT_UNIT_SECONDS;
+  return [{ kind: 'command', text: `sleep ${rounded}`, isChange: false }];
+}

@@ -1,0 +1,132 @@
+/** A demo has no person at an editor. So a saved file becomes a here-document, and `kubectl edit` becomes `kubectl patch`. */
+import { fileNameOf } from '../../../platform/path.ts';
+import { quote } from '../../../shell/laptop/bash-text.ts';
+import { HOME, isFolderCopy, realFilesIn } from '../../../shell/laptop/home/real-files.ts';
+import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
+import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
+import { isUndoable } from '../../rewinds.ts';
+import type { Entry, TypedLine } from './typed-lines.ts';
+
+const LAPTOP = 'laptop';
+const PREFIX = String.raw`^(?:\w+=\S+ +|sudo +|ssh +(?:-t +)?\S+ +["']?)*`;
+const FILE_EDITOR = new RegExp(`${PREFIX}(?:vim?|nano|edit|editor) `);
+const OBJECT_EDITOR = new RegExp(`${PREFIX}(?:kubectl|k) +(?:-\\S+ +(?:[^-\\s]\\S* +)?)*edit `);
+const OTHER_EDITOR = new RegExp(`${PREFIX}(?:systemctl +edit |(?:kubectl|k) .* --edit\\b)`);
+const MERGE_PATCH = 'application/merge-patch+json';
+
+/** The files of `--files` that the user has changed outside, in an editor of their own. The demo finds only their last version in its folder. */
+export class EditedFiles {
+  readonly #changed = new Set<string>();
+  readonly #private: ReadonlySet<string>;
+  /** By path, the version that the laptop has now and the demo has not written yet. */
+  readonly #due = new Map<string, string>();
+
+  constructor(world: World) {
+    const first = new Map<string, string>();
+    for (const { content, path } of copiesIn(world.inputs)) {
+      if ((first.get(path) ?? content) !== content) this.#changed.add(path);
+      else first.set(path, content);
+    }
+    this.#private = new Set(realFilesIn(world).used.map((name) => HOME + name));
+  }
+
+  noteCopies(inputs: readonly LoggedInput[]): void {
+    for (const { content, path } of copiesIn(inputs)) if (this.#changed.has(path)) this.#due.set(path, content);
+  }
+
+  /** The text of a private file must not get into a demo. */
+  isPrivate(host: string, path: string): boolean {
+    return host === LAPTOP && this.#private.has(path);
+  }
+
+  /** @returns the commands that write the files which this command names, by their own name or by a folder's */
+  takeFor({ line, prompt }: TypedLine): Entry[] {
+    const words = new Set(line.split(/[\s/='"<,;]+/));
+    const isNamed = (path: string) => ['.', ...path.slice(HOME.length).split('/')].some((name) => words.has(name));
+    const named = [...this.#due].filter(([path]) => hostOf(prompt) === LAPTOP && isNamed(path));
+    for (const [path] of named) this.#due.delete(path);
+    return named
+      .filter(([path]) => !this.isPrivate(LAPTOP, path))
+      .map(([path, content]) => ({ kind: 'offstage', text: fileCommand(pathFrom(prompt, LAPTOP, path), content) }));
+  }
+}
+
+/** @param inputs  those that the command has made */
+export function withoutEditors(command: TypedLine, inputs: readonly LoggedInput[], files: EditedFiles): Entry[] {
+  const opensEditor = (text: string) => [FILE_EDITOR, OBJECT_EDITOR, OTHER_EDITOR].some((each) => each.test(text));
+  const parts = command.line.split(/ *(?:&&|;) */);
+  const isChange = inputs.some(isUndoable);
+  const due = files.takeFor(command);
+  if (command.line.includes('\n') || !parts.some(opensEditor))
+    return [...due, { kind: 'command', text: command.line, isChange }];
+  return [
+    ...due,
+    ...parts.flatMap((text): Entry[] => {
+      if (FILE_EDITOR.test(text)) return savedFile({ ...command, line: text }, inputs, files);
+      if (OBJECT_EDITOR.test(text)) return command.end?.exitCode === 0 ? patchesIn(inputs) : [];
+      if (OTHER_EDITOR.test(text)) return [{ kind: 'leftOut', text }];
+      return text === '' ? [] : [{ kind: 'command', text, isChange }];
+    }),
+  ];
+}
+
+/** The room saw the file in the editor, so `cat` shows it. */
+function savedFile({ line, prompt }: TypedLine, inputs: readonly LoggedInput[], files: EditedFiles): Entry[] {
+  const writes = inputs
+    .filter(isUndoable)
+    .flatMap(({ input }) => (input.type === 'write-file' && line.includes(fileNameOf(input.path)) ? input : []));
+  const last = writes.at(-1);
+  if (last === undefined) return [];
+  const { content, host, path } = last;
+  if (files.isPrivate(host, path)) return [{ kind: 'leftOut', text: line }];
+  const name = pathFrom(prompt, host, path);
+  const login = host === hostOf(prompt) ? undefined : `ssh ${host}`;
+  return [
+    { kind: 'offstage', text: fileCommand(name, content, login) },
+    { kind: 'command', text: [login ?? [], 'cat', name].flat().join(' '), isChange: true },
+  ];
+}
+
+/** kubectl opens the editor again after a refused patch, so only the last one for each object counts. */
+function patchesIn(inputs: readonly LoggedInput[]): Entry[] {
+  const patches = new Map<string, string>();
+  for (const { input } of inputs) {
+    const api = apiRequestOf(input);
+    if (api?.request.method !== 'PATCH') continue;
+    const { body, contentType } = api.request;
+    const namespace = api.namespace && api.namespace !== 'default' ? ` -n ${api.namespace}` : '';
+    const part = api.subresource ? ` --subresource ${api.subresource}` : '';
+    const type = contentType === MERGE_PATCH ? ' --type merge' : '';
+    patches.set(`${api.resource} ${api.name}${namespace}${part}`, `${type} -p ${quote(JSON.stringify(body))}`);
+  }
+  return [...patches].map(([object, patch]) => ({
+    kind: 'command',
+    text: `kubectl patch ${object}${patch}`,
+    isChange: true,
+  }));
+}
+
+/** @param name  as a word of the shell @param login  the command that reaches the file's machine */
+export function fileCommand(name: string, content: string, login?: string): string {
+  const lines = content.replace(/\n$/, '').split('\n');
+  let end = 'EOF';
+  while (lines.some((line) => line.trim() === end)) end += '_';
+  const write = `cat > ${name}`;
+  return [`${login ? `${login} ${quote(write)}` : write} <<'${end}'`, ...lines, end].join('\n');
+}
+
+function copiesIn(inputs: readonly LoggedInput[]) {
+  return inputs
+    .filter(isFolderCopy)
+    .flatMap(({ input }) => (input.type === 'write-file' && input.path.startsWith(HOME) ? input : []));
+}
+
+/** @returns undefined in a container or a program */
+export function hostOf(prompt: string): string | undefined {
+  return /^[\w.-]+@([\w.-]+):/.exec(prompt)?.[1];
+}
+
+function pathFrom(prompt: string, host: string, path: string): string {
+  const isAtHome = prompt.includes(`@${host}:~`) && /~[$#] $/.test(prompt);
+  return quote(isAtHome && path.startsWith(HOME) ? path.slice(HOME.length) : path);
+}
