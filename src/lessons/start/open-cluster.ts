@@ -66,6 +66,8 @@ function shellOnDemand(gateway: Gateway, options: ShellOptions): Shell {
     home: () => open().home(),
     prompt: () => shell?.prompt() ?? laptopPrompt,
     isNested: () => shell?.isNested() === true,
+    outlook: () => shell?.outlook() ?? 'ends',
+    inputReader: () => shell?.inputReader(),
     kubectlFailure: () => shell?.kubectlFailure(),
     endedCommands: () => shell?.endedCommands() ?? [],
     whyOrigin: () => shell?.whyOrigin(),
