@@ -28,7 +28,7 @@ export interface Files {
   /** Calls `onChange` when something in the folder changes. Undefined on platforms where no other program changes files. */
   readonly watch?: (folder: string, onChange: () => void) => void;
   /** Opens the folder whose files the commands of a demo use. Undefined in a browser, where the demo brings its files. */
-  readonly openDemoFolder?: (path: string) => Promise<ReadOnlyFolder>;
+  readonly openDemoFolder?: (path: string, demoFile: string) => Promise<ReadOnlyFolder>;
   /** @returns a file that the build ships with the program; undefined in the source tree */
   asset(name: string): string | undefined;
   readonly snapshots?: Snapshots;

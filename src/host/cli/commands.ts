@@ -150,7 +150,8 @@ export const commands: readonly ListedCommand[] = [
       { name: 'watch', about: 'reload the lesson when its files change, keeping your place' },
       {
         ...filesFlag,
-        about: 'with a project: the folder that holds its files, and those of later projects; it is created if missing',
+        about:
+          "with a project: the folder that holds its files, and those of later projects; it is created if missing. With a demo: the folder that its commands read (default: the demo's)",
       },
       ...ownProgram,
       examplesFlag,

@@ -102,8 +102,9 @@ async function runCommand(command: Command, words: readonly string[], context: C
   const sharedFolder = isShared ? await context.platform.openFolder?.(folder) : undefined;
   if (folder === '') return complain(context, '--files takes the folder with your files.', exitStatus.usage);
   const shared = sharedFolder?.read();
-  // `learn` creates the folder of a project.
-  if (shared && 'cause' in shared && !(shared.cause === 'missing' && command.name === 'learn')) {
+  // `learn` creates the folder of a project, and that of a demo may have any size.
+  const isLearns = (cause: string) => command.name === 'learn' && (cause === 'missing' || cause === 'tooLarge');
+  if (shared && 'cause' in shared && !isLearns(shared.cause)) {
     const { describeFolderProblem } = await import('../../platform/shared-folder.ts');
     return complain(context, describeFolderProblem(shared, 'en'), exitStatus.usage);
   }

@@ -12,8 +12,8 @@ export type DemoSetting = Partial<Pick<Lesson, 'demo' | 'folder' | 'texts'>>;
 
 export async function folderOfDemo(lesson: DemoSetting, files: Files | undefined): Promise<ReadOnlyFolder> {
   const { demo, folder = '.' } = lesson;
-  if (demo?.files || !files?.openDemoFolder) return folderWith(demo?.files);
-  const opened = await files.openDemoFolder(folder);
+  if (!demo || demo.files || !files?.openDemoFolder) return folderWith(demo?.files);
+  const opened = await files.openDemoFolder(folder, demo.file);
   opened.expect?.(scriptOfDemo(lesson));
   return opened;
 }

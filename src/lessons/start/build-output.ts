@@ -45,4 +45,4 @@ export function lessonAssets(
   };
 }
 
-const bodyName = (id: string) => `lesson.${id}.json`;
+export const bodyName = (id: string) => `lesson.${id}.json`;

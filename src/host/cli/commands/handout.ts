@@ -9,7 +9,7 @@ import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
-import { html, htmlPage, inline } from '../export/html.ts';
+import { fileSection, html, htmlPage, inline } from '../export/html.ts';
 import { wayBack } from '../export/way-back.ts';
 import { ownRoots } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
@@ -36,7 +36,10 @@ export const runHandout = withPlainOutput(async (parsed, context) => {
     if (!lesson) return complain(context, noSuchLesson(id, lessons), exitStatus.usage);
     chosen.push(lesson);
   }
-  stdout.write(handoutPage(chosen, language, site));
+  const handed = chosen.some(({ demo }) => demo)
+    ? await (await import('../hand-out.ts')).handOut(chosen, language, context)
+    : undefined;
+  stdout.write(handoutPage(handed?.lessons ?? chosen, language, site));
   return exitStatus.good;
 });
 
@@ -47,7 +50,7 @@ export function handoutPage(lessons: readonly WrittenLesson[], language: Languag
 function lessonSection(lesson: WrittenLesson, language: Language, site: string | undefined): string {
   const words = lesson.texts[language];
   const { learning, lesson: text } = textFor(language);
-  const { command, remark } = wayBack(lesson, language, site);
+  const { command, files, remark } = wayBack(lesson, language, site);
   const steps = lesson.steps.map(({ id, ask }, index) => {
     const solution = solutionAt(lesson, index);
     const options = optionOrder(lesson, { id, ask }, lesson.world.seed).map((option) => {
@@ -70,6 +73,7 @@ function lessonSection(lesson: WrittenLesson, language: Language, site: string |
     html(remark),
     ...steps,
     html(sentenceToKeep(words)),
+    ...(files.length > 0 ? [`<h2>${escaped(learning.wayBack.files)}</h2>`, ...files.map(fileSection)] : []),
   ].join('\n');
 }
 

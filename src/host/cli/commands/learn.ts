@@ -7,6 +7,7 @@ import { type OpenedLessons, openLessons } from '../../../lessons/open-lessons.t
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { explainSaveProblem, systemReason } from '../../../platform/save-problem.ts';
 import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
+import { describeFolderProblem } from '../../../platform/shared-folder.ts';
 import { firstPreview } from '../../../ui/ink/first-preview.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { previewOfLesson } from '../../../ui/tutor/lessons/lesson-preview.ts';
@@ -16,6 +17,7 @@ import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/link.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
+import { withDemoFolder } from '../demo-folders.ts';
 import type { Parsed } from '../flags.ts';
 import { listeningFrom } from '../listening.ts';
 import { lessonsInstead } from '../no-such-lesson.ts';
@@ -30,10 +32,10 @@ const notForDemos = {
   on: "a demo's commands run only in the simulation",
   run: 'a demo has no trials for a program of yours',
   starter: 'a demo has no trials for a program of yours',
-  files: 'a demo reads the files of its own folder',
 };
 
-export const runLearn = withPlainOutput(async (parsed, context) => {
+export const runLearn = withPlainOutput(async (parsed, given) => {
+  let context = given;
   const ids = parsed.operands;
   const [id] = ids;
   const settled = settle(parsed, context);
@@ -72,9 +74,15 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
       exitStatus.usage,
     );
   const folder = context.platform.sharedFolder;
-  if (folder !== undefined && !project)
-    return complain(context, '--files needs a project: learn my-cafe --files DIR.', exitStatus.usage);
-  const uncreated = settled.hasTerminal ? folder?.create() : undefined;
+  if (folder !== undefined && !project && demos.length === 0)
+    return complain(context, '--files needs a project or a demo: learn my-cafe --files DIR.', exitStatus.usage);
+  const content = folder?.read();
+  if (content && 'cause' in content && content.cause === (project ? 'tooLarge' : 'missing')) {
+    const problem = { ...content, path: parsed.values.get('files') ?? '' };
+    return complain(context, describeFolderProblem(problem, 'en'), exitStatus.usage);
+  }
+  if (folder && !project) context = withDemoFolder(context, folder.path);
+  const uncreated = settled.hasTerminal && project ? folder?.create() : undefined;
   if (uncreated) return complain(context, explainSaveProblem(uncreated), exitStatus.usage);
   const asked = parsed.values.get('minutes');
   const minutes = asked === undefined ? undefined : wholeNumber(asked, 1, 600);
@@ -100,7 +108,8 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     );
   if (format === 'html' || format === 'md') {
     const { exportLessons } = await import('../export/export.ts');
-    const { text, isSolved } = await exportLessons(chosen, settled.language, format, link);
+    const handed = await (await import('../hand-out.ts')).handOut(chosen, settled.language, context);
+    const { text, isSolved } = await exportLessons(handed.lessons, settled.language, format, link);
     context.stdout.write(text);
     return isSolved
       ? exitStatus.good
@@ -114,12 +123,15 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     return complain(context, 'several lessons can only be presented: add --present.', exitStatus.usage);
   const speaker = parsed.values.get('speaker');
   const { language, lessonFolders } = settled;
-  const roomOptions = {
-    listening,
-    language,
-    presented: chosen,
-    lessons: lessonFolders.length > 0 ? lessons() : undefined,
-  };
+  const isServed = parsed.switches.has('browser') || (parsed.switches.has('room') && settled.hasTerminal);
+  const all = lessonFolders.length > 0 ? lessons() : undefined;
+  const handed =
+    isServed && all?.some(({ demo }) => demo)
+      ? await (await import('../hand-out.ts')).handOutTalk(all, !parsed.switches.has('browser'), language, context)
+      : undefined;
+  const handedOf = (id: string) => handed?.lessons.find((each) => each.id === id);
+  const presented = chosen.map((lesson) => handedOf(lesson.id) ?? lesson);
+  const roomOptions = { listening, language, presented, lessons: handed?.lessons ?? all };
   if (parsed.switches.has('browser')) {
     const talk = { present: ids.join(), minutes: minutes?.toString(), link, speaker };
     return (await import('../room.ts')).presentInBrowser(roomOptions, talk, parsed.switches.has('room'), context);
@@ -134,7 +146,10 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     // A speaker leads a talk with single keys, and the plain tutor reads only whole lines.
     const isTalk = isPresented && (isAuto || !settled.isPlain);
     if (isPresented && !isTalk) context.stderr.write(`${textFor(language).present.needsScreen}\n`);
-    const resumed = isTalk && !isAuto ? await talkToResume(chosenIds, lessonOf, settled.language, context) : undefined;
+    const resumed =
+      isTalk && !isAuto
+        ? await talkToResume(chosenIds, (each) => handedOf(each) ?? lessonOf(each), language, context)
+        : undefined;
     const opened = parsed.switches.has('room')
       ? await (await import('../room.ts')).startRoom(roomOptions, context)
       : undefined;
@@ -148,10 +163,10 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
           speaker,
           room: opened?.room,
           firstSlide: opened?.invitation,
-          notice: aboutLength(named, minutes, language),
+          notice: handed?.warning ?? aboutLength(named, minutes, language),
         }
       : undefined;
-    return openTutor({ ...settled, lastingWords: lastingWords(parsed, demos[0]?.file) }, context, {
+    return openTutor({ ...settled, lastingWords: lastingWords(parsed, demos[0]?.file) }, handed?.context ?? context, {
       lessonId: resumed?.lesson ?? chosenIds[0] ?? 'next',
       isAuto,
       isWatched,
@@ -247,13 +262,17 @@ async function talkToResume(
   ids: readonly string[],
   lessonOf: (id: string) => WrittenLesson | undefined,
   language: Language,
-  { environment, platform }: CommandContext,
+  { environment, platform, stderr }: CommandContext,
 ): Promise<SavedTalk | undefined> {
   const directory = progressDirectory(environment);
   const { forgetTalk, readTalk } = await import('../../../ui/tutor/present/saved-talk.ts');
   const kept = readTalk(platform.files, directory, ids, Date.now());
   const lesson = kept && lessonOf(kept.lesson);
   if (!kept || !lesson) return undefined;
+  if (lesson.demo?.files && !(await (await import('../hand-out.ts')).mayRoomSee(kept.session, lesson))) {
+    stderr.write(`${textFor(language).learning.demoFiles.notResumed}\n`);
+    return undefined;
+  }
   const { scriptOf } = await import('../../../ui/tutor/present/beats.ts');
   const { readBoard } = await import('../../../ui/tutor/present/board.ts');
   const { progressIn } = await import('../../../ui/tutor/present/resume.ts');

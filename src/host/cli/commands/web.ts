@@ -6,6 +6,7 @@ import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
+import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
 import { activeCache } from '../../nodejs/snapshots/snapshot-places.ts';
@@ -26,7 +27,7 @@ const MAX_THREADS = 16;
 export const runWeb: CommandRun = async (parsed, context) => {
   const { values, lists } = parsed;
   const { files } = context.platform;
-  const [lesson, out] = [values.get('lesson'), values.get('out')];
+  const out = values.get('out');
   const listening = listeningFrom(parsed);
   if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);
   if (out !== undefined && (values.has('host') || values.has('port')))
@@ -42,15 +43,25 @@ export const runWeb: CommandRun = async (parsed, context) => {
   const folders = [...ownRoots(context.environment), ...(lists.get('lessons') ?? [])];
   const { heads, lessons, complaint } = await openLessons(files, folders);
   if (complaint !== '') return complain(context, complaint, exitStatus.failed);
+  const named = lists.get('lessons') ?? [];
+  const demos = lessons().filter(({ demo }) => demo && named.includes(demo.file));
+  const lesson = values.get('lesson') ?? (demos.length === 1 && named.length === 1 ? demos[0]?.id : undefined);
   if (lesson !== undefined && !heads.some(({ id }) => id === lesson))
     return complain(context, noSuchLesson(lesson, lessons()), exitStatus.usage);
+  // The course takes minutes to prepare, and a speaker's site needs none of it.
+  const isOnlyDemos =
+    out !== undefined &&
+    demos.length > 0 &&
+    demos.length === named.length &&
+    (lesson === undefined || demos.some(({ id }) => id === lesson));
+  const published = await withPackedDemos(isOnlyDemos ? demos : lessons(), values.get('lang'), context);
   const site = await createSite(files, {
     address: link?.replace(/\/?(index\.html)?$/, '/'),
     lesson,
     language: values.get('lang'),
-    ...(folders.length > 0 && { lessons: lessons(), catalogue: openCatalogue(files, folders) }),
+    ...(folders.length > 0 && { lessons: published, catalogue: openCatalogue(files, folders) }),
   });
-  if (out !== undefined) return writeSite(site, lessons(), out, context);
+  if (out !== undefined) return writeSite(site, published, out, context);
 
   const { ended } = waitForEnd(false);
   // One core stays free for the browser.
@@ -74,6 +85,20 @@ export const runWeb: CommandRun = async (parsed, context) => {
   served.close();
   return exitStatus.good;
 };
+
+async function withPackedDemos(
+  lessons: readonly WrittenLesson[],
+  asked: string | undefined,
+  context: CommandContext,
+): Promise<readonly WrittenLesson[]> {
+  if (!lessons.some(({ demo }) => demo)) return lessons;
+  const language = decideLanguage(asked, context.environment) ?? 'en';
+  const handed = await (await import('../hand-out.ts')).handOut(lessons, language, context);
+  for (const { demo, presenter } of handed.lessons)
+    if (demo && presenter.notes)
+      complain(context, textFor(language).learning.demoFiles.notesInSite(demo.file), exitStatus.good);
+  return handed.lessons;
+}
 
 const threadCount = () => Math.min(MAX_THREADS, availableParallelism());
 
@@ -116,7 +141,7 @@ async function writeSnapshots(
 ): Promise<number> {
   const { stdout } = context;
   stdout.write(
-    `Preparing ${lessons.length} lessons so that they open at once. The site works without that: Ctrl-C skips the rest.\n`,
+    `Preparing ${lessons.length === 1 ? 'the lesson so that it opens' : `${lessons.length} lessons so that they open`} at once. The site works without that: Ctrl-C skips the rest.\n`,
   );
   const snapshots = createSiteSnapshots(lessons, threadCount());
   const jobs = lessons.map((lesson) => ({

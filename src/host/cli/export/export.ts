@@ -3,8 +3,8 @@
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { escaped, plainText } from '../../../sim/lib/schema/plain-text.ts';
 import type { Language } from '../../../ui/tutor/text/language.ts';
-import { html, htmlPage, inline } from './html.ts';
-import { fenced, safeLine, safeMarkdown } from './markdown.ts';
+import { fileSection, html, htmlPage, inline } from './html.ts';
+import { codeSpan, fenced, safeLine, safeMarkdown } from './markdown.ts';
 import { type Block, playLesson } from './played-lesson.ts';
 
 /** @param site  address of a web page that has these lessons */
@@ -39,6 +39,8 @@ function asHtml(block: Block): string {
     case 'terminal':
     case 'scene':
       return `<pre class="${block.kind}">${escaped(block.text)}</pre>`;
+    case 'file':
+      return fileSection(block);
   }
 }
 
@@ -58,5 +60,7 @@ function asMarkdown(block: Block): string {
       return fenced(block.text, 'console');
     case 'scene':
       return fenced(block.text, 'text');
+    case 'file':
+      return `### ${codeSpan(block.path)}\n\n${fenced(block.text.replace(/\n$/, ''), /\.(yaml|json|sh)$/.exec(block.path)?.[1] ?? '')}`;
   }
 }

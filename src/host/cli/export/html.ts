@@ -7,6 +7,12 @@ import { entriesOfCode } from '../../../lessons/texts/commands-in.ts';
 import { escaped, plainText } from '../../../sim/lib/schema/plain-text.ts';
 import type { Language } from '../../../ui/tutor/text/language.ts';
 
+/** A file that the reader saves, to repeat a demo. */
+export interface PrintedFile {
+  readonly path: string;
+  readonly text: string;
+}
+
 const style = `:root{color-scheme:light dark}body{font:17px/1.5 system-ui,sans-serif;max-width:48rem;margin:auto;padding:1rem}
 pre{overflow-x:auto;padding:.7rem;border-radius:.4rem;background:#8882}code{font-size:.9em}
 pre.terminal,pre.scene{font-size:.8em;line-height:1.2}
@@ -62,6 +68,10 @@ export function html(source: string): string {
 
 export function inline(source: string): string {
   return plainText(Parser.parseInline(inlineTokensOf(plainText(source)), options()));
+}
+
+export function fileSection({ path, text }: PrintedFile): string {
+  return `<h3><code>${escaped(path)}</code></h3>\n<pre><code>${escaped(text)}</code></pre>`;
 }
 
 function options(): MarkedOptions {

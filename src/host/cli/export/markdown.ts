@@ -24,6 +24,13 @@ export function fenced(code: string, language: string): string {
   return `${fence}${language}\n${text}\n${fence}`;
 }
 
+/** For a name that may have any character. */
+export function codeSpan(name: string): string {
+  const text = plainText(name).replace(/\s/g, ' ');
+  const ticks = backticksAround(text, 1);
+  return text.includes('`') ? `${ticks} ${text} ${ticks}` : ticks + text + ticks;
+}
+
 function backticksAround(code: string, least: number): string {
   return '`'.repeat((code.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length + 1), least));
 }

@@ -23,7 +23,8 @@ export type Block =
   | { readonly kind: 'markdown'; readonly text: string }
   /** Items are Markdown. */
   | { readonly kind: 'list'; readonly items: readonly string[] }
-  | { readonly kind: 'terminal' | 'scene'; readonly text: string };
+  | { readonly kind: 'terminal' | 'scene'; readonly text: string }
+  | { readonly kind: 'file'; readonly path: string; readonly text: string };
 
 export interface PlayedLesson {
   readonly blocks: readonly Block[];
@@ -37,7 +38,7 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
   const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, { language: () => language }, nodeFiles));
   const demonstrate = createDemonstrator(run, language);
   const commands = demonstrationOf(lesson, language);
-  const { command, remark } = wayBack(lesson, language, site);
+  const { command, files, remark } = wayBack(lesson, language, site);
   const blocks: Block[] = [
     { kind: 'title', text: words.title },
     { kind: 'markdown', text: words.summary },
@@ -80,6 +81,8 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
     }
     run.next();
   }
+  if (files.length > 0) blocks.push({ kind: 'heading', text: text.learning.wayBack.files });
+  for (const file of files) blocks.push({ kind: 'file', ...file });
   return { blocks, isSolved };
 }
 

@@ -1,25 +1,63 @@
 /** How the reader of a printed lesson opens it. */
+import { textOfDemo } from '../../../lessons/demo/demo-text.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { quotePath } from '../../../platform/path.ts';
+import { bytesOf, isBinary, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
+import { learnCommandOf, repeatedFileOf } from '../../../ui/tutor/present/learn-command.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
+import type { PrintedFile } from './html.ts';
+import { codeSpan } from './markdown.ts';
 
 export interface WayBack {
   readonly command: string;
-  /** Markdown: the link to the web page, and what a pack's lesson needs. May be empty. */
+  /** Markdown: the link to the web page, and what a pack's lesson or a demo needs. May be empty. */
   readonly remark: string;
+  /** The files that the command needs: a demo, and those that its commands read. */
+  readonly files: readonly PrintedFile[];
 }
 
+const ENCODED = '.base64';
+
 /** @param site  address of a web page that has this lesson */
-export function wayBack(
-  { folder, id, isFromPack }: WrittenLesson,
-  language: Language,
-  site: string | undefined,
-): WayBack {
-  const { inBrowser, needsFolder } = textFor(language).learning.wayBack;
-  const pack = isFromPack ? ` --lessons ${quotePath(folder)}` : '';
+export function wayBack(lesson: WrittenLesson, language: Language, site: string | undefined): WayBack {
+  const { demo, id, isFromPack } = lesson;
+  const { inBrowser, needsFiles, needsFolder } = textFor(language).learning.wayBack;
   const link = site && `${site.replace(/#.*/, '').replace(/[<>]/g, encodeURIComponent)}#lesson=${id}&lang=${language}`;
+  const files = demo ? filesOf(lesson) : [];
+  const needs = demo
+    ? [needsFiles(files.map(({ path }) => codeSpan(path)).join(', '))]
+    : isFromPack
+      ? [needsFolder]
+      : [];
   return {
-    command: `npx k8s-descompuesto learn ${id}${pack} --lang ${language}`,
-    remark: [...(isFromPack ? [needsFolder] : []), ...(link ? [`[${inBrowser}](<${link}>)`] : [])].join(' '),
+    command: [...preparationsOf(lesson), `${learnCommandOf(lesson)} --lang ${language}`].join('; '),
+    remark: [...needs, ...(link ? [`[${inBrowser}](<${link}>)`] : [])].join(' '),
+    files,
   };
+}
+
+function filesOf(lesson: WrittenLesson): PrintedFile[] {
+  const own = repeatedFileOf(lesson);
+  const others = (lesson.demo?.files ?? []).filter(([path]) => path !== own);
+  return [
+    { path: own, text: textOfDemo(lesson) },
+    ...others.map(([path, { text }]) =>
+      isBinary(text)
+        ? { path: path + ENCODED, text: Buffer.from(bytesOf(text)).toString('base64').replace(/.{76}/g, '$&\n') }
+        : { path, text: withoutByteOrderMark(text) },
+    ),
+  ];
+}
+
+/** A printed file has lost its permissions, and a binary one is encoded. */
+function preparationsOf({ demo }: WrittenLesson): string[] {
+  const files = demo?.files ?? [];
+  const word = (path: string) => quotePath(`./${path}`);
+  const binary = files.filter(([, { text }]) => isBinary(text)).map(([path]) => path);
+  // On some disks, every file is executable.
+  const programs = files.filter(([path, { mode }]) => (mode & 0o100) !== 0 && !/\.(ya?ml|json|tpl|txt)$/.test(path));
+  return [
+    ...binary.map((path) => `base64 -d < ${word(path + ENCODED)} > ${word(path)}`),
+    ...(programs.length > 0 ? [`chmod +x ${programs.map(([path]) => word(path)).join(' ')}`] : []),
+  ];
 }

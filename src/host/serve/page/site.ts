@@ -6,6 +6,7 @@ import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { indexLessons } from '../../../lessons/search/search-index.ts';
 import {
+  bodyName,
   builtInLessonHeads,
   builtInLessons,
   lessonAssets,
@@ -50,8 +51,9 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
     return text;
   };
   const names: readonly string[] = JSON.parse(asset('page-files.json'));
+  const replaced = new Set(options.lessons && builtInLessonHeads(files)?.map(({ id }) => bodyName(id)));
   const app = new Map([
-    ...names.map((name) => [name, asset(name)] as const),
+    ...names.filter((name) => !replaced.has(name)).map((name) => [name, asset(name)] as const),
     ...Object.entries(options.lessons ? lessonAssets(options.lessons, builtInLessonHeads(files)) : {}),
     ...(options.lessons ? [[SEARCH_ASSET, JSON.stringify(indexLessons(options.lessons))] as const] : []),
     ...(options.catalogue ? [[CATALOGUE_ASSET, JSON.stringify(options.catalogue)] as const] : []),

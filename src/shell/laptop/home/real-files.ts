@@ -38,6 +38,11 @@ export function isFolderCopy({ command }: LoggedInput): boolean {
   return command?.line === COMMAND;
 }
 
+/** For an input of the copy: whether it records that a command has used a private file. */
+export function usesPrivateFile(input: Input): boolean {
+  return input.type === 'append-file' && input.path === LISTS.used;
+}
+
 /** @returns the files that the copy has changed, as in `laptop:/root/web.yaml` */
 export function copiedFilesIn(inputs: readonly LoggedInput[]): string[] {
   return inputs.filter(isFolderCopy).flatMap(({ input }) => ('path' in input ? `${host}:${input.path}` : []));

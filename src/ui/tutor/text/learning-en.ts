@@ -63,6 +63,26 @@ export const learningEnglish = {
   wayBack: {
     inBrowser: 'Open this lesson in your browser.',
     needsFolder: 'This lesson is not built in, so the command needs its folder.',
+    needsFiles: (names: string) =>
+      `To repeat this demo, save the files at its end in one folder, and run the command there: ${names}.`,
+    files: 'Files',
+  },
+  demoFiles: {
+    brought: (names: string) => `This demo comes with these files: ${names}.`,
+    handedOut: (demo: string, names: string) =>
+      `The audience of ${demo} gets the files that its commands read: ${names}.`,
+    needs: (demo: string, names: string) => `${demo} needs ${names}, which the audience does not get.`,
+    withheld: {
+      private: 'Hidden and git-ignored files are private; use a copy without secrets that is neither.',
+      link: "A link to a folder, or one that leads out, is not followed; copy its files into the demo's folder.",
+      outside: "Only the demo's folder is read; copy the files into it.",
+      large: 'The limit is 1 MiB, and 32 KiB for a binary file; use a smaller file.',
+      leftOut: 'Folders such as .git, .kube and .ssh are never read; use a copy without secrets in another folder.',
+      notes: 'That file has your notes; let the command read other files.',
+    },
+    notesInSite: (demo: string) =>
+      `The site has the speaker notes of ${demo}, for its notes window; every visitor can read them.`,
+    notResumed: 'The interrupted talk holds files that the room must not get, so this one starts at its beginning.',
   },
   standing: { new: 'new', started: 'started', solved: 'solved', placed: 'you know this' },
   noLessonsFor: (certificate: string) => `No lesson is for ${certificate} yet.`,

@@ -60,6 +60,26 @@ export const learningSpanish: typeof learningEnglish = {
   wayBack: {
     inBrowser: 'Abre esta lección en tu navegador.',
     needsFolder: 'Esta lección no viene incluida, así que el comando necesita su carpeta.',
+    needsFiles: (names) =>
+      `Para repetir esta demo, guarda en una carpeta los archivos del final y ejecuta ahí el comando: ${names}.`,
+    files: 'Archivos',
+  },
+  demoFiles: {
+    brought: (names) => `Esta demo trae estos archivos: ${names}.`,
+    handedOut: (demo, names) => `El público de ${demo} recibe los archivos que leen sus comandos: ${names}.`,
+    needs: (demo, names) => `${demo} necesita ${names}, que el público no recibe.`,
+    withheld: {
+      private: 'Los archivos ocultos o ignorados por git son privados; usa una copia sin secretos que no lo sea.',
+      link: 'No se sigue un enlace a una carpeta, ni uno que lleva afuera; copia sus archivos a la carpeta de la demo.',
+      outside: 'Solo se lee la carpeta de la demo; copia ahí los archivos.',
+      large: 'El límite es 1 MiB, y 32 KiB para un archivo binario; usa un archivo más pequeño.',
+      leftOut: 'Nunca se leen carpetas como .git, .kube y .ssh; usa una copia sin secretos en otra carpeta.',
+      notes: 'Ese archivo tiene tus notas; haz que el comando lea otros archivos.',
+    },
+    notesInSite: (demo) =>
+      `El sitio tiene las notas de ${demo}, para su ventana de notas; cualquier visitante puede leerlas.`,
+    notResumed:
+      'La charla interrumpida tiene archivos que la sala no debe recibir, así que esta empieza desde el principio.',
   },
   standing: { new: 'nueva', started: 'empezada', solved: 'resuelta', placed: 'ya lo sabes' },
   noLessonsFor: (certificate) => `Todavía no hay lecciones para ${certificate}.`,
