@@ -4,6 +4,7 @@
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
+import { isHidden } from '../platform/shared-folder.ts';
 import { plainText } from '../sim/lib/schema/plain-text.ts';
 import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import { loadDemo } from './demo/load-demo.ts';
@@ -164,12 +165,18 @@ function textIn(
 }
 
 function readBeside(files: Files, folder: string, name: string, yamlFile: string, complaints: SchemaError[]): string {
-  if (name === '' || name.startsWith('..') || /[\\/]/.test(name)) {
+  const names = name.split('/');
+  // `readText` refuses a link only at the end of a path.
+  const isBelowLink = names.some(
+    (_, at) => at > 0 && files.stat(joinPath(folder, ...names.slice(0, at)))?.kind === 'other',
+  );
+  const isHiddenBelow = names.length > 1 && isHidden(name);
+  if (names.includes('') || name.startsWith('..') || name.includes('\\') || isHiddenBelow || isBelowLink) {
     complaints.push({
       file: yamlFile,
       line: 1,
       field: 'world',
-      message: `'${name}' must be the name of a file in the lesson's own folder`,
+      message: `'${name}' must be the name of a file in the lesson's own folder, or in a subfolder that is neither hidden nor a link`,
     });
     return '';
   }

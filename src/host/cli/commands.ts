@@ -33,6 +33,7 @@ const filesFlag: Flag = {
   value: 'DIR',
   about: "a folder whose files appear in the laptop's home; nothing is written back",
 };
+const demoFiles: Flag = { ...filesFlag, about: "the folder that a demo's commands read (default: that of its file)" };
 const ownProgram: readonly Flag[] = [
   {
     name: 'run',
@@ -151,7 +152,7 @@ export const commands: readonly ListedCommand[] = [
       {
         ...filesFlag,
         about:
-          "with a project: the folder that holds its files, and those of later projects; it is created if missing. With a demo: the folder that its commands read (default: the demo's)",
+          'with a project: the folder that holds its files, and those of later projects; it is created if missing. With a demo: the folder that its commands read (default: that of its file)',
       },
       ...ownProgram,
       examplesFlag,
@@ -242,6 +243,7 @@ export const commands: readonly ListedCommand[] = [
       { name: 'link', value: 'URL', about: 'URL at which the site will be published; link previews need it' },
       { ...language, about: "language (default: that of the visitor's browser)" },
       lessonFolders,
+      demoFiles,
     ],
     operandLimit: 0,
     example: 'k8s-descompuesto web --lesson first-look',
@@ -283,6 +285,7 @@ export const commands: readonly ListedCommand[] = [
       { name: 'link', value: 'URL', about: 'URL of the web page with these lessons; the handout links to it' },
       language,
       lessonFolders,
+      demoFiles,
     ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto handout press-enter etcd-quorum > talk.html',
@@ -366,6 +369,7 @@ export const commands: readonly ListedCommand[] = [
       { name: 'jobs', value: 'N', about: 'number of threads (default one per core, at most 8)' },
       json,
       lessonFolders,
+      demoFiles,
     ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto verify first-look --seeds 5',

@@ -4,6 +4,7 @@ import { isatty } from 'node:tty';
 import { InputError } from '../../platform/input-error.ts';
 import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
 import { explainSaveProblem, saveProblem } from '../../platform/save-problem.ts';
+import type { FolderProblem } from '../../platform/shared-folder.ts';
 import { VERSION } from '../../platform/version.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
 import { WHERE_TO_REPORT } from '../../sim/lib/project-address.ts';
@@ -17,6 +18,8 @@ import { commands, examplesFlag, hasOwnProgram, tutorCommand } from './commands.
 import { parseFlags } from './flags.ts';
 import { isPath } from './lesson-roots.ts';
 import { withSystemLocale } from './user-system.ts';
+
+const DEMO_COMMANDS = ['learn', 'verify', 'handout', 'web'];
 
 /** Called by bin/k8s-descompuesto.cjs. Sets `process.exitCode` instead of exiting, so that no output is lost. */
 export async function run(words: readonly string[]): Promise<void> {
@@ -103,8 +106,9 @@ async function runCommand(command: Command, words: readonly string[], context: C
   if (folder === '') return complain(context, '--files takes the folder with your files.', exitStatus.usage);
   const shared = sharedFolder?.read();
   // `learn` creates the folder of a project, and that of a demo may have any size.
-  const isLearns = (cause: string) => command.name === 'learn' && (cause === 'missing' || cause === 'tooLarge');
-  if (shared && 'cause' in shared && !isLearns(shared.cause)) {
+  const isUsable = ({ cause }: FolderProblem) =>
+    cause === 'missing' ? command.name === 'learn' : cause === 'tooLarge' && DEMO_COMMANDS.includes(command.name);
+  if (shared && 'cause' in shared && !isUsable(shared)) {
     const { describeFolderProblem } = await import('../../platform/shared-folder.ts');
     return complain(context, describeFolderProblem(shared, 'en'), exitStatus.usage);
   }

@@ -14,6 +14,7 @@ import type { Files } from '../../platform/files.ts';
 import { loadLazyFiles, withLazyFilesIfNeeded } from '../../platform/lazy-files.ts';
 import type { OutsideEditor } from '../../platform/outside-editor.ts';
 import type { TutorPlatform } from '../../platform/platform.ts';
+import { fileList } from '../../shell/laptop/home/name-list.ts';
 import type { OpenedSession } from '../../shell/laptop/sessions/open-session.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
@@ -182,7 +183,12 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     },
     exam: opening.exam,
     progressPath: progressPath(directory),
-    message: presented?.message || library.complaint || opening.talk?.notice || aboutWorld(opening, language),
+    message:
+      presented?.message ||
+      library.complaint ||
+      opening.talk?.notice ||
+      aboutWorld(opening, language) ||
+      aboutFiles(opening, library, language),
     lessonId: opening.lessonId,
     sharedMark: opening.sharedMark,
     isAuto: opening.isAuto === true,
@@ -350,6 +356,13 @@ function aboutTalk(interrupted: OpenedTalk | KeptAside | undefined, language: La
   const { continued, lost = [] } = interrupted.opened ?? {};
   if (continued) return sandbox.continued(lost, continued.isTooLong);
   return lost.length === 0 ? '' : save.notCarriedOver(lost);
+}
+
+/** The visitor of a site or a room has no folder in which to look. */
+function aboutFiles({ lessonId = '', talk }: TutorOpening, library: OpenedLessons, language: Language): string {
+  const isOwn = !talk && library.heads.some(({ id, isFromPack }) => isFromPack && id === lessonId);
+  const paths = (isOwn ? library.lessonOf(lessonId)?.demo?.files : undefined)?.map(([path]) => path) ?? [];
+  return paths.length === 0 ? '' : textFor(language).learning.demoFiles.brought(fileList(paths, language));
 }
 
 function aboutWorld({ continued, lost = [], world }: TutorOpening, language: Language): string {

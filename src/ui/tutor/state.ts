@@ -25,6 +25,9 @@ export interface LinkSlide {
   readonly otherLinks?: readonly string[];
   /** Set on the invitation: how many have joined. */
   readonly followers?: number;
+  /** Set on the last slide: the command that opens the talk's lesson; and for a demo its title, as inline Markdown. */
+  readonly command?: string | undefined;
+  readonly title?: string | undefined;
   /** Rows of the link's QR code; true is a dark module. */
   readonly code: readonly (readonly boolean[])[];
 }

@@ -5,11 +5,13 @@ import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openDemoFolder } from '../../../src/host/nodejs/folder/demo-folder.ts';
 import { loadDemo } from '../../../src/lessons/demo/load-demo.ts';
+import { loadLesson } from '../../../src/lessons/load.ts';
 import { demoOptionsOf } from '../../../src/lessons/start/demo-options.ts';
 import { openCluster } from '../../../src/lessons/start/open-cluster.ts';
 import { enter, type Prepared } from '../../../src/lessons/start/prepare.ts';
 import { typeInCopy } from '../../../src/lessons/try-in-copy.ts';
-import { folderWith } from '../../support/folders.ts';
+import type { SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
+import { folderWith, writeInto } from '../../support/folders.ts';
 
 const configMap = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
 const block = (...lines: string[]) => `## Step\n\n\`\`\`sh\n${lines.join('\n')}\n\`\`\`\n`;
@@ -84,4 +86,20 @@ test('of a huge folder it reads what the commands name, and what those files nam
   ]);
   folder.expect?.('cat other/typed.yaml');
   expect(read()?.has('other/typed.yaml')).toBe(true);
+});
+
+test.each([
+  ['manifests/app.yaml', true],
+  ['manifests/../../app.yaml', false],
+  ['link/app.yaml', false],
+  ['.git/config', false],
+])('whether a pack may name the file %s: %s', (name, isLoaded) => {
+  const folder = folderWith({ 'manifests/app.yaml': 'own', '.git/config': '' });
+  symlinkSync(folderWith({ 'app.yaml': 'foreign' }), join(folder, 'link'));
+  const yaml = `id: own\ntrack: own\nlevel: 1\nmode: learn\nworld: {files: [${name}]}\nsteps: [{id: a}]\nsolutions: [['true']]\n`;
+  writeInto(folder, { 'lesson.yaml': yaml, 'en.md': '# Own\n\nA pack.\n\n## a\n\nText.\n' });
+  const complaints: SchemaError[] = [];
+  const lesson = loadLesson(nodeFiles, folder, complaints);
+  expect(complaints.map(({ field }) => field)).toEqual(isLoaded ? [] : ['world']);
+  expect(lesson?.world.files).toEqual(isLoaded ? { [name]: 'own' } : undefined);
 });

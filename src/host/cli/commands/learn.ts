@@ -6,8 +6,8 @@ import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { type OpenedLessons, openLessons } from '../../../lessons/open-lessons.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { explainSaveProblem, systemReason } from '../../../platform/save-problem.ts';
-import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';
+import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { firstPreview } from '../../../ui/ink/first-preview.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { previewOfLesson } from '../../../ui/tutor/lessons/lesson-preview.ts';
@@ -81,7 +81,7 @@ export const runLearn = withPlainOutput(async (parsed, given) => {
     const problem = { ...content, path: parsed.values.get('files') ?? '' };
     return complain(context, describeFolderProblem(problem, 'en'), exitStatus.usage);
   }
-  if (folder && !project) context = withDemoFolder(context, folder.path);
+  if (folder && !project) context = withDemoFolder(context, named);
   const uncreated = settled.hasTerminal && project ? folder?.create() : undefined;
   if (uncreated) return complain(context, explainSaveProblem(uncreated), exitStatus.usage);
   const asked = parsed.values.get('minutes');

@@ -19,6 +19,7 @@ import type { Files } from '../../../platform/files.ts';
 import { parseClusterSpec } from '../../../sim/cluster/world.ts';
 import { formatSchemaError, type SchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
+import { givenDemoFolder } from '../demo-folders.ts';
 import type { Parsed } from '../flags.ts';
 import {
   catalogueToVerify,
@@ -59,7 +60,10 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
     return complain(context, `--jobs takes a whole number from 1 to ${MAX_JOBS}.`, exitStatus.usage);
   const { files } = context.platform;
   const packs = [...ownRoots(context.environment), ...(parsed.lists.get('lessons') ?? [])];
-  const { lessons, complaints: aboutLessons } = loadLibrary(files, packs);
+  const { lessons: loaded, complaints: aboutLessons } = loadLibrary(files, packs);
+  const folder = givenDemoFolder(context, loaded);
+  // Each thread opens the folder that its lesson names.
+  const lessons = loaded.map((lesson) => (lesson.demo && folder !== undefined ? { ...lesson, folder } : lesson));
   const complaints = [...aboutLessons];
   const isOfIncidents = parsed.switches.has('causes') || parsed.values.has('incidents');
   const subjects = isOfIncidents

@@ -26,7 +26,7 @@ import { journal } from '../../../sim/linux/systemd/systemd-units.ts';
 import { defaultMode } from '../../../sim/sh/files.ts';
 import type { Disk } from '../../../sim/sh/host.ts';
 import type { Gateway } from '../gateway.ts';
-import type { LaptopHome } from '../home/laptop-home.ts';
+import type { PrivateFiles } from '../home/private-files.ts';
 import { containerdOf, isDirectory, isPermanent, namesIn } from './directories.ts';
 import { parameterChange, parameterOf } from './kernel-settings.ts';
 import { commandOf } from './typed-commands.ts';
@@ -34,6 +34,12 @@ import { commandOf } from './typed-commands.ts';
 export interface MachineDisk extends Disk {
   /** Logs the writes that have been collected. Call it before anything else can see the world. */
   flush(command?: TypedCommand): void;
+}
+
+/** The user's real files on the laptop, see `LaptopHome`. */
+interface UserFiles {
+  readonly privateFiles: PrivateFiles;
+  noteRead(path: string): void;
 }
 
 /** Successive writes to one file become one input, so that `command > file` is logged as one change. */
@@ -62,7 +68,7 @@ export function usualMode(path: string, kind: 'directory' | 'file' = 'file'): nu
   return PRIVATE.test(path) ? 0o600 : PLAIN.mode;
 }
 
-export function createDisk(gateway: Gateway, host: string, home?: LaptopHome): MachineDisk {
+export function createDisk(gateway: Gateway, host: string, home?: UserFiles): MachineDisk {
   const privateFiles = home?.privateFiles;
   let unwritten: Unwritten | undefined;
   // A rewind replaces the state.

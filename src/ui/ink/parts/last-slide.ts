@@ -18,7 +18,7 @@ interface LastSlide extends LinkSlide {
 
 /** A link that does not fit beside the code stands below it. */
 export function composeLastSlide(slide: LastSlide, width: number, height: number, theme: Theme, text: Text): string[] {
-  const { link, otherLinks = [], code, encore, followers, speaker } = slide;
+  const { link, otherLinks = [], code, command = 'npx k8s-descompuesto', encore, followers, speaker, title } = slide;
   const { present } = text;
   const { headline = followers === undefined ? present.tryIt : present.join } = slide;
   const side = code.length + 2 * margin;
@@ -30,7 +30,8 @@ export function composeLastSlide(slide: LastSlide, width: number, height: number
   const below = isBelow ? ['', ...painted('accent', wide).map((line) => `  ${line}`)] : [];
   const others = [present.otherAddresses, ...otherLinks].flatMap((line) => wrap(line, wordWidth));
   const paragraphs = [
-    followers === undefined ? [theme.paint('key', 'npx k8s-descompuesto')] : [present.followers(followers)],
+    title ? composeMarkdown(title, wordWidth, theme) : [],
+    followers === undefined ? painted('key', wrap(neutralise(command), wordWidth)) : [present.followers(followers)],
     isBelow ? [] : painted('accent', linkLines(link, wordWidth)),
     otherLinks.length === 0 ? [] : painted('dim', others),
     speaker ? painted('bold', wrap(neutralise(speaker), wordWidth)) : [],

@@ -2,6 +2,7 @@
 import { encode } from 'uqr';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { soon } from '../../../platform/next-turn.ts';
+import { fileNameOf } from '../../../platform/path.ts';
 import { PACKAGE_ADDRESS } from '../../../sim/lib/project-address.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
 import { neutralise } from '../line.ts';
@@ -13,6 +14,7 @@ import { type Script, scriptOf } from './beats.ts';
 import { readBoard } from './board.ts';
 import type { Progress } from './bookmarks.ts';
 import { startEncore } from './encore.ts';
+import { learnCommandOf } from './learn-command.ts';
 import { Player } from './player.ts';
 import { Projector } from './projector.ts';
 import { progressIn, stepsOfBeats } from './resume.ts';
@@ -26,12 +28,16 @@ import type { PresentedLesson, PresenterPort, Remark, Report, Stop, TalkEvent } 
 /** Lets the tutor's machine invoke the talk. */
 export function present(tutor: Tutor, talk: Talk): void {
   const link = talk.link ?? PACKAGE_ADDRESS;
+  const first = talk.lessonOf(talk.lessons[0] ?? '');
+  // The room must not read the speaker's paths.
+  const command = first && learnCommandOf({ ...first, folder: fileNameOf(first.folder) });
+  const title = first?.demo && first.texts.en.title;
   tutor.send({
     type: 'talk.loaded',
     talk: {
       presenter: new Presenter(tutor, talk),
       firstCover: talk.firstSlide ?? 'black',
-      lastSlide: { link, code: encode(link, { border: 0 }).data },
+      lastSlide: { link, command, title, code: encode(link, { border: 0 }).data },
       invitation: talk.room && invitationTo(talk.room),
       speaker: talk.speaker === undefined ? undefined : neutralise(talk.speaker.replace(/\s+/g, ' ').trim()),
     },

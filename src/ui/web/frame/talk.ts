@@ -131,20 +131,18 @@ function contentOf(
         })),
       };
     case 'link': {
-      const { code, followers, link, otherLinks = [] } = body.slide;
+      const { code, command = 'npx k8s-descompuesto', followers, link, otherLinks = [], title } = body.slide;
       const modules = code.flatMap((row, y) =>
         row.map((isDark, x) => (isDark ? `M${x + margin} ${y + margin}h1v1h-1z` : '')),
       );
       return {
         text: [
+          ...captionOf(title ?? ''),
           element('p', element('strong', link)),
           ...(otherLinks.length > 0
             ? [element('p', element('small', [present.otherAddresses, ...otherLinks].join(' ')))]
             : []),
-          element(
-            'p',
-            followers === undefined ? element('code', 'npx k8s-descompuesto') : present.followers(followers),
-          ),
+          element('p', followers === undefined ? element('code', command) : present.followers(followers)),
           ...captionOf(body.encore ?? ''),
           ...signed(body.speaker),
         ],
