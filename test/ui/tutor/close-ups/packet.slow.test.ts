@@ -206,6 +206,14 @@ test('a ping is drawn as lost, in the place of the request before it', async () 
   expect(picture().way?.request?.text).toBe('HTTP 200');
 });
 
+test("the user's success gives way to the failures of the pod that it has reached", async () => {
+  const { picture, press, type } = open('service/web', 'pod/visitor');
+  await type(stopProxy, 5);
+  expect(await press('Send', 1)).toContain('200 OK');
+  await type('kubectl delete pods -l app=web', 12);
+  expect(picture().way).toMatchObject({ caller: 'visitor', request: { health: 'broken' } });
+});
+
 /** Follows the jumps in the output of `iptables-save -t nat`. @returns `CHAIN CHAIN… target odds` for each DNAT rule */
 function waysIn(saved: string, chain: string, isNodePort: boolean): string[] {
   const skipped = isNodePort ? / -[sd] |src-type|rcheck/ : / -d (?!10.96.0.80\/)|dst-type|rcheck/;

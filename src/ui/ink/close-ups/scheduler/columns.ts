@@ -44,13 +44,14 @@ export function drawColumns(canvas: Canvas, closeUp: SchedulerCloseUp, area: Are
     const figures = figuresOf(row);
     if (row.node) drawNode(canvas, row, stackOf(row, perCell, reach), closeUp.pod?.label ?? '', line(0));
     writeLabel(canvas, line(0), 'bold', ...[3, 2, 1].map((most) => listOf(row.names, most)));
-    writeCentred(canvas, line(1), figures.style ?? 'dim', figures.text);
+    writeCentred(canvas, line(1), figures.style ?? 'bold', figures.text);
     writeLabel(canvas, line(3), style ?? 'bold', ...texts);
     if (markStyle) writeCentred(canvas, line(4), markStyle, ...marks.map((mark) => `▴ ${mark}`));
-    else writeCentred(canvas, line(4), 'dim', free);
+    else writeCentred(canvas, line(4), 'bold', free);
     for (const [below, { at, best }] of deciders.entries()) {
       const points = row.node?.scores[at];
-      if (points !== undefined) writeCentred(canvas, line(5 + below), points === best ? 'bold' : 'dim', String(points));
+      if (points !== undefined)
+        writeCentred(canvas, line(5 + below), points === best ? 'good' : 'bold', String(points));
     }
   }
 }

@@ -76,7 +76,8 @@ export function choose(state: KernelState, wish: PacketWish): PacketChoice {
   if (pinged) return pinged;
   const isTouched = touched && touched.atUs > (own?.atUs ?? -1) && isHeld(touched.host, touched.atUs);
   const host = wish.host ?? (isTouched ? touched.host : own?.attempt.host);
-  if (own && own.attempt.host === host && state.now - own.atUs < heldUs) return choiceOf(own, service);
+  if (own && own.attempt.host === host && state.now - own.atUs < heldUs && !isOutdated(own, packets))
+    return choiceOf(own, service);
   const index = serviceIndexOf(state);
   // An old command with a wrong address does not hide the Service's rules for long.
   const isMistaken = ({ attempt, isOfCommand }: SentPacket) =>
@@ -86,6 +87,12 @@ export function choose(state: KernelState, wish: PacketWish): PacketChoice {
   );
   const sent = steadiest(state, usable, wish.caller);
   return sent ? choiceOf(sent, service) : withoutRequest(state, service, host, wish.caller);
+}
+
+/** The request has arrived, but a later one to the same endpoint has not. */
+function isOutdated({ atUs, packet, target }: SentPacket, packets: readonly SentPacket[]): boolean {
+  const later = packets.filter((each) => each.atUs > atUs && each.target === target);
+  return packet.outcome === 'delivered' && later.some((each) => each.packet.outcome !== 'delivered');
 }
 
 /** @returns undefined unless a Service's address was pinged lately, and after `sinceUs` */

@@ -16,7 +16,7 @@ import { formatDuration, formatTime } from '../../format-time.ts';
 import type { Health } from '../../health.ts';
 import type { Statement } from '../frame.ts';
 import type { CloseUpWords } from '../words.ts';
-import { branchesOf, resultOf } from './branches.ts';
+import { branchesOf, isFailure, resultOf } from './branches.ts';
 import { choose, hasPower, type PacketChoice } from './choice.ts';
 import type { PacketChain, PacketCloseUp, PacketWay } from './data.ts';
 import { diagnose, shortName } from './diagnosis.ts';
@@ -65,7 +65,7 @@ export function closeUpOfChoice(
   const forwarding: Forwarding = { ...forwardingOf(state, attempt), ...(standIn && { proxy: 'running' }) };
   const { proxy, tool, written } = forwarding;
   const { headline, finding } = diagnose(state, forwarding, words);
-  const lit = sent && stillHasWay(forwarding, sent) ? sent : undefined;
+  const lit = sent && stillHasWay(forwarding, sent) && !hasLostItsPod(forwarding, sent) ? sent : undefined;
   const age = written && formatDuration(Math.max(1_000_000, state.now - written.atUs));
   const called = state.hostByIp.get(attempt.ip) ?? attempt.ip;
   const address = attempt.protocol === 'icmp' ? `ping ${called}` : joinHostPort(called, attempt.port);
@@ -137,6 +137,13 @@ function whyNoRules(state: KernelState, { host, service }: PacketChoice, words: 
       ? words.external
       : words.headless;
   return sentence(shortName(service));
+}
+
+/** A success must not light the way to a pod that has gone since. */
+function hasLostItsPod({ backends }: Forwarding, sent: SentPacket): boolean {
+  return (
+    !isFailure(sent) && backends.some(({ pod, state, target }) => target === sent.target && state === 'stale' && !pod)
+  );
 }
 
 function stillHasWay({ attempt, tree }: Forwarding, { packet, target }: SentPacket): boolean {
