@@ -69,6 +69,10 @@ describe.each(demos.flatMap((written) => LANGUAGES.map((language) => ({ written,
       }
     });
 
+    test('asks only one question at a vote, because any question would become the headline', () => {
+      for (const { id } of lesson.steps.filter(({ ask }) => ask)) expect(steps[id], id).toMatch(/^[^?]*\?$/);
+    });
+
     test('answers each vote once, with the command that decides it', () => {
       const votes = lesson.steps.flatMap(({ ask }, step) => (ask ? [step] : []));
       const verdicts = beats.filter(({ question }) => question !== undefined);
