@@ -59,7 +59,7 @@ function sayNews(tutor: Tutor): void {
 
 /** Opens what the command line or the link named. */
 export function openFirstScreen(tutor: Tutor): void {
-  const { exam, isSandbox, lessonId, message, sharedMark, talk } = tutor.options;
+  const { exam, isSandbox, lessonId, linkedStep, message, sharedMark, talk } = tutor.options;
   if (exam) {
     tutor.send({ type: 'exam.planned', plan: exam });
     tutor.exam.show(true);
@@ -67,7 +67,9 @@ export function openFirstScreen(tutor: Tutor): void {
   if (talk) tutor.send({ type: 'talk.requested', cover: talk.firstSlide ?? 'black' });
   if (isSandbox) tutor.begin(undefined);
   if (message !== '') tutor.say(message);
-  if (lessonId !== undefined)
+  if (lessonId === undefined) return;
+  if (linkedStep !== undefined) void tutor.workspaces.loadLesson(lessonId, undefined, linkedStep);
+  else
     tutor.begin(lessonId === 'next' ? tutor.model().allLessons.find(({ isNext }) => isNext)?.id : lessonId, sharedMark);
 }
 

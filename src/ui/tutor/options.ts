@@ -50,6 +50,8 @@ export interface TutorOptions {
   readonly lessonId?: string | undefined;
   /** If that is an incident: the mark of the catalogue of the person who has shared it. */
   readonly sharedMark?: string | undefined;
+  /** The index of the step of that lesson that a link names. */
+  readonly linkedStep?: number | undefined;
   /** The learner cannot leave that lesson, as in a course page. */
   readonly isOnlyLesson?: boolean;
   /** Large print for a projector. */

@@ -117,6 +117,8 @@ export const POLICIES = {
   lesson,
   /** The first lesson of a chapter, which explains a mechanism. */
   opener: { ...lesson, hasControls: true },
+  /** A link has opened the lesson at one of its steps. The script has done the earlier tasks, so nothing counts as progress. */
+  linked: { ...lesson, hasControls: true, isSaved: false },
   sandbox,
   exercise,
   textPage,
@@ -174,6 +176,7 @@ export function policyOf(screen: Screen, open: LessonView | undefined): Policy {
   if (screen === 'lesson' && open?.project)
     return POLICIES[open.project.hasPrograms ? 'project' : 'projectOfManifests'];
   if (screen === 'lesson' && open?.isReview) return POLICIES.review;
+  if (screen === 'lesson' && open?.isLinked) return POLICIES.linked;
   if (screen === 'lesson') return POLICIES[open?.place?.mode ?? (open?.isOpener ? 'opener' : 'lesson')];
   if (screen === 'textPage') return POLICIES.textPage;
   return screen === 'sandbox' || screen === 'talk' || screen === 'exam' ? POLICIES[screen] : POLICIES.browsing;

@@ -146,6 +146,8 @@ export interface StepView {
   readonly isOpener?: boolean;
   /** It has no task, and each of its commands builds on those before. */
   readonly isDemo?: boolean;
+  /** A link has opened the lesson at one of its steps. */
+  readonly isLinked?: boolean;
   /** After each command, the mechanism on the screen replays what the command has set off. */
   readonly playsSlowly?: boolean | undefined;
   /** True if this step is done. Unfinished steps can be skipped too. */
@@ -406,9 +408,15 @@ export interface LessonProvider {
   /**
    * @param onShare  called with the progress of restoring a saved cluster, 0…1
    * @param onPreview  called with what can be read of an incident meanwhile
+   * @param linkedStep  the index of the step at which a link opens the lesson, apart from the learner's progress
    * @returns the lesson once its cluster has booted; undefined if there is no such lesson
    */
-  start(id: string, onShare?: (share: number) => void, onPreview?: OnPreview): Promise<LessonRun | undefined>;
+  start(
+    id: string,
+    onShare?: (share: number) => void,
+    onPreview?: OnPreview,
+    linkedStep?: number,
+  ): Promise<LessonRun | undefined>;
   /** @returns what can be read of a lesson while it starts; undefined for the speaker and the audience of a talk */
   previewOf?(id: string): Preview | undefined;
   /** @returns the lesson's sentence to keep, Markdown */
@@ -475,8 +483,8 @@ export interface LessonRun {
   /** True on the last step with no open goal. */
   readonly isFinished: boolean;
   readonly autoplay: Autoplay;
-  /** Whether the cluster is new, restored (`back`), or new because the saved one could not be restored (`lost`). */
-  readonly arrival: 'back' | 'lost' | 'new';
+  /** Whether the cluster is new, restored (`back`), played up to a step (`linked`), or new because the saved one could not be restored (`lost`). */
+  readonly arrival: 'back' | 'linked' | 'lost' | 'new';
   readonly arrivalNotes?: {
     /** The saved file, if it could not be opened. */
     readonly keptAside: KeptAside | undefined;

@@ -26,6 +26,10 @@ const fields = [
   'link',
   'speaker',
   'key',
+  /** The id of a step of the lesson or the talk, or its number from 1. */
+  'step',
+  /** One of `themes`. */
+  'theme',
   'lang',
   /** The text that `share` prints. */
   'moment',
@@ -33,6 +37,8 @@ const fields = [
 
 /** The fragment names these alone, as in `#skills`. */
 const shortViews = ['practice', 'placement', 'skills'];
+
+export const themes: readonly string[] = ['light', 'dark'];
 
 export type Link = { readonly [Field in (typeof fields)[number]]?: string | undefined };
 
@@ -68,10 +74,18 @@ export function formatLink(link: Link): string {
 
 /** @returns the address relative to the site's root: the nearest static page, and the rest as its fragment */
 export function addressOf({ lang = 'en', lesson, view, ...rest }: Link): string {
-  if (lesson !== undefined) return `${lang}/learn/${encodeURIComponent(lesson)}.html`;
+  if (lesson !== undefined)
+    return `${lang}/learn/${encodeURIComponent(lesson)}.html${formatLink({ step: rest.step, theme: rest.theme })}`;
   return view === 'lessons'
     ? `${lang}/lessons.html${formatLink(rest)}`
     : `${lang}/index.html${formatLink({ view, ...rest })}`;
+}
+
+/** @returns the index of the step that `step` of a link names; undefined if there is none. An id comes before a number */
+export function indexOfStep(steps: readonly { readonly id: string }[], step: string): number | undefined {
+  const named = steps.findIndex(({ id }) => id === step);
+  const index = named < 0 && /^\d+$/.test(step) ? Number(step) - 1 : named;
+  return steps[index] && index;
 }
 
 /** @param id  of a lesson or of a series of exercises */

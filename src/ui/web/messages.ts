@@ -9,11 +9,16 @@ import type { PageAction } from './frame/controls.ts';
 import type { Frame } from './frame/frame.ts';
 import type { Link } from './link.ts';
 
-export interface Start {
+export interface WindowSize {
+  /** In CSS pixels. */
+  readonly width: number;
+  /** The page is embedded, and has room only for a lesson's picture. */
+  readonly isLow: boolean;
+}
+
+export interface Start extends WindowSize {
   readonly link: Link;
   readonly language: Language;
-  /** Of the window, in CSS pixels. */
-  readonly width: number;
   /** Plain lines for a screen reader. */
   readonly isPlain: boolean;
   /** The page is part of a course page and shows only its lesson. */
@@ -53,7 +58,9 @@ export type AfterSaving = 'apply' | 'close' | 'stay';
 export type ToWorker =
   | ({ readonly type: 'start' } & Start)
   | { readonly type: 'action'; readonly action: PageAction }
-  | { readonly type: 'resize'; readonly width: number }
+  | ({ readonly type: 'resize' } & WindowSize)
+  /** An embed has been scrolled into sight or out of it. */
+  | { readonly type: 'sight'; readonly isInSight: boolean }
   | { readonly type: 'visibility'; readonly isHidden: boolean }
   /** For screen readers: a whole line, whether one is being typed, and Ctrl-C. */
   | { readonly type: 'line'; readonly text: string }
@@ -87,6 +94,8 @@ export type ToPage =
   /** For screen readers. */
   | { readonly type: 'output' | 'prompt'; readonly text: string }
   | { readonly type: 'opened' | 'solved'; readonly lesson: string }
+  /** The speaker of an embedded talk has gone past its last beat, or back before its first. */
+  | { readonly type: 'ended' | 'rewound'; readonly lesson: string }
   | { readonly type: 'edit'; readonly editing: Editing | undefined }
   | { readonly type: 'download'; readonly name: string; readonly text: string | Uint8Array }
   | { readonly type: 'copy' | 'notice'; readonly text: string }

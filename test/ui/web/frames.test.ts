@@ -15,7 +15,7 @@ import { listOf } from '../../../src/ui/web/frame/pages/list.ts';
 import { richOf, textOf } from '../../../src/ui/web/frame/rich.ts';
 import { outputOf } from '../../../src/ui/web/frame/shell.ts';
 import { withTerms, withTicks } from '../../../src/ui/web/frame/step-marks.ts';
-import { addressOf, parseLink } from '../../../src/ui/web/link.ts';
+import { addressOf, indexOfStep, parseLink } from '../../../src/ui/web/link.ts';
 import { fakeModel } from '../ink/fake-cluster.ts';
 
 test.each([
@@ -29,9 +29,18 @@ test.each([
   ['#practice=services&lang=es', 'es/index.html#practice=services'],
   ['#skills', 'en/index.html#skills'],
   ['#view=placement', 'en/index.html#placement'],
+  ['#lesson=etcd&step=3&theme=dark', 'en/learn/etcd.html#step=3&theme=dark'],
+  ['es/learn/etcd.html#present=etcd&step=vote', 'es/index.html#present=etcd&step=vote'],
   ['#lesson=../../x', 'en/learn/..%2F..%2Fx.html'],
 ])('%s is at %s', (link, address) => {
   expect(addressOf(parseLink(link))).toBe(address);
+});
+
+test('a link names a step by its id, or else by its number from 1', () => {
+  const steps = [{ id: 'look' }, { id: '3' }, { id: 'fix' }];
+  const found = (...names: string[]) => names.map((name) => indexOfStep(steps, name));
+  expect(found('look', 'fix', '1', '3')).toEqual([0, 2, 0, 1]);
+  expect(found('0', '4', '-1', '1.5', 'length')).toEqual(Array(5).fill(undefined));
 });
 
 test('each command of a block can be run, with its here-document but without printed output', () => {

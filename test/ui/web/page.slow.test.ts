@@ -455,6 +455,59 @@ inBrowser('an embedded lesson tells its course page when it is opened and solved
   await learner.sees('This page has only this lesson.');
 });
 
+inBrowser('a low embed loads when it comes into sight, opens at its step, and stores nothing', async () => {
+  const tutor = await serveWeb();
+  const post = await serveFiles(
+    () => `<input autofocus><p style="height: 200vh"></p>
+<iframe src="${tutor}en/learn/first-look.html?embed#step=5&theme=dark" width="680" height="420"></iframe>`,
+  );
+  const { page } = await visit(post.address);
+  const frame = page.frames()[1]!;
+  const reader = visitorOf(page, frame);
+  await reader.sees(/Open the lesson in\s+k8s-descompuesto/);
+  expect(await frame.evaluate('getComputedStyle(document.body).colorScheme')).toBe('dark');
+  expect(page.workers()).toEqual([]);
+  await page.locator('iframe').scrollIntoViewIfNeeded();
+  await reader.sees('3 of 3 Ready');
+  await frame.locator('.pc-step').last().click();
+  await reader.sees(/--replicas=4\s+deployment.apps\/web scaled/);
+  await page.locator('input:focus').waitFor();
+  await page.goto(`${tutor}en/learn/first-look.html`);
+  const learner = visitorOf(page);
+  await learner.isInLesson();
+  expect(await learner.screen()).toMatch(/step 1 of 6/i);
+  expect(await inStorage(learner, 'getAllKeys()')).not.toContainEqual(expect.stringContaining('first-look'));
+});
+
+inBrowser('a clicker goes from the example deck into its talk, and out of it at both ends', async () => {
+  const tutor = await serveWeb();
+  // The deck needs only these parts of reveal.js.
+  const reveal = `const slides = document.querySelectorAll('section'); let at = 0, changed;
+const go = (by) => { slides[at += by].scrollIntoView(); changed(); };
+Reveal = { initialize: async () => {}, on: (_, listener) => (changed = listener), getCurrentSlide: () => slides[at], next: () => go(1), prev: () => go(-1) };
+onkeydown = (event) => { event.preventDefault(); go(event.key === 'PageUp' ? -1 : 1); };`;
+  const deck = readFileSync('examples/reveal/index.html', 'utf8')
+    .replaceAll('https://cdn.jsdelivr.net', '')
+    .replace('http://127.0.0.1:8036/', tutor)
+    .replace('theme=dark', 'step=6');
+  const { page, press } = await visit((await serveFiles((path) => (path.endsWith('.js') ? reveal : deck))).address);
+  const clickUntilSlide = (key: string, slide: number) =>
+    expect
+      .poll(
+        () =>
+          press(key)
+            .then(() => page.waitForTimeout(300))
+            .then(() => page.evaluate('at')),
+        { timeout: 60_000 },
+      )
+      .toBe(slide);
+  await clickUntilSlide('PageDown', 1);
+  await page.frameLocator('iframe').locator('.talk:not([data-layout=black])').waitFor();
+  await clickUntilSlide('PageUp', 0);
+  await clickUntilSlide('PageDown', 2);
+  await visitorOf(page, page.frames()[1]).sees('npx k8s-descompuesto');
+});
+
 inBrowser('a screen reader gets plain sentences in a live region', async () => {
   const learner = await visit(await serveWeb('--lesson', 'first-look'));
   await learner.isInLesson();

@@ -4,6 +4,7 @@ import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { emptyScene } from '../../../src/ui/tutor/scene/scene.ts';
 import type { LessonView } from '../../../src/ui/tutor/view.ts';
 import { figureOf } from '../../../src/ui/web/frame/figure.ts';
+import { glanceFrame } from '../../../src/ui/web/frame/glance.ts';
 import type { PageModel } from '../../../src/ui/web/frame/parts.ts';
 import { element } from '../../../src/ui/web/frame/rich.ts';
 import { workOf } from '../../../src/ui/web/frame/work.ts';
@@ -36,4 +37,17 @@ test('an exercise says why its scene is empty, until it is solved', () => {
 test('where the cluster is not as a step expects, the main button names only what it does', () => {
   const { buttons } = workOf({ ...modelOf({ difference: 'It differs.' }), step: 'different' }, 'lesson');
   expect(buttons.at(-1)).toMatchObject({ label: 'Get the expected cluster', action: { kind: 'enter' } });
+});
+
+test("a low embed shows the last command with the end of its output, without the tutor's notes and without a prompt", () => {
+  const output = [
+    { command: '$ ls', text: 'web.yaml', isTable: false },
+    { command: '$ kubectl get pods', text: 'NAME     READY\nweb-1    \x1b[32m1/1\x1b[0m\n', isTable: true },
+    { note: { tone: 'hint', text: ['A remark.'] }, text: 'Its detail.', isTable: false },
+  ] as const;
+  const prompt = { label: '$', line: '', cursor: 0, isCurrent: true };
+  expect(glanceFrame({ language: 'en', output, prompt }, modelOf({}))).toMatchObject({
+    glance: { command: '$ kubectl get pods', result: '… web-1  1/1' },
+    prompt: undefined,
+  });
 });

@@ -86,7 +86,7 @@ ${generator}
 <meta name="twitter:card" content="summary_large_image">
 <link rel="icon" href="${app}/icon.svg">
 <link rel="apple-touch-icon" href="${app}/icon-180.png">
-<link rel="stylesheet" href="${app}/style.css">
+${place ? `<script src="${app}/first-paint.js"></script>\n` : ''}<link rel="stylesheet" href="${app}/style.css">
 ${tutor?.join('\n') ?? (page.script ? `<script type="module" src="${app}/${page.script}"></script>` : '')}
 </head>
 <body${data.join('')}>

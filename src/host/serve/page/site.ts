@@ -22,6 +22,7 @@ import { appManifest, pngIcons, svgIcon } from './app-manifest.ts';
 import { browserCheck } from './browser-check.ts';
 import { docsPages, readDocs } from './docs/docs-pages.ts';
 import { type DocumentOptions, documentOf, type Page } from './document.ts';
+import { firstPaint } from './first-paint.ts';
 import { notFoundPage } from './not-found-page.ts';
 import { drawPreview } from './preview-image.ts';
 import { SNAPSHOTS_FOLDER } from './site-snapshots.ts';
@@ -58,6 +59,7 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
     ...(options.lessons ? [[SEARCH_ASSET, JSON.stringify(indexLessons(options.lessons))] as const] : []),
     ...(options.catalogue ? [[CATALOGUE_ASSET, JSON.stringify(options.catalogue)] as const] : []),
     ['browser-check.js', browserCheck],
+    ['first-paint.js', firstPaint],
     ['icon.svg', svgIcon],
     ['manifest.json', appManifest],
     ['NOTICE.txt', asset('../NOTICE')],

@@ -27,7 +27,8 @@ import type { Incidents, OpenedIncident } from './incidents.ts';
 import { listLessons } from './lesson-list.ts';
 import { previewOfLesson } from './lesson-preview.ts';
 import type { Watch } from './lesson-reload.ts';
-import { type LessonServices, type OpenLesson, type OpenLessonOptions, openLesson } from './open-lesson.ts';
+import type { LessonServices } from './lesson-services.ts';
+import { type OpenLesson, type OpenLessonOptions, openLesson } from './open-lesson.ts';
 import { soloVersionOf } from './own-demo.ts';
 
 export interface LessonProviderOptions extends LessonServices {
@@ -70,7 +71,10 @@ export interface Practice {
 
 /** The options that differ between a lesson, an incident and an exercise. */
 type OwnOptions = Partial<
-  Pick<OpenLessonOptions, 'begin' | 'exercise' | 'frame' | 'isRefused' | 'onShare' | 'project' | 'startsAnew' | 'watch'>
+  Pick<
+    OpenLessonOptions,
+    'begin' | 'exercise' | 'frame' | 'isRefused' | 'linkedStep' | 'onShare' | 'project' | 'startsAnew' | 'watch'
+  >
 >;
 
 /** An incident has no files to watch, and is a follower's own work, which a reload must not lose. */
@@ -163,14 +167,14 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
       const lesson = options.lessonOf(id);
       return lesson && isAlone ? previewOfLesson(lesson, store.progress) : undefined;
     },
-    async start(id, onShare = () => {}, onPreview = () => {}) {
+    async start(id, onShare = () => {}, onPreview = () => {}, linkedStep = undefined) {
       const plan = incidentPlanOf(id, options);
       open?.keep();
       const incident = plan && (await (await options.incidents?.())?.open(plan, onPreview));
       const lesson = incident?.lesson ?? options.lessonOf(id);
       if (!lesson) return undefined;
       const own = incident && asIncident(incident);
-      return openWith(lesson, { ...own, ...(await asProject(lesson, options)), onShare });
+      return openWith(lesson, { ...own, ...(await asProject(lesson, options)), linkedStep, onShare });
     },
     prepare: (ids) => prepareInBackground(ids, options, loadPractice),
     keep() {

@@ -10,64 +10,39 @@ import { seedOf } from '../../../lessons/seeds.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../lessons/skills/learner.ts';
 import { addNewFiles } from '../../../lessons/start/new-files.ts';
-import type { Prepared } from '../../../lessons/start/prepare.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import { standaloneTask } from '../../../lessons/tasks.ts';
 import { newTermsByStep } from '../../../lessons/texts/terms.ts';
 import { type Tried, tryInCopy } from '../../../lessons/try-in-copy.ts';
-import type { Files } from '../../../platform/files.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
-import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import type { Leader } from '../cluster/leader.ts';
-import type { Attach, WorldProvider } from '../cluster/provider.ts';
+import type { WorldProvider } from '../cluster/provider.ts';
 import { createMemo } from '../memo.ts';
 import { POLICIES, type Policy } from '../policy.ts';
 import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
 import type { OpenProject } from '../project/open-project.ts';
 import { ClusterSaver, hashOfWorld } from '../saving/cluster-saver.ts';
 import { ProgressRecorder, progressOf } from '../saving/progress-recorder.ts';
-import type { ProgressStore } from '../saving/progress-store.ts';
 import { type LessonFile, type OpenedLesson, openSavedLesson, shareLessonFile } from '../saving/saved-lesson.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';
 import { componentOf } from '../scene/component-of.ts';
 import type { Focus } from '../scene/focus.ts';
 import { commandsOfLesson } from '../shell/composing.ts';
 import type { Language } from '../text/language.ts';
-import type { Autoplay, LessonRun, LessonSummary, LessonView, TutorShell } from '../view.ts';
+import type { Autoplay, LessonRun, LessonSummary, LessonView } from '../view.ts';
 import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
 import { GoalPredictor } from './goal-predictor.ts';
 import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
-import { LessonReload, type Watch } from './lesson-reload.ts';
+import { LessonReload } from './lesson-reload.ts';
+import type { LessonServices } from './lesson-services.ts';
 import { progressOfCheck, taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
+import { playedUpTo } from './linked-step.ts';
 import { commandsRunAt, savedNameOf } from './own-demo.ts';
 import { ReadingClock } from './reading-clock.ts';
 import { SetbackWatch } from './setback-watch.ts';
-
-/** The options that all lessons of a tutor share. */
-export interface LessonServices {
-  readonly files: Files;
-  /** Undefined for presentations: every lesson starts from the beginning, and nothing is saved. */
-  readonly store: ProgressStore | undefined;
-  readonly progressPath: string;
-  /** Initial speed of a lesson, in simulated seconds per real second. */
-  readonly speed: number;
-  /** Boots the lesson's cluster and prepares the lesson, or restores it from `left`. */
-  readonly begin: (lesson: Lesson, seed: number, left?: OpenedLesson) => Promise<LessonPlay>;
-  /** Gives real clients access to the cluster; absent in a browser. */
-  readonly attach?: Attach | undefined;
-  readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
-  /** For authors: reloads an open lesson when its files change. */
-  readonly watch?: Watch | undefined;
-  /** Absent in a browser, where a demo comes from a site and is not the reader's own file. */
-  readonly absolutePath?: ((path: string) => string) | undefined;
-  /** A follower's lesson begins as the speaker's does: with the lesson's own seed, and without a saved cluster. */
-  readonly startsAnew?: boolean | undefined;
-  /** Current real time in RFC 3339, to schedule reviews. */
-  readonly now: () => string;
-}
 
 export interface OpenLessonOptions extends LessonServices {
   /** Called with the progress of restoring a saved cluster, 0…1. */
@@ -83,6 +58,8 @@ export interface OpenLessonOptions extends LessonServices {
   readonly isRefused?: (() => boolean) | undefined;
   /** Whether this tutor has opened the lesson again. A long check that ends after that must not save over the new run. */
   readonly isReopened?: () => boolean;
+  /** The index of the step at which a link opens the lesson. */
+  readonly linkedStep?: number | undefined;
   /** Set for a project. */
   readonly project?: OpenProject | undefined;
   readonly standings?: () => readonly SkillStanding[];
@@ -109,14 +86,15 @@ const longestRestMs = 3_000;
 
 export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
   const name = savedNameOf(lesson, options.absolutePath);
-  const { files, onCopy, onShare, progressPath, startsAnew } = options;
+  const { files, linkedStep, onCopy, onShare, progressPath, startsAnew } = options;
   const policy = policyFor(lesson, options);
   const store = policy.isSaved ? options.store : undefined;
   const known = progressOf(store, lesson.id);
   // The file counts as read from now on, so a save of another tutor during the opening is noticed.
   const file = store && shareLessonFile(files, progressPath, name, onCopy);
   const saved = store && !startsAnew ? await openSavedLesson(files, progressPath, name, onShare) : undefined;
-  const left = saved && 'world' in saved ? saved : undefined;
+  const played = linkedStep === undefined ? undefined : await playedUpTo(lesson, linkedStep, options.begin);
+  const left = saved && 'world' in saved ? saved : played;
   const keptAside = saved && 'file' in saved ? saved : undefined;
   const seed = left?.lesson.seed ?? seedOf(lesson, startsAnew ? undefined : known);
   // Once the run has begun, a new file would count as the learner's change.
@@ -125,7 +103,8 @@ export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Pr
   return new OpenLesson(lesson, options, { policy, run, seed, known, file, left, keptAside });
 }
 
-function policyFor({ review }: Lesson, { exercise, project }: OpenLessonOptions): Policy {
+function policyFor({ review }: Lesson, { exercise, linkedStep, project }: OpenLessonOptions): Policy {
+  if (linkedStep !== undefined) return POLICIES.linked;
   if (review) return POLICIES.review;
   return POLICIES[project ? 'project' : (exercise?.mode ?? 'lesson')];
 }
@@ -172,7 +151,7 @@ export class OpenLesson implements LessonRun {
   readonly #lastEnding = createMemo<string>();
 
   constructor(lesson: Lesson, options: OpenLessonOptions, opened: Opened) {
-    const { exercise, now, project, store } = options;
+    const { exercise, linkedStep, now, project, store } = options;
     const { file, keptAside, known, left, policy, run, seed } = opened;
     this.id = options.frame?.place.series ?? lesson.id;
     this.project = project;
@@ -200,11 +179,11 @@ export class OpenLesson implements LessonRun {
       solvedAt: left?.lesson.solvedAt ?? (isCounted ? known?.finishedAt : undefined),
       isRecorded: isCounted,
       // A project is made over many visits, so the help of one visit rates no skill.
-      store: project || policy.isAfterExam ? undefined : store,
+      store: project || policy.isAfterExam || linkedStep !== undefined ? undefined : store,
     });
     this.#markedGoals = new Set(left ? run.state.solved : []);
     this.#newTerms = policy.explainsTerms ? newTermsByStep(lesson, options.knownTerms) : [];
-    this.arrival = left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
+    this.arrival = linkedStep !== undefined ? 'linked' : left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
     const demo = options.absolutePath && lesson.demo;
     this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster: this.#saver.hasOtherCluster(lesson), demo };
     this.typedBefore = left?.lesson.run.typed ?? [];
@@ -262,6 +241,7 @@ export class OpenLesson implements LessonRun {
           ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
           ...(holdsClock && { holdsClock }),
           ...(isContinuedDemo && { ranBefore: commandsRunAt(run, this.typedBefore) }),
+          ...(this.#options.linkedStep !== undefined && { isLinked: true }),
           newTerms: this.#newTerms[run.state.stepIndex] ?? [],
         };
         const view = this.#reload.withRemark(

@@ -191,7 +191,8 @@ class Presenter implements PresenterPort {
   #open(script: Script, cluster: WorldProvider, shell: ShellPane): TalkEvent {
     const tutor = this.#tutor;
     const { beats, checkpoints, lesson } = script;
-    const { resumed } = this.#talk;
+    const { firstBeat = 0, resumed } = this.#talk;
+    const beginning = this.#last ? 0 : firstBeat;
     // Only the first lesson that is opened continues an interrupted talk.
     const saved = !this.#last && resumed?.lesson === lesson.id ? this.#resume(script, resumed, shell) : undefined;
     const editedAt = this.#edited?.id === lesson.id ? beatAfterEdit(script, this.#edited) : undefined;
@@ -225,7 +226,7 @@ class Presenter implements PresenterPort {
     if (editedAt !== undefined) return { type: 'lesson.opened', lesson: this.#last, beat: editedAt, isPlayed: true };
     // Without bookmarks, an interrupted talk has a fresh cluster.
     const isPlayed = saved !== undefined && (saved.bookmarks.length > 0 || !checkpoints.includes(saved.beat));
-    return { type: 'lesson.opened', lesson: this.#last, beat: saved?.beat ?? 0, isPlayed };
+    return { type: 'lesson.opened', lesson: this.#last, beat: saved?.beat ?? beginning, isPlayed };
   }
 
   /** The beats before the speaker's place are played again in a new cluster, because their commands may have changed. */

@@ -32,6 +32,8 @@ export interface Talk {
   readonly now: () => number;
   /** An interrupted talk to continue. */
   readonly resumed?: SavedTalk | undefined;
-  /** The interrupted talk does not open because of our bug, so this talk must not replace its file. */
+  /** The beat of the first lesson that is opened at which the talk begins (default 0). */
+  readonly firstBeat?: number | undefined;
+  /** This talk must not replace the file of an interrupted one: it begins where a link says, or that file does not open because of our bug. */
   readonly isUnsaved?: boolean;
 }

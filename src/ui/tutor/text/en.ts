@@ -80,6 +80,7 @@ export const en = {
     comingBack: (percent: number) => `Your cluster is coming back as you left it: ${percent} %`,
     arrival: {
       back: 'Your cluster is as you left it.',
+      linked: 'A link has opened this step. Nothing here is saved, and your own progress stays as it is.',
       lost: 'This is a fresh cluster: the one you left could not be brought back.',
       fresh: 'This is a fresh cluster.',
       partly: 'Your cluster is back.',

@@ -91,6 +91,7 @@ export const es: Text = {
     comingBack: (percent) => `Tu clúster vuelve tal como lo dejaste: ${percent} %`,
     arrival: {
       back: 'Tu clúster está tal como lo dejaste.',
+      linked: 'Un enlace abrió este paso. Aquí no se guarda nada, y tu progreso queda como estaba.',
       lost: 'Este clúster es nuevo: el que dejaste no se pudo recuperar.',
       fresh: 'Este clúster es nuevo.',
       partly: 'Tu clúster ha vuelto.',

@@ -97,6 +97,16 @@ const english = {
   copyLink: 'Link to this moment',
   linkReady:
     'Whoever opens this link gets the same cluster. It also opens in a terminal: k8s-descompuesto --state LINK',
+  stepLink: {
+    title: 'Link to this step',
+    about: 'The link plays the earlier steps, and opens this one. It saves no progress. For a post or a slide:',
+  },
+  embed: {
+    lesson: 'Open the lesson in',
+    other: 'Open in',
+    invitation: 'Touch a switch or a button. Each one runs a real command.',
+    next: 'Next command',
+  },
   copy: 'Copy',
   exportMoment: 'Download this moment',
   exportProgress: 'Export progress',
@@ -123,6 +133,10 @@ const english = {
     'This browser may delete your progress after a week away. To keep a copy, choose “Export progress” in the menu.',
   noLesson: (id: string, meant: string | undefined) =>
     `There is no lesson “${id}”. ${meant === undefined ? 'Choose one from the list.' : `Did you mean “${meant}”?`}`,
+  noStep: (step: string, id: string, count: number) =>
+    `“${id}” has no step “${step}”: the link needs the id of a step, or a number from 1 to ${count}.`,
+  stepOfNothing: 'A link can name a step only of a lesson or a talk, so “step” was left out.',
+  badTheme: 'In a link, “theme” takes “light” or “dark”.',
   notSavedHere: 'This link names a moment that another browser has saved. Ask for “Link to this moment” from its menu.',
   notImportable: 'This is neither exported progress nor a saved moment. Nothing was changed.',
   badProgress: {
@@ -238,6 +252,17 @@ const spanish: typeof english = {
   copyLink: 'Enlace a este momento',
   linkReady:
     'Quien abra este enlace tendrá el mismo clúster. También se abre en una terminal: k8s-descompuesto --state ENLACE',
+  stepLink: {
+    title: 'Enlace a este paso',
+    about:
+      'El enlace ejecuta los pasos anteriores y abre este. No guarda progreso. Para un artículo o una diapositiva:',
+  },
+  embed: {
+    lesson: 'Abre la lección en',
+    other: 'Abrir en',
+    invitation: 'Toca un interruptor o un botón. Cada uno ejecuta un comando real.',
+    next: 'Siguiente comando',
+  },
   copy: 'Copiar',
   exportMoment: 'Descargar este momento',
   exportProgress: 'Exportar el progreso',
@@ -264,6 +289,10 @@ const spanish: typeof english = {
     'Este navegador puede borrar tu progreso tras una semana sin visitas. Para guardar una copia, elige «Exportar el progreso» en el menú.',
   noLesson: (id, meant) =>
     `No existe la lección «${id}». ${meant === undefined ? 'Elige una de la lista.' : `¿Quisiste decir «${meant}»?`}`,
+  noStep: (step, id, count) =>
+    `«${id}» no tiene el paso «${step}»: el enlace necesita el id de un paso o un número del 1 al ${count}.`,
+  stepOfNothing: 'Un enlace solo puede nombrar un paso de una lección o de una charla, así que se omitió «step».',
+  badTheme: 'En un enlace, «theme» lleva «light» o «dark».',
   notSavedHere: 'Este enlace nombra un momento guardado en otro navegador. Pide el «Enlace a este momento» de su menú.',
   notImportable: 'Esto no es un progreso exportado ni un momento guardado. No se cambió nada.',
   badProgress: {

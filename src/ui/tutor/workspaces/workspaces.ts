@@ -184,18 +184,18 @@ export class Workspaces {
   }
 
   /** Unlike `begin`, it never returns to the lesson that is still in memory. */
-  loadLesson(id: string, sharedMark?: string): Promise<void> {
+  loadLesson(id: string, sharedMark?: string, linkedStep?: number): Promise<void> {
     const tutor = this.#tutor;
     const onShare = (share: number) =>
       tutor.send({ type: 'loading.progressed', sticky: tutor.text().lesson.comingBack(Math.floor(100 * share)) });
-    const opening = tutor.options.lessons.start(id, onShare, this.#showPreview).then((run) => {
+    const opening = tutor.options.lessons.start(id, onShare, this.#showPreview, linkedStep).then((run) => {
       if (!run) return;
       this.#enterLesson(run);
       this.#compareMark(sharedMark);
     });
     const plan = planOfId(id);
     const loading = tutor.load(opening);
-    const preview = tutor.options.lessons.previewOf?.(id);
+    const preview = linkedStep === undefined ? tutor.options.lessons.previewOf?.(id) : undefined;
     if (preview) this.#showPreview(preview);
     else if (plan) this.#showPreview(previewOfIncident(plan), 0);
     return loading;
@@ -286,7 +286,8 @@ export class Workspaces {
   #enterLesson(run: LessonRun): void {
     const tutor = this.#tutor;
     const workspace = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
-    if (!tutor.chosenTalk) this.#lastLesson = workspace;
+    // The lists lead to the learner's own lesson, not to the one that a link has opened.
+    if (!tutor.chosenTalk && !run.view(tutor.state.language).isLinked) this.#lastLesson = workspace;
     this.#enter(workspace);
     const news = aboutArrival(run, tutor.state.language);
     if (news !== '') tutor.say(news);

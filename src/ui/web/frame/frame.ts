@@ -25,6 +25,8 @@ export interface Frame {
   readonly language: Language;
   /** Where the learner is; a reload continues there. Undefined while something is being opened. */
   readonly place?: Link | undefined;
+  /** Opens the step that is on the screen. */
+  readonly stepLink?: Link | undefined;
   /** How many actions the worker had carried out when it made this frame. Undefined in a static page. */
   readonly handled?: number;
   /** How many times the action `close` has something to close: sheets, views, and the steps inside them. */
@@ -52,6 +54,8 @@ export interface Frame {
   readonly figure?: readonly Block[] | undefined;
   readonly output?: readonly OutputBlock[] | undefined;
   readonly prompt?: Prompt | undefined;
+  /** In a low embed, this takes the place of the text, the output and the prompt. */
+  readonly glance?: Glance | undefined;
   /** The pager covers the screen. */
   readonly pager?: PagerView | undefined;
   /** A view of the cluster: in the pane, or in a dialog on a screen that has none. */
@@ -147,6 +151,16 @@ export interface Work {
   /** False once the learner has gone on to another text. A phone then folds the shell to its prompt. */
   readonly hasNewOutput?: boolean;
   readonly isReplaying?: boolean;
+}
+
+/** The row below the picture of a low embed. */
+export interface Glance {
+  /** The last command, or before the first one the command on offer. */
+  readonly command: string;
+  /** One line of its output, or what the reader can do. */
+  readonly result: string;
+  /** Runs the step's next command. */
+  readonly button: Button | undefined;
 }
 
 export interface Pane {

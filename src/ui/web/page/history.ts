@@ -1,5 +1,5 @@
 /** Keeps the address at the learner's place, so that links, Back and reload work as on any site. */
-import { addressOf, type Link, parseLink } from '../link.ts';
+import { addressOf, isFirstPage, type Link, parseLink } from '../link.ts';
 import { addLayers, dropLayers, isSettled, layersLeft, pushScreen, whenSettled } from './layers.ts';
 
 /** This script is one folder below the site's root. */
@@ -8,10 +8,15 @@ export const root = new URL('..', import.meta.url).href;
 let lastScreen: string | undefined;
 let isReloading = false;
 
+const queryParts = () => location.search.slice(1).split('&');
+/** These may also stand beside `embed`. */
+const isOfLink = (part: string) => /^(step|theme)=/.test(part);
+
 export function currentLink(): Link {
-  const link = parseLink(location.pathname.slice(new URL(root).pathname.length) + location.hash);
+  const fragment = [location.hash.slice(1), ...queryParts().filter(isOfLink)].join('&');
+  const link = parseLink(`${location.pathname.slice(new URL(root).pathname.length)}#${fragment}`);
   // `web --lesson` puts a lesson at the root.
-  return location.hash === '' && link.lang === undefined ? { lesson: document.body.dataset['lesson'] } : link;
+  return isFirstPage(link) && link.lang === undefined ? { ...link, lesson: document.body.dataset['lesson'] } : link;
 }
 
 /**
@@ -67,9 +72,11 @@ export function leave(load: () => void): void {
   });
 }
 
-/** Keeps `?embed` and `?screen-reader`. */
+/** Keeps `?embed`, `?screen-reader` and the theme. */
 export function urlOf(link: Link): string {
-  return Object.assign(new URL(addressOf(link), root), { search: location.search }).href;
+  const address = addressOf({ ...link, theme: document.documentElement.dataset['theme'] });
+  const search = queryParts().filter((part) => !isOfLink(part));
+  return Object.assign(new URL(address, root), { search: search.join('&') }).href;
 }
 
 /** The sandbox is one screen, wherever it is saved, and so is the exam, whatever its certificate. */

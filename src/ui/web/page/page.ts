@@ -2,7 +2,7 @@
 import { pageText } from '../../tutor/text/page.ts';
 import type { Frame } from '../frame/frame.ts';
 import { formatLink, type Link, parseLink } from '../link.ts';
-import type { ToPage, ToWorker } from '../messages.ts';
+import type { ToPage } from '../messages.ts';
 import type { Host, PageState } from '../view/host.ts';
 import { copyText } from './clipboard.ts';
 import { listenForDrops } from './dropped-folder.ts';
@@ -10,16 +10,15 @@ import { followPlace, leave, listenForHistory, reopen, root, urlOf } from './his
 import { listenForKeys } from './keys.ts';
 import { askToKeepStorage } from './persistence.ts';
 import { setPreference } from './preferences.ts';
-import { readStart, staticPageFor, staticPageIn, withProgressNotice } from './start.ts';
+import { readStart, staticPageFor, staticPageIn, windowSize, withProgressNotice } from './start.ts';
+import { openWorker } from './worker-port.ts';
 
 /** Older output of the plain screen is removed, because a long page slows screen readers down. */
 const maxPieces = 2_000;
 
 const served = staticPageIn(document);
 const start = readStart();
-const worker = new Worker(new URL('worker.js', import.meta.url), { type: 'module' });
-const send = (message: ToWorker) => worker.postMessage(message);
-send({ type: 'start', ...start });
+const { send, terminate } = openWorker(start, handle, () => end(words().loadFailed));
 
 let state: PageState = {
   frame: withProgressNotice(served.frame),
@@ -59,6 +58,7 @@ const host: Host = {
       return leave(() => location.assign(urlOf(action.link)));
     // A try tests what the learner sees in the editor.
     if (state.editing && action.kind === 'command' && action.command === 'try') send({ type: 'finishEdited' });
+    if (state.notice !== undefined) change({ notice: undefined });
     sent++;
     send({ type: 'action', action });
     if (state.frame.home) change({ pending: [...(state.pending ?? []), action] });
@@ -91,7 +91,9 @@ function handle(message: ToPage): unknown {
       return change({ plain: state.plain && { ...state.plain, prompt: message.text.trim() } });
     case 'opened':
     case 'solved':
-      // The message holds only the id of a public lesson, so any course page may read it.
+    case 'ended':
+    case 'rewound':
+      // The message holds only the id of a lesson that the site publishes, so any course page may read it.
       if (start.isEmbedded) return parent.postMessage({ source: 'k8s-descompuesto', ...message }, '*');
       return message.type === 'solved' && askToKeepStorage(() => send({ type: 'storageRefused' }));
     case 'edit':
@@ -105,6 +107,8 @@ function handle(message: ToPage): unknown {
     case 'reopen':
       return reopen(message.link);
     case 'notice':
+      // A dialog would take the focus from the post.
+      if (start.isEmbedded && !document.hasFocus()) return change({ notice: message.text });
       return host.ask({ kind: 'notice', text: message.text });
     case 'notStored':
       if (!state.hasStorageFailed && !start.isEmbedded)
@@ -124,9 +128,9 @@ function showFrame(frame: Frame): void {
   change(handled === sent ? { frame, pending: [] } : { frame });
 }
 
-/** Browsers have service workers only on HTTPS and localhost. A room is of no use offline. */
+/** Browsers have service workers only on HTTPS and localhost. A room is of no use offline, and the reader of a post does not want the whole site. */
 function keepForOffline(): void {
-  if (document.body.dataset['room'] === undefined && isSecureContext)
+  if (document.body.dataset['room'] === undefined && isSecureContext && !windowSize().isLow)
     navigator.serviceWorker?.register(`${root}offline.js`).catch(() => {});
 }
 
@@ -154,18 +158,16 @@ function closeLayers(count: number): void {
 }
 
 function end(sentence: string, details = ''): void {
-  worker.terminate();
+  terminate();
   change({ ended: state.ended ?? { sentence, details } });
 }
 
-worker.addEventListener('message', ({ data }) => handle(data));
-worker.addEventListener('error', () => end(words().loadFailed));
 if (document.hidden) send({ type: 'visibility', isHidden: true });
 document.addEventListener('visibilitychange', () => {
   send({ type: 'visibility', isHidden: document.hidden });
   if (document.hidden) send({ type: 'keep' });
 });
-addEventListener('resize', () => send({ type: 'resize', width: innerWidth }));
+addEventListener('resize', () => send({ type: 'resize', ...windowSize() }));
 // On some phones the keyboard covers the page instead of making it smaller.
 visualViewport?.addEventListener('resize', () => {
   if (visualViewport?.scale !== 1) return;

@@ -2,7 +2,7 @@
 import { pageText } from '../../tutor/text/page.ts';
 import type { Frame, StaticPage } from '../frame/frame.ts';
 import { addressOf, type Link } from '../link.ts';
-import type { Start } from '../messages.ts';
+import type { Start, WindowSize } from '../messages.ts';
 import { currentLink, root } from './history.ts';
 import { preference, setPreference } from './preferences.ts';
 
@@ -19,11 +19,16 @@ export function readStart(): Start {
   return {
     link: hasRoom && isSpeaker ? withKey(link) : link,
     language: wanted.find((name) => name === 'en' || name === 'es') ?? 'en',
-    width: innerWidth,
+    ...windowSize(),
     isPlain: !isSpeaker && (query.has('screen-reader') || preference('screen') === 'plain'),
     isEmbedded: query.has('embed'),
     seat: hasRoom && !isSpeaker ? seatName() : undefined,
   };
+}
+
+/** The script `first-paint.js` says whether the page is a low embed, because the style sheet needs that first. */
+export function windowSize(): WindowSize {
+  return { width: innerWidth, isLow: document.documentElement.dataset['embed'] === 'low' };
 }
 
 /** The room's secret leaves the address at once, because that may be on the wall. */
@@ -53,7 +58,7 @@ export function withProgressNotice(frame: Frame): Frame {
 
 /** The server sees neither the fragment nor the visitor's language. If they name another page, that one is shown while the tutor loads. */
 export function staticPageFor({ language, link }: Start, served: Frame, show: (frame: Frame) => void): void {
-  const address = addressOf({ ...link, lang: language });
+  const address = addressOf({ ...link, lang: language, step: undefined, theme: undefined });
   if (served.place && address === addressOf(served.place)) return;
   show({ language, status: pageText[language].loading });
   if (address.includes('#')) return;

@@ -15,10 +15,13 @@ import { TalkView } from './talk/talk.tsx';
 import { WorkView } from './work.tsx';
 
 export function App(state: PageState) {
-  const { dialog, editing, ended, plain } = state;
+  const { dialog, editing, ended, notice, plain } = state;
   const { language, room, tools } = state.frame;
   const frame: Frame = ended || plain ? { language, room } : state.frame;
-  const { clock, confirm, header, page, sheet, status, talk, work } = frame;
+  const { clock, confirm, header, page, sheet, talk, work } = frame;
+  const status = notice ?? frame.status;
+  // The style sheet knows the height of an embed before the worker does.
+  const mayGlance = frame.handled === undefined ? work !== undefined : frame.glance !== undefined;
   const view = (work ?? talk?.speaker) ? undefined : frame.view;
   const title = header?.items[0]?.text ?? page?.title ?? pageText[language].motto;
   const fillsWindow = Boolean(work ?? talk ?? plain);
@@ -28,7 +31,11 @@ export function App(state: PageState) {
   }, [title, language]);
   return (
     <WordsContext value={pageText[language]}>
-      <div className={fillsWindow ? 'app fills' : 'app'} data-screen={talk ? 'talk' : work?.screen}>
+      <div
+        className={fillsWindow ? 'app fills' : 'app'}
+        data-screen={talk ? 'talk' : work?.screen}
+        data-glance={mayGlance || undefined}
+      >
         {!talk?.speaker && <Header {...state} frame={frame} />}
         <Screen {...state} frame={frame} />
         {editing && !work && <EditorSlot editing={editing} />}
@@ -70,5 +77,5 @@ function Screen({ editing, ended, frame, isEmbedded, pending, plain }: PageState
     return <WorkView editing={editing} frame={frame} work={frame.work} takesFocus={isEmbedded === false} />;
   if (frame.talk) return <TalkView frame={frame} talk={frame.talk} />;
   if (frame.page) return <PageView key={frame.page.id} sheet={frame.page} />;
-  return frame.home ? <HomeView home={frame.home} pending={pending} /> : <main />;
+  return frame.home ? <HomeView home={frame.home} pending={pending} isEmbedded={isEmbedded} /> : <main />;
 }

@@ -11,17 +11,20 @@ interface ControlProps {
   readonly action: PageAction;
   readonly className?: string | undefined;
   readonly isCurrent?: boolean | undefined;
+  /** Only for a link. */
+  readonly isInNewTab?: boolean | undefined;
   readonly children: ReactNode;
 }
 
-export function Control({ action, children, className, isCurrent }: ControlProps) {
+export function Control({ action, children, className, isCurrent, isInNewTab }: ControlProps) {
   const { act, root } = useHost();
   if (action.kind === 'open')
     return (
       <a
         className={className}
         href={root + addressOf(action.link)}
-        onClick={(event) => isPlainClick(event) && act(action)}
+        target={isInNewTab ? '_blank' : undefined}
+        onClick={(event) => !isInNewTab && isPlainClick(event) && act(action)}
       >
         {children}
       </a>

@@ -1,12 +1,13 @@
 /** The page's own dialogs, for what a terminal does with flags, files and its window. */
 import { type ReactNode, useRef } from 'react';
 import { decodeText } from '../../../platform/decode-text.ts';
+import { addressOf } from '../link.ts';
 import { type PageDialog, useHost, useWords } from './host.ts';
 import { Menu, type MenuProps } from './pages/menu.tsx';
 import { Dialog } from './sheet.tsx';
 
 export function PageDialogView({ dialog, ...menu }: MenuProps & { readonly dialog: PageDialog }) {
-  const { ask, copy, send } = useHost();
+  const { ask, copy, root, send } = useHost();
   const words = useWords();
   const close = () => ask(undefined);
   const take = (text: string | undefined) => {
@@ -30,6 +31,16 @@ export function PageDialogView({ dialog, ...menu }: MenuProps & { readonly dialo
           {dialog.note && <p>{dialog.note}</p>}
         </TextDialog>
       );
+    case 'stepLink': {
+      const address = root + addressOf(dialog.link);
+      const size = dialog.link.present === undefined ? 'width="680" height="420"' : 'width="1280" height="720"';
+      return (
+        <TextDialog title={words.stepLink.title} text={address} accept={words.copy} onEnd={copyLink}>
+          <p>{words.stepLink.about}</p>
+          <pre>{`<iframe src="${address.replace('#', '?embed#')}" ${size}></iframe>`}</pre>
+        </TextDialog>
+      );
+    }
     case 'import':
       return (
         <TextDialog title={words.importHow} text="" accept={words.accept} onEnd={take}>

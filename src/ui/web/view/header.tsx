@@ -27,15 +27,20 @@ export function Header({ ended, frame, isEmbedded, plain }: PageState) {
         )}
         {hasLinks && (
           <Control className="brand" action={{ kind: 'open', link: { lang } }}>
-            <svg viewBox="0 0 32 32" aria-hidden="true">
-              {logo.map((half, index) => (
-                <polygon key={index} points={half.join(' ')} />
-              ))}
-            </svg>
+            <Logo />
             {header ? <small>{words.home}</small> : <span>k8s-descompuesto</span>}
           </Control>
         )}
         {header && <Items items={header.items} />}
+        {hasTutor && isEmbedded !== false && (
+          // A static page cannot know whether it is embedded, so the style sheet decides.
+          <Control className="source" action={{ kind: 'open', link: { ...place, step: undefined, lang } }} isInNewTab>
+            <Logo />
+            <span>
+              <small>{place?.lesson === undefined ? words.embed.other : words.embed.lesson}</small> k8s-descompuesto
+            </span>
+          </Control>
+        )}
         <nav>
           {hasLinks && !frame.home && (
             <Control className="wide-only" action={{ kind: 'open', link: { view: 'lessons', lang } }}>
@@ -67,6 +72,16 @@ export function Header({ ended, frame, isEmbedded, plain }: PageState) {
       )}
       {room && <Room {...room} />}
     </header>
+  );
+}
+
+function Logo() {
+  return (
+    <svg viewBox="0 0 32 32" aria-hidden="true">
+      {logo.map((half, index) => (
+        <polygon key={index} points={half.join(' ')} />
+      ))}
+    </svg>
   );
 }
 

@@ -10,9 +10,10 @@ import { Rows } from './pages/list.tsx';
 interface HomeProps {
   readonly home: Home;
   readonly pending: readonly PageAction[] | undefined;
+  readonly isEmbedded: boolean | undefined;
 }
 
-export function HomeView({ home, pending = [] }: HomeProps) {
+export function HomeView({ home, isEmbedded, pending = [] }: HomeProps) {
   const { advice, buttons, command, entries, isRunning, opener } = home;
   const [narrow, wide] = [home.narrow, home.wide].map((drawing) => drawing && withFlips(drawing, pending));
   const words = useWords();
@@ -27,7 +28,11 @@ export function HomeView({ home, pending = [] }: HomeProps) {
       <section className="demo" aria-label={words.picture}>
         <p role="status">
           {pending.length > 0 && !isRunning ? words.demo.starting : advice}{' '}
-          {opener && <Control action={opener.action}>{opener.label}</Control>}
+          {opener && (
+            <Control action={opener.action} isInNewTab={isEmbedded}>
+              {opener.label}
+            </Control>
+          )}
         </p>
         {narrow && <DrawingView className={wide ? 'narrow' : ''} drawing={narrow} />}
         {wide && <DrawingView className={narrow ? 'wide' : ''} drawing={wide} />}

@@ -5,11 +5,13 @@ import { pageSceneText } from '../../tutor/text/page-scene.ts';
 import { pageEditorWords } from '../../tutor/text-editor/page-words.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Frame } from '../frame/frame.ts';
+import type { Link } from '../link.ts';
 import type { Editing, ToWorker } from '../messages.ts';
 
 export type PageDialog =
   | { readonly kind: 'import' | 'menu' }
   | { readonly kind: 'notice'; readonly text: string }
+  | { readonly kind: 'stepLink'; readonly link: Link }
   | { readonly kind: 'link'; readonly address: string; readonly note?: string };
 
 export interface PageState {
@@ -19,6 +21,8 @@ export interface PageState {
   readonly hasStorageFailed?: boolean;
   /** The actions on the first page that the worker has not carried out yet, oldest first. */
   readonly pending?: readonly PageAction[];
+  /** Stands in an embed until the next action. */
+  readonly notice?: string | undefined;
   readonly dialog?: PageDialog | undefined;
   readonly editing?: Editing | undefined;
   /** Replaces the screen, for screen readers. */

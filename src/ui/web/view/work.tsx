@@ -1,6 +1,6 @@
 /** The screen of a lesson, the sandbox and an exam's task. */
 import { memo, useEffect, useLayoutEffect, useRef } from 'react';
-import type { Frame, Goal, Question, Work } from '../frame/frame.ts';
+import type { Frame, Glance, Goal, Question, Work } from '../frame/frame.ts';
 import type { Editing } from '../messages.ts';
 import { Buttons, Control, keepFocus } from './controls.tsx';
 import { useHost, useWords } from './host.ts';
@@ -22,7 +22,7 @@ export function WorkView({
   readonly work: Work;
 }) {
   const words = useWords();
-  const { figure = [], handled, output = [], prompt } = frame;
+  const { figure = [], glance, handled, output = [], prompt } = frame;
   const { hasNewOutput, isPictureFirst, isReplaying, isZoomed = false, question } = work;
   useEffect(() => {
     if (isReplaying) closeTouchKeyboard();
@@ -39,6 +39,7 @@ export function WorkView({
       <Step work={work} />
       <div className="workspace">
         <PaneView editing={editing} frame={frame} />
+        {glance && <GlanceView {...glance} />}
         <div className="shell">
           <Output blocks={output} />
           {prompt && (
@@ -56,6 +57,26 @@ export function WorkView({
         )}
       </Buttons>
     </main>
+  );
+}
+
+function GlanceView({ button, command, result }: Glance) {
+  return (
+    <div className="shell glance">
+      <div role="status">
+        {command !== '' && (
+          <p className="typed" title={command}>
+            {command}
+          </p>
+        )}
+        <p title={result}>{result}</p>
+      </div>
+      {button && (
+        <Control className="button" action={button.action}>
+          {button.label}
+        </Control>
+      )}
+    </div>
   );
 }
 

@@ -46,6 +46,6 @@ function leaveField(tutor: Tutor): void {
 /** The next talk then begins at its first beat. */
 async function endTalk({ options: { platform, talk }, state }: Tutor): Promise<void> {
   const { forgetTalk } = await import('../../tutor/present/saved-talk.ts');
-  if (talk) forgetTalk(platform.files, talk.directory);
+  if (talk && talk.firstBeat === undefined) forgetTalk(platform.files, talk.directory);
   send({ type: 'reopen', link: { view: 'lessons', path: 'present', lang: state.language } });
 }

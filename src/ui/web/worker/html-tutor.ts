@@ -17,18 +17,20 @@ import type { Follower } from '../../tutor/present/follow.ts';
 import { Tutor } from '../../tutor/tutor.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Home } from '../frame/frame.ts';
+import { glanceFrame } from '../frame/glance.ts';
 import { homeOf } from '../frame/home.ts';
 import { pageKeymap } from '../frame/keys.ts';
 import { asksForTrace } from '../frame/pane.ts';
-import { type PageModel, sheetPixels } from '../frame/parts.ts';
+import { type PageModel, sheetPixels, widePixels } from '../frame/parts.ts';
 import { frameOf } from '../frame/screen.ts';
 import type { Link } from '../link.ts';
-import type { Start } from '../messages.ts';
+import type { Start, WindowSize } from '../messages.ts';
 import { performOnPage, type Site } from './actions.ts';
 import { type ClockHolder, createClockHolder } from './clock-holder.ts';
 import { keepOutput } from './kept-output.ts';
-import { goTo, type Places, placeOf } from './places.ts';
+import { goTo, type Places, placeOf, stepLinkOf } from './places.ts';
 import { onMessage, send, show } from './scope.ts';
+import { talkEdgeCommands } from './talk-edges.ts';
 
 /** The tutor counts its width in letters. */
 const cellPixels = 8;
@@ -43,15 +45,19 @@ export function startHtmlTutor(
   const { tutor } = page;
   options.platform.program.onExit((status) => status === bugStatus || tutor.keepAtExit());
   tutor.actor.subscribe(() => page.draw(false));
-  page.resize(start.width);
+  page.resize(start);
   openFirstScreen(tutor);
   const { view, path, practice, incident, level, area, catalogue } = start.link;
   if ((view ?? incident) !== undefined) page.open({ view, path, practice, incident, level, area, catalogue });
   if (options.talk) void startTalk(tutor, options.talk);
-  onMessage('resize', ({ width }) => page.resize(width));
+  onMessage('resize', (size) => page.resize(size));
   onMessage('visibility', ({ isHidden }) => page.setHidden(isHidden));
   onMessage('action', ({ action }) => page.enqueue(action));
-  startClock(tutor);
+  let stopClock = startClock(tutor);
+  onMessage('sight', ({ isInSight }) => {
+    stopClock();
+    if (isInSight) stopClock = startClock(tutor);
+  });
   page.draw(true);
   return remoteOf(tutor);
 }
@@ -69,8 +75,7 @@ class HtmlTutor implements Site {
   readonly #firstLink: Link;
   readonly #places: Places;
   readonly #syncOutput: () => void;
-  /** Width of the window. */
-  #pixels: number;
+  #size: WindowSize;
   /** Resolves when all actions so far are carried out. */
   #queue = Promise.resolve();
   #handledActions = 0;
@@ -82,8 +87,8 @@ class HtmlTutor implements Site {
     this.follower = follower;
     this.#firstLink = start.link;
     this.#places = places;
-    this.#pixels = start.width;
-    this.tutor = new Tutor(options, this.#viewPort());
+    this.#size = start;
+    this.tutor = new Tutor(options, this.#viewPort(start.isEmbedded));
     this.dispatcher = new Dispatcher(this.tutor, pageKeymap);
     this.#syncOutput = keepOutput(this.tutor, start.link);
   }
@@ -95,6 +100,8 @@ class HtmlTutor implements Site {
     this.#queue = this.#queue.then(async () => {
       await until(() => !isLoading());
       await loadLazyFiles();
+      // A step may hold the clock for its reader. A low embed has no text to read, and no button for the clock.
+      if (this.#isGlance && action.kind === 'touch') this.tutor.cluster.setPaused(false);
       if (!isStale) await performOnPage(action, this);
       this.#clockHolder.follow();
       this.#handledActions++;
@@ -102,10 +109,11 @@ class HtmlTutor implements Site {
     });
   }
 
-  resize(pixels: number): void {
-    this.#pixels = pixels;
-    const width = Math.max(44, Math.floor(sheetPixels(pixels) / cellPixels));
+  resize(size: WindowSize): void {
+    this.#size = size;
+    const width = Math.max(44, Math.floor(sheetPixels(size.width) / cellPixels));
     this.tutor.send({ type: 'terminal.resized', width, height: this.tutor.state.height });
+    this.draw(false);
   }
 
   setHidden(isHidden: boolean): void {
@@ -117,7 +125,13 @@ class HtmlTutor implements Site {
     goTo(link, this.tutor, this.#places);
   }
 
-  #viewPort(): ViewPort {
+  /** Whether only the picture of a lesson is shown. */
+  get #isGlance(): boolean {
+    const { lesson, screen } = this.tutor.model();
+    return this.#size.isLow && screen === 'lesson' && this.tutor.options.isOnlyLesson === true && !lesson?.project;
+  }
+
+  #viewPort(isEmbedded: boolean): ViewPort {
     return {
       pages: () => [0],
       hasPager: true,
@@ -133,6 +147,7 @@ class HtmlTutor implements Site {
       onLoaded: () => this.draw(true),
       commands: {
         ...this.#clockHolder.commands,
+        ...(isEmbedded && talkEdgeCommands(() => this.tutor)),
         copy: () => this.#copy(),
         // The pager's dialog reports its own size.
         fitPager: () => {},
@@ -142,7 +157,9 @@ class HtmlTutor implements Site {
   }
 
   #model(): PageModel {
-    return { ...this.tutor.model(), pixels: this.#pixels, follower: this.follower() };
+    // No text stands beside the picture of a low embed, however wide it is.
+    const pixels = this.#isGlance ? Math.min(this.#size.width, widePixels - 1) : this.#size.width;
+    return { ...this.tutor.model(), pixels, follower: this.follower() };
   }
 
   #paint(): void {
@@ -158,8 +175,11 @@ class HtmlTutor implements Site {
     }
     this.#syncOutput();
     if (this.#isHidden) return;
+    const frame = frameOf(tutor, model, () => this.#home());
     show({
-      ...frameOf(tutor, model, () => this.#home()),
+      ...frame,
+      ...(this.#isGlance ? glanceFrame(frame, model) : { glance: undefined }),
+      stepLink: stepLinkOf(tutor, this.#places.lessonOf),
       place: model.isLoading ? undefined : placeOf(tutor, this.#places, this.#firstLink),
       handled: this.#handledActions,
     });
@@ -172,7 +192,8 @@ class HtmlTutor implements Site {
     const view =
       demo?.opened?.view(language) ?? (readBuildOutput(options.platform.files, DEMO_ASSET) as DemoViews)[language];
     const cluster = areLazyFilesLoaded() ? demo?.opened?.cluster : undefined;
-    return homeOf(view, this.#model(), language, this.#pixels, cluster);
+    // The narrow drawing is too high for a low embed.
+    return homeOf(view, this.#model(), language, this.#size.isLow ? Infinity : this.#size.width, cluster);
   }
 
   #copy(): void {

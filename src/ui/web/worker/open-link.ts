@@ -1,4 +1,5 @@
 /** Finds what the link names when the page starts: a lesson, a talk or a saved moment. */
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
@@ -7,19 +8,36 @@ import { progressPath } from '../../tutor/saving/progress-file.ts';
 import { isLastMoment, lastMoment, sandboxDirectory, savedMoments } from '../../tutor/saving/sandbox-files.ts';
 import { keepLastAside } from '../../tutor/saving/unopened-session.ts';
 import type { TutorOpening, TutorSettings } from '../../tutor/set-up.ts';
-import { textFor } from '../../tutor/text/language.ts';
+import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
-import { isMinutes, isSpeaker, isWebAddress, type Link } from '../link.ts';
+import { indexOfStep, isMinutes, isSpeaker, isWebAddress, type Link, themes } from '../link.ts';
+import type { Start } from '../messages.ts';
 import { leadRoom } from './room.ts';
 import { show } from './scope.ts';
 import { readMoment } from './transfer.ts';
 
+export interface LinkOpening extends TutorOpening {
+  /** Where the lesson or the talk begins, if it is opened apart from what this browser has saved. */
+  readonly linkedStep?: number | undefined;
+  readonly firstBeat?: number | undefined;
+  /** Names the part of the link that could not be followed. */
+  readonly notice?: string | undefined;
+}
+
+export async function openLink(start: Start, lessons: OpenedLessons, settings: TutorSettings): Promise<LinkOpening> {
+  const { step, theme } = start.link;
+  const words = pageText[settings.language];
+  const opened = await openPlace(start, lessons, settings);
+  if (typeof opened === 'string') return { notice: opened };
+  if (opened.notice !== undefined) return opened;
+  if (step !== undefined && (opened.linkedStep ?? opened.firstBeat) === undefined)
+    return { ...opened, notice: words.stepOfNothing };
+  return theme === undefined || themes.includes(theme) ? opened : { ...opened, notice: words.badTheme };
+}
+
 /** @returns what to open, or why the link leads nowhere */
-export async function openLink(
-  link: Link,
-  lessons: OpenedLessons,
-  settings: TutorSettings,
-): Promise<TutorOpening | string> {
+async function openPlace(start: Start, lessons: OpenedLessons, settings: TutorSettings): Promise<LinkOpening | string> {
+  const { link } = start;
   const ids = link.present?.split(',') ?? (link.lesson === undefined ? [] : [link.lesson]);
   const unknown = ids.find((id) => !lessons.lessonOf(id))?.slice(0, 60);
   if (unknown !== undefined)
@@ -30,31 +48,59 @@ export async function openLink(
         lessons.heads.map(({ id }) => id),
       ),
     );
-  if (link.present !== undefined) return openTalk(ids, link, lessons, settings);
-  if (link.lesson !== undefined) return { lessonId: link.lesson };
+  if (link.present !== undefined) return openTalk(ids, start, lessons, settings);
+  const lesson = lessons.lessonOf(link.lesson ?? '');
+  if (lesson) return openLesson(lesson, start);
   return link.moment === undefined && link.saved === undefined ? {} : openMoment(link, settings);
 }
 
-/** A reload continues at the same beat. */
+/** A low embed shows every reader the same picture, and a touch must not change their own lesson. */
+function openLesson(lesson: WrittenLesson, { isLow, isPlain, language, link: { step } }: Start): LinkOpening {
+  if (lesson.project) return { lessonId: lesson.id };
+  const { index, notice } = findStep([lesson], step, language);
+  return { lessonId: lesson.id, linkedStep: index ?? (isLow && !isPlain ? 0 : undefined), notice };
+}
+
+/** @returns the first of these lessons that has the step, and its index there; or else the sentence that says so */
+function findStep(
+  lessons: readonly WrittenLesson[],
+  step: string | undefined,
+  language: Language,
+): { readonly lesson?: WrittenLesson; readonly index?: number | undefined; readonly notice?: string } {
+  const [first] = lessons;
+  if (step === undefined || !first) return {};
+  const lesson = lessons.find(({ steps }) => indexOfStep(steps, step) !== undefined);
+  if (lesson) return { lesson, index: indexOfStep(lesson.steps, step) };
+  return { notice: pageText[language].noStep(step.slice(0, 60), first.id, first.steps.length) };
+}
+
+/** A reload continues at the same beat, unless the link names a step or the talk is a slide of another page. */
 async function openTalk(
   ids: readonly string[],
-  { key, link, minutes: asked, speaker }: Link,
+  { isEmbedded, link: { key, link, minutes: asked, speaker, step } }: Start,
   { lessonOf }: OpenedLessons,
   { directory, language, platform }: TutorSettings,
-): Promise<TutorOpening | string> {
+): Promise<LinkOpening | string> {
   const minutes = asked === undefined ? undefined : Number(asked);
   if (!isMinutes(asked ?? '1') || (link !== undefined && !isWebAddress(link)) || !isSpeaker(speaker))
     return pageText[language].badTalk;
-  const [{ readTalk }, { invitationTo }] = await Promise.all([
+  const [{ readTalk }, { invitationTo }, { beatsOf }] = await Promise.all([
     import('../../tutor/present/saved-talk.ts'),
     import('../../tutor/present/room-stage.ts'),
+    import('../../tutor/present/beats.ts'),
   ]);
   const named = ids.flatMap((id) => lessonOf(id) ?? []);
-  const lessons = (minutes === undefined ? named : versionsFor(named, minutes)).map(({ id }) => id);
-  const resumed = readTalk(platform.files, directory, lessons, Date.now());
+  const versions = minutes === undefined ? named : versionsFor(named, minutes);
+  const lessons = versions.map(({ id }) => id);
+  const { index = 0, lesson, notice } = findStep(versions, step, language);
+  const linkedBeat = lesson && beatsOf(lesson, language).findIndex((beat) => beat.step >= index);
+  const firstBeat = linkedBeat ?? (isEmbedded ? 0 : undefined);
+  const resumed = firstBeat === undefined ? readTalk(platform.files, directory, lessons, Date.now()) : undefined;
   const room = key === undefined ? undefined : leadRoom(key, language);
   return {
-    lessonId: resumed?.lesson ?? lessons[0],
+    lessonId: lesson?.id ?? resumed?.lesson ?? lessons[0],
+    firstBeat,
+    notice,
     talk: {
       lessons,
       link,

@@ -29,13 +29,15 @@ export async function startPageTutor(
   const { isEmbedded, isPlain, link, seat } = start;
   const { files, program } = settings.platform;
   const lessons = await openLessons(files, []);
-  const opened = await openLink(link, lessons, settings);
-  const opening: TutorOpening = { ...(typeof opened === 'string' ? {} : opened), isFollower: seat !== undefined };
-  if (typeof opened === 'string') send({ type: 'notice', text: opened });
-  const isOnlyLesson = isEmbedded && opening.lessonId !== undefined;
+  const { firstBeat, linkedStep, notice, ...opened } = await openLink(start, lessons, settings);
+  const opening: TutorOpening = { ...opened, isFollower: seat !== undefined };
+  if (notice !== undefined) send({ type: 'notice', text: notice });
+  const isOnlyLesson = isEmbedded && opening.lessonId !== undefined && (opening.talk?.lessons.length ?? 1) === 1;
   const isInProject = (): boolean => lessons.lessonOf(remote.run()?.id ?? '')?.project !== undefined;
   const edit = editInTextBox(() => remote, draftsIn(files, settings.directory), isInProject);
-  const options = { ...(await setUpTutor({ ...settings, edit, site: publicSite() }, opening)), isOnlyLesson, onBug };
+  const setUp = await setUpTutor({ ...settings, edit, site: publicSite() }, opening);
+  const talk = setUp.talk && firstBeat !== undefined ? { ...setUp.talk, firstBeat, isUnsaved: true } : setUp.talk;
+  const options = { ...setUp, talk, linkedStep, isOnlyLesson, onBug };
   program.onExit((status) => options.close(status === bugStatus));
   let follower: Follower | undefined;
   const remote: Remote = isPlain
@@ -71,11 +73,12 @@ export async function startPageTutor(
     setInterval(() => {
       const language = remote.language();
       const lesson = lessons.lessonOf(remote.run()?.id ?? '')?.id;
+      const step = remote.run()?.view(language).isLinked ? link.step : undefined;
       show({
         language,
         status: '',
         handled: 0,
-        place: { ...(remote.isInSandbox() ? sandbox.link() : { lesson }), lang: language },
+        place: { ...(remote.isInSandbox() ? sandbox.link() : { lesson, step }), lang: language },
       });
     }, reportEveryMs);
   return remote;
@@ -99,7 +102,8 @@ function reportLessons(remote: Remote, counts: (id: string) => boolean): void {
     if (!view || !counts(view.id)) return;
     if (run !== opened) send({ type: 'opened', lesson: view.id });
     opened = run;
-    if (run === solved || !(view.isSolved || view.isFinished)) return;
+    // The script has solved the tasks before a linked step.
+    if (run === solved || view.isLinked || !(view.isSolved || view.isFinished)) return;
     send({ type: 'solved', lesson: view.id });
     solved = run;
   }, reportEveryMs);

@@ -35,6 +35,7 @@ export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: 
   if (series && chapterOfEnd(series)) return { view: 'lessons', path: 'course', lang };
   if (series) return { view: 'practice', practice: skillOfPractice(series), lang };
   if (screen !== 'lesson' || lesson?.isReview) return { view: 'exam', path: state.exam.plan.certificate, lang };
+  if (lesson?.isLinked) return stepLinkOf(tutor, lessonOf) ?? { lang };
   if (lessonOf(lesson?.id ?? '')) return { lesson: lesson?.id, lang };
   const plan = planOfId(lesson?.id ?? '');
   if (!plan) return { lang };
@@ -47,6 +48,15 @@ export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: 
   };
 }
 
+/** @returns the link to the step on the screen; undefined where no script leads there, as in a project or an incident */
+export function stepLinkOf(tutor: Tutor, lessonOf: Places['lessonOf']): Link | undefined {
+  const { lesson: open, screen, state } = tutor.model();
+  const lesson = open && !open.isReview && !open.project ? lessonOf(open.id) : undefined;
+  const step = lesson?.steps[open?.stepIndex ?? 0]?.id;
+  if (!lesson || step === undefined) return undefined;
+  return { ...(screen === 'talk' ? { present: lesson.id } : { lesson: lesson.id }), step, lang: state.language };
+}
+
 /** @returns the id of the series of exercises that the link names */
 export function seriesOf({ practice, view }: Link): string | undefined {
   if (view === 'practice') return practice === undefined ? TODAY : practiceOf(practice);
@@ -54,14 +64,14 @@ export function seriesOf({ practice, view }: Link): string | undefined {
 }
 
 export function goTo(link: Link, tutor: Tutor, { lessonOf, sandboxLink }: Places) {
-  const { lang, lesson, moment, path, present, saved, view } = link;
+  const { lang, lesson, moment, path, present, saved, step, view } = link;
   const { policy, screen, state } = tutor.model();
   if (!policy.canNavigate) return tutor.say(pageText[state.language].inExam);
   if (present !== undefined && lessonOf(present) && isFromTalkList(link, tutor))
     return tutor.present(present, link.minutes === undefined ? undefined : Number(link.minutes));
   const isMoment = (moment ?? saved) !== undefined;
   const isOtherMoment = isMoment && (moment !== sandboxLink().moment || saved !== sandboxLink().saved);
-  const isOtherLesson = lesson !== undefined && (tutor.options.isOnlyLesson || !lessonOf(lesson));
+  const isOtherLesson = lesson !== undefined && (tutor.options.isOnlyLesson || !lessonOf(lesson) || step !== undefined);
   if (present !== undefined || view === 'notes' || isOtherMoment || isOtherLesson) {
     tutor.options.lessons.keep();
     return send({ type: 'reopen', link: { ...link, lang: lang ?? state.language } });
@@ -91,9 +101,9 @@ function openList(tutor: Tutor, path: string | undefined, hasLeftLesson: boolean
 }
 
 /** Any other link to a talk starts the page again, which checks its values and opens its room. */
-function isFromTalkList({ key, lang, link, minutes = '1', speaker }: Link, tutor: Tutor): boolean {
+function isFromTalkList({ key, lang, link, minutes = '1', speaker, step }: Link, tutor: Tutor): boolean {
   const { screen, state } = tutor.model();
-  const hasExtras = (key ?? link ?? speaker) !== undefined || (lang ?? state.language) !== state.language;
+  const hasExtras = (key ?? link ?? speaker ?? step) !== undefined || (lang ?? state.language) !== state.language;
   return screen === 'list' && state.arrangement === 'present' && !hasExtras && isMinutes(minutes);
 }
 

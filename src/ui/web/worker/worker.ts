@@ -36,7 +36,7 @@ async function run(start: Start): Promise<void> {
   repro = () => remote.cluster().repro;
 }
 
-function fetchAhead({ isPlain, link }: Start, files: Files): void {
+function fetchAhead({ isLow, isPlain, link }: Start, files: Files): void {
   if (isFirstPage(link) && !isPlain) {
     void files.snapshots?.read(lessonRecipe(demoLesson));
     void loadLazyFiles();
@@ -46,6 +46,6 @@ function fetchAhead({ isPlain, link }: Start, files: Files): void {
   const head = builtInLessonHeads(files)?.find(({ id }) => id === link.lesson);
   const { progress } = readProgress(files, directory);
   // A lesson that was opened before continues with its saved cluster, or has another seed.
-  if (head && progress.lessons[head.id] === undefined)
+  if (head && (isLow || link.step !== undefined || progress.lessons[head.id] === undefined))
     void files.snapshots?.read(lessonRecipe(builtInLesson(files, head)));
 }

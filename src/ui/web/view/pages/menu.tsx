@@ -26,7 +26,7 @@ export function Menu({ state: { frame, isEmbedded, plain }, tools = [] }: MenuPr
     }),
     [host],
   );
-  const lang = frame.language;
+  const { language: lang, stepLink } = frame;
   const item = (label: string, choose: () => void, icon = '') => (
     <button
       type="button"
@@ -89,6 +89,7 @@ export function Menu({ state: { frame, isEmbedded, plain }, tools = [] }: MenuPr
           <div className="items">
             {!isEmbedded && (
               <>
+                {stepLink && item(words.stepLink.title, () => ask({ kind: 'stepLink', link: stepLink }))}
                 {item(words.copyLink, () => send({ type: 'shareMoment' }))}
                 {item(words.exportMoment, () => send({ type: 'exportMoment' }))}
                 {item(words.exportProgress, () => send({ type: 'exportProgress' }))}

@@ -1,0 +1,27 @@
+/**
+ * The script that runs before the page is first painted. It marks the root element with what the style sheet cannot read from the address:
+ * the link's theme, and whether the page is embedded. It is ES5, like `browser-check.ts`.
+ */
+import { themes } from '../../../ui/web/link.ts';
+
+/** Up to this height in CSS pixels, an embedded lesson shows only its picture. */
+const lowPixels = 480;
+
+export const firstPaint = `(function () {
+  var root = document.documentElement;
+  function markTheme() {
+    var theme = /[?#&]theme=(${themes.join('|')})(&|$)/.exec(location.hash + '&' + location.search);
+    if (theme) root.setAttribute('data-theme', theme[1]);
+  }
+  function markEmbed() {
+    // A phone's keyboard may lower the frame, which must not take the prompt away.
+    if (document.activeElement && document.activeElement.tagName === 'TEXTAREA') return;
+    root.setAttribute('data-embed', innerHeight <= ${lowPixels} ? 'low' : 'tall');
+  }
+  markTheme();
+  addEventListener('popstate', markTheme);
+  if (!/[?&]embed(=|&|$)/.test(location.search)) return;
+  markEmbed();
+  addEventListener('resize', markEmbed);
+})();
+`;

@@ -1,0 +1,49 @@
+/** A lesson in a low embed: its picture with the controls, and the last command. */
+import { offeredControls } from '../../tutor/controls/offered.ts';
+import { withoutColours } from '../../tutor/line.ts';
+import { pageText } from '../../tutor/text/page.ts';
+import type { Frame, Glance, OutputBlock } from './frame.ts';
+import type { PageModel } from './parts.ts';
+
+/** @returns the parts that differ from the whole lesson's frame. No key and no hidden prompt may leave the step */
+export function glanceFrame(frame: Frame, model: PageModel): Partial<Frame> {
+  const { figure, view, work } = frame;
+  return {
+    glance: glanceOf(frame, model),
+    figure: figure?.length === 0 && work ? [{ kind: 'text', text: work.text }] : figure,
+    keys: view ? ['esc'] : [],
+    output: undefined,
+    prompt: undefined,
+  };
+}
+
+function glanceOf({ output = [], prompt, work }: Frame, model: PageModel): Glance {
+  const words = pageText[model.state.language];
+  const offer = work?.buttons.map(({ action }) => action).find((action) => action.kind === 'line');
+  const last = output.findLastIndex(({ command }) => command !== undefined);
+  if (last < 0)
+    return {
+      command: offer ? `$ ${offer.line}` : '',
+      result: offeredControls(model).length > 0 ? words.embed.invitation : '',
+      button: offer && { label: words.run, action: offer },
+    };
+  const stop = { label: words.stop, action: { kind: 'key', name: 'ctrl+c' } } as const;
+  return {
+    command: output[last]?.command ?? '',
+    result: gistOf(output.slice(last)) || (prompt?.isBusy ? '…' : ''),
+    button: prompt?.isBusy ? stop : offer && { label: words.embed.next, action: offer },
+  };
+}
+
+/** A command usually ends with its result or its error. The tutor's notes are not its output. */
+function gistOf(blocks: readonly OutputBlock[]): string {
+  const lines = blocks
+    .flatMap(({ note, text }) => (note ? [] : withoutColours(text).split('\n')))
+    .filter((line) => line.trim() !== '');
+  const last =
+    lines
+      .at(-1)
+      ?.trim()
+      .replace(/\s{2,}/g, '  ') ?? '';
+  return lines.length > 1 ? `… ${last}` : last;
+}
