@@ -101,7 +101,7 @@ function headingOf(command: string): string {
   const [first = '', ...others] = command.split(/\s+/);
   const end = others.findIndex((word) => !/^(?:-[fkn]|[\w.][\w./:=-]*)$/.test(word));
   const words = [first, ...others.slice(0, end < 0 ? undefined : end)].slice(0, MAX_HEADING_WORDS);
-  const manifest = /^kind: *(\w+)[^]*?\bname: *([\w.-]+)/m.exec(command);
+  const manifest = /^kind: *(\w+).*?\bname: *([\w.-]+)/ms.exec(command);
   return words.join(' ').replace(/ -\w$/, '') + (manifest ? `: ${manifest[1]} ${manifest[2]}` : '');
 }
 
