@@ -23,7 +23,8 @@ export interface LineResult {
 
 /** `yes` prints this much in a moment. */
 const MAX_OUTPUT_LENGTH = 16_000_000;
-const ANSWER = /^[\w-]*$/;
+/** A line that may answer the question of the command before it. */
+export const ANSWER = /^[\w-]*$/;
 /** Tutorials open a shell in a pod, and leave the `exit` to the reader. */
 const LAPTOP_COMMAND = /^(kubectl|k|helm|minikube|kind) /;
 /** A program inside a shell inside a pod. */

@@ -351,9 +351,9 @@ export const commands: readonly ListedCommand[] = [
   {
     name: 'verify',
     group: 'write',
-    summary: 'test that lessons start unsolved and can be solved',
+    summary: 'rehearse a demo, or test that lessons can be solved',
     about:
-      'test that lessons, exercises and exam tasks start unsolved, that their solutions pass and that wrong fixes do not',
+      'test that lessons, exercises and exam tasks start unsolved, that their solutions pass and that wrong fixes do not; rehearse a demo, and warn of each line that fails',
     operands: '[LESSON|FILE…]',
     takesLessons: true,
     flags: [

@@ -111,13 +111,14 @@ test('editors, random names, ssh and waits work without the person', async () =>
     () => 'on the node\n',
   ];
   const files = new Map<string, SharedFile>([['own.txt', fileOfText('first\n')]]);
-  const { type, wait, write } = sandbox(await boot('small', 1), {
+  const { cluster, type, wait, write } = sandbox(await boot('small', 1), {
     edit: async (text) => edits.shift()?.(text) ?? text,
     sharedFolder: { read: () => ({ files: new Map(files), large: [], unreadable: [] }) },
   });
   await type('# Files', 'vim a.yaml && kubectl apply -f a.yaml', 'kubectl get cm a -o jsonpath={.data.text}');
   await type('nano a.yaml', 'kubectl apply -f a.yaml', 'cat own.txt');
   files.set('own.txt', fileOfText('second\n'));
+  await cluster.shell().complete('cat ow', 6);
   await type('cat own.txt', '# Pods', 'kubectl create deployment web --image=nginx', 'k edit deploy web');
   wait(37);
   const pod = await type('kubectl get pods -o jsonpath={.items[0].metadata.name}');

@@ -40,6 +40,9 @@ kubectl apply -f there.yaml
 sort --compress-program=x /dev/null
 watch kubectl get nodes
 kubectl delete deployment web
+read name
+yes
+read other
 kubectl run late --image=nginx
 \`\`\`
 \`\`\`text
@@ -62,8 +65,9 @@ kubectl get pods
       'talk.md:17: `kubectl apply -f missing.yaml` fails with status 1: error: the path',
       'talk.md:19: `sort --compress-program=x /dev/null` meets a simulator limit',
       'talk.md:20: `watch kubectl get nodes` never ends',
-      'talk.md:24: this block looks like commands',
-      'talk.md: 16 commands ran, 14 warnings',
+      'talk.md:24: `read other` asks a question',
+      'talk.md:27: this block looks like commands',
+      'talk.md: 19 commands ran, 15 warnings',
     ),
   );
 });

@@ -32,13 +32,15 @@ export function entriesOf({ eventsUs, lines, world }: Recording): Entry[] {
   const inputsOf = (index: number) => world.inputsSince(commands[index]?.inputs ?? 0, commands[index + 1]?.inputs);
   const files = new EditedFiles(world);
   const pods = new PodVariables();
+  files.noteCopies(world.inputsSince(0, commands[0]?.inputs));
   const entries: Entry[] = [];
   let lastEndUs: number | undefined;
   const waitUntil = (atUs: number) => entries.push(...waitOf(eventsUs, lastEndUs ?? atUs, atUs));
   for (const [index, command] of commands.entries()) {
     const inputs = inputsOf(index);
     const text = command.line.trim();
-    files.noteCopies(inputs);
+    // Tab copies the folder too, so a later copy belongs to the next command.
+    files.noteCopies(inputs.filter(({ at }) => at === command.atUs));
     if (/^#[^\n]*$/.test(text)) entries.push({ kind: 'heading', text: text.replace(/^[#\s]+/, '') });
     else if (!isNoise(command, inputs)) {
       waitUntil(command.atUs);
@@ -48,6 +50,7 @@ export function entriesOf({ eventsUs, lines, world }: Recording): Entry[] {
       const latestUs = isStopped ? command.atUs + WATCH_SECONDS * SECOND : world.now;
       lastEndUs = Math.min(command.end?.atUs ?? world.now, latestUs);
     }
+    files.noteCopies(inputs.filter(({ at }) => at !== command.atUs));
   }
   waitUntil(world.now);
   return entries;

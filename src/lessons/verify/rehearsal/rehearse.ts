@@ -14,6 +14,7 @@ import { playStep } from '../../play-step.ts';
 import { isUndoable } from '../../rewinds.ts';
 import { type Prepared, prepare } from '../../start/prepare.ts';
 import { commandsIn } from '../../texts/commands-in.ts';
+import { ANSWER } from '../../unattended.ts';
 import { type Check, crashCheck, failedStart, withSeed } from '../proving.ts';
 import { errorIn, nameOf, problemOf } from './command-problems.ts';
 import { PictureWatch } from './picture-watch.ts';
@@ -93,6 +94,7 @@ async function playOnce(lesson: WrittenLesson, language: LessonLanguage, files: 
       look();
       // In a pack, an editor is the learner's work.
       if (!place || (!lesson.demo && opensEditor(command.line))) return;
+      if (command.stopped === 'input' && ANSWER.test(lines[typed.length] ?? '?')) return;
       const problem = problemOf(command, shell.endedCommands(), (text) => pods.hasMet(text));
       if (problem) warnings.push({ ...place, ...problem });
     });
