@@ -59,7 +59,7 @@ export interface ReadOnlyFolder {
 
 export interface RefusedPath {
   readonly path: string;
-  /** `leftOut`: it is in a folder such as `.ssh`. */
+  /** `leftOut`: it is in a folder such as `.git`. */
   readonly cause: 'link' | 'outside' | 'large' | 'leftOut';
 }
 

@@ -3,17 +3,19 @@ import { folderWith } from '../../lessons/demo/demo-folder.ts';
 import { packDemo } from '../../lessons/demo/pack-demo.ts';
 import type { WrittenLesson } from '../../lessons/lesson.ts';
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
-import { nameList } from '../../shell/laptop/home/name-list.ts';
+import { fileList, nameList } from '../../shell/laptop/home/name-list.ts';
 import { HOME, isFolderCopy, usesPrivateFile } from '../../shell/laptop/home/real-files.ts';
 import { sessionFromJson } from '../../shell/laptop/sessions/session-text.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';
 import { type CommandContext, complain, exitStatus } from './command.ts';
 import { withDemoFolders } from './demo-folders.ts';
 
-export interface HandedOut {
+const MAX_ON_SCREEN = 5;
+
+interface HandedOut {
   readonly lessons: readonly WrittenLesson[];
-  /** The sentence about the first file that a command needs and other people do not get. */
-  readonly warning: string | undefined;
+  /** For a speaker whose screen hides stderr: the first warning, or else the names of the files. */
+  readonly notice: string | undefined;
 }
 
 export async function handOut(
@@ -37,7 +39,9 @@ export async function handOut(
     }
   }
   for (const warning of warnings) tell(warning);
-  return { lessons: packed, warning: warnings[0] };
+  const paths = packed.flatMap(({ demo }) => demo?.files ?? []).map(([path]) => path);
+  const brought = paths.length > 0 ? words.brought(fileList(paths, language, MAX_ON_SCREEN)) : undefined;
+  return { lessons: packed, notice: warnings[0] ?? brought };
 }
 
 /**

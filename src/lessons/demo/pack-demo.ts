@@ -1,8 +1,7 @@
 /** Prepares a demo for other people. It plays the demo once, and keeps only those files of its folder that the commands have read. */
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
-import type { ReadOnlyFolder, RefusedPath, SharedFiles } from '../../platform/shared-folder.ts';
-import type { LaptopHome } from '../../shell/laptop/home/laptop-home.ts';
+import { fileOfText, type ReadOnlyFolder, type RefusedPath, type SharedFiles } from '../../platform/shared-folder.ts';
 import { withoutByteOrderMark } from '../../sim/lib/bytes.ts';
 import { textCommandsAt } from '../demonstration.ts';
 import type { WrittenLesson } from '../lesson.ts';
@@ -23,6 +22,18 @@ export interface PackedDemo {
   readonly withheld: readonly WithheldFile[];
 }
 
+/** Paths below the demo's folder. */
+interface Uses {
+  readonly read: readonly string[];
+  /** The private files that were read. */
+  readonly used: readonly string[];
+  /** The folders in which the shell has been, each with its slash. */
+  readonly entered: readonly string[];
+}
+
+const UNUSED: Uses = { read: [], used: [], entered: [] };
+/** Keeps a folder of which no file is read, because a `cd` that fails would mislead all later commands. */
+const PLACEHOLDER = '.keep';
 /** Helm reads it only to leave files out, and those are not packed anyway. */
 const NOT_NEEDED = '.helmignore';
 
@@ -34,19 +45,23 @@ export async function packDemo(lesson: WrittenLesson, files: Files): Promise<Pac
   const all = filesOf(folder);
   const ownText = files.read(demo.file);
   const isDemo = (path: string) => withoutByteOrderMark(all.get(path)?.text ?? '') === ownText;
-  const { read, used } = [...all.keys()].every(isDemo) ? { read: [], used: [] } : await play(lesson, files, folder);
+  const { entered, read, used } = [...all.keys()].every(isDemo) ? UNUSED : await play(lesson, files, folder);
   const withheld: WithheldFile[] = [
-    ...[...used].filter((path) => fileNameOf(path) !== NOT_NEEDED).map((path) => ({ path, cause: 'private' as const })),
-    ...[...read].filter((path) => presenter.notes && isDemo(path)).map((path) => ({ path, cause: 'notes' as const })),
+    ...used.filter((path) => fileNameOf(path) !== NOT_NEEDED).map((path) => ({ path, cause: 'private' as const })),
+    ...read.filter((path) => presenter.notes && isDemo(path)).map((path) => ({ path, cause: 'notes' as const })),
     ...(folder.refused?.() ?? []),
   ];
   const isPacked = (path: string) => !withheld.some((each) => each.path === path);
   const now = filesOf(folder);
-  const packed = [...read].sort().flatMap((path) => {
+  const packed = read.toSorted().flatMap((path) => {
     const file = now.get(path);
     return file && !file.isPrivate && isPacked(path) ? [[path, { text: file.text, mode: file.mode }] as const] : [];
   });
-  const handed = { ...demo, file: fileNameOf(demo.file), warnings: [], files: packed };
+  const ordinary = [...now].flatMap(([path, { isPrivate }]) => (isPrivate ? [] : path));
+  const kept = entered
+    .filter((each) => ordinary.some((path) => path.startsWith(each)) && !packed.some(([path]) => path.startsWith(each)))
+    .map((each) => [each + PLACEHOLDER, fileOfText('')] as const);
+  const handed = { ...demo, file: fileNameOf(demo.file), warnings: [], files: [...packed, ...kept] };
   return { lesson: { ...lesson, folder: '.', demo: handed }, withheld };
 }
 
@@ -55,13 +70,15 @@ function filesOf(folder: ReadOnlyFolder): SharedFiles {
   return 'cause' in content ? new Map() : content.files;
 }
 
-async function play(
-  lesson: WrittenLesson,
-  files: Files,
-  folder: ReadOnlyFolder,
-): Promise<Pick<LaptopHome, 'read' | 'used'>> {
+async function play(lesson: WrittenLesson, files: Files, folder: ReadOnlyFolder): Promise<Uses> {
   const prepared = await openCluster(lesson, lesson.world.seed, {}, { ...files, openDemoFolder: async () => folder });
-  for (const index of lesson.steps.keys())
-    for (const line of textCommandsAt(lesson, index, 'en')) await typeLine(prepared, line);
-  return prepared.shell.home();
+  const { shell } = prepared;
+  const entered = new Set<string>();
+  for (const line of lesson.steps.flatMap((_, index) => textCommandsAt(lesson, index, 'en'))) {
+    await typeLine(prepared, line);
+    const directory = /@laptop:~\/(.*)[$#] $/.exec(shell.prompt())?.[1];
+    if (directory !== undefined) entered.add(`${directory}/`);
+  }
+  const { read, used } = shell.home();
+  return { read: [...read], used: [...used], entered: [...entered] };
 }

@@ -46,6 +46,8 @@ Which one?
 <!-- picture: close-up/scheduler -->
 \`\`\`sh
 kubectl apply -f manifests/ -f written.yaml
+cd app
+cd ..
 kubectl apply -k overlay
 helm install x ./chart
 ./run.sh
@@ -65,7 +67,15 @@ const READ = {
   'moved.txt': 'moved\n',
   [ODD_NAME]: `\`\`\`\n</code></pre>${HTML}\n`,
 };
-const UNREAD = ['unread.yaml', 'manifests/README', 'written.yaml', '.env', 'ignored.txt', 'chart/.helmignore'];
+const UNREAD = [
+  'unread.yaml',
+  'app/Dockerfile',
+  'manifests/README',
+  'written.yaml',
+  '.env',
+  'ignored.txt',
+  'chart/.helmignore',
+];
 
 const folder = folderWith({
   'talk.md': TALK,
@@ -95,7 +105,7 @@ const exported = (await exportLessons([lesson], 'en', 'md')).text;
 const pages = [handoutPage([lesson], 'en'), (await exportLessons([lesson], 'en', 'html')).text, marked.parse(exported)];
 
 test('only the files that the commands read are packed, and the author learns of those that are missing', () => {
-  expect(lesson.demo?.files?.map(([path]) => path)).toEqual(Object.keys(READ).sort());
+  expect(lesson.demo?.files?.map(([path]) => path)).toEqual([...Object.keys(READ).sort(), 'app/.keep']);
   expect(told.stderr.split('\n')).toEqual([
     expect.stringContaining(Object.keys(READ).sort().join(', ')),
     expect.stringMatching(/needs \.env, ignored\.txt, .* private; use a copy/),

@@ -69,20 +69,27 @@ test('of a huge folder it reads what the commands name, and what those files nam
   };
   const many = Object.fromEntries(Array.from({ length: 1_001 }, (_, index) => [`big/rest/${index}`, '']));
   const ignored = { 'deep/.gitignore': 'secret.yaml\n', 'deep/base/secret.yaml': '' };
-  const root = folderWith({ ...wanted, ...many, ...ignored, 'other/typed.yaml': '', '.ssh/id': '' });
+  const root = folderWith({
+    ...wanted,
+    ...many,
+    ...ignored,
+    'other/typed.yaml': '',
+    '.ssh/id': '',
+    'node_modules/a': '',
+  });
   symlinkSync(outside, join(root, 'link'));
   const folder = openDemoFolder(root);
   const read = () => {
     const content = folder.read();
     return 'cause' in content ? undefined : content.files;
   };
-  folder.expect?.(`kubectl apply -k deep/overlay; helm install x ./deep/chart; bin/run.sh; cat link/key.yaml ~/.ssh/id
+  folder.expect?.(`kubectl apply -k deep/overlay; helm install x ./deep/chart; bin/run.sh; cat link/key.yaml ~/.ssh/id node_modules/a
     for f in a; do cat loop/$f.yaml; done; cat "my dir/a b.yaml"; cd big; cat inner/one.yaml`);
   expect([...read()!.keys()].sort()).toEqual(Object.keys({ ...wanted, ...ignored }).sort());
   expect(read()?.get('deep/base/secret.yaml')?.isPrivate).toBe(true);
   expect(folder.refused?.()).toEqual([
     { path: 'link/key.yaml', cause: 'link' },
-    { path: '.ssh/id', cause: 'leftOut' },
+    { path: 'node_modules/a', cause: 'leftOut' },
   ]);
   folder.expect?.('cat other/typed.yaml');
   expect(read()?.has('other/typed.yaml')).toBe(true);

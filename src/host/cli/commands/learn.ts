@@ -163,7 +163,7 @@ export const runLearn = withPlainOutput(async (parsed, given) => {
           speaker,
           room: opened?.room,
           firstSlide: opened?.invitation,
-          notice: handed?.warning ?? aboutLength(named, minutes, language),
+          notice: handed?.notice ?? aboutLength(named, minutes, language),
         }
       : undefined;
     return openTutor({ ...settled, lastingWords: lastingWords(parsed, demos[0]?.file) }, handed?.context ?? context, {

@@ -47,18 +47,26 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
   ];
   const add = (label: string, block: Block | undefined) => block && blocks.push({ kind: 'label', text: label }, block);
   let isSolved = true;
+  let lastScene: string | undefined;
   for (const [index, { id, ask, goals, waitFor }] of lesson.steps.entries()) {
     blocks.push({ kind: 'heading', text: text.lesson.step(index + 1, lesson.steps.length) });
     blocks.push({ kind: 'markdown', text: words.steps[id] ?? '' });
     if (index === 0 && lesson.changeLog.length > 0)
       add(text.lesson.changeLog, { kind: 'list', items: lesson.changeLog.map((entry) => entry[language]) });
-    if (index === 0) {
+    if (index === 0 && !lesson.demo) {
       await run.observe();
       add(text.panes.cluster, sceneBlock(run, language));
     }
     const shown = await runLines(demonstrate, commands[index] ?? []);
     if (shown !== '')
       add(solutionAt(lesson, index) ? text.learning.solution : text.panes.shell, { kind: 'terminal', text: shown });
+    // A demo begins with an empty cluster, and has no goals after which the scene would come.
+    if (lesson.demo && shown !== '') {
+      await run.observe();
+      const scene = sceneBlock(run, language);
+      if (scene?.text !== lastScene) add(text.panes.cluster, scene);
+      lastScene = scene?.text;
+    }
     if (waitFor) {
       isSolved = (await awaitState(run.prepared.world, waitForOf({ waitFor }), 0)) && isSolved;
       if (goals.length === 0) add(text.panes.cluster, sceneBlock(run, language));
@@ -109,7 +117,7 @@ async function runLines(demonstrate: ReturnType<typeof createDemonstrator>, line
 }
 
 /** @returns undefined if the lesson has no scene */
-function sceneBlock(run: LessonPlay, language: Language): Block | undefined {
+function sceneBlock(run: LessonPlay, language: Language): (Block & { readonly text: string }) | undefined {
   const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
   const rows = drawScene(sceneOf(run.prepared.world, focusOf(run, language), language), theme);
   const text = rows.map((row) => row.text.trimEnd()).join('\n');

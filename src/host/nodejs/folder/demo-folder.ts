@@ -15,19 +15,20 @@ import { contentOf, type Entry, entryAt, type FolderMemory, filesBelow, pathsIn 
 import { contentOrProblem } from './shared-folder.ts';
 
 /** Below the limits of `--files`, because a talk is saved with its files at every beat. */
-const SMALL = { entries: 1_000, bytes: 2 * 2 ** 20 };
+const MAX_WHOLE_ENTRIES = 1_000;
+const MAX_WHOLE_BYTES = 2 * 2 ** 20;
 
 export function openDemoFolder(given: string): ReadOnlyFolder {
   const root = attempt(() => realpathSync(given)) ?? resolve(given);
   const memory: FolderMemory = { readings: new Map(), gitSettings: new Map() };
   const named = new NamedFiles(root);
-  /** A folder can be large for its entries, which are costly to count again before every command. */
+  /** Counting their entries again before every command would take too long. */
   const largeFolders = new Set<string>();
   const large = new Set<string>();
   let lastNamed: readonly string[] = [];
 
   function wholeOf(prefix: string, bytes: number): Entry[] | undefined {
-    const entries = largeFolders.has(prefix) ? undefined : filesBelow(root, [], prefix, SMALL.entries);
+    const entries = largeFolders.has(prefix) ? undefined : filesBelow(root, [], prefix, MAX_WHOLE_ENTRIES);
     if (entries && sizeOf(entries) <= bytes) return entries;
     largeFolders.add(prefix);
     return undefined;
@@ -42,7 +43,7 @@ export function openDemoFolder(given: string): ReadOnlyFolder {
     const groups = [
       ...filesAt(root, [...named.files]).map((entry) => [entry]),
       ...folders.sort((a, b) => sizeOf(a) - sizeOf(b)),
-      sizeOf(beside) <= SMALL.bytes ? beside : beside.filter(({ path }) => /\.(ya?ml|json|sh)$/.test(path)),
+      sizeOf(beside) <= MAX_WHOLE_BYTES ? beside : beside.filter(({ path }) => /\.(ya?ml|json|sh)$/.test(path)),
     ];
     const entries = withinLimits(groups);
     const above = new Set(entries.flatMap(({ path, target }) => [...foldersOf(path), ...foldersOf(target)]));
@@ -57,7 +58,7 @@ export function openDemoFolder(given: string): ReadOnlyFolder {
     },
     read() {
       const content = contentOrProblem(given, () =>
-        contentOf(root, memory, () => wholeOf('', SMALL.bytes) ?? namedEntries()),
+        contentOf(root, memory, () => wholeOf('', MAX_WHOLE_BYTES) ?? namedEntries()),
       );
       if ('cause' in content) return content;
       for (const path of content.large) large.add(path);
@@ -74,8 +75,8 @@ export function openDemoFolder(given: string): ReadOnlyFolder {
 /** @returns the visible files directly in a folder; of very many, only the manifests */
 function filesIn(root: string, prefix: string): Entry[] {
   const paths = pathsIn(root, prefix).filter((path) => !isHidden(path.slice(prefix.length)));
-  const chosen = paths.length <= SMALL.entries ? paths : paths.filter((path) => /\.ya?ml$/.test(path));
-  return chosen.length <= SMALL.entries ? filesAt(root, chosen) : [];
+  const chosen = paths.length <= MAX_WHOLE_ENTRIES ? paths : paths.filter((path) => /\.ya?ml$/.test(path));
+  return chosen.length <= MAX_WHOLE_ENTRIES ? filesAt(root, chosen) : [];
 }
 
 function filesAt(root: string, paths: readonly string[]): Entry[] {

@@ -4,7 +4,7 @@
  */
 import { lstatSync, readdirSync, type Stats } from 'node:fs';
 import { join, posix } from 'node:path';
-import type { RefusedPath } from '../../../platform/shared-folder.ts';
+import { isLaptopsOwn, MAX_FILE_BYTES, type RefusedPath } from '../../../platform/shared-folder.ts';
 import { attempt } from '../attempt.ts';
 import { textOfSmallFile } from '../read-text.ts';
 import { foldersOf } from './git-ignore.ts';
@@ -16,6 +16,7 @@ const INDEXES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization', 'Ch
 const NAMES_NOTHING = /\.(ya?ml|json|md|txt|html|png|jpe?g|pdf|tgz)$/i;
 /** Each word is looked up in each named folder, so both have a limit. */
 const MAX_LOOK_UPS = 50_000;
+const MAX_PATH_LENGTH = 300;
 
 export class NamedFiles {
   /** All paths are below the root. */
@@ -37,6 +38,7 @@ export class NamedFiles {
     for (const { text, from } of texts) {
       const bases = new Set(from);
       for (const word of pathsIn(text)) {
+        if (this.#lookUpsLeft <= 0) break;
         const paths = new Set([...bases].map((base) => posix.join(base, word).replace(/\/$/, '')));
         const inside = [...paths].filter((path) => !/^\.\.(\/|$)/.test(path));
         const kinds = inside.map((path) => ({ path, kind: this.#kindOf(path) }));
@@ -57,7 +59,7 @@ export class NamedFiles {
   }
 
   #scriptAt(path: string, bases: ReadonlySet<string>) {
-    if (NAMES_NOTHING.test(path)) return [];
+    if (NAMES_NOTHING.test(path) || (this.#statusOf(path)?.size ?? 0) > MAX_FILE_BYTES) return [];
     return [{ text: textOfSmallFile(join(this.#root, path)), from: [...bases, posix.dirname(path)] }];
   }
 
@@ -72,7 +74,7 @@ export class NamedFiles {
 
   /** @returns undefined if nothing is there that the laptop may get */
   #kindOf(path: string): 'file' | 'folder' | undefined {
-    if (path === '.' || !this.#statusOf(path)) return undefined;
+    if (path === '.' || isLaptopsOwn(path) || !this.#statusOf(path)) return undefined;
     if (isLeftOut(path)) return void this.refused.set(path, 'leftOut');
     const isBehindLink = foldersOf(path).some((folder) => this.#statusOf(folder)?.isDirectory() !== true);
     const entry = isBehindLink ? undefined : attempt(() => entryAt(this.#root, path));
@@ -81,20 +83,19 @@ export class NamedFiles {
   }
 
   #statusOf(path: string): Stats | undefined {
-    if (this.#lookUpsLeft-- <= 0) return undefined;
+    this.#lookUpsLeft--;
     return attempt(() => lstatSync(join(this.#root, path), { throwIfNoEntry: false }));
   }
 }
 
 /** @returns the words that may be relative paths. Of `$dir/app.yaml` that is the end, and of `manifests/*.yaml` the folder */
 function pathsIn(text: string): Set<string> {
-  const words = text.matchAll(/"([^"\n]* [^"\n]*)"|'([^'\n]* [^'\n]*)'/g);
-  const spaced = [...words].map(([, double, single]) => double ?? single ?? '');
-  const escaped = (text.match(/\S+(?:(?<=\\) \S+)+/g) ?? []).map((word) => word.replaceAll('\\ ', ' '));
+  const quoted = (text.match(/"[^"\n]*"|'[^'\n]*'/g) ?? []).map((word) => word.slice(1, -1));
+  const escaped = text.split(/(?<!\\)\s/).flatMap((word) => (word.includes('\\ ') ? word.replaceAll('\\ ', ' ') : []));
   const plain = text.replace(/["']/g, '').split(/[\s=@,;:|&<>()`[\]]+/);
-  const paths = [...plain, ...spaced, ...escaped].map((word) =>
-    word.replace(/^(?:~|\/root|\$\w+|\$\{[^}]*\})?\/+/, '').replace(/[^/]*[*?${].*/, ''),
-  );
+  const paths = [...plain, ...quoted, ...escaped]
+    .filter(({ length }) => length <= MAX_PATH_LENGTH)
+    .map((word) => word.replace(/^(?:~|\/root|\$\w+|\$\{[^}]*\})?\/+/, '').replace(/[^/]*[*?${].*/, ''));
   // Windows would read a backslash as a separator.
   return new Set(paths.filter((path) => path !== '' && !path.includes('\\')));
 }

@@ -77,7 +77,7 @@ export const learningEnglish = {
       link: "A link to a folder, or one that leads out, is not followed; copy its files into the demo's folder.",
       outside: "Only the demo's folder is read; copy the files into it.",
       large: 'The limit is 1 MiB, and 32 KiB for a binary file; use a smaller file.',
-      leftOut: 'Folders such as .git, .kube and .ssh are never read; use a copy without secrets in another folder.',
+      leftOut: 'Folders such as .git and node_modules are never read; use a copy without secrets in another folder.',
       notes: 'That file has your notes; let the command read other files.',
     },
     notesInSite: (demo: string) =>

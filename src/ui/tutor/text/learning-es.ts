@@ -73,7 +73,7 @@ export const learningSpanish: typeof learningEnglish = {
       link: 'No se sigue un enlace a una carpeta, ni uno que lleva afuera; copia sus archivos a la carpeta de la demo.',
       outside: 'Solo se lee la carpeta de la demo; copia ahí los archivos.',
       large: 'El límite es 1 MiB, y 32 KiB para un archivo binario; usa un archivo más pequeño.',
-      leftOut: 'Nunca se leen carpetas como .git, .kube y .ssh; usa una copia sin secretos en otra carpeta.',
+      leftOut: 'Nunca se leen carpetas como .git y node_modules; usa una copia sin secretos en otra carpeta.',
       notes: 'Ese archivo tiene tus notas; haz que el comando lea otros archivos.',
     },
     notesInSite: (demo) =>
