@@ -71,6 +71,11 @@ test('that command keeps the folders, the screen reader, and a language that is 
   expect(lastingWords(parsed('learn', 'first-pod', '--speed', '5'))).toEqual([]);
 });
 
+test('that command opens the file of a demo again, from any folder', () => {
+  const words = lastingWords(parsed('learn', 'talk-md', '--lessons', 'talk.md', '--lessons', '/a'), 'talk.md');
+  expect(words).toEqual(['learn', quotePath(resolve('talk.md')), '--lessons /a']);
+});
+
 test('that command keeps the command of --run, and names the folder in which it ran', () => {
   const words = lastingWords(parsed('learn', 'my-scheduler', '--run', './mine "$KUBECONFIG"', '--speed', '5'));
   expect(words.join(' ')).toBe(

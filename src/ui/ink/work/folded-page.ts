@@ -73,7 +73,7 @@ function taskOf(parts: readonly Part[], { exam, lesson, state }: TerminalModel):
   const paragraphs = parts.filter(({ kind }) => kind === 'paragraph');
   if (exam?.openTask) return parts.find(({ kind }) => kind === 'item') ?? paragraphs[0];
   if (!lesson || lesson.ticket || lesson.kind === 'debrief' || (lesson.question && isLastPage(state))) return undefined;
-  if (lesson.kind !== 'do') return paragraphs.at(-1);
+  if (lesson.kind !== 'do') return parts.findLast(({ kind }) => kind === 'paragraph' || kind === 'heading');
   if (!hasOpenTask(lesson)) return undefined;
   if (lesson.project) return paragraphs[0];
   // A text does not mark its task, but the goals repeat its words.

@@ -21,7 +21,10 @@ interface Piece {
   readonly leadsOn?: boolean;
 }
 
-export type PartKind = 'item' | 'other' | 'paragraph';
+export type PartKind = 'heading' | 'item' | 'other' | 'paragraph';
+
+/** By the type of a token. */
+const partKinds: Readonly<Record<string, PartKind>> = { heading: 'heading', list: 'item', paragraph: 'paragraph' };
 
 export interface PageRow extends Row {
   /** Set on the first row of each part that a folded page shows whole or not at all. */
@@ -147,7 +150,7 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme): 
   const pieces = tokens.flatMap((token, index) => {
     // Code stands out by its indentation and colour, and needs no empty rows.
     const hasGap = token.type !== 'code' && token.type !== 'list' && tokens[index - 1]?.type !== 'code';
-    const kind = token.type === 'paragraph' ? 'paragraph' : token.type === 'list' ? 'item' : 'other';
+    const kind = partKinds[token.type] ?? 'other';
     return piecesOfBlock(token, width, most, theme).map((piece, at) => ({
       ...piece,
       rows: asPart(kind, piece.rows),

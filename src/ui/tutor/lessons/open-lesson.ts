@@ -122,6 +122,8 @@ export class OpenLesson implements LessonRun {
   #setbacks: SetbackWatch | undefined;
   #premises: PremiseWatch | undefined;
   #readingClock: ReadingClock;
+  /** The lines from before this visit, or from before the last edit of the lesson. */
+  #typedEarlier: readonly string[];
   #isCommandRunning = false;
   readonly #exchange = new ClusterExchange();
   readonly #options: OpenLessonOptions;
@@ -159,7 +161,7 @@ export class OpenLesson implements LessonRun {
     this.#seed = seed;
     this.#options = options;
     this.#policy = policy;
-    this.#reload = new LessonReload(lesson, (rewritten) => this.#run.rewrite(rewritten), options.watch);
+    this.#reload = new LessonReload(lesson, (rewritten) => this.#rewrite(rewritten), options.watch);
     this.#cluster = this.#openCluster(left);
     this.#readingClock = new ReadingClock(this.#cluster);
     this.#setbacks = this.#watchSetbacks();
@@ -187,6 +189,7 @@ export class OpenLesson implements LessonRun {
     const demo = options.absolutePath && lesson.demo;
     this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster: this.#saver.hasOtherCluster(lesson), demo };
     this.typedBefore = left?.lesson.run.typed ?? [];
+    this.#typedEarlier = this.typedBefore;
     this.#recordProgress();
   }
 
@@ -236,11 +239,10 @@ export class OpenLesson implements LessonRun {
       [...ofLesson, isFollowing, hasUsedView, holdsClock, this.#checkedPercents(), ...changes],
       () => {
         const ofRun = viewOf(run, run.state.farthest, language, this.#setbacks?.solution);
-        const isContinuedDemo = ofRun.isDemo && this.arrival === 'back' && ofRun.stepIndex === run.state.farthest;
         const step = {
           ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
           ...(holdsClock && { holdsClock }),
-          ...(isContinuedDemo && { ranBefore: commandsRunAt(run, this.typedBefore) }),
+          ...(ofRun.isDemo && !ofRun.ranBefore?.length && { ranBefore: commandsRunAt(run, this.#typedEarlier) }),
           ...(this.#options.linkedStep !== undefined && { isLinked: true }),
           newTerms: this.#newTerms[run.state.stepIndex] ?? [],
         };
@@ -423,6 +425,12 @@ export class OpenLesson implements LessonRun {
     return this.project?.keep() ?? this.saveProblem;
   }
 
+  #rewrite(lesson: Lesson): void {
+    this.#typedEarlier = [...this.#run.prepared.shell.history()];
+    this.#run.rewrite(lesson);
+    this.#recordProgress();
+  }
+
   async #continueFrom(left: OpenedLesson): Promise<void> {
     this.#continueIn(await this.#options.begin(this.#run.lesson, this.#seed, left), left);
     this.#attempts.notice(this.#run);
@@ -440,6 +448,7 @@ export class OpenLesson implements LessonRun {
     if (this.#leader) this.follow(this.#leader);
     this.#showsMore = false;
     this.arrival = 'new';
+    this.#typedEarlier = [];
     this.#markedGoals = new Set(run.state.solved);
   }
 

@@ -33,7 +33,7 @@ export function savedNameOf({ demo, id }: Lesson, absolutePath: ((path: string) 
 
 /**
  * A command that the demo repeats counts only if it was typed that often.
- * @param typed  the lines of an earlier visit
+ * @param typed  the learner's earlier lines
  * @returns      the indexes of the open step's commands that have run
  */
 export function commandsRunAt({ lesson, state }: LessonPlay, typed: readonly string[]): number[] {

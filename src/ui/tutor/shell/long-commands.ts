@@ -16,9 +16,9 @@ export function withContinuedPrompts(command: string): string {
   return command.replaceAll('\n', `\n${continuedPrompt}`);
 }
 
-/** @returns a command in one line, for a row or a button that only names it */
+/** For a row or a button that names a command. Lines that end in `\` count as one. */
 export function firstLineOf(command: string): string {
-  return command.replace(/\n.*/s, ' …');
+  return command.replace(/ +\\\n\s*/g, ' ').replace(/\n.*/s, ' …');
 }
 
 /** @returns the lines that continue the command at this index, without their prompts; none if no command is there */
