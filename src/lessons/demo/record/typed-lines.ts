@@ -34,13 +34,12 @@ export type Entry =
   | { readonly kind: 'leftOut'; readonly text: string };
 
 /** Also matches other names. It only spares most lines the search among all pods. */
-const RANDOM_NAME = /[a-z\d][a-z\d.-]*[b-df-hj-np-tv-xz24-9]{5}(?![\w-])/g;
+const RANDOM_NAME = /(?<![a-z\d.-])[a-z\d][a-z\d.-]*[b-df-hj-np-tv-xz24-9]{5}(?![\w-])/g;
 
 export function randomPodsIn(line: string, { kernel }: World): KubeObject[] {
   const names = new Set(line.match(RANDOM_NAME));
   if (names.size === 0) return [];
   return objectsOf(kernel.state, 'pods').filter(
-    // The pods of a StatefulSet have this field too, but end with a number.
     ({ metadata: { generateName, name } }) => generateName !== undefined && names.has(name),
   );
 }
