@@ -36,7 +36,7 @@ test.each([
   ['kubectl drain node-1 --ignore-daemonsets', /SchedulingDisabled/],
   ['ssh node-1 systemctl stop kubelet', /kubelet not running/],
   ['ssh cp-1 pkill -STOP kube-scheduler', /frozen/],
-  ['ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /root/', /visitor ■.*etcd: not running/s],
+  ['ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /root/', /laptop ■.*etcd: not running/s],
 ])('`%s` shows the machines until it is undone', async (line, mark) => {
   const { cluster, drawn, type, world } = await openSandbox();
   await type(line);
@@ -50,15 +50,28 @@ test.each([
 
 test('both scenes show the visitor and a dead machine, and a change of the workload brings the path back', async () => {
   const { cluster, drawn, type, world } = await openSandbox();
-  expect(inOneLine(cluster.scene('en'))).toBe('visitor 200 OK → (web)[web 3/3]');
+  expect(inOneLine(cluster.scene('en'))).toBe('laptop 200 OK → (web)[web 3/3]');
   await type('fault inject power node-2');
   world.advance(12_000_000);
   await type('kubectl get pods');
-  expect(drawn()).toMatch(/visitor .*✗/);
+  expect(drawn()).toMatch(/laptop .*✗/);
   expect(describeScene(cluster.scene('en')).join(' ')).toMatch(/requests/);
   await type(scale);
   expect(inOneLine(cluster.scene('en'))).toContain('✗ node-2: no power');
   expect(cluster.scene('en')).toMatchObject({ paths: [{ visitor: { visits: expect.arrayContaining(['failed']) } }] });
+});
+
+test('the visitor is served without the control plane, and not without the nodes', async () => {
+  const { cluster, type, world } = await openSandbox();
+  const visitsAfter = async (line: string) => {
+    await type(line);
+    world.advance(30_000_000);
+    const scene = cluster.scene('en');
+    return new Set(scene.kind === 'machines' ? scene.visitor?.visits.slice(-5) : []);
+  };
+  expect(await visitsAfter('fault inject power cp-1')).toEqual(new Set(['ok']));
+  cluster.undo();
+  expect(await visitsAfter('for n in 1 2 3; do fault inject power node-$n; done')).toEqual(new Set(['failed']));
 });
 
 test('the entry Sandbox opens the website, whose scene stays as `map` has chosen it', async () => {

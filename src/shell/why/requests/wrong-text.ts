@@ -11,14 +11,14 @@ import { whyDataNotKept } from '../workloads/data-directories.ts';
 import { podOf, serviceOf } from './places.ts';
 import type { TestRequest } from './send.ts';
 
-/** Undefined outside an incident. */
+/** Undefined outside an incident and the sandbox's website. */
 export function visitorsRequest(context: Investigation): TestRequest | undefined {
   const visitors = processOf(context, 'laptop', 'visitors')?.memory;
   if (visitors === undefined) return undefined;
-  const { host, path, says } = visitors;
+  const { host, path, port, says } = visitors;
   const body: AppRequest = { method: 'GET', path, headers: { host } };
   const sent = { body, tls: undefined, protocol: 'tcp', stopsAfter: undefined } as const;
-  return { from: 'laptop', host, port: 80, sent, expected: says };
+  return { from: 'laptop', host, port, sent, expected: says };
 }
 
 /** Every request for the visitors' page should get their text. */

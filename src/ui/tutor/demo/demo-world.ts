@@ -36,7 +36,7 @@ spec:
   ports: [{ port: 80 }]
 `;
 
-/** The visitor runs on the control plane's machine, which has no switch. It logs `ok` or `failed` once a second, so each cell of its strip is one request. */
+/** The visitor runs on the control plane's machine, which has no switch on the first screen. It logs `ok` or `failed` once a second, so each cell of its strip is one request. */
 const visitor = `apiVersion: v1
 kind: Pod
 metadata: { name: visitor }
@@ -73,6 +73,18 @@ export const demoLesson: { readonly id: string; readonly world: TaskWorld } = {
     timeline: [],
   },
 };
+
+/** In the sandbox every machine has a switch, and a visitor's pod would stop with its machine. This script moves the visitor to the laptop. */
+export const visitFromLaptop = `kubectl delete pod visitor --now
+kubectl patch service web -p '{"spec": {"type": "NodePort", "ports": [{"port": 80, "nodePort": 30080}]}}'
+cat > /etc/systemd/system/visitors.service <<'END'
+[Service]
+ExecStart=/usr/bin/visitors --hurried node-1,node-2,node-3,cp-1:30080
+END
+systemctl daemon-reload
+sleep 1
+systemctl enable --now visitors
+sleep 5`;
 
 /** The parts and machines that a visitor can switch off. */
 export const demoSwitches = [

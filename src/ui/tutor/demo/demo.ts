@@ -13,7 +13,7 @@ import type { Focus } from '../scene/focus.ts';
 import { podsOfEntry } from '../scene/workloads.ts';
 import type { Language } from '../text/language.ts';
 import { type Flip, switchAfter } from './demo-key.ts';
-import { demoLesson, demoSpeed, demoSwitches } from './demo-world.ts';
+import { demoLesson, demoSpeed, demoSwitches, visitFromLaptop } from './demo-world.ts';
 
 export interface DemoView {
   readonly picture: Panorama;
@@ -41,12 +41,19 @@ const focus: Focus = {
 };
 
 /** @param files  without them, the cluster is booted instead of read from its snapshot */
-export function openWebsite(files?: Files): Promise<Prepared> {
+function openDemoCluster(files?: Files): Promise<Prepared> {
   return openCluster(demoLesson, demoLesson.world.seed, {}, files);
 }
 
+/** The first screen's cluster, for the sandbox. */
+export async function openWebsite(files?: Files): Promise<Prepared> {
+  const prepared = await openDemoCluster(files);
+  await prepared.shell.runScript(visitFromLaptop);
+  return prepared;
+}
+
 export async function openDemo(files?: Files): Promise<Demo> {
-  const { world, gateway, shell } = await openWebsite(files);
+  const { world, gateway, shell } = await openDemoCluster(files);
   const options = { world, gateway, speed: demoSpeed, earliestUs: world.now };
   return new Demo(new WorldProvider({ ...options, openShell: () => shell, focus: () => focus }));
 }

@@ -146,7 +146,7 @@ export interface MachinesScene extends WithNotes {
   readonly scheduler: Component & { readonly pods: Pods };
   /** At most three, or four with `cpu`. Of a larger cluster, the last stands for all others and is named `97 more`. */
   readonly nodes: readonly NodePlace[];
-  /** Only outside a lesson: a pod that keeps sending requests, which shows whom a fault hurts. */
+  /** Only outside a lesson: a client that keeps sending requests, which shows whom a fault hurts. */
   readonly visitor?: Visitor | undefined;
 }
 

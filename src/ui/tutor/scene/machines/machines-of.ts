@@ -42,10 +42,10 @@ export function machinesOf(subject: Subject): MachinesScene {
   };
 }
 
-/** Outside a lesson, a pod that keeps sending requests is drawn with them, and not on its node. */
+/** Outside a lesson, a client that keeps sending requests is drawn with them, and not on its node. */
 function visitorOf(subject: Subject): Visitor | undefined {
   const visitors = subject.focus ? [] : pathOf(subject).paths.flatMap(({ visitor }) => visitor ?? []);
-  return visitors.find(({ id, visits }) => id !== undefined && visits.length > 0);
+  return visitors.find(({ visits }) => visits.length > 0);
 }
 
 /** Nodes without pods and notes are left out if the subject is only the way from kubectl to etcd. */
