@@ -13,7 +13,7 @@ import { withStandIns } from '../cluster/stand-ins.ts';
 import { closeUpOf } from '../scene/close-up-of.ts';
 import { entriesOf } from '../scene/entries.ts';
 import type { Focus } from '../scene/focus.ts';
-import { replicasOf } from '../scene/machines/subject-pods.ts';
+import { replicasOf, workloadsOfUsers } from '../scene/machines/subject-pods.ts';
 import { idOf, targetOf } from '../scene/objects.ts';
 import { serviceNamed } from '../scene/path/services.ts';
 import type { Subject } from '../scene/subject.ts';
@@ -57,7 +57,6 @@ export function panoramaOf(
   const hasApi = panoramaOfView(view, language, [], refine).plane.you.health === 'good';
   const pods = podTilesOf(subject, view, hasApi).filter(({ key }) => key !== website.visitor?.key);
   const { plane, ...machines } = panoramaOfView(view, language, [...pods, ...gone], refine);
-  const workloads = workloadsIn(world).filter(({ metadata }) => !isOfSystem(metadata.namespace));
   const whole: Panorama = {
     ...machines,
     ...website,
@@ -69,7 +68,7 @@ export function panoramaOf(
       you: withConnection(subject, view, plane.you),
       scheduler: withWatch(subject, plane.scheduler),
       controllers: withWatch(subject, plane.controllers),
-      missingCount: workloads.reduce((sum, workload) => sum + replicasOf(world, workload).lacking, 0),
+      missingCount: workloadsOfUsers(world).reduce((sum, workload) => sum + replicasOf(world, workload).lacking, 0),
     },
   };
   if (isWhole || !whole.isAskedFor) return whole;

@@ -4,7 +4,7 @@ import { fullTarget } from '../../../lessons/moments/target.ts';
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
-import type { CronJob, DaemonSet, Deployment, Job, Pod, StatefulSet } from '../../../sim/k8s/api/types.ts';
+import type { CronJob, DaemonSet, Deployment, Job, Pod, ReplicaSet, StatefulSet } from '../../../sim/k8s/api/types.ts';
 import { all, named } from './objects.ts';
 
 export type WorkloadObject = CronJob | DaemonSet | Deployment | Job | StatefulSet;
@@ -37,11 +37,11 @@ export function templateOf(workload: WorkloadObject): Deployment['spec']['templa
 }
 
 /** The ReplicaSets of a Deployment, or the Jobs of a CronJob. */
-export function childrenOf(world: World, { kind, metadata }: WorkloadObject) {
+export function childrenOf(world: World, { kind, metadata }: ReplicaSet | WorkloadObject) {
   return all(world, kind === 'CronJob' ? 'Job' : 'ReplicaSet', metadata.uid ?? '-');
 }
 
-export function podsOfWorkload(world: World, workload: WorkloadObject): Pod[] {
+export function podsOfWorkload(world: World, workload: ReplicaSet | WorkloadObject): Pod[] {
   return [workload, ...childrenOf(world, workload)].flatMap(({ metadata }) => all(world, 'Pod', metadata.uid ?? '-'));
 }
 

@@ -41,6 +41,16 @@ test('pods pile up where they stop, and the component that stops them stays secr
   ]);
 });
 
+test('a ReplicaSet without a Deployment lacks pods too, and counts those without an owner', async () => {
+  const { machines, run } = await openMachines();
+  const spec = `{ replicas: 3, selector: { matchLabels: { run: solo } },
+    template: { metadata: { labels: { run: solo } }, spec: { containers: [{ name: main, image: nginx }] } } }`;
+  const manifest = `apiVersion: apps/v1\nkind: ReplicaSet\nmetadata: { name: solo }\nspec: ${spec}`;
+  await run(takeOut('kube-controller-manager'), 'sleep 20', 'kubectl run solo --image=nginx:1.27');
+  await run(`echo '${manifest}' | kubectl create -f -`);
+  expect((await machines([])).controllers.pods.total).toBe(2);
+});
+
 test('a container that outlives its kubelet and its pod is still on its node, until the power goes', async () => {
   const { machines, notes, run } = await openMachines();
   await run(web, 'kubectl run old --image=nginx:1.27');

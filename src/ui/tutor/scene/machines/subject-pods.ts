@@ -2,7 +2,8 @@
 import { podsThatRun } from '../../../../sim/cluster/observe/machines.ts';
 import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
+import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
+import type { Pod as ApiPod, ReplicaSet } from '../../../../sim/k8s/api/types.ts';
 import { isPart } from '../../cluster/cluster-map.ts';
 import { podView } from '../../cluster/cluster-view.ts';
 import { isOfMachines } from '../entries.ts';
@@ -58,8 +59,14 @@ export function subjectPodsOf(context: Context): SubjectPods {
 }
 
 function ofUsers(world: World) {
-  const isOfUser = ({ metadata }: ApiPod | WorkloadObject) => !isOfSystem(metadata.namespace);
-  return { pods: all(world, 'Pod').filter(isOfUser), workloads: workloadsIn(world).filter(isOfUser) };
+  const pods = all(world, 'Pod').filter(({ metadata }) => !isOfSystem(metadata.namespace));
+  return { pods, workloads: workloadsOfUsers(world) };
+}
+
+/** With the ReplicaSets that have no Deployment. */
+export function workloadsOfUsers(world: World): (ReplicaSet | WorkloadObject)[] {
+  const sets = all(world, 'ReplicaSet').filter(({ metadata }) => !metadata.ownerReferences?.length);
+  return [...workloadsIn(world), ...sets].filter(({ metadata }) => !isOfSystem(metadata.namespace));
 }
 
 /** @returns undefined if the entries name none, or name the pods of a path or of the panorama, which are not the machines' subject */
@@ -114,9 +121,13 @@ function straysOf({ words, world }: Context, running: Running): Pod[] {
 }
 
 /** Counts the pods themselves, because the status is written by a controller that may be down. @param ready  the keys of the pods that are */
-export function replicasOf(world: World, workload: WorkloadObject, ready: ReadonlySet<string> = new Set()): Replicas {
+export function replicasOf(
+  world: World,
+  workload: ReplicaSet | WorkloadObject,
+  ready: ReadonlySet<string> = new Set(),
+): Replicas {
   const { kind, metadata } = workload;
-  const pods = podsOfWorkload(world, workload);
+  const pods = [...podsOfWorkload(world, workload), ...orphansOf(world, workload)];
   const alive = pods.filter((pod) => !isOver(pod) && !pod.metadata.deletionTimestamp);
   const wanted = Number(textAt(workload, kind === 'DaemonSet' ? 'status.desiredNumberScheduled' : 'spec.replicas'));
   const isUnstarted =
@@ -133,4 +144,15 @@ export function replicasOf(world: World, workload: WorkloadObject, ready: Readon
     ready: alive.filter((pod) => ready.has(targetOf(pod))).length,
     lacking: Math.max(0, Math.max(wanted, ofSets, Number(isUnstarted)) - alive.length),
   };
+}
+
+/** The pods without an owner that a ReplicaSet counts. They stay so while no controller adopts them. */
+function orphansOf(world: World, workload: ReplicaSet | WorkloadObject): ApiPod[] {
+  const sets = workload.kind === 'ReplicaSet' ? [workload] : all(world, 'ReplicaSet', workload.metadata.uid ?? '-');
+  if (sets.length === 0) return [];
+  const selectors = sets.map(({ spec }) => selectorOf(spec.selector));
+  return all(world, 'Pod', workload.metadata.namespace).filter(
+    ({ metadata }) =>
+      !metadata.ownerReferences?.length && selectors.some((selector) => matchesSelector(selector, metadata.labels)),
+  );
 }
