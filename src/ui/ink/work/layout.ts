@@ -27,6 +27,8 @@ export interface Needs {
   readonly sceneAtOutput: number;
   /** The scene keeps its size, even if the text must fold to its task. */
   readonly isSceneFirst: boolean;
+  /** The same, as long as the latest output fits below the scene. */
+  readonly isSceneBeforeText?: boolean;
   /** Of the latest output, and of what to do now. Each counts the rule above it. */
   readonly output: number;
   readonly toDo: number;
@@ -150,7 +152,7 @@ function stacked(size: ScreenSize, needs: Needs, room: Room): Band {
   const leastScene = isWhole ? needs.drawnScene : needs.sceneRow;
   const dense = needs.foldedTexts[0] ?? 0;
   // Only the output and a scene that comes first may take words of the text.
-  const keepsWords = isWhole ? !needs.isSceneFirst : left === most;
+  const keepsWords = isWhole ? !needs.isSceneFirst && !needs.isSceneBeforeText : left === most;
   const text = Math.min(most, Math.max(textIn(left - leastScene, needs), keepsWords ? dense : 0));
   const scene = Math.min(most - text, isWhole ? Math.max(leastScene, Math.min(needs.scene, left - text)) : leastScene);
   const isFolded = text < needs.text || (!isWhole && keepsWholeScene(size, needs, { most, left: most }));
@@ -169,6 +171,7 @@ function stacked(size: ScreenSize, needs: Needs, room: Room): Band {
 function keepsWholeScene(size: ScreenSize, needs: Needs, { left, most }: Room): boolean {
   if (needs.scene <= 1 || !fitsScene(size)) return false;
   if (needs.isSceneFirst) return textIn(0, needs) + needs.drawnScene <= most;
+  if (needs.isSceneBeforeText) return textIn(0, needs) + needs.drawnScene <= left;
   const text = needs.foldedTexts[0] ?? 0;
   const reserve = needs.isTextAlone && !isWide(size) ? needs.text - text + roomyOutput : 0;
   // A scene that gains or loses a row later must not flip between its two sizes.

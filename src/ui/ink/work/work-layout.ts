@@ -2,6 +2,7 @@
 import { isTyping, screenContextOf } from '../../tutor/input/key-context.ts';
 import { withoutColours } from '../../tutor/line.ts';
 import { createMemo } from '../../tutor/memo.ts';
+import { drawnTrialOf } from '../../tutor/present/scenery.ts';
 import { latestOutputOf } from '../../tutor/shell/folding.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import { footerRow } from '../parts/footer.ts';
@@ -54,7 +55,7 @@ function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
   const isBriefed = shape === 'stacked' && state.band === 'briefing' && lesson?.ticket && !isFirst && !last;
   const scene = shape === 'zoomed' || isBriefed ? [] : wholeSceneOf(model);
   const drawnScene = Math.max(2, scene.findLastIndex(({ text }) => withoutColours(text).trim() !== '') + 1);
-  // The beginning of a trial's failure matters more than the task, which `goal` brings back.
+  // The beginning of a trial's failure and its picture matter more than the task, which `goal` brings back.
   const isFailure =
     lesson?.project?.hasFailed && latest.some((line) => typeof line !== 'string' && line.tone === 'wrong');
   const folds = isFailure ? [...foldedHeights(model), 0] : foldedHeights(model);
@@ -66,6 +67,7 @@ function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
     sceneRow: Number(shape !== 'zoomed' && sceneRowOf(model, state.width - 2) !== undefined),
     drawnScene,
     isSceneFirst: isFirst,
+    isSceneBeforeText: isFailure === true && drawnTrialOf(model) !== undefined,
     ...lastNeeds([latest, scene.length, state.width, state.height, theme], () => ({
       output: last === undefined ? 0 : 1 + rowsOfOutput(latest, model),
       sceneAtOutput: drawnScene,
