@@ -46,7 +46,7 @@ function Ring(etcd: EtcdCloseUp) {
     etcd,
     (tried) => tried.reduce((sum, { isRun }) => sum + (isRun ? logRoom.run : 1), 0) <= room,
   );
-  const log = { columns, waiting: waitingColumn(etcd), named: captionsOf(etcd)[0]?.index };
+  const log = { columns, waiting: waitingColumn(etcd), named: captionsOf(etcd)[0]?.index, entries: etcd.entries };
   return (
     <div
       className={move ? 'cu-raft cu-raft-step' : 'cu-raft'}
@@ -63,7 +63,13 @@ function Ring(etcd: EtcdCloseUp) {
           return from && to && <WireView key={`${wire.from} ${wire.to}`} wire={wire} from={from} to={to} />;
         })}
         {members.map((member, at) => (
-          <Card key={member.name} member={member} point={points[at] ?? { x: 0, y: 0 }} log={log} />
+          <Card
+            key={member.name}
+            member={member}
+            point={points[at] ?? { x: 0, y: 0 }}
+            log={log}
+            beat={wires.find(({ state, to }) => state === 'leads' && to === at)?.beat}
+          />
         ))}
       </div>
       {members.length === 1 && (
@@ -123,20 +129,27 @@ interface Log {
   readonly waiting: Column | undefined;
   /** The index of the entry that the caption names. */
   readonly named: number | undefined;
+  readonly entries: EtcdCloseUp['entries'];
 }
 
-function Card({ member, point, log }: { readonly member: Member; readonly point: Point; readonly log: Log }) {
+interface CardProps {
+  readonly member: Member;
+  readonly point: Point;
+  readonly log: Log;
+  /** The last heartbeat that it has got. */
+  readonly beat: Wire['beat'];
+}
+
+function Card({ member, point, log, beat }: CardProps) {
   const { name, host, health, isLeader, isLit, remark, role, term, timer } = member;
-  const cell = (column: Column) => (
-    <Cell key={column.from} column={column} member={member} isNamed={column.from === log.named} />
-  );
+  const cell = (column: Column) => <Cell key={column.from} column={column} member={member} log={log} />;
   return (
     <div
       className={`cu-raft-card ${health}${isLeader ? ' cu-raft-leader' : ''}${isLit ? ' cu-raft-lit' : ''}`}
       style={variables({ '--x': point.x, '--y': point.y })}
       data-place={name}
     >
-      <Dial member={member} />
+      <Dial member={member} beat={beat} />
       <b>{name}</b>
       <ControlsAt at={host} />
       <span className="cu-raft-role">
@@ -159,13 +172,16 @@ function Card({ member, point, log }: { readonly member: Member; readonly point:
   );
 }
 
-/** The election timer as a ring that empties. A member without one has its sign there. */
-function Dial({ member: { health, isLeader, timer } }: { readonly member: Member }) {
+/** The election timer as a ring that empties, and that each heartbeat fills again. A member without one has its sign there. */
+function Dial({ member: { health, isLeader, timer }, beat }: Pick<CardProps, 'beat' | 'member'>) {
   const phase = timer && (timer.left === 0 ? 'out' : timer.left < 1 ? 'running' : 'full');
   return (
     <svg className="cu-raft-dial" viewBox="0 0 40 40" data-timer={phase} aria-hidden="true">
       <circle cx={20} cy={20} r={17} />
       {timer && <circle cx={20} cy={20} r={17} pathLength={1} style={variables({ '--left': timer.left })} />}
+      {timer && beat !== undefined && (
+        <circle key={beat} className="cu-raft-drain" cx={20} cy={20} r={17} pathLength={1} />
+      )}
       {timer ? (
         <path d="M20 11v9l6 4" />
       ) : (
@@ -177,15 +193,7 @@ function Dial({ member: { health, isLeader, timer } }: { readonly member: Member
   );
 }
 
-function Cell({
-  column,
-  member,
-  isNamed,
-}: {
-  readonly column: Column;
-  readonly member: Member;
-  readonly isNamed: boolean;
-}) {
+function Cell({ column, log, member }: Pick<CardProps, 'log' | 'member'> & { readonly column: Column }) {
   const marks = marksOf(member, column);
   if (column.isRun)
     return (
@@ -197,9 +205,11 @@ function Cell({
     );
   const [state] = marks;
   const label = column.label.length > mostDigits ? `…${column.label.slice(1 - mostDigits)}` : column.label;
+  const entry = log.entries.find(({ index, state }) => index === column.from && state !== 'conflict');
   return (
-    <span className={isNamed ? 'cu-raft-cell cu-raft-named' : 'cu-raft-cell'} data-state={state}>
+    <span className={column.from === log.named ? 'cu-raft-cell cu-raft-named' : 'cu-raft-cell'} data-state={state}>
       {state === 'conflict' ? '✗' : state !== 'absent' && label}
+      {entry && (state === 'committed' || state === 'written') && <span className="cu-raft-wide">{entry.term}</span>}
     </span>
   );
 }

@@ -142,8 +142,19 @@ test('each press of Write adds an entry of its own, and ends without a majority 
   for (const at of ['client', 'cp-3', 'client']) await press(at);
   expect(picture().entries.map(({ what }) => what)).toEqual(expect.arrayContaining(['put key-1', 'put key-2']));
   expect(picture().members[2]).toMatchObject({ role: 'no power', timer: undefined });
+  expect(
+    picture()
+      .entries.filter(({ what }) => what.startsWith('put key-'))
+      .map(({ term }) => term),
+  ).toEqual(['term 3', 'term 2']);
   await press('cp-2');
   expect(await press('client')).toMatch(/^Error: .*\n$/);
+});
+
+test("a client's write is lost when no member is left to send anything", async () => {
+  const { type, stills } = cluster();
+  await type('for n in 1 2 3; do fault inject power cp-$n; done', 2);
+  expect(stills().at(-1)?.picture.move).toMatchObject({ from: { key: 'client' }, isLost: true });
 });
 
 test('a leader that is stopped cleanly hands over', async () => {

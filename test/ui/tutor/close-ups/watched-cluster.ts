@@ -5,6 +5,7 @@ import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import { createWorld, NAMED_CLUSTERS, runAllSteps, type World } from '../../../../src/sim/cluster/world.ts';
 import { closeUpInScene } from '../../../../src/ui/ink/close-ups/in-scene/close-up-in-scene.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
+import type { Chart } from '../../../../src/ui/tutor/charts/chart.ts';
 import type { CloseUp } from '../../../../src/ui/tutor/close-ups/close-up.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { changesIn, type Typed } from '../../../../src/ui/tutor/slowly/change.ts';
@@ -22,7 +23,11 @@ export function booted(cluster: keyof typeof NAMED_CLUSTERS, seed = 1): World {
 }
 
 /** @param entries  of a lesson's `picture` */
-export function watch<Picture>(mechanism: Mechanism<Picture>, world: World, entries: readonly string[] = []) {
+export function watch<Picture extends Chart | CloseUp>(
+  mechanism: Mechanism<Picture>,
+  world: World,
+  entries: readonly string[] = [],
+) {
   const shell = createShell(createGateway(world));
   const typed: Typed[] = [];
   const subject = (language: Language) => ({ world, language, focus: undefined, entries });
@@ -42,9 +47,16 @@ export function watch<Picture>(mechanism: Mechanism<Picture>, world: World, entr
     /** The steps of `slowly` for the last line. */
     stills(language: Language = 'en') {
       const [change] = changesIn(world, typed.slice(-1), [...world.kernel.state.hosts.keys()], mechanism.followsReads);
-      return change ? runAllSteps(stillsOf(mechanism, subject(language), change)) : [];
+      const stills = change ? runAllSteps(stillsOf(mechanism, subject(language), change)) : [];
+      const motionless = stills.filter(({ picture }) => isMotionless(picture)).map(({ sentence }) => sentence);
+      expect.soft(motionless, 'steps in which nothing moves').toEqual([]);
+      return stills;
     },
   };
+}
+
+function isMotionless(picture: Chart | CloseUp): boolean {
+  return 'of' in picture && !picture.move?.to.length;
 }
 
 /** The drawing beside a lesson, by default at 80×24. */

@@ -110,6 +110,8 @@ export interface Caption {
 
 export interface LogEntry extends Caption {
   readonly index: number;
+  /** The term in which a leader added it: `term 3` */
+  readonly term: string;
   /** It only fills the room before the others, and gets no caption. */
   readonly isFiller: boolean;
 }

@@ -50,7 +50,8 @@ function messageStep(
         sentence: steps.votes(name, vote),
         act: { by, to: vote, remark: words.votedFor(vote) },
         message: { label: messages.yes, from: by, to: named(vote) },
-        tally: { of: 'votes', count: given },
+        // This vote is still on its way.
+        tally: { of: 'votes', count: given - 1 },
       };
   }
   if (leader || row.event.type !== 'MsgPreVoteResp' || at(row.event, 'reject') !== true) return undefined;

@@ -37,6 +37,7 @@ export function entriesOf(
   const fillers = Array.from({ length: mostFillers }, (_, at) => logEntryAt(newest, first - 1 - at) ?? []).flat();
   return [...notable, ...fillers].map((entry, at) => ({
     index: entry.index,
+    term: words.termOfEntry(entry.term),
     what: entryWords(entry) || (entry === opening ? words.opensTerm(entry.term) : words.empty),
     isFiller: at >= notable.length,
     ...standingOf(entry, cluster, words),

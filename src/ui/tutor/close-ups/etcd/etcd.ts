@@ -16,7 +16,7 @@ export interface Step {
   readonly sentence: string;
   readonly act?: Act;
   readonly entry?: RaftEntry | undefined;
-  /** Without one, the step shows the heartbeat or the call for votes that is under way. */
+  /** Without one, the step shows the heartbeat, the call for votes or the write that is under way. */
   readonly message?: Message | undefined;
   /** What the majority is counted in, if not in connected members. */
   readonly tally?: { readonly of: 'copies' | 'votes'; readonly count: number };

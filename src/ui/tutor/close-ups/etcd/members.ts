@@ -78,7 +78,7 @@ export function memberOf(seat: Seat, cluster: EtcdCluster, act: Act | undefined,
   };
 }
 
-/** A timer that ten heartbeats a second restart is shown as full, so that a healthy picture stands still. */
+/** A timer that ten heartbeats a second restart is shown as full, so that a healthy picture's data stays the same. */
 function timerOf(seat: Seat, { seats }: EtcdCluster, hasTimedOut: boolean, words: EtcdWords): Timer | undefined {
   const { isUp, isVoter, role, timeoutUs } = seat;
   if (!isUp || !isVoter || role === 'leader' || timeoutUs === 0) return undefined;

@@ -31,9 +31,11 @@ export function moveOf(
   step: { readonly act?: Act; readonly message?: Message | undefined },
   cluster: EtcdCluster,
   words: EtcdWords,
-): Move | undefined {
-  const message = step.message ?? routineMessage(step.act?.by, cluster, words);
-  if (!message || message.to.length === 0) return undefined;
+): Move {
+  const actor = step.act?.by;
+  const message =
+    [step.message, routineMessage(actor, cluster, words)].find((each) => each?.to.length) ??
+    routineWrite(actor, cluster, words);
   const { label, from, to } = message;
   const reached = to.filter(
     (each) => typeof from === 'string' || typeof each === 'string' || from.sendsTo.includes(each.name),
@@ -57,4 +59,10 @@ function routineMessage(actor: Seat | undefined, cluster: EtcdCluster, { message
     from,
     to: to.filter(({ isVoter }) => isVoter),
   };
+}
+
+/** While no member sends anything, the API server still tries to write, because the control plane keeps renewing its leases. */
+function routineWrite(actor: Seat | undefined, { leader, seats }: EtcdCluster, { messages }: EtcdWords): Message {
+  const to = actor ? [actor] : seats.slice(0, 1);
+  return { label: messages.write, from: 'client', to, isLost: !leader || !to.every(({ isUp }) => isUp) };
 }
