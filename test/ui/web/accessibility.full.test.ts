@@ -7,9 +7,13 @@ const visit = sharedBrowser();
 
 /** Without `resultTypes`, axe also describes every element that passes. */
 const violations = `axe.run({ preload: false, resultTypes: ['violations'] }).then(({ violations }) => violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => id + ' ' + html)))`;
-/** Links within a sentence are exempt, as in WCAG. */
+/** Links within a sentence are exempt, as in WCAG. A control of a picture also answers within its `::after`, and is scaled with the picture. */
 const smallTargets = `[...document.querySelectorAll('a:not(.prose a), button:not(.for-readers), input, textarea, summary, [role=button]:not(.prose *), [role=switch]')]
-  .filter((target) => { const { width, height } = target.getBoundingClientRect(); return width > 0 && Math.min(width, height) < 43.9; })
+  .filter((target) => { 
+    const { width, height } = target.getBoundingClientRect();
+    const reach = (side) => (parseFloat(getComputedStyle(target, '::after')[side]) || 0) * width / target.offsetWidth;
+    return width > 0 && Math.min(Math.max(width, reach('width') + 0.5), Math.max(height, reach('height') + 0.5)) < 43.9;
+  })
   .map(({ outerHTML }) => outerHTML)`;
 
 const devices = [
@@ -104,11 +108,18 @@ for (const [device, options] of devices)
         'docs/components.html': 'preCandidate',
         'no/such/page': 'No page at this address',
         '#view=sandbox': 'Break something',
+        ...Object.fromEntries(
+          ['api-server', 'controllers', 'etcd', 'kube-proxy', 'kubelet', 'scheduler'].map((opener) => [
+            `en/learn/${opener}.html`,
+            'step 1 of',
+          ]),
+        ),
         '?embed#lesson=first-pod': 'Run: ',
         '?screen-reader': 'Kubernetes, taken apart',
       };
       for (const [path, text] of Object.entries(pages)) {
         await page.goto(address + path);
+        if (path.startsWith('en/learn/')) await learner.isInLesson();
         await check(text);
       }
     },

@@ -145,6 +145,10 @@ inBrowser('a phone composes a command by tapping, sees its replay, and then all 
     await expect.poll(hiddenPixels).toBeLessThanOrEqual(0);
     expect((await boxOf(learner, '.cu-drawing')).height).toBeGreaterThan(80);
   }
+  expect((await boxOf(learner, '.prompt')).height).toBe(0);
+  await learner.taps('type a command');
+  await learner.enters('echo $((6 * 7))');
+  await learner.sees(/^42$/m);
 });
 
 inBrowser('the editor stands below the task on a phone, and keeps its text behind another tab', async () => {

@@ -169,6 +169,20 @@ function LineField({ children, handled, prompt, takesFocus }: PromptProps) {
   );
 }
 
+/** On a low phone, the style sheet folds an idle prompt away, and shows this button instead. */
+export function PromptButton({ composes }: { readonly composes: boolean }) {
+  const { compose, typeHere } = useWords();
+  return composes ? (
+    <Control className="button to-prompt" action={{ kind: 'compose', line: '' }}>
+      {compose}
+    </Control>
+  ) : (
+    <button type="button" className="button to-prompt" aria-label={typeHere} onClick={() => promptField()?.focus()}>
+      $
+    </button>
+  );
+}
+
 function Choices({ back, words: choices }: NonNullable<Prompt['choices']>) {
   const words = useWords();
   return (

@@ -7,7 +7,7 @@ import { useHost, useWords } from './host.ts';
 import { Icon } from './icons.tsx';
 import { Output } from './output.tsx';
 import { PaneView } from './pane.tsx';
-import { closeTouchKeyboard, PromptView } from './prompt.tsx';
+import { closeTouchKeyboard, PromptButton, PromptView } from './prompt.tsx';
 import { rich, VerdictView } from './text.tsx';
 
 export function WorkView({
@@ -24,6 +24,8 @@ export function WorkView({
   const words = useWords();
   const { figure = [], glance, handled, output = [], prompt } = frame;
   const { hasNewOutput, isPictureFirst, isReplaying, isZoomed = false, question } = work;
+  const isPromptIdle = isPictureFirst && prompt?.line === '' && !prompt.choices && work.buttons.length > 0;
+  const hasMainButton = question?.isDue || work.buttons.some(({ isPrimary }) => isPrimary);
   useEffect(() => {
     if (isReplaying) closeTouchKeyboard();
   }, [isReplaying]);
@@ -33,6 +35,7 @@ export function WorkView({
       data-zoomed={isZoomed || undefined}
       data-mechanism={figure.some(({ kind }) => kind === 'closeUp' || kind === 'chart') || undefined}
       data-picture-first={isPictureFirst || undefined}
+      data-idle-prompt={(isPromptIdle && !isZoomed) || undefined}
       data-new-output={hasNewOutput || undefined}
       data-asking={question?.isDue || undefined}
     >
@@ -55,6 +58,7 @@ export function WorkView({
             {words.toQuestion}
           </button>
         )}
+        {isPromptIdle && <PromptButton composes={prompt.canCompose === true && !hasMainButton} />}
       </Buttons>
     </main>
   );
@@ -96,8 +100,12 @@ function showQuestion(): void {
   document.querySelector<HTMLElement>('.option')?.focus();
 }
 
+function scrollToEndOf(part: Element, text: Element): void {
+  text.scrollBy(0, Math.max(0, part.getBoundingClientRect().bottom + 4 - text.getBoundingClientRect().bottom));
+}
+
 const Step = memo(function Step({
-  work: { changes = [], goals = [], id, question, screen, text, verdicts = [] },
+  work: { changes = [], goals = [], hasNewOutput, id, isPictureFirst, question, screen, text, verdicts = [] },
 }: {
   readonly work: Work;
 }) {
@@ -121,7 +129,7 @@ const Step = memo(function Step({
     const show = () => {
       const height = asked.clientHeight + (task.current?.scrollHeight ?? 0);
       text.parentElement?.style.setProperty('--question', `${height}px`);
-      text.scrollBy(0, Math.max(0, asked.getBoundingClientRect().bottom + 4 - text.getBoundingClientRect().bottom));
+      scrollToEndOf(asked, text);
     };
     show();
     // An observer must not change the size that it reports.
@@ -129,6 +137,16 @@ const Step = memo(function Step({
     observer.observe(text);
     return () => observer.disconnect();
   }, [id, isAsking]);
+  // Beside a picture, new output takes rows of the text. The last paragraph has the task, so it stays in sight.
+  const keepsTask = isPictureFirst && hasNewOutput && goals.length > 0;
+  useEffect(() => {
+    const text = reading.current;
+    const last = text && [...text.querySelectorAll('.prose > p')].at(-1);
+    if (!id || !keepsTask || !text || !last) return;
+    const observer = new ResizeObserver(() => scrollToEndOf(last, text));
+    observer.observe(text);
+    return () => observer.disconnect();
+  }, [id, keepsTask]);
   const hasVerdict = verdicts.length > 0;
   // On a phone, many goals would hide the verdict below them.
   useEffect(() => {
