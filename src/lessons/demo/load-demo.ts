@@ -14,9 +14,13 @@ import { readScript } from './read-script.ts';
 import { idOf, stepsOf } from './steps.ts';
 
 const MAX_BYTES = 256 * 1024;
+/** Reading takes more than linear time in both. */
+const MAX_LINES = 5_000;
+const MAX_LINE_LENGTH = 20_000;
 /** More text below the title does not fit the title's slide, and becomes a step. */
 const MAX_SUMMARY_LENGTH = 240;
 const SEED = 1;
+const SHOWN: readonly Piece['kind'][] = ['heading', 'text', 'command', 'vote'];
 
 /** It keeps the file's ending, so that `scheduler.md` does not take the place of the lesson `scheduler`. */
 export function idOfDemo(file: string): string {
@@ -39,20 +43,22 @@ export function loadDemo(files: Files, file: string, complaints: SchemaError[]):
 export function readDemo(file: string, text: string, complaints: SchemaError[]): WrittenLesson | undefined {
   // Spaces at the end of a line would break a `\` or the end of a here-document. Text from a web page has no-break spaces.
   const lines = text.split(/\r\n?|\n/).map((line) => plainText(line).replaceAll('\u00a0', ' ').trimEnd());
+  const fail = (line: number, message: string) => void complaints.push({ file, line, field: '', message });
+  if (lines.length > MAX_LINES) return fail(0, `has more than ${MAX_LINES} lines; split it into several demos`);
+  const long = lines.findIndex(({ length }) => length > MAX_LINE_LENGTH);
+  if (long >= 0)
+    return fail(long + 1, `this line has more than ${MAX_LINE_LENGTH} characters; put its data into a file`);
   const warnings: SchemaError[] = [];
   const warn: Warn = (line, message) => void warnings.push({ file, line, field: '', message });
   const matter = readFrontMatter(file, lines, complaints, warn);
   if (matter === undefined) return undefined;
   const pieces = isScript(file, text) ? readScript(lines, warn) : readMarkdown(lines, matter.lineCount, warn);
-  if (pieces.every(({ kind }) => kind === 'note' || kind === 'rule')) {
-    complaints.push(
-      warnings[0] ?? { file, line: 0, field: '', message: 'is empty; write a heading and a shell block' },
-    );
-    return undefined;
-  }
-  const { title = fileNameOf(file), summary, body } = splitTitle(pieces, matter.title);
-  const { steps, texts, checkpoints, commandLines } = stepsOf(body, isScript(file, text) ? '' : title);
-  const words: WrittenText = { title, subject: '', summary, success: '', hints: {}, goals: {}, weak: {}, ...texts };
+  if (pieces.every(({ kind }) => !SHOWN.includes(kind)))
+    return fail(warnings[0]?.line ?? 0, warnings[0]?.message ?? 'is empty; write a heading and a shell block');
+  const { title, summary, body } = splitTitle(pieces, matter.title);
+  const { steps, texts, checkpoints, commandLines } = stepsOf(body, title ?? '');
+  const named = { title: title ?? body.find((piece) => piece.kind === 'heading')?.text ?? fileNameOf(file), summary };
+  const words: WrittenText = { ...named, subject: '', success: '', hints: {}, goals: {}, weak: {}, ...texts };
   const lesson = {
     id: idOfDemo(file),
     track: 'demos',
@@ -89,8 +95,7 @@ function isScript(file: string, text: string): boolean {
 
 /** The title is the first heading, if nothing stands above it and it is a `#`. A short text below it is the summary. */
 function splitTitle(pieces: readonly Piece[], given: string | undefined) {
-  const isShown = ({ kind }: Piece) => kind !== 'note' && kind !== 'picture' && kind !== 'rule';
-  const [first, second, third] = pieces.filter(isShown);
+  const [first, second, third] = pieces.filter(({ kind }) => SHOWN.includes(kind));
   if (first?.kind !== 'heading' || first.depth > 1 || !second || (given ?? first.text) !== first.text)
     return { title: given, summary: '', body: pieces };
   const isSummary = second.kind === 'text' && third?.kind === 'heading' && second.markdown.length <= MAX_SUMMARY_LENGTH;

@@ -4,25 +4,30 @@
  */
 import { commandsIn } from '../texts/commands-in.ts';
 import type { Piece, Warn } from './pieces.ts';
-import { looksLikeCommands, piecesOfBlock } from './shell-text.ts';
+import { looksLikeCommands, mayBeCommands, piecesOfBlock } from './shell-text.ts';
 
 const SCRIPTS = ['sh', 'bash', 'shell', 'zsh'];
 const SESSIONS = ['console', 'shell-session', 'shellsession', 'sh-session', 'terminal'];
 /** Directly below commands, such a block is their pasted output. */
 const OUTPUTS = ['', 'text', 'txt', 'plain', 'plaintext', 'output', 'none', ...SCRIPTS, ...SESSIONS];
 const NOT_PLAYED = 'this block looks like commands, but is not played; to play it, put it between ```sh and ```';
+const ONLY_OUTPUT = 'this block is taken for output, and is not played; to play a line, put $ before it';
 
 /** Its groups are the indentation with the signs of quotes and lists, the fence, and the language. */
 const OPENING = /^([\s>]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?!.*`)|~{3,})\s*\{?\.?([\w-]*)/;
 const CLOSING = /^[\s>]*(`{3,}|~{3,})\s*(?:\{\{[^{}]*\}\})?$/;
 const HEADING = /^ {0,3}(#{1,6})\s+(.*)$/;
+/** Closing signs, or an anchor. */
+const HEADING_END = / (?:#+|\{#[\w-]+\})$/;
 const UNDERLINE = /^ {0,3}(?:={3,}|-{3,})$/;
 const RULE = /^ {0,3}(?:-{3,}|\*{3,}|_{3,})$/;
 const BOX = /^\s*(?:[-*+]|\d+[.)]) +\[([ xX])\] +(.+)$/;
 const EXEC = /\{\{exec(?:ute)?\b[^{}]*\}\}/;
 const INLINE_EXEC = /`([^`]+)`\{\{exec(?:ute)?\b[^{}]*\}\}/g;
-/** Killercoda's marks behind code, and the tags that only fold or break text. Other HTML stays as text. */
-const MARKUP = /(?<=`)\{\{[^{}]*\}\}|(?<!`)<\/?(?:details|summary|br)(?: open| ?\/)?>/g;
+/** Killercoda's marks behind code, and the tags that only fold, break or anchor text. Other HTML stays as text. */
+const MARKUP = /(?<=`)\{\{[^{}]*\}\}|(?<!`)<\/?(?:details|summary|br|p)(?: open| ?\/)?>|<a (?:id|name)="[\w-]+"><\/a>/g;
+/** A line that a terminal cannot show, and that has no words: a picture without a description, or the target of a link. */
+const WORDLESS = /^(?:!\[\]\(\S+\)|\[[^\]^]+\]: +\S+)$/;
 const MAX_OPTIONS = 9;
 
 /** @param from  the index of the first line below the front matter */
@@ -97,7 +102,8 @@ class MarkdownReader {
     const pieces = isShell ? piecesOfBlock({ lines, firstLine: line + 1 }, isSession, this.#warn) : [];
     if (pieces.some(({ kind }) => kind === 'command')) this.#addCommands(pieces);
     else {
-      if (!isShell && looksLikeCommands(lines)) this.#warn(line, NOT_PLAYED);
+      const isLeftOut = OUTPUTS.includes(language) ? mayBeCommands(lines) : looksLikeCommands(lines);
+      if (isLeftOut) this.#warn(line, isShell ? ONLY_OUTPUT : NOT_PLAYED);
       this.#addCode(lines, fence, language, isShell);
     }
     return true;
@@ -105,7 +111,7 @@ class MarkdownReader {
 
   #addCode(lines: readonly string[], fence: string, language: string, isShell: boolean): void {
     this.#endProse();
-    const isOutput = OUTPUTS.includes(language) && !looksLikeCommands(lines);
+    const isOutput = OUTPUTS.includes(language) && !mayBeCommands(lines);
     if (isOutput && this.#pieces.at(-1)?.kind === 'command') return;
     // The player would find the commands of a block that this one only quotes.
     const quoted = commandsIn(lines.join('\n')).length > 0 ? lines.map((line) => `    ${line}`) : lines;
@@ -149,8 +155,11 @@ class MarkdownReader {
     const below = this.#lines[this.#at + 1] ?? '';
     const isUnderlined = UNDERLINE.test(below) && /^[^\s>|*+-]/.test(this.#line) && !this.#prose.at(-1);
     if (signs !== undefined) {
-      // Some sites write an anchor behind a heading.
-      this.#add({ kind: 'heading', depth: signs.length, text: text.replace(/ (?:#+|\{#[\w-]+\})$/, '').trim() });
+      this.#add({
+        kind: 'heading',
+        depth: signs.length,
+        text: text.replace(HEADING_END, '').replace(MARKUP, '').trim(),
+      });
     } else if (isUnderlined) {
       this.#add({ kind: 'heading', depth: below.includes('=') ? 1 : 2, text: this.#line });
       this.#at++;
@@ -188,6 +197,7 @@ class MarkdownReader {
   #proseLine(): void {
     const written = this.#line;
     const line = ++this.#at;
+    if (WORDLESS.test(written)) return;
     const isIndentedCode = /^(?: {4}|\t)/.test(written) && !this.#prose.at(-1);
     if (isIndentedCode && looksLikeCommands([written])) this.#warn(line, NOT_PLAYED);
     const executed = [...written.matchAll(INLINE_EXEC)].map(([, text = '']) => text);

@@ -2,11 +2,11 @@
 import { isUnfinished } from '../../sim/sh/parse/parse.ts';
 import type { Command, Prose, Warn } from './pieces.ts';
 
-/** `$ `, `% `, `❯ `, `ana@laptop:~$ `, `[root@node ~]# `, `controlplane $ ` */
-const PROMPT = /^\s*(?:[$%❯➜]|\[?[\w.-]+@[\w.-]+[^$#]{0,60}[$#]|[\w.-]+(?::~\S*| )\$)(?:\s+|$)/;
+/** `$ `, `% `, `❯ `, `ana@laptop:~$ `, `[root@node ~]# `, `controlplane $ `, and `/ # ` in a pod */
+const PROMPT = /^\s*(?:[$%❯➜]|\[?[\w.-]+@[\w.-]+[^$#]{0,60}[$#]|[\w.-]+(?::~\S*| )\$|[/~][\w/.-]* [$#])(?:\s+|$)/;
 /** Programs that tutorials use often. One of them marks a line as a command where a block does not say so. */
 const USUAL_PROGRAM =
-  /^(?:sudo +)?(?:kubectl|k|helm|kustomize|kubeadm|crictl|etcdctl|minikube|kind|docker|git|curl|wget|ssh|cat|echo|export|cd|ls|mkdir|sleep|watch|systemctl|journalctl|openssl|fault|why)(?: +[^\s:=]|$)/;
+  /^(?:sudo +)?(?:kubectl|k|helm|kustomize|kubeadm|crictl|etcdctl|minikube|kind|docker|git|curl|wget|ssh|cat|echo|export|source|cd|ls|tree|more|head|tail|grep|sed|diff|jq|cp|mv|rm|touch|chmod|mkdir|sleep|watch|systemctl|journalctl|openssl|fault|why)(?: +[^\s:=]|$)/;
 /** A variable, a script, a loop, or a program with a flag or a file. */
 const OWN_COMMAND =
   /^(?:[A-Z_]+=\S|\.\/\S+\.sh|(?:for|while|until|if) .*; *(?:do|then)\b|[a-z][\w-]* (?:\S+ ){0,2}(?:--?[a-z]|\S+\.(?:json|ya?ml)\b))/;
@@ -24,8 +24,15 @@ export interface ShellText {
 
 /** Whether a block that does not name its language holds commands. */
 export function looksLikeCommands(lines: readonly string[]): boolean {
-  const first = lines.map((line) => line.trim()).find((line) => line !== '' && !line.startsWith('#')) ?? '';
-  return PROMPT.test(first) || USUAL_PROGRAM.test(first);
+  const first = firstCode(lines);
+  return PROMPT.test(first) || USUAL_PROGRAM.test(first) || /^(?:[A-Z_]+=.*\$|\.\/\S+\.sh)/.test(first);
+}
+
+/** Like `looksLikeCommands`, but less sure: enough for a warning, and too little to run the block. */
+export function mayBeCommands(lines: readonly string[]): boolean {
+  const first = firstCode(lines);
+  const isCommand = (line: string) => /^\$ /.test(line) || USUAL_PROGRAM.test(line);
+  return looksLikeCommands(lines) || (!OUTPUT.test(first) && (OWN_COMMAND.test(first) || lines.some(isCommand)));
 }
 
 /** Reads a script, in which each line is a command or a comment. */
@@ -36,8 +43,9 @@ export function piecesOfScript(text: ShellText, warn: Warn): (Command | Prose)[]
 /** Reads a block of a Markdown file, and leaves out pasted output. @param isSession  the block is a `console`, where `#` may be root's prompt */
 export function piecesOfBlock(text: ShellText, isSession: boolean, warn: Warn): (Command | Prose)[] {
   const lines = isSession ? text.lines.map(withUsualPrompt) : text.lines;
-  const hasPrompts = lines.some((line) => /^\s*\$ /.test(line) || (PROMPT.test(line) && looksLikeCommands([line])));
-  if (hasPrompts && !(looksLikeCommands(lines) && !PROMPT.test(firstCode(lines))))
+  const first = firstCode(lines);
+  const beginsWithoutPrompt = !PROMPT.test(first) && (USUAL_PROGRAM.test(first) || OWN_COMMAND.test(first));
+  if (!beginsWithoutPrompt && lines.some((line) => PROMPT.test(line)))
     return piecesOf({ ...text, lines }, (line) => (PROMPT.test(line) ? line.replace(PROMPT, '') : undefined), warn);
   let isOutput = isSession;
   const commandIn = (line: string) => {
@@ -49,7 +57,7 @@ export function piecesOfBlock(text: ShellText, isSession: boolean, warn: Warn): 
 }
 
 function firstCode(lines: readonly string[]): string {
-  return lines.find((line) => !/^\s*(#|$)/.test(line)) ?? '';
+  return lines.find((line) => !/^\s*(#|$)/.test(line))?.trim() ?? '';
 }
 
 function withUsualPrompt(line: string): string {

@@ -68,10 +68,11 @@ function draftsOf(pieces: readonly Piece[], title: string): Draft[] {
     drafts.push(draft);
     return draft;
   };
-  let draft = begin(title, true);
+  const first = begin(title, true);
+  let draft = first;
   for (const piece of pieces) {
     if (piece.kind === 'heading') {
-      const lead = drafts.length === 1 && isEmpty(draft) ? drafts.pop() : undefined;
+      const lead = draft === first && isEmpty(draft) ? drafts.pop() : undefined;
       draft = begin(piece.text, true);
       // Comments above the first heading belong to the first step.
       if (lead) Object.assign(draft, { notes: lead.notes, picture: lead.picture, slowly: lead.slowly });

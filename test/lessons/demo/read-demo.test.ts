@@ -62,6 +62,13 @@ describe('the commands of a block', () => {
     ['CRLF', block('sh', ...document).replaceAll('\n', '\r\n'), [document.join('\n')]],
     ['a block in a comment', `Text\n<!--\n${block('sh', '$ ls')}\n-->`, []],
     ['a quoted block', `´´´´markdown\n${block('sh', '$ ls')}\n´´´´`, []],
+    [
+      'a shell in a pod',
+      block('sh', '$ kubectl exec -it a -- sh', '/ # id', 'uid=0'),
+      ['kubectl exec -it a -- sh', 'id'],
+    ],
+    ['no language, and a variable', block('', 'BASE=$(mktemp -d)', 'tree $BASE'), ['BASE=$(mktemp -d)', 'tree $BASE']],
+    ['no language, and settings', block('', 'PORT=80'), []],
     ['a manifest', block('yaml', 'kind: Pod'), []],
   ])('%s', (_, text, commands) => expect(read(`## Step\n${text}`).commands).toEqual(commands));
 
@@ -79,6 +86,8 @@ describe('the commands of a block', () => {
 test.each([
   [block('text', '$ kubectl get pods'), 'talk.md:2: this block looks like commands, but is not played'],
   [block('powershell', 'kubectl get pods'), 'talk.md:2: this block looks like commands'],
+  [block('', 'istioctl install -y'), 'talk.md:2: this block looks like commands'],
+  [block('', 'NAME=web', 'kubectl get pod $NAME'), 'talk.md:2: this block looks like commands'],
   ['\n    kubectl get pods', 'talk.md:3: this block looks like commands'],
   [block('sh', 'ls', 'cat <<EOF', 'a'), 'talk.md:4: this command has no end'],
   ['´´´sh\nls', 'talk.md:2: this block has no end'],
@@ -114,9 +123,13 @@ test('headings, votes and comments make the steps', () => {
   expect(options).toEqual(['No', 'Yes, at once', 'Later']);
 });
 
+test('a heading alone is a step, also the first one', () => {
+  expect(read('## Part 1\n### Look\nText').lesson.steps.map(({ id }) => id)).toEqual(['part-1', 'look']);
+});
+
 test('tags that only fold text are left out, and other HTML stays as text', () => {
   const { prose } = read(
-    '## A\n<details><summary>Tip</summary>\n<script>alert(1)</script> ´<!-- code -->´\n</details>',
+    '## A <a id="a"></a>\n<details><summary>Tip</summary>\n<script>alert(1)</script> ´<!-- code -->´\n</details>',
   );
   expect(prose).toBe('### A\n\nTip\n<script>alert(1)</script> `<!-- code -->`');
 });
@@ -152,6 +165,24 @@ test("demo-magic's p is text, pe is a command, and the rest is hidden", () => {
   expect(Object.values(words.notes)).toEqual(['Set up']);
 });
 
+test("demo-magic's functions exist in the shell if a loop or a function calls them", () => {
+  const { lesson, commands } = read(
+    '. demo-magic.sh\nshow() { pe "ls"; }\nshow\nfor i in 1; do pe "id"; done',
+    'demo.sh',
+  );
+  expect(commands).toEqual([
+    expect.stringContaining('pe() {'),
+    'show() { pe "ls"; }',
+    'show',
+    'for i in 1; do pe "id"; done',
+  ]);
+  expect(Object.values(lesson.demo?.commandLines ?? {})).toEqual([
+    [2, 2],
+    [3, 4],
+  ]);
+  expect(lesson.steps.map(({ offstage }) => offstage)).toEqual([true, undefined]);
+});
+
 describe('a path as an operand', () => {
   const root = mkdtempSync(join(tmpdir(), 'k8sd-demo-'));
   const write = (path: string, content: string | Uint8Array) => {
@@ -174,6 +205,8 @@ describe('a path as an operand', () => {
     [write('empty.md', '\n'), 'is empty'],
     [write('a.yaml', 'kind: Pod'), 'is no demo'],
     [write('large.md', 'a'.repeat(300_000)), 'is larger than 256 kB'],
+    [write('long.md', 'a\n'.repeat(6_000)), 'has more than 5000 lines'],
+    [write('wide.md', `\n${'`'.repeat(30_000)}`), 'wide.md:2: this line has more'],
     [root, 'several Markdown files'],
   ])('gets one sentence if it has no lesson: %s', (path, sentence) => expect(() => named(path)).toThrow(sentence));
 
