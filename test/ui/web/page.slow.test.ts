@@ -489,7 +489,7 @@ onkeydown = (event) => { event.preventDefault(); go(event.key === 'PageUp' ? -1 
   const deck = readFileSync('examples/reveal/index.html', 'utf8')
     .replaceAll('https://cdn.jsdelivr.net', '')
     .replace('http://127.0.0.1:8036/', tutor)
-    .replace('theme=dark', 'step=6');
+    .replace('present=scheduler', 'present=first-look&step=6');
   const { page, press } = await visit((await serveFiles((path) => (path.endsWith('.js') ? reveal : deck))).address);
   const clickUntilSlide = (key: string, slide: number) =>
     expect
