@@ -1,4 +1,5 @@
 /** A lesson in a low embed: its picture with the controls, and the last command. */
+import { isSlowly } from '../../../lessons/texts/slowly.ts';
 import { offeredControls } from '../../tutor/controls/offered.ts';
 import { withoutColours } from '../../tutor/line.ts';
 import { pageText } from '../../tutor/text/page.ts';
@@ -12,6 +13,7 @@ export function glanceFrame(frame: Frame, model: PageModel): Partial<Frame> {
     glance: glanceOf(frame, model),
     figure: figure?.length === 0 && work ? [{ kind: 'text', text: work.text }] : figure,
     keys: view ? ['esc'] : [],
+    status: '',
     output: undefined,
     prompt: undefined,
   };
@@ -21,11 +23,13 @@ function glanceOf({ output = [], prompt, work }: Frame, model: PageModel): Glanc
   const words = pageText[model.state.language];
   const offer = work?.buttons.map(({ action }) => action).find((action) => action.kind === 'line');
   const last = output.findLastIndex(({ command }) => command !== undefined);
+  // Before the first command, there is nothing to replay.
+  const first = offer && !isSlowly(offer.line) ? offer : undefined;
   if (last < 0)
     return {
-      command: offer ? `$ ${offer.line}` : '',
+      command: first ? `$ ${first.line}` : '',
       result: offeredControls(model).length > 0 ? words.embed.invitation : '',
-      button: offer && { label: words.run, action: offer },
+      button: first && { label: words.run, action: first },
     };
   const stop = { label: words.stop, action: { kind: 'key', name: 'ctrl+c' } } as const;
   return {
