@@ -1,5 +1,6 @@
 /** The sandbox writes what was typed as a demo, which does the same in a new cluster. */
 import { expect, test } from 'vitest';
+import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { readDemo } from '../../../src/lessons/demo/load-demo.ts';
 import { writeDemo } from '../../../src/lessons/demo/record/write-demo.ts';
 import { demonstrationOf } from '../../../src/lessons/demonstration.ts';
@@ -13,7 +14,9 @@ import { createWorld, parseClusterSpec, type World } from '../../../src/sim/clus
 import { SECOND } from '../../../src/sim/lib/units.ts';
 import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
 import { demoLesson } from '../../../src/ui/tutor/demo/demo-world.ts';
+import { saveDemo } from '../../../src/ui/tutor/saving/sandbox-files.ts';
 import { sandboxEnglish } from '../../../src/ui/tutor/text/sandbox-en.ts';
+import { folderWith, textsIn } from '../../support/folders.ts';
 
 /** The user presses Ctrl-C after this time. */
 const PATIENCE_SECONDS = 20;
@@ -159,4 +162,10 @@ test.each(['ha', 'workers: 5\nimages: {example.com/shop: {}}'])('the front matte
   const demo = writeDemo({ world: createWorld(parsed.spec), lines, eventsUs: [] }, sandboxEnglish.inDemo);
   expect(demo?.markdown).not.toContain('capacity');
   expect(parseClusterSpec(read(demo?.markdown).lesson.world.cluster)).toMatchObject({ spec: parsed.spec });
+});
+
+test('a demo replaces no file', () => {
+  const folder = folderWith({ 'my-demo.md': 'mine' });
+  saveDemo(nodeFiles, folder, 'my-demo', 'new');
+  expect(textsIn(folder)).toEqual({ 'my-demo.md': 'mine', 'my-demo-2.md': 'new' });
 });
