@@ -109,6 +109,8 @@ test('--watch keeps the step, and the beat of a talk, and shows an error with it
   writeFileSync(file, talk.replace('## Write', '## Before\n\nA new step.\n\n$&').replace('kept', 'edited'));
   await alone.sees(/talk\.md:19:[\s\S]*Write one[\s\S]*WORD=edited/);
   await stage.sees(/Write one[\s\S]*\$ WORD=edited/);
+  for (const word of ['next', 'restart', 'restart', 'cat note']) await alone.run(word);
+  expect([alone.tutor.state.lesson?.stepIndex, alone.tutor.shell?.terminal.lastOutput]).toEqual([2, 'edited\n']);
   expect([alone.bug(), stage.bug()]).toEqual([undefined, undefined]);
 });
 

@@ -5,6 +5,7 @@ import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
 import type { DemoView, DemoViews } from '../../../ui/tutor/demo/demo.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { previewOfLesson } from '../../../ui/tutor/lessons/lesson-preview.ts';
+import { soloVersionOf } from '../../../ui/tutor/lessons/own-demo.ts';
 import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
 import { createState } from '../../../ui/tutor/state.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
@@ -69,7 +70,7 @@ function firstStep(lesson: WrittenLesson, language: Language): Partial<Frame> {
   const { subject, summary, title } = lesson.texts[language];
   return {
     ...previewFrame(previewOfLesson(lesson, emptyProgress), language),
-    header: firstStepHeader(title, subject, lesson.steps.length, text),
+    header: firstStepHeader(title, subject, soloVersionOf(lesson).steps.length, text),
     figure: [{ kind: 'text', text: richOf(summary) }],
     output: [{ text: text.lesson.preparing, isTable: false }],
   };

@@ -9,13 +9,13 @@ import { routeOf } from './route-progress.ts';
 
 /** @returns one paragraph of Markdown; '' if there is nothing to say */
 export function describeEnd(
-  { steps }: Pick<Lesson, 'steps'>,
+  { demo, steps }: Pick<Lesson, 'demo' | 'steps'>,
   attempt: Attempt,
   standings: readonly SkillStanding[],
   lessons: readonly LessonSummary[],
   language: Language,
 ): string {
-  const route = routeOf(lessons, textFor(language), attempt.id);
+  const route = !demo && routeOf(lessons, textFor(language), attempt.id);
   const words = lessonEndWords[language];
   const answers = Object.values(attempt.answers ?? {});
   // A skipped question was asked too. One that the cluster did not bear out has no right answer.

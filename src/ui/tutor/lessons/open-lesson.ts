@@ -369,16 +369,17 @@ export class OpenLesson implements LessonRun {
   async restart(): Promise<void> {
     const { begin, startsAnew, store, watch } = this.#options;
     const { lesson } = this.#reload;
-    const { stepIndex } = this.#run.state;
+    // With --watch, the author continues at the same step. A demo's step needs the commands before it.
+    const stepIndex = watch && !(lesson.demo && this.isFinished) ? this.#run.state.stepIndex : 0;
+    const played = lesson.demo && (await playedUpTo(lesson, stepIndex, begin));
     this.#attempts.notice(this.#run);
     this.#seed = seedOf(lesson, startsAnew ? undefined : progressOf(store, lesson.id));
-    this.#continueIn(await begin(lesson, this.#seed));
+    this.#continueIn(await begin(lesson, this.#seed, played), played);
     this.#reload.restart();
     this.#attempts.restart();
     this.#progress.restart();
     this.#exchange.forget();
-    // With --watch, the author continues at the same step.
-    if (watch) for (let step = 0; step < stepIndex; step++) this.#run.next();
+    for (let step = this.#run.state.stepIndex; step < stepIndex; step++) this.#run.next();
   }
 
   async takeExpectedCluster(): Promise<void> {

@@ -28,6 +28,7 @@ function Command({ hasRun, line }: { readonly line: string; readonly hasRun: boo
       type="button"
       className="command"
       data-ran={hasRun || undefined}
+      data-long={line.includes('\n') || undefined}
       onClick={({ currentTarget, detail }) => {
         if (isSelecting(currentTarget)) return;
         // After a click, Enter goes on instead of running the command again.
