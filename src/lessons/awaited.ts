@@ -1,4 +1,5 @@
 /** Lets time pass after the commands of a step until its goals and its `waitFor` hold. The presenter, `verify` and the exports wait alike. */
+import { arePodsSettling } from '../sim/cluster/observe/settling.ts';
 import type { World } from '../sim/cluster/world.ts';
 import { SECOND } from '../sim/lib/units.ts';
 import { goalLimitUs } from './demonstration.ts';
@@ -7,21 +8,27 @@ import { checkGoal } from './goals/goal-check.ts';
 import { check } from './goals/goals.ts';
 import type { Lesson, Step } from './lesson.ts';
 
-export type AwaitedState = Pick<Lesson, 'goals' | 'weak'>;
+export interface AwaitedState extends Pick<Lesson, 'goals' | 'weak'> {
+  /** A demo has no goals. Its pods get time to start and to end, as they do while a speaker talks. */
+  readonly settles?: boolean;
+}
+
+/** Enough for the usual grace period. */
+const MAX_SETTLE_SECONDS = 40;
 
 export const nothingAwaited: AwaitedState = { goals: {}, weak: [] };
 
 /** No goal can have this name, because names are headings. */
 const ownName = '\n';
 
-export function waitForOf({ waitFor }: Pick<Step, 'waitFor'>): AwaitedState {
-  return { goals: waitFor ? { [ownName]: waitFor } : {}, weak: [] };
+export function waitForOf({ waitFor }: Pick<Step, 'waitFor'>, { demo }: Pick<Lesson, 'demo'> = {}): AwaitedState {
+  return { goals: waitFor ? { [ownName]: waitFor } : {}, weak: [], settles: demo !== undefined };
 }
 
-export function awaitedAt({ goals, steps, weak }: Lesson, index: number): AwaitedState {
+export function awaitedAt({ demo, goals, steps, weak }: Lesson, index: number): AwaitedState {
   const step = steps[index];
   const own = Object.entries(goals).filter(([id]) => step?.goals.includes(id));
-  return { goals: { ...Object.fromEntries(own), ...waitForOf(step ?? {}).goals }, weak };
+  return { goals: { ...Object.fromEntries(own), ...waitForOf(step ?? {}).goals }, weak, settles: demo !== undefined };
 }
 
 /** @returns the part of the awaited state that is missing, in English; undefined if that state is reached */
@@ -47,7 +54,8 @@ export async function awaitState(
   const stableSeconds = Math.max(0, ...Object.values(state.goals).map((goal) => goal.stableForSeconds));
   let since: number | undefined;
   for (let waited = 0; waited * SECOND < goalLimitUs; ) {
-    since = (await missingOf(world, state)) === undefined ? (since ?? waited) : undefined;
+    const isSettling = state.settles && waited < MAX_SETTLE_SECONDS && arePodsSettling(world.kernel.state);
+    since = !isSettling && (await missingOf(world, state)) === undefined ? (since ?? waited) : undefined;
     if (since !== undefined && waited >= Math.max(leastSeconds, since + stableSeconds)) return true;
     const seconds = waited < 60 ? 1 : 5;
     await pass(seconds * SECOND, waited, since !== undefined);

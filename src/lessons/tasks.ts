@@ -31,8 +31,6 @@ export interface LessonTask extends Assignment {
    * Otherwise it can be solved in the cluster as the lesson opens it.
    */
   readonly needsEarlierSteps: boolean;
-  /** A presenter gives the answer to a prediction only after the commands that show its outcome. */
-  readonly answersAfterOutcome: boolean;
 }
 
 const noAssignment: Assignment = { goals: {}, solutions: [] };
@@ -59,7 +57,6 @@ function deriveTasks(lesson: Lesson): readonly LessonTask[] {
     openFrom: index,
     openTo: index,
     needsEarlierSteps: true,
-    answersAfterOutcome: true,
   }));
 }
 
@@ -74,7 +71,6 @@ function taskOfStage({ steps }: Lesson, { id, hints }: Stage): LessonTask {
     hints,
     marks: [],
     needsEarlierSteps: true,
-    answersAfterOutcome: true,
   };
 }
 
@@ -95,7 +91,6 @@ function wholeLesson(lesson: Lesson): LessonTask {
     openFrom: 0,
     openTo: steps.length - 1,
     needsEarlierSteps: false,
-    answersAfterOutcome: false,
   };
 }
 

@@ -2,7 +2,7 @@
 import { CLEAR_SCREEN, type Write } from '../shell/laptop/clean-text.ts';
 import type { Gateway } from '../shell/laptop/gateway.ts';
 import type { Shell } from '../shell/laptop/shell.ts';
-import { withoutRepeats } from './texts/repeats.ts';
+import { withRepeatsFolded } from './texts/repeats.ts';
 import { limitEndless } from './time-limit.ts';
 
 export interface UnattendedShell {
@@ -21,6 +21,8 @@ export interface LineResult {
   readonly stopped?: 'endless' | 'input';
 }
 
+/** The last line of a stopped command, as a terminal shows Ctrl-C. */
+export const STOPPED_MARK = '^C';
 /** `yes` prints this much in a moment. */
 const MAX_OUTPUT_LENGTH = 16_000_000;
 /** A line that may answer the question of the command before it. */
@@ -52,7 +54,11 @@ export async function runUnattended(
   const signal = outer ? AbortSignal.any([outer, limit.signal]) : limit.signal;
   const exitCode = await shell.run(line, write, signal).finally(cancel);
   if (limit.signal.aborted)
-    return { exitCode, output: [...withoutRepeats(linesOf(output)), '^C\n'].join('\n'), stopped: 'endless' };
+    return {
+      exitCode,
+      output: [...withRepeatsFolded(linesOf(output)), STOPPED_MARK, ''].join('\n'),
+      stopped: 'endless',
+    };
   return { exitCode, output, ...(shell.inputReader?.() === 'question' && { stopped: 'input' }) };
 }
 

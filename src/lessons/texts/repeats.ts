@@ -2,18 +2,28 @@
 
 /** The most lines that one repetition may have. */
 const MAX_PERIOD = 24;
+/** Short lines, such as the status codes of a few requests, say more as they are. */
+const worthFolding = { characters: 80, times: 12 };
 
-/** @returns the lines without each group that only repeats the group above it */
-export function withoutRepeats<Line>(lines: readonly Line[]): Line[] {
-  const kept: Line[] = [];
-  const repeats = (period: number) => {
-    for (let back = 1; back <= period; back++) if (kept.at(-back) !== kept.at(-back - period)) return false;
-    return true;
-  };
-  for (const line of lines) {
-    kept.push(line);
-    for (let period = 1; period <= Math.min(MAX_PERIOD, kept.length / 2); period++)
-      if (repeats(period)) kept.length -= period;
+/** @returns the lines with each repeated group once, followed by a count such as `(5×)` */
+export function withRepeatsFolded<Line>(lines: readonly Line[]): (Line | string)[] {
+  const folded: (Line | string)[] = [];
+  for (let at = 0; at < lines.length; ) {
+    const { period, times } = repetitionAt(lines, at);
+    folded.push(...lines.slice(at, at + period), ...(times > 1 ? [`(${times}×)`] : []));
+    at += period * times;
   }
-  return kept;
+  return folded;
+}
+
+function repetitionAt(lines: readonly unknown[], at: number): { readonly period: number; readonly times: number } {
+  for (let period = 1; period <= MAX_PERIOD; period++) {
+    let end = at + period;
+    while (end < lines.length && lines[end] === lines[end - period]) end++;
+    const times = Math.floor((end - at) / period);
+    if (times < 2) continue;
+    const isLong = lines.slice(at, at + period).join('').length >= worthFolding.characters;
+    if (isLong || times >= worthFolding.times) return { period, times };
+  }
+  return { period: 1, times: 1 };
 }

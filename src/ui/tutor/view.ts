@@ -17,6 +17,7 @@ import type { KeyFolder } from '../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
 import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
+import type { Outlook } from '../../sim/lib/linux/outlook.ts';
 import type { Leader } from './cluster/leader.ts';
 import type { MarkKind } from './cluster/mark-kind.ts';
 import type { ClusterView, XRayView } from './cluster/parts-view.ts';
@@ -211,6 +212,10 @@ export interface TutorShell {
   prompt(): string;
   /** Whether `exit` would return to another shell. */
   isNested?(): boolean;
+  /** Whether the running line will end by itself. */
+  outlook?(): Outlook;
+  /** What takes the next line instead of a machine's shell. */
+  inputReader?(): 'pod' | 'question' | undefined;
   /** The last failure of kubectl in the latest typed line. */
   kubectlFailure?(): KubectlFailure | undefined;
   /** The first origin that `why` has named in the latest typed line. */

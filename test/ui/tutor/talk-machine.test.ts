@@ -33,6 +33,8 @@ function start() {
     },
     perform: () => () => work.push('performance stopped'),
     hurry: () => work.push('hurried'),
+    endCommand: (ending) => work.push(`command ended by ${ending}`),
+    interruptShell: nothing,
     rest: nothing,
     stream: nothing,
     watchStream: () => nothing,
@@ -60,8 +62,6 @@ function start() {
     describeRoom: nothing,
     say: vi.fn(),
     clearBusyMessage: nothing,
-    isShellBusy: () => false,
-    stopCommand: nothing,
     watchRoom: () => undefined,
   };
   const input = { presenter, firstCover: 'black', lastSlide, invitation: undefined, speaker: 'Ada' } as const;
@@ -98,6 +98,21 @@ test('the forward key hurries a beat, and also goes on if only the time to look 
   expect(send(forward, forward, played)).toEqual(['beginning of 1', 'hurried', 'performance stopped']);
   send({ type: 'part.chosen', index: 0 });
   expect(send({ type: 'goals.met' }, forward, played)).toEqual(['hurried', 'performance stopped', 'beginning of 1']);
+});
+
+test('the forward key goes on after it has stopped a command, but Ctrl-C stays at the beat', () => {
+  const { open, send } = start();
+  const running = { type: 'command.submitted' } as const;
+  const ended = [{ type: 'goals.met' }, played] as const;
+  open();
+  send(forward, running);
+  expect(send({ type: 'stop.pressed' }, ...ended)).toEqual(['command ended by interrupt', 'performance stopped']);
+  send({ type: 'part.chosen', index: 0 }, running);
+  expect(send(forward, { type: 'command.skipped' }, ...ended)).toEqual([
+    'command ended by click',
+    'performance stopped',
+    'beginning of 1',
+  ]);
 });
 
 test('the back key cancels the performance and shows the end of the previous beat', () => {

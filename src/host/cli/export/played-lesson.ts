@@ -60,6 +60,8 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
     const shown = await runLines(demonstrate, commands[index] ?? []);
     if (shown !== '')
       add(solutionAt(lesson, index) ? text.learning.solution : text.panes.shell, { kind: 'terminal', text: shown });
+    isSolved = (await awaitState(run.prepared.world, waitForOf({ waitFor }, lesson), 0)) && isSolved;
+    if (waitFor && goals.length === 0) add(text.panes.cluster, sceneBlock(run, language));
     // A demo begins with an empty cluster, and has no goals after which the scene would come.
     if (lesson.demo && shown !== '') {
       await run.observe();
@@ -67,16 +69,17 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
       if (scene?.text !== lastScene) add(text.panes.cluster, scene);
       lastScene = scene?.text;
     }
-    if (waitFor) {
-      isSolved = (await awaitState(run.prepared.world, waitForOf({ waitFor }), 0)) && isSolved;
-      if (goals.length === 0) add(text.panes.cluster, sceneBlock(run, language));
-    }
+    // The commands of a later step decide the vote of a demo.
+    for (const vote of lesson.demo ? lesson.steps : [])
+      if (vote.ask?.observeAt === id)
+        blocks.push({ kind: 'list', items: [`✓ ${words.options[`${vote.id}/${vote.ask.answer}`]}`] });
     if (ask) {
+      const ticked = lesson.demo && ask.observeAt ? undefined : ask.answer;
       const option = (name: string) => words.options[`${id}/${name}`] ?? name;
       blocks.push({
         kind: 'list',
         items: optionOrder(lesson, { id, ask }, lesson.world.seed).map(
-          (name) => `${name === ask.answer ? '✓ ' : ''}${option(name)}`,
+          (name) => `${name === ticked ? '✓ ' : ''}${option(name)}`,
         ),
       });
       run.answer(ask.answer);

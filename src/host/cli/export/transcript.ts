@@ -48,7 +48,7 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
       typed.add(line);
       await demonstrate(line, (output) => context.stdout.write(output));
     }
-    await awaitState(run.prepared.world, waitForOf(step), 0);
+    await awaitState(run.prepared.world, waitForOf(step, lesson), 0);
     // The commands of a later step decide the vote of a demo.
     for (const { ask, id } of lesson.steps.slice(0, lesson.demo ? index : 0))
       if (ask?.observeAt === step.id) say(`  ✓ ${wordsOf(ask.answer, id)}`);

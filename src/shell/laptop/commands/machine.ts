@@ -143,6 +143,7 @@ const editor = (name: string): ShellCommand => ({
       if (problem === undefined) written = text;
       return problem;
     };
+    io.expect(() => 'endless');
     const after = await io.gateway.waitOutside(io.memory.edit(before, full, name, save, vimrcOf(io)));
     // As after vi's `:cq`, the file keeps what was saved, but `kubectl edit` must not apply it.
     if (after === undefined) return written === before ? 0 : 1;

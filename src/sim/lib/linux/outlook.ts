@@ -2,7 +2,7 @@
 
 /**
  * From best to worst. `ends`: its work or its time will run out. `polls`: it repeats until something holds, like `until curl …`.
- * `blocked`: it is refused each time and has no timeout, like a drain. `endless`: only Ctrl-C ends it, like `watch`.
+ * `blocked`: it is refused each time and has no timeout, like a drain. `endless`: only a person ends it, like `watch` or an editor.
  */
 const OUTLOOKS = ['ends', 'polls', 'blocked', 'endless'] as const;
 

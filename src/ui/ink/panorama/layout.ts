@@ -13,7 +13,7 @@ import { drawStation } from './stations.ts';
 import { drawWay } from './way.ts';
 
 /** With fewer rows, the nodes are left out. */
-const rowsWithNodes = 5;
+export const rowsWithNodes = 5;
 const widestPanorama = 120;
 const mostAddons = 6;
 

@@ -63,7 +63,8 @@ function drawPods(sketch: Sketch, { podCount, pods: all }: NodeBox, whole: Area)
   const hasCaption = space.height > 1 && (podCount > mostNamedPods || captions.some(({ word }) => word !== ''));
   const height = space.height - Number(hasCaption);
   const inside = !hasCaption && pods.length === 1 ? (captions[0]?.word ?? '') : '';
-  const column = columnsIn(space, pods.length, inside === '' ? Math.max(widestTile, 4 * height) : space.width);
+  const isWide = inside !== '' || pods.some(({ showsGroup }) => showsGroup);
+  const column = columnsIn(space, pods.length, isWide ? space.width : Math.max(widestTile, 4 * height));
   for (const [index, pod] of pods.entries()) {
     const area = { ...column(index), y: space.y, height };
     drawPod(canvas, pod, area, inside);
@@ -91,10 +92,14 @@ function drawPods(sketch: Sketch, { podCount, pods: all }: NodeBox, whole: Area)
 }
 
 export function drawPod(canvas: Canvas, pod: PodTile, area: Area, caption = ''): void {
-  const { name, lifecycle } = pod;
+  const { group, lifecycle, name } = pod;
   const sign = signOf(pod);
+  const owned =
+    pod.showsGroup && group !== ''
+      ? [`${sign} ${group}-${name} ${caption}`.trim(), `${sign} ${group} ${caption}`.trim(), `${sign}${group}`]
+      : [];
   const look = { ...pod, isRemoved: lifecycle === 'gone' };
-  drawBlock(canvas, look, area, `${sign} ${name} ${caption}`.trim(), `${sign} ${name}`, name, sign);
+  drawBlock(canvas, look, area, ...owned, `${sign} ${name} ${caption}`.trim(), `${sign} ${name}`, name, sign);
 }
 
 function drawParts({ canvas, words }: Sketch, node: NodeBox, { x, y, width, height }: Area): void {

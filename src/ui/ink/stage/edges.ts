@@ -48,7 +48,8 @@ function progressLine(view: StageView, model: TerminalModel): string {
 }
 
 /** Empty while time runs as usual. */
-function paceOf({ isPaused, isWaiting }: StageView, { cluster, text, theme }: TerminalModel): string {
+function paceOf({ isPaused, isWaiting }: StageView, { cluster, terminal, text, theme }: TerminalModel): string {
+  if (terminal?.isWaiting) return ` ${theme.paint('warn', `▸ ${text.present.running}`)}`;
   if (isPaused) return ` ${theme.paint('warn', theme.paint('selected', ` ■ ${text.present.paused} `))}`;
   const clock = cluster.clock();
   const speed = clock.isPaused || clock.speed === 1 ? '' : ` ${text.clock.speed(clock.speed)}`;

@@ -7,6 +7,7 @@ import { replayFillsStage } from '../../tutor/present/stage-view.ts';
 import { drawChart } from '../charts/draw-chart.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { drawStrip } from '../panorama/draw-requests.ts';
+import { rowsWithNodes } from '../panorama/layout.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { mechanismCaption } from '../scene/draw-mechanism.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
@@ -72,7 +73,11 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
 export function belowScene(caption: readonly string[], room: Room, model: TerminalModel): string[] {
   const lines = replayFillsStage(model) ? beatLines(room, model) : caption;
   const left = room.height - lines.length;
-  const drawn = sceneLines({ ...room, height: Math.min(usualSceneRows(room), left > 1 ? left - 1 : left) }, model);
+  const height = Math.min(usualSceneRows(room), left > 1 ? left - 1 : left);
+  // Without its nodes, a panorama is a stray row of names.
+  const { panorama } = sceneryOf(model);
+  const isStray = height < rowsWithNodes && panorama && !panorama.requests;
+  const drawn = isStray ? [] : sceneLines({ ...room, height }, model);
   return [...drawn, ...blank(drawn.length > 0 && drawn.length < left ? 1 : 0), ...lines];
 }
 

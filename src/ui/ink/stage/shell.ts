@@ -3,8 +3,9 @@
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { isTyping } from '../../tutor/input/key-context.ts';
 import { clip, withoutColours } from '../../tutor/line.ts';
+import { sceneryOf } from '../../tutor/present/scenery.ts';
+import { isLiveOutput, stageLinesOf } from '../../tutor/present/stage-output.ts';
 import { replayFillsStage } from '../../tutor/present/stage-view.ts';
-import { withShortCommands } from '../../tutor/shell/long-commands.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
 import { menuRows } from '../parts/completion-menu.ts';
@@ -28,6 +29,8 @@ export interface StageScroll extends Pick<Output, 'offset'> {
 const maxRows = 100;
 /** The caption goes before the scene has fewer rows than this. */
 const foldedSceneRows = 3;
+/** The panorama shows its nodes and the names of their pods in this many rows. */
+const panoramaRows = 7;
 
 const failureWords = /\b(?:NotReady|\w+BackOff|Err(?:or|Image\w+)|OOMKilled|Forbidden|refused|bad address)\b/g;
 const waitingWords = /\b(?:Pending|Terminating|ContainerCreating)\b/g;
@@ -38,7 +41,7 @@ export function stageScrollback({ isImprovising, state, terminal }: ViewModel): 
   const from = isImprovising ? 0 : (state.stage.firstLine ?? 0);
   // A command may have cleared the screen.
   const lines = scrollback.lines.slice(from < scrollback.lines.length ? from : 0);
-  return { ...scrollback, lines: isImprovising || state.isZoomed ? lines : withShortCommands(lines) };
+  return { ...scrollback, lines: isImprovising || state.isZoomed ? lines : stageLinesOf(lines) };
 }
 
 export function shellLayout(caption: readonly string[], room: Room, model: TerminalModel) {
@@ -54,9 +57,11 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   };
   // An audience sees all that happened on another machine as one command.
   const last = rowsFrom(scrollback.lines.findLastIndex((line) => String(line).startsWith(laptopPrompt)));
+  const isLive = isLiveOutput(terminal);
+  const kept = keptSceneRows(room, isLive, model);
   // The rule says where there is more output. A script's command needs none, and its row keeps the scene from shrinking.
   const ruleRows = Number(
-    isImprovising || state.isZoomed || scrollback.offset > 0 || last > room.height - prompt.length,
+    isImprovising || state.isZoomed || scrollback.offset > 0 || last > room.height - prompt.length - kept,
   );
   const shared = room.height - prompt.length - ruleRows;
   const isReading = state.isZoomed || (isImprovising && (scrollback.offset > 0 || !!filter));
@@ -64,7 +69,7 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const needed = isReading ? shared : isBetween ? 0 : last;
 
   const told = replayFillsStage(model) ? beatLines(room, model) : caption;
-  const hasCaption = needed + told.length + 1 + foldedSceneRows <= shared;
+  const hasCaption = needed + told.length + 1 + Math.max(kept, foldedSceneRows) <= shared;
   const gap = blank(Number(shared - needed - told.length > usualSceneRows(room)));
   const words = hasCaption && told.length > 0 ? [...gap, ...told] : [];
   const free = shared - words.length;
@@ -72,7 +77,7 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   const wanted =
     isImprovising || replayFillsStage(model) ? needed : Math.max(needed, Math.min(rowsFrom(0), free - wholeSceneRows));
   const least = Number(!state.isZoomed && !isImprovising && free > foldedSceneRows);
-  const sceneRows = Math.min(usualSceneRows(room), Math.max(least, free - wanted));
+  const sceneRows = Math.min(usualSceneRows(room), Math.max(least, isReading ? 0 : kept, free - wanted));
   // A script's long output has the screen to itself, because a folded panorama says nothing to the back row.
   const isCrowded = !isImprovising && sceneRows < Math.min(wholeSceneRows, usualSceneRows(room));
   const strip = isCrowded ? stripLines(room, room.height - sceneRows, model) : [];
@@ -88,6 +93,13 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
     rule: rule && { ...rule, top: drawn.length + words.length },
     scroll: { above, height, offset: output.offset },
   };
+}
+
+/** The nodes and pods are the subject of a panorama, so a script's output leaves them in sight. With a visitor, the strip is the subject. */
+function keptSceneRows(room: Room, isLive: boolean, model: TerminalModel): number {
+  const { panorama } = sceneryOf(model);
+  if (!panorama || panorama.requests || (model.isImprovising && !isLive)) return 0;
+  return Math.min(isLive ? wholeSceneRows : panoramaRows, Math.floor(room.height / 2));
 }
 
 function withSolidTrouble(line: string, theme: Theme): string {

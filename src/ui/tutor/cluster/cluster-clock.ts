@@ -73,7 +73,8 @@ export class ClusterClock {
       // In slow motion, commands run slowly too, so that their messages are visible.
       limit: (from, until) => {
         if (this.#isSlowMotion || this.#isHeld) return 0;
-        return until < Number.MAX_SAFE_INTEGER ? until : Math.max(from + freeUs, this.#targetUs);
+        // An interrupted command leaves the world at this time, which must be a whole number of microseconds.
+        return until < Number.MAX_SAFE_INTEGER ? until : Math.max(from + freeUs, Math.floor(this.#targetUs));
       },
       turn: () => new Promise((resolve) => setTimeout(resolve, 15)),
     };

@@ -1,12 +1,14 @@
 /** The tutor's own editor, which a shell command opens and waits for. */
 import type { SaveEdited } from '../../../platform/edit.ts';
 import { afterSaving, openDocument } from '../text-editor/document.ts';
+import type { Editors } from '../text-editor/editors.ts';
 import type { Tutor } from '../tutor.ts';
 
 export function editorCommands(tutor: Tutor) {
   let open: { readonly save: SaveEdited; readonly onClosed: (text: string | undefined) => void } | undefined;
   const { editors } = tutor.options;
   if (editors) editors.onSave = () => keepCluster(tutor);
+  if (editors) editors.allowed = () => allowedEditors(tutor);
   if (editors && tutor.view.hasEditor)
     editors.inside = (text, path, _asked, save) =>
       new Promise((onClosed) => {
@@ -24,6 +26,12 @@ export function editorCommands(tutor: Tutor) {
     },
     endEditing: () => open?.onClosed(tutor.state.document?.closed?.text),
   };
+}
+
+function allowedEditors({ talk }: Tutor): ReturnType<Editors['allowed']> {
+  const now = talk?.getSnapshot();
+  if (now?.hasTag('offstage')) return 'none';
+  return now?.hasTag('acting') ? 'inside' : 'any';
 }
 
 /** The edited file is part of the cluster, which is otherwise not saved while a command runs. */

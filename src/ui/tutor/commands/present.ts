@@ -15,6 +15,7 @@ export function presentCommands(tutor: Tutor) {
       const { slowly } = tutor.cluster;
       if (key !== 'left' || !slowly?.shownKind || !slowly.step(-1)) send({ type: 'back.pressed' });
     },
+    stopCommand: () => send({ type: 'stop.pressed' }),
     checkpoint: () => send({ type: 'nextPart.pressed' }),
     previousPart: () => send({ type: 'previousPart.pressed' }),
     parts: () => send({ type: 'parts.pressed' }),

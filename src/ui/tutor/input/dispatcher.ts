@@ -18,6 +18,7 @@ import { chooseTab, followLink, move, moveBy, nextPart, openTab } from './naviga
 import { paletteRows } from './palette.ts';
 import { closeTopView, selectPaneTab, showPresent } from './pane.ts';
 import { pasteTooLong } from './paste-size.ts';
+import { commandInTalk } from './talk-keys.ts';
 
 /** The tutor's keys that also work in the editor and the pager. */
 const alwaysBoundKeys: ReadonlySet<string> = new Set(['f1', 'f2', 'ctrl+q']);
@@ -131,7 +132,9 @@ export class Dispatcher {
     this.#isInXRay = inXRay !== undefined;
     const inReplay = shell && isBlank ? this.#actionInReplay(name) : undefined;
     const action = inXRay ?? inReplay ?? bindingFor(name, place, this.#bindings)?.action;
-    if (place === 'editor' && !alwaysBoundKeys.has(name)) this.#pressInEditor(name, text);
+    const inTalk = commandInTalk(tutor, place, name);
+    if (inTalk) this.#give(inTalk, name);
+    else if (place === 'editor' && !alwaysBoundKeys.has(name)) this.#pressInEditor(name, text);
     else if (place === 'pager' && !alwaysBoundKeys.has(name)) pressInPager(tutor, name, text);
     else if (name === 'esc' && !asking && clearFilter(tutor)) return true;
     else if (name === 'esc' && !asking && isBlank && hasViewBeside(model)) closeTopView(tutor);

@@ -70,6 +70,8 @@ export interface PodTile extends Thing {
   /** The name of its workload; empty if its name has no generated end. */
   readonly group: string;
   readonly lifecycle: PodLifecycle;
+  /** No text of a lesson introduces the pod, so its tile names its workload. */
+  readonly showsGroup?: boolean;
   /** Empty if it has none. */
   readonly node: string;
 }

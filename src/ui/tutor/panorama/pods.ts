@@ -1,7 +1,8 @@
 /** The users' pods as tiles. Where their status is out of date, the processes of their node decide. */
 import { podsThatRun } from '../../../sim/cluster/observe/machines.ts';
-import { isTrue } from '../../../sim/cluster/observe/objects.ts';
+import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
+import { parseTime } from '../../../sim/lib/time/time.ts';
 import { podView } from '../cluster/cluster-view.ts';
 import type { ClusterView, NodeView } from '../cluster/parts-view.ts';
 import { all } from '../scene/objects.ts';
@@ -13,10 +14,15 @@ import { tileOf } from './tile.ts';
 import { type Words, wordsIn } from './words.ts';
 
 /** @param hasApi  an API server runs and can store what kubelets report */
-export function podTilesOf({ focus, language, world }: Subject, view: ClusterView, hasApi: boolean): PodTile[] {
+export function podTilesOf(subject: Subject, view: ClusterView, hasApi: boolean): PodTile[] {
+  const { focus, language, world } = subject;
+  const ofDemo = namespacesOfDemo(subject);
+  const isHidden = (namespace = '') => isOfSystem(namespace) && !ofDemo.has(namespace);
   const words = wordsIn[language];
   const listed = all(world, 'Pod').flatMap((pod) =>
-    isOfSystem(pod.metadata.namespace) ? [] : reportedTile(pod, words),
+    isHidden(pod.metadata.namespace)
+      ? []
+      : { ...reportedTile(pod, words), ...(focus?.lesson.demo && { showsGroup: true }) },
   );
   if (focus?.isSecret) return listed;
   const running = podsThatRun(world.kernel.state);
@@ -37,13 +43,24 @@ export function podTilesOf({ focus, language, world }: Subject, view: ClusterVie
   };
   const keys = new Set(listed.map(({ key, node }) => `${node} ${key}`));
   const strays = [...running].flatMap(([key, own]): PodTile[] => {
-    if (keys.has(key) || isOfSystem(own.namespace)) return [];
+    if (keys.has(key) || isHidden(own.namespace)) return [];
     // A static pod needs no API server.
     const state = own.name.endsWith(`-${own.node}`) ? good(words.staticPod) : warning(words.stillRuns);
     const tile = tileOf({ ...own, health: 'good', state: 'Running', ready: '', restarts: 0 });
     return [{ ...tile, ...state, key, id: undefined }];
   });
   return [...listed.map(asItIs), ...strays];
+}
+
+/** A namespace that a demo has created is its subject, even with a name such as `shop-system`. */
+function namespacesOfDemo({ focus, world }: Subject): ReadonlySet<string> {
+  if (!focus?.lesson.demo) return new Set();
+  // Timestamps have whole seconds.
+  const beganAtMs = world.kernel.state.startMs + (focus.beganAtUs ?? 0) / 1_000 - 1_000;
+  const created = objectsOf(world.kernel.state, 'namespaces').filter(
+    ({ metadata }) => (parseTime(metadata.creationTimestamp) ?? 0) > beganAtMs,
+  );
+  return new Set(created.map(({ metadata }) => metadata.name));
 }
 
 export function reportedTile(pod: Pod, words: Words): PodTile {

@@ -1,7 +1,6 @@
 /** Splits a lesson into the beats of a presentation: each keypress shows the next beat. */
 import { demonstrationOf } from '../../../lessons/demonstration.ts';
 import { LANGUAGES, type WrittenLesson } from '../../../lessons/lesson.ts';
-import { taskFor } from '../../../lessons/tasks.ts';
 import { partStepsOf } from '../../../lessons/texts/parts.ts';
 import { stageVersionOf } from '../../../lessons/texts/stage-version.ts';
 import { isHypothesis, observedAt } from '../../../lessons/verdicts.ts';
@@ -11,7 +10,7 @@ import { explanationOf, textBefore } from './text-before.ts';
 
 interface Played {
   readonly step: number;
-  /** Time then runs until the step's goals and its `waitFor` hold. */
+  /** Time then runs until the step's goals and its `waitFor` hold, or a demo's pods have settled. */
   readonly awaits?: true;
   /** The step's result is still `ahead`, or it `arrives` during this beat. Until it is there, the stage has the text `before`. */
   readonly result?: 'ahead' | 'arrives';
@@ -52,12 +51,13 @@ export function beatsOf(lesson: WrittenLesson, language: Language): readonly Bea
   const commands = demonstrationOf(lesson, language);
   const answeredAt = lesson.steps.map(({ ask }, step) => {
     if (!ask) return undefined;
-    const { answersAfterOutcome } = taskFor(lesson, step);
-    const isLater = !isHypothesis(ask) && (answersAfterOutcome || lesson.presenter.freshParts);
-    return isLater ? Math.max(step, observedAt(lesson, step)) : step;
+    // The commands of its own step show the evidence for a hypothesis.
+    return isHypothesis(ask) ? step : Math.max(step, observedAt(lesson, step));
   });
   return lesson.steps.flatMap(({ ask }, step): Beat[] => {
-    const played = playedBeatsOf(lesson, step, commands[step] ?? []);
+    // Scripts clear the screen between their parts, which would be a click that shows nothing.
+    const lines = (commands[step] ?? []).filter((line) => line !== 'clear');
+    const played = playedBeatsOf(lesson, step, lines);
     const questions = answeredAt.flatMap((at, question) => (at === step ? [question] : []));
     // A step that asks a question itself has no room for a verdict.
     const question = ask ? undefined : questions.shift();
@@ -78,7 +78,7 @@ export function beatsOf(lesson: WrittenLesson, language: Language): readonly Bea
 
 function playedBeatsOf(lesson: WrittenLesson, step: number, lines: readonly string[]): PlayedBeat[] {
   const { ask, goals = [], id = '', offstage, typesAtOnce, waitFor } = lesson.steps[step] ?? {};
-  const wait = (goals.length > 0 || waitFor) && ({ awaits: true } as const);
+  const wait = (goals.length > 0 || waitFor || (lesson.demo && lines.length > 0)) && ({ awaits: true } as const);
   const text = { kind: 'text', step } as const;
   const hasBefore = hasTextBefore(lesson, step);
   if (offstage || lines.length === 0)

@@ -18,6 +18,8 @@ export interface Bookmark extends Moment {
   readonly output: Readonly<Scrollback['lines']>;
   /** With fresh parts, the moment may no longer be in the cluster's history. */
   readonly copy?: World | undefined;
+  /** A pod's shell or a question was waiting for the next line. */
+  readonly isInProgram?: boolean;
 }
 
 export interface Bookmarks {
@@ -28,6 +30,8 @@ export interface Bookmarks {
   keep(beat: number, bookmark?: Bookmark): void;
   /** Forgets the ends of this beat and all later beats. */
   forgetFrom(beat: number): void;
+  /** False for a moment inside a program that has gone on since, because a rewind does not bring a program back. */
+  canRestore(bookmark: Bookmark | undefined): boolean;
   /** Restores the cluster, which is then paused, and the output. */
   restore(bookmark: Bookmark): void;
   progressAt(beat: number): Progress;
@@ -41,7 +45,9 @@ export function createBookmarks(
   saved: Progress['bookmarks'],
 ): Bookmarks {
   const { world } = cluster;
+  const isInProgram = () => cluster.shell().inputReader?.() !== undefined;
   const now = (): Bookmark => ({
+    isInProgram: isInProgram(),
     ...cluster.moment(),
     output: [...scrollback.lines],
     copy: script.lesson.presenter.freshParts ? world.fork() : undefined,
@@ -70,6 +76,9 @@ export function createBookmarks(
     forgetFrom(beat) {
       for (const each of ends.keys()) if (each >= beat) ends.delete(each);
     },
+    canRestore: (bookmark) =>
+      bookmark !== undefined &&
+      (!bookmark.isInProgram || (bookmark === latest && bookmark.inputs === world.inputCount && isInProgram())),
     restore(bookmark) {
       const { atUs, copy, inputs, output } = bookmark;
       const isThere = bookmark === latest && atUs === world.now && inputs === world.inputCount;

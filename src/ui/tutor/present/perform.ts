@@ -1,10 +1,12 @@
 /** Carries out one beat: types and runs its commands, and lets time pass. The simulated times are the same at any speed. */
 
 import { awaitedAt, nothingAwaited } from '../../../lessons/awaited.ts';
-import { opensEditor } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { playLines } from '../../../lessons/play-step.ts';
+import { limitEndless } from '../../../lessons/time-limit.ts';
+import { leaveInputFor, runUnattended, STOPPED_MARK } from '../../../lessons/unattended.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
+import type { Outlook } from '../../../sim/lib/linux/outlook.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
 import { withContinuedPrompts } from '../shell/long-commands.ts';
@@ -13,21 +15,28 @@ import type { ShellPane } from '../shell/shell-pane.ts';
 import { readWord } from '../words.ts';
 import { type Beat, linesOf } from './beats.ts';
 import type { Take } from './take.ts';
+import type { TalkPace } from './talk-pace.ts';
+import type { Ending, Stop } from './talk-state.ts';
 
 export interface Workspace {
   readonly lesson: Lesson;
   readonly cluster: WorldProvider;
   readonly shell: ShellPane;
+  readonly pace: TalkPace;
   /** Called when the shell's line has changed. */
   onChange(): void;
 }
 
 /** Ticks between two characters: about eighteen characters per second. */
 const keystrokes = [1, 1, 0, 1, 2, 1, 2] as const;
-/** Simulated seconds per real second for a command that nobody watches. */
-const unseenSpeed = 100;
-/** Such a command is interrupted after this time, because it may never end. */
-const unseenLimitUs = 300 * SECOND;
+/** Any other command gets the chance to finish, because the next one may need its result. */
+const stoppedAtOnce: Readonly<Record<Ending, readonly Outlook[]>> = {
+  interrupt: ['ends', 'polls', 'blocked', 'endless'],
+  click: ['blocked', 'endless'],
+  auto: ['endless'],
+};
+/** After a click, a command has this much time to finish, which passes at once. */
+const clickRushUs = 120 * SECOND;
 
 /**
  * @param isSeen  false prints the output at once, for a beat that is skipped
@@ -39,6 +48,7 @@ export async function perform(workspace: Workspace, beat: Beat, take: Take, isSe
   const isCommand = beat.kind === 'command';
   const isReached = await playLines(cluster.world, linesOf(beat), state, {
     async type(line, pauseSeconds) {
+      if (cluster.shell().inputReader?.()) await leaveInput(workspace, line);
       await (isSeen && isCommand ? typeAndRun(workspace, line, take) : runUnseen(workspace, line, take, isCommand));
       if (pauseSeconds > 0) await pass(cluster, take, pauseSeconds * SECOND, 2);
     },
@@ -67,7 +77,8 @@ async function pass(cluster: WorldProvider, take: Take, us: number, ticks: numbe
   take.signal.throwIfAborted();
 }
 
-async function typeAndRun({ onChange, shell }: Workspace, line: string, take: Take): Promise<void> {
+async function typeAndRun(workspace: Workspace, line: string, take: Take): Promise<void> {
+  const { onChange, shell } = workspace;
   take.enter('typing.began');
   // The further lines come at once, as if they were pasted.
   const [{ length } = ''] = line.split('\n');
@@ -81,36 +92,57 @@ async function typeAndRun({ onChange, shell }: Workspace, line: string, take: Ta
   }
   take.enter('command.submitted');
   shell.submit(line);
-  while (shell.terminal.isBusy) {
-    await take.tick();
-    take.signal.throwIfAborted();
-  }
+  await awaitCommand(workspace, take);
 }
 
-/** The tutor's own words and editors need a person, so they are left out. */
-export async function runUnseen({ cluster, shell: { terminal } }: Workspace, line: string, take: Take, prints = false) {
-  if (readWord(line) || opensEditor(line)) return;
+/** Waits for the shell's command, and ends it as soon as the take asks for that. */
+async function awaitCommand({ cluster, pace, shell }: Workspace, take: Take): Promise<void> {
+  const outlook = () => cluster.shell().outlook?.() ?? 'ends';
+  const stops: Stop[] = [];
+  let isStopped = false;
+  const stop = () => {
+    isStopped = true;
+    shell.interrupt();
+  };
+  try {
+    while (shell.terminal.isBusy) {
+      const { ending } = take;
+      if (ending && stoppedAtOnce[ending].includes(outlook())) stop();
+      else if (ending === 'click' && stops.length === 0) stops.push(pace.rush(clickRushUs, stop));
+      else if (ending === 'auto' && stops.length === 0)
+        stops.push(pace.rush(), limitEndless(cluster.gateway, outlook, stop));
+      await take.tick();
+      take.signal.throwIfAborted();
+    }
+  } finally {
+    for (const each of stops) each();
+  }
+  if (!isStopped) return;
+  shell.addOutput(`${STOPPED_MARK}\n`);
+  if (take.ending !== 'click') return;
+  take.hurry();
+  take.enter('command.skipped');
+}
+
+/** The tutor's own words need a person, so they are left out. */
+export async function runUnseen(workspace: Workspace, line: string, take: Take, prints = false): Promise<void> {
+  if (readWord(line)) return;
+  const { cluster, pace } = workspace;
+  const { terminal } = workspace.shell;
   const shell = cluster.shell();
   const write = (text: string) => prints && print(terminal.scrollback, text);
-  const { atUs, speed } = cluster.clock();
-  const limit = new AbortController();
-  let isRunning = true;
-  const watch = async () => {
-    for (await take.tick(); isRunning; await take.tick()) {
-      if (take.signal.aborted || cluster.world.now - atUs > unseenLimitUs) limit.abort();
-      if (!cluster.clock().isPaused) continue;
-      cluster.setSpeed(unseenSpeed);
-      cluster.setPaused(false);
-    }
-  };
   take.enter('command.hidden');
   write(`${shell.prompt()}${withContinuedPrompts(line)}\n`);
-  void watch();
-  await shell.run(line, write, limit.signal);
-  isRunning = false;
+  const endRush = pace.rush();
+  const { output } = await runUnattended({ gateway: cluster.gateway, shell }, line, take.signal).finally(endRush);
+  write(output);
   cluster.setPaused(true);
-  cluster.setSpeed(speed);
   freshLine(terminal.scrollback);
   terminal.prompt = shell.prompt();
   take.signal.throwIfAborted();
+}
+
+async function leaveInput({ cluster, pace, shell }: Workspace, line: string): Promise<void> {
+  await leaveInputFor({ gateway: cluster.gateway, shell: cluster.shell() }, line).finally(pace.rush());
+  shell.showPrompt();
 }

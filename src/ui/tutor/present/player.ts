@@ -8,9 +8,10 @@ import { acts, freshBeatOf, linesOf, opensStep, type Script } from './beats.ts';
 import { type Bookmark, type Bookmarks, createBookmarks, type Progress } from './bookmarks.ts';
 import { perform, runUnseen, type Workspace } from './perform.ts';
 import { everyTick, Take } from './take.ts';
-import type { PlayerPort, Report, Stop, TalkEvent } from './talk-state.ts';
+import { TalkPace } from './talk-pace.ts';
+import type { Ending, PlayerPort, Report, Stop, TalkEvent } from './talk-state.ts';
 
-export interface PlayerOptions extends Workspace {
+export interface PlayerOptions extends Omit<Workspace, 'pace'> {
   readonly script: Script;
   /** The bookmarks of an interrupted talk. */
   readonly saved: Progress['bookmarks'];
@@ -24,7 +25,7 @@ export interface PlayerOptions extends Workspace {
 const streamUs = 90 * SECOND;
 
 export class Player implements PlayerPort {
-  readonly #options: PlayerOptions;
+  readonly #options: PlayerOptions & Workspace;
   readonly #bookmarks: Bookmarks;
   /** The shell's prompt and the cluster's speed when the lesson was opened. */
   readonly #homePrompt: string;
@@ -38,7 +39,7 @@ export class Player implements PlayerPort {
 
   constructor(options: PlayerOptions) {
     const { cluster, saved, script, shell } = options;
-    this.#options = options;
+    this.#options = { ...options, pace: new TalkPace(cluster.gateway, () => cluster.shell().outlook?.() ?? 'ends') };
     this.#bookmarks = createBookmarks(script, cluster, shell.terminal.scrollback, saved);
     this.#homePrompt = cluster.shell().prompt();
     this.#speed = cluster.clock().speed;
@@ -76,6 +77,14 @@ export class Player implements PlayerPort {
 
   hurry(): void {
     this.#current?.take.hurry();
+  }
+
+  endCommand(ending: Ending): void {
+    this.#current?.take.endCommand(ending);
+  }
+
+  interruptShell(): void {
+    this.#options.shell.interrupt();
   }
 
   rest(): void {
@@ -163,7 +172,7 @@ export class Player implements PlayerPort {
     const first = freshBeatOf(script, this.#beat);
     const bookmarkAt = (index: number) => (index === first ? bookmarks.before(index) : bookmarks.after(index - 1));
     let from = end;
-    while (!bookmarkAt(from) && from > first) from--;
+    while (!bookmarks.canRestore(bookmarkAt(from)) && from > first) from--;
     const bookmark = bookmarkAt(from);
     bookmarks.forgetFrom(from);
     if (script.beats.slice(from, end).some(acts)) report({ type: 'beats.skipped' });
@@ -177,7 +186,7 @@ export class Player implements PlayerPort {
 
   /** @param beat  begins at the bookmark. @returns a promise only if the shell must move first */
   #restore(bookmark: Bookmark, beat: number, take: Take): Promise<void> | undefined {
-    const { shell } = this.#options;
+    const { cluster, shell } = this.#options;
     const lines = this.#movesBefore(beat);
     const arrive = () => {
       this.#bookmarks.restore(bookmark);
@@ -185,7 +194,8 @@ export class Player implements PlayerPort {
       this.#moves = lines.join('\n');
     };
     const isAtHome = lines.length === 0 && shell.terminal.prompt === this.#homePrompt;
-    if (isAtHome || this.#moves === lines.join('\n')) return void arrive();
+    const hasSameMoves = this.#moves === lines.join('\n') && !cluster.shell().inputReader?.();
+    if (isAtHome || hasSameMoves || bookmark.isInProgram) return void arrive();
     this.#bookmarks.restore(bookmark);
     return this.#moveShell(lines, take).then(arrive);
   }

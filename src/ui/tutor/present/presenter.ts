@@ -152,14 +152,6 @@ class Presenter implements PresenterPort {
     if (this.#tutor.state.message === this.#words.busy) this.#tutor.send({ type: 'message.dismissed' });
   }
 
-  isShellBusy(): boolean {
-    return this.#tutor.shell?.terminal.isBusy === true;
-  }
-
-  stopCommand(): void {
-    if (this.#tutor.confirms('beatForward', this.#words.busy)) this.#tutor.shell?.interrupt();
-  }
-
   watchRoom(report: Report): Stop | undefined {
     const { room } = this.#talk;
     const link = room && new RoomLink(this.#tutor, room, this.#notes);

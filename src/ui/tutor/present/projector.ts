@@ -3,6 +3,7 @@ import { isLastPage } from '../step.ts';
 import type { Language } from '../text/language.ts';
 import type { Tutor } from '../tutor.ts';
 import { opensStep, partOf, partTitles, type Script } from './beats.ts';
+import { isLiveOutput } from './stage-output.ts';
 import { pagesOfStep } from './stage-view.ts';
 import { everyTick } from './take.ts';
 import type { Talk } from './talk.ts';
@@ -14,6 +15,8 @@ import { type Ballots, createBallots, type VoteCounts } from './votes.ts';
 const readingTicks = { perCharacter: 0.3, fewest: 30, most: 400 };
 /** Pause after a command's output, in ticks. */
 const lookingTicks = 50;
+/** Time to watch a command that keeps running, in ticks. */
+const watchingTicks = 120;
 
 type Turn = () => void;
 
@@ -69,7 +72,8 @@ export class Projector implements ProjectorPort {
   }
 
   scrollToStart(): void {
-    this.#tutor.shell?.scrollTo(this.#overflow?.above ?? 0);
+    const { shell } = this.#tutor;
+    shell?.scrollTo(isLiveOutput(shell.terminal) ? 0 : (this.#overflow?.above ?? 0));
   }
 
   watchReading(report: Report): Stop {
@@ -190,6 +194,7 @@ export class Projector implements ProjectorPort {
   }
 
   #ticksToRead(): number {
+    if (this.#tutor.shell?.terminal.isBusy) return watchingTicks;
     const isRead = this.#beat?.result !== 'arrives' && !opensStep(this.#script.beats, this.#shown?.beat ?? 0);
     if (!this.#isText && isRead) return lookingTicks;
     const { headline = '', text = '' } = this.#pages[this.#page] ?? {};

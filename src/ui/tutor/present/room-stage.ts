@@ -8,7 +8,6 @@ import { textOfInput } from '../cluster/mirror.ts';
 import { WorldProvider } from '../cluster/provider.ts';
 import { clip, withoutColours } from '../line.ts';
 import { createMemo } from '../memo.ts';
-import { withShortCommands } from '../shell/long-commands.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClusterProvider, LessonView } from '../view.ts';
@@ -16,6 +15,7 @@ import type { ViewModel } from '../view-model.ts';
 import type { Room, SpeakerBeat, SpeakerPosition } from './room.ts';
 import { type Scenery, sceneryOf } from './scenery.ts';
 import type { SpeakerNotes } from './speaker-notes.ts';
+import { stageLinesOf } from './stage-output.ts';
 import { stageViewOf } from './stage-view.ts';
 import type { Report } from './talk-state.ts';
 
@@ -135,7 +135,7 @@ function outputOfStep({ shell, state }: Tutor): string[] {
   const { lines = [] } = shell?.terminal.scrollback ?? {};
   const { firstLine = 0 } = state.stage;
   // A command may have cleared the screen. The last line is unfinished.
-  return withShortCommands(lines.slice(firstLine < lines.length ? firstLine : 0, -1))
+  return stageLinesOf(lines.slice(firstLine < lines.length ? firstLine : 0, -1))
     .slice(-maxLines)
     .filter((line) => typeof line === 'string')
     .map((line) => clip(withoutColours(line).replace(laptopPrompt, '$ '), maxColumns));

@@ -1,5 +1,5 @@
 /** One run of the player, which a key can hurry or cancel, and the pace of a talk. */
-import type { Phase, Stop } from './talk-state.ts';
+import type { Ending, Phase, Stop } from './talk-state.ts';
 
 export const tickMs = 50;
 
@@ -15,6 +15,7 @@ export class Take {
   readonly #onPhase: ((phase: Phase) => void) | undefined;
   #phase: Phase | undefined;
   #isHurried: boolean;
+  #ending: Ending | undefined;
 
   constructor(isHurried: boolean, onPhase?: (phase: Phase) => void) {
     this.#isHurried = isHurried;
@@ -27,6 +28,11 @@ export class Take {
 
   get isHurried(): boolean {
     return this.#isHurried;
+  }
+
+  /** Set once the shell's command has been asked to end. */
+  get ending(): Ending | undefined {
+    return this.#ending;
   }
 
   /** Resolves after a tick, or as soon as the take is hurried or cancelled. */
@@ -52,6 +58,11 @@ export class Take {
 
   hurry(): void {
     this.#isHurried = true;
+    this.#wakeAll();
+  }
+
+  endCommand(ending: Ending): void {
+    this.#ending = ending;
     this.#wakeAll();
   }
 

@@ -1,7 +1,7 @@
 /** The guards, actions and actors that `talk.machine.ts` names. */
 import { castDraft, type Draft, produce } from 'immer';
 import { and, assertEvent, assign, type ExtractEvent, fromCallback, not, raise, setup, stateIn } from 'xstate';
-import type { Remark, Report, Stop, TalkContext, TalkEvent, TalkInput } from './talk-state.ts';
+import type { Ending, Remark, Report, Stop, TalkContext, TalkEvent, TalkInput } from './talk-state.ts';
 
 /** @returns an action that changes the context with Immer */
 function change(recipe: (draft: Draft<TalkContext>, event: TalkEvent, context: TalkContext) => void) {
@@ -40,7 +40,7 @@ function beatOfPart(context: TalkContext, event: TalkEvent): number | undefined 
 const isUncovered = and([stateIn({ cover: 'none' }), stateIn({ parts: 'closed' })]);
 
 export const talkSetup = setup({
-  types: {} as { context: TalkContext; input: TalkInput; events: TalkEvent; tags: 'offstage' },
+  types: {} as { context: TalkContext; input: TalkInput; events: TalkEvent; tags: 'acting' | 'offstage' },
   actors: {
     travelToBeginning: work(({ beat, lesson }, report) => lesson?.player.travel(beat, false, report)),
     travelToEnd: work(({ beat, lesson }, report) => lesson?.player.travel(beat, true, report)),
@@ -66,7 +66,7 @@ export const talkSetup = setup({
     hasNextLesson: ({ context }) => context.presenter.hasNextLesson(),
     hasEncore: ({ context }) => context.lesson?.hasEncore === true,
     hasRoom: ({ context }) => context.invitation !== undefined,
-    isShellBusy: ({ context }) => context.presenter.isShellBusy(),
+    showsResult: ({ context }) => context.shown?.bringsResult === true,
     showsAnswer: ({ event }) => event.type === 'beat.shown' && (event.shown.answer ?? event.shown.reveal) !== undefined,
     showsQuestion: ({ event }) => event.type === 'beat.shown' && event.shown.options.length > 0,
     canVote: and([stateIn({ cover: 'none' }), not(stateIn({ script: { open: { onScript: { resting: 'over' } } } }))]),
@@ -136,6 +136,8 @@ export const talkSetup = setup({
     clearStage: raise({ type: 'script.left' }),
 
     hurry: ({ context }) => context.lesson?.player.hurry(),
+    endCommand: ({ context }, ending: Ending) => context.lesson?.player.endCommand(ending),
+    interruptShell: ({ context }) => context.lesson?.player.interruptShell(),
     rest: ({ context }) => context.lesson?.player.rest(),
     continueStream: ({ context }) => context.lesson?.player.stream(),
     leaveScript: ({ context }) => context.lesson?.player.leave(),
@@ -148,7 +150,6 @@ export const talkSetup = setup({
     openNextLesson: ({ context }) => context.presenter.openNextLesson(),
     startEncore: ({ context }) => context.presenter.startEncore(),
     closeViews: ({ context }) => context.presenter.closeViews(),
-    stopCommand: ({ context }) => context.presenter.stopCommand(),
     sayBusy: ({ context }) => context.presenter.say('busy'),
     clearBusyMessage: ({ context }) => context.presenter.clearBusyMessage(),
     sayNoRoom: ({ context }) => context.presenter.say('noRoom'),

@@ -5,7 +5,7 @@ export type TalkEvent = SpeakerEvent | PlayerEvent | StageEvent;
 
 /** What the speaker did. Parts and options count from 0. */
 type SpeakerEvent =
-  | { readonly type: 'forward.pressed' | 'back.pressed' }
+  | { readonly type: 'forward.pressed' | 'back.pressed' | 'stop.pressed' }
   | { readonly type: 'nextPart.pressed' | 'previousPart.pressed' | 'parts.pressed' }
   | { readonly type: 'blank.pressed' | 'invite.pressed' | 'encore.pressed' }
   | { readonly type: 'mark.moved'; readonly by: number }
@@ -17,8 +17,20 @@ type SpeakerEvent =
   | { readonly type: 'speaker.interrupted' }
   | { readonly type: 'shell.opened' | 'shell.closed' };
 
-/** The steps of a performance. `goals.met`: nothing is missing, and only the time to look at the result passes. */
-export type Phase = 'typing.began' | 'command.submitted' | 'command.hidden' | 'wait.began' | 'goals.met';
+/**
+ * The steps of a performance. `command.skipped`: the forward key has stopped the command.
+ * `goals.met`: nothing is missing, and only the time to look at the result passes.
+ */
+export type Phase =
+  | 'typing.began'
+  | 'command.submitted'
+  | 'command.skipped'
+  | 'command.hidden'
+  | 'wait.began'
+  | 'goals.met';
+
+/** What ends a running command: Ctrl-C, the forward key, or `--auto`. */
+export type Ending = 'interrupt' | 'click' | 'auto';
 
 type PlayerEvent =
   | { readonly type: Phase }
@@ -121,9 +133,6 @@ export interface PresenterPort {
   /** Shows a message in the last row. */
   say(name: 'busy' | 'noRoom'): void;
   clearBusyMessage(): void;
-  isShellBusy(): boolean;
-  /** Asks first, and interrupts the shell's command the second time. */
-  stopCommand(): void;
   watchRoom(report: Report): Stop | undefined;
 }
 
@@ -143,6 +152,10 @@ export interface PlayerPort {
   /** Plays the beat that is shown, and reports its phases and `beat.played`. */
   perform(isHurried: boolean, report: Report): Stop;
   hurry(): void;
+  /** Stops the beat's command, or lets it finish at once. */
+  endCommand(ending: Ending): void;
+  /** Interrupts a command that the speaker has typed or left running. */
+  interruptShell(): void;
   /** Saves the talk, and lets the stream of requests run. */
   rest(): void;
   /** Lets the stream of requests go on, after a key that only turned a page. */

@@ -7,10 +7,11 @@
 import type { ActorRefFrom, SnapshotFrom } from 'xstate';
 import type { StageState } from '../state.ts';
 import { talkSetup } from './talk-setup.ts';
-import type { Remark, TalkContext } from './talk-state.ts';
+import type { Ending, Remark, TalkContext } from './talk-state.ts';
 
 const input = ({ context }: { readonly context: TalkContext }) => context;
 const remark = (name: Remark) => ({ type: 'remark', params: name }) as const;
+const endCommand = (ending: Ending) => ({ type: 'endCommand', params: ending }) as const;
 
 const toPart = { guard: 'hasPart', target: '#toBeginning', actions: ['closeViews', 'choosePart'] } as const;
 const toPreviousBeat = { guard: 'hasPreviousBeat', target: '#toEnd', actions: 'choosePreviousBeat' } as const;
@@ -19,7 +20,7 @@ const returnTo = (target: string) =>
 
 const travelling = talkSetup.createStateConfig({
   description: 'The cluster and the shell return to the moment of a beat. Skipped beats run without being shown.',
-  tags: 'offstage',
+  tags: ['acting', 'offstage'],
   initial: 'toBeginning',
   on: {
     'forward.pressed': { actions: ['rememberHurry', 'hurry'] },
@@ -45,6 +46,7 @@ const travelling = talkSetup.createStateConfig({
 
 const performing = talkSetup.createStateConfig({
   id: 'performing',
+  tags: 'acting',
   description: 'The beat runs its commands and lets time pass. The forward key hurries it.',
   invoke: { src: 'perform', input },
   initial: 'waiting',
@@ -60,13 +62,21 @@ const performing = talkSetup.createStateConfig({
   states: {
     typing: { description: 'The command appears letter by letter.' },
     running: {
-      description: 'The command runs. The forward key, pressed twice, stops it.',
-      exit: ['clearBusyMessage', 'scrollToStart'],
-      on: { 'forward.pressed': [{ guard: 'isCovered' }, { guard: 'isShellBusy', actions: 'stopCommand' }] },
+      description:
+        'The command runs, and Ctrl-C stops it. The forward key lets it finish at once, or else stops it and goes on.',
+      invoke: { src: 'watchReading', input },
+      exit: 'scrollToStart',
+      on: {
+        'forward.pressed': [{ guard: 'isCovered' }, { actions: endCommand('click') }],
+        'stop.pressed': { actions: ['closeViews', endCommand('interrupt')] },
+        'page.read': { actions: ['closeViews', endCommand('auto')] },
+        'command.skipped': [{ guard: 'showsResult' }, { target: 'skipping' }],
+      },
     },
     unseen: {
       description: 'A hidden command runs, so the speaker cannot take over.',
       tags: 'offstage',
+      exit: 'clearBusyMessage',
       on: { 'speaker.interrupted': { actions: 'sayBusy' } },
     },
     waiting: { description: "Time runs until the step's goals are met." },
@@ -78,7 +88,7 @@ const performing = talkSetup.createStateConfig({
     },
     skipping: {
       description: 'The speaker did not want to wait, so the talk goes on when the beat ends.',
-      on: { 'beat.played': { target: '#advancing', actions: 'remarkIfNotMet' } },
+      on: { 'wait.began': {}, 'goals.met': {}, 'beat.played': { target: '#advancing', actions: 'remarkIfNotMet' } },
     },
   },
 });
@@ -128,6 +138,7 @@ const offScript = talkSetup.createStateConfig({
   description: 'The speaker changes the cluster by hand. The forward and the back key undo all of it.',
   entry: ['leaveScript', 'letTimeRun', 'clearStage'],
   initial: 'afterCommand',
+  on: { 'stop.pressed': { actions: 'interruptShell' } },
   states: {
     beforeCommand: {
       description: "The beat's command had not run yet, so the beat will be played again.",

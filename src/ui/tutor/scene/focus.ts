@@ -7,7 +7,7 @@ import type { ProgramView } from '../cluster/parts-view.ts';
 
 /** A lesson at one of its steps, as far as its scene depends on it. */
 export interface Focus {
-  readonly lesson: Pick<Lesson, 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
+  readonly lesson: Pick<Lesson, 'demo' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
   /** The lesson's own picture, which that of a step replaces. */
   readonly firstPicture?: readonly string[];
   /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */

@@ -33,6 +33,8 @@ export function laptopShell(load: () => Promise<Shell>): TutorShell {
   return {
     prompt: () => shell?.prompt() ?? laptopPrompt,
     isNested: () => shell?.isNested?.() === true,
+    outlook: () => shell?.outlook?.() ?? 'ends',
+    inputReader: () => shell?.inputReader?.(),
     kubectlFailure: () => shell?.kubectlFailure?.(),
     whyOrigin: () => shell?.whyOrigin?.(),
     run: (line, write, signal) =>

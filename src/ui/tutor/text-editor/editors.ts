@@ -7,6 +7,8 @@ export class Editors {
   inside: Edit | undefined;
   /** Called each time that any editor has written a file. */
   onSave: (() => void) | undefined;
+  /** In a talk, a script's command gets no editor while it runs unseen, and never the user's own, which a clicker could not leave. */
+  allowed: () => 'any' | 'inside' | 'none' = () => 'any';
   readonly #outside: OutsideEditor | undefined;
 
   constructor(inside: Edit | undefined, outside: OutsideEditor | undefined) {
@@ -15,7 +17,10 @@ export class Editors {
   }
 
   readonly edit: Edit = async (text, path, command, save, vimrc) => {
-    const editor = this.inside && !this.#outside?.wants(command) ? this.inside : this.#outside?.edit;
+    const allowed = this.allowed();
+    if (allowed === 'none') return undefined;
+    const editor =
+      this.inside && (allowed === 'inside' || !this.#outside?.wants(command)) ? this.inside : this.#outside?.edit;
     const saveAndKeep: SaveEdited = (edited, otherPath) => {
       const problem = save(edited, otherPath);
       if (problem === undefined) this.onSave?.();

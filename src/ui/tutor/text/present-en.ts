@@ -1,6 +1,6 @@
 /** Texts of presentations. */
 export const presentEnglish = {
-  busy: 'The command is still running. Should it never end: the same key again stops it.',
+  busy: 'Commands are running out of sight. Try again in a moment.',
   tryIt: 'Now you',
   join: 'Follow along in your browser',
   followers: (count: number) => `${count} in the room`,
@@ -31,6 +31,7 @@ export const presentEnglish = {
   quitAgain: 'The same key again ends the talk. Started again within an hour, it can go on here.',
   howManyRight: (right: number, all: number) => `${right} of ${all} ${right === 1 ? 'was' : 'were'} right.`,
   paused: 'paused',
+  running: 'running',
   parts: 'Parts',
   roomWasRight: 'The room was right.',
   speakersOutput: 'On the speaker’s screen',

@@ -1,7 +1,7 @@
 import type { PresentText } from './present-en.ts';
 
 export const presentSpanish: PresentText = {
-  busy: 'El comando sigue en marcha. Si no termina nunca, la misma tecla otra vez lo detiene.',
+  busy: 'Hay comandos en marcha que no se ven. Prueba otra vez en un momento.',
   tryIt: 'Ahora tú',
   join: 'Sigue la charla en tu navegador',
   followers: (count) => `${count} en la sala`,
@@ -32,6 +32,7 @@ export const presentSpanish: PresentText = {
   quitAgain: 'La misma tecla otra vez termina la charla. Si vuelves en menos de una hora, puede seguir aquí.',
   howManyRight: (right, all) => `${right} de ${all} ${right === 1 ? 'acertó' : 'acertaron'}.`,
   paused: 'en pausa',
+  running: 'en marcha',
   parts: 'Partes',
   roomWasRight: 'La sala acertó.',
   speakersOutput: 'En la pantalla de la charla',

@@ -123,6 +123,8 @@ export interface Talk {
   readonly code?: { readonly size: number; readonly path: string };
   /** Says that the requests are paused. */
   readonly remark?: string | undefined;
+  /** The output is shown at its end, because its command keeps running or was stopped. */
+  readonly isLive?: boolean;
   /** Only the projector has this. */
   readonly speaker?: {
     readonly part: string;

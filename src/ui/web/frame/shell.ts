@@ -6,9 +6,10 @@ import { filterTarget } from '../../tutor/filtered-model.ts';
 import { columnsOf, neutralise, withoutColours } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { createMemo } from '../../tutor/memo.ts';
+import { stageLinesOf } from '../../tutor/present/stage-output.ts';
 import { withoutLastWord, withWord } from '../../tutor/shell/composing.ts';
 import { replaceWord, searchResult } from '../../tutor/shell/line-editor.ts';
-import { continuationAt, withShortCommands } from '../../tutor/shell/long-commands.ts';
+import { continuationAt } from '../../tutor/shell/long-commands.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { ShellPane, TerminalState } from '../../tutor/shell/shell-pane.ts';
 import type { ViewModel } from '../../tutor/view-model.ts';
@@ -33,7 +34,7 @@ export function outputOf({ isImprovising, policy, state, terminal }: ViewModel, 
   const from = firstLine < lines.length ? firstLine : 0;
   const isOnStage = policy.isScripted && !isImprovising;
   return lastOutput([terminal, revision, lines.length, from, query, isOnStage], () =>
-    blocksOf(isOnStage ? withShortCommands(lines.slice(from)) : lines.slice(from), query),
+    blocksOf(isOnStage ? stageLinesOf(lines.slice(from)) : lines.slice(from), query),
   );
 }
 

@@ -5,6 +5,7 @@ import { offeredControls } from '../../tutor/controls/offered.ts';
 import type { Presentation } from '../../tutor/present/board.ts';
 import { notesClock } from '../../tutor/present/notes-clock.ts';
 import { type Scenery, sceneryOf } from '../../tutor/present/scenery.ts';
+import { isLiveOutput } from '../../tutor/present/stage-output.ts';
 import { type StageBody, type StageOption, stageViewOf } from '../../tutor/present/stage-view.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
@@ -36,6 +37,7 @@ export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<
       ...contentOf(body, model),
       ...(verdict && { outcome: { answer: inlineOf(verdict.answer), count: verdict.count } }),
       remark: isPaused ? text.present.paused : undefined,
+      isLive: isLiveOutput(shell?.terminal),
       speaker: { part: part?.title.replaceAll('`', '') ?? '', progress, isWaiting, buttons: buttonsOf(model) },
     },
     view,

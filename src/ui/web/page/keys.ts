@@ -19,7 +19,9 @@ export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
     const name = keyName(event);
     const isOn = (selector: string) => event.target instanceof Element && event.target.matches(selector);
     if (event.defaultPrevented || dialog) return;
-    if (isOn('.editor-slot *') && !/^(f\d+|alt\+\d)$/.test(name)) return;
+    // The editor lets PgDn pass at the end of its text, so a clicker can go on.
+    const isClicker = name === 'pagedown' && frame.talk !== undefined;
+    if (isOn('.editor-slot *') && !/^(f\d+|alt\+\d)$/.test(name) && !isClicker) return;
     if (frame.pager && !frame.sheet && !/^f\d+$/.test(name)) return;
     const hasDialog = frame.sheet !== undefined || (frame.view !== undefined && !frame.pane && !frame.talk?.speaker);
     const isPresenting = !hasDialog && frame.talk?.speaker !== undefined && frame.talk.layout !== 'improvise';

@@ -107,6 +107,8 @@ function LineField({ children, handled, prompt, takesFocus }: PromptProps) {
       (name === 'ctrl+c' && selectionStart === selectionEnd);
     if (name === 'pagedown') {
       const output = document.querySelector('.output');
+      // At the end of the output, a talk returns to its script.
+      if ((output?.scrollTop ?? 0) > -1) press(name);
       output?.scrollBy(0, 0.85 * output.clientHeight);
     } else if (isForEditor && !event.nativeEvent.isComposing) press(name);
     else return;

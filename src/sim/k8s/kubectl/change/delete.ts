@@ -67,6 +67,8 @@ function* deleteObjects(session: Session): Task<undefined> {
   else if (infos.length === 0 && selecting) session.out('No resources found\n');
   if (!flags.is('wait') || options.dryRun !== 'none') return undefined;
   const deadlineMs = deadlineAfter(session, flags.durationMs('timeout'));
+  // A finalizer may keep the object for ever.
+  if (flags.durationMs('timeout') <= 0) session.context.expect?.('polls');
   const late: KubectlError[] = [];
   for (const { info, uid } of deleted) {
     yield* collect(late, () => waitDeleted(session, { ...info, deadlineMs }, uid));

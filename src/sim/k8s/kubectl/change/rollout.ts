@@ -49,6 +49,8 @@ function* rolloutStatus(session: Session): Task<undefined> {
     if (viewer === undefined)
       throw new KubectlError(`no status viewer has been implemented for ${kindAndGroup(info.resource)}`);
     const deadlineMs = deadlineAfter(session, flags.durationMs('timeout'));
+    // Only a Deployment has a deadline of its own.
+    if (flags.durationMs('timeout') <= 0) session.context.expect?.('polls');
     const result = yield* waitFor(session, { ...info, deadlineMs }, (object) => {
       if (object === undefined) throw new KubectlError('object has been deleted');
       const status = viewer(object, flags.number('revision'));

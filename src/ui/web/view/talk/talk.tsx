@@ -15,7 +15,7 @@ const restMs = 2_500;
 
 export function TalkView({ frame, talk }: { readonly frame: Frame; readonly talk: Talk }) {
   const { figure = [], handled, output, prompt, view } = frame;
-  const { code, headline, layout, options = [], outcome, remark, speaker, text, verdicts = [] } = talk;
+  const { code, headline, isLive, layout, options = [], outcome, remark, speaker, text, verdicts = [] } = talk;
   return (
     <main className="talk" data-layout={layout}>
       <FittedText className="headline prose" content={[headline, outcome]}>
@@ -43,7 +43,7 @@ export function TalkView({ frame, talk }: { readonly frame: Frame; readonly talk
       </FittedText>
       {(output ?? prompt) && (
         <div className="shell">
-          <Output blocks={output} isForRoom />
+          <Output blocks={output} isForRoom={!isLive} />
           {prompt && <PromptView prompt={prompt} handled={handled} takesFocus />}
         </div>
       )}

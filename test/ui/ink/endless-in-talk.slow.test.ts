@@ -1,0 +1,105 @@
+/** A speaker with only a clicker and Ctrl-C gets through commands that never end. */
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { activityOf } from '../tutor/talk-activity.ts';
+import { openTutor } from './open-tutor.ts';
+
+const patiently = { timeout: 45_000 };
+const block = (...lines: string[]) => ['```sh', ...lines, '```'].join('\n');
+
+async function present(sections: readonly string[], isAuto = false) {
+  const file = join(mkdtempSync(join(tmpdir(), 'k8sd-demo-')), 'talk.md');
+  writeFileSync(file, sections.join('\n\n'));
+  const opening = { lessonId: 'talk-md', talk: { lessons: ['talk-md'] }, isAuto };
+  const app = await openTutor(1, 'en', opening, {}, {}, [file]);
+  onTestFinished(app.close);
+  const reaches = (activity: string) => expect.poll(() => activityOf(app.tutor), patiently).toBe(activity);
+  const sees = (text: string | RegExp) => expect.poll(app.screen, patiently).toMatch(text);
+  /** Clicks, skips the typing, and waits for the text. */
+  const run = async (text: string | RegExp) => {
+    app.press('pagedown');
+    await reaches('typing');
+    app.press('pagedown');
+    await sees(text);
+  };
+  const click = async (key = 'pagedown') => {
+    app.press(key);
+    await reaches('resting');
+  };
+  return { ...app, click, reaches, run, sees };
+}
+
+test('a blocked drain, watch, a long output, a pod and an editor trap no speaker', async () => {
+  const talk = await present([
+    '## Two pods',
+    '<!-- offstage -->',
+    block(
+      'kubectl create namespace shop-system',
+      'kubectl config set-context --current --namespace shop-system',
+      'kubectl create deployment shop --image=nginx --replicas=3',
+      'kubectl create pdb shop --selector=app=shop --min-available=3',
+      'kubectl get pods -w',
+      'vi notes',
+    ),
+    '## What does a drain do?',
+    '- [ ] It evicts\n- [x] It waits',
+    block('kubectl drain node-1 --ignore-daemonsets'),
+    '## Looking',
+    block('watch -n 1 kubectl get pods', 'seq 100 120'),
+    '## Inside',
+    block('kubectl exec -it deployment/shop -- sh', 'hostname', 'nano /tmp/x; echo inside', 'kubectl edit pdb shop'),
+    '## The end',
+  ]);
+  await talk.reaches('resting');
+  while (!talk.screen().includes('It evicts')) await talk.click();
+
+  await talk.run('disruption budget');
+  const { atUs } = talk.tutor.cluster.clock();
+  const startMs = performance.now();
+  await talk.sees('(2×)');
+  expect((talk.tutor.cluster.clock().atUs - atUs) / 1_000).toBeLessThan(performance.now() - startMs + 2_000);
+  expect(talk.screen()).not.toContain('✓');
+  await talk.click();
+  expect(talk.screen()).toMatch(/✓ It waits[\s\S]*node-1.*cordoned[\s\S]*● shop[\s\S]*\$ kubectl drain[\s\S]*\^C/);
+  expect(Number.isInteger(talk.tutor.cluster.clock().atUs)).toBe(true);
+
+  await talk.click();
+  await talk.run('Every 1.0s');
+  const firstScreen = /Every 1.0s.*/.exec(talk.screen())?.[0] ?? '';
+  await expect.poll(talk.screen, patiently).not.toContain(firstScreen);
+  expect(talk.screen().match(/Every 1.0s/g)).toHaveLength(1);
+  talk.press('ctrl+c', 'ctrl+c');
+  await talk.reaches('resting');
+  expect(talk.quits()).toBe(0);
+
+  await talk.run('the output goes on');
+  expect(talk.screen()).toMatch(/node-3[\s\S]*● shop[\s\S]*\$ seq/);
+  await talk.reaches('resting');
+  talk.press('pagedown', 'i');
+  expect(talk.tutor.model().isImprovising).toBe(true);
+  talk.press('pagedown');
+  await expect.poll(() => talk.tutor.model().isImprovising, patiently).toBe(false);
+
+  talk.press('end');
+  await talk.sees('4/5 Inside');
+  await talk.reaches('resting');
+  for (const shown of ['-- sh', /hostname *\n *shop-/, /\n *inside/]) {
+    await talk.run(shown);
+    await talk.reaches('resting');
+  }
+  await talk.click('pageup');
+  await talk.run(/# nano.*\n.*not found[\s\S]*inside/);
+  await talk.reaches('resting');
+  await talk.run('kind: PodDisruptionBudget');
+  while (talk.tutor.model().overlay === 'editor') talk.press('pagedown');
+  await talk.sees('5/5 The end');
+  expect(talk.bug()).toBeUndefined();
+});
+
+test('with --auto, a talk gets past an endless command', async () => {
+  const talk = await present(['# Auto', '## One', block('sleep infinity'), '## Two'], true);
+  talk.press('pagedown');
+  await expect.poll(talk.screen, { timeout: 120_000 }).toContain('2/2 Two');
+});
