@@ -86,6 +86,13 @@ describe.each(demos.flatMap((written) => LANGUAGES.map((language) => ({ written,
   },
 );
 
+test('a vote is answered by the command that fails, and not by the repair after it', () => {
+  const { beats } = scriptOf(demos.find(({ id }) => id === 'api-server')!, 'en');
+  const at = beats.findIndex((beat) => beat.kind === 'command' && beat.line.startsWith('kubectl replace'));
+  expect(beats[at]).toMatchObject({ result: 'ahead', question: expect.any(Number) });
+  expect(beats[at + 1]).not.toHaveProperty('question');
+});
+
 test('a slide keeps the commands of its step, and a lesson without slides stays as it is', () => {
   for (const lesson of demos) {
     const staged = stageVersionOf(lesson);

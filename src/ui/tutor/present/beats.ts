@@ -3,7 +3,7 @@ import { demonstrationOf } from '../../../lessons/demonstration.ts';
 import { LANGUAGES, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { partStepsOf } from '../../../lessons/texts/parts.ts';
 import { stageVersionOf } from '../../../lessons/texts/stage-version.ts';
-import { isHypothesis, observedAt } from '../../../lessons/verdicts.ts';
+import { isHypothesis, observedAt, showingCommand } from '../../../lessons/verdicts.ts';
 import type { Language } from '../text/language.ts';
 import { slideOf } from './slide.ts';
 import { explanationOf, textBefore } from './text-before.ts';
@@ -66,14 +66,26 @@ export function beatsOf(lesson: WrittenLesson, language: Language): readonly Bea
     // An explanation stays beside the output of its commands.
     const isExplained = LANGUAGES.some((language) => explanationOf(lesson, step, language));
     const last = played.some(acts) && !isExplained ? played.findLastIndex(acts) : played.length - 1;
+    const deciding = decidingBeat(lesson, played, question) ?? last;
     const timed = played.map((beat, at): Beat => {
-      if (at !== last) return at < last ? { ...beat, result: 'ahead' } : beat;
-      return { ...beat, result: 'arrives', ...(question !== undefined && { question }) };
+      if (at > last) return beat;
+      const result = at < last ? 'ahead' : 'arrives';
+      return { ...beat, result, ...(at === deciding && question !== undefined && { question }) };
     });
     // The explanation answers earlier questions, so their answers come before the new vote.
     const earlier = isExplained ? answers.filter((answer) => answer.question !== step) : [];
     return [...timed.slice(0, -1), ...earlier, ...timed.slice(-1), ...answers.slice(earlier.length)];
   });
+}
+
+/** A task may begin with the command that answers a vote. Its repair then shows something else. @returns the index of that command's beat */
+function decidingBeat(lesson: WrittenLesson, played: readonly PlayedBeat[], question = -1): number | undefined {
+  const step = played[0]?.step ?? 0;
+  const isPrinted = lesson.steps[question]?.ask?.shownBy.length;
+  if (!isPrinted || !lesson.steps[step]?.goals.length || !hasTextBefore(lesson, step)) return undefined;
+  const line = showingCommand(lesson, question);
+  const at = played.findIndex((beat) => beat.kind === 'command' && beat.line === line);
+  return at < 0 ? undefined : at;
 }
 
 function playedBeatsOf(lesson: WrittenLesson, step: number, lines: readonly string[]): PlayedBeat[] {

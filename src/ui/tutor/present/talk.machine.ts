@@ -336,7 +336,7 @@ export function stageStateOf(talk: TalkSnapshot): StageState {
     guesses: talk.context.guesses,
     answer: shown?.answer,
     before: isDue && hasResult ? undefined : shown?.before,
-    reveal: isDue && !hasResult ? undefined : shown?.reveal,
+    reveal: shown?.reveal?.isWithResult && !hasResult ? undefined : shown?.reveal,
     speaker: isOver || shown?.beat === 0 ? speaker : undefined,
     encore: isOver ? shown?.encore : undefined,
   };
