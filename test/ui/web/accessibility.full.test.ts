@@ -11,8 +11,8 @@ const violations = `axe.run({ preload: false, resultTypes: ['violations'] }).the
 const smallTargets = `[...document.querySelectorAll('a:not(.prose a), button:not(.for-readers), input, textarea, summary, [role=button]:not(.prose *), [role=switch]')]
   .filter((target) => { 
     const { width, height } = target.getBoundingClientRect();
-    const reach = (side) => (parseFloat(getComputedStyle(target, '::after')[side]) || 0) * width / target.offsetWidth;
-    return width > 0 && Math.min(Math.max(width, reach('width') + 0.5), Math.max(height, reach('height') + 0.5)) < 43.9;
+    const reach = (side) => (parseFloat(getComputedStyle(target, '::after')[side]) || 0) * width / (parseFloat(getComputedStyle(target).width) || width);
+    return width > 0 && Math.min(Math.max(width, reach('width')), Math.max(height, reach('height'))) < 43.9;
   })
   .map(({ outerHTML }) => outerHTML)`;
 

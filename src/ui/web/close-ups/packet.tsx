@@ -186,7 +186,7 @@ function Row({ way, branch, isTaken, children }: RowProps) {
       </p>
       <span className="cu-packet-wire">{isTaken && way.acting === undefined && <i key={way.request?.id} />}</span>
       <div className={`cu-packet-pod ${pod.health}`} data-gone={pod.isMissing || isNodeOff} {...at({ pod: target })}>
-        <Opener id={pod.id} className="cu-packet-state">
+        <Opener id={pod.id} className="cu-packet-state pc-reach">
           <Sign health={pod.health} />
           <code>{pod.label}</code>
         </Opener>

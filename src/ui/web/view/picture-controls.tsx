@@ -55,7 +55,8 @@ export function ControlView({ control }: { readonly control: PictureControl }) {
       );
     case 'send':
       return (
-        <TouchButton className="pc-send" touch={buttonOf(control)}>
+        // Voice control finds a button by the words that it shows.
+        <TouchButton className="pc-send" touch={{ ...buttonOf(control), label: `${control.name}: ${control.label}` }}>
           {control.name}
         </TouchButton>
       );
