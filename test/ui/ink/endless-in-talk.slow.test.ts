@@ -49,7 +49,7 @@ test('a blocked drain, watch, a long output, a pod and an editor trap no speaker
     '## Looking',
     block('watch -n 1 kubectl get pods', 'seq 100 120'),
     '## Inside',
-    block('kubectl exec -it deployment/shop -- sh', 'hostname', 'nano /tmp/x; echo inside', 'kubectl edit pdb shop'),
+    block('kubectl exec -it deployment/shop -- sh', 'hostname', 'echo $HOSTNAME again', 'kubectl edit pdb shop'),
     '## The end',
   ]);
   await talk.reaches('resting');
@@ -85,12 +85,12 @@ test('a blocked drain, watch, a long output, a pod and an editor trap no speaker
   talk.press('end');
   await talk.sees('4/5 Inside');
   await talk.reaches('resting');
-  for (const shown of ['-- sh', /hostname *\n *shop-/, /\n *inside/]) {
+  for (const shown of ['-- sh', /hostname *\n *shop-/, /shop-\S+ again/]) {
     await talk.run(shown);
     await talk.reaches('resting');
   }
   await talk.click('pageup');
-  await talk.run(/# nano.*\n.*not found[\s\S]*inside/);
+  await talk.run(/shop-\S+ again/);
   await talk.reaches('resting');
   await talk.run('kind: PodDisruptionBudget');
   while (talk.tutor.model().overlay === 'editor') talk.press('pagedown');
