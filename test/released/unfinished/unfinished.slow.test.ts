@@ -86,7 +86,7 @@ describe('an unfinished lesson', { timeout: 60_000 }, () => {
   test('continues with its cluster after a manifest has changed, and says so', async () => {
     edit(/^kind: Deployment/m, '# a comment\n$&');
     const { run, told } = await open();
-    expect(told).toMatch(/ The lesson has changed since; if the two no longer fit, `r` starts it over\.$/);
+    expect(told).toMatch(/ The lesson has changed since; if the two no longer fit, `restart` starts it over\.$/);
     expect(run.view('en')).toMatchObject({ stepIndex: 3, hints: ['Use kubectl.'] });
     expect(await type(run, 'kubectl get configmap mine -o name; cat note.txt')).toBe('configmap/mine\nmine\n');
   });
