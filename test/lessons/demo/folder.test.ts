@@ -61,11 +61,13 @@ test('of a huge folder it reads what the commands name, and what those files nam
     'deep/overlay/kustomization.yaml': 'resources:\n- ../base\n',
     'deep/base/web.yaml': '',
     'deep/chart/templates/web.yaml': '',
-    'bin/run.sh': 'kubectl apply -f "$(dirname "$0")/../more/x.yaml"',
+    'bin/run.sh': '# Not other/typed.yaml\nkubectl apply -f "$(dirname "$0")/../more/x.yaml"',
     'more/x.yaml': '',
+    'kustomization.yaml': 'resources: [top/x.yaml]',
+    'top/x.yaml': '',
     'loop/a.yaml': '',
     'my dir/a b.yaml': '',
-    'big/inner/one.yaml': '',
+    'big/inner/one.yaml': 'other/typed.yaml',
   };
   const many = Object.fromEntries(Array.from({ length: 1_001 }, (_, index) => [`big/rest/${index}`, '']));
   const ignored = { 'deep/.gitignore': 'secret.yaml\n', 'deep/base/secret.yaml': '' };
@@ -84,7 +86,7 @@ test('of a huge folder it reads what the commands name, and what those files nam
     return 'cause' in content ? undefined : content.files;
   };
   folder.expect?.(`kubectl apply -k deep/overlay; helm install x ./deep/chart; bin/run.sh; cat link/key.yaml ~/.ssh/id node_modules/a
-    for f in a; do cat loop/$f.yaml; done; cat "my dir/a b.yaml"; cd big; cat inner/one.yaml`);
+    for f in a; do cat loop/$f.yaml; done; cat "my dir/a b.yaml"; kubectl apply -k .; cd big; cat inner/one.yaml`);
   expect([...read()!.keys()].sort()).toEqual(Object.keys({ ...wanted, ...ignored }).sort());
   expect(read()?.get('deep/base/secret.yaml')?.isPrivate).toBe(true);
   expect(folder.refused?.()).toEqual([

@@ -2,7 +2,7 @@
  * Finds the files and folders that commands name, without listing the folder around them. It runs nothing: each word that is a path counts,
  * seen from the top or from a folder that another word has named. It also follows the words of scripts, kustomizations and charts.
  */
-import { lstatSync, readdirSync, type Stats } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, type Stats } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isLaptopsOwn, MAX_FILE_BYTES, type RefusedPath } from '../../../platform/shared-folder.ts';
 import { attempt } from '../attempt.ts';
@@ -12,11 +12,18 @@ import { entryAt, isLeftOut } from './read-folder.ts';
 
 /** The files through which a folder names others. */
 const INDEXES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization', 'Chart.yaml'];
-/** Other files, such as scripts, may name further ones. */
-const NAMES_NOTHING = /\.(ya?ml|json|md|txt|html|png|jpe?g|pdf|tgz)$/i;
+const CHART_FOLDERS = ['templates', 'charts', 'crds'];
+/** A file that begins with `#!` is a script too. */
+const SCRIPT_NAME = /\.(sh|bash|zsh|env)$|^[a-z][^.]*$/;
 /** Each word is looked up in each named folder, so both have a limit. */
 const MAX_LOOK_UPS = 50_000;
 const MAX_PATH_LENGTH = 300;
+
+interface NamingText {
+  readonly text: string;
+  /** The folders from which its paths may start. */
+  readonly from: readonly string[];
+}
 
 export class NamedFiles {
   /** All paths are below the root. */
@@ -24,23 +31,29 @@ export class NamedFiles {
   readonly folders = new Set<string>();
   readonly refused = new Map<string, RefusedPath['cause']>();
   readonly #root: string;
+  /** What `kubectl apply -k .` or `helm install x .` names. It is emptied when a command has that word. */
+  readonly #topIndexes: NamingText[];
   #lookUpsLeft = 0;
 
   constructor(root: string) {
     this.#root = root;
+    const indexes = INDEXES.map((name) => textOfSmallFile(join(root, name)));
+    const ofChart = existsSync(join(root, 'Chart.yaml')) ? CHART_FOLDERS : [];
+    this.#topIndexes = [{ text: [...indexes, ...ofChart].join('\n'), from: [''] }];
   }
 
   /** @returns the files that these commands name */
   add(commands: string): string[] {
     const found = new Set<string>();
-    const texts = [{ text: commands, from: ['', ...this.folders] }];
+    const texts: NamingText[] = [{ text: commands, from: ['', ...this.folders] }];
     this.#lookUpsLeft = MAX_LOOK_UPS;
     for (const { text, from } of texts) {
       const bases = new Set(from);
-      for (const word of pathsIn(text)) {
+      for (const word of pathsIn(text.replace(/^[ \t]*#.*/gm, ''))) {
         if (this.#lookUpsLeft <= 0) break;
         const paths = new Set([...bases].map((base) => posix.join(base, word).replace(/\/$/, '')));
         const inside = [...paths].filter((path) => !/^\.\.(\/|$)/.test(path));
+        if (paths.has('.')) texts.push(...this.#topIndexes.splice(0));
         const kinds = inside.map((path) => ({ path, kind: this.#kindOf(path) }));
         for (const { path, kind } of kinds) {
           if (kind === 'folder') bases.add(path);
@@ -58,13 +71,15 @@ export class NamedFiles {
     return [...found].filter((path) => this.files.has(path));
   }
 
-  #scriptAt(path: string, bases: ReadonlySet<string>) {
-    if (NAMES_NOTHING.test(path) || (this.#statusOf(path)?.size ?? 0) > MAX_FILE_BYTES) return [];
-    return [{ text: textOfSmallFile(join(this.#root, path)), from: [...bases, posix.dirname(path)] }];
+  #scriptAt(path: string, bases: ReadonlySet<string>): NamingText[] {
+    if ((this.#statusOf(path)?.size ?? 0) > MAX_FILE_BYTES) return [];
+    const text = textOfSmallFile(join(this.#root, path));
+    const isScript = SCRIPT_NAME.test(posix.basename(path)) || text.startsWith('#!');
+    return isScript ? [{ text, from: [...bases, posix.dirname(path)] }] : [];
   }
 
   /** It also notes the folder's links that lead out. */
-  #indexesIn(folder: string) {
+  #indexesIn(folder: string): NamingText[] {
     const entries = attempt(() => readdirSync(join(this.#root, folder), { withFileTypes: true })) ?? [];
     for (const entry of entries) if (entry.isSymbolicLink()) this.#kindOf(`${folder}/${entry.name}`);
     return entries
