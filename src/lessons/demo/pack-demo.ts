@@ -10,13 +10,13 @@ import { typeLine } from '../type-line.ts';
 import { folderOfDemo } from './demo-folder.ts';
 
 /** A file that a command needs, and that other people do not get. */
-export interface WithheldFile {
+interface WithheldFile {
   readonly path: string;
   /** `notes`: it is the demo itself, with the speaker's notes. */
   readonly cause: RefusedPath['cause'] | 'private' | 'notes';
 }
 
-export interface PackedDemo {
+interface PackedDemo {
   /** It has `demo.files`, and no path of the author's computer. */
   readonly lesson: WrittenLesson;
   readonly withheld: readonly WithheldFile[];
