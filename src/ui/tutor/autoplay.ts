@@ -9,8 +9,8 @@ const tickMs = 60;
 const ticksPerCharacter = 0.25;
 const minTicks = 30;
 const maxTicks = 250;
-/** A command of a demo may never end, as `watch` does. */
-const maxBusyTicks = 250;
+/** Time after which a command of a demo is interrupted. One that may still end, such as a slow rollout, gets more. */
+const maxBusyTicks = { endless: 150, blocked: 250, polls: 2_000, ends: 2_000 };
 
 export function autoplay(tutor: Tutor): void {
   let place = '';
@@ -37,7 +37,7 @@ export function autoplay(tutor: Tutor): void {
       );
     }
     busyTicks = shell.terminal.isBusy ? busyTicks + 1 : 0;
-    if (lesson.isDemo && busyTicks > maxBusyTicks) shell.interrupt();
+    if (lesson.isDemo && busyTicks > maxBusyTicks[tutor.cluster.shell().outlook?.() ?? 'ends']) shell.interrupt();
     if (tutor.cluster.slowly?.isPlaying || wait-- > 0 || shell.terminal.isBusy) return;
     if (!isLastPage(state)) return tutor.give('next');
     // Once the evidence has been printed, answer without running more commands.

@@ -149,8 +149,8 @@ export function freshBeatOf(script: Script, beat: number): number {
 }
 
 export function partTitles({ beats, checkpoints, lesson }: Script, language: Language): readonly string[] {
-  const { parts = {} } = lesson.texts[language];
+  const { parts = {}, title } = lesson.texts[language];
   return checkpoints
     .flatMap((first) => beats[first] ?? [])
-    .map((beat) => parts[lesson.steps[beat.step]?.id ?? ''] || openingHeadlineOf(lesson, beat, language));
+    .map((beat) => parts[lesson.steps[beat.step]?.id ?? ''] || openingHeadlineOf(lesson, beat, language) || title);
 }

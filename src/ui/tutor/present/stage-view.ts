@@ -114,8 +114,10 @@ export function pagesOfStep(
     ].map((markdown) => slideOf(markdown, false));
     const withOpening = first?.isTitle && !question ? [...slides, ...opening] : [...opening, ...slides];
     const all = stepIndex === 0 && !isVoteAlone ? withOpening : slides;
+    // A step of a script may have neither a heading nor a comment.
+    const untitled = lesson?.isDemo ? title : '';
     return all.flatMap(({ headline, isTitle, pages }) =>
-      pages.map((page, index) => ({ ...page, headline, isTitle: isTitle && index === 0 })),
+      pages.map((page, index) => ({ ...page, headline: headline || untitled, isTitle: isTitle && index === 0 })),
     );
   });
 }
