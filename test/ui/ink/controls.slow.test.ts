@@ -39,7 +39,13 @@ test('in the sandbox, the controls run their commands, and undo takes them back'
   await screen.run('undo');
   await screen.sees('[● node-1]');
 
+  const scheduler = offeredControls(screen.tutor.model()).filter(({ at }) => at === 'cp-1/kube-scheduler');
+  touch(screen.tutor, scheduler.flatMap(buttonsOf)[0]!.key);
+  await screen.sees('$ ssh cp-1 mv');
+  await screen.settled();
+  expect(screen.screen()).not.toContain('Here you are root');
   await screen.run('ssh node-2');
+  await screen.sees('Here you are root');
   screen.click('[-]');
   await screen.sees('The controls run their commands on the laptop.');
   await screen.run('exit');
