@@ -37,11 +37,13 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   stage.type(String(wrong));
   await stage.sees(/█ +1/);
   stage.type(' ');
-  const verdict = await stage.sees('0 of 1 were right.');
-  expect(verdict).toContain('✓ none');
-  // The numbers of the options are drawn in big letters.
-  const marks = [...verdict.matchAll(/([✓✗ ]) (?:three|none)/g)].map(([, mark]) => mark);
-  expect([marks[right - 1], marks[wrong - 1]]).toEqual(['✓', '✗']);
+  // The answer waits for its experiment, which is a replay and then a list of events.
+  expect(await stage.sees('That took a few milliseconds', timeoutMs)).not.toContain('✓ none');
+  stage.type(' ');
+  await stage.sees('Failures are left out', timeoutMs);
+  await rested(home);
+  stage.type(' ');
+  expect(await stage.sees(/✓ none.*0 of 1/, timeoutMs)).toContain('Scaled up replica set');
 
   /** Opens the list of parts, goes to the last one, and from there to the next lesson. */
   const toNextLesson = async (title: string) => {
@@ -72,6 +74,8 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   stage.type('kubectl delete service web\r');
   await stage.sees('service "web" deleted', timeoutMs);
   await stage.escape();
+  // A busy program would read Esc and the next key together, as Alt-F.
+  await stage.sees(/^(?![\s\S]*Esc leave the shell)/, timeoutMs);
   stage.type('f');
   await stage.sees('a machine loses power');
   stage.type('\r');
