@@ -2,18 +2,18 @@
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { readDemo } from '../../../src/lessons/demo/load-demo.ts';
-import { writeDemo } from '../../../src/lessons/demo/record/write-demo.ts';
+import { type RecordedStart, writeDemo } from '../../../src/lessons/demo/record/write-demo.ts';
 import { demonstrationOf } from '../../../src/lessons/demonstration.ts';
 import { playStep } from '../../../src/lessons/play-step.ts';
 import { boot, enter, prepare } from '../../../src/lessons/start/prepare.ts';
-import type { TaskWorld } from '../../../src/lessons/task/task.ts';
 import type { Typed } from '../../../src/lessons/type-line.ts';
 import { fileOfText, type SharedFile } from '../../../src/platform/shared-folder.ts';
 import type { ShellOptions } from '../../../src/shell/laptop/shell.ts';
 import { createWorld, parseClusterSpec, type World } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
 import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
-import { demoLesson } from '../../../src/ui/tutor/demo/demo-world.ts';
+import { openWebsite } from '../../../src/ui/tutor/demo/demo.ts';
+import { demoLesson, visitFromLaptop } from '../../../src/ui/tutor/demo/demo-world.ts';
 import { saveDemo } from '../../../src/ui/tutor/saving/sandbox-files.ts';
 import { sandboxEnglish } from '../../../src/ui/tutor/text/sandbox-en.ts';
 import { folderWith, textsIn } from '../../support/folders.ts';
@@ -43,7 +43,7 @@ function sandbox(world: World, options: ShellOptions = {}) {
     }
     return output;
   };
-  const write = (start?: TaskWorld) => writeDemo(cluster.recording(), sandboxEnglish.inDemo, start);
+  const write = (start?: RecordedStart) => writeDemo(cluster.recording(), sandboxEnglish.inDemo, start);
   return { cluster, type, wait, write };
 }
 
@@ -145,14 +145,15 @@ test('editors, random names, ssh and waits work without the person', async () =>
 });
 
 test('the website is set up offstage, and any other start is named', async () => {
-  const { type, write } = sandbox((await prepare(demoLesson)).world);
+  const { type, write } = sandbox((await openWebsite()).world);
   await type('kubeclt');
   expect(write()).toBeUndefined();
-  await type('kubectl logs visitor --tail=1');
+  const request = 'curl -s node-1:30080';
+  expect(await type(request)).toMatch(/^web-/);
   expect(write()?.gaps).toEqual([sandboxEnglish.inDemo.unknownStart]);
-  const demo = write(demoLesson.world);
-  expect([demo?.gaps, read(demo?.markdown).shown]).toEqual([[], ['kubectl logs visitor --tail=1']]);
-  expect((await play(demo?.markdown)).at(-1)?.output).toBe('ok\n');
+  const demo = write({ world: demoLesson.world, script: visitFromLaptop });
+  expect([demo?.gaps, read(demo?.markdown).shown]).toEqual([[], [request]]);
+  expect((await play(demo?.markdown)).at(-1)?.output).toMatch(/^web-/);
 });
 
 test.each(['ha', 'workers: 5\nimages: {example.com/shop: {}}'])('the front matter has the cluster %j', (text) => {

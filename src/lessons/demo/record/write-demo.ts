@@ -3,6 +3,7 @@ import { dump } from 'js-yaml';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../../../sim/cluster/world.ts';
 import { isUndoable } from '../../rewinds.ts';
 import type { TaskWorld } from '../../task/task.ts';
+import { piecesOfScript } from '../shell-text.ts';
 import { entriesOf, type Recording } from './commands.ts';
 import { fileCommand } from './edits.ts';
 import type { Entry } from './typed-lines.ts';
@@ -22,14 +23,17 @@ export interface WrittenDemo {
   readonly gaps: readonly string[];
 }
 
+/** How a cluster that was not empty has begun: with the manifests of this world, and then this script. */
+export interface RecordedStart {
+  readonly world: TaskWorld;
+  readonly script: string;
+}
+
 const SEED_OF_DEMOS = 1;
 const MAX_HEADING_WORDS = 5;
 
-/**
- * @param start  the manifests with which the cluster has begun, if it was not empty
- * @returns      undefined if no command is left
- */
-export function writeDemo(recording: Recording, words: DemoWords, start?: TaskWorld): WrittenDemo | undefined {
+/** @returns undefined if no command is left */
+export function writeDemo(recording: Recording, words: DemoWords, start?: RecordedStart): WrittenDemo | undefined {
   const entries = entriesOf(recording);
   if (!entries.some(({ kind }) => kind === 'command')) return undefined;
   const aboutStart = [
@@ -65,11 +69,13 @@ function clusterOf(spec: ClusterSpec): string | object {
   return parsed.ok && sorted(parsed.spec) === sorted(spec) ? own : spec;
 }
 
-function setUpOf({ manifests, settleSeconds }: TaskWorld, words: DemoWords): Entry[] {
+function setUpOf({ script, world: { manifests, settleSeconds } }: RecordedStart, words: DemoWords): Entry[] {
   const commands = manifests.flatMap(({ name, text }) => [fileCommand(name, text), `kubectl apply -f ${name}`]);
+  const pieces = piecesOfScript({ lines: script.split('\n'), firstLine: 1 }, () => {});
+  const later = pieces.flatMap((piece) => (piece.kind === 'command' ? piece.text : []));
   return [
     { kind: 'heading', text: words.start },
-    ...[...commands, `sleep ${settleSeconds}`].map((text): Entry => ({ kind: 'offstage', text })),
+    ...[...commands, `sleep ${settleSeconds}`, ...later].map((text): Entry => ({ kind: 'offstage', text })),
   ];
 }
 

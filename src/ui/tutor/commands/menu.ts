@@ -5,7 +5,7 @@ import { keyFolderBeside } from '../../../shell/laptop/sessions/exact-state.ts';
 import { sessionFromText } from '../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../sim/cluster/world.ts';
-import { demoLesson } from '../demo/demo-world.ts';
+import { demoLesson, visitFromLaptop } from '../demo/demo-world.ts';
 import { formatTime } from '../format-time.ts';
 import { type MenuChoice, menuRows } from '../menu.ts';
 import { lastMomentPath, momentName, sandboxDirectory, saveDemo, saveMoment } from '../saving/sandbox-files.ts';
@@ -47,7 +47,7 @@ export function menuCommands(tutor: Tutor) {
     const { writeDemo } = await import('../../../lessons/demo/record/write-demo.ts');
     const { sandbox, save } = tutor.text();
     const recording = tutor.cluster.recording?.();
-    const start = tutor.sandbox.isWebsite ? demoLesson.world : undefined;
+    const start = tutor.sandbox.isWebsite ? { world: demoLesson.world, script: visitFromLaptop } : undefined;
     const demo = recording && writeDemo(recording, sandbox.inDemo, start);
     // The message stays among the shell's lines, where its command can be copied.
     tutor.send({ type: 'overlays.closed' });
