@@ -4,6 +4,7 @@
  */
 
 import type { AnyStateMachine } from 'xstate';
+import type { Echo } from '../lib/network/icmp.ts';
 import { isWithin, resolvePath } from '../lib/paths.ts';
 import { EPOCH_MS, type Us } from '../lib/units.ts';
 import { keepProgramCall, updateUserCall } from './call-history.ts';
@@ -77,6 +78,8 @@ export type RouteResult =
       /** The caller's port, if packet filters on the way examine the connection. */
       readonly sourcePort?: number | undefined;
       readonly largest?: LargestMessages | undefined;
+      /** Set for a ping. */
+      readonly echo?: Echo | undefined;
       /** Set for TCP. */
       readonly socket?: Socket | undefined;
     }

@@ -4,6 +4,7 @@ import type { Us } from '../lib/units.ts';
 import type { CallHistory } from './call-history.ts';
 import type { Deletions } from './deletions.ts';
 import type { Address, CallId, ClientTls, Protocol } from './network/call-types.ts';
+import type { RoundTrip } from './network/round-trip.ts';
 
 export interface Recording {
   /** The calls that no other recorded call has caused, oldest first. */
@@ -77,8 +78,8 @@ export interface RecordedPacket {
   readonly outcome: 'delivered' | 'refused' | 'rejected' | 'dropped' | 'noRoute';
   /** Where it ended. */
   readonly host: string;
-  /** '' if it was delivered. */
-  readonly why: string;
+  /** Without the hops in which rules only let it pass. */
+  readonly trip: RoundTrip;
   /** The rule that changed its destination. */
   readonly translation: (PacketRule & { readonly ip: string; readonly port: number }) | undefined;
   /** The chains that led to that rule; none if conntrack knew the connection. */

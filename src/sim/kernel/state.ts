@@ -1,5 +1,6 @@
 /** The data of a world: plain and mutable, cloned for keyframes and hashed. Frozen objects in it are shared, not cloned. */
 
+import type { Echo } from '../lib/network/icmp.ts';
 import type { Us } from '../lib/units.ts';
 import type { ProcessCpu } from './cpu.ts';
 import type { Address, CallId, ClientTls, Mount, RequestOptions, ServerTls } from './io.ts';
@@ -58,6 +59,8 @@ export interface Flow {
   /** Set when packet filters examine the connection: its next packet must pass them again. */
   readonly sourcePort?: number | undefined;
   readonly largest?: LargestMessages | undefined;
+  /** Set for a ping. */
+  readonly echo?: Echo | undefined;
   /** When this cached route expires. */
   until: Us;
   /** `NetworkState.revision` when it was routed. */

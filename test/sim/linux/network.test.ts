@@ -7,6 +7,7 @@ import { connections } from '../../../src/sim/linux/netfilter/conntrack.ts';
 import { appendRule, restoreChains } from '../../../src/sim/linux/netfilter/iptables.ts';
 import { iptables } from '../../../src/sim/linux/netfilter/iptables-command.ts';
 import { parseRuleText, splitWords } from '../../../src/sim/linux/netfilter/iptables-parse.ts';
+import { hopText } from '../../../src/sim/linux/network/hop-text.ts';
 import {
   addRoutes,
   BRIDGE_NF_CALL,
@@ -18,6 +19,14 @@ import {
 } from '../../../src/sim/linux/network/host.ts';
 import { type Departure, type RouteOutcome, route } from '../../../src/sim/linux/network/network.ts';
 import type { NetView } from '../../../src/sim/linux/network/packet-path.ts';
+
+function linesOf({ trip }: RouteOutcome): string[] {
+  return [...trip.there.hops, ...(trip.back?.hops ?? [])].map((hop) => `${hop.host} ${hopText(hop).join(': ')}`);
+}
+
+function lastHop({ trip }: RouteOutcome): string {
+  return hopText((trip.back ?? trip.there).hops.at(-1)!)[1];
+}
 
 const NODES = ['node-1', 'node-2', 'node-3'];
 const nodeIp = (node: string) => `192.168.0.1${node.at(-1)}`;
@@ -140,7 +149,7 @@ function targets(departure: Departure, times = 40): string[] {
   const seen = new Set<string>();
   for (let i = 0; i < times; i++) {
     const end = cluster.go(departure);
-    seen.add(end.outcome === 'delivered' ? `${end.ip}:${end.port}` : `${end.outcome}: ${end.why}`);
+    seen.add(end.outcome === 'delivered' ? `${end.ip}:${end.port}` : `${end.outcome}: ${lastHop(end)}`);
   }
   return [...seen].sort();
 }
@@ -188,10 +197,10 @@ describe('pods without services', () => {
       destination: { ip: podIp('node-2', 2), port: 8080 },
     };
     cluster.cut = 'node-1>node-2';
-    expect(cluster.go(departure)).toMatchObject({ outcome: 'dropped', why: 'no answer from node-2' });
+    expect(cluster.go(departure)).toMatchObject({ outcome: 'dropped', loss: { kind: 'noAnswer', machine: 'node-2' } });
     cluster.cut = '';
     cluster.host('node-2').sysctls.set(IP_FORWARD, 0);
-    expect(cluster.go(departure)).toMatchObject({ outcome: 'dropped', why: 'ip_forward is off' });
+    expect(cluster.go(departure)).toMatchObject({ outcome: 'dropped', loss: { kind: 'forwardingOff' } });
   });
 
   it('get "no route" for an unknown IP, and "refused" for a closed port', () => {
@@ -313,7 +322,7 @@ describe('a service', () => {
     cluster.host('node-1').sysctls.set(BRIDGE_NF_CALL, 0);
     expect(cluster.go(departure)).toMatchObject({
       outcome: 'dropped',
-      why: expect.stringContaining('nobody had called'),
+      loss: { kind: 'strangeAnswer' },
     });
   });
 
@@ -331,23 +340,25 @@ describe('a service', () => {
   it('can be traced: every hop with the matched rules', () => {
     cluster.proxyEverywhere(service(), slice([{ node: 'node-2', n: 2 }]));
     const end = cluster.go({ host: 'node-1', podIp: podIp('node-1', 4), destination: WEB, sourcePort: 40_000 });
-    expect(end.hops.map(({ host, at, what }) => `${host} ${at}: ${what}`)).toEqual([
+    expect(linesOf(end)).toEqual([
+      'node-1 veth: from the pod through veth1 on cni0',
       'node-1 nat PREROUTING: DNAT to 10.244.2.2:8080',
-      'node-1 route: 10.244.2.2 via 192.168.0.12 dev eth0',
+      'node-1 route: 10.244.2.2 via 192.168.0.12 dev eth0 (10.244.2.0/24)',
       'node-1 filter FORWARD: ACCEPT',
       'node-1 nat POSTROUTING: not translated',
       'node-1 wire: eth0 to node-2',
       'node-2 nat PREROUTING: not translated',
-      'node-2 route: 10.244.2.2 dev cni0',
+      'node-2 route: 10.244.2.2 dev cni0 (10.244.2.0/24)',
       'node-2 filter FORWARD: ACCEPT',
       'node-2 nat POSTROUTING: not translated',
-      'node-2 pod: 10.244.2.2:8080 from 10.244.1.4:40000',
-      'node-2 route: 10.244.1.4 via 192.168.0.11 dev eth0',
+      'node-2 pod: 10.244.2.2:8080 from 10.244.1.4:40000 through veth1 on cni0',
+      'node-2 veth: from the pod through veth1 on cni0',
+      'node-2 route: 10.244.1.4 via 192.168.0.11 dev eth0 (10.244.1.0/24)',
       'node-2 filter FORWARD: ACCEPT',
       'node-2 wire: eth0 to node-1',
-      'node-1 route: 10.244.1.4 dev cni0',
+      'node-1 route: 10.244.1.4 dev cni0 (10.244.1.0/24)',
       'node-1 filter FORWARD: ACCEPT',
-      'node-1 pod: 10.244.1.4:40000 from 10.96.0.50:80',
+      'node-1 pod: 10.244.1.4:40000 from 10.96.0.50:80 through veth1 on cni0',
     ]);
   });
 });

@@ -2,6 +2,8 @@
 
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
 import { isAddress } from '../../../sim/lib/network/resolver.ts';
+import { failureOf } from '../../../sim/linux/network/failure.ts';
+import { failureText, hopText } from '../../../sim/linux/network/hop-text.ts';
 import { lookingView } from '../../../sim/linux/network/looking.ts';
 import { type Departure, route as followPacket } from '../../../sim/linux/network/network.ts';
 import { traceInSpanish } from '../../why/trace-es.ts';
@@ -60,15 +62,20 @@ function packet(args: readonly string[], io: CommandIo): number {
     destination: { ip: target, port },
   };
   const route = followPacket(lookingView(io.gateway.world.kernel.state), departure, { trace: true });
-  for (const { host, at, what, rules } of route.hops) {
-    io.stdout(`${host.padEnd(8)} ${at.padEnd(12)} ${what}\n`);
-    for (const rule of rules) io.stdout(`${' '.repeat(22)}${ruleText(rule)}\n`);
+  for (const hop of [...route.trip.there.hops, ...(route.trip.back?.hops ?? [])]) {
+    const [place, what] = hopText(hop);
+    io.stdout(`${hop.host.padEnd(8)} ${place.padEnd(12)} ${what}\n`);
+    for (const rule of hop.rules) io.stdout(`${' '.repeat(22)}${ruleText(rule)}\n`);
   }
-  io.stdout(
-    route.outcome === 'delivered'
-      ? `delivered to ${route.ip}:${route.port} on ${route.host}, seen as coming from ${route.source.ip}\n`
-      : `${route.outcome} on ${route.host}: ${route.why}\n`,
-  );
+  if (route.outcome === 'delivered')
+    io.stdout(`delivered to ${route.ip}:${route.port} on ${route.host}, seen as coming from ${route.source.ip}\n`);
+  else if (route.outcome === 'refused')
+    io.stdout(`refused on ${route.host}: nothing listens on ${route.ip}:${route.port}\n`);
+  const failure = failureOf(route.trip);
+  if (failure !== undefined) {
+    const verdict = failure.cause.kind === 'tooBig' ? 'large packets are dropped' : route.outcome;
+    io.stdout(`${verdict} on ${failure.host}: ${failureText(failure)}\n`);
+  }
   return 0;
 }
 

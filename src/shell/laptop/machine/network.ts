@@ -7,8 +7,9 @@ import { losesPing } from '../../../sim/kernel/network/network.ts';
 import { randomStream } from '../../../sim/kernel/random.ts';
 import type { KernelState } from '../../../sim/kernel/state.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
-import { ECHO_REPLY } from '../../../sim/lib/network/icmp.ts';
+import { echoReply } from '../../../sim/lib/network/icmp.ts';
 import { networkOf } from '../../../sim/linux/network/connection-routing.ts';
+import { echoOf } from '../../../sim/linux/network/network.ts';
 import type { Network } from '../../../sim/sh/host.ts';
 import { ShellError } from '../../../sim/sh/task.ts';
 import type { FetchEvent } from '../../../sim/sh/tools/network/http-client.ts';
@@ -54,8 +55,8 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
     const route = sent.ok ? sent.route : undefined;
     // Only inputs may draw from the world's own random numbers.
     const random = randomStream(1, `${state().now} ${host} ${to}`);
-    const outcome = route && !losesPing(state().network, random, host, route.host) ? route.outcome : 'dropped';
-    const error = outcome === 'delivered' || outcome === 'refused' ? ECHO_REPLY : ERRORS[outcome];
+    const end = route && !losesPing(state().network, random, host, route.host) ? route : undefined;
+    const error = end?.outcome === 'delivered' ? echoReply(echoOf(end)) : ERRORS[end?.outcome ?? 'dropped'];
     return answer(tag, { type: 'REPLY', ok: false, error, tripUs: roundTripUs(state(), host, to) });
   }
 

@@ -5,6 +5,7 @@ import type { Way } from '../../../sim/cluster/observe/requests/ways.ts';
 import type { KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, remark } from '../finding.ts';
+import { reasonOf } from '../network/failed-hop.ts';
 import { listensOnLoopback, portsOf } from '../network/services.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeToOwner, topOwnerOf } from '../workloads/owners.ts';
@@ -113,7 +114,7 @@ function whyNobodyThere(context: Investigation, way: Way): Finding | undefined {
   const { pod, port } = destinationOf(context, way);
   // A node that lacks a route also sends its packets to the laptop, which is its gateway.
   const staysOnLaptop = way.from.host === 'laptop' && way.packet?.host === 'laptop';
-  if (pod !== undefined && staysOnLaptop && way.packet?.why.startsWith('no route'))
+  if (pod !== undefined && way.packet && staysOnLaptop && reasonOf(way.packet).startsWith('no route'))
     return whyNoWayToPod(context, pod, port);
   if (pod !== undefined) return whyPodRefuses(context, way);
   return host === undefined ? whyNoSuchAddress(context, way) : whyMachineRefuses(context, way, host);
@@ -263,7 +264,7 @@ function whyLost(context: Investigation, way: Way): Finding | undefined {
       to: { type: 'address', name: way.ip },
       port: way.port,
       host: packet.host,
-      reason: packet.why,
+      reason: reasonOf(packet),
     },
     context.lastChangeToMachine(packet.host),
   );

@@ -5,6 +5,7 @@ import { failedCallOf, hasFailed, type Way } from '../../../sim/cluster/observe/
 import { joinHostPort } from '../../../sim/lib/address.ts';
 import { statusText } from '../../../sim/lib/network/http.ts';
 import { type Finding, type Investigation, remark, type Statement } from '../finding.ts';
+import { reasonOf } from '../network/failed-hop.ts';
 import { policiesBetween } from '../network/policies.ts';
 import { refTo } from '../object-refs.ts';
 import { isPolicyChain } from '../workloads/probes.ts';
@@ -144,7 +145,7 @@ function filterHop(context: Investigation, way: Way): Hop | undefined {
   return {
     kind: 'rule',
     isOk: false,
-    statement: { kind: 'hopLost', host: packet.host, reason: packet.why },
+    statement: { kind: 'hopLost', host: packet.host, reason: reasonOf(packet) },
     command: onMachine(packet.host, look),
   };
 }

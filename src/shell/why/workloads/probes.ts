@@ -24,6 +24,7 @@ import {
   nameOf,
   processesOf,
 } from '../finding.ts';
+import { reasonOf } from '../network/failed-hop.ts';
 import { lastChangeToCni } from '../network/pod-network.ts';
 import { destinationsOf } from '../network/services.ts';
 import { refTo } from '../object-refs.ts';
@@ -121,11 +122,11 @@ function whyLost(context: Investigation, probe: Probe, lost: LostPacket): Findin
   const { from, to, port } = probe;
   const inputs = [lost.host, from.host].map((host) => lastChangeToCni(context, host));
   // Few pods call themselves, so a network plugin may come without hairpin mode.
-  if (lost.why.includes('hairpin') && latest(...inputs) === undefined) return undefined;
+  if (/hairpin/i.test('loss' in lost ? lost.loss.kind : '') && latest(...inputs) === undefined) return undefined;
   return (
     whyDropped(context, probe, lost) ??
     finding(
-      { kind: 'unreachable', subject: from.ref, to: to.ref, port, host: lost.host, reason: lost.why },
+      { kind: 'unreachable', subject: from.ref, to: to.ref, port, host: lost.host, reason: reasonOf(lost) },
       latest(...inputs) ?? lastChangeToKubeProxy(context),
     )
   );
@@ -166,8 +167,8 @@ function whyDropped(context: Investigation, { from, to, port }: Probe, lost: Los
   );
 }
 
-function refusingHop({ hops }: LostPacket): Hop | undefined {
-  return hops.findLast(({ at, rules }) => /^(dropped|rejected)$/.test(at) && rules.length > 0);
+function refusingHop({ trip }: LostPacket): Hop | undefined {
+  return (trip.back ?? trip.there).hops.find(({ kind, rules }) => kind === 'lost' && rules.length > 0);
 }
 
 /** A word of the command that has added the rule: its port, or else its chain. */
@@ -297,7 +298,7 @@ function send(view: NetView, { from, to, port, protocol, isService }: Probe): Lo
   const podIp = from.isPod === true ? from.ip : undefined;
   const departure = { host: from.host, podIp, protocol, destination: { ip: to.ip, port } };
   const end = route(view, departure, { trace: true, close: true });
-  const isUntranslated = isService === true && end.outcome === 'refused' && end.why.endsWith(` ${to.ip}:${port}`);
+  const isUntranslated = isService === true && end.outcome === 'refused' && end.ip === to.ip && end.port === port;
   return end.outcome === 'delivered' || (end.outcome === 'refused' && !isUntranslated) ? undefined : end;
 }
 

@@ -5,7 +5,7 @@ export type CallId = number;
 /** `host:port` or `ip:port`, as written in flags and kubeconfigs; no scheme. Or a Unix socket: `unix:///csi/csi.sock`. */
 export type Address = string;
 
-/** Protocols that netfilter and conntrack distinguish. A ping (icmp, port 0) ends with the error ECHO_REPLY when it succeeds. */
+/** Protocols that netfilter and conntrack distinguish. A ping (icmp, port 0) ends with the error `echoReply` when it succeeds. */
 export type Protocol = 'tcp' | 'udp' | 'icmp';
 
 /** TLS settings of a client; PEM texts. */

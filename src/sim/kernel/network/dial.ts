@@ -1,6 +1,6 @@
 /** Opens connections: DNS names, routes and netfilter rules, listeners, load balancers, TLS; and the errors when one of them fails. */
 
-import { ECHO_REPLY } from '../../lib/network/icmp.ts';
+import { echoReply } from '../../lib/network/icmp.ts';
 import { isAddress, isIpv4 } from '../../lib/network/resolver.ts';
 import { NO_TLS_SERVER } from '../../lib/network/tls-errors.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
@@ -199,6 +199,7 @@ export function createDialer(kernel: Kernel): Dialer {
           fromIp: route.fromIp,
           sourcePort: route.sourcePort,
           ...(route.largest !== undefined && { largest: route.largest }),
+          ...(route.echo !== undefined && { echo: route.echo }),
           until: state.now + (route.sourcePort === undefined ? SECOND : 0),
           revision: network.revision,
           sockets: route.socket && [route.socket],
@@ -229,7 +230,7 @@ export function createDialer(kernel: Kernel): Dialer {
     if (protocol === 'icmp' && losesPing(network, state.random, from.host, target.host))
       return dropped(target.ip, target.port, target.sourcePort);
     const delay = streamDelay(network, state.random, from.host, target.host);
-    if (protocol === 'icmp') return { error: ECHO_REPLY, afterUs: 2 * delay };
+    if (protocol === 'icmp') return { error: echoReply(target.echo), afterUs: 2 * delay };
     const { listener } = target;
     if (listener === undefined || (listener.only ?? protocol) !== protocol) {
       const where = hostPort(target.ip, target.port);

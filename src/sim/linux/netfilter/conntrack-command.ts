@@ -82,8 +82,9 @@ function printConnection(connection: Connection, nowUs: number): string {
   const tuple = (t: Connection['original']) =>
     `src=${t.source} dst=${t.destination} sport=${t.sourcePort} dport=${t.destinationPort}`;
   const state = tcpState === undefined ? '' : `${tcpState} `;
+  const isAssured = assured && tcpState !== 'SYN_RECV' && protocol !== 'icmp';
   const unreplied = assured ? '' : ' [UNREPLIED]';
-  return `${protocol.padEnd(8)} ${NUMBERS[protocol] ?? 0} ${seconds} ${state}${tuple(original)}${unreplied} ${tuple(reply)}${assured ? ' [ASSURED]' : ''} mark=0 use=1`;
+  return `${protocol.padEnd(8)} ${NUMBERS[protocol] ?? 0} ${seconds} ${state}${tuple(original)}${unreplied} ${tuple(reply)}${isAssured ? ' [ASSURED]' : ''} mark=0 use=1`;
 }
 
 function failure(error: string): CommandResult {

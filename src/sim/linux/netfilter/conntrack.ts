@@ -9,7 +9,7 @@ export interface Tuple {
   readonly destinationPort: number;
 }
 
-export type TcpState = 'SYN_SENT' | 'ESTABLISHED' | 'TIME_WAIT' | 'CLOSE';
+export type TcpState = 'SYN_SENT' | 'SYN_RECV' | 'ESTABLISHED' | 'TIME_WAIT' | 'CLOSE';
 
 export interface Connection {
   readonly protocol: Protocol;
@@ -45,6 +45,7 @@ export interface Conntrack {
 
 /** Timeouts in seconds. @source Linux net/netfilter/nf_conntrack_proto_{tcp,udp,icmp}.c */
 const SYN_SENT_SECONDS = 120;
+const SYN_RECV_SECONDS = 60;
 const TIME_WAIT_SECONDS = 120;
 const CLOSE_SECONDS = 10;
 const UDP_SECONDS = 30;
@@ -160,12 +161,20 @@ export function isTaken(conntrack: Conntrack, protocol: Protocol, reply: Tuple):
 export function refresh(conntrack: Conntrack, connection: Connection, isReply: boolean, nowUs: number): void {
   if (isReply) {
     connection.assured = true;
-    if (connection.tcpState === 'SYN_SENT') connection.tcpState = 'ESTABLISHED';
+    if (connection.tcpState === 'SYN_SENT') connection.tcpState = 'SYN_RECV';
   }
   let seconds = firstTimeout(connection.protocol);
   if (connection.tcpState === 'ESTABLISHED') seconds = conntrack.tcpEstablishedSeconds;
+  else if (connection.tcpState === 'SYN_RECV') seconds = SYN_RECV_SECONDS;
   else if (connection.protocol === 'udp' && connection.assured) seconds = UDP_STREAM_SECONDS;
   connection.expiresUs = nowUs + seconds * SECOND_US;
+}
+
+/** The caller has got the answer to its SYN, and acknowledges it. */
+export function establish(conntrack: Conntrack, connection: Connection, nowUs: number): void {
+  if (connection.tcpState !== 'SYN_RECV') return;
+  connection.tcpState = 'ESTABLISHED';
+  refresh(conntrack, connection, false, nowUs);
 }
 
 /** Marks a TCP connection as closed, normally or by a reset. */

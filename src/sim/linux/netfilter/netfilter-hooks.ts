@@ -3,7 +3,7 @@
 import { interfacesLike } from '../../k8s/client/netlink.ts';
 import { isIpv6 } from '../../lib/address.ts';
 import { freshPort, type HostNetwork, isOwn, UPLINK } from '../network/host.ts';
-import type { Packet } from '../network/packet.ts';
+import { endpointsOf, type Packet } from '../network/packet.ts';
 import { hop, type Journey, lose, NO_RULES } from '../network/packet-path.ts';
 import { type Connection, confirm, findConnection, isTaken, newConnection, refresh, reverse } from './conntrack.ts';
 import type { Netfilter } from './iptables.ts';
@@ -31,7 +31,7 @@ export function track(journey: Journey, host: HostNetwork, packet: Packet): Trac
   if (found === undefined) {
     const connection = newConnection(packet);
     // A reply to a connection that this host has not tracked is invalid. An open connection is picked up as new (nf_conntrack_tcp_loose).
-    packet.state = packet.protocol === 'tcp' && !packet.syn && journey.isOpen !== true ? 'INVALID' : 'NEW';
+    packet.state = packet.protocol === 'tcp' && !packet.syn && !journey.isOpen ? 'INVALID' : 'NEW';
     return { connection, isNew: true, isReply: false };
   }
   const { connection, isReply } = found;
@@ -58,7 +58,7 @@ export function filterTables(
   for (const table of tables) {
     if (!hasEffect(netfilter.tables.get(table)?.chains.get(hook))) continue;
     const { verdict, rules } = walk(journey, host, table, hook, packet);
-    if (!passes(journey, host, verdict, `${table} ${hook}`, rules)) return false;
+    if (!passes(journey, host, verdict, table, hook, rules)) return false;
   }
   const { nftables } = host.netfilter;
   if (nftables === undefined) return true;
@@ -68,7 +68,7 @@ export function filterTables(
     tables.includes('filter') ? LAST : NAT_PRIORITY,
   ];
   const verdict = evaluateRuleset(context, nftables, 'filter', hook.toLowerCase(), { from, to }, packet);
-  return passes(journey, host, verdict, `nft ${hook}`, rules);
+  return passes(journey, host, verdict, 'nft', hook, rules);
 }
 
 /** nftables orders its chains by priority. Destinations are translated at -100: after mangle, before filter. */
@@ -81,17 +81,19 @@ function passes(
   journey: Journey,
   host: HostNetwork,
   result: Verdict,
-  where: string,
+  table: string,
+  hook: string,
   rules: readonly MatchedRule[],
 ): boolean {
   if (result.verdict === 'ACCEPT') {
-    if (rules.length > 0) hop(journey, host, where, 'ACCEPT', rules);
+    if (rules.length > 0) hop(journey, host, { kind: 'passed', table, hook }, rules);
     return true;
   }
   const isRejected = result.verdict === 'REJECT';
   if (isRejected && /^tcp[- ]reset$/.test(result.with)) journey.isReset = true;
-  const why = `${isRejected ? 'REJECT' : 'DROP'} in ${where}${lastRule(rules)}`;
-  lose(journey, host, isRejected ? 'rejected' : 'dropped', why, rules);
+  const verdict = isRejected ? 'REJECT' : 'DROP';
+  const loss = { kind: 'filtered', verdict, table, hook, rule: lastRule(rules) } as const;
+  lose(journey, host, isRejected ? 'rejected' : 'dropped', loss, rules);
   return false;
 }
 
@@ -108,7 +110,7 @@ export function translateDestination(
   if (!isNew) {
     const target = isReply ? reverse(connection.original) : reverse(connection.reply);
     if (packet.destination === target.destination && packet.destinationPort === target.destinationPort) return true;
-    setDestination(journey, host, hook, packet, target.destination, target.destinationPort, 'as the connection began');
+    setDestination(journey, host, hook, packet, target.destination, target.destinationPort, true);
     return true;
   }
   if (!translates(host, packet)) return true;
@@ -119,17 +121,14 @@ export function translateDestination(
         ? verdict.ip
         : (interfacesLike(host, packet.destination).get('lo') ?? packet.destination);
     const port = verdict.port ?? packet.destinationPort;
-    setDestination(journey, host, hook, packet, ip === '' ? packet.destination : ip, port, '', rules);
+    setDestination(journey, host, hook, packet, ip === '' ? packet.destination : ip, port, false, rules);
     connection.reply = { ...connection.reply, source: packet.destination, sourcePort: packet.destinationPort };
     connection.dnat = true;
     packet.dnat = true;
     return true;
   }
-  if (verdict.verdict === 'DROP') {
-    lose(journey, host, 'dropped', `DROP in nat ${hook}${lastRule(rules)}`, rules);
-    return false;
-  }
-  if (rules.length > 0) hop(journey, host, `nat ${hook}`, 'not translated', rules);
+  if (verdict.verdict === 'DROP') return passes(journey, host, verdict, 'nat', hook, rules);
+  if (rules.length > 0) hop(journey, host, { kind: 'passed', table: 'nat', hook }, rules);
   return true;
 }
 
@@ -146,7 +145,7 @@ export function translateSource(journey: Journey, host: HostNetwork, packet: Pac
   if (!translates(host, packet)) return true;
   const { verdict, rules } = walk(journey, host, 'nat', 'POSTROUTING', packet);
   if (verdict.verdict !== 'MASQUERADE' && verdict.verdict !== 'SNAT') {
-    if (rules.length > 0) hop(journey, host, 'nat POSTROUTING', 'not translated', rules);
+    if (rules.length > 0) hop(journey, host, { kind: 'passed', table: 'nat', hook: 'POSTROUTING' }, rules);
     return true;
   }
   const interfaces = interfacesLike(host, packet.source);
@@ -157,14 +156,10 @@ export function translateSource(journey: Journey, host: HostNetwork, packet: Pac
   while (isTaken(host.conntrack, packet.protocol, reply)) reply = { ...reply, destinationPort: freshPort(host) };
   connection.reply = reply;
   connection.snat = true;
-  if (journey.hops !== undefined)
-    hop(
-      journey,
-      host,
-      'nat POSTROUTING',
-      `${verdict.verdict} ${packet.source}:${packet.sourcePort} to ${ip}:${reply.destinationPort}`,
-      rules,
-    );
+  if (journey.hops !== undefined) {
+    const [from, to] = [endpointsOf(packet).source, { ip, port: reply.destinationPort }];
+    hop(journey, host, { kind: 'snat', target: verdict.verdict, from, to }, rules);
+  }
   packet.source = ip;
   packet.sourcePort = reply.destinationPort;
   packet.snat = true;
@@ -179,7 +174,7 @@ export function confirmed(journey: Journey, host: HostNetwork, { connection, isN
     return true;
   }
   journey.view.kernelLog?.(host.name, 'nf_conntrack: nf_conntrack: table full, dropping packet');
-  lose(journey, host, 'dropped', 'nf_conntrack: table full, dropping packet');
+  lose(journey, host, 'dropped', { kind: 'conntrackFull' });
   return false;
 }
 
@@ -190,18 +185,12 @@ function setDestination(
   packet: Packet,
   ip: string,
   port: number,
-  why: string,
+  isKnown: boolean,
   rules: readonly MatchedRule[] = NO_RULES,
 ): void {
   packet.destination = ip;
   packet.destinationPort = port;
-  journey.hops?.push({
-    host: host.name,
-    at: `nat ${hook}`,
-    what: `DNAT to ${ip}:${port}${why === '' ? '' : `, ${why}`}`,
-    rules,
-    translatesTo: { ip, port },
-  });
+  if (journey.hops !== undefined) hop(journey, host, { kind: 'dnat', hook, to: { ip, port }, isKnown }, rules);
 }
 
 function translates(host: HostNetwork, packet: Packet): boolean {
@@ -251,5 +240,5 @@ function evaluation(
 
 function lastRule(rules: readonly MatchedRule[]): string {
   const last = rules[rules.length - 1];
-  return last === undefined ? '' : ` (${last.chain} ${last.number === 0 ? 'policy' : `rule ${last.number}`})`;
+  return last === undefined ? '' : `${last.chain} ${last.number === 0 ? 'policy' : `rule ${last.number}`}`;
 }

@@ -15,7 +15,7 @@ import { printRule } from '../netfilter/iptables-print.ts';
 import type { Rule } from '../netfilter/iptables-rule.ts';
 import { onlyProxyFilters } from '../netfilter/nft/ruleset.ts';
 import { freshPort, type HostNetwork, isOwn, newHostNetwork } from './host.ts';
-import { largestMessage, type RouteOptions, type RouteOutcome, route } from './network.ts';
+import { type Delivery, echoOf, largestMessage, type RouteOptions, type RouteOutcome, route } from './network.ts';
 import { markOpen, resumeTracking } from './open-connections.ts';
 import type { NetView, TrackedEntry } from './packet-path.ts';
 import { recordedPacket } from './recorded-packet.ts';
@@ -93,10 +93,10 @@ export function routeConnection(
   const touched: TrackedEntry[] = [];
   const options = { trace: recorder.isDialing, isOpen: open !== undefined, touched };
   const end = simulateConnection(state, from, ip, port, protocol, options, sourcePort, view);
-  if (recorder.isDialing) recorder.addPacket(recordedPacket(ip, port, sourcePort, end));
+  if (recorder.isDialing) recorder.addPacket(recordedPacket(ip, port, end));
   // Pings are answered by the host or pod itself, without a listener.
-  if (protocol === 'icmp' && end.outcome === 'refused')
-    return { kind: 'listener', host: end.host, key: '', fromIp: from.ip };
+  if (protocol === 'icmp' && end.outcome === 'delivered')
+    return { kind: 'listener', host: end.host, key: '', fromIp: from.ip, echo: echoOf(end) };
   const result = resultOf(state, end);
   if (result.kind !== 'listener') return result.kind === 'dropped' ? { ...result, sourcePort } : result;
   const socket = socketTo(result);
@@ -206,11 +206,14 @@ function resultOf(state: KernelState, end: RouteOutcome): RouteResult {
     case 'dropped':
       return { kind: 'dropped' };
     case 'noRoute':
-      return { kind: 'unreachable', error: end.why.startsWith('connect: ') ? end.why : 'connect: no route to host' };
+      return {
+        kind: 'unreachable',
+        error: `connect: ${end.loss.kind === 'networkUnreachable' ? 'network is unreachable' : 'no route to host'}`,
+      };
   }
 }
 
-function largestMessages({ there, back }: Extract<RouteOutcome, { outcome: 'delivered' }>['sizes']) {
+function largestMessages({ there, back }: Delivery['sizes']) {
   const [request, reply] = [largestMessage(there, back), largestMessage(back, there)];
   return request === undefined && reply === undefined ? {} : { largest: { request, reply } };
 }

@@ -1,5 +1,6 @@
 /** Packets inside packets, as VXLAN and IP-in-IP tunnels send them from one host to another. */
 import type { Tunnel } from '../../k8s/client/netlink.ts';
+import type { Loss } from '../../kernel/network/round-trip.ts';
 import { type HostNetwork, UPLINK } from './host.ts';
 import { newPacket, type Packet } from './packet.ts';
 
@@ -11,15 +12,15 @@ export const OVERHEAD = { vxlan: 50, ipip: 20 } as const;
  * @param nextHop  the route's next hop
  * @returns the reason if the other end is unknown
  */
-export function wrap(host: HostNetwork, tunnel: Tunnel, packet: Packet, nextHop: string): Packet | string {
+export function wrap(host: HostNetwork, tunnel: Tunnel, packet: Packet, nextHop: string): Packet | Loss {
   if (tunnel.kind === 'ipip') {
     const source = { ip: host.interfaces.get(UPLINK) ?? '', port: 0 };
     return newPacket('ipencap', source, { ip: nextHop, port: 0 });
   }
   const mac = tunnel.neighbours.get(nextHop);
-  if (mac === undefined) return `no neighbour entry for ${nextHop}`;
+  if (mac === undefined) return { kind: 'noTunnelEntry', table: 'neighbour', key: nextHop };
   const ip = tunnel.fdb.get(mac);
-  if (ip === undefined) return `no forwarding entry for ${mac}`;
+  if (ip === undefined) return { kind: 'noTunnelEntry', table: 'forwarding', key: mac };
   // Each connection gets a port of its own, so that switches can balance them.
   const port = 32_768 + ((packet.sourcePort * 31 + packet.destinationPort) % 28_232);
   return newPacket('udp', { ip: tunnel.local, port }, { ip, port: tunnel.port });

@@ -5,23 +5,27 @@
  */
 
 import { interfacesLike } from '../../k8s/client/netlink.ts';
+import type { Endpoint, Leg, RoundTrip } from '../../kernel/network/round-trip.ts';
 import { formatIp, isIpv6, isLoopback, parseIp } from '../../lib/address.ts';
-import { closeConnection } from '../netfilter/conntrack.ts';
+import { type Echo, LARGEST_IP_PACKET } from '../../lib/network/icmp.ts';
+import { closeConnection, establish } from '../netfilter/conntrack.ts';
 import { freshPort, type HostNetwork, isOwn, UPLINK } from './host.ts';
-import { type Endpoint, ipOf, newPacket, type Protocol } from './packet.ts';
+import { endpointsOf, ipOf, newPacket, type Packet, type Protocol } from './packet.ts';
 import { travel } from './packet-forwarding.ts';
 import {
   type Hop,
   type Journey,
+  type LostPacket,
+  lose,
   type NetView,
-  NO_HOPS,
-  type PacketOutcome,
+  newJourney,
   type PacketSizes,
   type TrackedEntry,
-  unlimitedSizes,
 } from './packet-path.ts';
 import { findRoute } from './routes.ts';
 
+/** sysctl net.ipv4.ip_default_ttl */
+const DEFAULT_TTL = 64;
 /** IP and TCP. */
 const TCP_HEADERS = 40;
 
@@ -35,32 +39,30 @@ export interface Departure {
   readonly destination: Endpoint;
 }
 
-export type RouteOutcome =
-  | {
-      readonly outcome: 'delivered';
-      readonly host: string;
-      /** Whether a pod received it, rather than a process on the host's network. */
-      readonly toPod: boolean;
-      readonly ip: string;
-      readonly port: number;
-      /** Source address as the receiver sees it. */
-      readonly source: Endpoint;
-      readonly hops: readonly Hop[];
-      readonly sizes: { readonly there: PacketSizes; readonly back: PacketSizes };
-    }
+/** Its legs have hops only with the option `trace`. */
+export type RouteOutcome = { readonly trip: RoundTrip<Hop> } & (
+  | Delivery
   /** No listener: answered with RST. */
-  | { readonly outcome: 'refused'; readonly host: string; readonly why: string; readonly hops: readonly Hop[] }
-  /** Rejected by a REJECT rule, with an ICMP error or a TCP reset. */
-  | {
-      readonly outcome: 'rejected';
-      readonly isReset?: true;
-      readonly host: string;
-      readonly why: string;
-      readonly hops: readonly Hop[];
-    }
-  /** Dropped without an answer: the client times out. */
-  | { readonly outcome: 'dropped'; readonly host: string; readonly why: string; readonly hops: readonly Hop[] }
-  | { readonly outcome: 'noRoute'; readonly host: string; readonly why: string; readonly hops: readonly Hop[] };
+  | { readonly outcome: 'refused'; readonly host: string; readonly ip: string; readonly port: number }
+  | (LostPacket & {
+      /** A REJECT rule has answered with a TCP reset instead of an ICMP error. */
+      readonly isReset?: true | undefined;
+    })
+);
+
+export interface Delivery {
+  readonly outcome: 'delivered';
+  readonly host: string;
+  /** Whether a pod received it, rather than a process on the host's network. */
+  readonly toPod: boolean;
+  readonly ip: string;
+  readonly port: number;
+  /** Source address as the receiver sees it. */
+  readonly source: Endpoint;
+  /** Of the answer, when it arrives. */
+  readonly ttl: number;
+  readonly sizes: { readonly there: PacketSizes; readonly back: PacketSizes };
+}
 
 export interface RouteOptions {
   /** Record hops and matched rules; slower. */
@@ -77,15 +79,44 @@ export interface RouteOptions {
 export function route(view: NetView, departure: Departure, options: RouteOptions = {}): RouteOutcome {
   const host = view.host(departure.host);
   if (host === undefined) throw new Error(`no host ${departure.host}`);
-  const protocol = departure.protocol ?? 'tcp';
-  const journey: Journey = {
-    view,
-    hops: options.trace === true ? [] : undefined,
-    touched: options.touched ?? [],
-    isOpen: options.isOpen,
-    ended: undefined,
-    sizes: unlimitedSizes(),
+  const { trace = false, touched = [], isOpen = false } = options;
+  const out = newJourney(view, trace, touched, isOpen);
+  const { packet, podIp, isRoutable } = firstPacket(view, host, departure, isOpen);
+  const sent = endpointsOf(packet);
+  if (isRoutable) travel(out, host, podIp, packet);
+  else lose(out, host, 'noRoute', { kind: 'networkUnreachable', ip: packet.destination });
+  const arrival = endOf(out);
+  if (arrival.outcome !== 'delivered')
+    return { ...arrival, isReset: out.isReset, trip: { there: legOf(sent, out), back: undefined } };
+
+  const seen = endpointsOf(packet).source;
+  const home = newJourney(view, trace, touched, isOpen);
+  const answer = newPacket(packet.protocol, { ip: arrival.ip, port: arrival.port }, seen, false);
+  const answered = endpointsOf(answer);
+  travel(home, view.host(arrival.host)!, arrival.toPod ? arrival.ip : undefined, answer);
+  discardStrange(home, answer, sent);
+  const trip = { there: legOf(sent, out, home), back: legOf(answered, home, out) };
+  const back = endOf(home);
+  if (back.outcome !== 'delivered') return { ...back, outcome: 'dropped', trip };
+
+  // A machine or a pod answers pings itself.
+  const listens =
+    packet.protocol === 'icmp' || (view.listens?.(arrival.host, arrival.ip, arrival.port, arrival.toPod) ?? true);
+  for (const { host: name, connection } of touched)
+    if (options.close === true || !listens) closeConnection(connection, !listens, view.nowUs);
+    else establish(view.host(name)!.conntrack, connection, view.nowUs);
+  if (!listens) return { outcome: 'refused', host: arrival.host, ip: arrival.ip, port: arrival.port, trip };
+  return {
+    ...arrival,
+    source: seen,
+    ttl: DEFAULT_TTL - home.routers,
+    sizes: { there: out.sizes, back: home.sizes },
+    trip,
   };
+}
+
+/** It is not routable if the sender has no address of the destination's family, or no route. */
+function firstPacket(view: NetView, host: HostNetwork, departure: Departure, isOpen: boolean) {
   // Names are resolved before this point, so anything that is not an IP address has no route.
   const target = parseIp(departure.destination.ip);
   const destination = {
@@ -94,58 +125,45 @@ export function route(view: NetView, departure: Departure, options: RouteOptions
   };
   const podIp = departure.podIp === undefined ? undefined : podAddressLike(view, host, departure.podIp, destination.ip);
   const isUnreachable = target === undefined || (departure.podIp !== undefined && podIp === undefined);
-  const source = isUnreachable ? undefined : sourceOf(host, podIp, destination);
-  if (source === undefined) {
-    const why = `no route to ${destination.ip}`;
-    return {
-      outcome: 'noRoute',
-      host: host.name,
-      why: 'connect: network is unreachable',
-      hops: [{ host: host.name, at: 'route', what: why, rules: [] }],
-    };
-  }
-  const packet = newPacket(
-    protocol,
-    { ip: source, port: departure.sourcePort ?? freshPort(host) },
-    destination,
-    !options.isOpen,
-  );
-  const client: Endpoint = { ip: packet.source, port: packet.sourcePort };
-  travel(journey, host, podIp, packet);
-  const arrival = journey.ended;
-  if (arrival === undefined || arrival.outcome !== 'delivered') return finish(journey);
-  const seen: Endpoint = { ip: packet.source, port: packet.sourcePort };
+  const ip = isUnreachable ? undefined : sourceOf(host, podIp, destination);
+  const source = ip === undefined ? { ip: '', port: 0 } : { ip, port: departure.sourcePort ?? freshPort(host) };
+  return {
+    packet: newPacket(departure.protocol ?? 'tcp', source, destination, !isOpen),
+    podIp,
+    isRoutable: ip !== undefined,
+  };
+}
 
-  const listens = view.listens === undefined || view.listens(arrival.host, arrival.ip, arrival.port, arrival.toPod);
-  const there = journey.sizes;
-  journey.sizes = unlimitedSizes();
-  journey.ended = undefined;
-  const receiver = view.host(arrival.host)!;
-  const answer = newPacket(protocol, { ip: arrival.ip, port: arrival.port }, seen, false);
-  travel(journey, receiver, arrival.toPod ? arrival.ip : undefined, answer);
-  const back = journey.ended as PacketOutcome | undefined;
-  if (back === undefined || back.outcome !== 'delivered')
-    return finish({
-      ...journey,
-      ended: { outcome: 'dropped', host: back?.host ?? receiver.name, why: `the answer was lost: ${back?.why ?? ''}` },
-    });
-  if (
-    answer.source !== destination.ip ||
-    answer.sourcePort !== destination.port ||
-    back.ip !== client.ip ||
-    back.port !== client.port
-  ) {
-    const why = `the answer came from ${answer.source}:${answer.sourcePort}, which nobody had called`;
-    return finish({ ...journey, ended: { outcome: 'dropped', host: back.host, why } });
-  }
-  if (options.close === true || !listens)
-    for (const { connection } of journey.touched) closeConnection(connection, !listens, view.nowUs);
-  if (!listens)
-    return finish({
-      ...journey,
-      ended: { outcome: 'refused', host: arrival.host, why: `nothing listens on ${arrival.ip}:${arrival.port}` },
-    });
-  return { ...arrival, source: seen, hops: journey.hops ?? NO_HOPS, sizes: { there, back: journey.sizes } };
+type Addresses = Pick<Leg, 'source' | 'destination'>;
+
+/** The caller knows its answer only by the addresses of the packet that it has sent. */
+function discardStrange(journey: Journey, answer: Packet, sent: Addresses): void {
+  const end = endOf(journey);
+  const { source, destination } = endpointsOf(answer);
+  if (end.outcome !== 'delivered' || (isSame(source, sent.destination) && isSame(destination, sent.source))) return;
+  journey.hops?.pop();
+  lose(journey, journey.view.host(end.host)!, 'dropped', { kind: 'strangeAnswer', source });
+}
+
+function isSame(one: Endpoint, other: Endpoint): boolean {
+  return one.ip === other.ip && one.port === other.port;
+}
+
+function endOf({ ended }: Journey) {
+  if (ended === undefined) throw new Error('a packet neither arrived nor got lost');
+  return ended;
+}
+
+/** @param opposite  the journey of the other direction */
+function legOf({ source, destination }: Addresses, { hops = [], sizes }: Journey, opposite?: Journey): Leg<Hop> {
+  const packetBytes = opposite === undefined ? 0 : largestSegment(sizes, opposite.sizes);
+  const narrows = packetBytes > sizes.arriving ? sizes.narrowest : undefined;
+  return { source, destination, hops, bottleneck: narrows && { ...narrows, packetBytes } };
+}
+
+/** Both ends of a TCP connection keep to the smaller of their MTUs. */
+function largestSegment(there: PacketSizes, back: PacketSizes): number {
+  return Math.min(there.own, back.own, there.path);
 }
 
 /**
@@ -154,15 +172,13 @@ export function route(view: NetView, departure: Departure, options: RouteOptions
  * @param back   the other direction
  */
 export function largestMessage(there: PacketSizes, back: PacketSizes): number | undefined {
-  return Math.min(there.own, back.own, there.path) > there.arriving ? there.arriving - TCP_HEADERS : undefined;
+  return largestSegment(there, back) > there.arriving ? there.arriving - TCP_HEADERS : undefined;
 }
 
-function finish(journey: Journey): RouteOutcome {
-  const { ended } = journey;
-  const hops = journey.hops ?? NO_HOPS;
-  if (ended === undefined || ended.outcome === 'delivered') throw new Error('a packet neither arrived nor got lost');
-  if (ended.outcome === 'rejected' && journey.isReset) return { ...ended, outcome: 'rejected', isReset: true, hops };
-  return { outcome: ended.outcome, host: ended.host, why: ended.why, hops };
+/** A ping that is larger than an MTU which its sender knows travels in fragments of that size. */
+export function echoOf({ sizes, ttl }: Delivery): Echo {
+  const limits = [sizes.there, sizes.back].filter(({ own, path, arriving }) => Math.min(own, path) > arriving);
+  return { ttl, largestBytes: Math.min(LARGEST_IP_PACKET, ...limits.map(({ arriving }) => arriving)) };
 }
 
 /** Source address of a new connection: that of the outgoing interface, before any translation. */

@@ -1,6 +1,7 @@
 /** Forwards packets: routing decisions, bridges, and the links between hosts. */
 
 import { mtuOf, type Route, type Tunnel } from '../../k8s/client/netlink.ts';
+import type { PodInterface } from '../../k8s/client/pod-interfaces.ts';
 import { isLoopback } from '../../lib/address.ts';
 import {
   confirmed,
@@ -13,8 +14,8 @@ import {
 } from '../netfilter/netfilter-hooks.ts';
 import { OVERHEAD, unwrappedBy, wrap } from './encapsulation.ts';
 import { type HostNetwork, isOwn, ROUTE_LOCALNET, SYSCTLS, UPLINK } from './host.ts';
-import { ipOf, type Packet } from './packet.ts';
-import { deliver, hop, type Journey, lose, unlimitedSizes } from './packet-path.ts';
+import { endpointsOf, ipOf, type Packet } from './packet.ts';
+import { deliver, hop, type Journey, lose, narrow, newJourney, plugOf } from './packet-path.ts';
 import { findRoute } from './routes.ts';
 
 /** Hop limit (TTL), against routing loops. */
@@ -23,38 +24,43 @@ const HOSTS_ON_THE_WAY = 16;
 /** Sends a packet from a pod or a host process until it is delivered or lost. */
 export function travel(journey: Journey, start: HostNetwork, podIp: string | undefined, packet: Packet): void {
   journey.sender = podIp;
-  if (podIp !== undefined) {
-    const destination = ipOf(packet.destination);
-    if (packet.destination === podIp || isLoopback(destination)) {
-      deliver(journey, start, true, packet);
-      return;
-    }
-    enter(packet);
-    const own = journey.view.pod(start.name, podIp);
-    if (own === undefined) {
-      lose(journey, start, 'noRoute', `the pod ${podIp} is not connected to ${start.name}`);
-      return;
-    }
-    packet.inInterface = own.bridge ?? own.device;
-    journey.sizes.own = own.mtu;
-    if (bridged(journey, start, packet)) return;
-    receive(journey, start, packet, 0);
-    return;
-  }
-  send(journey, start, packet);
+  if (podIp === undefined) send(journey, start, packet);
+  else sendFromPod(journey, start, podIp, packet);
 }
 
-/** Between pods on one host the bridge forwards directly. Netfilter sees those packets only with bridge-nf-call-iptables=1. */
-function bridged(journey: Journey, host: HostNetwork, packet: Packet): boolean {
-  const bridge = packet.inInterface;
-  if (
-    host.sysctls.get(SYSCTLS[ipOf(packet.destination).family].bridgeCallsNetfilter) !== 0 ||
-    findRoute(host.routes, packet.destination)?.dev !== bridge
-  )
-    return false;
-  if (journey.hops !== undefined) hop(journey, host, 'bridge', `switched by ${bridge}, unseen by netfilter`);
-  deliver(journey, host, true, packet);
-  return true;
+function sendFromPod(journey: Journey, host: HostNetwork, podIp: string, packet: Packet): void {
+  if (packet.destination === podIp || isLoopback(ipOf(packet.destination))) {
+    deliver(journey, host, true, packet);
+    return;
+  }
+  enter(packet);
+  const own = journey.view.pod(host.name, podIp);
+  if (own === undefined) {
+    lose(journey, host, 'noRoute', { kind: 'unplugged', ip: podIp });
+    return;
+  }
+  packet.inInterface = own.bridge ?? own.device;
+  journey.sizes.own = own.mtu;
+  if (journey.hops !== undefined) hop(journey, host, { kind: 'fromPod', ...plugOf(own) });
+  const neighbour = podOnSameBridge(journey, host, packet);
+  if (neighbour === undefined || filtersBridge(host, packet)) {
+    receive(journey, host, packet, 0);
+    return;
+  }
+  hop(journey, host, { kind: 'switched', bridge: packet.inInterface, isFiltered: false });
+  deliver(journey, host, true, packet, neighbour);
+}
+
+/** The packet's destination, if that is a pod on the bridge from which the packet comes. */
+function podOnSameBridge({ view }: Journey, host: HostNetwork, packet: Packet): PodInterface | undefined {
+  if (packet.inInterface === '' || packet.inInterface === UPLINK) return undefined;
+  const pod = view.pod(host.name, packet.destination);
+  return pod?.bridge === packet.inInterface ? pod : undefined;
+}
+
+/** Netfilter sees what a bridge switches only with bridge-nf-call-iptables=1. */
+function filtersBridge(host: HostNetwork, packet: Packet): boolean {
+  return host.sysctls.get(SYSCTLS[ipOf(packet.destination).family].bridgeCallsNetfilter) !== 0;
 }
 
 /** Sends a packet from a process on the host. */
@@ -72,12 +78,47 @@ function send(journey: Journey, host: HostNetwork, packet: Packet): void {
 
 /** Receives a packet from a pod or another host. */
 export function receive(journey: Journey, host: HostNetwork, packet: Packet, count: number): void {
+  const called = packet.destination;
   const connection = track(journey, host, packet);
   if (!filterTables(journey, host, 'PREROUTING', packet, ['raw', 'mangle'])) return;
   if (!translateDestination(journey, host, 'PREROUTING', packet, connection)) return;
   // iptables has no filter chain here, but nftables may.
   if (host.netfilter.nftables !== undefined && !filterTables(journey, host, 'PREROUTING', packet, ['filter'])) return;
-  forwardTo(journey, host, packet, connection, false, count);
+  const neighbour = podOnSameBridge(journey, host, packet);
+  if (neighbour !== undefined && staysOnBridge(host, packet, called))
+    switchTo(journey, host, neighbour, packet, connection);
+  else forwardTo(journey, host, packet, connection, false, count);
+}
+
+/**
+ * After DNAT, the routes decide whether the packet stays on its bridge.
+ * @param called  its destination before DNAT
+ * @source Linux net/bridge/br_netfilter_hooks.c (br_nf_pre_routing_finish)
+ */
+function staysOnBridge(host: HostNetwork, packet: Packet, called: string): boolean {
+  if (packet.destination === called) return true;
+  return filtersBridge(host, packet) && findRoute(host.routes, packet.destination)?.dev === packet.inInterface;
+}
+
+/** A switched packet passes the same filters as a routed one, but needs neither a route nor `ip_forward`. */
+function switchTo(journey: Journey, host: HostNetwork, pod: PodInterface, packet: Packet, tracked: Tracked): void {
+  packet.outInterface = packet.inInterface;
+  if (journey.hops !== undefined)
+    hop(journey, host, { kind: 'switched', bridge: packet.inInterface, isFiltered: true });
+  if (journey.sender === packet.destination && !pod.hairpin) {
+    lose(journey, host, 'dropped', { kind: 'hairpinModeOff', device: pod.device });
+    return;
+  }
+  if (!filterTables(journey, host, 'FORWARD', packet, ['mangle', 'filter'])) return;
+  if (translateSource(journey, host, packet, tracked) && confirmed(journey, host, tracked))
+    enterPod(journey, host, pod, packet);
+}
+
+function enterPod(journey: Journey, host: HostNetwork, pod: PodInterface | undefined, packet: Packet): void {
+  const ip = packet.destination;
+  if (pod === undefined) lose(journey, host, 'noRoute', { kind: 'noPod', ip });
+  else if (packet.source === ip) lose(journey, host, 'dropped', { kind: 'noHairpinMasquerade', ip });
+  else deliver(journey, host, true, packet, pod);
 }
 
 /** Makes the routing decision: deliver locally or forward. */
@@ -101,32 +142,34 @@ function forwardTo(
   }
   const way = findRoute(host.routes, packet.destination);
   if (way === undefined) {
-    lose(journey, host, 'noRoute', `no route to ${packet.destination}`);
+    lose(journey, host, 'noRoute', { kind: 'noRoute', ip: packet.destination });
     return;
   }
   if (way.dev === '') {
-    lose(journey, host, 'dropped', `blackhole route to ${way.to}`);
+    lose(journey, host, 'dropped', { kind: 'blackhole', range: way.to });
     return;
   }
   packet.outInterface = way.dev;
   if (isLoopback(ipOf(packet.source)) && host.sysctls.get(ROUTE_LOCALNET) !== 1) {
-    lose(journey, host, 'dropped', `martian source ${packet.source} (route_localnet is off)`);
+    lose(journey, host, 'dropped', { kind: 'martian', ip: packet.source });
     return;
   }
   if (journey.hops !== undefined)
-    hop(
-      journey,
-      host,
-      'route',
-      `${packet.destination}${way.via === undefined ? '' : ` via ${way.via}`} dev ${way.dev}`,
-    );
+    hop(journey, host, {
+      kind: 'route',
+      destination: packet.destination,
+      range: way.to,
+      via: way.via,
+      device: way.dev,
+    });
   if (!own) {
     const { family } = ipOf(packet.destination);
     if (host.sysctls.get(SYSCTLS[family].forwarding) === 0) {
-      lose(journey, host, 'dropped', family === 4 ? 'ip_forward is off' : 'forwarding of IPv6 is off');
+      lose(journey, host, 'dropped', { kind: 'forwardingOff', family });
       return;
     }
     if (!filterTables(journey, host, 'FORWARD', packet, ['mangle', 'filter'])) return;
+    journey.routers++;
   }
   if (!translateSource(journey, host, packet, tracked)) return;
   if (!confirmed(journey, host, tracked)) return;
@@ -144,44 +187,35 @@ function leave(journey: Journey, host: HostNetwork, way: Route, packet: Packet, 
   }
   // All other interfaces are bridges and those of pods.
   if (way.dev !== UPLINK && way.dev !== 'lo') {
-    const pod = view.pod(host.name, packet.destination);
-    if (pod === undefined) {
-      lose(journey, host, 'noRoute', `no pod with address ${packet.destination} on ${host.name}`);
-      return;
-    }
-    // Without hairpin mode a bridge never returns a packet to the port it came from.
-    const isHairpin = packet.inInterface === pod.bridge && journey.sender === packet.destination;
-    if (packet.source === packet.destination || (isHairpin && !pod.hairpin)) {
-      lose(journey, host, 'dropped', `${packet.destination} would be its own caller (no hairpin masquerade)`);
-      return;
-    }
-    deliver(journey, host, true, packet);
+    enterPod(journey, host, view.pod(host.name, packet.destination), packet);
     return;
   }
   const nextHop = way.via ?? packet.destination;
   const next = view.hostByIp.get(nextHop) ?? view.arp?.(nextHop);
   const there = next === undefined ? undefined : view.host(next);
   if (next === undefined || there === undefined) {
-    lose(journey, host, 'noRoute', `${nextHop} is outside of the simulated network`);
+    lose(journey, host, 'noRoute', { kind: 'noNeighbour', ip: nextHop });
     return;
   }
   // The laptop is the gateway of all machines, and its own too: nothing lies behind it.
   if (next === host.name && way.via !== undefined) {
-    lose(journey, host, 'dropped', `no route leads to ${packet.destination}`);
+    lose(journey, host, 'dropped', { kind: 'beyondGateway', ip: packet.destination });
     return;
   }
   const link = view.link?.(host.name, next) ?? 'up';
   if (link !== 'up') {
-    lose(journey, host, link === 'off' ? 'noRoute' : 'dropped', `no answer from ${next}`);
+    lose(journey, host, link === 'off' ? 'noRoute' : 'dropped', { kind: 'noAnswer', machine: next });
     return;
   }
   if (count >= HOSTS_ON_THE_WAY) {
-    lose(journey, host, 'dropped', 'TTL exceeded in transit');
+    lose(journey, host, 'dropped', { kind: 'loop' });
     return;
   }
-  if (journey.hops !== undefined) hop(journey, host, 'wire', `${way.dev} to ${next}`);
+  const mtuThere = mtuOf(there, UPLINK);
+  if (journey.hops !== undefined)
+    hop(journey, host, { kind: 'wire', device: way.dev, to: next, mtu: mtuOf(host, way.dev), mtuThere });
   // A network card drops frames that are larger than its own MTU.
-  sizes.arriving = Math.min(sizes.arriving, mtuOf(there, UPLINK));
+  narrow(sizes, { host: next, device: UPLINK, mtu: mtuThere, overheadBytes: 0 });
   enter(packet);
   packet.inInterface = way.dev;
   receive(journey, there, packet, count + 1);
@@ -199,31 +233,36 @@ function tunnelled(
   const { view, hops, sizes } = journey;
   const nextHop = way.via ?? packet.destination;
   const wrapped = wrap(host, tunnel, packet, nextHop);
-  if (typeof wrapped === 'string') {
+  if ('kind' in wrapped) {
     lose(journey, host, 'noRoute', wrapped);
     return;
   }
-  const { protocol, destination, destinationPort } = wrapped;
-  const what = protocol === 'udp' ? `udp ${destination}:${destinationPort}` : `${protocol} ${destination}`;
-  if (hops !== undefined) hop(journey, host, 'tunnel', `${way.dev} wraps it in a packet: ${what}`);
-  const outer: Journey = { view, hops, touched: [], ended: undefined, sizes: unlimitedSizes() };
+  if (hops !== undefined)
+    hop(journey, host, { kind: 'wrapped', tunnel: tunnel.kind, device: way.dev, ...endpointsOf(wrapped) });
+  const outer: Journey = { ...newJourney(view, false), hops };
   send(outer, host, wrapped);
   const { ended } = outer;
-  const there = ended?.outcome === 'delivered' && !ended.toPod ? view.host(ended.host) : undefined;
-  const device = there === undefined ? undefined : unwrappedBy(there, tunnel, nextHop);
-  if (there === undefined || device === undefined) {
-    const at = view.host(ended?.host ?? '') ?? host;
-    lose(journey, at, 'dropped', `the tunnel's packet (${what}) was lost: ${ended?.why ?? 'no tunnel ends there'}`);
+  if (ended?.outcome !== 'delivered') {
+    // The sender of the inner packet never learns what became of the outer one.
+    journey.ended = ended && { ...ended, outcome: 'dropped' };
     return;
   }
-  const overhead = OVERHEAD[tunnel.kind];
+  // The outer packet's arrival is no hop of its own.
+  hops?.pop();
+  const there = view.host(ended.host) ?? host;
+  const device = ended.toPod ? undefined : unwrappedBy(there, tunnel, nextHop);
+  if (device === undefined) {
+    lose(journey, there, 'dropped', { kind: 'noTunnelEnd' });
+    return;
+  }
+  if (hops !== undefined) hop(journey, there, { kind: 'unwrapped', device });
+  const overheadBytes = OVERHEAD[tunnel.kind];
   // IP-in-IP tells the sender of a packet that is too large. VXLAN sends it in fragments, which the machines' network drops.
-  const room = outer.sizes.path - overhead;
-  if (tunnel.kind === 'ipip') sizes.path = Math.min(sizes.path, room);
-  else sizes.arriving = Math.min(sizes.arriving, room);
-  sizes.arriving = Math.min(sizes.arriving, outer.sizes.arriving - overhead);
+  if (tunnel.kind === 'ipip') sizes.path = Math.min(sizes.path, outer.sizes.path - overheadBytes);
+  else narrow(sizes, { host: host.name, device: UPLINK, mtu: outer.sizes.path, overheadBytes });
+  if (outer.sizes.narrowest !== undefined) narrow(sizes, { ...outer.sizes.narrowest, overheadBytes });
   if (count >= HOSTS_ON_THE_WAY) {
-    lose(journey, there, 'dropped', 'TTL exceeded in transit');
+    lose(journey, there, 'dropped', { kind: 'loop' });
     return;
   }
   enter(packet);

@@ -1,10 +1,11 @@
 /** The path of a packet: the network it sees, the hops so far, and the result. */
 
 import type { PodInterface } from '../../k8s/client/pod-interfaces.ts';
+import type { Bottleneck, Loss, PacketHop, PacketStep, Plug } from '../../kernel/network/round-trip.ts';
 import type { Connection } from '../netfilter/conntrack.ts';
 import type { MatchedRule } from '../netfilter/rule-evaluation.ts';
 import type { HostNetwork } from './host.ts';
-import type { Endpoint, Packet } from './packet.ts';
+import { endpointsOf, type Packet } from './packet.ts';
 
 /** The simulated network as a packet sees it. */
 export interface NetView {
@@ -28,18 +29,8 @@ export interface NetView {
   kernelLog?(host: string, line: string): void;
 }
 
-/** One step in the path of a packet. */
-export interface Hop {
-  readonly host: string;
-  /** `PREROUTING`, `route`, `wire`, … */
-  readonly at: string;
-  /** Shown to the user: `DNAT to 10.244.1.4:8080`, `via 192.168.56.22 dev eth0`. */
-  readonly what: string;
-  /** The iptables rules that matched in this step. */
-  readonly rules: readonly MatchedRule[];
-  /** The new destination, if this step changes it. */
-  readonly translatesTo?: Endpoint;
-}
+/** A hop with the rules of iptables or nftables that matched in it. */
+export type Hop = PacketHop & { readonly rules: readonly MatchedRule[] };
 
 export type PacketOutcome =
   | {
@@ -48,28 +39,43 @@ export type PacketOutcome =
       readonly toPod: boolean;
       readonly ip: string;
       readonly port: number;
-      readonly why?: undefined;
     }
-  | { readonly outcome: 'refused' | 'rejected' | 'dropped' | 'noRoute'; readonly host: string; readonly why: string };
+  | LostPacket;
+
+export interface LostPacket {
+  /** What the sender notices: an ICMP error or a reset, silence, or that nobody has the address. */
+  readonly outcome: 'rejected' | 'dropped' | 'noRoute';
+  readonly host: string;
+  readonly loss: Loss;
+}
 
 export interface TrackedEntry {
   readonly host: string;
   readonly connection: Connection;
 }
 
+/** One packet on its way. */
 export interface Journey {
   readonly view: NetView;
   readonly hops: Hop[] | undefined;
   /** Conntrack connections that the packet created or used. */
   readonly touched: TrackedEntry[];
   /** The packet belongs to an open TCP connection. */
-  readonly isOpen?: boolean | undefined;
+  readonly isOpen: boolean;
   /** A rule has answered it with a TCP reset. */
   isReset?: true;
   /** Address of the pod that sent the packet. */
   sender?: string | undefined;
   ended: PacketOutcome | undefined;
-  sizes: PacketSizes;
+  /** How many machines have routed it. Each lowers its TTL. */
+  routers: number;
+  readonly sizes: PacketSizes;
+}
+
+export function newJourney(view: NetView, isTraced: boolean, touched: TrackedEntry[] = [], isOpen = false): Journey {
+  const unlimited = Number.POSITIVE_INFINITY;
+  const sizes = { own: unlimited, path: unlimited, arriving: unlimited };
+  return { view, hops: isTraced ? [] : undefined, touched, isOpen, ended: undefined, routers: 0, sizes };
 }
 
 /** Sizes of IP packets in one direction of a connection, bytes. */
@@ -80,22 +86,23 @@ export interface PacketSizes {
   path: number;
   /** Largest packet that arrives: larger ones are lost, and the sender never learns why. */
   arriving: number;
+  /** The interface that limits `arriving`. */
+  narrowest?: Narrows;
 }
 
-export function unlimitedSizes(): PacketSizes {
-  return { own: Number.POSITIVE_INFINITY, path: Number.POSITIVE_INFINITY, arriving: Number.POSITIVE_INFINITY };
+type Narrows = Omit<Bottleneck, 'packetBytes'>;
+
+/** Notes an interface that drops larger packets silently. */
+export function narrow(sizes: PacketSizes, narrows: Narrows): void {
+  const room = narrows.mtu - narrows.overheadBytes;
+  if (room >= sizes.arriving) return;
+  sizes.arriving = room;
+  sizes.narrowest = narrows;
 }
 
-export const NO_HOPS: readonly Hop[] = Object.freeze([]);
-
-export function deliver(journey: Journey, host: HostNetwork, toPod: boolean, packet: Packet): void {
+export function deliver(journey: Journey, host: HostNetwork, toPod: boolean, packet: Packet, plug?: Plug): void {
   if (journey.hops !== undefined)
-    hop(
-      journey,
-      host,
-      toPod ? 'pod' : 'process',
-      `${packet.destination}:${packet.destinationPort} from ${packet.source}:${packet.sourcePort}`,
-    );
+    hop(journey, host, { kind: 'arrived', isPod: toPod, plug: plug && plugOf(plug), ...endpointsOf(packet) });
   journey.ended = {
     outcome: 'delivered',
     host: host.name,
@@ -105,25 +112,29 @@ export function deliver(journey: Journey, host: HostNetwork, toPod: boolean, pac
   };
 }
 
+/** Without the other fields of a pod's interface. */
+export function plugOf({ bridge, device }: Plug): Plug {
+  return { bridge, device };
+}
+
 export function lose(
   journey: Journey,
   host: HostNetwork,
-  outcome: 'rejected' | 'dropped' | 'noRoute',
-  why: string,
+  outcome: LostPacket['outcome'],
+  loss: Loss,
   rules: readonly MatchedRule[] = NO_RULES,
 ): void {
-  hop(journey, host, outcome, why, rules);
-  journey.ended = { outcome, host: host.name, why };
+  hop(journey, host, { kind: 'lost', loss }, rules);
+  journey.ended = { outcome, host: host.name, loss };
 }
 
 export function hop(
   journey: Journey,
   host: HostNetwork,
-  at: string,
-  what: string,
+  step: PacketStep,
   rules: readonly MatchedRule[] = NO_RULES,
 ): void {
-  journey.hops?.push({ host: host.name, at, what, rules });
+  journey.hops?.push({ ...step, host: host.name, rules });
 }
 
 export const NO_RULES: readonly MatchedRule[] = Object.freeze([]);

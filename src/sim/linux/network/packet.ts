@@ -1,14 +1,9 @@
 /** A packet as netfilter and the routing tables see it. */
+import type { Endpoint } from '../../kernel/network/round-trip.ts';
 import { type Ip, parseIp } from '../../lib/address.ts';
 import type { ConntrackState } from '../netfilter/iptables-rule.ts';
 
 export type Protocol = 'tcp' | 'udp' | 'sctp' | 'icmp' | 'ipencap';
-
-/** IP address (canonical text) and port. */
-export interface Endpoint {
-  readonly ip: string;
-  readonly port: number;
-}
 
 export interface Packet {
   readonly protocol: Protocol;
@@ -45,6 +40,13 @@ export function newPacket(protocol: Protocol, source: Endpoint, destination: End
     state: 'NEW',
     dnat: false,
     snat: false,
+  };
+}
+
+export function endpointsOf(packet: Packet): { readonly source: Endpoint; readonly destination: Endpoint } {
+  return {
+    source: { ip: packet.source, port: packet.sourcePort },
+    destination: { ip: packet.destination, port: packet.destinationPort },
   };
 }
 

@@ -1,30 +1,34 @@
-/** Reduces the path of a packet to what explains a request: the rule that chose its destination, and the filters that it met. */
+/** Keeps what explains a request: the hops of its packet, the rule that chose its destination, and the filters that it met. */
 
 import { deepFreeze } from '../../kernel/clone.ts';
+import type { Leg } from '../../kernel/network/round-trip.ts';
 import type { PacketRule, RecordedPacket } from '../../kernel/recorded-calls.ts';
 import { printRule } from '../netfilter/iptables-print.ts';
 import type { MatchedRule } from '../netfilter/rule-evaluation.ts';
 import type { RouteOutcome } from './network.ts';
 import type { Hop } from './packet-path.ts';
 
-export function recordedPacket(ip: string, port: number, sourcePort: number, end: RouteOutcome): RecordedPacket {
-  const { outcome, host, hops } = end;
-  // The reply to a masqueraded packet is translated too, back to the caller.
-  const translating = hops.find(({ translatesTo }) => translatesTo !== undefined && translatesTo.port !== sourcePort);
-  const filters = hops
-    .filter(({ what, at, rules }) => rules.length > 0 && (what === 'ACCEPT' || stops(at)))
-    .map((hop) => ({ ...ruleOf(hop), passes: !stops(hop.at) }));
+export function recordedPacket(ip: string, port: number, { outcome, host, trip }: RouteOutcome): RecordedPacket {
+  const translating = trip.there.hops.find((hop) => hop.kind === 'dnat');
+  const filters = [...trip.there.hops, ...(trip.back?.hops ?? [])]
+    .filter((hop) => hop.rules.length > 0 && (hop.kind === 'lost' || (hop.kind === 'passed' && hop.table !== 'nat')))
+    .map((hop) => ({ ...ruleOf(hop), passes: hop.kind === 'passed' }));
   return deepFreeze({
     ip,
     port,
     outcome,
     host,
-    why: outcome === 'delivered' ? '' : end.why,
-    translation: translating?.translatesTo && { ...ruleOf(translating), ...translating.translatesTo },
+    trip: { there: withoutRules(trip.there), back: trip.back && withoutRules(trip.back) },
+    translation: translating && { ...ruleOf(translating), ...translating.to },
     chains: chainsTo(translating?.rules ?? []),
     isSticky: translating?.rules.some(knowsCaller) === true,
     filters,
   });
+}
+
+/** A record outlives the rules, so it must not keep them. */
+function withoutRules(leg: Leg<Hop>): Leg {
+  return { ...leg, hops: leg.hops.filter(({ kind }) => kind !== 'passed').map(({ rules: _, ...hop }) => hop) };
 }
 
 /** The chains from a hook to the last of these rules, without the hook's own and those from which the packet has returned. */
@@ -43,10 +47,6 @@ export function chainsTo(rules: readonly MatchedRule[]): string[] {
 export function knowsCaller({ rule, text }: MatchedRule): boolean {
   if (text !== undefined) return text.includes('saddr @affinity-');
   return rule?.matches.some((match) => match.match === 'recent' && match.action === 'rcheck') === true;
-}
-
-function stops(at: string): boolean {
-  return at === 'dropped' || at === 'rejected';
 }
 
 /** A packet of a known connection matches no rule of NAT. */

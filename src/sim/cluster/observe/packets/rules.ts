@@ -14,7 +14,7 @@ import { networkOf, viewOf } from '../../../linux/network/connection-routing.ts'
 import { BRIDGE, type HostNetwork, newHostNetwork, UPLINK } from '../../../linux/network/host.ts';
 import { newPacket, type Protocol } from '../../../linux/network/packet.ts';
 import { receive, travel } from '../../../linux/network/packet-forwarding.ts';
-import { type Hop, type Journey, type NetView, unlimitedSizes } from '../../../linux/network/packet-path.ts';
+import { type NetView, newJourney } from '../../../linux/network/packet-path.ts';
 import { allRulesOf } from '../../../linux/network/path-settings.ts';
 import { chainsTo, knowsCaller } from '../../../linux/network/recorded-packet.ts';
 
@@ -171,8 +171,7 @@ function send(state: KernelState, attempt: Attempt, chance: Chance, knowsCallers
     pod: () => undefined,
   };
   const pass = (machine: string, source: string, device: string | undefined) => {
-    const hops: Hop[] = [];
-    const journey: Journey = { view, hops, touched: [], ended: undefined, sizes: unlimitedSizes() };
+    const journey = newJourney(view, true);
     const packet = {
       ...newPacket(protocol, { ip: source, port: SOURCE_PORT }, { ip, port }),
       inInterface: device ?? '',
@@ -180,18 +179,21 @@ function send(state: KernelState, attempt: Attempt, chance: Chance, knowsCallers
     const network = copyOf(networkOrBlank(state, machine), knowsCallers);
     if (device === undefined) travel(journey, network, undefined, packet);
     else receive(journey, network, packet, 0);
-    return { hops, source, leavesFrom: packet.source };
+    return { hops: journey.hops ?? [], source, leavesFrom: packet.source };
   };
   const first = pass(fromHost, ownIp ?? ip, fromPodIp && (pod?.bridge ?? pod?.device ?? BRIDGE));
   const { hops, source } = fromHost === host ? first : pass(host, first.leavesFrom, UPLINK);
-  const nat = hops.find(({ at }) => at === 'nat PREROUTING' || at === 'nat OUTPUT');
-  const stop = hops.find(({ at, rules }) => (at === 'dropped' || at === 'rejected') && rules.length > 0);
+  const nat = hops.find(
+    (hop) => hop.kind === 'dnat' || (hop.kind === 'passed' && hop.table === 'nat' && hop.hook !== 'POSTROUTING'),
+  );
+  const last = hops.at(-1);
+  const verdict = last?.kind === 'lost' && last.loss.kind === 'filtered' ? last.loss.verdict : undefined;
   return {
     source,
     nat: nat?.rules ?? [],
-    target: nat?.translatesTo && joinHostPort(nat.translatesTo.ip, nat.translatesTo.port),
-    filter: stop?.rules ?? [],
-    verdict: stop && (stop.at === 'dropped' ? 'DROP' : 'REJECT'),
+    target: nat?.kind === 'dnat' ? joinHostPort(nat.to.ip, nat.to.port) : undefined,
+    filter: last?.kind === 'lost' ? last.rules : [],
+    verdict,
   };
 }
 

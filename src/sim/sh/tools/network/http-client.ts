@@ -4,7 +4,7 @@ import type { ClientTls, Timeouts } from '../../../kernel/io.ts';
 import { joinHostPort } from '../../../lib/address.ts';
 import { type DnsAnswer, type DnsType, isDnsAnswer } from '../../../lib/network/dns.ts';
 import { type AppRequest, type AppResponse, NOT_HTTPS } from '../../../lib/network/http.ts';
-import { ECHO_REPLY } from '../../../lib/network/icmp.ts';
+import { type Echo, echoIn } from '../../../lib/network/icmp.ts';
 import { isRawText, type RawText } from '../../../lib/network/raw-text.ts';
 import { hostsEntry, isAddress, isIpv4, readResolver, searchNames } from '../../../lib/network/resolver.ts';
 import { MILLISECOND, type Us } from '../../../lib/units.ts';
@@ -88,7 +88,7 @@ export type FetchOutcome =
   | { readonly k: 'unanswered'; readonly why: 'timed out' | 'out of time' | 'connection refused' | 'unknown server' }
   | { readonly k: 'found'; readonly name: string }
   | { readonly k: 'connected'; readonly certificate: string | undefined; readonly sourcePort?: number | undefined }
-  | { readonly k: 'echoed'; readonly tripUs: number }
+  | ({ readonly k: 'echoed'; readonly tripUs: number } & Echo)
   | { readonly k: 'answered'; readonly answer: HttpAnswer }
   /** nc: the reply as it came. */
   | { readonly k: 'heard'; readonly reply: AppResponse | RawText }
@@ -261,7 +261,8 @@ function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], n
 
 function outcomeOfEvent(fetch: Fetch, io: Host, event: Exclude<FetchEvent, { type: 'STREAM' }>): FetchOutcome {
   const { error, certificate, tripUs, body } = event;
-  if (error === ECHO_REPLY) return { k: 'echoed', tripUs: tripUs ?? io.now - fetch.sentAt };
+  const echo = echoIn(error);
+  if (echo !== undefined) return { k: 'echoed', ...echo, tripUs: tripUs ?? io.now - fetch.sentAt };
   if (!event.ok) {
     const failure = failureOf(String(error));
     // The kernel tries a handshake with every TLS port. A Go server answers a client that offers none.

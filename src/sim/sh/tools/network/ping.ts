@@ -17,7 +17,7 @@ interface PingState extends Fetch {
   readonly count: number;
   readonly pace?: Timing;
   readonly isQuiet?: boolean;
-  /** Bytes of data in a packet. Larger ones would be fragmented, so the size decides nothing else. */
+  /** Bytes of data in a packet. */
   readonly size?: number;
   /** Packets that a router has rejected. */
   errors?: number;
@@ -92,8 +92,10 @@ export const ping: Tool<PingState> = {
         ? fail(run, `ping: ${host}: Name or service not known`, 2)
         : fail(run, `ping: bad address '${host}'`);
     if (trips.length === 0) write(run, heading(run, state));
-    trips.push(outcome.k === 'echoed' ? outcome.tripUs : -1);
-    const line = replyLine(run, state, outcome);
+    const isTooBig =
+      outcome.k === 'echoed' && (state.size ?? DEFAULT_SIZE) + ICMP_HEADER + IP_HEADER > outcome.largestBytes;
+    trips.push(outcome.k === 'echoed' && !isTooBig ? outcome.tripUs : -1);
+    const line = isTooBig ? '' : replyLine(run, state, outcome);
     if (state.isQuiet !== true) write(run, line);
     if (isLast() && trips.some((us) => us >= 0)) return summarize(run, state);
     state.isPausing = true;
@@ -116,7 +118,7 @@ function heading(run: ShellRun, { host, ip, size = DEFAULT_SIZE }: PingState): s
 
 function replyLine(run: ShellRun, state: PingState, outcome: FetchOutcome): string {
   const { host, ip, trips, size = DEFAULT_SIZE } = state;
-  const time = outcome.k === 'echoed' ? `ttl=64 time=${ms(outcome.tripUs)} ms\n` : undefined;
+  const time = outcome.k === 'echoed' ? `ttl=${outcome.ttl} time=${ms(outcome.tripUs)} ms\n` : undefined;
   if (!hasCoreutils(run))
     return time === undefined ? '' : `${size + ICMP_HEADER} bytes from ${ip}: seq=${trips.length - 1} ${time}`;
   const sequence = `icmp_seq=${trips.length}`;
