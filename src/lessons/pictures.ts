@@ -1,7 +1,7 @@
 /** The entries of a lesson's `picture` that show a mechanism, and the picture of a step. */
 import type { Lesson } from './lesson.ts';
 
-export const CLOSE_UPS = ['api-server', 'controller', 'scheduler', 'kubelet', 'packet', 'etcd'] as const;
+export const CLOSE_UPS = ['api-server', 'controller', 'scheduler', 'kubelet', 'pod-network', 'packet', 'etcd'] as const;
 
 /** The statecharts inside a program. Each program also has a chart of its own name. */
 export const INNER_CHARTS = ['pod', 'container', 'reconcile'] as const;
