@@ -2,6 +2,7 @@
 
 import { memoryOf } from '../../sim/cluster/observe/processes.ts';
 import { EXTERNAL } from '../../sim/kernel/kernel.ts';
+import { pidOfLife } from '../../sim/kernel/processes.ts';
 import type { Process } from '../../sim/kernel/state.ts';
 import type { SystemdMemory } from '../../sim/linux/systemd/systemd.machine.ts';
 import type { ListeningPort } from '../../sim/sh/host.ts';
@@ -29,7 +30,7 @@ export function processesOf(io: OnMachine): Process[] {
 export function pidOf(io: OnMachine, process: Process): number {
   if (process.name === 'systemd') return 1;
   for (const unit of systemdOf(io)?.units.values() ?? []) if (unit.process === process.id) return unit.pid;
-  return 1_000 + process.life;
+  return pidOfLife(process.life);
 }
 
 export function systemdOf(io: OnMachine): SystemdMemory | undefined {

@@ -134,7 +134,7 @@ export function createProcesses(kernel: Kernel): Processes {
         .map((process) => {
           const { id, name, program, args, env, config, life, startedAt, ip, ports, memory, cpu } = process;
           const isBusy = cpu.wants > 0 || cpu.busyUntil > state.now;
-          const pid = name === 'systemd' ? 1 : FIRST_PID + life;
+          const pid = name === 'systemd' ? 1 : pidOfLife(life);
           const parts = kernel.programs.get(program)?.parts?.(memory);
           return {
             id,
@@ -262,4 +262,9 @@ export function begin(kernel: Kernel, process: Process): void {
       },
     );
   });
+}
+
+/** Pid of a process in its host's PID namespace. The next pid stays free: that of a shim belongs to its pause process. */
+export function pidOfLife(life: number): number {
+  return FIRST_PID + 2 * life;
 }

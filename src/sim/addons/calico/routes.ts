@@ -1,6 +1,7 @@
 /** Routes of one node to all blocks of addresses, and the tunnels they lead through. @source felix/dataplane/linux, confd's bird_ipam.cfg */
 
 import {
+  addDevice,
   deleteInterface,
   type HostLinks,
   mtuOf,
@@ -77,6 +78,7 @@ function createTunnel(links: HostLinks, kind: 'ipip' | 'vxlan', around: Topology
   if (!links.tunnels.has(name)) {
     const local = links.interfaces.get(UPLINK) ?? '';
     const vxlan = { ...VXLAN, local, mac: macOf(node), neighbours: new Map(), fdb: new Map() };
+    addDevice(links, name);
     links.tunnels.set(name, kind === 'ipip' ? { kind } : { kind, ...vxlan });
   }
   links.mtus.set(name, around.mtu === 0 ? mtuOf(links, UPLINK) - OVERHEAD[kind] : around.mtu);

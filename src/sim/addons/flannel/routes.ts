@@ -1,6 +1,7 @@
 /** The VXLAN interface of the node, and its way to the pods of other nodes. @source pkg/backend/vxlan, pkg/backend/hostgw */
 
 import {
+  addDevice,
   type HostLinks,
   interfacesLike,
   mtuOf,
@@ -39,6 +40,7 @@ export function ensureVxlan(links: HostLinks, backend: Vxlan, uplink: Uplink, ma
   if (known?.kind === 'vxlan' && known.port === port && known.local === uplink.ip) return known.mac;
   const { id } = backend;
   const tunnel: VxlanTunnel = { kind: 'vxlan', id, port, local: uplink.ip, mac, neighbours: new Map(), fdb: new Map() };
+  addDevice(links, name);
   links.tunnels.set(name, tunnel);
   links.mtus.set(name, podMtu(links, backend, uplink));
   return mac;

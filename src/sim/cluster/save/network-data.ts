@@ -1,6 +1,7 @@
 /** Converts a machine's network configuration to its saved form and back, in the format of its own tools. */
 
-import { NETWORK, type Tunnel } from '../../k8s/client/netlink.ts';
+import { addDevice, addVeth, NETWORK, type Tunnel } from '../../k8s/client/netlink.ts';
+import { NETNS_DISK, type NetworkNamespaces } from '../../k8s/client/pod-interfaces.ts';
 import type { Host } from '../../kernel/state.ts';
 import type { Netfilter } from '../../linux/netfilter/iptables.ts';
 import { iptablesSave } from '../../linux/netfilter/iptables-command.ts';
@@ -23,6 +24,7 @@ export function savedNetwork({ linux }: Host): SavedNetwork | undefined {
     }),
     routes: [...routes],
     interfaces: Object.fromEntries(interfaces),
+    numbers: { devices: Object.fromEntries(network.devices), lastIndex: network.lastIndex },
     ...(ipv6Interfaces.size > 0 && {
       ipv6Interfaces: Object.fromEntries(ipv6Interfaces),
       ip6tables: rulesOf(ipv6Netfilter),
@@ -39,7 +41,8 @@ function rulesOf(netfilter: Netfilter): string {
   return iptablesSave(netfilter, [], '').stdout.replace(/^#.*\n/gm, '');
 }
 
-export function restoreNetwork({ name, ip, linux }: Host, image: SavedNetwork): void {
+/** Call it after `restoreRuntime`, which restores the pods' interfaces. */
+export function restoreNetwork({ name, ip, linux, disks }: Host, image: SavedNetwork): void {
   const network = newHostNetwork(name, ip);
   iptablesRestore(network.netfilter, [], image.iptables);
   const { nftables } = image;
@@ -52,7 +55,19 @@ export function restoreNetwork({ name, ip, linux }: Host, image: SavedNetwork): 
   for (const [device, mtu] of Object.entries(image.mtus ?? {})) network.mtus.set(device, mtu);
   for (const [device, tunnel] of Object.entries(image.tunnels ?? {})) network.tunnels.set(device, tunnelOf(tunnel));
   for (const [setting, value] of Object.entries(image.sysctls)) setSysctl(network, setting, value);
+  if (image.numbers === undefined) numberDevices(network, disks.get(NETNS_DISK) as NetworkNamespaces | undefined);
+  else {
+    for (const [device, numbers] of Object.entries(image.numbers.devices)) network.devices.set(device, numbers);
+    network.lastIndex = image.numbers.lastIndex;
+  }
   linux.set(NETWORK, network);
+}
+
+/** In the order in which 1.3.0 listed them. */
+function numberDevices(network: HostNetwork, namespaces: NetworkNamespaces | undefined): void {
+  for (const named of [network.interfaces, network.ipv6Interfaces, network.tunnels])
+    for (const device of named.keys()) addDevice(network, device);
+  for (const { device } of namespaces?.pods.values() ?? []) if (!network.devices.has(device)) addVeth(network, device);
 }
 
 function savedTunnel(tunnel: Tunnel): SavedTunnel {

@@ -1,5 +1,6 @@
 /** Converts the state of containerd and of the pod network on a node to its saved form and back. */
 
+import type { SandboxConfig } from '../../k8s/api/protocols/cri.ts';
 import { NETNS_DISK, type NetworkNamespaces, type PodInterface } from '../../k8s/client/pod-interfaces.ts';
 import { entriesOf } from '../../kernel/files/disk-files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -12,6 +13,8 @@ import { imageRegistry } from '../../linux/containerd/images.ts';
 import { shimName } from '../../linux/containerd/sandboxes.ts';
 import { taskSpec } from '../../linux/containerd/task-spec.ts';
 import type { PulledImage, SavedContainer, SavedExec, SavedRuntime, SavedSandbox } from './saved-state.ts';
+
+type HostNamespaces = Pick<SandboxConfig, 'hostPid' | 'hostIpc'>;
 
 /** Bridge, MTU and network of pods on machines that were created with a pod network. */
 const USUAL = 'cni0 1500 podnet';
@@ -79,7 +82,9 @@ export function restoreRuntime({ name: hostName, disks }: Host, image: SavedRunt
   };
   for (const [id, { tags, isPinned = false, ...pulled }] of Object.entries(image.images))
     disk.images.set(id, { id, tags: [...tags], ...pulled, pinned: isPinned });
-  for (const [id, { config, isReady, ip, createdAtMs, ...more }] of Object.entries(image.sandboxes)) {
+  const shared = hostNamespacesOf(Object.values(image.containers));
+  for (const [id, { config: saved, isReady, ip, createdAtMs, ...more }] of Object.entries(image.sandboxes)) {
+    const config = { ...saved, ...shared.get(id) };
     const shim = `${hostName}/${shimName(id)}`;
     disk.sandboxes.set(id, { id, config: Object.freeze(config), ready: isReady, ip, createdAtMs, shim, ...more });
     addTo(disk.byPod, config.uid, id);
@@ -111,6 +116,20 @@ export function restoreRuntime({ name: hostName, disks }: Host, image: SavedRunt
     if (sandbox !== undefined) networkReservations(disks, found.network).set(ip, sandbox.id);
   }
   disks.set(NETNS_DISK, { pods } satisfies NetworkNamespaces);
+}
+
+/** By sandbox. Up to 1.3.0, only the containers told that their pod has `hostPID` or `hostIPC`. */
+function hostNamespacesOf(containers: readonly SavedContainer[]): Map<string, HostNamespaces> {
+  const found = new Map<string, HostNamespaces>();
+  for (const { sandbox, config } of containers) {
+    // A container of crictl chooses for itself.
+    if (config.labels['io.kubernetes.pod.uid'] === undefined) continue;
+    const hasHostMemory = config.mounts.some(
+      (each) => each.containerPath === '/dev/shm' && each.hostPath === '/dev/shm',
+    );
+    found.set(sandbox, { ...(config.pids === 'NODE' && { hostPid: true }), ...(hasHostMemory && { hostIpc: true }) });
+  }
+  return found;
 }
 
 function networkReservations(disks: Host['disks'], network: string): IpamState['reserved'] {

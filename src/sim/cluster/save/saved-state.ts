@@ -8,6 +8,7 @@ import type { ContainerConfig, ContainerUser, CriContainer, SandboxConfig } from
 import type { EtcdId, EtcdValue } from '../../k8s/api/protocols/etcd.ts';
 import type { AlarmMember, EtcdMember, EtcdSnapshotAuth } from '../../k8s/api/protocols/etcd-maintenance.ts';
 import type { ManagedFieldsEntry } from '../../k8s/api/types.ts';
+import type { Device } from '../../k8s/client/netlink.ts';
 import type { PodInterface } from '../../k8s/client/pod-interfaces.ts';
 import type { AutoscalerHistory } from '../../k8s/controllers/workloads/autoscaler-limits.ts';
 import type { HostMount } from '../../kernel/files/mounts.ts';
@@ -230,6 +231,8 @@ export interface SavedNetwork {
     readonly isOnLink?: true | undefined;
   }[];
   readonly interfaces: Readonly<Record<string, string>>;
+  /** The numbers of all interfaces, and the last index given out. Absent up to 1.3.0: the interfaces are then numbered anew. */
+  readonly numbers?: { readonly devices: Readonly<Record<string, Device>>; readonly lastIndex: number };
   /** Like `interfaces` and `iptables`, for IPv6. Absent where it is disabled. */
   readonly ipv6Interfaces?: Readonly<Record<string, string>>;
   readonly ip6tables?: string;

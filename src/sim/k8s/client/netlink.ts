@@ -39,7 +39,18 @@ export interface VxlanTunnel {
   readonly fdb: Map<string, string>;
 }
 
+/** The numbers that the kernel gives an interface when it creates it. */
+export interface Device {
+  readonly index: number;
+  /** The other end of a veth: its index in the pod, and the id of the pod's network namespace. */
+  readonly peer?: { readonly index: number; readonly netnsId: number };
+}
+
 export interface HostLinks {
+  /** All interfaces by name, oldest first. */
+  readonly devices: Map<string, Device>;
+  /** The kernel never gives out an index twice. */
+  lastIndex: number;
   /** When kube-proxy or a user last wrote rules of netfilter. It has no effect on the simulation. */
   rulesWritten?: { readonly atUs: number; readonly isByHand: boolean };
   /** Replaced, never changed, when a route changes. */
@@ -100,7 +111,23 @@ function deleteRoutes(links: HostLinks, isUnwanted: (route: Route) => boolean): 
   if (links.routes.some(isUnwanted)) links.routes = Object.freeze(links.routes.filter((route) => !isUnwanted(route)));
 }
 
+/** Numbers an interface, unless it exists. */
+export function addDevice(links: HostLinks, name: string): void {
+  if (!links.devices.has(name)) links.devices.set(name, Object.freeze({ index: ++links.lastIndex }));
+}
+
+/** Numbers both ends of a veth. Once the module ipip is loaded, each new namespace has a `tunl0` before its `eth0`. */
+export function addVeth(links: HostLinks, name: string): void {
+  const taken: boolean[] = [];
+  for (const { peer } of links.devices.values()) if (peer !== undefined) taken[peer.netnsId] = true;
+  let netnsId = 0;
+  while (taken[netnsId]) netnsId++;
+  const peer = Object.freeze({ index: links.tunnels.has('tunl0') ? 3 : 2, netnsId });
+  links.devices.set(name, Object.freeze({ index: ++links.lastIndex, peer }));
+}
+
 export function deleteInterface(links: HostLinks, name: string): void {
+  links.devices.delete(name);
   links.interfaces.delete(name);
   links.ipv6Interfaces.delete(name);
   links.mtus.delete(name);

@@ -1,5 +1,6 @@
 /** The network namespaces of the host's pods: CNI plugins create their interfaces, and the kernel's routing reads them. */
 
+import { hashText, hex } from '../../kernel/hash.ts';
 import type { Io } from '../../kernel/io.ts';
 import { isIpv6 } from '../../lib/address.ts';
 
@@ -14,7 +15,7 @@ export interface PodInterface {
   readonly mtu: number;
   /** The addresses of a pod that has two, the first one being its main address. */
   readonly addresses?: readonly string[];
-  /** Its bridge was deleted. */
+  /** Its bridge was deleted, or its veth, which is then missing from the host's `devices`. */
   readonly isDetached?: true;
   /** The CNI network that reserved its address. */
   readonly network: string;
@@ -38,4 +39,10 @@ export function mtuOfPod(io: Io): number {
 
 export function podInterfaces(io: Io): Map<string, PodInterface> {
   return io.disk<NetworkNamespaces>(NETNS_DISK, () => ({ pods: new Map() })).pods;
+}
+
+/** Name of the network namespace at the other end of a veth. It has the form of a random UUID, but uses no random number. */
+export function netnsName(device: string): string {
+  const half = (salt: string) => hex(hashText(`${salt} ${device}`), hashText(`${device} ${salt}`));
+  return `cni-${(half('first') + half('second')).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}`;
 }

@@ -2,7 +2,15 @@
  * The plugin bridge: connects pods to a bridge, which it creates for the first one.
  * @source containernetworking/plugins plugins/main/bridge
  */
-import { deleteInterface, type HostLinks, hostLinks, interfacesLike, setRoute } from '../../k8s/client/netlink.ts';
+import {
+  addDevice,
+  addVeth,
+  deleteInterface,
+  type HostLinks,
+  hostLinks,
+  interfacesLike,
+  setRoute,
+} from '../../k8s/client/netlink.ts';
 import { type PodInterface, podInterfaces } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
 import { isIpv6 } from '../../lib/address.ts';
@@ -40,6 +48,7 @@ export function attachToBridge(io: Io, network: string, config: PluginConfig, sa
   }
   for (const { subnet } of config['ipMasq'] === true ? reserved.addresses : [])
     if (!isIpv6(subnet)) masquerade(networkOfProcess(io), `-s ${subnet} ! -d ${subnet}`);
+  addDevice(hostLinks(io), bridge);
   const hairpin = config['hairpinMode'] === true;
   connectPod(io, ips, { device: hostDevice(sandbox), bridge, hairpin, mtu, network });
   return { ok: true, ips };
@@ -49,6 +58,7 @@ export function attachToBridge(io: Io, network: string, config: PluginConfig, sa
 export function connectPod(io: Io, ips: readonly string[], port: PodInterface): void {
   const shared: PodInterface = Object.freeze(ips.length > 1 ? { ...port, addresses: ips } : port);
   for (const ip of ips) podInterfaces(io).set(ip, shared);
+  addVeth(hostLinks(io), port.device);
 }
 
 /** Name of the host's end of a pod's interface. */
@@ -80,6 +90,7 @@ function ensureAddress(
       return `failed to set bridge addr: "${bridge}" already has an IP address different from ${wanted}`;
     deleteInterface(links, bridge);
   }
+  addDevice(links, bridge);
   interfaces.set(bridge, gateway);
   if (mtu !== ETHERNET_MTU) links.mtus.set(bridge, mtu);
   setRoute(links, { to: subnet, dev: bridge, src: gateway, protocol: 'kernel' });

@@ -60,6 +60,7 @@ export function removeFromNetwork(io: Io, ip: string): void {
   const found = interfaces.get(ip);
   if (found === undefined) return;
   if (found.bridge === undefined) deleteInterface(hostLinks(io), found.device);
+  else hostLinks(io).devices.delete(found.device);
   for (const each of found.addresses ?? [ip]) {
     interfaces.delete(each);
     releaseReservation(io, found.network, each);

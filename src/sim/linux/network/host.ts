@@ -1,6 +1,6 @@
 /** The network state of a host: interfaces, routes, netfilter, conntrack and sysctls. */
 
-import { type HostLinks, interfacesLike, type Route } from '../../k8s/client/netlink.ts';
+import { addDevice, type HostLinks, interfacesLike, type Route } from '../../k8s/client/netlink.ts';
 import { addressAt, formatCidr, parseCidr } from '../../lib/address.ts';
 import { type Conntrack, newConntrack } from '../netfilter/conntrack.ts';
 import { type Netfilter, newNetfilter } from '../netfilter/iptables.ts';
@@ -41,6 +41,8 @@ export function newHostNetwork(name: string, ip: string, podCIDR?: string): Host
   ]);
   const host: HostNetwork = {
     name,
+    devices: new Map(),
+    lastIndex: 0,
     netfilter: newNetfilter(),
     ipv6Netfilter: newNetfilter(),
     conntrack: newConntrack(),
@@ -63,6 +65,7 @@ export function newHostNetwork(name: string, ip: string, podCIDR?: string): Host
     ]),
     nextPort: 0,
   };
+  for (const device of interfaces.keys()) addDevice(host, device);
   if (podCIDR !== undefined) attachBridge(host, podCIDR);
   return host;
 }
@@ -90,6 +93,7 @@ function attachBridge(host: HostNetwork, podCIDR: string): void {
   const range = parseCidr(podCIDR);
   if (range === undefined) return;
   const gateway = addressAt(range, 1);
+  addDevice(host, BRIDGE);
   interfacesLike(host, gateway).set(BRIDGE, gateway);
   host.routes = [...host.routes, { to: podCIDR, dev: BRIDGE, src: gateway, protocol: 'kernel' }];
 }

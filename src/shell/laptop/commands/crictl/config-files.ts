@@ -159,6 +159,7 @@ export async function loadSandboxConfig(path: string, io: CommandIo): Promise<Sa
     uid,
     hostname: pod.hostname || io.host,
     hostNetwork: linux?.security_context.namespace_options.network === OF_NODE,
+    ...(linux?.security_context.namespace_options.pid === OF_NODE && { hostPid: true }),
     labels: pod.labels,
     annotations: pod.annotations,
     logDirectory: pod.log_directory && normalPath(`/${pod.log_directory}`),

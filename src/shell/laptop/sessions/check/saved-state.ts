@@ -140,6 +140,12 @@ const network = fields<SavedNetwork>({
   nftables: optional(text),
   routes: listOf(fields({ to: text, via: optional(text), dev: text, src: optional(text), protocol: optional(text) })),
   interfaces: textMap,
+  numbers: optional(
+    fields({
+      devices: mapOf(fields({ index: count, peer: optional(fields({ index: count, netnsId: count })) })),
+      lastIndex: count,
+    }),
+  ),
   ipv6Interfaces: optional(textMap),
   ip6tables: optional(text),
   sysctls: mapOf(number),

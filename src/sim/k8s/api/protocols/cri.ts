@@ -15,6 +15,8 @@ export interface SandboxConfig {
   readonly attempt: number;
   readonly hostname: string;
   readonly hostNetwork: boolean;
+  readonly hostPid?: true;
+  readonly hostIpc?: true;
   /** Handler of the pod's RuntimeClass, such as `runsc`. */
   readonly runtimeHandler?: string;
   readonly labels: StringMap;

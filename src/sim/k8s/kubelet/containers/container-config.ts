@@ -36,6 +36,8 @@ export function sandboxConfig(worker: PodWorker, config: KubeletConfig): Sandbox
     attempt: worker.sandboxAttempt,
     hostname: hostnameOf(pod, config),
     hostNetwork: pod.spec.hostNetwork === true,
+    ...(pod.spec['hostPID'] === true && { hostPid: true }),
+    ...(pod.spec['hostIPC'] === true && { hostIpc: true }),
     ...runtimeOf(worker),
     labels: {
       ...labels,
