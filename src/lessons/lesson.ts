@@ -20,6 +20,7 @@ export const TRACKS = [
   'by-hand',
   'etcd',
   'kubelet',
+  'pod-network',
   'proxy',
   'apiserver',
   'scheduler',

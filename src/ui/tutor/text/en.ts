@@ -33,6 +33,7 @@ export const en = {
     'by-hand': 'By hand',
     etcd: 'etcd',
     kubelet: 'kubelet',
+    'pod-network': 'Pod network',
     proxy: 'kube-proxy',
     apiserver: 'API server',
     scheduler: 'Scheduler',

@@ -44,6 +44,7 @@ export const es: Text = {
     'by-hand': 'A mano',
     etcd: 'etcd',
     kubelet: 'kubelet',
+    'pod-network': 'Red de pods',
     proxy: 'kube-proxy',
     apiserver: 'API server',
     scheduler: 'Scheduler',
