@@ -128,16 +128,16 @@ cluster-dns:
   buildsOn: [namespaces, configmaps]
   en: Repair the cluster's DNS
   es: Reparar el DNS del clúster
+pod-network:
+  area: network
+  buildsOn: [service-names, kubelet]
+  en: Repair the pod network
+  es: Reparar la red de pods
 kube-proxy:
   area: network
   buildsOn: [node-ports, kubelet]
   en: Follow a packet through kube-proxy
   es: Seguir un paquete por kube-proxy
-pod-network:
-  area: network
-  buildsOn: [kube-proxy]
-  en: Repair the pod network
-  es: Reparar la red de pods
 volumes:
   area: storage
   buildsOn: [deployments]

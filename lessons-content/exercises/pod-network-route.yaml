@@ -1,6 +1,6 @@
 title: { en: A route to another node's pods, es: Una ruta a los pods de otro nodo }
 skills: [pod-network]
-study: [hand-pod-network]
+study: [pod-network, hand-pod-network]
 minutes: 2
 cluster: small
 draw: { node other: [node-1, node-2, node-3] }

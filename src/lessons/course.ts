@@ -6,7 +6,7 @@ export interface Chapter {
   readonly id: string;
   readonly title: LocalizedText;
   readonly idea: LocalizedText;
-  /** The chapter on a component has an opener with the chapter's id, two guided cases and a test. */
+  /** The chapter on a mechanism has an opener with the chapter's id, two guided cases and a test. */
   readonly lessons: readonly string[];
   /** What its last page offers to build. Without any, it has no such page. */
   readonly build: readonly string[];
@@ -52,6 +52,9 @@ export const FIRST_STEPS: Chapter = {
 /** The project of Part 1. */
 export const CAFE = 'my-cafe';
 
+/** The first lesson of "By hand". In `build`, it stands for that whole series. */
+export const BY_HAND = 'hand-kubelet';
+
 /** Part 2 begins here. */
 export const OVERVIEW: Chapter = {
   id: 'overview',
@@ -63,14 +66,14 @@ export const OVERVIEW: Chapter = {
   track: 'tour',
 };
 
-/** In the order in which a new pod meets them. etcd comes last, because it is the hardest. */
-export const COMPONENTS: readonly Chapter[] = [
+/** The six components and the pod network, in the order in which a new pod meets them. etcd comes last, because it is the hardest. */
+export const MECHANISMS: readonly Chapter[] = [
   {
     id: 'api-server',
     title: { en: 'API server', es: 'API server' },
     idea: { en: 'Every request passes the same gates', es: 'Toda petición cruza las mismas puertas' },
     lessons: ['api-server', 'must-specify', 'expired-certificates', 'absent-guard'],
-    build: ['hand-kubelet'],
+    build: [BY_HAND],
     common: ['rbac-forbidden', 'port-6443', 'api-crashloop', 'not-valid-for', 'logs-forbidden', 'two-keys'],
     track: 'apiserver',
   },
@@ -102,6 +105,15 @@ export const COMPONENTS: readonly Chapter[] = [
     track: 'kubelet',
   },
   {
+    id: 'pod-network',
+    title: { en: 'Pod network', es: 'Red de pods' },
+    idea: { en: 'A cable, a route there, a route back', es: 'Un cable, una ruta de ida y una de vuelta' },
+    lessons: ['pod-network', 'lost-network', 'big-answers-hang', 'some-requests'],
+    build: ['hand-pod-network'],
+    common: ['plenty-of-room', 'wrong-nameserver', 'sleeping-typo'],
+    track: 'pod-network',
+  },
+  {
     id: 'kube-proxy',
     title: { en: 'kube-proxy', es: 'kube-proxy' },
     idea: { en: 'It writes rules; the kernel forwards', es: 'Escribe reglas; el kernel reenvía' },
@@ -126,14 +138,14 @@ export const LAST_CHAPTER: Chapter = {
   title: { en: 'All together', es: 'Todo junto' },
   idea: { en: 'Two outages, then a cluster by hand', es: 'Dos caídas, y luego un clúster a mano' },
   lessons: ['two-faults', 'mended-and-still'],
-  build: ['hand-kubelet', 'my-kubernetes'],
+  build: [BY_HAND, 'my-kubernetes'],
   common: [],
   track: 'incidents',
 };
 
-export const CHAPTERS: readonly Chapter[] = [FIRST_STEPS, OVERVIEW, ...COMPONENTS, LAST_CHAPTER];
+export const CHAPTERS: readonly Chapter[] = [FIRST_STEPS, OVERVIEW, ...MECHANISMS, LAST_CHAPTER];
 
-export const OPENERS = COMPONENTS.map(({ id }) => id);
+export const OPENERS = MECHANISMS.map(({ id }) => id);
 
 /** The talk from which the course has grown, and the length of its short version. */
 export const TALK = { id: 'descomponiendo', shortMinutes: 10 };

@@ -1,6 +1,6 @@
 /** The built-in lessons as a course: each follows the rules of style, and each path teaches a command or a term before it needs it. */
 import { describe, expect, test } from 'vitest';
-import { byChapter, CHAPTERS, COMPONENTS, FIRST_STEPS, inCourse, isFirstStep } from '../../src/lessons/course.ts';
+import { byChapter, CHAPTERS, FIRST_STEPS, inCourse, isFirstStep, MECHANISMS } from '../../src/lessons/course.ts';
 import { headOf, type WrittenLesson } from '../../src/lessons/lesson.ts';
 import { tasksOf } from '../../src/lessons/tasks.ts';
 import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
@@ -82,7 +82,7 @@ describe('the course', () => {
     },
   );
 
-  test.each(COMPONENTS)('has for $id an opener, two guided cases and a test, beside one picture', (chapter) => {
+  test.each(MECHANISMS)('has for $id an opener, two guided cases and a test, beside one picture', (chapter) => {
     const own = inCourse(lessons, chapter);
     const closeUps = own.map((lesson) =>
       [lesson, ...lesson.steps].flatMap(({ picture = [] }) => picture).find((entry) => entry.startsWith('close-up/')),

@@ -1,8 +1,7 @@
 id: lost-network
 track: addons
-level: 3
-minutes: 9
-prerequisites: [fits-nowhere]
+level: 2
+prerequisites: [pod-network]
 concepts: [CNI, pod network, hostNetwork, node conditions]
 skills: [pod-network]
 teaches: { commands: [kubectl events, ssh], terms: [CNI] }
@@ -28,14 +27,16 @@ changeLog:
   - { en: "11:12 labels: restarted (it prints the parcel labels; the printer is connected to node-2)", es: "11:12 labels: reiniciado (imprime las etiquetas de los paquetes; la impresora está conectada a node-2)" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [both, host, none], answer: host, observeAt: evidence, shownBy: ["on-the-host 1/1 Running"] } }
-  - { id: evidence }
+  - { id: predict, premise: unplugged, ask: { options: [both, host, none], answer: host, observeAt: evidence, shownBy: ["on-the-host 1/1 Running"] } }
+  - { id: evidence, premise: unplugged }
   - { id: suspect, ask: { options: [kubelet, runtime, cable], answer: runtime, evidence: ["cni plugin not initialized", "NetworkPluginNotReady"], observeAt: fix } }
   - { id: fix, goals: [nodes, reachable] }
-  - { id: debrief, picture: [close-up/kubelet, node/node-2] }
+  - { id: debrief, picture: [close-up/pod-network, pod/client, service/labels] }
 goals:
   nodes: { nodesReady: 4, stableFor: 5s }
   reachable: { reach: { from: pod/client, to: "http://labels/", status: 200 }, stableFor: 5s }
+premises:
+  unplugged: { like: { target: node/node-2, has: { status: { conditions: [{ type: Ready, status: "False" }] } } } }
 forbid: [{ deleted: service/labels }]
 shortCuts: { impostor: refuse }
 hints:

@@ -1,8 +1,7 @@
 id: some-requests
 track: incidents
 level: 3
-minutes: 10
-prerequisites: [service-selector, lost-network]
+prerequisites: [pod-network]
 concepts: [routes, pod network, Service]
 skills: [pod-network]
 teaches: { commands: [ssh] }
@@ -20,7 +19,7 @@ world:
     - { at: 1s, clock: "03:00", run: "for net in 0 1 3; do ssh node-2 ip route del 10.244.$net.0/24; done" }
     - { at: 2s, clock: "07:30", run: "kubectl apply -f weather.yaml" }
     - { at: 12s, clock: "07:45" }
-picture: [pod/cabin, service/weather, nodes]
+picture: [pod/cabin, service/weather, nodes, close-up/pod-network]
 marks: { at: node/node-2, en: node-2 lost its pod routes, es: node-2 perdió sus rutas }
 changeLog:
   - { en: "03:00 node-2: security updates, as every night; no reboot needed", es: "03:00 node-2: actualizaciones de seguridad, como cada noche; sin reinicio" }

@@ -1,14 +1,13 @@
 id: big-answers-hang
 track: network
-level: 3
-minutes: 10
-prerequisites: [after-the-reboot]
+level: 2
+prerequisites: [pod-network]
 concepts: [overlay network, VXLAN, MTU]
 skills: [pod-network]
-teaches: { commands: [ssh] }
-needs: { commands: [kubectl exec, kubectl get, kubectl -o], terms: [kubectl, pod, Service, node] }
+teaches: { commands: [ssh], terms: [overlay network, MTU] }
+needs: { commands: [kubectl exec, kubectl get, kubectl -o], terms: [kubectl, pod, Service, node, bridge] }
 certs: [CKA/pod-connectivity, CKA/extension-interfaces, CKA/services-and-networking]
-mode: incident
+mode: fix
 sources: ["talk 107: Overlay", "projectcalico/calico#7651"]
 world:
   cluster: "{ network: none, addons: { flannel: true } }"
@@ -21,13 +20,16 @@ world:
     - { at: 1s, clock: "09:30", run: "ssh node-1 ip link set eth0 mtu 1400" }
     - { at: 2s, clock: "10:15", run: "kubectl rollout restart deployment library" }
     - { at: 12s, clock: "10:40" }
-picture: [pod/ana, service/library, nodes]
+picture: [close-up/pod-network, pod/ana, service/library]
 marks: { at: node/node-1, en: node-1 drops packets over 1400, es: node-1 solo admite 1400 bytes }
 changeLog:
   - { en: "09:30 node-1: network card prepared for the trial of the new VPN", es: "09:30 node-1: tarjeta de red preparada para la prueba de la VPN nueva" }
   - { en: "10:15 library: new edition of Moby-Dick, with 400 lines", es: "10:15 library: edición nueva de Moby Dick, con 400 líneas" }
 steps:
-  - { id: page, show: [cluster, shell] }
+  - { id: page, premise: hanging, picture: [pod/ana, service/library, nodes], show: [cluster, shell] }
+  - { id: predict, premise: [hanging, beside], ask: { options: [hangs, whole, part], answer: whole, observeAt: cross, shownBy: ["Line 400:"] } }
+  - { id: cross, premise: [hanging, beside] }
+  - { id: tunnel, premise: hanging, picture: [close-up/pod-network, pod/ana, service/library] }
   - { id: fix, goals: [book] }
   - { id: debrief }
 goals:
@@ -36,12 +38,16 @@ goals:
     and:
       - { like: { target: pod/ana, has: { spec: { nodeName: node-1 } } } }
     stableFor: 5s
+premises:
+  hanging:
+    reach: { from: pod/ana, to: "http://10.96.0.60/first-line" }
+    and: [{ reach: { from: pod/ana, to: "http://10.96.0.60/book", status: 0 } }]
+  beside: { containers: { pods: default/ben, host: node-2, count: 1 }, and: [{ containers: { pods: default/library-, host: node-2, count: 1 } }] }
 forbid:
   - { deleted: service/library }
 hints:
   - { when: { run: "rollout" }, say: restarted }
-  - { when: { notRun: "ip link" }, say: cross }
-  - { when: { notRun: "mtu" }, say: size }
+  - { say: size }
   - { say: sum }
   - { say: node }
 solutions:

@@ -4,8 +4,8 @@ level: 1
 prerequisites: [first-look]
 concepts: [pod network, network namespace, pause, veth, bridge, CNI, routes]
 skills: [pod-network]
-teaches: { commands: [ssh, crictl pods, crictl stopp], terms: [network namespace, pause container, veth, bridge, CNI, route, sandbox] }
-needs: { commands: [kubectl get, kubectl exec, kubectl describe, kubectl apply, kubectl -o, kubectl -n, kubectl -l], terms: [container, kubectl, namespace, node, pod, probe, CoreDNS] }
+teaches: { commands: [ssh, crictl pods, crictl stopp], terms: [network namespace, pause container, veth, bridge, CNI, CoreDNS] }
+needs: { commands: [kubectl get, kubectl exec, kubectl describe, kubectl apply, kubectl -o, kubectl -n, kubectl -l], terms: [container, kubectl, node, pod, probe] }
 certs: [CKA/pod-connectivity, CKA/extension-interfaces]
 mode: learn
 sources:
@@ -53,6 +53,8 @@ steps:
     premise: [serving, visited, named]
     picture: [close-up/pod-network, pod/visitor, service/kube-system/kube-dns]
     goals: [nameless]
+    # New pods of CoreDNS run on other nodes, to which node-1 still has routes.
+    shortCuts: { untilRestart: right }
     solution: ["ssh node-1 ip route del 10.244.0.0/24"]
     decoys:
       - ["ssh node-1 ip route del 10.244.2.0/24"]
@@ -79,7 +81,7 @@ goals:
     and:
       - { podsReady: { namespace: kube-system, selector: k8s-app=kube-dns, count: 2 } }
       - { reach: { from: pod/visitor, to: "http://web/", status: 0 } }
-      - { reach: { from: pod/web, to: "http://web/", status: 200 } }
+      - { reach: { from: pod/web, to: "http://web.default/", status: 200 } }
     stableFor: 3s
 premises:
   serving: { like: { target: pod/web, ready: true, has: { spec: { nodeName: node-2 } } }, and: [{ containers: { pods: default/web, host: node-2, count: 2 } }] }

@@ -1,6 +1,6 @@
 /** Finds a learner's level with tasks at the prompt. Only a task that is solved unaided counts, so neither guessing nor Enter waives anything. */
 
-import { COMPONENTS, FIRST_STEPS, OVERVIEW } from '../course.ts';
+import { FIRST_STEPS, MECHANISMS, OVERVIEW } from '../course.ts';
 import type { LessonHead } from '../lesson.ts';
 import type { Attempt } from './attempt.ts';
 import { type PlannedExercise, withSeeds } from './day.ts';
@@ -91,7 +91,7 @@ export function placementOutcome(
   const known = [...shown, ...implied];
   const isKnown = (id: string) => known.some((skill) => skill.id === id);
   // The placement asks what the learner can do, and not how a component works.
-  const inside = [OVERVIEW, ...COMPONENTS].flatMap((chapter) => chapter.lessons);
+  const inside = [OVERVIEW, ...MECHANISMS].flatMap((chapter) => chapter.lessons);
   const easiest = known.map((skill) => skill.lessons.find((id) => !inside.includes(id)));
   const introductions = [...FIRST_STEPS.lessons, ...easiest];
   const placed = lessons

@@ -8,6 +8,7 @@ export const glossaryEnglish = {
     'A wish or rule in a pod about where it should run: near certain nodes or pods, or (anti-affinity) away from them.',
   annotation: 'A note on an object for programs and people. Unlike a label, it cannot be used to select objects.',
   'API server': 'The only door to the cluster: it checks every request and is the only program that talks to etcd.',
+  bridge: 'A network switch inside a node. The pods of that node are plugged into it, and reach each other through it.',
   certificate:
     'A signed document that proves who a program is. In a cluster, almost every connection asks for one, and all of them expire.',
   CNI: 'Container Network Interface: how the container runtime asks a network plugin to give a pod its address.',
@@ -50,10 +51,16 @@ export const glossaryEnglish = {
   limit:
     'The most that a container may use. Above its memory limit it is killed; above its CPU limit it is slowed down.',
   manifest: 'A file that describes objects, usually in YAML.',
+  MTU: 'Maximum transmission unit: the size of the largest packet that a network interface carries.',
   namespace: 'A part of the cluster with its own names and rights.',
+  'network namespace':
+    'A separate network inside one Linux machine, with its own addresses, ports and routes. The containers of a pod share one.',
   NetworkPolicy: 'Says which connections to and from some pods are allowed. Without one, everything is.',
   node: 'A machine of the cluster.',
   operator: 'A controller that looks after one kind of software, such as a database.',
+  'overlay network': 'A pod network that wraps each packet in a packet between two nodes, for example with VXLAN.',
+  'pause container':
+    'The first container of every pod. It only sleeps, and keeps the network of the pod while other containers restart.',
   PersistentVolume: 'A piece of storage in the cluster that outlives the pods that use it.',
   PersistentVolumeClaim: 'A request for storage. It is bound to a PersistentVolume that fits.',
   pod: 'One or more containers that always run together on one node and share an address. The smallest thing that Kubernetes starts.',
@@ -79,6 +86,7 @@ export const glossaryEnglish = {
   StorageClass: 'Says how new volumes are created: by which driver, and what happens to them afterwards.',
   taint: 'A mark on a node that keeps pods away, except those that tolerate it.',
   toleration: 'Lets a pod run on a node in spite of a taint.',
+  veth: 'A virtual network cable with two ends: eth0 in a pod, and a link on its node.',
   volume: 'A directory that a pod gets from outside: a disk, a ConfigMap, a folder of the node.',
   watch:
     'An open connection over which the API server reports every change. That is how controllers learn what happens.',

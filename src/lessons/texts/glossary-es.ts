@@ -10,6 +10,7 @@ export const glossarySpanish: Readonly<Record<Term, string>> = {
   annotation:
     'Una nota en un objeto, para programas y personas. A diferencia de un label, no sirve para seleccionar objetos.',
   'API server': 'La única puerta del clúster: revisa cada petición, y es el único programa que habla con etcd.',
+  bridge: 'Un switch de red dentro de un nodo. Los pods de ese nodo se conectan a él, y por él se hablan.',
   certificate:
     'Un documento firmado que demuestra quién es un programa. En un clúster casi todas las conexiones piden uno, y todos caducan.',
   CNI: 'Container Network Interface: así le pide el runtime a un plugin de red que dé una dirección a un pod.',
@@ -53,10 +54,16 @@ export const glossarySpanish: Readonly<Record<Term, string>> = {
   limit:
     'Lo máximo que puede usar un contenedor. Si pasa del límite de memoria, muere; si pasa del de CPU, va más lento.',
   manifest: 'Un archivo que describe objetos, normalmente en YAML.',
+  MTU: 'Maximum transmission unit: el tamaño del paquete más grande que admite una interfaz de red.',
   namespace: 'Una parte del clúster con sus propios nombres y permisos.',
+  'network namespace':
+    'Una red aparte dentro de una máquina Linux, con sus direcciones, puertos y rutas. Los contenedores de un pod comparten una.',
   NetworkPolicy: 'Dice qué conexiones se permiten desde y hacia ciertos pods. Si no hay ninguna, se permite todo.',
   node: 'Una máquina del clúster.',
   operator: 'Un controlador que se ocupa de un tipo de software, por ejemplo de una base de datos.',
+  'overlay network': 'Una red de pods que encapsula cada paquete en un paquete entre dos nodos, por ejemplo con VXLAN.',
+  'pause container':
+    'El primer contenedor de cada pod. Solo duerme, y conserva la red del pod mientras los demás se reinician.',
   PersistentVolume: 'Almacenamiento del clúster que sobrevive a los pods que lo usan.',
   PersistentVolumeClaim: 'Una solicitud de almacenamiento. Se une a un PersistentVolume que cumpla lo pedido.',
   pod: 'Uno o varios contenedores que siempre corren juntos en un nodo y comparten una dirección. Es lo más pequeño que arranca Kubernetes.',
@@ -83,6 +90,7 @@ export const glossarySpanish: Readonly<Record<Term, string>> = {
   StorageClass: 'Dice cómo se crean los volúmenes nuevos: con qué driver, y qué pasa después con ellos.',
   taint: 'Una marca en un nodo que aleja a los pods, menos a los que la toleran.',
   toleration: 'Deja que un pod corra en un nodo a pesar de un taint.',
+  veth: 'Un cable de red virtual con dos extremos: eth0 en un pod, y una interfaz en su nodo.',
   volume: 'Un directorio que el pod recibe de fuera: un disco, un ConfigMap, una carpeta del nodo.',
   watch: 'Una conexión abierta por la que el API server avisa de cada cambio. Así se enteran los controladores.',
   webhook: 'Un programa al que el API server consulta antes de guardar ciertos objetos.',
@@ -102,8 +110,11 @@ export const spanishNames: Readonly<Partial<Record<string, string>>> = {
   'init container': 'contenedor de inicio',
   leader: 'líder',
   manifest: 'manifiesto',
+  'network namespace': 'namespace de red',
   node: 'nodo',
   operator: 'operador',
+  'overlay network': 'red overlay',
+  'pause container': 'contenedor pause',
   replica: 'réplica',
   volume: 'volumen',
 };

@@ -18,6 +18,7 @@ export function termsIn(text: string): string[] {
   const code = text.match(/```[\s\S]*?```|`[^`]*`/g)?.join(' ') ?? '';
   const isMeant = (term: string) => {
     if (term === 'watch') return WATCH_AS_TERM.test(text);
+    if (term === 'namespace') return mentions(text.replaceAll('network namespace', ''), term);
     if (KINDS.includes(term)) return text.includes(term) || mentions(code, term);
     return !AMOUNTS.includes(term) || ABOUT_RESOURCES.test(text);
   };

@@ -1,6 +1,6 @@
 /** The daily practice brings back the lessons that were played, keeps the promises of their last pages, and brings nothing else. */
 import { describe, expect, test } from 'vitest';
-import { CHAPTERS, COMPONENTS, FIRST_STEPS, OPENERS } from '../../../src/lessons/course.ts';
+import { CHAPTERS, FIRST_STEPS, MECHANISMS, OPENERS } from '../../../src/lessons/course.ts';
 import { type Attempt, attemptsIn, type Outcome, withAttempts } from '../../../src/lessons/skills/attempt.ts';
 import { totalMinutes } from '../../../src/lessons/skills/day.ts';
 import { isTaughtBy } from '../../../src/lessons/skills/taught.ts';
@@ -87,7 +87,7 @@ test('with one lesson a day, each lesson of the course comes back on the next da
   expect(course.filter((id, index) => !isBack(id, index))).toEqual([]);
 });
 
-test.each(COMPONENTS.map(({ id, lessons: own }) => [id, own] as const))(
+test.each(MECHANISMS.map(({ id, lessons: own }) => [id, own] as const))(
   'the opener %s promises tomorrow, and its chapter is enough to make its first skill solid',
   (id, own) => {
     expect(lastPageOf(afterLessons([id]), id)).toContain('tomorrow');

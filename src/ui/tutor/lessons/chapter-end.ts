@@ -1,12 +1,13 @@
 /** The page that ends a chapter: what to keep, and the choice between the next chapter, a project and more cases. */
 import {
+  BY_HAND,
   byChapter,
   CHAPTERS,
   type Chapter,
-  COMPONENTS,
   chapterOf,
   inCourse,
   LAST_CHAPTER,
+  MECHANISMS,
   placeInCourse,
 } from '../../../lessons/course.ts';
 import type { Following, TextPageView } from '../practice/practice-view.ts';
@@ -15,6 +16,7 @@ import type { Text } from '../text/en.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 import { isOpen, minutesLeftIn } from './lesson-order.ts';
+import { missedOpener } from './next-lesson.ts';
 import { routeOf } from './route-progress.ts';
 
 /** The page is opened in the place of a lesson, whose id cannot have a colon. */
@@ -53,7 +55,7 @@ export function chapterEndOf(
   const own = inCourse(lessons, chapter);
   const isLast = chapter === LAST_CHAPTER;
   const sentences = isLast
-    ? COMPONENTS.map(({ idea, title }) => `**${title[language]}.** ${idea[language]}.`)
+    ? MECHANISMS.map(({ idea, title }) => `**${title[language]}.** ${idea[language]}.`)
     : own.slice(0, -1).map(({ id }) => keepOf(id));
   const options = [
     ...nextChapter(chapter, lessons, text),
@@ -82,14 +84,16 @@ function nextChapter(chapter: Chapter, lessons: readonly LessonSummary[], { cour
     const next = inCourse(lessons, later).find(isOpen);
     if (next) return [{ id: next.id, title: course.nextChapter(later) }];
   }
-  return [];
+  const missed = missedOpener(lessons);
+  const place = missed && placeInCourse(missed);
+  return place ? [{ id: missed.id, title: course.nextChapter(place.chapter) }] : [];
 }
 
 /** "By hand" is a series of lessons, and goes on at its first open one. */
 function thingsToBuild({ build }: Chapter, lessons: readonly LessonSummary[], text: Text): Following[] {
   return build.flatMap((id) => {
     const lesson = lessons.find((each) => each.id === id && !each.isFromPack);
-    const whole = lesson?.stages ? { name: lesson.title, lessons: [lesson] } : lesson && routeOf(lessons, text, id);
+    const whole = lesson && (id === BY_HAND ? routeOf(lessons, text, id) : { name: lesson.title, lessons: [lesson] });
     const next = whole?.lessons.find(isOpen);
     if (!whole || !next) return [];
     return {

@@ -1,5 +1,13 @@
 /** Chooses the lesson to recommend, and the one that Enter opens after a lesson. Every detour leads back to the course. */
-import { byChapter, chapterOf, inCourse, isFirstStep, LAST_CHAPTER, placeInCourse } from '../../../lessons/course.ts';
+import {
+  byChapter,
+  chapterOf,
+  inCourse,
+  isFirstStep,
+  LAST_CHAPTER,
+  OPENERS,
+  placeInCourse,
+} from '../../../lessons/course.ts';
 import { isBesideLessons } from '../project/route.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
@@ -28,7 +36,20 @@ export function nextLesson<L extends Candidate>(
   // The next project would need a chapter that the learner has not reached.
   const onward = last?.stages ? [last, ...restOfCourse, ...restOfGroup] : restOfGroup;
   const others = [...restOfCourse, ...course, ...lessons].filter((lesson) => !(isExperienced && isFirstStep(lesson)));
-  return [...onward, ...visited, ...others, ...lessons].find(isOpen);
+  // It does not interrupt an unfinished lesson, or a pack.
+  const isBusy = last !== undefined && (isOpen(last) || last.isFromPack);
+  return (isBusy ? undefined : missedOpener(lessons)) ?? [...onward, ...visited, ...others, ...lessons].find(isOpen);
+}
+
+/**
+ * A release may add a chapter to a part of the course that the learner has already passed.
+ * @returns the only opener that is still open at the end of the course, until the learner has opened it
+ */
+export function missedOpener<L extends Candidate>(lessons: readonly L[]): L | undefined {
+  const course = inCourse(lessons);
+  const [missed, ...others] = course.filter((lesson) => OPENERS.includes(lesson.id) && isOpen(lesson));
+  const isAtEnd = course.at(-1)?.standing === 'solved';
+  return isAtEnd && others.length === 0 && missed?.standing === 'new' ? missed : undefined;
 }
 
 /** An incident, or a project beside the lessons, does not take the learner off their route. */

@@ -1,13 +1,14 @@
 /** The course as one page: a group for each chapter, and then the electives. */
 import {
+  BY_HAND,
   byChapter,
   CAFE,
   CHAPTERS,
   type Chapter,
-  COMPONENTS,
   chapterOf,
   FIRST_STEPS,
   inCourse,
+  MECHANISMS,
 } from '../../../lessons/course.ts';
 import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
 import type { Text } from '../text/en.ts';
@@ -32,7 +33,7 @@ function chapterGroup(chapter: Chapter, allLessons: readonly LessonSummary[], te
   const { course } = text;
   const lessons = inCourse(allLessons, chapter);
   const cases = byChapter(allLessons.filter((lesson) => chapterOf(lesson) === chapter && !lessons.includes(lesson)));
-  const isTest = ({ id }: LessonSummary) => COMPONENTS.includes(chapter) && chapter.lessons.at(-1) === id;
+  const isTest = ({ id }: LessonSummary) => MECHANISMS.includes(chapter) && chapter.lessons.at(-1) === id;
   const rows = [
     ...lessons.map((lesson) => ({
       ...lessonRow(lesson, text),
@@ -48,12 +49,11 @@ function chapterGroup(chapter: Chapter, allLessons: readonly LessonSummary[], te
   };
 }
 
-/** A lesson that is no project stands for the path "By hand", which begins with it. */
 function buildRows(chapter: Chapter, allLessons: readonly LessonSummary[], text: Text): Choice[] {
   const ids = chapter === FIRST_STEPS ? [CAFE] : chapter.build;
   return ids
     .flatMap((id) => allLessons.find((lesson) => lesson.id === id && !lesson.isFromPack) ?? [])
-    .flatMap((lesson) => (lesson.stages ? lessonRow(lesson, text) : pathRows(['by-hand'], allLessons, text)))
+    .flatMap((lesson) => (lesson.id === BY_HAND ? pathRows(['by-hand'], allLessons, text) : lessonRow(lesson, text)))
     .map((row) => ({ ...row, name: text.course.toBuild(row.name) }));
 }
 

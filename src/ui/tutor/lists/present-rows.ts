@@ -1,5 +1,5 @@
 /** The list behind "Present": the user's own demos and lessons, the talk in two lengths, and each chapter's opener as a demo. */
-import { COMPONENTS, TALK } from '../../../lessons/course.ts';
+import { MECHANISMS, TALK } from '../../../lessons/course.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
 import { type Choice, inSections, type ListRow } from './row.ts';
@@ -34,6 +34,6 @@ export function presentRows(allLessons: readonly LessonSummary[], { course, home
   return inSections(
     own,
     [...rowsFor(TALK.id, whole.name, whole.note), ...rowsFor(TALK.id, short.name, short.note, TALK.shortMinutes)],
-    COMPONENTS.flatMap((chapter) => rowsFor(chapter.id, demo(course.title(chapter)), course.idea(chapter))),
+    MECHANISMS.flatMap((chapter) => rowsFor(chapter.id, demo(course.title(chapter)), course.idea(chapter))),
   );
 }

@@ -1,5 +1,5 @@
 /** The component or object that a lesson is about, for the X-ray. */
-import { COMPONENTS } from '../../../lessons/course.ts';
+import { MECHANISMS } from '../../../lessons/course.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { isTrue, objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
@@ -23,7 +23,7 @@ const programs: Partial<Record<Lesson['track'], string>> = {
 
 /** @returns the id of the lesson that opens the chapter of this program */
 export function openerOf(program: string): string | undefined {
-  return COMPONENTS.find(({ track }) => programs[track] === program)?.id;
+  return MECHANISMS.find(({ track }) => programs[track] === program)?.id;
 }
 
 /** The X-ray id of the lesson's component, or of its main object. It follows from the secret path, so it gives nothing away. */

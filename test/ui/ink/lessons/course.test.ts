@@ -1,6 +1,6 @@
 /** Enter follows the course, a chapter ends with a page, and every detour leads back. */
 import { expect, test } from 'vitest';
-import { CHAPTERS, COMPONENTS, LAST_CHAPTER, placeInCourse } from '../../../../src/lessons/course.ts';
+import { CHAPTERS, LAST_CHAPTER, MECHANISMS, placeInCourse } from '../../../../src/lessons/course.ts';
 import { sentenceToKeep } from '../../../../src/lessons/cure.ts';
 import { headOf } from '../../../../src/lessons/lesson.ts';
 import { listNamed } from '../../../../src/ui/tutor/lessons/arrangements.ts';
@@ -34,11 +34,11 @@ test.each(['start', 'course', 'practice', 'projects'] as const)(
       expect(next?.id).toBe(course[at + 1] ?? 'hand-kubelet');
       expect(list.find(({ isNext }) => isNext)?.id).toBe(next?.id);
     }
-    expect(ends).toEqual([...COMPONENTS, LAST_CHAPTER].map(({ id }) => id));
+    expect(ends).toEqual([...MECHANISMS, LAST_CHAPTER].map(({ id }) => id));
   },
 );
 
-test.each(COMPONENTS)('the chapter $id ends with three sentences and its project, and has exercises', (chapter) => {
+test.each(MECHANISMS)('the chapter $id ends with three sentences and its project, and has exercises', (chapter) => {
   const page = chapterEndOf(chapter, listAfter(chapter.lessons), keepOf, 'en');
   expect(page.text.match(/^- \S.+\.$/gm)).toHaveLength(3);
   expect(page.choices?.options.slice(1).map(({ id }) => id)).toEqual([...chapter.build, chapter.common[0]]);
