@@ -44,9 +44,9 @@ steps:
     goals: [lost]
     solution: ["ssh node-2 ip route del 10.244.1.0/24"]
     decoys: [["ssh node-1 ip route del 10.244.2.0/24"], ["ssh node-2 ip route del 10.244.3.0/24"]]
-  - id: mend
+  - id: fix
     premise: [serving, lost]
-    goals: [mended]
+    goals: [answered]
     solution: ["ssh node-2 ip route add 10.244.1.0/24 via 192.168.56.21"]
     decoys: [["kubectl -n kube-system rollout restart ds kube-proxy"], ["ssh node-2 systemctl restart kubelet"]]
   - id: names
@@ -75,7 +75,7 @@ goals:
     log: { pods: default/visitor, has: failed, within: 5s }
     and: [{ succeeds: "ssh node-2 '! ip route get 10.244.1.254 | grep -q 192.168.56.21'" }]
     stableFor: 1s
-  mended: *page
+  answered: *page
   nameless:
     log: { pods: default/visitor, has: ok, within: 2s }
     and:
@@ -89,16 +89,17 @@ premises:
   named:
     containers: { pods: kube-system/coredns-, host: cp-1, count: 2 }
     and: [{ objects: { kind: pods, namespace: kube-system, selector: k8s-app=kube-dns, count: 2 } }, { reach: { from: pod/visitor, to: "http://web/", status: 200 } }]
+staysBroken: [10.244.0.0/24]   # the last task deletes this route
 hints:
-  - { when: { exists: pod/visitor, met: false }, say: apply, goals: [cut, plugged, lost, mended, nameless] }
-  - { when: { exists: pod/web, met: false }, say: apply-web, goals: [plugged, mended, nameless] }
+  - { when: { exists: pod/visitor, met: false }, say: apply, goals: [cut, plugged, lost, answered, nameless] }
+  - { when: { exists: pod/web, met: false }, say: apply-web, goals: [plugged, answered, nameless] }
   - { when: { failed: "@if" }, say: at, goals: [cut], unasked: true }
   - { say: delete, goals: [cut] }
   - { say: sandbox, goals: [plugged] }
   - { say: stopp, goals: [plugged] }
   - { say: range, goals: [lost] }
-  - { say: compare, goals: [mended] }
-  - { say: add, goals: [mended] }
+  - { say: compare, goals: [answered] }
+  - { say: add, goals: [answered] }
   - { say: lookup, goals: [nameless] }
   - { say: dns, goals: [nameless] }
 presenter: { notes: true, checkpoints: [local, cable, route, names] }
