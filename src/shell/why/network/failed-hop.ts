@@ -1,8 +1,85 @@
-import type { RoundTrip } from '../../../sim/kernel/network/round-trip.ts';
-import { failureOf } from '../../../sim/linux/network/failure.ts';
-import { failureText } from '../../../sim/linux/network/hop-text.ts';
+/** Says on which machine a packet's round trip has failed, and why. */
 
-export function reasonOf({ trip }: { readonly trip: RoundTrip }): string {
+import type { Ref } from '../../../sim/addons/refs.ts';
+import type { RoundTrip } from '../../../sim/kernel/network/round-trip.ts';
+import { type Failure, failureOf } from '../../../sim/linux/network/failure.ts';
+import { causeText } from '../../../sim/linux/network/hop-text.ts';
+import { SYSCTLS } from '../../../sim/linux/network/host.ts';
+import type { LostAt } from './kinds.ts';
+
+export interface FailedHop {
+  readonly lost: LostAt;
+  /** Undefined if the machine lacks the rule of a Service. */
+  readonly cause: Failure['cause'] | undefined;
+  /** The command that shows it on that machine. */
+  readonly look: string;
+}
+
+/**
+ * @param service  set if a rule of kube-proxy should translate the destination
+ * @returns undefined if the round trip has no fault
+ */
+export function failedHopOf(trip: RoundTrip, service?: Ref): FailedHop | undefined {
   const failure = failureOf(trip);
-  return failure === undefined ? 'nothing listens' : failureText(failure);
+  const host = service && machineWithoutRule(trip, failure);
+  if (service !== undefined && host !== undefined) {
+    const lost: LostAt = { host, isAnswer: false, reason: { kind: 'lostNoRule', service } };
+    return { lost, cause: undefined, look: `sudo iptables-save | grep -w ${trip.there.destination.ip}` };
+  }
+  if (failure === undefined) return undefined;
+  const { cause, direction } = failure;
+  const lost = { host: failure.host, isAnswer: direction === 'back', reason: reasonOf(cause) };
+  return { lost, cause, look: lookAt(cause, trip[direction]?.destination.ip ?? '') };
+}
+
+/** Without DNAT, a packet for a node port arrives at the node itself, and one for a cluster IP leaves by the default route. */
+function machineWithoutRule({ there }: RoundTrip, failure: Failure | undefined): string | undefined {
+  if (there.hops.some(({ kind }) => kind === 'dnat')) return undefined;
+  const last = there.hops.at(-1);
+  if (last?.kind === 'arrived') return last.host;
+  return failure?.cause.kind === 'onlyDefaultRoute' ? there.hops[0]?.host : undefined;
+}
+
+/** Rare causes keep the words of Linux's tools. */
+function reasonOf(cause: Failure['cause']): LostAt['reason'] {
+  switch (cause.kind) {
+    case 'onlyDefaultRoute':
+      return { kind: 'lostNoRoute', ip: cause.ip };
+    case 'unplugged':
+    case 'noPod':
+      return { kind: 'lostNoVeth', ip: cause.ip };
+    case 'hairpinModeOff':
+      return { kind: 'lostHairpin', device: cause.device };
+    case 'tooBig':
+      return {
+        kind: 'lostTooBig',
+        device: cause.device,
+        mtu: cause.mtu,
+        bytes: cause.packetBytes + cause.overheadBytes,
+      };
+    default:
+      return causeText(cause);
+  }
+}
+
+function lookAt(cause: Failure['cause'], destination: string): string {
+  switch (cause.kind) {
+    case 'unplugged':
+    case 'noPod':
+      return 'ip -br link';
+    case 'hairpinModeOff':
+      return 'sudo grep -ri hairpin /etc/cni/net.d';
+    case 'tooBig':
+      return `ip link show ${cause.device}`;
+    case 'forwardingOff':
+      return `sysctl ${SYSCTLS[cause.family].forwarding}`;
+    case 'conntrackFull':
+      return 'sudo conntrack -C';
+    case 'filtered':
+      return cause.table === 'nft' ? 'sudo nft list ruleset' : 'sudo iptables-save';
+    case 'noHairpinMasquerade':
+      return 'sudo iptables-save';
+    default:
+      return `ip route get ${'ip' in cause ? cause.ip : destination}`;
+  }
 }

@@ -1,5 +1,12 @@
-import type { NoEvidence } from '../../../sim/addons/finding.ts';
+import type { NoEvidence, Statement } from '../../../sim/addons/finding.ts';
 import type { Ref } from '../../../sim/addons/refs.ts';
+
+/** Where a packet or its answer is lost, and why. */
+export interface LostAt {
+  host: string;
+  isAnswer: boolean;
+  reason: Statement<'lostNoRule' | 'lostNoRoute' | 'lostNoVeth' | 'lostHairpin' | 'lostTooBig'> | string;
+}
 
 /** The kinds of finding of this folder, each with its evidence. */
 export interface NetworkKinds {
@@ -19,6 +26,11 @@ export interface NetworkKinds {
   classIdle: { subject: Ref; name: string };
   strayPod: { subject: Ref; pod: Ref; port: number };
   noRoute: { subject: Ref; nodes: string };
+  lostNoRule: { service: Ref };
+  lostNoRoute: { ip: string };
+  lostNoVeth: { ip: string };
+  lostHairpin: { device: string };
+  lostTooBig: { device: string; mtu: number; bytes: number };
   noPlugin: { subject: Ref };
   notEnforced: { subject: Ref; nodes: string };
   forbidden: { subject: Ref; service: Ref; port: string; policies: readonly Ref[] };

@@ -162,12 +162,15 @@ function usesOwnPools({ state }: Investigation, host: string): boolean {
   );
 }
 
-/** Packets as large as an interface allows do not fit into the network once the tunnel has added its headers. */
-export function whyTunnels(context: Investigation): readonly Finding[] {
+/**
+ * Packets as large as an interface allows do not fit into the network once the tunnel has added its headers.
+ * @param sender  the machine whose tunnels are examined; by default all
+ */
+export function whyTunnels(context: Investigation, sender?: string): readonly Finding[] {
   const hosts = [...context.state.hosts.values()].flatMap(({ name, powered }) =>
     powered && networkOf(context.state, name).tunnels.size > 0 ? name : [],
   );
-  for (const host of hosts) {
+  for (const host of hosts.filter((name) => name === (sender ?? name))) {
     const network = networkOf(context.state, host);
     for (const [device, { kind }] of network.tunnels) {
       const mtu = mtuOf(network, device);

@@ -30,6 +30,11 @@ export const networkEnglish: Sentences<NetworkKinds> = {
   strayPod: ({ subject, pod, port }) =>
     `Some connections to ${subject} fail: it also selects ${pod}, which does not listen on port ${port}.`,
   noRoute: ({ subject, nodes }) => `${subject} has no route to the pods of ${nodes}.`,
+  lostNoRule: ({ service }) => `that machine has no rule for ${service}`,
+  lostNoRoute: ({ ip }) => `that machine has no route to ${ip} but the default one`,
+  lostNoVeth: ({ ip }) => `no veth connects a pod with the address ${ip}`,
+  lostHairpin: ({ device }) => `the bridge port ${device} has hairpin mode off`,
+  lostTooBig: ({ device, mtu, bytes }) => `packets of ${bytes} bytes do not fit in the MTU ${mtu} of ${device}`,
   noPlugin: ({ subject }) =>
     `${subject} has no network plugin: /etc/cni/net.d is empty. Install one, such as flannel or Calico.`,
   notEnforced: ({ subject, nodes }) =>

@@ -31,6 +31,11 @@ export const networkSpanish: Sentences<NetworkKinds> = {
   strayPod: ({ subject, pod, port }) =>
     `Algunas conexiones a ${subject} fallan: también selecciona ${pod}, que no escucha en el puerto ${port}.`,
   noRoute: ({ subject, nodes }) => `${subject} no tiene ruta a los pods de ${nodes}.`,
+  lostNoRule: ({ service }) => `esa máquina no tiene ninguna regla para ${service}`,
+  lostNoRoute: ({ ip }) => `esa máquina no tiene más ruta a ${ip} que la predeterminada`,
+  lostNoVeth: ({ ip }) => `ningún veth conecta un pod con la dirección ${ip}`,
+  lostHairpin: ({ device }) => `el puerto ${device} del bridge tiene desactivado el modo hairpin`,
+  lostTooBig: ({ device, mtu, bytes }) => `los paquetes de ${bytes} bytes no caben en la MTU ${mtu} de ${device}`,
   noPlugin: ({ subject }) =>
     `${subject} no tiene plugin de red: /etc/cni/net.d está vacío. Instala uno, como flannel o Calico.`,
   notEnforced: ({ subject, nodes }) =>

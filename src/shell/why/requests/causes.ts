@@ -4,10 +4,11 @@ import { failedCallOf, isBroken, type Way, waysOf } from '../../../sim/cluster/o
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { type Finding, type Investigation, once } from '../finding.ts';
+import { whyTunnels } from '../network/pod-network.ts';
 import { whyBadAnswer } from './answers.ts';
-import { whyNoConnection } from './connections.ts';
+import { whyLost, whyNoConnection } from './connections.ts';
 import { whyNoName } from './names.ts';
-import { addressOf, routeOf } from './places.ts';
+import { addressOf, narrowHopOf, routeOf } from './places.ts';
 import type { Followed } from './send.ts';
 
 export function causeOf(context: Investigation, { way, state }: Followed, parent?: Way): Finding | undefined {
@@ -15,6 +16,7 @@ export function causeOf(context: Investigation, { way, state }: Followed, parent
   if (call !== undefined) return causeOf(context, { way: call, state }, way);
   if (way.name?.failure !== undefined) return whyNoName(context, way);
   if (way.server === undefined) return whyNoConnection(context, way, parent && routeOf(context, parent));
+  if (narrowHopOf(way) !== undefined) return whyTunnels(context, way.server.host)[0] ?? whyLost(context, way);
   return whyBadAnswer(context, { way, state }, way.server, parent);
 }
 

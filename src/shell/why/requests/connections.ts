@@ -5,11 +5,13 @@ import type { Way } from '../../../sim/cluster/observe/requests/ways.ts';
 import type { KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, remark } from '../finding.ts';
-import { reasonOf } from '../network/failed-hop.ts';
+import { failedHopOf } from '../network/failed-hop.ts';
+import { lastChangeToCni, whyRoutes } from '../network/pod-network.ts';
 import { listensOnLoopback, portsOf } from '../network/services.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeToOwner, topOwnerOf } from '../workloads/owners.ts';
 import { whyUnreachable, whyUnreachableFrom } from '../workloads/probes.ts';
+import { whyNoRules } from '../workloads/workloads.ts';
 import { whyStopped } from './filters.ts';
 import {
   addressOf,
@@ -23,6 +25,7 @@ import {
   serviceMeant,
   serviceNamed,
   serviceOf,
+  serviceWithRule,
   shownBy,
   withoutDomain,
 } from './places.ts';
@@ -40,6 +43,7 @@ export function whyNoConnection(context: Investigation, way: Way, route?: KubeOb
     (route && context.examine(context, route)) ??
     whyHostsEntry(context, way) ??
     (called === undefined ? whyNobodyThere(context, way) : whyServiceFails(context, way, called.service)) ??
+    whyMachineLacks(context, way) ??
     whyLost(context, way)
   );
 }
@@ -102,6 +106,7 @@ function whyServiceFails(context: Investigation, way: Way, service: Service): Fi
   // A broken Service also loses packets, so test packets count only if it is sound.
   return (
     context.examine(context, service) ??
+    whyMachineLacks(context, way) ??
     (pod && whyUnreachableFrom(context, pod, service)) ??
     whyUnreachable(context, service) ??
     whyPodRefuses(context, way)
@@ -112,9 +117,8 @@ function whyNobodyThere(context: Investigation, way: Way): Finding | undefined {
   if (way.ip === '127.0.0.1' && way.from.pod !== undefined) return callsItself(context, way);
   const host = way.ip === '127.0.0.1' ? way.from.host : context.state.hostByIp.get(way.ip);
   const { pod, port } = destinationOf(context, way);
-  // A node that lacks a route also sends its packets to the laptop, which is its gateway.
-  const staysOnLaptop = way.from.host === 'laptop' && way.packet?.host === 'laptop';
-  if (pod !== undefined && way.packet && staysOnLaptop && reasonOf(way.packet).startsWith('no route'))
+  const failed = way.packet && failedHopOf(way.packet.trip);
+  if (pod !== undefined && way.from.host === 'laptop' && failed?.lost.host === 'laptop')
     return whyNoWayToPod(context, pod, port);
   if (pod !== undefined) return whyPodRefuses(context, way);
   return host === undefined ? whyNoSuchAddress(context, way) : whyMachineRefuses(context, way, host);
@@ -254,18 +258,22 @@ function whyNoSuchAddress(context: Investigation, way: Way): Finding | undefined
   );
 }
 
-function whyLost(context: Investigation, way: Way): Finding | undefined {
-  const { packet, from } = way;
-  if (packet === undefined || packet.outcome === 'delivered') return undefined;
+/** The rules for one machine know why it lacks a route, or the rule of a Service. */
+function whyMachineLacks(context: Investigation, way: Way): Finding | undefined {
+  const service = serviceWithRule(context, way);
+  const failed = way.packet && failedHopOf(way.packet.trip, service);
+  if (failed === undefined) return undefined;
+  if (failed.cause === undefined) return service && whyNoRules(context, service);
+  const isUnrouted = failed.cause.kind === 'onlyDefaultRoute' || failed.cause.kind === 'forwardingOff';
+  return isUnrouted ? whyRoutes(context, failed.lost.host)[0] : undefined;
+}
+
+export function whyLost(context: Investigation, way: Way): Finding | undefined {
+  const lost = way.packet && failedHopOf(way.packet.trip, serviceWithRule(context, way))?.lost;
+  if (lost === undefined) return undefined;
+  const [subject, to] = [placeRef(context, way.from), { type: 'address', name: way.ip } as const];
   return finding(
-    {
-      kind: 'unreachable',
-      subject: placeRef(context, from),
-      to: { type: 'address', name: way.ip },
-      port: way.port,
-      host: packet.host,
-      reason: reasonOf(packet),
-    },
-    context.lastChangeToMachine(packet.host),
+    { kind: 'unreachable', subject, to, port: way.port, ...lost },
+    lastChangeToCni(context, lost.host) ?? context.lastChangeToMachine(lost.host),
   );
 }

@@ -5,7 +5,7 @@ import { failedCallOf, hasFailed, type Way } from '../../../sim/cluster/observe/
 import { joinHostPort } from '../../../sim/lib/address.ts';
 import { statusText } from '../../../sim/lib/network/http.ts';
 import { type Finding, type Investigation, remark, type Statement } from '../finding.ts';
-import { reasonOf } from '../network/failed-hop.ts';
+import { type FailedHop, failedHopOf } from '../network/failed-hop.ts';
 import { policiesBetween } from '../network/policies.ts';
 import { refTo } from '../object-refs.ts';
 import { isPolicyChain } from '../workloads/probes.ts';
@@ -16,6 +16,7 @@ import {
   destinationOf,
   inPod,
   kubectl,
+  narrowHopOf,
   onMachine,
   PORT_FORWARD,
   placeRef,
@@ -23,6 +24,7 @@ import {
   podOf,
   routeOf,
   serviceOf,
+  serviceWithRule,
 } from './places.ts';
 
 type HopKind = NonNullable<Finding['hop']>['kind'];
@@ -138,16 +140,12 @@ function filterHop(context: Investigation, way: Way): Hop | undefined {
       statement: { kind: 'hopNoEndpoints', host: packet.host, service: refTo(context, service) },
       command: kubectl('describe', service),
     };
-  const look =
-    stop === undefined
-      ? `ip route get ${packet.translation?.ip ?? packet.ip}`
-      : `sudo ${stop.text.startsWith('nft:') ? 'nft list ruleset' : 'iptables-save'}`;
-  return {
-    kind: 'rule',
-    isOk: false,
-    statement: { kind: 'hopLost', host: packet.host, reason: reasonOf(packet) },
-    command: onMachine(packet.host, look),
-  };
+  const failed = failedHopOf(packet.trip, serviceWithRule(context, way));
+  return failed && lostHop(failed);
+}
+
+function lostHop({ lost, look }: FailedHop): Hop {
+  return { kind: 'rule', isOk: false, statement: { kind: 'hopLost', ...lost }, command: onMachine(lost.host, look) };
 }
 
 function portHop(context: Investigation, way: Way): Hop | undefined {
@@ -205,6 +203,8 @@ function callHop(context: Investigation, call: Way): Hop {
 }
 
 function answerHop(context: Investigation, way: Way): Hop {
+  const narrow = narrowHopOf(way);
+  if (narrow !== undefined) return lostHop(narrow);
   const { server = way.from, answer } = way;
   const pod = podOf(context, server);
   const statement: Statement =

@@ -1,5 +1,6 @@
 import type { NoEvidence, Statement } from '../../../sim/addons/finding.ts';
 import type { Ref } from '../../../sim/addons/refs.ts';
+import type { LostAt } from '../network/kinds.ts';
 
 /** What a caller got: a status, or else an error; neither while it waits. */
 export interface Result {
@@ -22,7 +23,7 @@ export interface RequestsKinds {
   hopNoPort: { service: Ref; port: number };
   hopRule: { host: string; to: string };
   hopNoEndpoints: { host: string; service: Ref };
-  hopLost: { host: string; reason: string };
+  hopLost: LostAt;
   hopAllowed: { policies: readonly Ref[] };
   hopDenied: { policies: readonly Ref[] };
   hopListens: { server: Ref; port: number };

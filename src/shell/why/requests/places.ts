@@ -6,6 +6,7 @@ import type { Asked, Place, Way } from '../../../sim/cluster/observe/requests/wa
 import type { Ingress, KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { joinHostPort, splitHostPort } from '../../../sim/lib/address.ts';
 import { type Finding, type Investigation, nameOf, nodeOfMachine } from '../finding.ts';
+import { type FailedHop, failedHopOf } from '../network/failed-hop.ts';
 import { objectOf, refTo } from '../object-refs.ts';
 
 export const PORT_FORWARD = 'kubectl port-forward';
@@ -193,4 +194,16 @@ export function onMachine(host: string, command: string): string {
 /** Adds the command that shows what a finding says. */
 export function shownBy(command: string | undefined, found: Finding): Finding {
   return command === undefined ? found : { ...found, command };
+}
+
+/** The Service that was called, if the caller's machine should have a rule for it. */
+export function serviceWithRule(context: Investigation, way: Way): Ref | undefined {
+  const called = serviceOf(context, way);
+  const isNode = objectNamed(context.state, `node/${nodeOfMachine(context, way.from.host)}`) !== undefined;
+  return isNode && called?.hasPort === true ? refTo(context, called.service) : undefined;
+}
+
+/** The interface that is too narrow, if the connection has opened and its caller has waited in vain. */
+export function narrowHopOf({ answer, packet }: Way): FailedHop | undefined {
+  return packet?.outcome === 'delivered' && answer?.isFromServer !== true ? failedHopOf(packet.trip) : undefined;
 }

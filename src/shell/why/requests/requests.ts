@@ -6,7 +6,15 @@ import { isBroken, type Way, waysOf } from '../../../sim/cluster/observe/request
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { hostsEntry } from '../../../sim/lib/network/resolver.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
-import { causesOf, type Finding, finding, type Investigation, isTooLargeToFork, type Kind } from '../finding.ts';
+import {
+  causesOf,
+  type Finding,
+  finding,
+  type Investigation,
+  isKind,
+  isTooLargeToFork,
+  type Kind,
+} from '../finding.ts';
 import { apiRequestOf, isRealChange } from '../origins/changes.ts';
 import { whyWaited } from '../overload/overload.ts';
 import { lastChangeUs } from '../past-inputs.ts';
@@ -151,6 +159,8 @@ function kindOfCause(answer: Finding): Kind | undefined {
 
 /** Whether the cause only says where the request was lost. The rules for the whole cluster may know more. */
 export function isUnexplained({ answer }: AskedRequest): boolean {
+  const [cause] = causesOf(answer);
+  if (isKind(cause, 'unreachable') && typeof cause.reason !== 'string' && cause.because.length > 0) return false;
   return answer.isRemark !== true && UNEXPLAINED.has(kindOfCause(answer));
 }
 

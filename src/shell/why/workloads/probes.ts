@@ -24,7 +24,7 @@ import {
   nameOf,
   processesOf,
 } from '../finding.ts';
-import { reasonOf } from '../network/failed-hop.ts';
+import { failedHopOf } from '../network/failed-hop.ts';
 import { lastChangeToCni } from '../network/pod-network.ts';
 import { destinationsOf } from '../network/services.ts';
 import { refTo } from '../object-refs.ts';
@@ -119,15 +119,18 @@ export function whyUnreachableFrom(context: Investigation, pod: Pod, service: Se
 
 function whyLost(context: Investigation, probe: Probe, lost: LostPacket): Finding | undefined {
   if (isPolicyChain(refusingHop(lost)?.rules.at(-1)?.chain ?? '')) return undefined;
-  const { from, to, port } = probe;
-  const inputs = [lost.host, from.host].map((host) => lastChangeToCni(context, host));
+  const { from, to, port, isService } = probe;
+  const failed = failedHopOf(lost.trip, isService === true ? to.ref : undefined);
+  if (failed === undefined) return undefined;
+  const change = latest(...[failed.lost.host, from.host].map((host) => lastChangeToCni(context, host)));
   // Few pods call themselves, so a network plugin may come without hairpin mode.
-  if (/hairpin/i.test('loss' in lost ? lost.loss.kind : '') && latest(...inputs) === undefined) return undefined;
+  const isHairpin = failed.cause?.kind === 'hairpinModeOff' || failed.cause?.kind === 'noHairpinMasquerade';
+  if (isHairpin && change === undefined) return undefined;
   return (
     whyDropped(context, probe, lost) ??
     finding(
-      { kind: 'unreachable', subject: from.ref, to: to.ref, port, host: lost.host, reason: reasonOf(lost) },
-      latest(...inputs) ?? lastChangeToKubeProxy(context),
+      { kind: 'unreachable', subject: from.ref, to: to.ref, port, ...failed.lost },
+      change ?? lastChangeToKubeProxy(context),
     )
   );
 }
@@ -305,8 +308,7 @@ function send(view: NetView, { from, to, port, protocol, isService }: Probe): Lo
 function copyOfNetwork({ state }: Investigation): NetView {
   const view = lookingView(state, randomStream(state.seed, 'why'));
   const spareInterface = { device: 'veth', bridge: BRIDGE, hairpin: true, mtu: 1_500, network: '' };
-  return {
-    ...view,
-    pod: (host, ip) => view.pod(host, ip) ?? (ip.endsWith(`.${SPARE_ADDRESS}`) ? spareInterface : undefined),
-  };
+  const isSpare = (host: string, ip: string) =>
+    ip.endsWith(`.${SPARE_ADDRESS}`) && findRoute(view.host(host)?.routes ?? [], ip)?.dev === BRIDGE;
+  return { ...view, pod: (host, ip) => view.pod(host, ip) ?? (isSpare(host, ip) ? spareInterface : undefined) };
 }

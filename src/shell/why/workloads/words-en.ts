@@ -113,8 +113,8 @@ export const workloadsEnglish: Sentences<WorkloadsKinds> = {
     `${subject} has lost its claim, but has not been deleted${error === '' ? '.' : `: ${error}`}`,
   firewall: ({ subject, from, to, port, rule }) =>
     `The firewall of ${subject} drops packets from ${from} to ${to} (port ${port}): ${rule}`,
-  unreachable: ({ subject, to, port, host, reason }) =>
-    `Packets from ${subject} to ${to} (port ${port}) get lost on ${host}: ${reason}`,
+  unreachable: ({ subject, to, port, host, isAnswer, reason }) =>
+    `${isAnswer ? 'The answers to packets' : 'Packets'} from ${subject} to ${to} (port ${port}) get lost on ${host}: ${reason}`,
   configIgnored: ({ subject, error }) =>
     `${subject} still works with its old settings, because it cannot read the new ones: ${error}`,
   deadEndpoints: ({ subject, addresses }) =>

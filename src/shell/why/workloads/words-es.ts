@@ -115,8 +115,8 @@ export const workloadsSpanish: Sentences<WorkloadsKinds> = {
     `${subject} se ha quedado sin claim, pero no se ha borrado${error === '' ? '.' : `: ${error}`}`,
   firewall: ({ subject, from, to, port, rule }) =>
     `El firewall de ${subject} tira los paquetes de ${from} a ${to} (puerto ${port}): ${rule}`,
-  unreachable: ({ subject, to, port, host, reason }) =>
-    `Los paquetes de ${subject} a ${to} (puerto ${port}) se pierden en ${host}: ${reason}`,
+  unreachable: ({ subject, to, port, host, isAnswer, reason }) =>
+    `${isAnswer ? 'Las respuestas a los' : 'Los'} paquetes de ${subject} a ${to} (puerto ${port}) se pierden en ${host}: ${reason}`,
   configIgnored: ({ subject, error }) =>
     `${subject} sigue con su configuración anterior, porque no puede leer la nueva: ${error}`,
   deadEndpoints: ({ subject, addresses }) => `El EndpointSlice de ${subject} nombra ${addresses}, donde nadie escucha.`,

@@ -324,7 +324,7 @@ function slicesOf({ state }: Investigation, namespace: string, service: string):
   ) as EndpointSlice[];
 }
 
-function whyNoRules(context: Investigation, subject: Ref): Finding | undefined {
+export function whyNoRules(context: Investigation, subject: Ref): Finding | undefined {
   // A control plane that was built by hand need not be a node.
   const lacksKubelet = (components: readonly string[]) => components.length > 0 && !components.includes('kubelet');
   const nodes = machinesOf(context)

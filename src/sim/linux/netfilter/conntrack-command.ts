@@ -79,8 +79,11 @@ function isChosen({ protocol, original, reply, tcpState }: Connection, flags: Gi
 function printConnection(connection: Connection, nowUs: number): string {
   const { protocol, original, reply, tcpState, assured, expiresUs } = connection;
   const seconds = Math.ceil((expiresUs - nowUs) / 1_000_000);
-  const tuple = (t: Connection['original']) =>
-    `src=${t.source} dst=${t.destination} sport=${t.sourcePort} dport=${t.destinationPort}`;
+  const tuple = (t: Connection['original']) => {
+    const echo = `type=${t === original ? 8 : 0} code=0 id=${original.sourcePort}`;
+    const ports = `sport=${t.sourcePort} dport=${t.destinationPort}`;
+    return `src=${t.source} dst=${t.destination} ${protocol === 'icmp' ? echo : ports}`;
+  };
   const state = tcpState === undefined ? '' : `${tcpState} `;
   const isAssured = assured && tcpState !== 'SYN_RECV' && protocol !== 'icmp';
   const unreplied = assured ? '' : ' [UNREPLIED]';

@@ -38,7 +38,7 @@ export function failureText({ cause, direction }: Failure): string {
   return `${direction === 'back' ? 'the answer was lost: ' : ''}${causeText(cause)}`;
 }
 
-function causeText(cause: Failure['cause']): string {
+export function causeText(cause: Failure['cause']): string {
   switch (cause.kind) {
     case 'unplugged':
       return `the pod ${cause.ip} is not connected`;

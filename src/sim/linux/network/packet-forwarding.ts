@@ -91,13 +91,18 @@ export function receive(journey: Journey, host: HostNetwork, packet: Packet, cou
 }
 
 /**
- * After DNAT, the routes decide whether the packet stays on its bridge.
+ * After DNAT, the machine looks up a route, which needs forwarding, and that route decides whether the packet stays on its bridge.
  * @param called  its destination before DNAT
  * @source Linux net/bridge/br_netfilter_hooks.c (br_nf_pre_routing_finish)
  */
 function staysOnBridge(host: HostNetwork, packet: Packet, called: string): boolean {
   if (packet.destination === called) return true;
-  return filtersBridge(host, packet) && findRoute(host.routes, packet.destination)?.dev === packet.inInterface;
+  const way = findRoute(host.routes, packet.destination);
+  return filtersBridge(host, packet) && forwards(host, packet) && way?.dev === packet.inInterface;
+}
+
+function forwards(host: HostNetwork, packet: Packet): boolean {
+  return host.sysctls.get(SYSCTLS[ipOf(packet.destination).family].forwarding) !== 0;
 }
 
 /** A switched packet passes the same filters as a routed one, but needs neither a route nor `ip_forward`. */
@@ -163,9 +168,8 @@ function forwardTo(
       device: way.dev,
     });
   if (!own) {
-    const { family } = ipOf(packet.destination);
-    if (host.sysctls.get(SYSCTLS[family].forwarding) === 0) {
-      lose(journey, host, 'dropped', { kind: 'forwardingOff', family });
+    if (!forwards(host, packet)) {
+      lose(journey, host, 'dropped', { kind: 'forwardingOff', family: ipOf(packet.destination).family });
       return;
     }
     if (!filterTables(journey, host, 'FORWARD', packet, ['mangle', 'filter'])) return;
