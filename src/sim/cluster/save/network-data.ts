@@ -1,13 +1,15 @@
 /** Converts a machine's network configuration to its saved form and back, in the format of its own tools. */
 
-import { addDevice, addVeth, NETWORK, type Tunnel } from '../../k8s/client/netlink.ts';
+import { addDevice, addVeth, NETWORK, type Subnet, type Tunnel } from '../../k8s/client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces } from '../../k8s/client/pod-interfaces.ts';
 import type { Host } from '../../kernel/state.ts';
+import { addressAt, formatCidr, isIpv6, parseCidr } from '../../lib/address.ts';
 import type { Netfilter } from '../../linux/netfilter/iptables.ts';
 import { iptablesSave } from '../../linux/netfilter/iptables-command.ts';
 import { iptablesRestore, setSysctl } from '../../linux/netfilter/iptables-restore.ts';
 import { type NftHost, nft } from '../../linux/netfilter/nft/command.ts';
 import { type HostNetwork, newHostNetwork } from '../../linux/network/host.ts';
+import { findRoute } from '../../linux/network/routes.ts';
 import type { SavedNetwork, SavedTunnel } from './saved-state.ts';
 
 const NO_RULES: NftHost = { ruleset: undefined, iptables: new Map(), nowUs: 0 };
@@ -67,7 +69,23 @@ export function restoreNetwork({ name, ip, linux, disks }: Host, image: SavedNet
 function numberDevices(network: HostNetwork, namespaces: NetworkNamespaces | undefined): void {
   for (const named of [network.interfaces, network.ipv6Interfaces, network.tunnels])
     for (const device of named.keys()) addDevice(network, device);
-  for (const { device } of namespaces?.pods.values() ?? []) if (!network.devices.has(device)) addVeth(network, device);
+  for (const [ip, pod] of namespaces?.pods ?? []) {
+    if (network.devices.has(pod.device)) continue;
+    const ips = pod.device.startsWith('cali') ? [] : (pod.addresses ?? [ip]);
+    addVeth(
+      network,
+      pod.device,
+      ips.flatMap((each) => subnetAround(network, each)),
+    );
+  }
+}
+
+/** The subnet of the pod's bridge; the usual one if the bridge or its route has been deleted. */
+function subnetAround({ routes }: HostNetwork, ip: string): Subnet[] {
+  const route = findRoute(routes, ip);
+  if (route?.protocol === 'kernel' && route.src !== undefined) return [{ subnet: route.to, gateway: route.src }];
+  const usual = parseCidr(`${ip}/${isIpv6(ip) ? 64 : 24}`);
+  return usual === undefined ? [] : [{ subnet: formatCidr(usual), gateway: addressAt(usual, 1) }];
 }
 
 function savedTunnel(tunnel: Tunnel): SavedTunnel {

@@ -42,8 +42,20 @@ export interface VxlanTunnel {
 /** The numbers that the kernel gives an interface when it creates it. */
 export interface Device {
   readonly index: number;
-  /** The other end of a veth: its index in the pod, and the id of the pod's network namespace. */
-  readonly peer?: { readonly index: number; readonly netnsId: number };
+  /** The other end of a veth. */
+  readonly peer?: {
+    /** In the pod's network namespace. */
+    readonly index: number;
+    /** The host's number for that namespace. */
+    readonly netnsId: number;
+    /** Of the pod's addresses. Empty where the host routes to each pod, as with Calico. */
+    readonly subnets: readonly Subnet[];
+  };
+}
+
+export interface Subnet {
+  readonly subnet: string;
+  readonly gateway: string;
 }
 
 export interface HostLinks {
@@ -117,12 +129,12 @@ export function addDevice(links: HostLinks, name: string): void {
 }
 
 /** Numbers both ends of a veth. Once the module ipip is loaded, each new namespace has a `tunl0` before its `eth0`. */
-export function addVeth(links: HostLinks, name: string): void {
+export function addVeth(links: HostLinks, name: string, subnets: readonly Subnet[]): void {
   const taken: boolean[] = [];
   for (const { peer } of links.devices.values()) if (peer !== undefined) taken[peer.netnsId] = true;
   let netnsId = 0;
   while (taken[netnsId]) netnsId++;
-  const peer = Object.freeze({ index: links.tunnels.has('tunl0') ? 3 : 2, netnsId });
+  const peer = Object.freeze({ index: links.tunnels.has('tunl0') ? 3 : 2, netnsId, subnets });
   links.devices.set(name, Object.freeze({ index: ++links.lastIndex, peer }));
 }
 

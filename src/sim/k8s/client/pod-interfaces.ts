@@ -33,10 +33,6 @@ export function ipv6OfPod(io: Io): string | undefined {
   return io.machineDisk<NetworkNamespaces>(NETNS_DISK)?.pods.get(io.ip)?.addresses?.find(isIpv6);
 }
 
-export function mtuOfPod(io: Io): number {
-  return io.machineDisk<NetworkNamespaces>(NETNS_DISK)?.pods.get(io.ip)?.mtu ?? 1_500;
-}
-
 export function podInterfaces(io: Io): Map<string, PodInterface> {
   return io.disk<NetworkNamespaces>(NETNS_DISK, () => ({ pods: new Map() })).pods;
 }

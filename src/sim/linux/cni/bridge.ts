@@ -9,6 +9,7 @@ import {
   type HostLinks,
   hostLinks,
   interfacesLike,
+  type Subnet,
   setRoute,
 } from '../../k8s/client/netlink.ts';
 import { type PodInterface, podInterfaces } from '../../k8s/client/pod-interfaces.ts';
@@ -50,15 +51,16 @@ export function attachToBridge(io: Io, network: string, config: PluginConfig, sa
     if (!isIpv6(subnet)) masquerade(networkOfProcess(io), `-s ${subnet} ! -d ${subnet}`);
   addDevice(hostLinks(io), bridge);
   const hairpin = config['hairpinMode'] === true;
-  connectPod(io, ips, { device: hostDevice(sandbox), bridge, hairpin, mtu, network });
+  const subnets = reserved.addresses.map(({ subnet, gateway }) => ({ subnet, gateway }));
+  connectPod(io, ips, { device: hostDevice(sandbox), bridge, hairpin, mtu, network }, subnets);
   return { ok: true, ips };
 }
 
 /** Creates the pod's end of the connection, with all of its addresses. */
-export function connectPod(io: Io, ips: readonly string[], port: PodInterface): void {
+export function connectPod(io: Io, ips: readonly string[], port: PodInterface, subnets: readonly Subnet[]): void {
   const shared: PodInterface = Object.freeze(ips.length > 1 ? { ...port, addresses: ips } : port);
   for (const ip of ips) podInterfaces(io).set(ip, shared);
-  addVeth(hostLinks(io), port.device);
+  addVeth(hostLinks(io), port.device, subnets);
 }
 
 /** Name of the host's end of a pod's interface. */
@@ -88,7 +90,10 @@ function ensureAddress(
     const wanted = `${gateway}/${subnet.split('/')[1]}`;
     if (config['forceAddress'] !== true)
       return `failed to set bridge addr: "${bridge}" already has an IP address different from ${wanted}`;
+    const device = links.devices.get(bridge);
     deleteInterface(links, bridge);
+    // Only the address changes, so the bridge keeps its index.
+    if (device !== undefined) links.devices.set(bridge, device);
   }
   addDevice(links, bridge);
   interfaces.set(bridge, gateway);

@@ -35,7 +35,7 @@ export function attachToCalico(io: Io, network: string, config: PluginConfig, sa
   const device = `cali${sandbox.slice(0, 11)}`;
   const given = Number(config['mtu'] ?? 0);
   const mtu = given === 0 ? Number(io.readFile(`${STATE}/mtu`) ?? ETHERNET_MTU) : given;
-  connectPod(io, [ip], { device, hairpin: true, mtu, network });
+  connectPod(io, [ip], { device, hairpin: true, mtu, network }, []);
   setRoute(hostLinks(io), { to: `${ip}/32`, dev: device });
   return { ok: true, ips: [ip] };
 }

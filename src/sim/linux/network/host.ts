@@ -20,7 +20,7 @@ export interface HostNetwork extends HostLinks {
 export const BRIDGE = 'cni0';
 export const UPLINK = 'eth0';
 export const DEFAULT_ROUTE = '0.0.0.0/0';
-const IPV6_DEFAULT_ROUTE = '::/0';
+export const IPV6_DEFAULT_ROUTE = '::/0';
 export const IP_FORWARD = 'net.ipv4.ip_forward';
 const IPV6_FORWARDING = 'net.ipv6.conf.all.forwarding';
 export const ROUTE_LOCALNET = 'net.ipv4.conf.all.route_localnet';

@@ -51,9 +51,20 @@ function leavesLink({ dev, via }: Route): boolean {
 }
 
 /** Output of `ip route`, or of `ip -6 route`. */
-export function printRoutes(routes: readonly Route[], family: 4 | 6): string {
+export function printRoutes(routes: readonly Route[], family: 4 | 6, isBusybox = false): string {
   const own = routes.filter(({ to }) => isIpv6(to) === (family === 6));
+  if (isBusybox) return own.map((route) => `${printBusyboxRoute(route)}\n`).join('');
   return own.map((route) => `${family === 6 ? printIpv6Route(route) : printRoute(route)}\n`).join('');
+}
+
+/** busybox does not say who created a route. */
+function printBusyboxRoute({ to, via, dev, src, protocol, isOnLink }: Route): string {
+  const target = to.endsWith('/0') ? 'default' : to.replace(isIpv6(to) ? /\/128$/ : /\/32$/, '');
+  if (dev === '') return `blackhole ${target} `;
+  const way = `${target} ${via === undefined ? '' : `via ${via} `}dev ${dev} `;
+  const end = isOnLink === true ? 'onlink ' : '';
+  if (isIpv6(to)) return `${way} metric ${protocol === 'kernel' ? 256 : 1024} ${end}`;
+  return `${way}${via === undefined ? 'scope link ' : ''}${src === undefined ? '' : ` src ${src} `}${end}`;
 }
 
 function printIpv6Route({ to, via, dev, protocol, isOnLink }: Route): string {

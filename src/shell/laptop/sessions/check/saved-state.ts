@@ -142,7 +142,14 @@ const network = fields<SavedNetwork>({
   interfaces: textMap,
   numbers: optional(
     fields({
-      devices: mapOf(fields({ index: count, peer: optional(fields({ index: count, netnsId: count })) })),
+      devices: mapOf(
+        fields({
+          index: count,
+          peer: optional(
+            fields({ index: count, netnsId: count, subnets: listOf(fields({ subnet: text, gateway: text })) }),
+          ),
+        }),
+      ),
       lastIndex: count,
     }),
   ),

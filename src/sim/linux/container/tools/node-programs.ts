@@ -3,6 +3,7 @@
 import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { baseName } from '../../../lib/paths.ts';
 import { fail, notSimulated } from '../../../sh/tools/options.ts';
+import { IP_CHANGE } from '../../network/ip-command.ts';
 import { HOST_PIDS } from '../container-processes.ts';
 import type { ContainerRun } from '../container-run.ts';
 import { containerOf } from './container-image.ts';
@@ -42,7 +43,6 @@ const writable: Need = (run, name) =>
 
 const DENIED = 'Operation not permitted';
 const NOT_ROOT = 'Could not fetch rule set generation id: Permission denied (you must be root)';
-const CHANGE = /^(add|append|change|del|delete|flush|replace|set)$/;
 const privileged = capability('SYS_ADMIN', (name) => `not simulated: ${name} without the capability SYS_ADMIN`, 64);
 const iptables = [capability('NET_ADMIN', (name) => `${name} v1.8.9 (nf_tables): ${NOT_ROOT}`, 4), network];
 const netlink = capability('NET_ADMIN', () => `RTNETLINK answers: ${DENIED}`, 2);
@@ -55,7 +55,7 @@ const NEEDS: ReadonlyMap<string, readonly Need[]> = new Map(Object.entries<reado
   kubeadm: [network, when(/^(init|join|reset)$/, privileged), when(/^(init|join|reset|renew|upgrade)$/, writable)],
   etcdctl: [network, when(/^save$/, writable)], etcdutl: [when(/^restore$/, writable)],
   apt: [network, writable], 'apt-get': [network, writable], 'apt-mark': [writable], 'apt-cache': [], dpkg: [],
-  ss: [network], ip: [when(CHANGE, netlink), network], bridge: [when(CHANGE, netlink), network],
+  ss: [network], ip: [when(IP_CHANGE, netlink), network], bridge: [when(IP_CHANGE, netlink), network],
   iptables, 'iptables-save': iptables, 'iptables-restore': iptables, ip6tables: iptables, 'ip6tables-save': iptables, 'ip6tables-restore': iptables,
   nft: [capability('NET_ADMIN', () => `${DENIED} (you must be root)`), network],
   conntrack: [capability('NET_ADMIN', () => 'conntrack v1.4.8 (conntrack-tools): Operation failed: sorry, you must be root or get CAP_NET_ADMIN capability to do this'), network],
