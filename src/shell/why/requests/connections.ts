@@ -7,11 +7,11 @@ import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, remark } from '../finding.ts';
 import { failedHopOf } from '../network/failed-hop.ts';
 import { lastChangeToCni, whyRoutes } from '../network/pod-network.ts';
+import { whyNoRules } from '../network/proxy-rules.ts';
 import { listensOnLoopback, portsOf } from '../network/services.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeToOwner, topOwnerOf } from '../workloads/owners.ts';
 import { whyUnreachable, whyUnreachableFrom } from '../workloads/probes.ts';
-import { whyNoRules } from '../workloads/workloads.ts';
 import { whyStopped } from './filters.ts';
 import {
   addressOf,

@@ -1,7 +1,7 @@
 /** Explains why a workload lacks pods, and why a Service is unreachable. */
 
 import { latest } from '../../../sim/addons/finding.ts';
-import { objectRef, type Ref } from '../../../sim/addons/refs.ts';
+import { objectRef } from '../../../sim/addons/refs.ts';
 import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../../../sim/k8s/api/types.ts';
@@ -10,22 +10,13 @@ import { isIpv4 } from '../../../sim/lib/network/resolver.ts';
 import { steadyRegex } from '../../../sim/lib/regex/steady-regex.ts';
 import { askAddonsAbout } from '../addon-rules.ts';
 import { whyAddressUnanswered, whyNoBalancer } from '../control-plane/cloud.ts';
-import { whyComponent, whyNoInstance } from '../control-plane/components.ts';
+import { whyNoInstance } from '../control-plane/components.ts';
 import { whySwitchedOff, whyWriteFails } from '../control-plane/controllers.ts';
-import { whyNoTable } from '../control-plane/machines.ts';
 import { failedCreation, inputsOnRefusal } from '../control-plane/refusals.ts';
 import { deepest } from '../deepest.ts';
-import {
-  componentsStartedByHand,
-  distinct,
-  type Finding,
-  finding,
-  type Investigation,
-  machinesOf,
-  once,
-  type Statement,
-} from '../finding.ts';
+import { distinct, type Finding, finding, type Investigation, once, type Statement } from '../finding.ts';
 import { whyShutOut } from '../network/policies.ts';
+import { whyNoRules } from '../network/proxy-rules.ts';
 import {
   addressesIn,
   destinationsOf,
@@ -322,29 +313,4 @@ function slicesOf({ state }: Investigation, namespace: string, service: string):
   return objectsOf(state, 'endpointslices', namespace).filter(
     ({ metadata: { labels } }) => labels?.['kubernetes.io/service-name'] === service,
   ) as EndpointSlice[];
-}
-
-export function whyNoRules(context: Investigation, subject: Ref): Finding | undefined {
-  // A control plane that was built by hand need not be a node.
-  const lacksKubelet = (components: readonly string[]) => components.length > 0 && !components.includes('kubelet');
-  const nodes = machinesOf(context)
-    .filter(({ name }) => !lacksKubelet(componentsStartedByHand(context, name)))
-    .filter(
-      ({ role, name }) => (role === 'worker' || role === 'controlPlane') && context.state.hosts.get(name)?.powered,
-    )
-    .map(({ name }) => name);
-  const broken = nodes.flatMap((name) => {
-    const cause = whyComponent(context, name, 'kube-proxy');
-    return cause === undefined ? [] : [{ name, cause }];
-  });
-  if (broken.length === 0) return nodes.map((name) => whyNoTable(context, name)).find((each) => each !== undefined);
-  const proxies = objectsOf(context.state, 'daemonsets', 'kube-system').find(
-    ({ metadata }) => metadata.name === 'kube-proxy',
-  );
-  const names = broken.map(({ name }) => name).join(', ');
-  const pods = proxies && whyWorkload(context, proxies);
-  return finding(
-    { kind: 'noRules', subject, nodes: names },
-    ...(pods ? [pods] : distinct(broken.map(({ cause }) => cause))),
-  );
 }
