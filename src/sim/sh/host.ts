@@ -6,6 +6,7 @@
 import type { CallId, ClientTls, Io, ProcessInfo, Timeouts } from '../kernel/io.ts';
 import type { LogLine } from '../kernel/state.ts';
 import type { Terminal } from '../lib/linux/line-discipline.ts';
+import type { Namespaces } from '../lib/linux/namespaces.ts';
 import type { AppRequest } from '../lib/network/http.ts';
 import type { Us } from '../lib/units.ts';
 import type { ProcessRow } from './interpreter/process-list.ts';
@@ -40,7 +41,7 @@ export interface ProcessUsage extends Pick<ProcessInfo, 'cpuUs' | 'isBusy' | 'st
   readonly residentKb: number | undefined;
 }
 
-/** The data behind `id`, `uptime`, `ps`, `dmesg`, `sysctl`, `netstat` and `apt`. */
+/** The data behind `id`, `uptime`, `ps`, `lsns`, `dmesg`, `sysctl`, `netstat` and `apt`. */
 export interface System {
   account(run: TaskContext): Account;
   bootedAt(): Us;
@@ -54,6 +55,10 @@ export interface System {
   /** @returns an error message, or undefined */
   setSysctl(run: TaskContext, name: string, value: string): string | undefined;
   listeningPorts(): readonly ListeningPort[];
+  /** @returns undefined if the user may not inspect that process */
+  namespacesOf(run: TaskContext, process: ProcessRow): Namespaces | undefined;
+  /** The file that keeps a network namespace alive, and the number by which the caller's namespace refers to it. */
+  namedNetwork(inode: number): { readonly path: string; readonly id: number | undefined } | undefined;
   /** Undefined where packages are not simulated. */
   readonly packages: PackageDatabase | undefined;
 }

@@ -7,6 +7,7 @@ import { hostnameOf, hostOf } from '../../../sim/kernel/hosts.ts';
 import { limitExceeded } from '../../../sim/lib/limit.ts';
 import { isCgroupPath, refuseCgroupChange } from '../../../sim/linux/cgroups/files.ts';
 import { MEMINFO, meminfoText } from '../../../sim/linux/cgroups/usage.ts';
+import { endedWithPause } from '../../../sim/linux/containerd/process-namespaces.ts';
 import { printError } from '../../../sim/sh/errors.ts';
 import type { Host } from '../../../sim/sh/host.ts';
 import { endTask, exitShell, MAX_TASKS } from '../../../sim/sh/interpreter/processes.ts';
@@ -92,8 +93,11 @@ export function createHost(options: HostOptions): Host {
     terminal: () => undefined,
     exitShell: options.exitShell,
     kill,
-    signalOther(_run, { process }, signal) {
-      if (process !== undefined && signal !== 'EXIT') kill(process, signal);
+    signalOther(_run, { process, pauseOf }, signal) {
+      if (pauseOf !== undefined) {
+        const shim = endedWithPause(cgroupMachine(gateway, host), pauseOf, signal);
+        if (shim !== undefined) kill(shim, 'KILL');
+      } else if (process !== undefined && signal !== 'EXIT') kill(process, signal);
       return undefined;
     },
     tooManyTasks: endForkBomb,

@@ -19,7 +19,7 @@ const USER_PROGRAMS =
   words(`aa-enabled aa-exec add-apt-repository apropos apt-config apt-key at b2sum base32 basenc bunzip2 busctl bzcat bzip2 cal chage chattr chcon
 choom chronyc chrt chsh cloud-init col containerd-shim-runc-v2 coredumpctl cpio csplit dash diff3 dir dircolors dpkg-deb dpkg-query ed findfs flock fmt fuser gawk
 getconf getfacl getopt gpasswd gpgv growpart hostid iconv ipcmk ipcrm ipcs kmod last lastlog ldd locale localectl login loginctl logname look lsattr lsipc lslocks
-lslogins lsmem lsns lspci man mawk mknod mountpoint mpstat namei netcat networkctl newgrp nstat numfmt patch pathchk perl pidstat pinky pmap pr prlimit ptx pwdx
+lslogins lsmem lspci man mawk mknod mountpoint mpstat namei netcat networkctl newgrp nstat numfmt patch pathchk perl pidstat pinky pmap pr prlimit ptx pwdx
 renice resolvectl rgrep run-parts runcon sar script sdiff setfacl setpriv sg shred slabtop socat ssh-add ssh-agent ssh-keyscan sudoedit sum systemd-cat
 systemd-cgls systemd-cgtop systemd-delta systemd-detect-virt systemd-escape systemd-machine-id-setup systemd-path systemd-run systemd-tmpfiles taskset tload tput
 tset tsort tzselect udevadm unshare unxz unzip unzstd update-alternatives users uuidgen vdir view vimdiff w wall whatis xz xzcat zdump zip zless zstd`);

@@ -7,6 +7,7 @@ import { absolute, readText, stat } from '../../../sim/sh/files.ts';
 import type { BaseFiles, Programs } from '../../../sim/sh/host.ts';
 import { isExecutable, scriptAt } from '../../../sim/sh/interpreter/find-command.ts';
 import { processes, programOf } from '../../../sim/sh/interpreter/process-list.ts';
+import { isNamespaceDirectory, namespaceLink, namespaceNames } from '../../../sim/sh/namespace-files.ts';
 import { ShellError, type ShellRun, type TaskContext } from '../../../sim/sh/task.ts';
 import { notSimulated } from '../../../sim/sh/tools/options.ts';
 import { loadText, measuredProcesses, statusText, uptimeText } from '../../../sim/sh/tools/system/usage.ts';
@@ -30,18 +31,23 @@ export function machinePrograms(
     baseFile(run, path) {
       const text = others.get(path)?.() ?? processFile(run, path);
       if (text !== undefined) return { text, mode: 0o644 };
+      const link = namespaceLink(run, path);
+      if (link !== undefined) return link;
       const [, admin, name = ''] = PROGRAM.exec(path) ?? [];
       const isThere = names.has(name) || isStandardProgram(name);
       if (isThere && (admin === '' || ADMIN_PROGRAMS.has(name))) return { text: programFile(name), mode: 0o755 };
       if (isMachinePath(path) && !isOfEndedProcess(run, path)) throw new ShellError(`not simulated: ${path}`, 64);
       return undefined;
     },
-    baseNames: (_run, directory) =>
+    baseNames: (run, directory) =>
       directory === '/usr/bin' || directory === '/bin'
         ? [...names]
-        : [...others.keys(), ...DIRECTORIES].filter((path) => parentOf(path) === directory).map(baseName),
+        : [
+            ...[...others.keys(), ...DIRECTORIES].filter((path) => parentOf(path) === directory).map(baseName),
+            ...processNames(run, directory),
+          ],
     isBaseDirectory: (run, path) =>
-      DIRECTORIES.includes(path) || (/^\/proc\/(\d+|self)$/.test(path) && !isOfEndedProcess(run, path)),
+      DIRECTORIES.includes(path) || isProcessDirectory(run, path) || isNamespaceDirectory(run, path),
     isGnu: () => true,
     programNames: () => [...names],
     whereIs,
@@ -67,6 +73,14 @@ function processFile(run: TaskContext, path: string): string | undefined {
   return name === 'comm'
     ? `${(row.name ?? programOf(row.command)).slice(0, 15)}\n`
     : `${row.command.replaceAll(' ', '\0')}\0`;
+}
+
+function isProcessDirectory(run: TaskContext, path: string): boolean {
+  return /^\/proc\/(\d+|self)$/.test(path) && !isOfEndedProcess(run, path);
+}
+
+function processNames(run: TaskContext, directory: string): readonly string[] {
+  return isProcessDirectory(run, directory) ? ['cmdline', 'comm', 'ns', 'status'] : namespaceNames(run, directory);
 }
 
 function isOfEndedProcess(run: TaskContext, path: string): boolean {

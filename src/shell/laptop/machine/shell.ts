@@ -79,8 +79,8 @@ interface Line {
   end(result: RunResult | Error): void;
 }
 
-/** `$$` */
-const SHELL_PID = 1_042;
+/** `$$`. It lies below the pid of the first simulated process, so that `kill` cannot confuse the two. */
+const SHELL_PID = 1_001;
 const KILLED = 137;
 /** Of one command. */
 const MAX_LIMITS = 100;

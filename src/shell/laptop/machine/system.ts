@@ -6,8 +6,10 @@ import { parameterPath } from '../../../sim/lib/linux/kernel-parameters.ts';
 import { processUsage } from '../../../sim/linux/cgroups/usage.ts';
 import { containerConfigOf } from '../../../sim/linux/container/container-process.ts';
 import { commandLineOf, hostRow } from '../../../sim/linux/container/container-processes.ts';
+import { pauseRows, processNamespaces } from '../../../sim/linux/containerd/process-namespaces.ts';
+import { sandboxRecords } from '../../../sim/linux/containerd/sandbox-record.ts';
 import type { Disk, Host, System } from '../../../sim/sh/host.ts';
-import { taskRows } from '../../../sim/sh/interpreter/process-list.ts';
+import { type ProcessRow, taskRows } from '../../../sim/sh/interpreter/process-list.ts';
 import type { CommandIo } from '../command.ts';
 import { binaryOf, openPorts, pidOf, processesOf } from '../machine-state.ts';
 import { cgroupMachine } from './cgroups.ts';
@@ -30,19 +32,29 @@ export function machineSystem(
     sysctl: (_run, name) => parameterOf(machine(), name),
     setSysctl: (_run, name, value) => disk.writeFile(parameterPath(name), value),
     listeningPorts: () => openPorts(place),
+    namespacesOf: (_run, row) =>
+      uid === 0 || row.uid === uid ? processNamespaces(cgroupMachine(gateway, host), row) : undefined,
+    namedNetwork(inode) {
+      const record = sandboxRecords(gateway.world.kernel.state, host).find(
+        ({ namespaces }) => namespaces.net === inode,
+      );
+      return record?.netns === undefined ? undefined : { path: `/run/netns/${record.netns}`, id: record.veth?.netnsId };
+    },
     packages: role === 'controlPlane' || role === 'worker' ? NODE_PACKAGES : undefined,
     otherProcesses({ me }) {
       const commands = taskRows(me, 0).map(({ command }) => command.split(' '));
       const all = processesOf(place).filter((process) => !isListenerOf(commands, commandLineOf(process)));
       const pids = new Map(all.map((process) => [process.id, pidOf(place, process)]));
-      const rows = new Map(gateway.world.kernel.processes.list(host).map((info) => [info.id, hostRow(info)]));
-      return all.map((process) => {
+      const infos = gateway.world.kernel.processes.list(host);
+      const rows = new Map(infos.map((info) => [info.id, hostRow(info, infos)]));
+      const simulated = all.map((process): ProcessRow => {
         const { command = '', uid = 0 } = rows.get(process.id) ?? {};
         const pid = pids.get(process.id) ?? 0;
         return {
           pid,
           owner: pid,
-          parent: pids.get(process.parent ?? '') ?? (pid === 1 ? 0 : 1),
+          // A shim detaches itself from containerd, so that its pod survives a restart.
+          parent: process.program === 'containerd-shim' ? 1 : (pids.get(process.parent ?? '') ?? (pid === 1 ? 0 : 1)),
           ...(containerConfigOf(process.config) === undefined && { name: binaryOf(process.program) }),
           command,
           startedAt: process.startedAt,
@@ -52,6 +64,7 @@ export function machineSystem(
           process: process.id,
         };
       });
+      return [...simulated, ...pauseRows(cgroupMachine(gateway, host))];
     },
   };
 }

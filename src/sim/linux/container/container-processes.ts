@@ -2,8 +2,11 @@
 
 import type { Io, ProcessInfo } from '../../kernel/io.ts';
 import { hasCapability } from '../../lib/linux/capabilities.ts';
+import type { Namespaces } from '../../lib/linux/namespaces.ts';
 import type { ProcessRow } from '../../sh/interpreter/process-list.ts';
 import { isStandIn } from '../containerd/command.ts';
+import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd/containerd-state.ts';
+import { endedWithPause, type NodeProcesses, pauseRows, processNamespaces } from '../containerd/process-namespaces.ts';
 import { type ContainerProcessConfig, containerConfigOf } from './container-process.ts';
 import type { ContainerShell } from './container-run.ts';
 import { uidOf } from './server-user.ts';
@@ -15,24 +18,35 @@ function namespaceOf(config: ContainerProcessConfig): string {
   return config.pidNamespace ?? config.container;
 }
 
-export function otherProcesses(io: Io, me: ContainerShell): ProcessRow[] {
-  const own = me.config;
-  const rows: ProcessRow[] = [];
-  const isOnHost = own?.pidNamespace === HOST_PIDS;
-  for (const info of own === undefined ? [] : io.processes()) {
-    const config = containerConfigOf(info.config);
-    if (info.id === io.self) continue;
-    if (isOnHost) rows.push(hostRow(info));
-    else if (config !== undefined && namespaceOf(config) === namespaceOf(own!)) rows.push(...rowsOf(info, config));
-  }
-  if (own?.pidNamespace !== undefined && me.first !== 1 && !rows.some(({ pid }) => pid === 1)) rows.push(PAUSE);
-  return rows;
+function nodeOf(io: Io): NodeProcesses {
+  return { containerd: io.machineDisk<ContainerdDisk>(CONTAINERD_DISK), processes: io.processes };
 }
 
-/** The first process of a PID namespace that the containers of a pod share. */
-const PAUSE: ProcessRow = {
-  pid: 1, owner: 1, parent: 0, command: '/pause', startedAt: 0, uid: 65_535, isTool: '', process: undefined,
-}; // biome-ignore format: a record reads best as running text
+export function otherProcesses(io: Io, { config: own }: ContainerShell): ProcessRow[] {
+  if (own === undefined) return [];
+  const all = io.processes();
+  const others = all.filter(({ id }) => id !== io.self);
+  if (own.pidNamespace === HOST_PIDS) return [...others.map((info) => hostRow(info, all)), ...pauseRows(nodeOf(io))];
+  const rows = others.flatMap((info) => {
+    const config = containerConfigOf(info.config);
+    return config !== undefined && namespaceOf(config) === namespaceOf(own) ? rowsOf(info, config) : [];
+  });
+  // The pause process is the first of a PID namespace that the containers of a pod share.
+  const pause = own.pidNamespace && pauseRows(nodeOf(io)).find(({ pauseOf }) => pauseOf === own.pidNamespace);
+  return pause ? [...rows, { ...pause, pid: 1, owner: 1, parent: 0 }] : rows;
+}
+
+/** Without SYS_PTRACE, only the processes of the same user that have no more capabilities can be inspected. */
+export function visibleNamespaces(io: Io, me: ContainerShell, row: ProcessRow): Namespaces | undefined {
+  const process = row.process ?? io.self;
+  const isInContainer =
+    row.pauseOf !== undefined ||
+    containerConfigOf(io.processes().find(({ id }) => id === process)?.config) !== undefined;
+  const isEqual = row.process === undefined || (isInContainer && row.uid === uidOf('busybox', me.config));
+  return isEqual || hasCapability(me.config, 'SYS_PTRACE')
+    ? processNamespaces(nodeOf(io), { ...row, process })
+    : undefined;
+}
 
 function rowsOf({ id, program, args, startedAt, parts }: ProcessInfo, config: ContainerProcessConfig): ProcessRow[] {
   const pid = config.pid ?? 1;
@@ -43,11 +57,12 @@ function rowsOf({ id, program, args, startedAt, parts }: ProcessInfo, config: Co
 }
 
 /** On the host, a process has another pid than in its container, and what its program simulates itself is left out. */
-export function hostRow(info: ProcessInfo): ProcessRow {
+export function hostRow(info: ProcessInfo, all: readonly ProcessInfo[]): ProcessRow {
   const config = containerConfigOf(info.config);
   const { id, pid, startedAt } = info;
   const command = config === undefined ? commandLineOf(info) : rowsOf(info, config)[0]?.command || info.args.join(' ');
-  return { pid, owner: pid, parent: 1, command, startedAt, uid: uidOf(info.program, config), isTool: '', process: id };
+  const parent = all.find((each) => each.id === config?.shim)?.pid ?? (pid === 1 ? 0 : 1);
+  return { pid, owner: pid, parent, command, startedAt, uid: uidOf(info.program, config), isTool: '', process: id };
 }
 
 /** The command line of a program that runs outside of containers. */
@@ -61,11 +76,17 @@ export function commandLineOf({ id, program, args }: Pick<ProcessInfo, 'id' | 'p
 }
 
 /** @returns an error message if the process cannot get the signal; undefined if the signal was delivered or ignored */
-export function signalOther(io: Io, { process, pid, owner, uid }: ProcessRow, signal: string, me: ContainerShell) {
+export function signalOther(io: Io, row: ProcessRow, signal: string, me: ContainerShell) {
+  const { process, pid, owner, uid, pauseOf } = row;
   const own = uidOf('busybox', me.config);
   if (own !== uid && !hasCapability(me.config, 'KILL')) return 'Operation not permitted';
   // The kernel protects the first process of a PID namespace from SIGKILL by its members.
   if (process === undefined || signal === 'EXIT' || (pid === 1 && signal === 'KILL')) return undefined;
+  if (pauseOf !== undefined) {
+    const shim = endedWithPause(nodeOf(io), pauseOf, signal);
+    if (shim !== undefined) io.kill(shim, 'SIGKILL');
+    return undefined;
+  }
   const target = io.processes().find(({ id }) => id === process);
   // The background tasks of an exec may have outlived its first one.
   const first = target?.program === 'busybox' ? (containerConfigOf(target.config)?.pid ?? 1) : target?.parts?.[0]?.pid;

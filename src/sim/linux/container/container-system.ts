@@ -5,6 +5,7 @@ import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { ListeningPort, System } from '../../sh/host.ts';
 import { processUsage } from '../cgroups/usage.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd/containerd-state.ts';
+import { visibleNamespaces } from './container-processes.ts';
 import type { ContainerContext } from './container-run.ts';
 import { containerOf } from './tools/container-image.ts';
 import { CONTAINER_PACKAGES } from './tools/package-managers.ts';
@@ -29,6 +30,8 @@ export function containerSystem(io: Io): System {
     sysctl: sysctlValue,
     setSysctl: setSysctlValue,
     listeningPorts: () => listeningPorts(io),
+    namespacesOf: ({ me }: ContainerContext, row) => visibleNamespaces(io, me, row),
+    namedNetwork: () => undefined,
     packages: CONTAINER_PACKAGES,
   };
 }

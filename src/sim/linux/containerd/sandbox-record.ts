@@ -2,12 +2,14 @@
 
 import { type HostLinks, NETWORK } from '../../k8s/client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces, netnsName } from '../../k8s/client/pod-interfaces.ts';
+import type { ProcessInfo } from '../../kernel/io.ts';
 import { pidOfLife } from '../../kernel/processes.ts';
 import type { KernelState } from '../../kernel/state.ts';
+import type { Namespaces } from '../../lib/linux/namespaces.ts';
 import { CONTAINERD_DISK, type ContainerdDisk, type StoredSandbox } from './containerd-state.ts';
 
 /** Inode numbers of the namespaces that the kernel creates at boot. */
-export const HOST_NAMESPACES = {
+export const HOST_NAMESPACES: Namespaces = {
   cgroup: 4_026_531_835,
   ipc: 4_026_531_839,
   mnt: 4_026_531_841,
@@ -16,17 +18,19 @@ export const HOST_NAMESPACES = {
   time: 4_026_531_834,
   user: 4_026_531_837,
   uts: 4_026_531_838,
-} as const;
+};
 
-export type NamespaceKind = keyof typeof HOST_NAMESPACES;
-
-export interface SandboxRecord {
-  readonly sandbox: StoredSandbox;
+/** The part of the record that containers can see too. */
+export interface Pause {
   /** The pause process is a child of the sandbox's shim. It does nothing, so it is no process of the simulation. */
   readonly pausePid: number;
   readonly startedAt: number;
   /** Inode numbers of the pause process's namespaces. Those that it shares with the node equal `HOST_NAMESPACES`. */
-  readonly namespaces: Readonly<Record<NamespaceKind, number>>;
+  readonly namespaces: Namespaces;
+}
+
+export interface SandboxRecord extends Pause {
+  readonly sandbox: StoredSandbox;
   /** Name of its network namespace in /var/run/netns; undefined with `hostNetwork`. */
   readonly netns: string | undefined;
   /** Undefined with `hostNetwork`, and after somebody has deleted it. */
@@ -45,7 +49,7 @@ export interface Veth {
 
 const FIRST_INODE = 4_026_532_000;
 /** In the order in which runc creates them. */
-const CREATED = ['net', 'mnt', 'uts', 'ipc', 'pid', 'cgroup'] as const;
+const CREATED = ['user', 'net', 'mnt', 'uts', 'ipc', 'pid', 'cgroup'] as const;
 
 /** Inode number of a namespace that was created for the process with this pid. */
 export function namespaceInode(pid: number, kind: (typeof CREATED)[number]): number {
@@ -61,15 +65,12 @@ export function sandboxRecords(state: KernelState, host: string): SandboxRecord[
   return [...(disk?.sandboxes.values() ?? [])].flatMap((sandbox): SandboxRecord[] => {
     const shim = state.processes.get(sandbox.shim);
     if (!sandbox.ready || shim === undefined) return [];
-    const pausePid = pidOfLife(shim.life) + 1;
     const name = pods?.get(sandbox.ip)?.device ?? '';
     const device = links?.devices.get(name);
     return [
       {
         sandbox,
-        pausePid,
-        startedAt: shim.startedAt,
-        namespaces: namespacesOf(sandbox, pausePid),
+        ...pauseOf(sandbox, { pid: pidOfLife(shim.life), startedAt: shim.startedAt }),
         netns: sandbox.config.hostNetwork ? undefined : netnsName(name),
         veth: device?.peer && { name, index: device.index, peerIndex: device.peer.index, netnsId: device.peer.netnsId },
       },
@@ -77,8 +78,13 @@ export function sandboxRecords(state: KernelState, host: string): SandboxRecord[
   });
 }
 
+export function pauseOf(sandbox: StoredSandbox, shim: Pick<ProcessInfo, 'pid' | 'startedAt'>): Pause {
+  const pausePid = shim.pid + 1;
+  return { pausePid, startedAt: shim.startedAt, namespaces: namespacesOf(sandbox, pausePid) };
+}
+
 /** A pod in the node's network also has the node's host name. */
-function namespacesOf({ config }: StoredSandbox, pid: number): SandboxRecord['namespaces'] {
+function namespacesOf({ config }: StoredSandbox, pid: number): Namespaces {
   return {
     ...HOST_NAMESPACES,
     mnt: namespaceInode(pid, 'mnt'),

@@ -8,10 +8,12 @@ import { MILLISECOND } from '../../lib/units.ts';
 import { addToNetwork, removeFromNetwork } from '../cni/chain.ts';
 import { passReservation } from '../cni/host-local.ts';
 import { mapPorts } from '../cni/portmap.ts';
+import { containerConfigOf } from '../container/container-process.ts';
 import type { ContainerdEvent, ContainerdMemory } from './containerd.machine.ts';
 import { type ContainerdDisk, containerdDisk, newId, type StoredSandbox, sandboxOf } from './containerd-state.ts';
 import { containerLost, removeContainer } from './containers.ts';
 import { failed, notify, ok } from './cri-responses.ts';
+import { execDone } from './exec.ts';
 import { release, stopSandboxIfEmpty } from './sandbox-end.ts';
 import { removeSandboxFiles } from './sandbox-files.ts';
 import type { ShimEvent } from './shim.machine.ts';
@@ -129,8 +131,18 @@ export function shimDied(me: ContainerdMemory, io: Io, process: string): void {
     sandbox.ready = false;
     release(io, sandbox);
     for (const id of disk.bySandbox.get(sandbox.id) ?? []) containerLost(me, io, id);
+    endCommands(me, io, sandbox);
     notify(me, io, { type: 'SANDBOX_STOPPED', podUid: sandbox.config.uid, id: sandbox.id });
   }
+}
+
+/** Kills the commands of `kubectl exec` and of probes, and reports their end in place of the shim that has died. */
+function endCommands(me: ContainerdMemory, io: Io, { id, shim }: StoredSandbox): void {
+  for (const process of io.processes())
+    if (containerConfigOf(process.config)?.shim === shim) io.kill(process.id, 'SIGKILL');
+  const { containers } = containerdDisk(io);
+  for (const [number, { container }] of me.execs)
+    if (containers.get(container)?.sandboxId === id) execDone(me, io, number, 137);
 }
 
 export function removeSandbox(me: ContainerdMemory, io: Io, id: string): void {

@@ -15,6 +15,8 @@ export interface ProcessRow extends ProcessPart {
   readonly isTool: '' | 'tool' | 'itself';
   /** Its process in the simulation; undefined for one of the caller's own shell. */
   readonly process: string | undefined;
+  /** Id of the pod sandbox whose pause process it is. */
+  readonly pauseOf?: string;
 }
 
 export function processes(run: TaskContext): ProcessRow[] {

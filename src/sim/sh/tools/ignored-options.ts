@@ -19,7 +19,7 @@ const IGNORED: Readonly<Record<string, string>> = {
   pidof: '-c -n -t -w -z',
   ping: '-D -I: -O -t:',
   pkill: '-A|--ignore-ancestors -L|--logpidfile -q|--queue: --ns: --nslist:',
-  ps: '-c -H -j -M|--context -m -O: -P -T -y --columns: --cumulative --headers --lines: --rows:',
+  ps: '-c -j -M|--context -m -O: -P -T -y --columns: --cumulative --headers --lines: --rows:',
   ss: `-b|--bpf -e|--extended -i|--info -m|--memory -O|--oneline -o|--options -r|--resolve -T|--threads -Z|--context -z|--contexts --cgroup
     --inet-sockopt --tipcinfo --tos`,
   sync: '-d|--data -f|--file-system',

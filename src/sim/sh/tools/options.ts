@@ -186,7 +186,7 @@ function packageOf(tool: string): string {
   if (tool.endsWith('grep')) return '(GNU grep) 3.11';
   if (tool === 'find' || tool === 'xargs') return '(GNU findutils) 4.10.0';
   if (/^(free|pgrep|pkill|ps|sysctl|uptime)$/.test(tool)) return 'from procps-ng 4.0.4';
-  if (tool === 'dmesg' || tool === 'whereis') return 'from util-linux 2.41';
+  if (tool === 'dmesg' || tool === 'lsns' || tool === 'whereis') return 'from util-linux 2.41';
   if (tool === 'diff' || tool === 'cmp') return '(GNU diffutils) 3.10';
   return (
     {

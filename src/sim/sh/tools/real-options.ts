@@ -57,6 +57,7 @@ ls -1ABCDFGHILNQRSTUXZabcdfghiklmnopqrstuvwx all almost-all author block-size cl
   dereference-command-line-symlink-to-dir directory dired escape file-type format full-time group-directories-first hide hide-control-chars
   human-readable hyperlink ignore ignore-backups indicator-style inode kibibytes literal no-group numeric-uid-gid quote-name quoting-style recursive
   reverse show-control-chars si size sort tabsize time time-style width zero
+lsns -HJPQTVWhlnoprtu filter json list list-columns noheadings notruncate nowrap output output-all persistent raw task tree type
 md5sum -bctwz binary check ignore-missing quiet status strict tag text warn zero
 mkdir -Zmpv context mode parents verbose
 mkfifo -Zm context mode
@@ -219,7 +220,7 @@ export function realOptions(tool: string, isGnu: boolean): RealOptions {
 /** The long option that a letter stands for, if that is `help` or `version`. */
 export function aboutOption(tool: string, letter: string): string | undefined {
   if (tool === 'cmp') return letter === 'v' ? 'version' : undefined;
-  if (!/^(dmesg|envsubst|free|killall|pgrep|pkill|ps|ss|sysctl|uptime|whereis)$/.test(tool)) return undefined;
+  if (!/^(dmesg|envsubst|free|killall|lsns|pgrep|pkill|ps|ss|sysctl|uptime|whereis)$/.test(tool)) return undefined;
   if (letter === 'V') return 'version';
   return (letter === 'h' && !/^(free|killall|ps)$/.test(tool)) || `${tool} ${letter}` === 'sysctl d'
     ? 'help'

@@ -20,6 +20,7 @@ import { machineOf } from '../../machine-state.ts';
 import { CrictlError, callRuntime, containerOf, findEach, imageNamed, podOf } from './client.ts';
 import { chosenContainers, chosenImages, chosenPods } from './filters.ts';
 import { imageJson } from './lists.ts';
+import { containerNamespaces, containerPid, sandboxProcess } from './processes.ts';
 
 export async function showLogs(flags: GivenFlags, io: CommandIo): Promise<number> {
   const { sandboxId, config } = await containerOf(flags.operands[0], io);
@@ -141,6 +142,7 @@ function containerStatus(container: CriContainer, io: CommandIo): Status {
   };
   const runtime = {
     sandboxID: container.sandboxId,
+    pid: containerPid(io, container),
     config: {
       command: config.command,
       args: config.args,
@@ -152,8 +154,9 @@ function containerStatus(container: CriContainer, io: CommandIo): Status {
   return { info: runtime, status };
 }
 
-/** The security settings of the OCI specification that containerd gives to runc. */
-function runtimeSpecOf({ config, user }: CriContainer, io: CommandIo): object {
+/** The security settings and namespaces of the OCI specification that containerd gives to runc. */
+function runtimeSpecOf(container: CriContainer, io: CommandIo): object {
+  const { config, user } = container;
   const files = io.gateway.world.kernel.state.hosts.get(io.host)?.files;
   const readFile = (path: string) => files?.get(path)?.content;
   const { capabilities, noNewPrivs } = confinementOf({ readFile }, config) ?? {};
@@ -170,17 +173,21 @@ function runtimeSpecOf({ config, user }: CriContainer, io: CommandIo): object {
       ...(privileged || appArmorProfile === 'unconfined' ? {} : { apparmorProfile: appArmorProfile }),
     },
     root: { path: 'rootfs', ...(config.readOnlyRoot && { readonly: true }) },
-    linux: { ...(seccomp && { seccomp }) },
+    linux: { namespaces: containerNamespaces(io, container), ...(seccomp && { seccomp }) },
   };
 }
 
 export async function inspectPod(flags: GivenFlags, io: CommandIo): Promise<number> {
   const { operands } = flags;
   const pods = await (operands.length > 0 ? findEach(operands, podOf, io) : chosenPods(flags, io));
-  return printStatuses(pods.map(podStatus), flags, io);
+  return printStatuses(
+    pods.map((pod) => podStatus(pod, io)),
+    flags,
+    io,
+  );
 }
 
-function podStatus({ id, config, state, createdAtMs, ip }: Sandbox): Status {
+function podStatus({ id, config, state, createdAtMs, ip }: Sandbox, io: CommandIo): Status {
   const status = {
     id,
     metadata: { attempt: config.attempt, name: config.name, namespace: config.namespace, uid: config.uid },
@@ -192,7 +199,8 @@ function podStatus({ id, config, state, createdAtMs, ip }: Sandbox): Status {
     annotations: config.annotations,
     runtimeHandler: config.runtimeHandler ?? '',
   };
-  return { info: { config: { hostname: config.hostname, log_directory: config.logDirectory } }, status };
+  const given = { hostname: config.hostname, log_directory: config.logDirectory };
+  return { info: { ...sandboxProcess(io, id), config: given }, status };
 }
 
 export async function inspectImage(flags: GivenFlags, io: CommandIo): Promise<number> {

@@ -51,8 +51,8 @@ function ownPids(run: ContainerContext): number[] {
   return processes(run).flatMap((row) => (containerIdOf(run, row) === run.me.config?.container ? row.pid : []));
 }
 
-function containerIdOf({ me, io }: ContainerContext, { process, command }: ProcessRow): string | undefined {
-  if (process === undefined) return command === '/pause' ? undefined : me.config?.container;
+function containerIdOf({ me, io }: ContainerContext, { process }: ProcessRow): string | undefined {
+  if (process === undefined) return me.config?.container;
   return containerConfigOf(io.processes().find(({ id }) => id === process)?.config)?.container;
 }
 

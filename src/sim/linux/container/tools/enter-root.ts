@@ -7,7 +7,7 @@ import { fail, notSimulated, type OptionTable, readOptions } from '../../../sh/t
 import { containerConfigOf } from '../container-process.ts';
 import { HOST_PIDS } from '../container-processes.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
-import { imageNameAt } from './container-image.ts';
+import { containerOf, imageNameAt } from './container-image.ts';
 import { type Launch, ownProcess } from './image-programs.ts';
 import { readsInput } from './node-programs.ts';
 
@@ -95,6 +95,8 @@ function namespaceOwner(
   if (pid === 'self') return 'own';
   const row = file.startsWith('/proc/') ? processes(run).find((each) => each.pid === Number(pid)) : undefined;
   if (row !== undefined && row.process === undefined) return 'own';
+  if (row?.pauseOf !== undefined)
+    return kind !== 'mnt' && row.pauseOf === containerOf(run)?.sandboxId ? 'own' : 'other';
   // The node's /proc, mounted elsewhere, has the node's pids.
   const info = io
     .processes()

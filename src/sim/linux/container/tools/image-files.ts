@@ -2,12 +2,13 @@
 
 import { baseName, parentOf } from '../../../lib/paths.ts';
 import type { BaseFile } from '../../../sh/host.ts';
+import { namespaceLink } from '../../../sh/namespace-files.ts';
 import { cgroupFile, cgroupNames, isCgroup } from '../../cgroups/files.ts';
 import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { cgroupsAt } from './container-cgroups.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
-import { isKernelDirectory, kernelFile, kernelNames, namespaceLink, refuseAbsentFile } from './kernel-files.ts';
+import { isKernelDirectory, kernelFile, kernelNames, refuseAbsentFile } from './kernel-files.ts';
 import { isNodeDirectory, nodeFile, nodeNames, refuseAbsentNodeFile } from './node-files.ts';
 
 const DIRECTORIES: ReadonlySet<string> = new Set([
@@ -79,8 +80,8 @@ export function imageFile(run: ContainerContext, path: string): BaseFile | undef
   if (cgroups !== undefined) return undefined;
   const place = placeOf(run, path);
   if (place.root === '') {
-    const target = namespaceLink(run, path);
-    if (target !== undefined) return { text: '', mode: 0o444, target };
+    const link = namespaceLink(run, path);
+    if (link !== undefined) return link;
     if (path === '/etc/hostname') return { text: `${run.task.vars.get('HOSTNAME') ?? run.io.host}\n`, mode: 0o644 };
   }
   const { files = {}, binaries = {} } = place.image ?? {};

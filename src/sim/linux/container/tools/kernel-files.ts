@@ -1,10 +1,10 @@
 /** Files that the kernel provides in a container below `/proc`. */
 
-import { fnv32a } from '../../../lib/fnv.ts';
 import { isKernelPath } from '../../../lib/linux/absent-files.ts';
 import { capabilityMask } from '../../../lib/linux/capabilities.ts';
 import { environmentOf } from '../../../sh/expansion/variables.ts';
 import { type ProcessRow, processes, programOf } from '../../../sh/interpreter/process-list.ts';
+import { isNamespaceDirectory, namespaceNames } from '../../../sh/namespace-files.ts';
 import { ShellError } from '../../../sh/task.ts';
 import {
   loadText,
@@ -14,7 +14,6 @@ import {
   uptimeText,
 } from '../../../sh/tools/system/usage.ts';
 import { cpuList } from '../../cgroups/files.ts';
-import { CONTAINERD_DISK, type ContainerdDisk } from '../../containerd/containerd-state.ts';
 import { appArmorLabel } from '../confinement.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { cgroupOfProcess } from './container-cgroups.ts';
@@ -33,30 +32,6 @@ export function kernelFile(run: ContainerContext, path: string): string | undefi
 function sysctlFile(run: ContainerContext, path: string): string | undefined {
   const value = sysctlValue(run, path.replace('/proc/sys/', '').replaceAll('/', '.'));
   return value && `${value}\n`;
-}
-
-/** Inodes of the node's own namespaces. */
-const NAMESPACES: Readonly<Record<string, number>> = {
-  cgroup: 4_026_531_835,
-  net: 4_026_531_840,
-  time: 4_026_531_834,
-  user: 4_026_531_837,
-};
-
-/** The target of a link such as /proc/self/ns/user, which tells whether two processes share a namespace. */
-export function namespaceLink(run: ContainerContext, path: string): string | undefined {
-  const kind = /^\/proc\/self\/ns\/(cgroup|mnt|net|time|user)$/.exec(path)?.[1];
-  const container = kind === undefined ? undefined : containerOf(run);
-  if (kind === undefined || container === undefined) return undefined;
-  const { privileged, firstHostUser } = container.config.security ?? {};
-  const sandbox = run.io.machineDisk<ContainerdDisk>(CONTAINERD_DISK)?.sandboxes.get(container.sandboxId);
-  const owner = {
-    cgroup: privileged ? undefined : container.id,
-    mnt: container.id,
-    net: sandbox?.config.hostNetwork === true ? undefined : container.sandboxId,
-    user: firstHostUser === undefined ? undefined : container.sandboxId,
-  }[kind];
-  return `${kind}:[${owner === undefined ? NAMESPACES[kind] : 4_026_532_000 + (fnv32a(owner + kind) % 100_000)}]`;
 }
 
 /** Which users of the node those of the container are. */
@@ -82,12 +57,14 @@ export function kernelNames(run: ContainerContext, directory: string): readonly 
       ...pidsOf(run),
     ];
   const [, owner] = /^\/proc\/(\d+|self)$/.exec(directory) ?? [];
-  return owner === undefined ? [] : Object.keys(processFiles).filter((name) => !name.includes('/'));
+  return owner === undefined
+    ? namespaceNames(run, directory)
+    : [...Object.keys(processFiles).filter((name) => !name.includes('/')), 'ns'];
 }
 
 export function isKernelDirectory(run: ContainerContext, path: string): boolean {
   const pid = /^\/proc\/(\d+)$/.exec(path)?.[1];
-  return pid !== undefined && pidsOf(run).includes(pid);
+  return pid === undefined ? isNamespaceDirectory(run, path) : pidsOf(run).includes(pid);
 }
 
 function pidsOf(run: ContainerContext): string[] {

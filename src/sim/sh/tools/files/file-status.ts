@@ -3,6 +3,7 @@
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { absolute, type FileInfo, fileSize, linksOf } from '../../files.ts';
+import { namespaceInodeAt } from '../../namespace-files.ts';
 import { write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
@@ -76,7 +77,7 @@ export function fileDirectives(run: ShellRun, path: string, info: FileInfo): Dir
     a: () => info.mode.toString(8), A: () => modeText(info), f: () => (TYPE_BITS[info.kind] | info.mode).toString(16), F: () => kindText(info),
     s: () => fileSize(info), b: () => allocatedBytes(info) / 512, B: () => 512, o: () => BLOCK_BYTES,
     u: () => info.uid, U: () => nameOf(run, info.uid, '/etc/passwd') ?? 'UNKNOWN', g: () => info.gid, G: () => nameOf(run, info.gid, '/etc/group') ?? 'UNKNOWN',
-    h: () => linksOf(run, path, info), i: () => run.io.inodeOf(absolute(run, path)), d: () => DEVICE, D: () => DEVICE.toString(16), t: () => 0, T: () => 0,
+    h: () => linksOf(run, path, info), i: () => (info.kind === 'file' ? namespaceInodeAt(run, absolute(run, path)) : undefined) ?? run.io.inodeOf(absolute(run, path)), d: () => DEVICE, D: () => DEVICE.toString(16), t: () => 0, T: () => 0,
     n: () => path, N: name, l: () => info.target, m: () => fileSystemOf(run, path).path,
     w: time, x: time, y: time, z: time, W: seconds, X: seconds, Y: seconds, Z: seconds,
   }; // biome-ignore format: a table reads best as running text

@@ -2,6 +2,7 @@
 
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { absolute, type FileInfo, fileSize, linksOf, stat } from '../../files.ts';
+import { namespaceInodeAt } from '../../namespace-files.ts';
 import { hasTerminal } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
@@ -115,7 +116,14 @@ export function listed(layout: Layout, entries: readonly Entry[], aligned: reado
 function cellsOf(layout: Layout, { path, info }: Entry): (readonly [text: string, width: number])[] {
   const { run, options, format, times } = layout;
   const cells: (readonly [string, number])[] = [];
-  if (options.has('i')) cells.push([String(run.io.inodeOf(absolute(run, path))), 7]);
+  if (options.has('i'))
+    cells.push([
+      String(
+        (options.has('L') ? namespaceInodeAt(run, absolute(run, path)) : undefined) ??
+          run.io.inodeOf(absolute(run, path)),
+      ),
+      7,
+    ]);
   if (options.has('s')) cells.push([sizeText(layout, allocatedBytes(info), '1K'), 6]);
   if (format !== 'long') return cells;
   const account = (id: number, file: AccountFile) => {

@@ -1,5 +1,6 @@
 /** `ps` of procps and of busybox. */
 
+import { NAMESPACE_KINDS } from '../../../lib/linux/namespaces.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { nameOfProcess, type ProcessRow } from '../../interpreter/process-list.ts';
@@ -9,9 +10,13 @@ import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated, readOptions, type ToolOptions, usage } from '../options.ts';
 import { userId, userName } from './accounts.ts';
+import { rootsOf, treeOf } from './process-tree.ts';
 import { type MeasuredRow, measuredProcesses, shortSize, stateOf } from './usage.ts';
 
-type Cell = (row: MeasuredRow, run: ShellRun) => string | number;
+/** `twig` stands before the command, and shows its place in the tree. */
+type ShownRow = MeasuredRow & { readonly twig?: string };
+
+type Cell = (row: ShownRow, run: ShellRun) => string | number;
 
 /** A negative width aligns to the left. `sortsBy` is for a cell whose text is rounded or has units. */
 type Column = readonly [title: string, width: number, cell: Cell, sortsBy?: Cell | undefined];
@@ -19,7 +24,8 @@ type Column = readonly [title: string, width: number, cell: Cell, sortsBy?: Cell
 const pid: Cell = (row) => row.pid;
 const parent: Cell = (row) => row.parent;
 const user: Cell = (row, run) => userName(run, row.uid) ?? row.uid;
-const args: Cell = (row) => row.command;
+const args: Cell = (row) => (row.twig ?? '') + row.command;
+const comm: Cell = (row) => (row.twig ?? '') + nameOfProcess(row);
 export const secondsOf = (row: ProcessRow, { io }: ShellRun) => Math.floor((io.now - row.startedAt) / SECOND);
 const twoDigits = (count: number) => String(Math.floor(count)).padStart(2, '0');
 const started =
@@ -51,7 +57,7 @@ const elapsed: Cell = (row, run) => {
 const PROCPS: ReadonlyMap<string, Column> = new Map(Object.entries<Column>({
   pid: ['PID', 7, pid], ppid: ['PPID', 7, parent], pgid: ['PGID', 7, pid], sid: ['SID', 7, pid], tid: ['TID', 7, pid],
   user: ['USER', -8, user], group: ['GROUP', -8, user], uid: ['UID', 5, (row) => row.uid], gid: ['GID', 5, (row) => row.uid],
-  comm: ['COMMAND', -15, nameOfProcess], ucmd: ['CMD', -15, nameOfProcess], args: ['COMMAND', -27, args], cmd: ['CMD', -27, args],
+  comm: ['COMMAND', -15, comm], ucmd: ['CMD', -15, comm], args: ['COMMAND', -27, args], cmd: ['CMD', -27, args],
   stat: ['STAT', -4, (row) => stateOf(row) + (row.parent <= 1 && row.isStopped !== true ? 's' : '')], s: ['S', -1, stateOf],
   tty: ['TT', -8, terminal], tname: ['TTY', -8, terminal], etime: ['ELAPSED', 11, elapsed, secondsOf], etimes: ['ELAPSED', 7, secondsOf],
   start: ['STARTED', 8, started('%T'), startedAt], lstart: ['STARTED', 24, started('%a %b %e %T %Y'), startedAt],
@@ -62,6 +68,7 @@ const PROCPS: ReadonlyMap<string, Column> = new Map(Object.entries<Column>({
   nice: ['NI', 3, () => 0], nlwp: ['NLWP', 4, () => 1],
   f: ['F', 1, () => 4], pri: ['PRI', 3, () => 19], opri: ['PRI', 3, () => 80], addr: ['ADDR', 4, () => '-'], sz: ['SZ', 5, (row) => row.virtualKb / 4],
   wchan: ['WCHAN', -6, () => '-'], psr: ['PSR', 3, () => 0], lwp: ['LWP', 7, pid],
+  ...Object.fromEntries(NAMESPACE_KINDS.map((kind): [string, Column] => [`${kind}ns`, [`${kind.toUpperCase()}NS`, 10, (row, run) => run.io.namespacesOf(run, row)?.[kind] ?? '-']])),
 })); // biome-ignore format: a table reads best as running text
 
 /** busybox aligns every title to the left. */
@@ -91,7 +98,7 @@ For more details see ps(1).`;
 export const ps: SimpleTool = (run, given) => {
   const isProcps = hasCoreutils(run);
   const options = readOptions(run, 'ps', withDashes(given), {
-    letters: isProcps ? 'AaefwlFLo:p:q:C:u:U:dNs:G:g:' : 'AaefwlTo:',
+    letters: isProcps ? 'AaefwlFHLo:p:q:C:u:U:dNs:G:g:' : 'AaefwlTo:',
     others: 'dHFlLjmMNTyZgGOst',
     long: {
       ...Object.fromEntries(
@@ -129,9 +136,28 @@ export const ps: SimpleTool = (run, given) => {
   if (typeof rows === 'number') return rows;
   const hasTitles = !['no-headers', 'no-heading', 'bsd-h'].some(options.has) && columns.some(([title]) => title !== '');
   if (hasTitles) write(run, lineOf(columns.map(([title, width]) => [title, isProcps ? width : -Math.abs(width)])));
-  for (const row of rows) write(run, lineOf(columns.map(([, width, cell]) => [String(cell(row, run)), width])));
+  for (const row of isProcps ? arranged(rows, options) : rows)
+    write(run, lineOf(columns.map(([, width, cell]) => [String(cell(row, run)), width])));
   return rows.length > 0 ? 0 : 1;
 };
+
+/** `f` and `--forest` draw the tree of processes, and `-H` indents it. @source procps src/ps/display.c show_forest */
+function arranged(rows: readonly MeasuredRow[], options: ToolOptions): readonly ShownRow[] {
+  const isDrawn = options.has('forest') || options.has('bsd-f');
+  if (!isDrawn && !options.has('H')) return rows;
+  const roots = rootsOf(rows)
+    .sort((a, b) => a.parent - b.parent)
+    .reverse();
+  let isBelowInit = false;
+  return treeOf(rows, roots).map(({ row, hasSibling }) => {
+    if (!isDrawn) return { ...row, twig: '  '.repeat(hasSibling.length) };
+    if (hasSibling.length === 0) isBelowInit = row.pid === 1;
+    // Process 1 adopts all orphans, so its children are drawn as roots.
+    const levels = hasSibling.slice(isBelowInit ? 1 : 0);
+    const twig = levels.map((has, level) => (level === levels.length - 1 ? ' \\_ ' : has ? ' |  ' : '    '));
+    return { ...row, twig: twig.join('') };
+  });
+}
 
 const BSD_FLAGS = 'auxwfh';
 

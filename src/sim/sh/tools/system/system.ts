@@ -14,6 +14,7 @@ import { aptCache, aptMark, dpkg } from './apt-queries.ts';
 import { killall, pgrep, pidof, pkill } from './find-processes.ts';
 import { id, whoami } from './identity.ts';
 import { free, uptime } from './load.ts';
+import { lsns } from './lsns.ts';
 import { ps } from './ps.ts';
 import { top } from './top.ts';
 
@@ -188,6 +189,7 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   killall: { start: killall },
   less,
   logger: { start: () => 0 },
+  lsns: { start: lsns },
   more,
   mount: { start: mount },
   nproc: { start: nproc },
