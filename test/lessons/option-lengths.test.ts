@@ -4,7 +4,7 @@ import { LANGUAGES, type LessonLanguage } from '../../src/lessons/lesson.ts';
 import { isHypothesis } from '../../src/lessons/verdicts.ts';
 import { lessons } from './all-lessons.ts';
 
-const COMPONENT_TRACKS = ['apiserver', 'controllers', 'scheduler', 'kubelet', 'proxy', 'etcd'];
+const COMPONENT_TRACKS = ['apiserver', 'controllers', 'scheduler', 'kubelet', 'pod-network', 'proxy', 'etcd'];
 const RANKS = ['longest', 'middle', 'shortest'] as const;
 /** How far a count may be from chance, in standard deviations. */
 const TOLERANCE = 2;

@@ -7,7 +7,7 @@ concepts: [Node, kubelet, CNI]
 skills: [kubelet]
 teaches:
   commands: [scp]
-  terms: [CNI]
+  terms: [CNI, bridge]
 needs:
   commands: [ssh, systemctl edit, systemctl enable, systemctl restart, journalctl, kubectl get, kubectl describe, openssl, systemctl status, systemctl daemon-reload]
   terms: [API server, certificate, kubeconfig, kubelet, containerd, static pod, node, pod, kubectl, container]

@@ -9,7 +9,7 @@ teaches:
   commands: [ip route, ip link]
 needs:
   commands: [ssh, nano, kubectl get, kubectl delete, kubectl create, kubectl exec, kubectl describe, kubectl -o]
-  terms: [CNI, node, pod, API server, Service, kubectl]
+  terms: [CNI, bridge, node, pod, API server, Service, kubectl]
 certs: [CKA/components, CKA/extension-interfaces]
 mode: learn
 sources: ["kelseyhightower/kubernetes-the-hard-way"]

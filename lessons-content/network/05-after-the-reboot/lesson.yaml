@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [service-selector]
 concepts: [kernel parameters, bridge, kube-proxy, conntrack]
 skills: [pod-network, kube-proxy]
-teaches: { commands: [ssh, iptables-save, sysctl], terms: [kube-proxy] }
+teaches: { commands: [ssh, iptables-save, sysctl], terms: [bridge, kube-proxy] }
 needs: { commands: [kubectl get, kubectl -o, kubectl exec, kubectl -l, nano], terms: [kubectl, node, pod, Service] }
 certs: [CKA/infrastructure, CKA/pod-connectivity, CKA/services-and-networking]
 mode: fix

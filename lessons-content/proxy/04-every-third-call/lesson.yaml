@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [service-selector]
 concepts: [hairpin traffic, CNI configuration, bridge, Service]
 skills: [pod-network]
-teaches: { commands: [ssh], terms: [CNI, kube-proxy] }
+teaches: { commands: [ssh], terms: [CNI, bridge, kube-proxy] }
 needs: { commands: [kubectl get, kubectl -l, kubectl exec, kubectl delete, nano], terms: [kubectl, pod, Service, node] }
 certs: [CKA/services-and-networking, CKA/extension-interfaces]
 mode: fix

@@ -4,7 +4,7 @@ level: 1
 minutes: 40
 concepts: [etcd, kubelet, kube-proxy, API server, scheduler, controller manager, add-ons]
 skills: [components]
-teaches: { commands: [etcdctl get, ssh, systemctl stop, kubectl patch, etcdctl endpoint, systemctl start], terms: [etcd, leader, watch, certificate, static pod, kube-proxy, DaemonSet, admission, kubeadm, webhook, lease, affinity, add-on, operator, raft, CNI, CSI, RBAC, annotation, Gateway API] }
+teaches: { commands: [etcdctl get, ssh, systemctl stop, kubectl patch, etcdctl endpoint, systemctl start], terms: [etcd, leader, watch, certificate, static pod, kube-proxy, DaemonSet, admission, kubeadm, webhook, lease, affinity, add-on, operator, raft, CNI, CSI, RBAC, annotation, Gateway API, overlay network] }
 needs: { commands: [kubectl get, kubectl -n, kubectl scale, kubectl run, kubectl delete, kubectl -l, kubectl exec, kubectl rollout], terms: [kubectl, pod, Service, API server, control plane, controller, node, scheduler, manifest, container, kubelet, probe, image, volume, ConfigMap, Deployment, ServiceAccount, event, ReplicaSet, namespace, CoreDNS, Ingress, rollout] }
 certs: [CKA/components]
 mode: learn

@@ -1,5 +1,6 @@
 /** The names of a talk's parts. */
 import { expect, test } from 'vitest';
+import { OPENERS } from '../../../src/lessons/course.ts';
 import { LANGUAGES, plainStep } from '../../../src/lessons/lesson.ts';
 import { readLessonText } from '../../../src/lessons/schema/lesson-text.ts';
 import { shortVersionOf } from '../../../src/lessons/texts/short-version.ts';
@@ -9,16 +10,13 @@ import { lessons } from '../all-lessons.ts';
 
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 
-test.each(['api-server', 'controllers', 'scheduler', 'kubelet', 'kube-proxy', 'etcd'])(
-  'each part of the demo %s has a short name',
-  (id) => {
-    for (const language of LANGUAGES) {
-      const titles = partTitles(scriptOf(lessonOf(id), language), language);
-      expect(titles).toEqual(Object.values(lessonOf(id).texts[language].parts ?? {}));
-      expect(titles.filter((title) => title.length > 45)).toEqual([]);
-    }
-  },
-);
+test.each(OPENERS)('each part of the demo %s has a short name', (id) => {
+  for (const language of LANGUAGES) {
+    const titles = partTitles(scriptOf(lessonOf(id), language), language);
+    expect(titles).toEqual(Object.values(lessonOf(id).texts[language].parts ?? {}));
+    expect(titles.filter((title) => title.length > 45)).toEqual([]);
+  }
+});
 
 test('a part of a short version keeps its name without its first step', () => {
   const short = shortVersionOf({ ...lessonOf('etcd'), short: { minutes: 3, steps: ['write', 'elect', 'debrief'] } })!;

@@ -60,7 +60,7 @@ export function firstEntry(learner: Learner, text: Text): Choice {
   };
 }
 
-/** @returns `27 of 49`, and nothing before the first lesson is done */
+/** @returns `27 of 53`, and nothing before the first lesson is done */
 function progressOf(allLessons: readonly LessonSummary[], text: Text): string {
   const course = inCourse(allLessons);
   return countDone(course) > 0 ? progressIn(course, text) : '';

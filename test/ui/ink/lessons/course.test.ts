@@ -1,5 +1,5 @@
 /** Enter follows the course, a chapter ends with a page, and every detour leads back. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { CHAPTERS, LAST_CHAPTER, MECHANISMS, placeInCourse } from '../../../../src/lessons/course.ts';
 import { sentenceToKeep } from '../../../../src/lessons/cure.ts';
 import { headOf } from '../../../../src/lessons/lesson.ts';
@@ -64,6 +64,45 @@ test('a project, "By hand" and the optional cases lead back to the course', () =
   expect(recommendedAfter(['one-per-node', 'fits-nowhere'])).toBe('drain-hangs');
   expect(recommendedAfter(['one-per-node', ...ofTrack('scheduler')])).toBe('kubelet');
   expect(recommendedAfter([...course, ...ofTrack('by-hand')])).toBe('my-kubernetes');
+});
+
+describe('a learner of 1.3.0, which had no chapter on the pod network,', () => {
+  const added = MECHANISMS.find(({ id }) => id === 'pod-network')!.lessons;
+  const released = course.filter((id) => !added.includes(id));
+
+  test.each([[[]], [['hand-kubelet']], [['exit-137']], [['lost-network', 'some-requests']]])(
+    'keeps the finished course, and is offered the chapter, also after %j',
+    (later) => {
+      const solved = [...released, ...later];
+      const list = listAfter(solved);
+      expect(list.flatMap(({ id, standing }) => (standing === 'solved' ? id : [])).sort()).toEqual(solved.sort());
+      expect(list.find(({ isNext }) => isNext)?.id).toBe('pod-network');
+    },
+  );
+
+  test('is led through the chapter, and then on to "By hand"', () => {
+    expect(recommendedAfter([...released, 'pod-network'])).toBe('lost-network');
+    expect(recommendedAfter([...released, ...added])).toBe('hand-kubelet');
+  });
+
+  test('first finishes a lesson that is begun', () => {
+    const progress = afterLessons([...released, 'exit-137']);
+    const begun = { ...progress.lessons['exit-137']!, done: false };
+    const list = listLessons(heads, { ...progress, lessons: { ...progress.lessons, 'exit-137': begun } }, 'en');
+    expect(list.find(({ isNext }) => isNext)?.id).toBe('exit-137');
+  });
+
+  test("goes on from kube-proxy's chapter to the end of the course, whose last page offers the chapter", () => {
+    for (let at = released.indexOf('kube-proxy') + 1; at < released.length; at++)
+      expect(recommendedAfter(released.slice(0, at))).toBe(released[at]);
+    const proxy = MECHANISMS.find(({ id }) => id === 'kube-proxy')!;
+    const untilEtcd = listAfter(released.slice(0, released.indexOf('etcd')));
+    expect(chapterEndOf(proxy, untilEtcd, keepOf, 'en').following?.id).toBe('etcd');
+    expect(chapterEndOf(LAST_CHAPTER, listAfter(released), keepOf, 'en').following).toEqual({
+      id: 'pod-network',
+      title: 'next chapter: Pod network',
+    });
+  });
 });
 
 test("a pack's lesson with the id of an opener is not in the course", () => {

@@ -113,7 +113,7 @@ test('the entries say what waits, and the first goes on where the learner has st
   expect(open(inCafe).app.screen()).toMatch(/▸ Continue +My café, stage 2/);
   const { app, begun } = open(started(inCafe, 'first-probes'));
   expect(app.screen()).toMatch(
-    /▸ Continue .*\n +Course .* 11 of 49.*\n +Build +My café, stage 2.*\n +Practice +Today: \d+ exercises/,
+    /▸ Continue .*\n +Course .* 11 of 53.*\n +Build +My café, stage 2.*\n +Practice +Today: \d+ exercises/,
   );
   app.press('enter', ...down(2), 'enter', 'enter');
   expect(begun).toEqual(['first-probes', 'my-cafe']);
@@ -129,7 +129,7 @@ test("the course fits 80×24 with the learner's chapter unfolded, and ← folds 
   const { app } = open(afterLessons(course.slice(0, 28)));
   app.click('Course');
   expect(app.screen()).toMatch(
-    /Course +28 of 49[\s\S]*21 of 21[\s\S]*− Controllers .*✓ ○ ○ ○[\s\S]*▸ +○ Owners and garbage collection +continue here[\s\S]*Find my level/,
+    /Course +28 of 53[\s\S]*21 of 21[\s\S]*− Controllers .*✓ ○ ○ ○[\s\S]*▸ +○ Owners and garbage collection +continue here[\s\S]*Find my level/,
   );
   app.press('left');
   expect(app.screen()).toMatch(/▸ \+ Controllers .*continue here/);
