@@ -42,7 +42,7 @@ premises:
   hanging:
     reach: { from: pod/ana, to: "http://10.96.0.60/first-line" }
     and: [{ reach: { from: pod/ana, to: "http://10.96.0.60/book", status: 0 } }]
-  beside: { containers: { pods: default/ben, host: node-2, count: 1 }, and: [{ containers: { pods: default/library-, host: node-2, count: 1 } }] }
+  beside: { containers: { pods: default/ben, host: node-2, count: 1 }, and: [{ object: { target: deployment/library, path: spec.template.spec.nodeName, equals: node-2 } }] }
 forbid:
   - { deleted: service/library }
 hints:
