@@ -34,6 +34,7 @@ test.each([
   ['learn first-look --present --host 127.0.0.1', 'add --present --room'],
   ['web --link example.org', '--link takes the address of the site'],
   ['learn first-look --browser', 'add --present'],
+  ['learn examples/demo/drain.md --browser', 'or use web --lessons examples/demo/drain.md'],
   ['learn first-look --present --browser --auto', '--auto works only in a terminal'],
   ['learn --export md', 'say which lesson to export'],
   ['learn first-look --export pdf', 'html'],

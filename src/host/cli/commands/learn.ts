@@ -5,6 +5,7 @@ import { join, parse } from 'node:path';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { type OpenedLessons, openLessons } from '../../../lessons/open-lessons.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
+import { quotePath } from '../../../platform/path.ts';
 import { explainSaveProblem, systemReason } from '../../../platform/save-problem.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';
 import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
@@ -95,7 +96,7 @@ export const runLearn = withPlainOutput(async (parsed, given) => {
       settled.language,
       context,
     );
-  const misuse = misuseOfRoomOrExport(parsed) ?? misuseOfMinutes(parsed, minutes, named);
+  const misuse = misuseOfRoomOrExport(parsed, demos[0]?.file) ?? misuseOfMinutes(parsed, minutes, named);
   const listening = misuse ?? listeningFrom(parsed);
   if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);
   const format = parsed.values.get('export');
@@ -217,13 +218,18 @@ function aboutLength([lesson, ...others]: readonly WrittenLesson[], minutes: num
   return lesson.short ? undefined : textFor(language).present.noShortVersion(lesson.id);
 }
 
-function misuseOfRoomOrExport({ operands, switches, values }: Parsed): string | undefined {
+/** @param demoFile  undefined unless a demo is named */
+function misuseOfRoomOrExport(
+  { operands, switches, values }: Parsed,
+  demoFile: string | undefined,
+): string | undefined {
   if (switches.has('room') && !switches.has('present')) return '--room belongs to a talk: add --present.';
   if (values.has('speaker') && !switches.has('present')) return '--speaker belongs to a talk: add --present.';
   if (!isSpeaker(values.get('speaker')))
     return `--speaker takes a name and a contact, in at most ${speakerLimit} characters: --speaker "Ana Gil, ana@example.org".`;
   if (switches.has('browser')) {
-    if (!switches.has('present')) return '--browser belongs to a talk: add --present, or use web --lesson ID.';
+    const alone = demoFile === undefined ? '--lesson ID' : `--lessons ${quotePath(demoFile)}`;
+    if (!switches.has('present')) return `--browser belongs to a talk: add --present, or use web ${alone}.`;
     const other = terminalFlags.find((name) => switches.has(name) || values.has(name));
     if (other !== undefined) return `--${other} works only in a terminal: leave out that or --browser.`;
   } else if ((values.has('host') || values.has('port')) && !switches.has('room'))
