@@ -236,7 +236,7 @@ function ipv6ListenerKey(state: KernelState, host: string, ip: string, port: num
   return state.listeners.has(all) && state.listeners.has(loopback) ? all : `${ip}:${port}`;
 }
 
-function podsOf(state: KernelState, host: string): ReadonlyMap<string, PodInterface> | undefined {
+export function podsOf(state: KernelState, host: string): ReadonlyMap<string, PodInterface> | undefined {
   return (state.hosts.get(host)?.disks.get(NETNS_DISK) as NetworkNamespaces | undefined)?.pods;
 }
 

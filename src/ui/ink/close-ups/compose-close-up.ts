@@ -11,6 +11,7 @@ import { etcdInScene } from './in-scene/etcd.ts';
 import { schedulerInScene } from './in-scene/scheduler.ts';
 import { drawKubelet } from './kubelet.ts';
 import { drawPacket } from './packet.ts';
+import { podNetworkInScene } from './pod-network/pod-network.ts';
 
 /** Wider lines are hard to follow. */
 const widest = 112;
@@ -49,6 +50,8 @@ function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
       return schedulerInScene(closeUp, room, theme);
     case 'kubelet':
       return drawKubelet(closeUp, room, theme);
+    case 'podNetwork':
+      return closeUp.way ? podNetworkInScene(closeUp, room, theme) : [];
     case 'packet':
       return drawPacket(closeUp, room, theme);
     case 'controller':

@@ -5,6 +5,7 @@ import type { ControllerCloseUp } from './controller/data.ts';
 import type { EtcdCloseUp } from './etcd/data.ts';
 import type { KubeletCloseUp } from './kubelet/data.ts';
 import type { PacketCloseUp } from './packet/data.ts';
+import type { PodNetworkCloseUp } from './pod-network/data.ts';
 import type { SchedulerCloseUp } from './scheduler/data.ts';
 import type { CloseUpWords } from './words.ts';
 
@@ -19,4 +20,5 @@ export type CloseUp =
   | EtcdCloseUp
   | KubeletCloseUp
   | PacketCloseUp
+  | PodNetworkCloseUp
   | SchedulerCloseUp;

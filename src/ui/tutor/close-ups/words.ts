@@ -5,6 +5,7 @@ import { controllerEnglish, controllerSpanish } from './controller/words.ts';
 import { etcdEnglish, etcdSpanish } from './etcd/words.ts';
 import { kubeletEnglish, kubeletSpanish } from './kubelet/words.ts';
 import { packetEnglish, packetSpanish } from './packet/words.ts';
+import { podNetworkEnglish, podNetworkSpanish } from './pod-network/words.ts';
 import { schedulerEnglish, schedulerSpanish } from './scheduler/words.ts';
 
 export const closeUpsEnglish = {
@@ -16,6 +17,7 @@ export const closeUpsEnglish = {
   etcd: etcdEnglish,
   scheduler: schedulerEnglish,
   kubelet: kubeletEnglish,
+  podNetwork: podNetworkEnglish,
   packet: packetEnglish,
   controller: controllerEnglish,
 };
@@ -30,6 +32,7 @@ export const closeUpsSpanish: CloseUpWords = {
   etcd: etcdSpanish,
   scheduler: schedulerSpanish,
   kubelet: kubeletSpanish,
+  podNetwork: podNetworkSpanish,
   packet: packetSpanish,
   controller: controllerSpanish,
 };

@@ -7,6 +7,7 @@ import { controllerMechanism } from '../close-ups/controller/mechanism.ts';
 import { etcdMechanism } from '../close-ups/etcd/mechanism.ts';
 import { kubeletMechanism } from '../close-ups/kubelet/mechanism.ts';
 import { packetMechanism } from '../close-ups/packet/mechanism.ts';
+import { podNetworkMechanism } from '../close-ups/pod-network/mechanism.ts';
 import { schedulerMechanism } from '../close-ups/scheduler/mechanism.ts';
 import type { Mechanism } from '../slowly/narrator.ts';
 import type { Subject } from './subject.ts';
@@ -19,6 +20,7 @@ export const closeUps: ReadonlyMap<string, Mechanism<CloseUp>> = new Map<
   ['etcd', etcdMechanism],
   ['scheduler', schedulerMechanism],
   ['kubelet', kubeletMechanism],
+  ['pod-network', podNetworkMechanism],
   ['packet', packetMechanism],
   ['controller', controllerMechanism],
 ]);

@@ -64,6 +64,8 @@ function Drawing({ closeUp }: { readonly closeUp: CloseUp }) {
       return <Scheduler {...closeUp} />;
     case 'kubelet':
       return <Kubelet {...closeUp} />;
+    case 'podNetwork':
+      return null;
     case 'packet':
       return <Packet {...closeUp} />;
     case 'controller':

@@ -56,14 +56,14 @@ export function podsOnNode(
   kubelet: KubeletMemory | undefined,
   bound: readonly Pod[],
 ): NodePod[] {
-  const disk = state.hosts.get(host)?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
+  const disk = diskOf(state, host);
   const byUid = new Map(bound.map((pod) => [uidOnNode(pod), pod]));
   const uids = new Set([...byUid.keys(), ...(kubelet?.pods.keys() ?? []), ...(disk?.byPod.keys() ?? [])]);
   return [...uids].flatMap((uid) => {
     const stored = byUid.get(uid);
     const worker = kubelet?.pods.get(uid);
-    const sandboxes = [...(disk?.byPod.get(uid) ?? [])].flatMap((id) => disk?.sandboxes.get(id) ?? []);
-    const sandbox = sandboxes.findLast(({ ready, shim }) => ready && state.processes.has(shim));
+    const sandboxes = sandboxesOf(disk, uid);
+    const sandbox = liveSandboxOf(state, host, uid);
     const pod = worker?.pod ?? stored;
     const names = pod?.metadata ?? sandbox?.config;
     const isStatic = worker?.isStatic ?? names?.annotations?.['kubernetes.io/config.source'] !== undefined;
@@ -80,6 +80,18 @@ export function podsOnNode(
     const containers = containersOf(pod, worker, instances);
     return { uid, name, namespace, isStatic, createdMs, stored, worker, spec: pod?.spec, sandbox, containers };
   });
+}
+
+export function liveSandboxOf(state: KernelState, host: string, uid: string): StoredSandbox | undefined {
+  return sandboxesOf(diskOf(state, host), uid).findLast(({ ready, shim }) => ready && state.processes.has(shim));
+}
+
+function diskOf(state: KernelState, host: string): ContainerdDisk | undefined {
+  return state.hosts.get(host)?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
+}
+
+function sandboxesOf(disk: ContainerdDisk | undefined, uid: string): StoredSandbox[] {
+  return [...(disk?.byPod.get(uid) ?? [])].flatMap((id) => disk?.sandboxes.get(id) ?? []);
 }
 
 /** containerd's disk is out of date while containerd is stopped, so the shim is asked too. */

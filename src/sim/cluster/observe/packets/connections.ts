@@ -13,6 +13,7 @@ export interface SentPacket {
   readonly atUs: number;
   /** A machine, or `pod/default/client`. */
   readonly caller: string;
+  readonly container: string | undefined;
   /** It comes from a command, or from a server that works for one. */
   readonly isOfCommand: boolean;
   readonly isLookup: boolean;
@@ -56,6 +57,7 @@ function sentBy(state: KernelState, call: RecordedCall, isOfCommand: boolean): S
     id,
     atUs: at,
     caller: pod ? `pod/${pod.namespace}/${pod.name}` : caller.host,
+    container: pod?.container,
     isOfCommand,
     isLookup: isDnsQuestion(body),
     balancer: isDirect ? undefined : joinHostPort(first.ip, first.port),

@@ -9,10 +9,14 @@ import type { Attempt } from './rules.ts';
 export type * from '../../../kernel/network/round-trip.ts';
 export { type Failure, failureOf, isDefaultRoute } from '../../../linux/network/failure.ts';
 
-/** It leaves no trace, and a Service's rules choose the same pod each time. @returns undefined if the caller's machine is off or gone */
-export function roundTripOf(state: KernelState, attempt: Omit<Attempt, 'host'>): RoundTrip | undefined {
+/**
+ * It leaves no trace.
+ * @param draw  a Service's rules choose the same pod for the same number
+ * @returns     undefined if the caller's machine is off or gone
+ */
+export function roundTripOf(state: KernelState, attempt: Omit<Attempt, 'host'>, draw = 0): RoundTrip | undefined {
   const { fromHost: host, fromPodIp: podIp, ip, port, protocol } = attempt;
   if (state.hosts.get(host)?.powered !== true) return undefined;
-  const view = lookingView(state, randomStream(state.seed, 'round trip'));
+  const view = lookingView(state, randomStream(state.seed, `round trip ${draw}`));
   return route(view, { host, podIp, protocol, destination: { ip, port } }, { trace: true }).trip;
 }

@@ -2,6 +2,7 @@
 import type { CloseUp } from '../../../tutor/close-ups/close-up.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import type { Theme } from '../../theme.ts';
+import { podNetworkInScene } from '../pod-network/pod-network.ts';
 import { apiServerInScene } from './api-server.ts';
 import { controllerInScene } from './controller.ts';
 import { etcdInScene } from './etcd.ts';
@@ -20,6 +21,8 @@ export function closeUpInScene(closeUp: CloseUp, room: PaneSize, theme: Theme): 
       return schedulerInScene(closeUp, room, theme);
     case 'kubelet':
       return kubeletInScene(closeUp, room, theme);
+    case 'podNetwork':
+      return podNetworkInScene(closeUp, room, theme);
     case 'packet':
       return packetInScene(closeUp, room, theme);
     case 'controller':

@@ -10,6 +10,7 @@ import { drawController } from './controller.ts';
 import { drawEtcd } from './etcd.ts';
 import { drawKubelet } from './kubelet.ts';
 import { drawPacket } from './packet.ts';
+import { drawPodNetwork } from './pod-network.ts';
 import { drawScheduler } from './scheduler.ts';
 
 /** The shapes do not grow beyond this, and stand in the middle of a larger stage. */
@@ -31,6 +32,7 @@ function draw(canvas: Canvas, closeUp: CloseUp, area: Area): void {
   else if (closeUp.of === 'apiServer') drawApiServer(canvas, closeUp, area);
   else if (closeUp.of === 'scheduler') drawScheduler(canvas, closeUp, area);
   else if (closeUp.of === 'kubelet') drawKubelet(canvas, closeUp, area);
+  else if (closeUp.of === 'podNetwork') drawPodNetwork(canvas, closeUp, area);
   else if (closeUp.of === 'packet') drawPacket(canvas, closeUp, area);
   else drawController(canvas, closeUp, area);
 }

@@ -19,6 +19,8 @@ export interface PodWay {
   readonly packet: Envelope | undefined;
   /** The place that is to blame. A packet may end later: a node without a route sends it to its gateway. */
   readonly fault: Place | undefined;
+  /** `network namespace of web`, if the packet never leaves it. It then encloses all parts. */
+  readonly namespace?: string | undefined;
   /** Only in a replay. */
   readonly acting?: Place | undefined;
 }

@@ -13,7 +13,7 @@ export function serviceNamed(world: World, target: string): Service | undefined 
 }
 
 /** @returns `pods/shop/app=web`; undefined without a selector */
-function selectionOf(world: World, target: string): string | undefined {
+export function selectionOf(world: World, target: string): string | undefined {
   const pairs = Object.entries(serviceNamed(world, target)?.spec.selector ?? {}).map((pair) => pair.join('='));
   return pairs.length === 0 ? undefined : `pods/${partsOfTarget(target).namespace}/${pairs.join(',')}`;
 }

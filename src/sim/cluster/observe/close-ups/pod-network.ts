@@ -1,0 +1,72 @@
+/** The routes of a machine, the cable of a pod, and who listens where a packet arrives. */
+import type { Pod } from '../../../k8s/api/types.ts';
+import { mtuOf, type Route } from '../../../k8s/client/netlink.ts';
+import type { PodInterface } from '../../../k8s/client/pod-interfaces.ts';
+import type { PacketHop } from '../../../kernel/network/round-trip.ts';
+import { partyOf } from '../../../kernel/recorder.ts';
+import type { KernelState } from '../../../kernel/state.ts';
+import { contains, parseCidr, parseIp } from '../../../lib/address.ts';
+import { listenerKey, networkOf, podsOf } from '../../../linux/network/connection-routing.ts';
+import { BRIDGE, UPLINK } from '../../../linux/network/host.ts';
+import { findRoute } from '../../../linux/network/routes.ts';
+import { placeOf } from '../requests/ways.ts';
+import { liveSandboxOf, uidOnNode } from './node-pods.ts';
+
+export type { Route };
+
+export interface MachineLinks {
+  /** Replaced when a route changes. */
+  readonly routes: readonly Route[];
+  readonly uplink: string;
+  readonly mtu: number;
+  readonly bridge: string | undefined;
+  readonly vxlan: string | undefined;
+}
+
+/** @returns undefined if the machine is off or gone */
+export function linksOf(state: KernelState, host: string | undefined): MachineLinks | undefined {
+  if (host === undefined || state.hosts.get(host)?.powered !== true) return undefined;
+  const network = networkOf(state, host);
+  return {
+    routes: network.routes,
+    uplink: UPLINK,
+    mtu: mtuOf(network, UPLINK),
+    bridge: network.interfaces.has(BRIDGE) ? BRIDGE : undefined,
+    vxlan: [...network.tunnels].find(([, { kind }]) => kind === 'vxlan')?.[0],
+  };
+}
+
+/** The route that leads to an address, unless that is only the default one. */
+export function ownRouteTo(links: MachineLinks | undefined, ip: string): Route | undefined {
+  const route = links && parseIp(ip) && findRoute(links.routes, ip);
+  return route?.to.endsWith('/0') === false ? route : undefined;
+}
+
+/** The range of the machine's own pods to which an address belongs: that of its bridge, or a block that a plugin has given it. */
+export function podRangeOf(links: MachineLinks | undefined, ip: string): Route | undefined {
+  return links?.routes.find(({ dev, to }) => (dev === links.bridge || dev === '') && isInRange(to, ip));
+}
+
+export function isInRange(range: string, ip: string): boolean {
+  const [cidr, address] = [parseCidr(range), parseIp(ip)];
+  return cidr !== undefined && address !== undefined && contains(cidr, address);
+}
+
+/** The address of the pod's sandbox, which its node knows before the API does. */
+export function sandboxAddressOf(state: KernelState, pod: Pod): string | undefined {
+  return liveSandboxOf(state, pod.spec.nodeName ?? '', uidOnNode(pod))?.ip || undefined;
+}
+
+export function cableOf(state: KernelState, host: string, ip: string): PodInterface | undefined {
+  return state.hosts.get(host)?.powered ? podsOf(state, host)?.get(ip) : undefined;
+}
+
+/** @returns undefined if nothing listens there */
+export function listenerOf(
+  state: KernelState,
+  { host, destination, isPod }: Extract<PacketHop, { kind: 'arrived' }>,
+  podIp = destination.ip,
+) {
+  const listener = state.listeners.get(listenerKey(state, host, podIp, destination.port, isPod));
+  return listener && placeOf(partyOf(listener.process));
+}

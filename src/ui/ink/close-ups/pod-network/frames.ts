@@ -1,0 +1,37 @@
+/** The frame of a machine, and the style of a part. */
+import type { Machine, Part, PodWay } from '../../../tutor/close-ups/pod-network/data.ts';
+import { glyphs } from '../../../tutor/health.ts';
+import { cells } from '../../../tutor/line.ts';
+import type { Canvas } from '../../canvas.ts';
+import { type Area, drawEmptyPlace } from '../../panorama/blocks.ts';
+import type { Style } from '../../theme.ts';
+
+/** A packet that stays in its pod has that pod's frame, with the machine's name below. */
+export function titlesOf({ fault, namespace }: PodWay, { at, caption, name }: Machine): [top: string, bottom: string] {
+  if (namespace !== undefined) return [namespace, name];
+  return [fault === at ? `${name} ${glyphs.broken}` : name, caption];
+}
+
+export function drawMachine(canvas: Canvas, way: PodWay, machine: Machine, area: Area): void {
+  const { x, y, width, height } = area;
+  const [top, bottom] = titlesOf(way, machine);
+  const isBlamed = way.fault === machine.at;
+  if (machine.state === 'on') canvas.frame(x, y, width, height);
+  else drawEmptyPlace(canvas, area, machine.state === 'off' ? 'bad' : 'border');
+  const style = way.acting === machine.at ? 'selected' : isBlamed ? 'bad' : 'bold';
+  canvas.write(x + 1, y, ` ${top} `, style, width - 2);
+  if (bottom !== '') canvas.write(x + 1, y + height - 1, ` ${bottom} `, 'dim', width - 2);
+  const address = ` ${machine.address} `;
+  if (machine.address !== '' && way.namespace === undefined && cells(top) + cells(address) + 8 <= width)
+    canvas.write(x + width - 1 - cells(address), y, address, 'dim');
+}
+
+export function labelOf({ isMissing, name }: Part): string {
+  return isMissing ? `${glyphs.broken} ${name}` : name;
+}
+
+export function styleOf({ acting, fault }: PodWay, { at, isMissing }: Part): Style | undefined {
+  if (acting === at) return 'selected';
+  if (isMissing || fault === at) return 'bad';
+  return at === 'caller' || at === 'target' ? 'bold' : undefined;
+}

@@ -1,0 +1,71 @@
+import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import type { Pod } from '../../../../sim/k8s/api/types.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { selectionOf } from '../../scene/path/services.ts';
+import type { Subject } from '../../scene/subject.ts';
+import { podsOfEntry } from '../../scene/workloads.ts';
+import type { Mechanism } from '../../slowly/narrator.ts';
+import { textFor } from '../../text/language.ts';
+import { choose, type Wish } from './choice.ts';
+import type { Crossing } from './crossing.ts';
+import type { PodNetworkCloseUp } from './data.ts';
+import { closeUpOfCrossing } from './pod-network.ts';
+
+const inputsSearched = 200;
+
+const lastCrossing = memoizeLast<Crossing | undefined>();
+const lastPicture = memoizeLast<PodNetworkCloseUp>();
+
+export const podNetworkMechanism: Mechanism<PodNetworkCloseUp> = {
+  followsReads: true,
+  pictureOf(subject) {
+    const { state } = subject.world.kernel;
+    const [crossing, words] = [crossingNow(subject), wordsOf(subject)];
+    return lastPicture([crossing, words], () => closeUpOfCrossing(state, crossing, words));
+  },
+  narrate: () => ({ after: () => [], patienceUs: () => 0 }),
+};
+
+function wordsOf({ language }: Subject) {
+  return textFor(language).xray.closeUps.podNetwork;
+}
+
+/** A key that is pressed redraws the screen, but changes nothing in the cluster. */
+function crossingNow(subject: Subject): Crossing | undefined {
+  const { entries, world } = subject;
+  const { state } = world.kernel;
+  return lastCrossing([state, state.now, state.steps, world.inputs.at(-1), ...entries], () =>
+    choose(state, wishOf(subject)),
+  );
+}
+
+/** The first pod, machine or `laptop` calls the next pod or Service. A workload stands for one of its pods. */
+function wishOf({ entries, focus, world }: Subject): Wish {
+  const named = entries.filter(
+    (entry) => entry === 'laptop' || (entry.includes('/') && !entry.startsWith('close-up/')),
+  );
+  const service = named.map(fullTarget).find((target) => target.startsWith('service/'));
+  const [caller, target] = named
+    .filter((entry) => fullTarget(entry) !== service)
+    .map((entry) => endNamed(world, entry));
+  const selected = service && selectionOf(world, service);
+  return {
+    caller,
+    target: selected ? podOf(world, selected) : typeof target === 'object' ? target : undefined,
+    service: service?.slice('service/'.length),
+    inputs: world.inputs.slice(-inputsSearched),
+    sinceUs: focus?.beganAtUs,
+  };
+}
+
+function endNamed(world: World, entry: string): Pod | string | undefined {
+  const host = /^(node|machine)\//.test(entry) ? partsOfTarget(entry).name : entry;
+  return world.kernel.state.hosts.has(host) ? host : podOf(world, entry);
+}
+
+function podOf(world: World, entry: string): Pod | undefined {
+  const pods = podsOfEntry(world, entry);
+  return pods.find(({ metadata }) => metadata.deletionTimestamp === undefined) ?? pods[0];
+}
