@@ -109,7 +109,7 @@ for (const [device, options] of devices)
         'no/such/page': 'No page at this address',
         '#view=sandbox': 'Break something',
         ...Object.fromEntries(
-          ['api-server', 'controllers', 'etcd', 'kube-proxy', 'kubelet', 'scheduler'].map((opener) => [
+          ['api-server', 'controllers', 'etcd', 'kube-proxy', 'kubelet', 'pod-network', 'scheduler'].map((opener) => [
             `en/learn/${opener}.html`,
             'step 1 of',
           ]),

@@ -98,7 +98,8 @@ function BothSides({ machine, way }: WayProps & { readonly machine: Machine }) {
   const others = machine.parts.filter((part) => part !== shared);
   return (
     <>
-      <div className="cu-net-both" data-in-pod={shared?.kind === 'loopback'}>
+      <div className="cu-net-both">
+        {way.namespace && <b className="cu-net-namespace">{way.namespace}</b>}
         <Column way={way} parts={others.filter(({ at }) => isBefore(at, base))} base={base} />
         <Column way={way} parts={others.filter(({ at }) => !isBefore(at, base)).toReversed()} base={base} />
         {shared && <PartView way={way} part={shared} />}
