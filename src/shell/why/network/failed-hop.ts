@@ -32,6 +32,11 @@ export function failedHopOf(trip: RoundTrip, service?: Ref): FailedHop | undefin
   return { lost, cause, look: lookAt(cause, trip[direction]?.destination.ip ?? '') };
 }
 
+/** Whether the fault is in what the CNI plugin has set up for one pod. */
+export function isOfPodsPort({ reason }: LostAt): boolean {
+  return typeof reason !== 'string' && (reason.kind === 'lostNoVeth' || reason.kind === 'lostHairpin');
+}
+
 /** Without DNAT, a packet for a node port arrives at the node itself, and one for a cluster IP leaves by the default route. */
 function machineWithoutRule({ there }: RoundTrip, failure: Failure | undefined): string | undefined {
   if (there.hops.some(({ kind }) => kind === 'dnat')) return undefined;

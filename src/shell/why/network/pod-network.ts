@@ -164,13 +164,12 @@ function usesOwnPools({ state }: Investigation, host: string): boolean {
 
 /**
  * Packets as large as an interface allows do not fit into the network once the tunnel has added its headers.
- * @param sender  the machine whose tunnels are examined; by default all
+ * @param among  the machines to examine, in this order; by default all
  */
-export function whyTunnels(context: Investigation, sender?: string): readonly Finding[] {
-  const hosts = [...context.state.hosts.values()].flatMap(({ name, powered }) =>
-    powered && networkOf(context.state, name).tunnels.size > 0 ? name : [],
-  );
-  for (const host of hosts.filter((name) => name === (sender ?? name))) {
+export function whyTunnels(context: Investigation, among = [...context.state.hosts.keys()]): readonly Finding[] {
+  const { state } = context;
+  const hosts = among.filter((name) => state.hosts.get(name)?.powered && networkOf(state, name).tunnels.size > 0);
+  for (const host of hosts) {
     const network = networkOf(context.state, host);
     for (const [device, { kind }] of network.tunnels) {
       const mtu = mtuOf(network, device);

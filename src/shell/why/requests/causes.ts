@@ -16,7 +16,8 @@ export function causeOf(context: Investigation, { way, state }: Followed, parent
   if (call !== undefined) return causeOf(context, { way: call, state }, way);
   if (way.name?.failure !== undefined) return whyNoName(context, way);
   if (way.server === undefined) return whyNoConnection(context, way, parent && routeOf(context, parent));
-  if (narrowHopOf(way) !== undefined) return whyTunnels(context, way.server.host)[0] ?? whyLost(context, way);
+  if (narrowHopOf(way) !== undefined)
+    return whyTunnels(context, [way.server.host, way.from.host])[0] ?? whyLost(context, way);
   return whyBadAnswer(context, { way, state }, way.server, parent);
 }
 

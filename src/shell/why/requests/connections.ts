@@ -5,7 +5,7 @@ import type { Way } from '../../../sim/cluster/observe/requests/ways.ts';
 import type { KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, remark } from '../finding.ts';
-import { failedHopOf } from '../network/failed-hop.ts';
+import { failedHopOf, isOfPodsPort } from '../network/failed-hop.ts';
 import { lastChangeToCni, whyRoutes } from '../network/pod-network.ts';
 import { whyNoRules } from '../network/proxy-rules.ts';
 import { listensOnLoopback, portsOf } from '../network/services.ts';
@@ -274,6 +274,6 @@ export function whyLost(context: Investigation, way: Way): Finding | undefined {
   const [subject, to] = [placeRef(context, way.from), { type: 'address', name: way.ip } as const];
   return finding(
     { kind: 'unreachable', subject, to, port: way.port, ...lost },
-    lastChangeToCni(context, lost.host) ?? context.lastChangeToMachine(lost.host),
+    isOfPodsPort(lost) ? lastChangeToCni(context, lost.host) : context.lastChangeToMachine(lost.host),
   );
 }

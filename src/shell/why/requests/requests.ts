@@ -15,6 +15,7 @@ import {
   isTooLargeToFork,
   type Kind,
 } from '../finding.ts';
+import { isOfPodsPort } from '../network/failed-hop.ts';
 import { apiRequestOf, isRealChange } from '../origins/changes.ts';
 import { whyWaited } from '../overload/overload.ts';
 import { lastChangeUs } from '../past-inputs.ts';
@@ -160,7 +161,7 @@ function kindOfCause(answer: Finding): Kind | undefined {
 /** Whether the cause only says where the request was lost. The rules for the whole cluster may know more. */
 export function isUnexplained({ answer }: AskedRequest): boolean {
   const [cause] = causesOf(answer);
-  if (isKind(cause, 'unreachable') && typeof cause.reason !== 'string' && cause.because.length > 0) return false;
+  if (isKind(cause, 'unreachable') && isOfPodsPort(cause) && cause.because.length > 0) return false;
   return answer.isRemark !== true && UNEXPLAINED.has(kindOfCause(answer));
 }
 
