@@ -22,7 +22,7 @@ const HARMLESS: Readonly<Record<string, string>> = {
   'it only changes buffers, memory or speed':
     'cat -u cp --reflink --sparse curl -N --compressed --no-keepalive grep --line-buffered gzip -1 -2 -3 -4 -5 -6 -7 -8 -9 install -s sort -m -S -T --parallel watch -p',
   'there are no colours, sounds, pagers, progress meters or cut lines':
-    'curl --no-progress-meter dmesg -L -P --color ls -q netstat -W ps -w --cols --width tree -n watch -b -c -d -w wget --progress --show-progress',
+    'curl --no-progress-meter dmesg -L -P --color ls -q lsns -u -W netstat -W ps -w --cols --width tree -n watch -b -c -d -w wget --progress --show-progress',
   'there are no proxies or caches, one version of TLS and HTTP, and no ~/.curlrc':
     'curl -q --basic --http1.1 --http2 --noproxy --tlsv1.2 --tlsv1.3 busybox-wget -Y wget --no-cache --no-proxy',
   'addresses and paths are used as given, IPv4 first': 'curl -4 -g --path-as-is nc -4 -n ping -4 -n wget -4',

@@ -6,6 +6,7 @@ import { hostOf } from '../../../sim/kernel/hosts.ts';
 import { cgroupFile, cgroupNames, isCgroup, isCgroupPath, nodeCgroups } from '../../../sim/linux/cgroups/files.ts';
 import { type CgroupMachine, scopeOf } from '../../../sim/linux/cgroups/tree.ts';
 import { containerConfigOf } from '../../../sim/linux/container/container-process.ts';
+import { pauseRows } from '../../../sim/linux/containerd/process-namespaces.ts';
 import type { BaseFiles } from '../../../sim/sh/host.ts';
 import type { Gateway } from '../gateway.ts';
 import { containerdOf } from './directories.ts';
@@ -39,6 +40,9 @@ export function cgroupMachine({ world: { kernel } }: Gateway, name: string): Cgr
 }
 
 function scopeOfProcess(machine: CgroupMachine, pid: number): string | undefined {
+  const pause = pauseRows(machine).find((each) => each.pid === pid);
+  const sandbox = machine.containerd?.sandboxes.get(pause?.pauseOf ?? '');
+  if (sandbox !== undefined) return scopeOf(machine, { id: sandbox.id, podUid: sandbox.config.uid });
   const { config } = machine.processes().find((each) => each.pid === pid) ?? {};
   const container = machine.containerd?.containers.get(containerConfigOf(config)?.container ?? '');
   return container && scopeOf(machine, container);

@@ -53,6 +53,7 @@ const GNU: Tools = {
   fallocate: 'busybox',
   whereis: 'busybox',
   join: 'busybox',
+  lsns: 'busybox',
   sha224sum: 'busybox',
   sha384sum: 'busybox',
   stdbuf: 'busybox',

@@ -8,6 +8,7 @@ import { CGROUP_ROOT, isKernelPath } from '../../lib/linux/absent-files.ts';
 import { baseName, isWithin, parentOf } from '../../lib/paths.ts';
 import { ShellError } from '../../sh/task.ts';
 import { containerConfigOf } from '../container/container-process.ts';
+import { pauseRows } from '../containerd/process-namespaces.ts';
 import { type Cgroup, type CgroupMachine, cgroupTree } from './tree.ts';
 
 /** The cgroups that a process sees, by their path below the mount point. */
@@ -69,7 +70,7 @@ function fileNames({ kind }: Cgroup): readonly string[] {
   if (kind === 'root') return ['cgroup.controllers', 'cgroup.subtree_control', 'cpu.stat', 'cpuset.cpus.effective'];
   const lacking = {
     slice: ['memory.peak'],
-    sandbox: ['cgroup.procs', 'cgroup.subtree_control'],
+    sandbox: ['cgroup.subtree_control'],
     container: ['cgroup.subtree_control'],
   }[kind];
   return Object.keys(FILES).filter((name) => !lacking.includes(name));
@@ -77,8 +78,7 @@ function fileNames({ kind }: Cgroup): readonly string[] {
 
 const FILES: Readonly<Record<string, (cgroup: Cgroup, view: CgroupView) => string | number>> = {
   'cgroup.controllers': () => CONTROLLERS,
-  'cgroup.procs': (cgroup, view) =>
-    cgroup.kind === 'slice' ? '' : (view.pids?.() ?? processesIn(cgroup, view).map(({ pid }) => pid)).join('\n'),
+  'cgroup.procs': (cgroup, view) => (cgroup.kind === 'slice' ? '' : (view.pids?.() ?? pidsIn(cgroup, view)).join('\n')),
   'cgroup.subtree_control': () => CONTROLLERS,
   'cgroup.type': () => 'domain',
   'cpu.max': ({ limits: { cpuLimitMillis } }) =>
@@ -104,6 +104,11 @@ const FILES: Readonly<Record<string, (cgroup: Cgroup, view: CgroupView) => strin
     view.pids?.().length ?? cgroup.sandboxes + sum(processesIn(cgroup, view).map(({ parts }) => parts?.length ?? 1)),
   'pids.max': ({ kind }) => (kind === 'slice' ? 'max' : 9_437),
 };
+
+function pidsIn(cgroup: Cgroup, view: CgroupView): number[] {
+  const pauses = pauseRows(view.machine).filter(({ pauseOf }) => pauseOf === cgroup.sandboxId);
+  return [...pauses, ...processesIn(cgroup, view)].map(({ pid }) => pid);
+}
 
 function processesIn({ containers }: Cgroup, { machine }: CgroupView) {
   return machine

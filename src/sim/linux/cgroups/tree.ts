@@ -29,6 +29,8 @@ export interface Cgroup {
   /** Number of pause processes in it and below it. */
   readonly sandboxes: number;
   readonly oomKills: number;
+  /** Only in the scope of a sandbox. */
+  readonly sandboxId?: string;
 }
 
 const UNLIMITED: ContainerLimits = { cpuLimitMillis: 0, cpuRequestMillis: 0, memoryLimitBytes: 0 };
@@ -38,8 +40,11 @@ export function cgroupOfContainer(container: StoredContainer | undefined): Cgrou
   return { kind: 'container', limits: container?.config ?? UNLIMITED, containers, sandboxes: 0, oomKills: 0 };
 }
 
-/** Path of a container's cgroup; undefined if no kubelet has created that of its pod. */
-export function scopeOf({ slices }: CgroupMachine, { id, podUid }: StoredContainer): string | undefined {
+/** Path of the cgroup of a container or a sandbox; undefined if no kubelet has created that of its pod. */
+export function scopeOf(
+  { slices }: CgroupMachine,
+  { id, podUid }: Pick<StoredContainer, 'id' | 'podUid'>,
+): string | undefined {
   const pod = slices?.pods.get(podUid);
   return pod && containerScope(podUid, pod.qosClass, id);
 }
@@ -56,7 +61,7 @@ export function cgroupTree(machine: CgroupMachine): ReadonlyMap<string, Cgroup> 
   }
   for (const { id, ready, config } of containerd?.sandboxes.values() ?? []) {
     const pod = ready ? slices.pods.get(config.uid) : undefined;
-    const pause: Cgroup = { ...cgroupOfContainer(undefined), kind: 'sandbox', sandboxes: 1 };
+    const pause: Cgroup = { ...cgroupOfContainer(undefined), kind: 'sandbox', sandboxes: 1, sandboxId: id };
     if (pod !== undefined) scopes.push([containerScope(config.uid, pod.qosClass, id), pause]);
   }
   const addSlice = (path: string, limits: ContainerLimits, oomKills: number) => {

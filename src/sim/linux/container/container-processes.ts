@@ -66,10 +66,10 @@ export function hostRow(info: ProcessInfo, all: readonly ProcessInfo[]): Process
 }
 
 /** The command line of a program that runs outside of containers. */
-export function commandLineOf({ id, program, args }: Pick<ProcessInfo, 'id' | 'program' | 'args'>): string {
+export function commandLineOf({ program, args }: Pick<ProcessInfo, 'program' | 'args'>): string {
   if (program === 'systemd') return '/sbin/init';
   if (program === 'containerd-shim')
-    return `/usr/bin/containerd-shim-runc-v2 -namespace k8s.io -id ${id.slice(id.indexOf('/') + 1)}`;
+    return ['/usr/bin/containerd-shim-runc-v2', ...args, '-address', '/run/containerd/containerd.sock'].join(' ');
   // `etcd gateway` is a separate program here, but its executable is `etcd`.
   const binary = program.split(' ')[0] ?? '';
   return [['kubelet', 'containerd'].includes(binary) ? `/usr/bin/${binary}` : binary, ...args].join(' ');

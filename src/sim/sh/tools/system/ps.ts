@@ -58,7 +58,7 @@ const PROCPS: ReadonlyMap<string, Column> = new Map(Object.entries<Column>({
   pid: ['PID', 7, pid], ppid: ['PPID', 7, parent], pgid: ['PGID', 7, pid], sid: ['SID', 7, pid], tid: ['TID', 7, pid],
   user: ['USER', -8, user], group: ['GROUP', -8, user], uid: ['UID', 5, (row) => row.uid], gid: ['GID', 5, (row) => row.uid],
   comm: ['COMMAND', -15, comm], ucmd: ['CMD', -15, comm], args: ['COMMAND', -27, args], cmd: ['CMD', -27, args],
-  stat: ['STAT', -4, (row) => stateOf(row) + (row.parent <= 1 && row.isStopped !== true ? 's' : '')], s: ['S', -1, stateOf],
+  stat: ['STAT', -4, (row) => stateOf(row) + ((row.parent <= 1 || row.pauseOf !== undefined) && row.isStopped !== true ? 's' : '')], s: ['S', -1, stateOf],
   tty: ['TT', -8, terminal], tname: ['TTY', -8, terminal], etime: ['ELAPSED', 11, elapsed, secondsOf], etimes: ['ELAPSED', 7, secondsOf],
   start: ['STARTED', 8, started('%T'), startedAt], lstart: ['STARTED', 24, started('%a %b %e %T %Y'), startedAt],
   stime: ['STIME', -5, started('%H:%M'), startedAt], start_time: ['START', -5, started('%H:%M'), startedAt],
