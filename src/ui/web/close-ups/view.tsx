@@ -10,6 +10,7 @@ import { Etcd } from './etcd.tsx';
 import { Kubelet } from './kubelet.tsx';
 import { MoveView } from './move.tsx';
 import { Packet } from './packet.tsx';
+import { PodNetwork } from './pod-network.tsx';
 import { Scheduler } from './scheduler.tsx';
 import { Opener, Sign } from './shapes.tsx';
 
@@ -66,6 +67,8 @@ function Drawing({ closeUp }: { readonly closeUp: CloseUp }) {
       return <Kubelet {...closeUp} />;
     case 'podNetwork':
       return null;
+    case 'podNetwork':
+      return <PodNetwork {...closeUp} />;
     case 'packet':
       return <Packet {...closeUp} />;
     case 'controller':
