@@ -37,6 +37,9 @@ export function nameOfProcess({ name, command }: ProcessRow): string {
   return (name ?? programOf(command)).slice(0, 15);
 }
 
+/** The shell itself waits in these commands, so they are no processes. */
+const WAITING_BUILTINS: ReadonlySet<string> = new Set(['read', 'wait']);
+
 /** The tasks of a shell, and the tools that they run. */
 export function taskRows(me: ShellMemory, now: number, current?: Task): Omit<ProcessRow, 'uid' | 'process'>[] {
   const rows: Omit<ProcessRow, 'uid' | 'process'>[] = [];
@@ -46,7 +49,8 @@ export function taskRows(me: ShellMemory, now: number, current?: Task): Omit<Pro
     // The program that replaced it is listed as a process of its own.
     if (one.wait?.k === 'process' && isReplaced(one)) continue;
     const frame = one.frames.at(-1);
-    const isTool = frame?.k === 'command' && frame.node !== undefined && (one === current || one.wait !== undefined);
+    const isRunning = frame?.k === 'command' && frame.node !== undefined && (one === current || one.wait !== undefined);
+    const isTool = isRunning && !WAITING_BUILTINS.has(frame.words.fields[0] ?? '');
     // A background job that consists of one command has been replaced by that command.
     const isAlone = isTool && pid !== one.shellPid && one.frames.length === 1;
     const words = isTool ? frame.words.fields.join(' ') : '';
