@@ -25,10 +25,12 @@ export function waitForOf({ waitFor }: Pick<Step, 'waitFor'>, { demo }: Pick<Les
   return { goals: waitFor ? { [ownName]: waitFor } : {}, weak: [], settles: demo !== undefined };
 }
 
-export function awaitedAt({ demo, goals, steps, weak }: Lesson, index: number): AwaitedState {
+export function awaitedAt(lesson: Lesson, index: number): AwaitedState {
+  const { goals, steps, weak } = lesson;
   const step = steps[index];
   const own = Object.entries(goals).filter(([id]) => step?.goals.includes(id));
-  return { goals: { ...Object.fromEntries(own), ...waitForOf(step ?? {}).goals }, weak, settles: demo !== undefined };
+  const waitFor = waitForOf(step ?? {}, lesson);
+  return { ...waitFor, goals: { ...Object.fromEntries(own), ...waitFor.goals }, weak };
 }
 
 /** @returns the part of the awaited state that is missing, in English; undefined if that state is reached */

@@ -4,6 +4,8 @@ import type { Success } from './review.ts';
 
 /** A lesson begins with its own seed, and an exam task with 1. */
 export const PROVED_SEEDS = 3;
+/** A demo always plays with this seed, so the talk goes as its rehearsal did. */
+export const DEMO_SEED = 1;
 
 /** Another seed after each success without help, so that the same fault looks different. When all are used, they take turns. */
 export function seedOf({ world }: Pick<Lesson, 'world'>, known: Success | undefined): number {

@@ -6,6 +6,7 @@ import { plainText } from '../../sim/lib/schema/plain-text.ts';
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { WrittenLesson, WrittenText } from '../lesson.ts';
 import { minutesOf } from '../minutes.ts';
+import { DEMO_SEED } from '../seeds.ts';
 import { emptyWorld } from '../task/task.ts';
 import { readFrontMatter } from './front-matter.ts';
 import type { Piece, Warn } from './pieces.ts';
@@ -19,11 +20,10 @@ const MAX_LINES = 5_000;
 const MAX_LINE_LENGTH = 20_000;
 /** More text below the title does not fit the title's slide, and becomes a step. */
 const MAX_SUMMARY_LENGTH = 240;
-const SEED = 1;
 const SHOWN: readonly Piece['kind'][] = ['heading', 'text', 'command', 'vote'];
 
 /** It keeps the file's ending, so that `scheduler.md` does not take the place of the lesson `scheduler`. */
-export function idOfDemo(file: string): string {
+function idOfDemo(file: string): string {
   const name = fileNameOf(file);
   // Many folders have a README.md, and progress is kept by id.
   const id = idOf(/^(readme|index|en|es)\./i.test(name) ? `${fileNameOf(folderOf(file))} ${name}` : name);
@@ -66,7 +66,7 @@ export function readDemo(file: string, text: string, complaints: SchemaError[]):
     mode: 'learn',
     folder: folderOf(file),
     demo: { file, commandLines, warnings },
-    world: emptyWorld(matter.cluster, SEED),
+    world: emptyWorld(matter.cluster, DEMO_SEED),
     picture: ['stage'],
     steps,
     texts: { en: words, es: words },

@@ -3,26 +3,19 @@
  * ```{{exec}} closes no block for a Markdown parser.
  */
 import { commandsIn } from '../texts/commands-in.ts';
+import { blockAt, type CodeBlock } from './code-blocks.ts';
 import type { Piece, Warn } from './pieces.ts';
 import { looksLikeCommands, mayBeCommands, piecesOfBlock } from './shell-text.ts';
 
-const SCRIPTS = ['sh', 'bash', 'shell', 'zsh'];
-const SESSIONS = ['console', 'shell-session', 'shellsession', 'sh-session', 'terminal'];
-/** Directly below commands, such a block is their pasted output. */
-const OUTPUTS = ['', 'text', 'txt', 'plain', 'plaintext', 'output', 'none', ...SCRIPTS, ...SESSIONS];
 const NOT_PLAYED = 'this block looks like commands, but is not played; to play it, put it between ```sh and ```';
 const ONLY_OUTPUT = 'this block is taken for output, and is not played; to play a line, put $ before it';
 
-/** Its groups are the indentation with the signs of quotes and lists, the fence, and the language. */
-const OPENING = /^([\s>]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?!.*`)|~{3,})\s*\{?\.?([\w-]*)/;
-const CLOSING = /^[\s>]*(`{3,}|~{3,})\s*(?:\{\{[^{}]*\}\})?$/;
 const HEADING = /^ {0,3}(#{1,6})\s+(.*)$/;
 /** Closing signs, or an anchor. */
 const HEADING_END = / (?:#+|\{#[\w-]+\})$/;
 const UNDERLINE = /^ {0,3}(?:={3,}|-{3,})$/;
 const RULE = /^ {0,3}(?:-{3,}|\*{3,}|_{3,})$/;
 const BOX = /^\s*(?:[-*+]|\d+[.)]) +\[([ xX])\] +(.+)$/;
-const EXEC = /\{\{exec(?:ute)?\b[^{}]*\}\}/;
 const INLINE_EXEC = /`([^`]+)`\{\{exec(?:ute)?\b[^{}]*\}\}/g;
 /** Killercoda's marks behind code, and the tags that only fold, break or anchor text. Other HTML stays as text. */
 const MARKUP = /(?<=`)\{\{[^{}]*\}\}|(?<!`)<\/?(?:details|summary|br|p)(?: open| ?\/)?>|<a (?:id|name)="[\w-]+"><\/a>/g;
@@ -84,34 +77,25 @@ class MarkdownReader {
   }
 
   #block(): boolean {
-    const [opening, before = '', fence = '', label = ''] = OPENING.exec(this.#line) ?? [];
-    if (opening === undefined) return false;
-    const line = this.#at + 1;
-    const indent = before.includes('>') ? /^[\s>]*/ : /^\s*/;
-    const unindented = (text: string) => text.slice(0, before.length).replace(indent, '') + text.slice(before.length);
-    const isClosed = () => CLOSING.exec(this.#line)?.[1]?.startsWith(fence) === true;
-    const lines: string[] = [];
-    for (this.#at++; this.#at < this.#lines.length && !isClosed(); this.#at++) lines.push(unindented(this.#line));
-    if (this.#at === this.#lines.length) this.#warn(line, `this block has no end; close it with ${fence}`);
-    const isExecuted = EXEC.test(this.#line);
-    this.#at++;
-    const language = label.toLowerCase();
-    const isSession = SESSIONS.includes(language);
-    const isShell =
-      isExecuted || isSession || SCRIPTS.includes(language) || (language === '' && looksLikeCommands(lines));
+    const block = blockAt(this.#lines, this.#at);
+    if (!block) return false;
+    const { end, fence, isSession, isShell, lines, mayBeOutput, start } = block;
+    const line = start + 1;
+    if (end === this.#lines.length) this.#warn(line, `this block has no end; close it with ${fence}`);
+    this.#at = end + 1;
     const pieces = isShell ? piecesOfBlock({ lines, firstLine: line + 1 }, isSession, this.#warn) : [];
     if (pieces.some(({ kind }) => kind === 'command')) this.#addCommands(pieces);
     else {
-      const isLeftOut = OUTPUTS.includes(language) ? mayBeCommands(lines) : looksLikeCommands(lines);
+      const isLeftOut = mayBeOutput ? mayBeCommands(lines) : looksLikeCommands(lines);
       if (isLeftOut) this.#warn(line, isShell ? ONLY_OUTPUT : NOT_PLAYED);
-      this.#addCode(lines, fence, language, isShell);
+      this.#addCode(block);
     }
     return true;
   }
 
-  #addCode(lines: readonly string[], fence: string, language: string, isShell: boolean): void {
+  #addCode({ fence, isShell, language, lines, mayBeOutput }: CodeBlock): void {
     this.#endProse();
-    const isOutput = OUTPUTS.includes(language) && !mayBeCommands(lines);
+    const isOutput = mayBeOutput && !mayBeCommands(lines);
     if (isOutput && this.#pieces.at(-1)?.kind === 'command') return;
     // The player would find the commands of a block that this one only quotes.
     const quoted = commandsIn(lines.join('\n')).length > 0 ? lines.map((line) => `    ${line}`) : lines;

@@ -2,6 +2,7 @@
 import { dump } from 'js-yaml';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../../../sim/cluster/world.ts';
 import { isUndoable } from '../../rewinds.ts';
+import { DEMO_SEED } from '../../seeds.ts';
 import type { TaskWorld } from '../../task/task.ts';
 import { piecesOfScript } from '../shell-text.ts';
 import { entriesOf, type Recording } from './commands.ts';
@@ -29,7 +30,6 @@ export interface RecordedStart {
   readonly script: string;
 }
 
-const SEED_OF_DEMOS = 1;
 const MAX_HEADING_WORDS = 5;
 
 /** @returns undefined if no command is left */
@@ -38,7 +38,7 @@ export function writeDemo(recording: Recording, words: DemoWords, start?: Record
   if (!entries.some(({ kind }) => kind === 'command')) return undefined;
   const aboutStart = [
     ...(!start && hasEarlierChanges(recording) ? [words.unknownStart] : []),
-    ...(recording.world.seed === SEED_OF_DEMOS ? [] : [words.otherSeed]),
+    ...(recording.world.seed === DEMO_SEED ? [] : [words.otherSeed]),
   ];
   const parts = [
     `---\n${dump({ cluster: clusterOf(recording.world.spec) }, { skipInvalid: true })}---`,

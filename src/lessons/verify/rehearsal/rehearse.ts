@@ -7,6 +7,7 @@ import { joinPath } from '../../../platform/path.ts';
 import type { ScriptResult } from '../../../shell/laptop/shell.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
+import { blocksIn } from '../../demo/code-blocks.ts';
 import { looksLikeCommands } from '../../demo/shell-text.ts';
 import { demonstrationOf, opensEditor, textCommandsAt } from '../../demonstration.ts';
 import { LANGUAGES, type LessonLanguage, type WrittenLesson } from '../../lesson.ts';
@@ -35,7 +36,6 @@ export interface Rehearsal {
 /** After the last command, a pod that runs has this time to crash. */
 const LEAST_SECONDS = 15;
 const LOOK_SECONDS = 5;
-const SHELL_FENCE = /^ {0,3}(`{3,}|~{3,}) *(?:bash|console|shell|sh|zsh|)\s*$/;
 
 /** @returns only the checks that fail: the cluster does not start, or the simulator has a bug */
 export async function rehearse(
@@ -141,22 +141,10 @@ function notPlayedIn(lesson: WrittenLesson, files: Files): Warning[] {
   return LANGUAGES.flatMap((language) => {
     const places = new Places(lesson, language, files);
     const file = places.textFile;
-    return unplayedBlocks(places.linesOf(file)).map((line): Warning => ({ file, line, kind, message }));
+    const text = places.linesOf(file);
+    return blocksIn(text)
+      .filter(({ isShell, lines }) => isShell && looksLikeCommands(lines))
+      .filter(({ end, start }) => commandsIn(text.slice(start, end + 1).join('\n')).length === 0)
+      .map(({ start }): Warning => ({ file, line: start + 1, kind, message }));
   });
-}
-
-/** @returns the numbers of their first lines */
-function unplayedBlocks(lines: readonly string[]): number[] {
-  const found: number[] = [];
-  for (let at = 0; at < lines.length; at++) {
-    const opening = lines[at] ?? '';
-    const fence = /^ {0,3}(`{3,}|~{3,})/.exec(opening)?.[1];
-    if (fence === undefined) continue;
-    const end = lines.findIndex((line, index) => index > at && line.trim().startsWith(fence));
-    if (end < 0) break;
-    const isPlayed = commandsIn(lines.slice(at, end + 1).join('\n')).length > 0;
-    if (!isPlayed && SHELL_FENCE.test(opening) && looksLikeCommands(lines.slice(at + 1, end))) found.push(at + 1);
-    at = end;
-  }
-  return found;
 }
