@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { isHypothesis, observedAt } from '../../../src/lessons/verdicts.ts';
+import { observedAt } from '../../../src/lessons/verdicts.ts';
 import { composeNotes } from '../../../src/ui/ink/parts/notes-screen.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { composeMarkdown } from '../../../src/ui/tutor/medium/markdown-lines.ts';
@@ -30,10 +30,8 @@ describe('the beats of a lesson', () => {
     expect(lines).toEqual(lesson.solutions[0]?.slice(1));
     expect(beats.filter(({ step }) => step === repair).at(-1)).toMatchObject({ kind: 'command', awaits: true });
     for (const [step, { ask }] of lesson.steps.entries())
-      if (ask) {
-        const shownAt = isHypothesis(ask) ? step : observedAt(lesson, step);
-        expect(beats.filter(({ question }) => question === step)).toMatchObject([{ step: shownAt }]);
-      }
+      if (ask)
+        expect(beats.filter(({ question }) => question === step)).toMatchObject([{ step: observedAt(lesson, step) }]);
   });
 
   test('are the same in both languages', () => {

@@ -16,6 +16,7 @@ import { sceneOf } from '../../../ui/tutor/scene/scene-of.ts';
 import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
+import { answersAt } from './answers.ts';
 import { wayBack } from './way-back.ts';
 
 export type Block =
@@ -69,12 +70,11 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
       if (scene?.text !== lastScene) add(text.panes.cluster, scene);
       lastScene = scene?.text;
     }
-    // The commands of a later step decide the vote of a demo.
-    for (const vote of lesson.demo ? lesson.steps : [])
-      if (vote.ask?.observeAt === id)
-        blocks.push({ kind: 'list', items: [`✓ ${words.options[`${vote.id}/${vote.ask.answer}`]}`] });
+    const answers = answersAt(lesson, index, language);
+    const earlier = answers.filter(({ isOwn }) => !isOwn).map((answer) => answer.text);
+    if (earlier.length > 0) blocks.push({ kind: 'list', items: earlier });
     if (ask) {
-      const ticked = lesson.demo && ask.observeAt ? undefined : ask.answer;
+      const ticked = answers.some(({ isOwn }) => isOwn) ? ask.answer : undefined;
       const option = (name: string) => words.options[`${id}/${name}`] ?? name;
       blocks.push({
         kind: 'list',

@@ -11,6 +11,7 @@ import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
 import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
+import { answersAt } from './answers.ts';
 import { waitUntilMet } from './played-lesson.ts';
 
 const transcriptWidth = 80;
@@ -34,7 +35,7 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
     say();
     say(`── ${text.lesson.step(index + 1, lesson.steps.length)} ${'─'.repeat(40)}`);
     show(words.steps[step.id] ?? '');
-    const wordsOf = (option: string, id = step.id) => (words.options[`${id}/${option}`] ?? option).replaceAll('`', '');
+    const wordsOf = (option: string) => (words.options[`${step.id}/${option}`] ?? option).replaceAll('`', '');
     if (index === 0 && lesson.changeLog.length > 0) {
       say(`\n${text.lesson.changeLog}`);
       for (const entry of lesson.changeLog) say(`· ${entry[language]}`);
@@ -49,15 +50,12 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
       await demonstrate(line, (output) => context.stdout.write(output));
     }
     await awaitState(run.prepared.world, waitForOf(step, lesson), 0);
-    // The commands of a later step decide the vote of a demo.
-    for (const { ask, id } of lesson.steps.slice(0, lesson.demo ? index : 0))
-      if (ask?.observeAt === step.id) say(`  ✓ ${wordsOf(ask.answer, id)}`);
-    if (step.ask && !(lesson.demo && step.ask.observeAt)) {
-      const seen = run.seen(step.ask);
-      run.answer(step.ask.answer);
-      say(`  ✓ ${wordsOf(step.ask.answer)}`);
+    for (const answer of answersAt(lesson, index, language)) {
+      const seen = run.seen(answer.ask);
+      say(`  ${answer.text.replaceAll('`', '')}`);
       if (seen !== undefined) say(`    ${text.learning.inOutput} ${seen}`);
     }
+    if (step.ask) run.answer(step.ask.answer);
     if (step.goals.length > 0) await waitUntilMet(run, solutionTimeoutSeconds);
     for (const goal of step.goals) {
       const isMet = run.state.goals[goal]?.met === true;

@@ -1,5 +1,6 @@
 /** Enter follows the course, a chapter ends with a page, and every detour leads back. */
 import { describe, expect, test } from 'vitest';
+import { answersAt } from '../../../../src/host/cli/export/answers.ts';
 import { CHAPTERS, LAST_CHAPTER, MECHANISMS, placeInCourse } from '../../../../src/lessons/course.ts';
 import { sentenceToKeep } from '../../../../src/lessons/cure.ts';
 import { headOf } from '../../../../src/lessons/lesson.ts';
@@ -133,4 +134,21 @@ test('in a demo, the answer to one vote comes before the next vote', () => {
   const step = steps.findIndex(({ id }) => id === 'odds');
   const beats = beatsOf(lesson, 'en').filter((beat) => beat.step === step);
   expect(beats.map(({ kind }) => kind)).toEqual(['text', 'command', 'answer', 'text']);
+});
+
+test('a talk answers a hypothesis after the commands that show its evidence, and before the repair', () => {
+  const answeredAt = (id: string, question: string) => {
+    const lesson = lessonOf(id);
+    const beats = beatsOf(lesson, 'en');
+    const at = beats.findIndex((beat) => lesson.steps[beat.question ?? -1]?.id === question);
+    return [lesson.steps[beats[at]?.step ?? -1]?.id, beats[at + 1]?.kind];
+  };
+  expect(answeredAt('static-pod-typo', 'predict')).toEqual(['evidence', 'text']);
+  expect(answeredAt('hpa-unknown', 'suspect')).toEqual(['suspect', 'text']);
+});
+
+test('a printed lesson answers a vote after its experiment, and names the step if another question is between', () => {
+  const lesson = lessonOf('service-selector');
+  const printed = lesson.steps.map((_, index) => answersAt(lesson, index, 'en').map(({ text }) => text));
+  expect(printed.slice(1, 3)).toEqual([[], [expect.stringMatching(/^✓ Step 2 of \d+: /)]]);
 });
