@@ -68,6 +68,8 @@ export interface Lesson extends Task {
   readonly folder?: string;
   /** Present if it was read from a single file, see `demo/`. */
   readonly demo?: DemoSource;
+  /** Replaces the id in saved files. Demos with the same file name have the same id, but each has its own progress. */
+  readonly savedName?: string;
   /** The lesson comes from a folder or a file that the user named. */
   readonly isFromPack?: boolean;
   readonly texts: Readonly<Record<LessonLanguage, LessonText>>;
@@ -186,7 +188,17 @@ export interface Question {
 export interface LessonHead
   extends Pick<
     WrittenLesson,
-    'id' | 'track' | 'level' | 'minutes' | 'certs' | 'concepts' | 'skills' | 'mode' | 'isFromPack' | 'teaches'
+    | 'id'
+    | 'track'
+    | 'level'
+    | 'minutes'
+    | 'certs'
+    | 'concepts'
+    | 'skills'
+    | 'mode'
+    | 'isFromPack'
+    | 'savedName'
+    | 'teaches'
   > {
   /** The commands of its texts and solutions, for searches. */
   readonly commands: readonly string[];
@@ -221,6 +233,7 @@ export function headOf(lesson: WrittenLesson): LessonHead {
     commands: [...commands],
     teaches: lesson.teaches,
     ...(lesson.isFromPack && { isFromPack: true }),
+    ...(lesson.savedName !== undefined && { savedName: lesson.savedName }),
     ...(lesson.project && {
       stages: lesson.project.stages.map(({ id, title, taughtBy }) => ({ id, title, taughtBy })),
     }),
@@ -246,7 +259,7 @@ export function splitLesson(lesson: WrittenLesson): [LessonHead, LessonBody] {
     teaches: _teaches,
     ...others
   } = lesson;
-  const { concepts: _concepts, mode: _mode, isFromPack: _isFromPack, texts, ...body } = others;
+  const { concepts: _concepts, mode: _mode, isFromPack: _isFromPack, savedName: _savedName, texts, ...body } = others;
   const rest = ({ title: _title, subject: _subject, summary: _summary, ...words }: WrittenText) => words;
   return [headOf(lesson), { ...body, texts: { en: rest(texts.en), es: rest(texts.es) } }];
 }

@@ -8,7 +8,8 @@ export const PROVED_SEEDS = 3;
 export const DEMO_SEED = 1;
 
 /** Another seed after each success without help, so that the same fault looks different. When all are used, they take turns. */
-export function seedOf({ world }: Pick<Lesson, 'world'>, known: Success | undefined): number {
+export function seedOf({ demo, world }: Pick<Lesson, 'demo' | 'world'>, known: Success | undefined): number {
+  if (demo) return world.seed;
   const { unaided = [], streak = 0 } = known ?? {};
   const seeds = Array.from({ length: PROVED_SEEDS }, (_, index) => world.seed + index);
   return seeds.find((seed) => !unaided.includes(seed)) ?? world.seed + (streak % PROVED_SEEDS);

@@ -27,6 +27,8 @@ export interface Files {
   list(folder: string): readonly string[] | undefined;
   /** Calls `onChange` when something in the folder changes. Undefined on platforms where no other program changes files. */
   readonly watch?: (folder: string, onChange: () => void) => void;
+  /** Undefined in a browser, which has no current folder. */
+  readonly absolutePath?: (path: string) => string;
   /** Opens the folder whose files the commands of a demo use. Undefined in a browser, where the demo brings its files. */
   readonly openDemoFolder?: (path: string, demoFile: string) => Promise<ReadOnlyFolder>;
   /** @returns a file that the build ships with the program; undefined in the source tree */

@@ -1,9 +1,8 @@
 /** Sets up a tutor whose clusters the user's own kubectl can reach. Loaded after the first frame, because it imports the whole simulation. */
 
-import { resolve } from 'node:path';
 import { type SetUpTutor, setUpTutor, type TutorOpening, type TutorSettings } from '../../ui/tutor/set-up.ts';
 import { attachOwnKubectl } from './own-kubectl.ts';
 
 export function setUpAttachedTutor(settings: TutorSettings, opening: TutorOpening): Promise<SetUpTutor> {
-  return setUpTutor({ ...settings, attach: attachOwnKubectl, absolutePath: resolve }, opening);
+  return setUpTutor({ ...settings, attach: attachOwnKubectl }, opening);
 }

@@ -1,7 +1,7 @@
 /** File access through Node's file system API. */
 
 import { lstatSync, readdirSync, readFileSync, renameSync, watch } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { FileInfo, Files } from '../../platform/files.ts';
 import { attempt } from './attempt.ts';
 import { lessonSourcesAbove } from './lesson-sources.ts';
@@ -23,6 +23,7 @@ export const nodeFiles: Files = {
   stat: (path) => attempt(() => infoOf(path)),
   list: (folder) => attempt(() => readdirSync(folder).sort()),
   watch: (folder, onChange) => void watch(folder, onChange),
+  absolutePath: resolve,
   openDemoFolder: async (path) => (await import('./folder/demo-folder.ts')).openDemoFolder(path),
   asset: (name) => attempt(() => readFileSync(join(programFolder, name), 'utf8')),
   snapshots: {

@@ -1,6 +1,7 @@
 /** Loads a demo: one Markdown file or shell script, which becomes an ordinary lesson without goals. */
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf, folderOf } from '../../platform/path.ts';
+import { hashText } from '../../sim/kernel/hash.ts';
 import { isBinary } from '../../sim/lib/bytes.ts';
 import { plainText } from '../../sim/lib/schema/plain-text.ts';
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
@@ -25,7 +26,7 @@ const SHOWN: readonly Piece['kind'][] = ['heading', 'text', 'command', 'vote'];
 /** It keeps the file's ending, so that `scheduler.md` does not take the place of the lesson `scheduler`. */
 function idOfDemo(file: string): string {
   const name = fileNameOf(file);
-  // Many folders have a README.md, and progress is kept by id.
+  // Many folders have a README.md, and one site or talk may have several of them.
   const id = idOf(/^(readme|index|en|es)\./i.test(name) ? `${fileNameOf(folderOf(file))} ${name}` : name);
   return /^[a-z].*-/.test(id) ? id : `demo-${id}`;
 }
@@ -37,7 +38,9 @@ export function loadDemo(files: Files, file: string, complaints: SchemaError[]):
   if (text === undefined) return fail('cannot be read; check that it exists, and that you may read it');
   if (isBinary(text) || !(isScript(file, text) || /\.(md|markdown|mdx)$/i.test(file)))
     return fail('is no demo; name a Markdown file, a shell script or a folder of lessons');
-  return readDemo(file, text, complaints);
+  const lesson = readDemo(file, text, complaints);
+  const pathHash = hashText(files.absolutePath?.(file) ?? file).toString(16);
+  return lesson && { ...lesson, savedName: `${lesson.id}-${pathHash}` };
 }
 
 export function readDemo(file: string, text: string, complaints: SchemaError[]): WrittenLesson | undefined {

@@ -63,8 +63,6 @@ export interface TutorSettings {
   readonly outside?: OutsideEditor | undefined;
   /** The public address of the page, for the last slide of a talk. */
   readonly site?: string | undefined;
-  /** Absent in a browser. */
-  readonly absolutePath?: (path: string) => string;
   /** The editor of a browser. */
   readonly edit?: Edit;
   /** Gives the user's own kubectl access to a cluster; absent in a browser. */
@@ -263,7 +261,6 @@ async function lessonProviderOf(
   return createLessonProvider({
     files,
     attach: settings.attach,
-    absolutePath: settings.absolutePath,
     heads: library.heads,
     relevance: library.relevance,
     lessons: library.lessons,

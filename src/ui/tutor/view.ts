@@ -56,6 +56,7 @@ export type Standing = 'new' | 'placed' | 'solved' | 'started';
 
 export interface LessonSummary {
   readonly id: string;
+  readonly savedName?: string;
   readonly track: string;
   readonly level: number;
   readonly minutes: number;

@@ -4,9 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runWords } from '../../../src/host/cli/main.ts';
+import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
+import { progressDirectory } from '../../../src/host/nodejs/state-folder.ts';
+import { loadLessons } from '../../../src/lessons/load.ts';
+import { savedNameOf } from '../../../src/lessons/saved-name.ts';
 import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
 import { showList } from '../../../src/ui/tutor/lists/show-list.ts';
+import { readTalk } from '../../../src/ui/tutor/present/saved-talk.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { type OpenTutor, openTutor } from './open-tutor.ts';
@@ -78,7 +83,12 @@ test('one person plays it to its end, also after leaving, and another talk.md st
   first.tutor.options.lessons.keep();
   first.close();
 
-  expect((await open(write(), {}, home)).tutor.run?.arrival).toBe('new');
+  const isDone = async (path: string) => {
+    const { out } = await runLineAt(home, 'lessons', '--json', '--lessons', path);
+    return JSON.parse(out).find(({ id }: { id: string }) => id === 'talk-md').done;
+  };
+  const other = write();
+  expect((await open(other, {}, home)).tutor.run?.arrival).toBe('new');
 
   const app = await open(file, {}, home);
   await runOffered(app, 'cat note');
@@ -89,6 +99,8 @@ test('one person plays it to its end, also after leaving, and another talk.md st
   await app.sees(/✓ .*The word/);
   await app.run('next');
   expect(app.screen()).toContain('End of the demo');
+  app.tutor.options.lessons.keep();
+  expect([await isDone(file), await isDone(other)]).toEqual([true, false]);
   await app.run('lessons');
   showList(app.tutor, 'present');
   expect(app.screen()).toMatch(/talk\.md\s+--present[\s\S]*Notes[\s\S]*The talk/);
@@ -97,13 +109,23 @@ test('one person plays it to its end, also after leaving, and another talk.md st
 test('--watch keeps the step, and the beat of a talk, and shows an error with its line', patience, async () => {
   const file = write();
   const alone = await open(file, { isWatched: true });
-  const stage = await open(file, { isWatched: true, talk: { lessons: ['talk-md'] } });
+  const home = newFolder();
+  const stage = await open(file, { isWatched: true, talk: { lessons: ['talk-md'] } }, home);
   await runOffered(alone, 'WORD=kept');
   await stage.sees('A file remembers');
   for (const shown of ['Write one', 'WORD=kept']) {
     stage.press(' ');
     await stage.sees(shown);
   }
+  const interrupted = (path: string) =>
+    readTalk(
+      nodeFiles,
+      progressDirectory({ XDG_STATE_HOME: home }),
+      loadLessons(nodeFiles, [path]).lessons.map(savedNameOf),
+      Date.now(),
+    );
+  await expect.poll(() => interrupted(file)).toBeDefined();
+  expect(interrupted(write())).toBeUndefined();
   writeFileSync(file, `---\ncluster: tiny\n---\n${talk}`);
   for (const app of [alone, stage]) await app.sees('talk.md:2');
   writeFileSync(file, talk.replace('## Write', '## Before\n\nA new step.\n\n$&').replace('kept', 'edited'));
@@ -116,7 +138,9 @@ test('--watch keeps the step, and the beat of a talk, and shows an error with it
 
 const assets = lessonAssets(lessons);
 
-async function runLine(...words: string[]) {
+const runLine = (...words: string[]) => runLineAt(newFolder(), ...words);
+
+async function runLineAt(home: string, ...words: string[]) {
   const onNode = createNodePlatform({});
   const printed = { out: '', err: '' };
   const streamTo = (name: 'err' | 'out') => ({
@@ -125,7 +149,6 @@ async function runLine(...words: string[]) {
       printed[name] += text;
     },
   });
-  const home = newFolder();
   const status = await runWords(words, {
     platform: { ...onNode, files: { ...onNode.files, lessonSources: undefined, asset: (name) => assets[name] } },
     environment: { HOME: home, KUBECONFIG: join(home, 'none'), XDG_STATE_HOME: home },

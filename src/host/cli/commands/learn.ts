@@ -4,6 +4,7 @@ import { closeSync, existsSync, openSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { type OpenedLessons, openLessons } from '../../../lessons/open-lessons.ts';
+import { savedNamesOf } from '../../../lessons/saved-name.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { quotePath } from '../../../platform/path.ts';
 import { explainSaveProblem, systemReason } from '../../../platform/save-problem.ts';
@@ -272,7 +273,7 @@ async function talkToResume(
 ): Promise<SavedTalk | undefined> {
   const directory = progressDirectory(environment);
   const { forgetTalk, readTalk } = await import('../../../ui/tutor/present/saved-talk.ts');
-  const kept = readTalk(platform.files, directory, ids, Date.now());
+  const kept = readTalk(platform.files, directory, savedNamesOf(ids, lessonOf), Date.now());
   const lesson = kept && lessonOf(kept.lesson);
   if (!kept || !lesson) return undefined;
   if (lesson.demo?.files && !(await (await import('../hand-out.ts')).mayRoomSee(kept.session, lesson))) {

@@ -3,6 +3,7 @@
 import { byChapter, placeInCourse } from '../../../lessons/course.ts';
 import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { loadLibrary } from '../../../lessons/library.ts';
+import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { namesOf, stagesOf } from '../../../ui/tutor/lists/lesson-words.ts';
@@ -48,7 +49,7 @@ function entryOf(lesson: WrittenLesson, progress: Progress) {
     title: { en: texts.en.title, es: texts.es.title },
     subject: { en: texts.en.subject, es: texts.es.subject },
     certs,
-    done: progress.lessons[id]?.done === true,
+    done: progress.lessons[savedNameOf(lesson)]?.done === true,
     ...(project && { stages: countStages(project.stages, passedIn(progress.lessons[id])) }),
     ...(place && { course: { chapter: place.chapter.id, position: place.position } }),
   };

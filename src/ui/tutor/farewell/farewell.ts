@@ -1,6 +1,7 @@
 /** The lines that stay in the terminal after the tutor: what was done, what comes next, and how to come back. */
 
 import { planOfId } from '../../../lessons/incidents/plan.ts';
+import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { attemptsIn, isMiss, keyOf } from '../../../lessons/skills/attempt.ts';
 import { unfinishedIncidents } from '../lessons/incident-choice.ts';
 import { neutraliseLine } from '../line.ts';
@@ -55,7 +56,7 @@ function doneIn({ after, before, language, lessons, ownIds }: Sitting): string {
     (attempt) => ownIds.has(attempt.id) && !earlier.has(keyOf(attempt)) && attempt.outcome !== 'skipped',
   );
   return [
-    { name: words.lessons, all: lessons.filter(({ id, stages }) => !stages && finished.includes(id)) },
+    { name: words.lessons, all: lessons.filter((lesson) => !lesson.stages && finished.includes(savedNameOf(lesson))) },
     { name: words.stages, all: [...ownIds].flatMap(newStages) },
     { name: words.exercises, all: attempts.filter(({ kind }) => ['drill', 'prediction', 'repair'].includes(kind)) },
     { name: words.incidents, all: finished.filter(planOfId) },
@@ -75,9 +76,9 @@ function incidentIn({ after, language }: Sitting): string {
 }
 
 function placeIn(lesson: LessonSummary, { after, language }: Sitting): string {
-  const { id, stages, title } = lesson;
+  const { stages, title } = lesson;
   if (stages) return titleWithStage(lesson, textFor(language));
-  const step = after.lessons[id]?.step ?? 0;
+  const step = after.lessons[savedNameOf(lesson)]?.step ?? 0;
   return step > 0 ? farewellWords[language].atStep(title, step + 1) : title;
 }
 

@@ -1,7 +1,9 @@
 /** Follows an open lesson, incident or exercise, and records its one result. */
+
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
+import { savedNameOf } from '../../../lessons/saved-name.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import {
   attemptOf,
@@ -111,7 +113,9 @@ function hasNewAnswer(run: LessonPlay, { answers = {} }: Attempt): boolean {
   return run.isSolved() && Object.entries(run.state.answers).some(([step, option]) => answers[step]?.option !== option);
 }
 
-function playedOf({ id, skills, isFromPack }: Lesson, exercise: PlayedExercise | undefined): Played {
+function playedOf(lesson: Lesson, exercise: PlayedExercise | undefined): Played {
+  const { isFromPack, skills } = lesson;
+  const id = savedNameOf(lesson);
   if (exercise === undefined) return { id, skills, kind: planOfId(id) && !isFromPack ? 'incident' : 'lesson' };
   const { kind, minutes, mode } = exercise;
   return {

@@ -2,6 +2,7 @@
 
 import { isFirstStep, OPENERS } from '../../../lessons/course.ts';
 import type { LessonHead } from '../../../lessons/lesson.ts';
+import { savedNameOf } from '../../../lessons/saved-name.ts';
 import type { Relevance } from '../../../lessons/search/search-index.ts';
 import { countStages, summarizeStages } from '../project/route.ts';
 import { adviceIn, visitedIn } from '../saving/advice.ts';
@@ -17,11 +18,11 @@ export function listLessons(
   language: Language,
   relevance?: Relevance,
 ): LessonSummary[] {
-  const standingOf = ({ id }: LessonHead): Standing => {
-    const known = progress.lessons[id];
+  const standingOf = (lesson: LessonHead): Standing => {
+    const known = progress.lessons[savedNameOf(lesson)];
     if (known?.done) return 'solved';
     if (known) return 'started';
-    return progress.placed?.includes(id) ? 'placed' : 'new';
+    return progress.placed?.includes(lesson.id) ? 'placed' : 'new';
   };
   const open = new Set(lessons.filter((lesson) => isOpen({ standing: standingOf(lesson) })).map(({ id }) => id));
   const isExperienced = adviceIn(progress)?.isExperienced === true;
@@ -36,14 +37,16 @@ export function listLessons(
     standing: standingOf(lesson),
     stages: stagesOf(lesson),
   }));
-  const visited = visitedIn(progress);
+  const ids = new Map(lessons.map((lesson) => [savedNameOf(lesson), lesson.id]));
+  const visited = visitedIn(progress).map((name) => ids.get(name) ?? name);
   const next = nextLesson(known, visited, isExperienced);
   const latest = latestLesson(known, visited);
   return known.map((lesson) => {
-    const { id, track, level, minutes, certs, concepts, commands, mode, standing, texts } = lesson;
+    const { id, track, level, minutes, certs, concepts, commands, mode, savedName, standing, texts } = lesson;
     const { title, subject, summary } = texts[language];
     return {
       id,
+      ...(savedName !== undefined && { savedName }),
       track,
       level,
       minutes,

@@ -2,6 +2,7 @@
 
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { showsMechanism } from '../../../lessons/pictures.ts';
+import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import type { Preview } from '../../../lessons/texts/preview.ts';
 import { type LessonProgress, type Progress, passedIn } from '../saving/progress-file.ts';
@@ -12,7 +13,7 @@ import { splitQuestion } from './sentences.ts';
 export function previewOfLesson(written: Lesson, progress: Progress): Preview {
   const lesson = soloVersionOf(written);
   const { id, project, steps, texts } = lesson;
-  const index = openingStep(lesson, progress.lessons[id]);
+  const index = openingStep(lesson, progress.lessons[savedNameOf(lesson)]);
   const step = steps[index];
   const textIn = (language: Language) => {
     const { before, steps: stepTexts, summary } = texts[language];

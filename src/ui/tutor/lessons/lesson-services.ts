@@ -24,8 +24,6 @@ export interface LessonServices {
   readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
   /** For authors: reloads an open lesson when its files change. */
   readonly watch?: Watch | undefined;
-  /** Absent in a browser, where a demo comes from a site and is not the reader's own file. */
-  readonly absolutePath?: ((path: string) => string) | undefined;
   /** A follower's lesson begins as the speaker's does: with the lesson's own seed, and without a saved cluster. */
   readonly startsAnew?: boolean | undefined;
   /** Current real time in RFC 3339, to schedule reviews. */

@@ -6,6 +6,7 @@ import type { Lesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { PremiseWatch } from '../../../lessons/premises/premise-watch.ts';
 import type { RunState } from '../../../lessons/run-state.ts';
+import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../lessons/skills/learner.ts';
@@ -40,7 +41,7 @@ import { LessonReload } from './lesson-reload.ts';
 import type { LessonServices } from './lesson-services.ts';
 import { progressOfCheck, taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
 import { playedUpTo } from './linked-step.ts';
-import { commandsRunAt, savedNameOf } from './own-demo.ts';
+import { commandsRunAt } from './own-demo.ts';
 import { ReadingClock } from './reading-clock.ts';
 import { SetbackWatch } from './setback-watch.ts';
 
@@ -85,11 +86,11 @@ const restingShare = 4;
 const longestRestMs = 3_000;
 
 export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
-  const name = savedNameOf(lesson, options.absolutePath);
+  const name = savedNameOf(lesson);
   const { files, linkedStep, onCopy, onShare, progressPath, startsAnew } = options;
   const policy = policyFor(lesson, options);
   const store = policy.isSaved ? options.store : undefined;
-  const known = progressOf(store, lesson.id);
+  const known = progressOf(store, name);
   // The file counts as read from now on, so a save of another tutor during the opening is noticed.
   const file = store && shareLessonFile(files, progressPath, name, onCopy);
   const saved = store && !startsAnew ? await openSavedLesson(files, progressPath, name, onShare) : undefined;
@@ -154,6 +155,7 @@ export class OpenLesson implements LessonRun {
 
   constructor(lesson: Lesson, options: OpenLessonOptions, opened: Opened) {
     const { exercise, linkedStep, now, project, store } = options;
+    const { demo } = lesson;
     const { file, keptAside, known, left, policy, run, seed } = opened;
     this.id = options.frame?.place.series ?? lesson.id;
     this.project = project;
@@ -168,12 +170,13 @@ export class OpenLesson implements LessonRun {
     this.#observed = run.state;
     // Without its cluster, a task that needs the earlier steps has nothing to build on.
     const isUnfinished = !left && !options.startsAnew && known && !known.done;
-    const resumeAt = isUnfinished && !lesson.demo && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
+    const resumeAt = isUnfinished && !demo && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
     for (let step = 0; step < resumeAt; step++) run.next();
     this.#premises = this.#watchPremises();
     // A file that does not open because of our bug stays, so that a later version can continue from it.
     this.#saver = new ClusterSaver(keptAside?.bug === undefined ? file : undefined, run, left?.lesson);
-    this.#progress = new ProgressRecorder(lesson.id, policy.isSaved || project ? store : undefined, now, left?.lesson);
+    const progressStore = policy.isSaved || project ? store : undefined;
+    this.#progress = new ProgressRecorder(savedNameOf(lesson), progressStore, now, left?.lesson);
     const { isCounted } = this.#progress;
     this.#attempts = createAttemptKeeper(lesson, {
       exercise,
@@ -186,7 +189,6 @@ export class OpenLesson implements LessonRun {
     this.#markedGoals = new Set(left ? run.state.solved : []);
     this.#newTerms = policy.explainsTerms ? newTermsByStep(lesson, options.knownTerms) : [];
     this.arrival = linkedStep !== undefined ? 'linked' : left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
-    const demo = options.absolutePath && lesson.demo;
     this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster: this.#saver.hasOtherCluster(lesson), demo };
     this.typedBefore = left?.lesson.run.typed ?? [];
     this.#typedEarlier = this.typedBefore;

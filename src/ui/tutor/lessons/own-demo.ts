@@ -3,7 +3,6 @@ import { textCommandsAt } from '../../../lessons/demonstration.ts';
 import { type DemoSource, type Lesson, plainStep } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { fileNameOf, quotePath } from '../../../platform/path.ts';
-import { hashText } from '../../../sim/kernel/hash.ts';
 import type { Language } from '../text/language.ts';
 import { demoWords } from './own-demo-words.ts';
 
@@ -24,11 +23,6 @@ export function soloVersionOf<Whole extends Lesson>(lesson: Whole): Whole {
     return { ...text, steps: { ...text.steps, [first]: opening, [closingId]: demoWords[language].end } };
   };
   return { ...lesson, steps: [...lesson.steps, plainStep(closingId)], texts: { en: textIn('en'), es: textIn('es') } };
-}
-
-/** Files of the same name give demos of the same id, and each keeps its own cluster. @returns the name under which a lesson is saved */
-export function savedNameOf({ demo, id }: Lesson, absolutePath: ((path: string) => string) | undefined): string {
-  return demo && absolutePath ? `${id}-${hashText(absolutePath(demo.file)).toString(16)}` : id;
 }
 
 /**

@@ -1,4 +1,6 @@
 /** Starts a talk that is chosen from the list while the tutor runs. Unlike the talk of `learn --present`, it ends when the speaker leaves it. */
+
+import { savedNamesOf } from '../../../lessons/saved-name.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { startTalk } from '../main-loop.ts';
 import type { TutorOptions } from '../options.ts';
@@ -39,7 +41,8 @@ export async function startChosenTalk(
 async function setStage(tutor: Tutor, id: string, minutes: number | undefined, source: TalkSource): Promise<void> {
   const { recentTalk } = await import('./saved-talk.ts');
   const saved = recentTalk(tutor.options.platform.files, source.directory, Date.now());
-  const resumed = saved?.lesson === id && saved.lessons.join() === id ? saved : undefined;
+  const isSame = saved?.lesson === id && saved.lessons.join() === savedNamesOf([id], source.lessonOf).join();
+  const resumed = isSame ? saved : undefined;
   if (saved && !resumed) return tutor.askFor('discard', tutor.text().present.otherInterrupted);
   const own = await source.setUp({ lessons: [id], minutes, resumed });
   tutor.chosenTalk = { ...tutor.options, ...own };

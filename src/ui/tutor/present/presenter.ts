@@ -1,6 +1,8 @@
 /** Connects the talk's machine to the tutor: puts each lesson on the stage with a player and a projector, and saves the talk between beats. */
+
 import { encode } from 'uqr';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import { savedNamesOf } from '../../../lessons/saved-name.ts';
 import { soon } from '../../../platform/next-turn.ts';
 import { fileNameOf } from '../../../platform/path.ts';
 import { PACKAGE_ADDRESS } from '../../../sim/lib/project-address.ts';
@@ -241,7 +243,7 @@ class Presenter implements PresenterPort {
   }
 
   #save(script: Script, progress: Progress): void {
-    const { directory, isUnsaved, lessons, now } = this.#talk;
+    const { directory, isUnsaved, lessonOf, lessons, now } = this.#talk;
     const { cluster, options, shell } = this.#tutor;
     const { clock } = this.#notes;
     const { beats, lesson } = script;
@@ -254,7 +256,7 @@ class Presenter implements PresenterPort {
       if (this.#tutor.cluster !== cluster) return;
       this.#file.save({
         version: 1,
-        lessons,
+        lessons: savedNamesOf(lessons, lessonOf),
         keptAtMs: now(),
         startedAtMs: clock.startedAtMs,
         spent: clock.spent(),

@@ -29,7 +29,7 @@ import type { SpentSeconds } from './talk-clock.ts';
 
 export interface SavedTalk {
   readonly version: 1;
-  /** Ids of the lessons given on the command line. */
+  /** The lessons given on the command line, each by its `savedNameOf`. */
   readonly lessons: readonly string[];
   /** When it was saved, in epoch milliseconds. */
   readonly keptAtMs: number;
@@ -120,11 +120,11 @@ export function forgetTalk(files: Files, directory: string): void {
 export function readTalk(
   files: Files,
   directory: string,
-  lessons: readonly string[],
+  savedNames: readonly string[],
   nowMs: number,
 ): SavedTalk | undefined {
   const talk = recentTalk(files, directory, nowMs);
-  return talk?.lessons.join() === lessons.join() ? talk : undefined;
+  return talk?.lessons.join() === savedNames.join() ? talk : undefined;
 }
 
 /** @returns the recently interrupted talk, whatever its lessons are */

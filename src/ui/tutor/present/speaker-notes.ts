@@ -1,6 +1,7 @@
 /** Writes what `notes` shows in the speaker's second terminal, measures the time of the talk, and saves it as a rehearsal. */
 
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import { savedNameOf } from '../../../lessons/saved-name.ts';
 import type { Files } from '../../../platform/files.ts';
 import { firstLineOf } from '../shell/long-commands.ts';
 import type { Tutor } from '../tutor.ts';
@@ -80,7 +81,7 @@ export class SpeakerNotes {
       const lesson = this.#talk.lessonOf(id);
       const seconds = spent[id] ?? [];
       if (lesson && isRehearsal(lesson, this.#tutor.state.language, seconds))
-        keepRehearsal(this.#files, this.#talk.directory, id, seconds);
+        keepRehearsal(this.#files, this.#talk.directory, savedNameOf(lesson), seconds);
     }
   }
 
@@ -101,9 +102,11 @@ export class SpeakerNotes {
 
   #planned(id: string): PlannedLesson | undefined {
     const lesson = this.#talk.lessonOf(id);
-    const rehearsedSeconds = this.#rehearsed.get(id) ?? rehearsalOf(this.#files, this.#talk.directory, id);
+    if (!lesson) return undefined;
+    const rehearsedSeconds =
+      this.#rehearsed.get(id) ?? rehearsalOf(this.#files, this.#talk.directory, savedNameOf(lesson));
     this.#rehearsed.set(id, rehearsedSeconds);
-    return lesson && { lesson, rehearsedSeconds };
+    return { lesson, rehearsedSeconds };
   }
 
   /** @returns the step's speaker notes, or its text if it has none; for a question, also the answer */

@@ -1,6 +1,8 @@
 /** Finds what the link names when the page starts: a lesson, a talk or a saved moment. */
+
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
+import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
@@ -95,7 +97,8 @@ async function openTalk(
   const { index = 0, lesson, notice } = findStep(versions, step, language);
   const linkedBeat = lesson && beatsOf(lesson, language).findIndex((beat) => beat.step >= index);
   const firstBeat = linkedBeat ?? (isEmbedded ? 0 : undefined);
-  const resumed = firstBeat === undefined ? readTalk(platform.files, directory, lessons, Date.now()) : undefined;
+  const resumed =
+    firstBeat === undefined ? readTalk(platform.files, directory, versions.map(savedNameOf), Date.now()) : undefined;
   const room = key === undefined ? undefined : leadRoom(key, language);
   return {
     lessonId: lesson?.id ?? resumed?.lesson ?? lessons[0],

@@ -1,5 +1,7 @@
 /** Entry point of the page's Web Worker: loads the tutor and, beside it, what the link will need. */
+
 import { Buffer } from 'buffer/index.js';
+import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { builtInLesson, builtInLessonHeads } from '../../../lessons/start/build-output.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import type { Files } from '../../../platform/files.ts';
@@ -46,6 +48,6 @@ function fetchAhead({ isLow, isPlain, link }: Start, files: Files): void {
   const head = builtInLessonHeads(files)?.find(({ id }) => id === link.lesson);
   const { progress } = readProgress(files, directory);
   // A lesson that was opened before continues with its saved cluster, or has another seed.
-  if (head && (isLow || link.step !== undefined || progress.lessons[head.id] === undefined))
+  if (head && (isLow || link.step !== undefined || progress.lessons[savedNameOf(head)] === undefined))
     void files.snapshots?.read(lessonRecipe(builtInLesson(files, head)));
 }
