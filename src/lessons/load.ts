@@ -38,6 +38,8 @@ export function loadLessons(
 ): LoadedLessons {
   const complaints: SchemaError[] = [];
   const lessons = [...known];
+  // Two roots may name the same file or folder, such as `talk.md` and `./talk.md`.
+  const seen = new Set<string>();
   for (const root of roots) {
     const isFolder = files.list(root) !== undefined;
     if (!isFolder && files.stat(root) === undefined) {
@@ -46,6 +48,9 @@ export function loadLessons(
       continue;
     }
     for (const path of isFolder ? lessonFoldersIn(files, root) : [root]) {
+      const absolute = files.absolutePath?.(path) ?? joinPath(path);
+      if (seen.has(absolute)) continue;
+      seen.add(absolute);
       const lesson = isFolder ? loadLesson(files, path, complaints, lessons) : loadDemo(files, path, complaints);
       if (lesson === undefined) continue;
       const twin = lessons.find(({ id }) => id === lesson.id);

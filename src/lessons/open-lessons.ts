@@ -1,5 +1,6 @@
 /** Loads the lessons for the UI, fast enough for the first frame. */
 import type { Files } from '../platform/files.ts';
+import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import { headOf, type LessonHead, type WrittenLesson } from './lesson.ts';
 import type { Projects } from './projects/project.ts';
 import { indexLessons, type Relevance, relevanceIn } from './search/search-index.ts';
@@ -12,7 +13,9 @@ export interface OpenedLessons {
   /** Reads only this lesson; also finds short versions. */
   readonly lessonOf: (id: string) => WrittenLesson | undefined;
   readonly relevance: Relevance;
-  /** The first error in the additional lessons; empty if there is none. */
+  /** The errors in the additional lessons. */
+  readonly complaints: readonly SchemaError[];
+  /** The first of them as a sentence; empty if there is none. */
   readonly complaint: string;
 }
 
@@ -33,7 +36,7 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
     });
     const lessons = () => heads?.flatMap(({ id }) => lessonOf(id) ?? []) ?? [];
     const relevance = relevanceIn(() => builtInSearchIndex(files) ?? indexLessons(lessons()));
-    if (heads) return { heads, lessons, lessonOf, relevance, complaint: '' };
+    if (heads) return { heads, lessons, lessonOf, relevance, complaints: [], complaint: '' };
   }
   const [{ loadLibrary }, { formatSchemaError }] = await Promise.all([
     import('./library.ts'),
@@ -47,6 +50,7 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
     lessons: () => lessons,
     lessonOf,
     relevance: relevanceIn(() => indexLessons(lessons)),
+    complaints,
     complaint: complaints[0] ? formatSchemaError(complaints[0]) : '',
   };
 }

@@ -1,5 +1,13 @@
+/** The folders of packs and the files of demos that a command line names. */
 import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
+import type { CommandContext } from './command.ts';
+import type { Parsed } from './flags.ts';
+
+/** @returns those of K8SD_LESSONS, and then those of `--lessons` */
+export function lessonRootsOf({ lists }: Parsed, environment: CommandContext['environment']): string[] {
+  return [...ownRoots(environment), ...(lists.get('lessons') ?? [])];
+}
 
 /** @returns the lesson folders in K8SD_LESSONS, separated as in PATH */
 export function ownRoots(environment: Readonly<Record<string, string | undefined>>): string[] {

@@ -117,7 +117,7 @@ async function runCommand(command: Command, words: readonly string[], context: C
   try {
     const namesPaths = command.takesLessons && result.parsed.operands.some(isPath);
     const parsed = namesPaths
-      ? (await import('./named-paths.ts')).withPathsAsLessons(result.parsed, context.platform.files)
+      ? (await import('./named-paths.ts')).withPathsAsRoots(result.parsed, context.platform.files)
       : result.parsed;
     return await start(parsed, { ...context, platform: { ...context.platform, examples, sharedFolder } });
   } catch (error) {

@@ -15,7 +15,7 @@ export function lastingWords(parsed: Parsed, demo?: string): string[] {
   const folders = (flag: string) =>
     [lists.get(flag) ?? values.get(flag) ?? []]
       .flat()
-      .filter((path) => path !== demo)
+      .filter((path) => demo === undefined || resolve(path) !== resolve(demo))
       .map((path) => `--${flag} ${quotePath(resolve(path))}`);
   // Without its project, `--files` would open a sandbox.
   const project = values.has('files') && operands.length > 0 ? ['learn', ...operands] : [];

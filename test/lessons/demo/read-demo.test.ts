@@ -3,10 +3,12 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { withPathsAsLessons } from '../../../src/host/cli/named-paths.ts';
+import { withPathsAsRoots } from '../../../src/host/cli/named-paths.ts';
+import { withRootsAsIds } from '../../../src/host/cli/root-ids.ts';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { readDemo } from '../../../src/lessons/demo/load-demo.ts';
 import { demonstrationOf } from '../../../src/lessons/demonstration.ts';
+import { loadLibrary } from '../../../src/lessons/library.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
 import { optionOrder } from '../../../src/lessons/option-order.ts';
 import { commandsIn } from '../../../src/lessons/texts/commands-in.ts';
@@ -190,14 +192,27 @@ describe('a path as an operand', () => {
     writeFileSync(join(root, path), content);
     return join(root, path);
   };
-  const named = (...operands: string[]) =>
-    withPathsAsLessons({ operands, switches: new Set(), values: new Map(), lists: new Map() }, nodeFiles);
+  const named = (...operands: string[]) => {
+    const parsed = withPathsAsRoots({ operands, switches: new Set(), values: new Map(), lists: new Map() }, nodeFiles);
+    const { complaints, lessons } = loadLibrary(
+      { ...nodeFiles, lessonSources: undefined },
+      parsed.lists.get('lessons'),
+    );
+    return { ...withRootsAsIds(parsed, { complaints, lessons: () => lessons }), complaints };
+  };
 
   test('names a demo, a folder with one, or a pack', () => {
     const [talk, only] = [write('scheduler.md', '## A'), write('my talk/en.md', '## A')];
     const { operands, lists } = named(talk, 'etcd', join(root, 'my talk'), 'examples/lessons');
     expect(operands).toEqual(['scheduler-md', 'etcd', 'my-talk-en-md', 'my-page']);
     expect(lists.get('lessons')).toEqual([talk, only, 'examples/lessons']);
+  });
+
+  test('may be spelled in two ways, but never stands for another file of its name', () => {
+    const [first, second] = [write('one/talk.md', '## A'), write('two/talk.md', '## B')];
+    const twice = named(first, `${root}/one/./talk.md`, 'examples/lessons', './examples/lessons/');
+    expect(twice).toMatchObject({ operands: ['talk-md', 'talk-md', 'my-page', 'my-page'], complaints: [] });
+    expect(() => named(first, second)).toThrow(`'talk-md' is also the id of ${first}`);
   });
 
   test.each([

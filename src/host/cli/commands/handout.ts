@@ -12,25 +12,23 @@ import { complain, exitStatus, withPlainOutput } from '../command.ts';
 import { withDemoFolder } from '../demo-folders.ts';
 import { fileSection, html, htmlPage, inline } from '../export/html.ts';
 import { wayBack } from '../export/way-back.ts';
-import { ownRoots } from '../lesson-roots.ts';
+import { lessonRootsOf } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
+import { withRootsAsIds } from '../root-ids.ts';
 
 export const runHandout = withPlainOutput(async (parsed, context) => {
   const { environment, platform, stdout } = context;
   const language = decideLanguage(parsed.values.get('lang'), environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
-  const ids = parsed.operands;
-  if (ids.length === 0) return complain(context, 'say which lessons: handout LESSON….', exitStatus.usage);
+  if (parsed.operands.length === 0) return complain(context, 'say which lessons: handout LESSON….', exitStatus.usage);
   const site = parsed.values.get('link');
   if (site !== undefined && !isWebAddress(site))
     return complain(context, '--link takes an address such as https://example.org.', exitStatus.usage);
-  const { lessons: read, complaint } = await openLessons(platform.files, [
-    ...ownRoots(environment),
-    ...(parsed.lists.get('lessons') ?? []),
-  ]);
-  const lessons = read();
+  const library = await openLessons(platform.files, lessonRootsOf(parsed, environment));
+  const { complaint } = library;
+  const lessons = library.lessons();
   const chosen: WrittenLesson[] = [];
-  for (const id of ids) {
+  for (const id of withRootsAsIds(parsed, library).operands) {
     const lesson = lessons.find((each) => each.id === id);
     // The lesson may exist but fail to load: then the load error helps more.
     if (!lesson && complaint !== '') return complain(context, complaint, exitStatus.failed);

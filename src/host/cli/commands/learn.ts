@@ -25,6 +25,7 @@ import { listeningFrom } from '../listening.ts';
 import { lessonsInstead } from '../no-such-lesson.ts';
 import { wholeNumber } from '../numbers.ts';
 import { lastingWords } from '../return-command.ts';
+import { withRootsAsIds } from '../root-ids.ts';
 import { openTutor, type Settled, settle, themeFor } from './tutor.ts';
 
 const terminalFlags = ['auto', 'examples', 'no-alt-screen', 'record', 'screen-reader', 'speed', 'watch'];
@@ -36,14 +37,14 @@ const notForDemos = {
   starter: 'a demo has no trials for a program of yours',
 };
 
-export const runLearn = withPlainOutput(async (parsed, given) => {
-  let context = given;
-  const ids = parsed.operands;
-  const [id] = ids;
-  const settled = settle(parsed, context);
+export const runLearn = withPlainOutput(async (typed, givenContext) => {
+  let context = givenContext;
+  const settled = settle(typed, context);
   if (!settled.ok) return complain(context, settled.message, exitStatus.usage);
   const library = await openLessons(context.platform.files, settled.lessonFolders);
   const { lessons, lessonOf, complaint } = library;
+  const parsed = withRootsAsIds(typed, library);
+  const ids = parsed.operands;
   const unknown = ids.find((each) => !lessonOf(each));
   if (unknown !== undefined) {
     // The lesson may exist but fail to load: then the load error helps more.
@@ -119,7 +120,7 @@ export const runLearn = withPlainOutput(async (parsed, given) => {
   }
   const isAuto = parsed.switches.has('auto');
   const isPresented = parsed.switches.has('present');
-  if (isPresented && id === undefined)
+  if (isPresented && ids.length === 0)
     return complain(context, 'say which lesson to present: learn LESSON --present.', exitStatus.usage);
   if (!isPresented && ids.length > 1)
     return complain(context, 'several lessons can only be presented: add --present.', exitStatus.usage);

@@ -13,17 +13,14 @@ import type { Text } from '../../../ui/tutor/text/en.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import type { LessonSummary } from '../../../ui/tutor/view.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
-import { ownRoots } from '../lesson-roots.ts';
+import { lessonRootsOf } from '../lesson-roots.ts';
 import { readProgressOrWarn } from './read-progress.ts';
 
 export const runLessons = withPlainOutput(async (parsed, context) => {
   const language = decideLanguage(parsed.values.get('lang'), context.environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
   const { files } = context.platform;
-  const { lessons, complaints } = loadLibrary(files, [
-    ...ownRoots(context.environment),
-    ...(parsed.lists.get('lessons') ?? []),
-  ]);
+  const { lessons, complaints } = loadLibrary(files, lessonRootsOf(parsed, context.environment));
   for (const complaint of complaints) complain(context, formatSchemaError(complaint), exitStatus.failed);
   const { progress } = readProgressOrWarn(context, language);
   context.stdout.write(

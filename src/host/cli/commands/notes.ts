@@ -13,9 +13,10 @@ import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { isRunning } from '../../nodejs/is-running.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
-import { ownRoots } from '../lesson-roots.ts';
+import { lessonRootsOf } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { suggestedCommand } from '../return-command.ts';
+import { withRootsAsIds } from '../root-ids.ts';
 
 const pollMs = 250;
 const printedSize = { width: 80, height: 24 };
@@ -24,12 +25,12 @@ export const runNotes = withPlainOutput(async (parsed, context) => {
   const { environment, platform, stdin, stdout } = context;
   const language = decideLanguage(parsed.values.get('lang'), environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
-  const [id] = parsed.operands;
-  const roots = [...ownRoots(environment), ...(parsed.lists.get('lessons') ?? [])];
-  const library = id === undefined ? undefined : await openLessons(platform.files, roots);
-  const lesson = library?.lessonOf(id ?? '');
+  const roots = lessonRootsOf(parsed, environment);
+  const library = parsed.operands.length > 0 ? await openLessons(platform.files, roots) : undefined;
+  const [id = ''] = library ? withRootsAsIds(parsed, library).operands : [];
+  const lesson = library?.lessonOf(id);
   if (library && !lesson)
-    return complain(context, library.complaint || noSuchLesson(id ?? '', library.lessons()), exitStatus.usage);
+    return complain(context, library.complaint || noSuchLesson(id, library.lessons()), exitStatus.usage);
   const directory = progressDirectory(environment);
   const hasTerminal = stdin.isTTY && stdout.isTTY;
   const theme = createTheme({

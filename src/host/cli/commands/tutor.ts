@@ -15,7 +15,7 @@ import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { chosenLanguage, rememberLanguage } from '../chosen-language.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';
-import { ownRoots } from '../lesson-roots.ts';
+import { lessonRootsOf } from '../lesson-roots.ts';
 import { wholeNumber } from '../numbers.ts';
 import { lastingWords, returnCommand } from '../return-command.ts';
 
@@ -71,7 +71,7 @@ export const runTutor: CommandRun = async (parsed, context) => {
 };
 
 export function settle(parsed: Parsed, context: CommandContext): Settled {
-  const { switches, values, lists } = parsed;
+  const { switches, values } = parsed;
   const { environment, stdin, stdout } = context;
   const hasTerminal = stdin.isTTY && stdout.isTTY;
   // Scripts ignore the language chosen in the tutor, so that their output stays the same.
@@ -86,7 +86,7 @@ export function settle(parsed: Parsed, context: CommandContext): Settled {
   return {
     ok: true,
     language,
-    lessonFolders: [...ownRoots(environment), ...(lists.get('lessons') ?? [])],
+    lessonFolders: lessonRootsOf(parsed, environment),
     hasTerminal,
     isPlain:
       switches.has('screen-reader') || environment['TERM'] === 'dumb' || environment['INK_SCREEN_READER'] === 'true',

@@ -30,9 +30,10 @@ import {
   incidentSubjects,
   systemsOf,
 } from '../incidents/verify.ts';
-import { ownRoots } from '../lesson-roots.ts';
+import { lessonRootsOf } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { numberRange, wholeNumber } from '../numbers.ts';
+import { withRootsAsIds } from '../root-ids.ts';
 import { type Incidents, type Proof, proveIncidents, proveSubjects, type Subject, SYSTEMS } from '../verify-order.ts';
 import { reportOf } from '../verify-report.ts';
 import { openVerifiers } from '../verify-threads.ts';
@@ -59,16 +60,17 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
   if (jobs === undefined)
     return complain(context, `--jobs takes a whole number from 1 to ${MAX_JOBS}.`, exitStatus.usage);
   const { files } = context.platform;
-  const packs = [...ownRoots(context.environment), ...(parsed.lists.get('lessons') ?? [])];
+  const packs = lessonRootsOf(parsed, context.environment);
   const { lessons: loaded, complaints: aboutLessons } = loadLibrary(files, packs);
+  const withIds = withRootsAsIds(parsed, { lessons: () => loaded, complaints: aboutLessons });
   const folder = givenDemoFolder(context, loaded);
   // Each thread opens the folder that its lesson names.
   const lessons = loaded.map((lesson) => (lesson.demo && folder !== undefined ? { ...lesson, folder } : lesson));
   const complaints = [...aboutLessons];
   const isOfIncidents = parsed.switches.has('causes') || parsed.values.has('incidents');
   const subjects = isOfIncidents
-    ? incidentsToProve(parsed, seeds, files, () => catalogueToVerify(files, packs, lessons, complaints))
-    : lessonsToProve(parsed, seeds, lessons, complaints, context);
+    ? incidentsToProve(withIds, seeds, files, () => catalogueToVerify(files, packs, lessons, complaints))
+    : lessonsToProve(withIds, seeds, lessons, complaints, context);
   for (const complaint of complaints) complain(context, formatSchemaError(complaint), exitStatus.failed);
   if (typeof subjects === 'string') return complain(context, subjects, exitStatus.usage);
   const isJson = parsed.switches.has('json');

@@ -1,7 +1,7 @@
 /** `web`: serves the tutor as a web page, or writes the page's files for any static host. */
 
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
@@ -17,7 +17,7 @@ import { contentOf, createSite, type Site } from '../../serve/page/site.ts';
 import { createSiteSnapshots, snapshotPath } from '../../serve/page/site-snapshots.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import { withDemoFolder } from '../demo-folders.ts';
-import { ownRoots } from '../lesson-roots.ts';
+import { lessonRootsOf } from '../lesson-roots.ts';
 import { listeningFrom } from '../listening.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { waitForEnd } from '../wait-for-end.ts';
@@ -41,19 +41,19 @@ export const runWeb: CommandRun = async (parsed, context) => {
       '--link takes the address of the site, such as https://example.org/tutor/.',
       exitStatus.usage,
     );
-  const folders = [...ownRoots(context.environment), ...(lists.get('lessons') ?? [])];
+  const folders = lessonRootsOf(parsed, context.environment);
   const { heads, lessons, complaint } = await openLessons(files, folders);
   if (complaint !== '') return complain(context, complaint, exitStatus.failed);
-  const named = lists.get('lessons') ?? [];
-  const demos = lessons().filter(({ demo }) => demo && named.includes(demo.file));
-  const lesson = values.get('lesson') ?? (demos.length === 1 && named.length === 1 ? demos[0]?.id : undefined);
+  const named = new Set(lists.get('lessons')?.map((path) => resolve(path)));
+  const demos = lessons().filter(({ demo }) => demo && named.has(resolve(demo.file)));
+  const lesson = values.get('lesson') ?? (demos.length === 1 && named.size === 1 ? demos[0]?.id : undefined);
   if (lesson !== undefined && !heads.some(({ id }) => id === lesson))
     return complain(context, noSuchLesson(lesson, lessons()), exitStatus.usage);
   // The course takes minutes to prepare, and a speaker's site needs none of it.
   const isOnlyDemos =
     out !== undefined &&
     demos.length > 0 &&
-    demos.length === named.length &&
+    demos.length === named.size &&
     (lesson === undefined || demos.some(({ id }) => id === lesson));
   const published = await withPackedDemos(
     isOnlyDemos ? demos : lessons(),

@@ -11,7 +11,7 @@ import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
-import { ownRoots } from '../lesson-roots.ts';
+import { lessonRootsOf } from '../lesson-roots.ts';
 import { wholeNumber } from '../numbers.ts';
 import { commandOf, misuse, type ProjectRequest } from './own-program.ts';
 import { ProgressLine } from './progress-line.ts';
@@ -33,13 +33,13 @@ export const runTry: CommandRun = async (parsed, context) => {
 };
 
 async function openProject(parsed: Parsed, context: CommandContext, progress?: ProgressLine): Promise<number> {
-  const { lists, operands, values } = parsed;
+  const { operands, values } = parsed;
   const { environment, platform } = context;
   const language = decideLanguage(values.get('lang'), environment);
   if (!language) throw misuse('K8SD_LANG takes es or en.');
   const [id] = operands;
   if (id === undefined) throw misuse(TRY_TEXT[language].usage);
-  const library = await openLessons(platform.files, [...ownRoots(environment), ...(lists.get('lessons') ?? [])]);
+  const library = await openLessons(platform.files, lessonRootsOf(parsed, environment));
   const lesson = library.lessonOf(id);
   // The project may exist but fail to load: then the load error helps more.
   if (!lesson && library.complaint !== '') return complain(context, library.complaint, exitStatus.failed);
