@@ -1,13 +1,13 @@
 /** The users' pods as tiles. Where their status is out of date, the processes of their node decide. */
 import { podsThatRun } from '../../../sim/cluster/observe/machines.ts';
 import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
-import type { Pod } from '../../../sim/k8s/api/types.ts';
+import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { parseTime } from '../../../sim/lib/time/time.ts';
 import { podView } from '../cluster/cluster-view.ts';
 import type { ClusterView, NodeView } from '../cluster/parts-view.ts';
 import { all } from '../scene/objects.ts';
 import type { Subject } from '../scene/subject.ts';
-import { isOfSystem } from '../scene/workloads.ts';
+import { isOfSystem, podsOfWorkload, workloadsIn } from '../scene/workloads.ts';
 import { apiReachOf } from './links.ts';
 import { broken, good, type PodTile, warning } from './panorama.ts';
 import { tileOf } from './tile.ts';
@@ -16,11 +16,11 @@ import { type Words, wordsIn } from './words.ts';
 /** @param hasApi  an API server runs and can store what kubelets report */
 export function podTilesOf(subject: Subject, view: ClusterView, hasApi: boolean): PodTile[] {
   const { focus, language, world } = subject;
-  const ofDemo = namespacesOfDemo(subject);
-  const isHidden = (namespace = '') => isOfSystem(namespace) && !ofDemo.has(namespace);
+  const ofDemo = createdByDemo(subject);
+  const isHidden = (namespace = '') => isOfSystem(namespace) && !ofDemo.namespaces.has(namespace);
   const words = wordsIn[language];
   const listed = all(world, 'Pod').flatMap((pod) =>
-    isHidden(pod.metadata.namespace)
+    isHidden(pod.metadata.namespace) && !ofDemo.pods.has(pod.metadata.uid)
       ? []
       : { ...reportedTile(pod, words), ...(focus?.lesson.demo && { showsGroup: true }) },
   );
@@ -52,15 +52,25 @@ export function podTilesOf(subject: Subject, view: ClusterView, hasApi: boolean)
   return [...listed.map(asItIs), ...strays];
 }
 
-/** A namespace that a demo has created is its subject, even with a name such as `shop-system`. */
-function namespacesOfDemo({ focus, world }: Subject): ReadonlySet<string> {
-  if (!focus?.lesson.demo) return new Set();
+/**
+ * What a demo has created is its subject, even in `kube-system` or in a namespace such as `shop-system`. A new pod of an older workload is not.
+ * @returns the names of the namespaces, and the UIDs of the pods
+ */
+function createdByDemo({ focus, world }: Subject): Record<'namespaces' | 'pods', ReadonlySet<string | undefined>> {
+  if (!focus?.lesson.demo) return { namespaces: new Set(), pods: new Set() };
   // Timestamps have whole seconds.
   const beganAtMs = world.kernel.state.startMs + (focus.beganAtUs ?? 0) / 1_000 - 1_000;
-  const created = objectsOf(world.kernel.state, 'namespaces').filter(
-    ({ metadata }) => (parseTime(metadata.creationTimestamp) ?? 0) > beganAtMs,
-  );
-  return new Set(created.map(({ metadata }) => metadata.name));
+  const isNew = ({ metadata }: Pick<KubeObject, 'metadata'>) =>
+    (parseTime(metadata.creationTimestamp) ?? 0) > beganAtMs;
+  const namespaces = objectsOf(world.kernel.state, 'namespaces').filter(isNew);
+  const alone = all(world, 'Pod').filter((pod) => !pod.metadata.ownerReferences?.length && isNew(pod));
+  const owned = workloadsIn(world)
+    .filter(isNew)
+    .flatMap((workload) => podsOfWorkload(world, workload));
+  return {
+    namespaces: new Set(namespaces.map(({ metadata }) => metadata.name)),
+    pods: new Set([...alone, ...owned].map(({ metadata }) => metadata.uid)),
+  };
 }
 
 export function reportedTile(pod: Pod, words: Words): PodTile {

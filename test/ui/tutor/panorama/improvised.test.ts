@@ -1,6 +1,6 @@
 /** What a room may ask a speaker to break, on the cluster of the talk. The cases follow each other on one cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Prepared, prepare } from '../../../../src/lessons/start/prepare.ts';
+import { enter, type Prepared, prepare } from '../../../../src/lessons/start/prepare.ts';
 import { drawPanorama as drawInTerminal } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
@@ -42,6 +42,19 @@ describe('the panorama of a talk', { timeout: 60_000 }, () => {
     const talk = lessons.find(({ id }) => id === 'descomponiendo');
     if (talk) cluster = await prepare(talk);
   }, 120_000);
+
+  it("shows a demo's own pods in kube-system, and not a new pod of CoreDNS", async () => {
+    const { shell, world } = enter(cluster.world.fork(), {});
+    const demo = { file: 'talk.md', commandLines: {}, warnings: [] };
+    const focus = { lesson: { ...lessonOf(['stage']), demo }, isSecret: false, goals: {}, beganAtUs: world.now };
+    await shell.runScript(`kubectl -n kube-system run alone --image=nginx
+      kubectl -n kube-system create deployment agent --image=nginx
+      kubectl -n kube-system scale deployment coredns --replicas=3`);
+    world.advance(3_000_000);
+    const { nodes } = panoramaOf(world, createClusterReader(() => world)(), focus, 'en');
+    const keys = nodes.flatMap(({ pods }) => pods.map(({ key }) => key)).filter((key) => key.includes('kube-system'));
+    expect(keys.sort()).toEqual([expect.stringContaining('/agent-'), 'pod/kube-system/alone']);
+  });
 
   it('shows a worker without power at once, and the visitor goes on', async () => {
     const before = look();
