@@ -112,21 +112,21 @@ export function observedAt({ steps }: Pick<Lesson, 'steps'>, askedAt: number): n
   return at >= 0 ? at : ask !== undefined && isHypothesis(ask) ? steps.length - 1 : askedAt;
 }
 
-/**
- * An audience cannot look for evidence by itself, so a hypothesis waits only for an experiment before the repair.
- * @returns the indexes of the questions that a talk or a printed lesson answers after the commands of this step
- */
-export function questionsAnsweredAt(lesson: Lesson, index: number): number[] {
+/** @returns by step, the indexes of the questions that a talk or a printed lesson answers after that step's commands */
+export function answeredQuestionsOf(lesson: Lesson): number[][] {
+  const questions = lesson.steps.map((): number[] => []);
+  for (const [askedAt, { ask }] of lesson.steps.entries())
+    if (ask) questions[answeredAt(lesson, askedAt, ask)]?.push(askedAt);
+  return questions;
+}
+
+/** The repair gives the cause away, so a hypothesis waits only for commands before it. */
+function answeredAt(lesson: Lesson, askedAt: number, ask: Question): number {
   const { steps } = lesson;
-  const answeredAt = (ask: Question, askedAt: number) => {
-    const at = Math.max(askedAt, observedAt(lesson, askedAt));
-    if (!isHypothesis(ask)) return at;
-    const isBeforeRepair = at < steps.length - 1 && !steps.slice(askedAt, at + 1).some(hasGoals);
-    return isBeforeRepair && showingCommand(lesson, askedAt) !== undefined ? at : askedAt;
-  };
-  return steps
-    .slice(0, index + 1)
-    .flatMap(({ ask }, askedAt) => (ask && answeredAt(ask, askedAt) === index ? askedAt : []));
+  const at = Math.max(askedAt, observedAt(lesson, askedAt));
+  if (!isHypothesis(ask)) return at;
+  const isBeforeRepair = at < steps.length - 1 && !steps.slice(askedAt, at + 1).some(hasGoals);
+  return isBeforeRepair && showingCommand(lesson, askedAt) !== undefined ? at : askedAt;
 }
 
 export function isHypothesis({ evidence }: Question): boolean {

@@ -13,15 +13,15 @@ export function givenDemoFolder({ platform }: CommandContext, lessons: readonly 
 }
 
 /** With `--files`, that folder is the demos', and not that of the sandbox or of a project. */
-export function withDemoFolder(context: CommandContext, lessons: readonly Lesson[]): CommandContext {
+export function withGivenDemoFolder(context: CommandContext, lessons: readonly Lesson[]): CommandContext {
   const path = givenDemoFolder(context, lessons);
   const { openDemoFolder } = context.platform.files;
   return path !== undefined && openDemoFolder
-    ? withDemoFolders(context, (_own, file) => openDemoFolder(path, file))
+    ? withDemoFolderOpener(context, (_own, file) => openDemoFolder(path, file))
     : context;
 }
 
-export function withDemoFolders(
+export function withDemoFolderOpener(
   context: CommandContext,
   openDemoFolder: NonNullable<Files['openDemoFolder']>,
 ): CommandContext {

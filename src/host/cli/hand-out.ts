@@ -1,5 +1,5 @@
 /** Packs the demos of a handout, an export, a room or a site, and tells their author which files other people get. */
-import { folderWith } from '../../lessons/demo/demo-folder.ts';
+import { folderInMemory } from '../../lessons/demo/demo-folder.ts';
 import { packDemo } from '../../lessons/demo/pack-demo.ts';
 import type { WrittenLesson } from '../../lessons/lesson.ts';
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
@@ -8,7 +8,7 @@ import { HOME, isFolderCopy, usesPrivateFile } from '../../shell/laptop/home/rea
 import { sessionFromJson } from '../../shell/laptop/sessions/session-text.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';
 import { type CommandContext, complain, exitStatus } from './command.ts';
-import { withDemoFolders } from './demo-folders.ts';
+import { withDemoFolderOpener } from './demo-folders.ts';
 
 const MAX_ON_SCREEN = 5;
 
@@ -60,7 +60,7 @@ export async function handOutTalk(
   return {
     ...handed,
     lessons: isInTerminal ? handed.lessons.map(withoutNotesOfDemo) : handed.lessons,
-    context: withDemoFolders(context, async (_path, file) => folderWith(filesOf(file))),
+    context: withDemoFolderOpener(context, async (_path, file) => folderInMemory(filesOf(file))),
   };
 }
 

@@ -1,6 +1,7 @@
 /** The folders of packs and the files of demos that a command line names. */
 import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
+import { isMarkdownName, isScriptName } from '../../lessons/demo/file-names.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';
 
@@ -16,5 +17,5 @@ export function ownRoots(environment: Readonly<Record<string, string | undefined
 
 /** Whether an operand names a file or a folder, and neither the id of a lesson nor a word to search for. */
 export function isPath(operand: string): boolean {
-  return /\.(md|markdown|mdx|sh|bash|zsh)$/i.test(operand) || (/[./\\]/.test(operand) && existsSync(operand));
+  return isMarkdownName(operand) || isScriptName(operand) || (/[./\\]/.test(operand) && existsSync(operand));
 }

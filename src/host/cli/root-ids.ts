@@ -11,7 +11,10 @@ type Loaded = Pick<OpenedLessons, 'complaints' | 'lessons'>;
 
 /** @throws InputError if no lesson of a path could be loaded */
 export function withRootsAsIds(parsed: Parsed, loaded: Loaded): Parsed {
-  return { ...parsed, operands: parsed.operands.flatMap((operand) => (isPath(operand) ? idsIn(operand, loaded) : operand)) };
+  return {
+    ...parsed,
+    operands: parsed.operands.flatMap((operand) => (isPath(operand) ? idsIn(operand, loaded) : operand)),
+  };
 }
 
 function idsIn(root: string, { complaints, lessons }: Loaded): string[] {

@@ -12,13 +12,13 @@ export type DemoSetting = Partial<Pick<Lesson, 'demo' | 'folder' | 'texts'>>;
 
 export async function folderOfDemo(lesson: DemoSetting, files: Files | undefined): Promise<ReadOnlyFolder> {
   const { demo, folder = '.' } = lesson;
-  if (!demo || demo.files || !files?.openDemoFolder) return folderWith(demo?.files);
+  if (!demo || demo.files || !files?.openDemoFolder) return folderInMemory(demo?.files);
   const opened = await files.openDemoFolder(folder, demo.file);
   opened.expect?.(scriptOfDemo(lesson));
   return opened;
 }
 
-export function folderWith(files: DemoSource['files']): ReadOnlyFolder {
+export function folderInMemory(files: DemoSource['files']): ReadOnlyFolder {
   const content = { files: new Map(files), large: [], unreadable: [] };
   return { read: () => content };
 }

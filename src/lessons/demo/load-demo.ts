@@ -9,6 +9,7 @@ import type { WrittenLesson, WrittenText } from '../lesson.ts';
 import { minutesOf } from '../minutes.ts';
 import { DEMO_SEED } from '../seeds.ts';
 import { emptyWorld } from '../task/task.ts';
+import { isMarkdownName, isScriptName } from './file-names.ts';
 import { readFrontMatter } from './front-matter.ts';
 import type { Piece, Warn } from './pieces.ts';
 import { readMarkdown } from './read-markdown.ts';
@@ -36,7 +37,7 @@ export function loadDemo(files: Files, file: string, complaints: SchemaError[]):
   if ((files.stat(file)?.bytes ?? 0) > MAX_BYTES) return fail('is larger than 256 kB; split it into several demos');
   const text = files.read(file);
   if (text === undefined) return fail('cannot be read; check that it exists, and that you may read it');
-  if (isBinary(text) || !(isScript(file, text) || /\.(md|markdown|mdx)$/i.test(file)))
+  if (isBinary(text) || !(isScript(file, text) || isMarkdownName(file)))
     return fail('is no demo; name a Markdown file, a shell script or a folder of lessons');
   const lesson = readDemo(file, text, complaints);
   const pathHash = hashText(files.absolutePath?.(file) ?? file).toString(16);
@@ -93,7 +94,7 @@ export function readDemo(file: string, text: string, complaints: SchemaError[]):
 }
 
 function isScript(file: string, text: string): boolean {
-  return /\.(sh|bash|zsh)$/i.test(file) || /^#!.*sh\b/.test(text);
+  return isScriptName(file) || /^#!.*sh\b/.test(text);
 }
 
 /** The title is the first heading, if nothing stands above it and it is a `#`. A short text below it is the summary. */

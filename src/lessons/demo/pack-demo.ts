@@ -25,13 +25,12 @@ interface PackedDemo {
 /** Paths below the demo's folder. */
 interface Uses {
   readonly read: readonly string[];
-  /** The private files that were read. */
-  readonly used: readonly string[];
+  readonly readPrivate: readonly string[];
   /** The folders in which the shell has been, each with its slash. */
   readonly entered: readonly string[];
 }
 
-const UNUSED: Uses = { read: [], used: [], entered: [] };
+const UNUSED: Uses = { read: [], readPrivate: [], entered: [] };
 /** Keeps a folder of which no file is read, because a `cd` that fails would mislead all later commands. */
 const PLACEHOLDER = '.keep';
 /** Helm reads it only to leave files out, and those are not packed anyway. */
@@ -44,11 +43,15 @@ export async function packDemo(lesson: WrittenLesson, files: Files): Promise<Pac
   const folder = await folderOfDemo(lesson, files);
   const all = filesOf(folder);
   const ownText = files.read(demo.file);
-  const isDemo = (path: string) => withoutByteOrderMark(all.get(path)?.text ?? '') === ownText;
-  const { entered, read, used } = [...all.keys()].every(isDemo) ? UNUSED : await play(lesson, files, folder);
+  const isOwnFile = (path: string) => withoutByteOrderMark(all.get(path)?.text ?? '') === ownText;
+  const { entered, read, readPrivate } = [...all.keys()].every(isOwnFile)
+    ? UNUSED
+    : await usesOf(lesson, files, folder);
   const withheld: WithheldFile[] = [
-    ...used.filter((path) => fileNameOf(path) !== NOT_NEEDED).map((path) => ({ path, cause: 'private' as const })),
-    ...read.filter((path) => presenter.notes && isDemo(path)).map((path) => ({ path, cause: 'notes' as const })),
+    ...readPrivate
+      .filter((path) => fileNameOf(path) !== NOT_NEEDED)
+      .map((path) => ({ path, cause: 'private' as const })),
+    ...read.filter((path) => presenter.notes && isOwnFile(path)).map((path) => ({ path, cause: 'notes' as const })),
     ...(folder.refused?.() ?? []),
   ];
   const isPacked = (path: string) => !withheld.some((each) => each.path === path);
@@ -70,7 +73,7 @@ function filesOf(folder: ReadOnlyFolder): SharedFiles {
   return 'cause' in content ? new Map() : content.files;
 }
 
-async function play(lesson: WrittenLesson, files: Files, folder: ReadOnlyFolder): Promise<Uses> {
+async function usesOf(lesson: WrittenLesson, files: Files, folder: ReadOnlyFolder): Promise<Uses> {
   const prepared = await openCluster(lesson, lesson.world.seed, {}, { ...files, openDemoFolder: async () => folder });
   const { shell } = prepared;
   const entered = new Set<string>();
@@ -80,5 +83,5 @@ async function play(lesson: WrittenLesson, files: Files, folder: ReadOnlyFolder)
     if (directory !== undefined) entered.add(`${directory}/`);
   }
   const { read, used } = shell.home();
-  return { read: [...read], used: [...used], entered: [...entered] };
+  return { read: [...read], readPrivate: [...used], entered: [...entered] };
 }

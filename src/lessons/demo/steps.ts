@@ -36,7 +36,7 @@ export function stepsOf(pieces: readonly Piece[], title: string): DemoSteps {
   const byId = <Value>(read: (draft: Draft) => Value) =>
     Object.fromEntries(drafts.map((draft) => [draft.id, read(draft)]));
   const steps = drafts.map(({ id, beginsPart, commands, picture, slowly, texts, vote }, index): Step => {
-    const deciding = vote && drafts.slice(index + 1).find((later) => later.vote ?? isShown(later));
+    const deciding = vote && drafts.slice(index + 1).find((later) => later.vote ?? hasShownCommands(later));
     const observeAt = deciding && !deciding.vote ? deciding.id : undefined;
     const options = vote?.options.map((_, at) => optionId(at)) ?? [];
     return {
@@ -120,7 +120,7 @@ function isEmpty({ commands, texts, vote }: Draft): boolean {
   return commands.length === 0 && texts.length === 0 && !vote;
 }
 
-function isShown({ commands }: Draft): boolean {
+function hasShownCommands({ commands }: Draft): boolean {
   return commands.some(({ isOffstage }) => !isOffstage);
 }
 

@@ -9,7 +9,7 @@ import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
-import { withDemoFolder } from '../demo-folders.ts';
+import { withGivenDemoFolder } from '../demo-folders.ts';
 import { fileSection, html, htmlPage, inline } from '../export/html.ts';
 import { wayBack } from '../export/way-back.ts';
 import { lessonRootsOf } from '../lesson-roots.ts';
@@ -35,7 +35,7 @@ export const runHandout = withPlainOutput(async (parsed, context) => {
     if (!lesson) return complain(context, noSuchLesson(id, lessons), exitStatus.usage);
     chosen.push(lesson);
   }
-  const withFolder = withDemoFolder(context, chosen);
+  const withFolder = withGivenDemoFolder(context, chosen);
   const handed = chosen.some(({ demo }) => demo)
     ? await (await import('../hand-out.ts')).handOut(chosen, language, withFolder)
     : undefined;

@@ -19,7 +19,7 @@ import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/link.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
-import { withDemoFolder } from '../demo-folders.ts';
+import { withGivenDemoFolder } from '../demo-folders.ts';
 import type { Parsed } from '../flags.ts';
 import { listeningFrom } from '../listening.ts';
 import { lessonsInstead } from '../no-such-lesson.ts';
@@ -84,7 +84,7 @@ export const runLearn = withPlainOutput(async (typed, givenContext) => {
     const problem = { ...content, path: parsed.values.get('files') ?? '' };
     return complain(context, describeFolderProblem(problem, 'en'), exitStatus.usage);
   }
-  if (folder && !project) context = withDemoFolder(context, named);
+  if (folder && !project) context = withGivenDemoFolder(context, named);
   const uncreated = settled.hasTerminal && project ? folder?.create() : undefined;
   if (uncreated) return complain(context, explainSaveProblem(uncreated), exitStatus.usage);
   const asked = parsed.values.get('minutes');

@@ -16,7 +16,7 @@ import { servePage, usualPort } from '../../serve/page/page-server.ts';
 import { contentOf, createSite, type Site } from '../../serve/page/site.ts';
 import { createSiteSnapshots, snapshotPath } from '../../serve/page/site-snapshots.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
-import { withDemoFolder } from '../demo-folders.ts';
+import { withGivenDemoFolder } from '../demo-folders.ts';
 import { lessonRootsOf } from '../lesson-roots.ts';
 import { listeningFrom } from '../listening.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
@@ -58,7 +58,7 @@ export const runWeb: CommandRun = async (parsed, context) => {
   const published = await withPackedDemos(
     isOnlyDemos ? demos : lessons(),
     values.get('lang'),
-    withDemoFolder(context, lessons()),
+    withGivenDemoFolder(context, lessons()),
   );
   const site = await createSite(files, {
     address: link?.replace(/\/?(index\.html)?$/, '/'),

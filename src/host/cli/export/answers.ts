@@ -1,6 +1,6 @@
 /** The right answers in a printed lesson. As in a talk, each comes after its experiment. */
 import type { Lesson, Question } from '../../../lessons/lesson.ts';
-import { questionsAnsweredAt } from '../../../lessons/verdicts.ts';
+import { answeredQuestionsOf } from '../../../lessons/verdicts.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 
 interface PrintedAnswer {
@@ -11,15 +11,18 @@ interface PrintedAnswer {
   readonly text: string;
 }
 
-export function answersAt(lesson: Lesson, index: number, language: Language): PrintedAnswer[] {
+/** @returns by step, the answers that follow its commands */
+export function answersOf(lesson: Lesson, language: Language): PrintedAnswer[][] {
   const { steps, texts } = lesson;
-  return questionsAnsweredAt(lesson, index).flatMap((askedAt) => {
-    const { ask, id } = steps[askedAt] ?? {};
-    if (!ask) return [];
-    const option = texts[language].options[`${id}/${ask.answer}`] ?? ask.answer;
-    // Below a later question, the answer must say to which step it belongs.
-    const isAmbiguous = steps.slice(askedAt + 1, index + 1).some((step) => step.ask);
-    const origin = isAmbiguous ? `${textFor(language).lesson.step(askedAt + 1, steps.length)}: ` : '';
-    return { ask, isOwn: askedAt === index, text: `✓ ${origin}${option}` };
-  });
+  return answeredQuestionsOf(lesson).map((questions, index) =>
+    questions.flatMap((askedAt) => {
+      const { ask, id } = steps[askedAt] ?? {};
+      if (!ask) return [];
+      const option = texts[language].options[`${id}/${ask.answer}`] ?? ask.answer;
+      // Below a later question, the answer must say to which step it belongs.
+      const isAmbiguous = steps.slice(askedAt + 1, index + 1).some((step) => step.ask);
+      const origin = isAmbiguous ? `${textFor(language).lesson.step(askedAt + 1, steps.length)}: ` : '';
+      return { ask, isOwn: askedAt === index, text: `✓ ${origin}${option}` };
+    }),
+  );
 }

@@ -16,7 +16,7 @@ import { sceneOf } from '../../../ui/tutor/scene/scene-of.ts';
 import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
-import { answersAt } from './answers.ts';
+import { answersOf } from './answers.ts';
 import { wayBack } from './way-back.ts';
 
 export type Block =
@@ -39,6 +39,7 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
   const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, { language: () => language }, nodeFiles));
   const demonstrate = createDemonstrator(run, language);
   const commands = demonstrationOf(lesson, language);
+  const answersByStep = answersOf(lesson, language);
   const { command, files, remark } = wayBack(lesson, language, site);
   const blocks: Block[] = [
     { kind: 'title', text: words.title },
@@ -70,9 +71,8 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
       if (scene?.text !== lastScene) add(text.panes.cluster, scene);
       lastScene = scene?.text;
     }
-    const answers = answersAt(lesson, index, language);
-    const earlier = answers.filter(({ isOwn }) => !isOwn).map((answer) => answer.text);
-    if (earlier.length > 0) blocks.push({ kind: 'list', items: earlier });
+    const answers = answersByStep[index] ?? [];
+    for (const answer of answers) if (!answer.isOwn) blocks.push({ kind: 'markdown', text: answer.text });
     if (ask) {
       const ticked = answers.some(({ isOwn }) => isOwn) ? ask.answer : undefined;
       const option = (name: string) => words.options[`${id}/${name}`] ?? name;

@@ -11,7 +11,7 @@ import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
 import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
-import { answersAt } from './answers.ts';
+import { answersOf } from './answers.ts';
 import { waitUntilMet } from './played-lesson.ts';
 
 const transcriptWidth = 80;
@@ -30,6 +30,7 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
   const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, {}, context.platform.files));
   show(`# ${words.title}\n\n${words.summary}`);
   const demonstrate = createDemonstrator(run, language);
+  const answers = answersOf(lesson, language);
   const typed = new Set<string>();
   for (const [index, step] of lesson.steps.entries()) {
     say();
@@ -50,7 +51,7 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
       await demonstrate(line, (output) => context.stdout.write(output));
     }
     await awaitState(run.prepared.world, waitForOf(step, lesson), 0);
-    for (const answer of answersAt(lesson, index, language)) {
+    for (const answer of answers[index] ?? []) {
       const seen = run.seen(answer.ask);
       say(`  ${answer.text.replaceAll('`', '')}`);
       if (seen !== undefined) say(`    ${text.learning.inOutput} ${seen}`);

@@ -3,7 +3,7 @@ import { demonstrationOf } from '../../../lessons/demonstration.ts';
 import { LANGUAGES, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { partStepsOf } from '../../../lessons/texts/parts.ts';
 import { stageVersionOf } from '../../../lessons/texts/stage-version.ts';
-import { questionsAnsweredAt, showingCommand } from '../../../lessons/verdicts.ts';
+import { answeredQuestionsOf, showingCommand } from '../../../lessons/verdicts.ts';
 import type { Language } from '../text/language.ts';
 import { slideOf } from './slide.ts';
 import { explanationOf, textBefore } from './text-before.ts';
@@ -49,11 +49,12 @@ export function scriptOf(written: WrittenLesson, language: Language): Script {
 
 export function beatsOf(lesson: WrittenLesson, language: Language): readonly Beat[] {
   const commands = demonstrationOf(lesson, language);
+  const answered = answeredQuestionsOf(lesson);
   return lesson.steps.flatMap(({ ask }, step): Beat[] => {
     // Scripts clear the screen between their parts, which would be a click that shows nothing.
     const lines = (commands[step] ?? []).filter((line) => line !== 'clear');
     const played = playedBeatsOf(lesson, step, lines);
-    const questions = questionsAnsweredAt(lesson, step);
+    const questions = answered[step] ?? [];
     // A step that asks a question itself has no room for a verdict.
     const question = ask ? undefined : questions.shift();
     const answers = questions.map((each): Beat => ({ kind: 'answer', step, question: each }));

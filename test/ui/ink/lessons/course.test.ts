@@ -1,6 +1,6 @@
 /** Enter follows the course, a chapter ends with a page, and every detour leads back. */
 import { describe, expect, test } from 'vitest';
-import { answersAt } from '../../../../src/host/cli/export/answers.ts';
+import { answersOf } from '../../../../src/host/cli/export/answers.ts';
 import { CHAPTERS, LAST_CHAPTER, MECHANISMS, placeInCourse } from '../../../../src/lessons/course.ts';
 import { sentenceToKeep } from '../../../../src/lessons/cure.ts';
 import { headOf } from '../../../../src/lessons/lesson.ts';
@@ -148,7 +148,6 @@ test('a talk answers a hypothesis after the commands that show its evidence, and
 });
 
 test('a printed lesson answers a vote after its experiment, and names the step if another question is between', () => {
-  const lesson = lessonOf('service-selector');
-  const printed = lesson.steps.map((_, index) => answersAt(lesson, index, 'en').map(({ text }) => text));
-  expect(printed.slice(1, 3)).toEqual([[], [expect.stringMatching(/^✓ Step 2 of \d+: /)]]);
+  const printed = answersOf(lessonOf('service-selector'), 'en').map((answers) => answers.map(({ text }) => text));
+  expect(printed.slice(1, 3)).toEqual([[], [expect.stringMatching(/^✓ step 2 of \d+: /)]]);
 });
