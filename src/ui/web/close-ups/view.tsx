@@ -66,8 +66,6 @@ function Drawing({ closeUp }: { readonly closeUp: CloseUp }) {
     case 'kubelet':
       return <Kubelet {...closeUp} />;
     case 'podNetwork':
-      return null;
-    case 'podNetwork':
       return <PodNetwork {...closeUp} />;
     case 'packet':
       return <Packet {...closeUp} />;
