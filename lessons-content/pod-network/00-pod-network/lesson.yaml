@@ -31,6 +31,7 @@ steps:
   - id: plug
     premise: [serving, cut]
     goals: [plugged]
+    marks: { at: pod/visitor, en: its sandbox has no veth, es: su sandbox no tiene veth }
     solution: ["ssh node-1 'crictl stopp $(crictl pods -q --name visitor)'"]
     decoys:
       - ["ssh node-1 'crictl stop $(crictl ps -q --name visitor)'"]
@@ -93,7 +94,7 @@ staysBroken: [10.244.0.0/24]   # the last task deletes this route
 hints:
   - { when: { exists: pod/visitor, met: false }, say: apply, goals: [cut, plugged, lost, answered, nameless] }
   - { when: { exists: pod/web, met: false }, say: apply-web, goals: [plugged, answered, nameless] }
-  - { when: { failed: "@if" }, say: at, goals: [cut], unasked: true }
+  - { when: { run: "del … @if" }, say: at, goals: [cut], unasked: true }
   - { say: delete, goals: [cut] }
   - { say: sandbox, goals: [plugged] }
   - { say: stopp, goals: [plugged] }
