@@ -15,6 +15,8 @@ export interface CommandIo {
   /** Name of the machine on which the command runs. */
   readonly host: string;
   readonly user: string;
+  /** After `nsenter --net` or `ip netns exec`: the address of the pod in whose network the command runs. */
+  readonly podIp?: string | undefined;
   readonly fs: MachineFiles;
   /** Only in a container: where one of its paths is on the machine. */
   hostPath?(path: string): string;
@@ -59,6 +61,8 @@ export interface ShellCommand {
   readonly name: string;
   /** Machines that have the command; all if absent. */
   readonly on?: 'nodes' | 'controlPlanes' | 'laptop' | 'balancer' | 'cluster' | undefined;
+  /** It also runs in a pod's network, because it obeys `podIp` or uses no network. The others say that they are not simulated there. */
+  readonly runsInPodNetwork?: true;
   /** Whether the command reads standard input. If true, it starts once the input is complete. Default: false; `readStdin` still works. */
   readsStdin?(args: readonly string[]): boolean;
   /** @returns the exit status */

@@ -23,6 +23,7 @@ import { gpg } from './commands/system/gpg.ts';
 import { haproxy } from './commands/system/haproxy.ts';
 import { journalctl } from './commands/system/journalctl.ts';
 import { moduleCommands } from './commands/system/modules.ts';
+import { nsenter } from './commands/system/network-namespaces.ts';
 import { networkTools } from './commands/system/network-tools.ts';
 import { nfsCommands } from './commands/system/nfs.ts';
 import { interactiveBash, su, sudo } from './commands/system/root-shells.ts';
@@ -39,22 +40,19 @@ import { runYq } from './commands/yq/command.lazy.ts';
 
 const why: ShellCommand = { name: 'why', run: runWhy, complete: completeWhy };
 
+const alsoInPodNetwork = (command: ShellCommand): ShellCommand => ({ ...command, runsInPodNetwork: true });
+
 const all: readonly ShellCommand[] = [
   kubectl,
   { name: 'helm', on: 'laptop', run: runHelmCommand, complete: completeHelm },
   { name: 'etcdctl', run: runEtcdctl, complete: completeEtcdctl, readsStdin: etcdctlReadsStdin },
   { name: 'etcdutl', on: 'controlPlanes', run: runEtcdutl },
-  sudo,
-  su,
-  interactiveBash,
+  ...[sudo, su, interactiveBash, systemctl, service, journalctl, ...networkTools].map(alsoInPodNetwork),
   ssh,
   scp,
   sshCopyId,
   sshKeygen,
-  systemctl,
-  service,
-  journalctl,
-  { name: 'crictl', on: 'nodes', run: runCrictl, complete: completeCrictl },
+  { name: 'crictl', on: 'nodes', runsInPodNetwork: true, run: runCrictl, complete: completeCrictl },
   { name: 'kubeadm', on: 'nodes', run: runKubeadm, complete: completeKubeadm },
   ...componentCommands,
   haproxy,
@@ -62,13 +60,13 @@ const all: readonly ShellCommand[] = [
   { name: 'minikube', on: 'laptop', run: runMinikube, complete: completeMinikube },
   { name: 'yq', run: runYq },
   cloud,
-  ...networkTools,
   ...machineCommands,
   ...securityCommands,
   ...nfsCommands,
   ...[...clockCommands, fault, trace, explain, why, ...timeTravel].map(withOwnHelp),
-  ...helpCommands,
+  ...helpCommands.map(alsoInPodNetwork),
   // These replace the commands of the same names that are not simulated on the laptop.
+  alsoInPodNetwork(nsenter),
   ...moduleCommands,
   ...swapCommands,
   hostnamectl,

@@ -18,6 +18,7 @@ const english = {
     'cfssl easyrsa': 'Make keys and certificates with `openssl genrsa`, `openssl req` and `openssl x509 -req`.',
     'mongosh mysql psql redis-cli': 'The pod of the server has this client: use `kubectl exec -it POD -- CLIENT`.',
     kustomize: 'Type `kubectl kustomize DIR` or `kubectl apply -k DIR`.',
+    tcpdump: 'To follow a request from a pod, hop by hop, type `why --from POD URL`.',
   },
   kind: {
     unreadable: (file: string) => `Cannot read a configuration of kind from ${file}.`,
@@ -82,6 +83,7 @@ const spanish: typeof english = {
     'cfssl easyrsa': 'Crea claves y certificados con `openssl genrsa`, `openssl req` y `openssl x509 -req`.',
     'mongosh mysql psql redis-cli': 'El pod del servidor trae este cliente: usa `kubectl exec -it POD -- CLIENTE`.',
     kustomize: 'Escribe `kubectl kustomize DIR` o `kubectl apply -k DIR`.',
+    tcpdump: 'Para seguir una petición desde un pod, salto por salto, escribe `why --from POD URL`.',
   },
   kind: {
     unreadable: (file) => `No se puede leer una configuración de kind en ${file}.`,

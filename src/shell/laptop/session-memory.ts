@@ -57,13 +57,21 @@ export interface SessionMemory {
   /** The machine that the running line has rebooted or switched off; a login there ends with the line. */
   shutDown?: string | undefined;
   /** Opens a new shell on a machine. @param replacements  take the place of the commands of the same names, in this shell only */
-  open(host: string, user: string, gateway?: Gateway, replacements?: readonly ShellCommand[]): MachineShell;
+  open(
+    host: string,
+    user: string,
+    gateway?: Gateway,
+    replacements?: readonly ShellCommand[],
+    podIp?: string,
+  ): MachineShell;
 }
 
 /** A shell that another one has started on the same machine. */
 interface NestedShell {
   readonly isLogin: boolean;
   readonly cwd: string;
+  /** The pod in whose network it runs. */
+  readonly podIp: string | undefined;
   /** The variables that it inherits; undefined for a fresh environment. */
   readonly env: ReadonlyMap<string, string> | undefined;
 }

@@ -137,11 +137,11 @@ export function createSessionMemory(
     edit,
     home: new LaptopHome(gateway),
     enter: undefined,
-    open(host, user, other = gateway, own = []) {
+    open(host, user, other = gateway, own = [], podIp = undefined) {
       const commands = new Map(commandsFor(other.world, host));
       for (const command of [...replacements, ...own]) commands.set(command.name, command);
       // What runs there is the user's command, and no step of the ssh that has opened the shell.
-      return createMachineShell({ gateway: other.forCommand(undefined), host, user, memory, commands });
+      return createMachineShell({ gateway: other.forCommand(undefined), host, user, podIp, memory, commands });
     },
   };
   return memory;
@@ -192,7 +192,8 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     });
     memory.enter = (place) => {
       return new Promise<number>((leave) => {
-        const machine = place.kind === 'host' ? open(place.host, place.user) : last().machine;
+        const machine =
+          place.kind === 'host' ? open(place.host, place.user, gateway, [], place.nested?.podIp) : last().machine;
         const pod = place.kind === 'pod' ? place : undefined;
         const question = place.kind === 'question' ? place : undefined;
         const nested = place.kind === 'host' ? place.nested : undefined;

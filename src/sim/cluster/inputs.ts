@@ -120,6 +120,8 @@ export type Input =
   | {
       readonly type: 'run';
       readonly host: string;
+      /** Of the pod in whose network it runs. */
+      readonly ip?: string | undefined;
       readonly program: NetworkCommand;
       readonly args: readonly string[];
       readonly stdin: string;
@@ -269,7 +271,7 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       return error === undefined ? { ok: true } : { ok: false, error };
     }
     case 'run': {
-      const from = terminal(kernel, input.host, undefined);
+      const from = terminal(kernel, input.host, input.ip);
       if (from === undefined) return { ok: false, error: `no host ${input.host}` };
       return { ok: true, output: runNetworkCommand(kernel, from, input.program, input.args, input.stdin) };
     }

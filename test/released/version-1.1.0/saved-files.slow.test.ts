@@ -10,6 +10,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
+import { sandboxRecords } from '../../../src/sim/linux/containerd/sandbox-record.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
 
 function saved(name: string): string {
@@ -30,6 +31,17 @@ test.each([
     expect(lost).toEqual([]);
     expect((await enter(world).shell.runScript(saved(`${name}.check.sh`))).stdout).toBe(saved(`${name}.expected`));
     expect(world.crashes).toEqual([]);
+    // That version kept no pause processes, namespaces or interface indexes.
+    const { state } = world.kernel;
+    const pods = [...state.hosts.keys()].flatMap((host) =>
+      sandboxRecords(state, host).flatMap((record) => (record.sandbox.config.hostNetwork ? [] : { host, ...record })),
+    );
+    expect(pods.length).toBeGreaterThan(2);
+    expect(new Set(pods.map(({ host, veth }) => `${host} ${veth?.index}`)).size).toBe(pods.length);
+    const { host, pausePid, netns, veth, sandbox } = pods.at(-1)!;
+    const line = `ssh ${host} 'ip netns identify ${pausePid}; nsenter -t ${pausePid} -n ip -br address show eth0'`;
+    const words = (await enter(world).shell.runScript(line)).stdout.trim().split(/\s+/);
+    expect(words).toEqual([netns, `eth0@if${veth?.index}`, 'UP', `${sandbox.ip}/24`]);
   },
   180_000,
 );

@@ -19,6 +19,7 @@ import { HOSTNAMECTL_FLAGS, REBOOT_FLAGS } from '../../../src/shell/laptop/comma
 import { APPARMOR_PARSER_FLAGS } from '../../../src/shell/laptop/commands/system/app-armor.ts';
 import { JOURNALCTL_FLAGS } from '../../../src/shell/laptop/commands/system/journalctl.ts';
 import { MODPROBE_FLAGS, RMMOD_FLAGS } from '../../../src/shell/laptop/commands/system/modules.ts';
+import { NSENTER_FLAGS } from '../../../src/shell/laptop/commands/system/network-namespaces.ts';
 import { SCP_FLAGS } from '../../../src/shell/laptop/commands/system/scp.ts';
 import { SSH_FLAGS } from '../../../src/shell/laptop/commands/system/ssh.ts';
 import { SSH_KEYGEN_FLAGS } from '../../../src/shell/laptop/commands/system/ssh-keygen.ts';
@@ -217,6 +218,7 @@ export const TOOL_COMMANDS: readonly ToolCommand[] = [
   system('systemctl', SYSTEMCTL_FLAGS, 'systemctl.ts#systemctl'),
   system('journalctl', JOURNALCTL_FLAGS, 'journalctl.ts#journalctl'),
   system('ssh', SSH_FLAGS, 'ssh.ts#ssh'),
+  system('nsenter', NSENTER_FLAGS, 'network-namespaces.ts#nsenter'),
   system('scp', SCP_FLAGS, 'scp.ts#scp'),
   { ...system('ssh-keygen', SSH_KEYGEN_FLAGS, 'ssh-keygen.ts#sshKeygen'), line: 'ssh-keygen -l' },
   system('modprobe', MODPROBE_FLAGS, 'modules.ts#modprobe'),

@@ -10,12 +10,11 @@ import { withAnswerLimit } from '../../../sim/sh/tools/network/http-client.ts';
 import { answerOf, type HttpAnswer, headerOf } from '../../../sim/sh/tools/network/http-messages.ts';
 import { isGatewayPath } from '../etcd-messages/json-gateway.ts';
 import type { Gateway } from '../gateway.ts';
-import { type ListenerResult, listenerAt } from '../listener.ts';
+import { type Caller, type ListenerResult, listenerAt, senderOf } from '../listener.ts';
 import { type ComponentCall, componentCall, UNKNOWN_VERB } from './component-http.ts';
 import { etcdGatewayCall } from './etcd-http.ts';
 
-export interface OutgoingRequest {
-  readonly host: string;
+export interface OutgoingRequest extends Caller {
   readonly ip: string;
   readonly port: number;
   readonly request: AppRequest;
@@ -42,10 +41,10 @@ const COMPONENT_PORTS = [2379, ETCD_METRICS_PORT, 6443, 10_248, 10_249, 10_250, 
 /** @returns the answer, if it is known without a request; then only the connection has been made */
 export function exchangeFor(gateway: Gateway, sending: OutgoingRequest): Exchange | HttpAnswer {
   const { host, ip, port, request, tls } = sending;
-  const found = listenerAt(gateway, host, ip, port);
+  const found = listenerAt(gateway, sending, ip, port);
   const listener = found.outcome === 'delivered' ? found.listener : undefined;
   const afterConnecting = (answer: HttpAnswer) => {
-    gateway.inject({ type: 'packet', host, to: ip, port, protocol: 'tcp' });
+    gateway.inject({ type: 'packet', ...senderOf(sending), to: ip, port, protocol: 'tcp' });
     return answer;
   };
   if (tls === undefined && listener?.tls !== undefined && listener.process.program.startsWith('kube'))

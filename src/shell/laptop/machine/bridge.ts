@@ -14,13 +14,13 @@ import { breakPipe, hasInput, hasTerminal, isFull, read, write } from '../../../
 import { type OpenFiles, ShellError, type ShellRun, type Stream, type Wait } from '../../../sim/sh/task.ts';
 import type { Tool } from '../../../sim/sh/tool.ts';
 import { quote } from '../bash-text.ts';
-import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
+import { type CommandIo, fail, INTERRUPTED, notSimulated, type ShellCommand } from '../command.ts';
 import type { Gateway } from '../gateway.ts';
 import type { Driver } from './driver.ts';
 import { machineFiles } from './files.ts';
 import { beginCommand, beginStep, commandOf, endCommand } from './typed-commands.ts';
 
-export interface Bridge extends Pick<CommandIo, 'host' | 'user' | 'memory'> {
+export interface Bridge extends Pick<CommandIo, 'host' | 'user' | 'podIp' | 'memory'> {
   driver(): Driver;
 }
 
@@ -60,6 +60,8 @@ export function bridged(command: ShellCommand, bridge: Bridge): Tool {
 }
 
 async function runCommand(command: ShellCommand, args: readonly string[], io: CommandIo): Promise<number> {
+  if (io.podIp !== undefined && command.runsInPodNetwork !== true)
+    return notSimulated(io, `the node's ${command.name} in a pod's network`);
   try {
     const stdin = command.readsStdin?.(args) === true ? await io.readStdin() : '';
     return io.signal.aborted ? INTERRUPTED : await command.run(args, { ...io, stdin });
@@ -109,6 +111,7 @@ export function commandIo(run: ShellRun, bridge: Bridge, gateway: Gateway, signa
   return {
     host: bridge.host,
     user: bridge.user,
+    podIp: bridge.podIp,
     memory: bridge.memory,
     gateway,
     signal,

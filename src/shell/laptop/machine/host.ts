@@ -19,6 +19,7 @@ import { cgroupMachine, withCgroups } from './cgroups.ts';
 import type { MachineDisk } from './disk.ts';
 import type { Driver } from './driver.ts';
 import { machineNetwork } from './network.ts';
+import { inPodNetwork, withNetnsFiles } from './pod-network.ts';
 import { machinePrograms } from './programs.ts';
 import { machineSystem } from './system.ts';
 import { systemFiles } from './system-files.ts';
@@ -31,6 +32,7 @@ export interface HostOptions
   readonly gateway: Gateway;
   readonly host: string;
   readonly user: string;
+  readonly podIp: string | undefined;
   readonly disk: MachineDisk;
   readonly programs: ReadonlySet<string>;
   readonly driver: () => Driver;
@@ -48,6 +50,12 @@ const SIGNALS: Readonly<Record<string, Signal>> = {
 const TOO_LARGE = 'not simulated: more than 64 MiB in a text, or more than 1,000,000 items in a list';
 
 export function createHost(options: HostOptions): Host {
+  const { gateway, podIp } = options;
+  const machine = withNetnsFiles(machineHost(options), gateway);
+  return podIp === undefined ? machine : inPodNetwork(machine, gateway, podIp);
+}
+
+function machineHost(options: HostOptions): Host {
   const { gateway, host, disk, programs, print, isOutputFull, hasTerminal } = options;
   const state = () => gateway.world.kernel.state;
   const files = systemFiles(() => hostOf(state(), host), options.user);
@@ -75,7 +83,7 @@ export function createHost(options: HostOptions): Host {
         : disk.readFile(path),
     machineCpuTime: () => machineCpuTime(state(), host),
     ...machineSystem(options),
-    ...machineNetwork(gateway, host, options.driver, options.downloader),
+    ...machineNetwork(gateway, { host, podIp: options.podIp }, options.driver, options.downloader),
     ...withCgroups(machinePrograms(programs, files), gateway, host),
     host,
     wallMs: () => gateway.now(host),

@@ -15,7 +15,7 @@ import { ShellError } from '../../../sim/sh/task.ts';
 import type { FetchEvent } from '../../../sim/sh/tools/network/http-client.ts';
 import type { Gateway } from '../gateway.ts';
 import { appAnswer, exchangeFor } from '../http/exchange.ts';
-import { listenerAt } from '../listener.ts';
+import { type Caller, listenerAt, senderOf } from '../listener.ts';
 import { absentDownload, type Downloader, knownUrl } from '../urls/known-urls.ts';
 import type { Driver } from './driver.ts';
 
@@ -28,7 +28,14 @@ const ERRORS = {
 /** The call of an answer that needed no request. */
 const NO_CALL = -1;
 
-export function machineNetwork(gateway: Gateway, host: string, driver: () => Driver, downloader: Downloader): Network {
+export function machineNetwork(
+  gateway: Gateway,
+  caller: Caller,
+  driver: () => Driver,
+  downloader: Downloader,
+): Network {
+  const { host } = caller;
+  const from = senderOf(caller);
   const state = () => gateway.world.kernel.state;
 
   function send(
@@ -38,7 +45,7 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
     convert?: Parameters<Driver['expectAnswer']>[2],
   ) {
     driver().flush();
-    const result = gateway.inject({ type: 'request', host, address, body, ...options, connection: 'new' });
+    const result = gateway.inject({ type: 'request', ...from, address, body, ...options, connection: 'new' });
     if (!result.ok || result.call === undefined) throw new ShellError(result.ok ? 'no call' : result.error, 1);
     driver().expectAnswer(Number(tag), result.call, convert);
     return result.call;
@@ -51,7 +58,7 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
 
   function ping(address: string, { tag, sourcePort }: RequestOptions): number {
     const [to] = split(address);
-    const sent = gateway.inject({ type: 'packet', host, to, port: 0, protocol: 'icmp', sourcePort });
+    const sent = gateway.inject({ type: 'packet', ...from, to, port: 0, protocol: 'icmp', sourcePort });
     const route = sent.ok ? sent.route : undefined;
     // Only inputs may draw from the world's own random numbers.
     const random = randomStream(1, `${state().now} ${host} ${to}`);
@@ -68,13 +75,13 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
     connect(address, { tag, timeoutMs, serverName } = {}) {
       driver().flush();
       const [ip, port] = split(address);
-      const end = listenerAt(gateway, host, ip, port);
+      const end = listenerAt(gateway, caller, ip, port);
       if (end.outcome === 'dropped') {
         const options = { tag, timeoutMs: 0, connectTimeoutMs: timeoutMs, tls: { serverName } };
         send(address, undefined, { ...options, stopsAfter: 'connect' }, connectedEvent);
         return;
       }
-      const sent = gateway.inject({ type: 'packet', host, to: ip, port, protocol: 'tcp' });
+      const sent = gateway.inject({ type: 'packet', ...from, to: ip, port, protocol: 'tcp' });
       if (end.outcome !== 'delivered') {
         answer(tag, { type: 'CONNECTED', ok: false, error: ERRORS[end.outcome] });
         return;
@@ -95,7 +102,7 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
       absent: (url) => absentDownload(url, downloader),
       send(ip, port, request, { tag, tls, timeouts }) {
         driver().flush();
-        const exchange = exchangeFor(gateway, { host, ip, port, request, tls, timeouts });
+        const exchange = exchangeFor(gateway, { ...caller, ip, port, request, tls, timeouts });
         if ('status' in exchange) return answer(tag, { type: 'REPLY', ok: true, body: exchange });
         return send(exchange.address, exchange.body, { tag, tls, ...exchange.timeouts }, (event) => {
           if (event.type === 'STREAM') return { ...event, item: exchange.pieceOf(event.item) };

@@ -65,6 +65,8 @@ export interface MachineOptions {
   readonly gateway: Gateway;
   readonly host: string;
   readonly user: string;
+  /** The pod in whose network the shell runs; undefined for the machine's own. */
+  readonly podIp: string | undefined;
   readonly memory: SessionMemory;
   readonly commands: ReadonlyMap<string, ShellCommand>;
 }
@@ -86,7 +88,8 @@ const KILLED = 137;
 const MAX_LIMITS = 100;
 const PROMPT = Object.freeze({ k: 'prompt' } as const);
 
-export function createMachineShell({ gateway, host, user, memory, commands: own }: MachineOptions): MachineShell {
+export function createMachineShell(options: MachineOptions): MachineShell {
+  const { gateway, host, user, podIp, memory, commands: own } = options;
   const terminal = createConsole(memory, () => driver.changed());
   const vars = startEnvironment(gateway, host, user);
   const task = newTask(SHELL_PID, 1_000, gateway.world.now, {
@@ -103,7 +106,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
   let exitStatus: number | undefined;
   let lastSignal: 'KILL' | 'STOP' | 'CONT' | undefined;
 
-  const bridge: Bridge = { host, user, memory, driver: () => driver };
+  const bridge: Bridge = { host, user, podIp, memory, driver: () => driver };
   const commands = commandsOf(own, bridge);
   const programs = programsOf(commands);
   const disk = createDisk(gateway, host, host === 'laptop' ? memory.home : undefined);
@@ -112,6 +115,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
     gateway,
     host,
     user,
+    podIp,
     disk,
     programs,
     print: (_me, text, to) => terminal.print(text, to),

@@ -1,6 +1,6 @@
 /** The user, kernel and ports that a container's tools see. */
 
-import type { Io } from '../../kernel/io.ts';
+import type { Io, ProcessInfo } from '../../kernel/io.ts';
 import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { ListeningPort, System } from '../../sh/host.ts';
 import { processUsage } from '../cgroups/usage.ts';
@@ -29,24 +29,24 @@ export function containerSystem(io: Io): System {
     sysctlNames: () => [...USUAL_SYSCTLS.keys()].sort(),
     sysctl: sysctlValue,
     setSysctl: setSysctlValue,
-    listeningPorts: () => listeningPorts(io),
+    listeningPorts: () => portsAt(io.processes(), io.ip, io.self),
     namespacesOf: ({ me }: ContainerContext, row) => visibleNamespaces(io, me, row),
     namedNetwork: () => undefined,
     packages: CONTAINER_PACKAGES,
   };
 }
 
-/** The ports of all processes that share the pod's network. */
-function listeningPorts(io: Io): ListeningPort[] {
-  return [...io.processes()]
-    .filter(({ ip }) => ip === io.ip)
+/** The ports of all processes that share a pod's network. @param self  the shell that asks, if it is one of them */
+export function portsAt(processes: readonly ProcessInfo[], podIp: string, self?: string): ListeningPort[] {
+  return processes
+    .filter(({ ip }) => ip === podIp)
     .flatMap(({ id, ports }) => {
       const numbers = [...ports].map((key) => Number(key.slice(key.lastIndexOf(':') + 1)));
       return [...new Set(numbers)]
         .sort((a, b) => a - b)
         .map((port) => {
           const isLocal = [...ports].every((key) => !key.endsWith(`:${port}`) || key.endsWith(`@127.0.0.1:${port}`));
-          return { address: isLocal ? '127.0.0.1' : '0.0.0.0', port, process: id === io.self ? undefined : id };
+          return { address: isLocal ? '127.0.0.1' : '0.0.0.0', port, process: id === self ? undefined : id };
         });
     });
 }

@@ -13,7 +13,7 @@ import { givenByKernel, plainServer, setup } from '../../kernel/statechart.ts';
 import { isRecord } from '../../lib/is-record.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { networkOfProcess } from '../network/connection-routing.ts';
-import type { HostNetwork } from '../network/host.ts';
+import { type HostNetwork, newHostNetwork } from '../network/host.ts';
 import { bridgeCommand, ipCommand } from '../network/ip-command.ts';
 import { watchPathSettings, watchRules } from '../network/path-settings.ts';
 import { conntrackCommand } from './conntrack-command.ts';
@@ -133,6 +133,11 @@ export function runNetworkCommand(
 ): CommandResult {
   let result: CommandResult = { stdout: '', stderr: '', exitCode: 0 };
   kernel.as(terminal, (io) => {
+    // A pod's network has no rules of its own, and therefore tracks no connections.
+    if (terminal.ownNetwork) {
+      result = commands[name](newHostNetwork(io.host, io.ip), { args, stdin, change: undefined }, io);
+      return;
+    }
     const network = networkOfProcess(io);
     const hasNewRules = watchRules(network);
     result = execute(commands[name], { args, stdin, change: undefined }, io);

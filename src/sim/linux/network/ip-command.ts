@@ -24,10 +24,10 @@ const OBJECTS =
   'address addrlabel fou help ila ioam l2tp link macsec maddress monitor mptcp mroute mrule neighbor neighbour netconf netns nexthop ntable route rule sr stats tap tcp_metrics token tunnel tuntap vrf xfrm';
 
 export const IP_FLAGS: Support = {
-  works: '-4 -6 -br|-brief -d|-details -o|-oneline',
+  works: '-4 -6 -br|-brief -d|-details -o|-oneline -n|-netns:',
   harmless: { 'there are no colours': '-c|-color' },
   notSimulated: `-V|-Version -h|-human|-human-readable -help -iec -s|-stats|-statistics -r|-resolve -j|-json -p|-pretty -f|-family -M -B -0 -l|-loops
-    -t|-timestamp -ts|-tshort -b|-batch -force -rc|-rcvbuf -n|-netns -N|-Numeric -a|-all -echo`,
+    -t|-timestamp -ts|-tshort -b|-batch -force -rc|-rcvbuf -N|-Numeric -a|-all -echo`,
 };
 
 /** Shows the namespace of the calling process. Only that of a host can be changed. */
@@ -36,6 +36,8 @@ export function ipCommand(network: HostNetwork, args: readonly string[], io: Io,
   if (read.kind === 'notSimulated') return notSimulated(`ip ${read.flag}`);
   if (read.kind === 'error') return unknown(`Option "-${read.name}"`, '-help', 255);
   const { flags } = read;
+  // A node's shell has entered that namespace before, and has removed the option.
+  if (flags.has('-netns')) return notSimulated('ip -netns');
   const [object = '', verb = 'show', ...rest] = flags.operands;
   if (!OBJECTS.split(' ').some((name) => name.startsWith(object))) return unknown(`Object "${object}"`, 'help', 1);
   const namespace = namespaceOf(io);

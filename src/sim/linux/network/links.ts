@@ -47,6 +47,8 @@ export function namespaceOf(io: Io): Namespace {
   const pods = io.machineDisk<NetworkNamespaces>(NETNS_DISK)?.pods;
   const own = pods?.get(io.ip);
   if (own !== undefined) return podNamespace(network, own, own.addresses ?? [io.ip]);
+  // A shell that has entered a pod's network may outlive the pod.
+  if (io.ip !== network.interfaces.get(UPLINK)) return podNamespace(network, { device: '', mtu: 0 }, []);
   return { isOfPod: false, links: hostLinksOf(network, [...(pods?.values() ?? [])]), routes: network.routes };
 }
 
@@ -77,7 +79,11 @@ function hostLinksOf(network: HostNetwork, pods: readonly PodInterface[]): Link[
 }
 
 /** Deleting a veth removes both of its ends, and with `eth0` the pod's addresses and routes. */
-function podNamespace(network: HostNetwork, pod: PodInterface, ips: readonly string[]): Namespace {
+function podNamespace(
+  network: HostNetwork,
+  pod: Pick<PodInterface, 'device' | 'mtu'>,
+  ips: readonly string[],
+): Namespace {
   const own = ['127.0.0.1', ...(ips.some(isIpv6) ? ['::1'] : [])].map((ip) => addressOf(ip, 'loopback', []));
   const links: Link[] = [
     { index: 1, name: 'lo', kind: 'loopback', state: 'up', mtu: mtuOf(network, 'lo'), mac: NO_MAC, addresses: own },

@@ -1,11 +1,15 @@
 /** `iptables`, `iptables-save`, `iptables-restore`, the same for IPv6, `nft`, `conntrack`, `ip`, `bridge`: runs the machine's simulated program once. */
 
+import { isChange } from '../../../../sim/cluster/world.ts';
 import { type GivenFlags, readFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import type { Support } from '../../../../sim/lib/flags/support.ts';
 import { parentOf, resolvePath } from '../../../../sim/lib/paths.ts';
 import type { NetworkCommand } from '../../../../sim/linux/netfilter/iptables.machine.ts';
 import { IPTABLES_RESTORE_FLAGS, IPTABLES_SAVE_FLAGS } from '../../../../sim/linux/netfilter/tool-flags.ts';
-import { type CommandIo, fail, type ShellCommand } from '../../command.ts';
+import { IP_FLAGS } from '../../../../sim/linux/network/ip-command.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
+import { senderOf } from '../../listener.ts';
+import { ipNetns, networkNamed } from './network-namespaces.ts';
 
 async function runTool(
   program: NetworkCommand,
@@ -13,13 +17,41 @@ async function runTool(
   io: CommandIo,
   stdin = io.stdin,
 ): Promise<number> {
-  const result = io.gateway.inject({ type: 'run', host: io.host, program, args: [...args], stdin });
+  const input = { type: 'run', ...senderOf(io), program, args: [...args], stdin } as const;
+  if (io.podIp !== undefined && (isChange(input) || changesRules(program, args)))
+    return notSimulated(io, `${[program, ...args].join(' ')} in a pod's network`);
+  const result = io.gateway.inject(input);
   if (!result.ok) return fail(io, result.error);
   const { stdout, stderr, exitCode } = result.output ?? { stdout: '', stderr: '', exitCode: 0 };
   io.stdout(stdout);
   io.stderr(stderr);
   return exitCode;
 }
+
+function changesRules(program: NetworkCommand, args: readonly string[]): boolean {
+  if (program !== 'iptables' && program !== 'ip6tables') return program.endsWith('-restore');
+  return !args.some((arg) => /^(-[nv]*[LSCV][nv]*|--(list|list-rules|check|version))$/.test(arg));
+}
+
+/** `ip netns` and `ip -n NAME` need the node's processes and its shell. The machine's program does the rest. */
+const ip: ShellCommand = {
+  name: 'ip',
+  run(args, io) {
+    const read = readFlags(IP_FLAGS, args, { dialect: 'go', stops: true });
+    if (read.kind !== 'flags') return runTool('ip', args, io);
+    const { operands } = read.flags;
+    const name = read.flags.get('-netns');
+    const found = name === undefined ? undefined : networkNamed(io, name);
+    if (typeof found === 'number') return found;
+    const inside = { ...io, podIp: found?.sandbox.ip ?? io.podIp };
+    if (/^net(ns?)?$/.test(operands[0] ?? '')) return ipNetns(inside, operands.slice(1));
+    const options = args.slice(0, args.length - operands.length);
+    const others = options.filter(
+      (word, at) => !/^--?n(etns)?(=|$)/.test(word) && !/^--?n(etns)?$/.test(options[at - 1] ?? ''),
+    );
+    return runTool('ip', [...others, ...operands], inside);
+  },
+};
 
 const tool = (name: NetworkCommand): ShellCommand => ({ name, run: (args, io) => runTool(name, args, io) });
 
@@ -87,6 +119,6 @@ export const networkTools: readonly ShellCommand[] = [
   restore('ip6tables-restore'),
   nft,
   tool('conntrack'),
-  tool('ip'),
+  ip,
   tool('bridge'),
 ];

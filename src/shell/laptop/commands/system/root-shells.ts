@@ -17,12 +17,12 @@ const SUDO_OPTION =
   /^-(?:[EHnSisvkK]*u?|-(?:preserve-env(?:=.*)?|non-interactive|login|shell|set-home|stdin|validate|user|))$/;
 
 /** Opens a shell inside the current one, until `exit`. Without a terminal, that shell reads a script from its input. */
-function openShell(io: CommandIo, { user, isLogin, keepsDirectory, keepsEnvironment }: ShellKind) {
+export function openShell(io: CommandIo, { user, isLogin, keepsDirectory, keepsEnvironment }: ShellKind) {
   const { enter } = io.memory;
   const cwd = keepsDirectory ? io.cwd : '/root';
   if (io.isPiped) return io.runInPlace(`cd ${quote(cwd)} && bash`);
   if (!io.isInteractive || enter === undefined) return 0;
-  const nested = { isLogin, cwd, env: keepsEnvironment ? io.env : undefined };
+  const nested = { isLogin, cwd, podIp: io.podIp, env: keepsEnvironment ? io.env : undefined };
   return io.gateway.waitOutside(enter({ kind: 'host', host: io.host, user, nested }));
 }
 

@@ -81,7 +81,7 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
     file: text,
     options: fields({ members: optional(fields({ name: text, initialCluster: text, token: text, peerUrls: text })) }),
   }),
-  run: fields({ host: text, program: text, args: texts, stdin: text }),
+  run: fields({ host: text, ip: optional(text), program: text, args: texts, stdin: text }),
   unit: fields({ host: text, verb: text, unit: text }),
   start: fields({ host: text, program: text, args: texts, directory: optional(text), env: optional(textMap) }),
   'end-input': fields({ process: text }),

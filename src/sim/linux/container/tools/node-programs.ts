@@ -55,7 +55,7 @@ const NEEDS: ReadonlyMap<string, readonly Need[]> = new Map(Object.entries<reado
   kubeadm: [network, when(/^(init|join|reset)$/, privileged), when(/^(init|join|reset|renew|upgrade)$/, writable)],
   etcdctl: [network, when(/^save$/, writable)], etcdutl: [when(/^restore$/, writable)],
   apt: [network, writable], 'apt-get': [network, writable], 'apt-mark': [writable], 'apt-cache': [], dpkg: [],
-  ss: [network], ip: [when(IP_CHANGE, netlink), network], bridge: [when(IP_CHANGE, netlink), network],
+  ss: [network], ip: [when(IP_CHANGE, netlink), when(/^(exec|-n|-netns)$/, privileged), network], bridge: [when(IP_CHANGE, netlink), network],
   iptables, 'iptables-save': iptables, 'iptables-restore': iptables, ip6tables: iptables, 'ip6tables-save': iptables, 'ip6tables-restore': iptables,
   nft: [capability('NET_ADMIN', () => `${DENIED} (you must be root)`), network],
   conntrack: [capability('NET_ADMIN', () => 'conntrack v1.4.8 (conntrack-tools): Operation failed: sorry, you must be root or get CAP_NET_ADMIN capability to do this'), network],
