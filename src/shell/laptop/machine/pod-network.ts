@@ -14,7 +14,7 @@ export function netnsNameAt(path: string): string | undefined {
   return /^(?:\/var)?\/run\/netns\/([^/]+)$/.exec(path)?.[1];
 }
 
-/** Adds a file for each named namespace. It is a mount point, which can be neither read nor changed. */
+/** Adds a file for each named namespace. It is a mount point, which cannot be removed. */
 export function withNetnsFiles(io: Host, { world }: Gateway): Host {
   const names = () => sandboxRecords(world.kernel.state, io.host).flatMap(({ netns }) => netns ?? []);
   const isNamespace = (path: string) => {
@@ -30,10 +30,8 @@ export function withNetnsFiles(io: Host, { world }: Gateway): Host {
     },
     isBaseDirectory: (run, path) =>
       (/^\/var\/run(\/netns)?$/.test(path) && hasDirectory()) || io.isBaseDirectory(run, path),
-    fileProblem(run, path, access, operation) {
-      if (!isNamespace(path)) return io.fileProblem(run, path, access, operation);
-      return access === 'r' ? 'invalid argument' : 'operation not permitted';
-    },
+    fileProblem: (run, path, access, operation) =>
+      access === 'w' && isNamespace(path) ? 'Device or resource busy' : io.fileProblem(run, path, access, operation),
   });
 }
 

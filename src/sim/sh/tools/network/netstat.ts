@@ -55,12 +55,16 @@ export const ss: SimpleTool = (run, args) => {
     '4096',
     `${address}:${port}`,
     `${address === '*' ? '*' : '0.0.0.0'}:*`,
-    options.has('p') && owner?.name !== undefined ? `users:(("${owner.name.slice(0, 15)}",pid=${owner.pid},fd=7))` : '',
+    options.has('p') && owner !== undefined ? usersText(owner) : '',
   ]);
   const header = ['State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process'];
   write(run, columns(options.has('H') ? rows : [header, ...rows], 1));
   return 0;
 };
+
+function usersText({ name, command, pid }: ProcessRow): string {
+  return `users:(("${(name ?? programOf(command).replace(/:$/, '')).slice(0, 15)}",pid=${pid},fd=7))`;
+}
 
 /** The owner is undefined if its process is not visible. */
 function portsWithOwners(
