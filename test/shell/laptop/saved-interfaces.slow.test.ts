@@ -7,13 +7,13 @@ import { openLaptop, say } from './story.ts';
 
 const run = (name: string) =>
   `kubectl run ${name} --image=nginx:alpine; kubectl wait --for=condition=Ready pod/${name}`;
-const LOOK = `ssh cp-1 'ip -o link; ip netns'; kubectl exec cut -- ip -o link`;
+const LOOK = `ssh node-1 'ip -o link; ip netns'; kubectl exec cut -- ip -o link`;
 
 test('interfaces keep their numbers in a saved state, and a deleted veth stays deleted', async () => {
   const { world, shell, end } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
   await say(shell, `${run('gone')}; ${run('kept')}; ${run('cut')}; kubectl delete pod gone`);
-  const [, index, veth] = /^(\d+): (\w+)@/.exec(await say(shell, 'ssh cp-1 ip -o link | tail -1')) ?? [];
-  await say(shell, `ssh cp-1 ip link delete ${veth}`);
+  const [, index, veth] = /^(\d+): (\w+)@/.exec(await say(shell, 'ssh node-1 ip -o link | tail -1')) ?? [];
+  await say(shell, `ssh node-1 ip link delete ${veth}`);
   const before = await say(shell, LOOK);
   expect(before).not.toContain(veth);
   const read = sessionFromJson(JSON.stringify(world.save()));

@@ -1,7 +1,7 @@
 /** `netstat` and `ss`: the listening TCP ports. Open connections are not listed. */
 import { columns } from '../../../lib/text-columns.ts';
 import type { ListeningPort } from '../../host.ts';
-import { type ProcessRow, processes, programOf } from '../../interpreter/process-list.ts';
+import { nameOfProcess, type ProcessRow, processes, programOf } from '../../interpreter/process-list.ts';
 import { write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
@@ -55,16 +55,12 @@ export const ss: SimpleTool = (run, args) => {
     '4096',
     `${address}:${port}`,
     `${address === '*' ? '*' : '0.0.0.0'}:*`,
-    options.has('p') && owner !== undefined ? usersText(owner) : '',
+    options.has('p') && owner !== undefined ? `users:(("${nameOfProcess(owner)}",pid=${owner.pid},fd=7))` : '',
   ]);
   const header = ['State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process'];
   write(run, columns(options.has('H') ? rows : [header, ...rows], 1));
   return 0;
 };
-
-function usersText({ name, command, pid }: ProcessRow): string {
-  return `users:(("${(name ?? programOf(command).replace(/:$/, '')).slice(0, 15)}",pid=${pid},fd=7))`;
-}
 
 /** The owner is undefined if its process is not visible. */
 function portsWithOwners(
