@@ -34,6 +34,9 @@ for (const [device, options] of [
     await shows(/over 2 endpoints/);
     await enters('kubectl run caller --image=busybox --restart=Never -- wget -qO- web');
     await closeUp.locator('.cu-lit', { hasText: 'HTTP 200' }).waitFor();
+    await enters('xray node/node-1');
+    await shows(/there and back/);
+    await closeUp.locator('.cu-net [data-place="target"]').waitFor();
     await enters('xray cp-1/kube-scheduler');
     await shows(/wins/);
     await enters('xray cp-1/etcd');

@@ -56,6 +56,7 @@ export function PodNetwork({ way }: PodNetworkCloseUp) {
           data-state={machine.state}
         >
           <p className="cu-net-name">
+            <ControlsAt at={machine.name} />
             {machine.state === 'off' && <Sign health="broken" />}
             <b>{machine.name}</b>
             <code>{machine.address}</code>
