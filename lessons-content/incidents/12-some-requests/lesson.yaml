@@ -19,7 +19,7 @@ world:
     - { at: 1s, clock: "03:00", run: "for net in 0 1 3; do ssh node-2 ip route del 10.244.$net.0/24; done" }
     - { at: 2s, clock: "07:30", run: "kubectl apply -f weather.yaml" }
     - { at: 12s, clock: "07:45" }
-picture: [pod/cabin, service/weather, nodes, close-up/pod-network]
+picture: [pod/cabin, service/weather, nodes]
 marks: { at: node/node-2, en: node-2 lost its pod routes, es: node-2 perdió sus rutas }
 changeLog:
   - { en: "03:00 node-2: security updates, as every night; no reboot needed", es: "03:00 node-2: actualizaciones de seguridad, como cada noche; sin reinicio" }
@@ -27,7 +27,8 @@ changeLog:
 steps:
   - { id: page, show: [cluster, shell] }
   - { id: fix, goals: [cabin, hotel] }
-  - { id: debrief }
+  # The Service might lead to a pod on the caller's own node. hotel runs on node-2, whose route back was lost.
+  - { id: debrief, picture: [close-up/pod-network, pod/cabin, pod/hotel] }
 goals:
   cabin: { share: { from: pod/cabin, to: "http://weather/", says: Welcome, percent: 100 }, stableFor: 5s }
   hotel: { share: { from: pod/hotel, to: "http://weather/", says: Welcome, percent: 100 }, stableFor: 5s }
