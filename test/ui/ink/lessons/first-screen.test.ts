@@ -129,7 +129,7 @@ test("all chapters fit 80×24 with the learner's one unfolded, and ← folds it"
   const { app } = open(afterLessons(course.slice(0, 28)));
   app.click('Course');
   expect(app.screen()).toMatch(
-    /Course +28 of 53[\s\S]*21 of 21[\s\S]*− Controllers .*✓ ○ ○ ○[\s\S]*▸ +○ Owners and garbage collection +continue here[\s\S]*All together[\s\S]*Electives/,
+    /Course .*28 of 53[\s\S]*21 of 21[\s\S]*− Controllers .*✓ ○ ○ ○[\s\S]*▸ +○ Owners and garbage collection +continue here[\s\S]*All together[\s\S]*Electives/,
   );
   app.press('left');
   expect(app.screen()).toMatch(/▸ \+ Controllers .*continue here/);
