@@ -42,6 +42,12 @@ export function filesOfImage({ images }: ClusterSpec, name: string) {
   return { paths: Object.keys(files), directory: workingDir, env, entrypoint, cmd };
 }
 
+/** The programs that can be run in a container of this image. */
+export function commandsOfImage({ images }: ClusterSpec, name: string): string[] {
+  const found = registryOf(images).lookUp(name);
+  return found.ok ? Object.keys(found.image.binaries) : [];
+}
+
 /** Whether a simulated program runs in a pod now. */
 export function runsSimulatedProgram(state: KernelState, namespace: string | undefined, pod: string): boolean {
   const prefix = `${namespace}/${pod}/`;

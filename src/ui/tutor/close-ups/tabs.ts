@@ -10,6 +10,7 @@ import { controllerCloseUp } from './controller/controller.ts';
 import { etcdCloseUp } from './etcd/etcd.ts';
 import { kubeletCloseUp } from './kubelet/kubelet.ts';
 import { packetCloseUp, serviceCloseUp } from './packet/packet.ts';
+import { podNetworkCloseUp } from './pod-network/pod-network.ts';
 import { isWaiting } from './scheduler/pods.ts';
 import { schedulerCloseUp } from './scheduler/scheduler.ts';
 
@@ -42,6 +43,7 @@ export function closeUpOfPart(state: KernelState, { name: host, cluster }: Host,
 export function closeUpOfObject(state: KernelState, { id, kind, object }: StoredObject): LazyTab[] {
   if (isWorkload(kind.kind)) return tab((words) => controllerCloseUp(state, { id }, words));
   if (kind.kind === 'Service') return tab((words) => serviceCloseUp(state, object as Service, words));
+  if (kind.kind === 'Node') return tab((words) => podNetworkCloseUp(state, object.metadata.name, words.podNetwork));
   if (kind.kind !== 'Pod') return [];
   const pod = object as Pod;
   const { nodeName } = pod.spec;

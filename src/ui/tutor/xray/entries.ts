@@ -12,7 +12,7 @@ export function entriesOfXRay({ cluster, lesson, overlay, state, text }: ViewMod
   const subject = isComponent ? `machine/${host}` : id;
   if (view.kind === 'closeUp') {
     const { of } = view.describe(text.xray.closeUps);
-    return [`close-up/${of === 'apiServer' ? 'api-server' : of}`, subject];
+    return [`close-up/${of.replace(/[A-Z]/, (capital) => `-${capital.toLowerCase()}`)}`, subject];
   }
   const chart = isComponent ? (innerCharts[program]?.[0] ?? program) : 'container';
   return view.kind === 'machine' ? [`chart/${chart}`, subject] : undefined;

@@ -38,7 +38,7 @@ export function objectSubject(world: World, id: string): Subject | undefined {
     return { health: 'off', state: 'deleted', looks: looks.filter(([tab]) => tab !== 'owners' && tab !== 'fields') };
   const closeUp = closeUpOfObject(state, found);
   if (isPod(found)) return podSubject(world, found.object, closeUp, looks);
-  if (isNode(found)) return nodeSubject(world, found.object, looks);
+  if (isNode(found)) return nodeSubject(world, found.object, [...closeUp, ...looks]);
   const own = stateOf(found.object);
   return { health: own?.health ?? 'good', state: own?.word ?? found.kind.kind, looks: [...closeUp, ...looks] };
 }

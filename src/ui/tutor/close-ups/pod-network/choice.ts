@@ -31,6 +31,7 @@ export interface SentCall extends Call {
 }
 
 const SSH_PORT = 22;
+const DNS_PORT = 53;
 /** A client that has sent nothing for this long has stopped. */
 const silenceUs = 10_000_000;
 
@@ -104,8 +105,13 @@ function anyCaller(state: KernelState, steady: readonly SentPacket[], target: Po
   return others[0] ?? podApartFrom(state, target);
 }
 
+/** One of the machine's pods, or else the machine itself. */
+export function callerOn(state: KernelState, host: string): Pod | string {
+  return podApartFrom(state, undefined, host) ?? host;
+}
+
 /** A pod with its own network: if possible one of the user's, and on another node. */
-export function podApartFrom(state: KernelState, other: Pod | string | undefined, only?: string): Pod | undefined {
+function podApartFrom(state: KernelState, other: Pod | string | undefined, only?: string): Pod | undefined {
   const host = typeof other === 'object' ? other.spec.nodeName : other;
   let [best, bestRank]: [Pod | undefined, number] = [undefined, -1];
   for (const pod of storedPods(state)) {
@@ -128,7 +134,7 @@ function wishedCall(
   const port = serviceIndexOf(state).ports.get(service ?? '')?.[0];
   if (port) {
     const protocol = port.protocol === 'udp' || port.protocol === 'sctp' ? port.protocol : 'tcp';
-    return { caller, ip: port.clusterIP, port: port.port, protocol, meant: target };
+    return { caller, ip: port.clusterIP, port: port.port, protocol, meant: target, isLookup: port.port === DNS_PORT };
   }
   const usual = target ? undefined : calls.findLast((sent) => !sent.isLookup && callOf(state, sent));
   const call = usual && callOf(state, usual);

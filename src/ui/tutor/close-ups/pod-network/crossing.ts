@@ -27,6 +27,8 @@ export interface Call extends Pick<Attempt, 'port' | 'protocol'> {
   readonly isLookup?: boolean | undefined;
 }
 
+export type Side = 'caller' | 'target';
+
 export interface End {
   /** Undefined if the pod has no node, or if the address belongs to no machine. */
   readonly host: string | undefined;

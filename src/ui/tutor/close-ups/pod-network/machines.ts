@@ -2,13 +2,11 @@
 import { cableOf, linksOf, ownRouteTo } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { keyOf } from '../pieces.ts';
-import type { Crossing } from './crossing.ts';
+import type { Crossing, Side } from './crossing.ts';
 import type { Machine, Part, RouteLine } from './data.ts';
 import { nameOf, shortName } from './names.ts';
 import { neededRouteOf, rangeOf, routeText } from './routes.ts';
 import type { PodNetworkWords } from './words.ts';
-
-type Side = 'caller' | 'target';
 
 export function machinesOf(state: KernelState, crossing: Crossing, words: PodNetworkWords): Machine[] {
   const { caller, isLocal, target } = crossing;

@@ -1,4 +1,5 @@
 import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { namesMechanism } from '../../../../lessons/pictures.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
@@ -8,7 +9,9 @@ import type { Subject } from '../../scene/subject.ts';
 import { podsOfEntry } from '../../scene/workloads.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { textFor } from '../../text/language.ts';
-import { choose, type Wish } from './choice.ts';
+import { callerOn, choose, type Wish } from './choice.ts';
+import { controlsOfCrossing } from './controls.ts';
+import { narratePodNetwork } from './narrator.ts';
 import type { Crossing } from './crossing.ts';
 import type { PodNetworkCloseUp } from './data.ts';
 import { closeUpOfCrossing } from './pod-network.ts';
@@ -25,7 +28,11 @@ export const podNetworkMechanism: Mechanism<PodNetworkCloseUp> = {
     const [crossing, words] = [crossingNow(subject), wordsOf(subject)];
     return lastPicture([crossing, words], () => closeUpOfCrossing(state, crossing, words));
   },
-  narrate: () => ({ after: () => [], patienceUs: () => 0 }),
+  controlsOf(subject) {
+    const crossing = crossingNow(subject);
+    return crossing ? controlsOfCrossing(subject.world, crossing, subject.language, wordsOf(subject)) : [];
+  },
+  narrate: (subject, change) => narratePodNetwork(subject.world.kernel.state, () => wishOf(subject), change, wordsOf(subject)),
 };
 
 function wordsOf({ language }: Subject) {
@@ -41,15 +48,11 @@ function crossingNow(subject: Subject): Crossing | undefined {
   );
 }
 
-/** The first pod, machine or `laptop` calls the next pod or Service. A workload stands for one of its pods. */
+/** The first pod or `laptop` calls the next pod or the Service. A workload or a node stands for one of its pods. */
 function wishOf({ entries, focus, world }: Subject): Wish {
-  const named = entries.filter(
-    (entry) => entry === 'laptop' || (entry.includes('/') && !entry.startsWith('close-up/')),
-  );
+  const named = entries.filter((entry) => entry === 'laptop' || (entry.includes('/') && !namesMechanism(entry)));
   const service = named.map(fullTarget).find((target) => target.startsWith('service/'));
-  const [caller, target] = named
-    .filter((entry) => fullTarget(entry) !== service)
-    .map((entry) => endNamed(world, entry));
+  const [caller, target] = named.filter((entry) => fullTarget(entry) !== service).map((entry) => endNamed(world, entry));
   const selected = service && selectionOf(world, service);
   return {
     caller,
@@ -61,8 +64,8 @@ function wishOf({ entries, focus, world }: Subject): Wish {
 }
 
 function endNamed(world: World, entry: string): Pod | string | undefined {
-  const host = /^(node|machine)\//.test(entry) ? partsOfTarget(entry).name : entry;
-  return world.kernel.state.hosts.has(host) ? host : podOf(world, entry);
+  if (entry === 'laptop') return entry;
+  return /^(node|machine)\//.test(entry) ? callerOn(world.kernel.state, partsOfTarget(entry).name) : podOf(world, entry);
 }
 
 function podOf(world: World, entry: string): Pod | undefined {

@@ -2,12 +2,21 @@
 import { linksOf } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Statement } from '../frame.ts';
+import { podLink } from '../pieces.ts';
+import { callerOn, choose } from './choice.ts';
 import type { Crossing } from './crossing.ts';
 import type { Envelope, Machine, Place, PodNetworkCloseUp, PodWay, Wire } from './data.ts';
 import { envelopeOf, faultOf, legOf, TUNNEL_NAMES, unsent } from './legs.ts';
 import { machinesOf } from './machines.ts';
 import { nameOf, serviceName } from './names.ts';
 import type { PodNetworkWords } from './words.ts';
+
+/** The X-ray of a node shows a call of one of its pods. */
+export function podNetworkCloseUp(state: KernelState, host: string, words: PodNetworkWords): PodNetworkCloseUp {
+  const crossing = choose(state, { caller: callerOn(state, host) });
+  const pods = new Set([crossing?.caller.pod ?? [], crossing?.target.pod ?? []].flat());
+  return { ...closeUpOfCrossing(state, crossing, words), links: [...pods].map(podLink) };
+}
 
 export function closeUpOfCrossing(
   state: KernelState,
@@ -25,7 +34,7 @@ export function closeUpOfCrossing(
     there: crossing.trip ? legOf(state, crossing, 'there', words) : unsent('there', obstacle?.text ?? '', words),
     back: legOf(state, crossing, 'back', words),
     packet: packetOf(state, crossing),
-    fault: faultOf(crossing) ?? obstacle?.at,
+    fault: obstacle?.at ?? faultOf(crossing),
     namespace: isLocal && !caller.isOnHost ? words.namespaceOf(nameOf(caller, crossing)) : undefined,
   };
   const headline: Statement = obstacle ? { health: 'broken', text: obstacle.text } : headlineOf(crossing, words);

@@ -2,7 +2,7 @@
 import { linksOf, ownRouteTo, podRangeOf, type Route } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { nodeWithRangeOf } from './addresses.ts';
-import type { Crossing, End } from './crossing.ts';
+import type { Crossing, End, Side } from './crossing.ts';
 
 export interface NeededRoute {
   readonly host: string;
@@ -17,7 +17,7 @@ export interface NeededRoute {
 export function neededRouteOf(
   state: KernelState,
   crossing: Crossing,
-  side: 'caller' | 'target',
+  side: Side,
 ): NeededRoute | undefined {
   const { host } = crossing[side];
   const other = crossing[side === 'caller' ? 'target' : 'caller'];
