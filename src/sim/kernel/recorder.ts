@@ -160,9 +160,9 @@ function leastNeeded(roots: readonly RecordedCall[]): RecordedCall | undefined {
   return roots.find((root) => roots.findLast((each) => isAlike(each, root)) !== root) ?? roots[0];
 }
 
-/** HTTP, DNS, a database's protocol, plain text or a mere connection. Kubernetes' own requests use TLS and have no headers. */
+/** HTTP, DNS, a database's protocol, plain text, a ping or a mere connection. Kubernetes' own requests use TLS and have no headers. */
 function isOfApplication({ body, options }: Call): boolean {
-  if (!isRecord(body)) return options.stopsAfter !== undefined;
+  if (!isRecord(body)) return options.stopsAfter !== undefined || options.protocol === 'icmp';
   if (typeof body['path'] === 'string') return options.tls === undefined || 'headers' in body;
   return 'dialect' in body || 'redis' in body || 'text' in body || (isDnsQuestion(body) && 'type' in body);
 }

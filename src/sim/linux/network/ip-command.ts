@@ -126,7 +126,8 @@ function ipRoute(
     return at < 0 ? undefined : words[at + 1];
   };
   // A destination, then pairs of a keyword and its value.
-  const others = words.filter((each, at) => !/^(dev|via)$/.test(each) && !/^(dev|via)$/.test(words[at - 1] ?? ''));
+  const isOnLink = /^(add|replace)$/.test(verb) && words.at(-1) === 'onlink' && words.includes('dev');
+  const others = words.slice(0, isOnLink ? -1 : undefined).filter((each, at) => !/^(dev|via)$/.test(each) && !/^(dev|via)$/.test(words[at - 1] ?? ''));
   const [word = ''] = others;
   if (others.length > 1 || (verb === 'get' && words.length > 1))
     return notSimulated(`ip route ${verb} ${words.join(' ')}`);
@@ -148,7 +149,7 @@ function ipRoute(
   const known = network.routes.some((route) => route.to === cidr);
   if (verb === 'add' || verb === 'replace') {
     if (known && verb === 'add') return { stdout: '', stderr: 'RTNETLINK answers: File exists\n', exitCode: 2 };
-    const route = { to: cidr, via, dev: option('dev') ?? UPLINK };
+    const route = { to: cidr, via, dev: option('dev') ?? UPLINK, ...(isOnLink && { isOnLink }) };
     network.routes = Object.freeze([...network.routes.filter((other) => other.to !== cidr), route]);
     return success('');
   }

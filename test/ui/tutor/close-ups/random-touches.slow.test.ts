@@ -8,6 +8,7 @@ import type { KernelState } from '../../../../src/sim/cluster/world.ts';
 import { podRequests } from '../../../../src/sim/k8s/api/pods/pod-resources.ts';
 import type { Deployment, Pod } from '../../../../src/sim/k8s/api/types.ts';
 import { nextInt, randomStream } from '../../../../src/sim/kernel/random.ts';
+import { podsOf } from '../../../../src/sim/linux/network/connection-routing.ts';
 import type { CloseUp } from '../../../../src/ui/tutor/close-ups/close-up.ts';
 import { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
 import { buttonsOf, type PictureControl } from '../../../../src/ui/tutor/controls/control.ts';
@@ -79,6 +80,15 @@ function comparePicture(picture: CloseUp, state: KernelState): void {
       if (!processOf(state, `${picture.host}/kubelet`)) expect(picture.outages).not.toEqual([]);
       if (!hasPower(state, picture.host))
         expect(picture.pods.items.filter(({ health }) => health === 'good')).toEqual([]);
+      return;
+    case 'podNetwork':
+      for (const { name, parts, state: power } of picture.way?.machines ?? []) {
+        if (power !== 'unknown') expect(power === 'on').toBe(hasPower(state, name));
+        if (power !== 'on' || parts.some(({ isMissing }) => isMissing)) expect(picture.headline.health).toBe('broken');
+        for (const { detail, isMissing, kind } of parts)
+          if (kind === 'veth' && !isMissing)
+            expect([...(podsOf(state, name)?.values() ?? [])].map(({ device }) => device)).toContain(detail);
+      }
       return;
     case 'packet':
       for (const { node, pod, state: rule, target } of picture.way?.branches.items ?? []) {

@@ -72,6 +72,7 @@ export function expectToFit(closeUp: CloseUp): void {
     [78, 5],
     [67, 8],
     [112, 12],
+    [110, 22],
   ] as const) {
     const text = drawn(closeUp, width, height);
     const lines = text.split('\n');

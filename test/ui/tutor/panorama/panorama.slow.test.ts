@@ -55,11 +55,11 @@ describe('the panorama', () => {
     expect(textOf(await panorama('addons'))).toContain('● coredns · 2 pods');
   });
 
-  it.each(['etcd', 'kubelet', 'packet', 'scheduler', 'controller'])(
+  it.each(['etcd', 'kubelet', 'pod-network', 'packet', 'scheduler', 'controller'])(
     'has the close-up %s, which fits the stage',
     async (name) => {
       const picture = await panorama(`close-up/${name}`);
-      expect(picture.closeUp?.of).toBe(name);
+      expect(picture.closeUp?.of.toLowerCase()).toBe(name.replace('-', ''));
       const drawn = (height: number) => drawCloseUp(picture.closeUp!, { width: 78, height }, theme);
       expect(drawn(14).join('\n')).toContain(picture.closeUp?.headline.text.slice(0, 30));
       for (let height = 1; height <= 20; height++) {

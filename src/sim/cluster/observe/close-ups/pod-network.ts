@@ -1,11 +1,13 @@
-/** The routes of a machine, the cable of a pod, and who listens where a packet arrives. */
+/** The routes of a machine, the cable of a pod, the calls that were made, and who listens where a packet arrives. */
 import type { Pod } from '../../../k8s/api/types.ts';
 import { mtuOf, type Route } from '../../../k8s/client/netlink.ts';
 import type { PodInterface } from '../../../k8s/client/pod-interfaces.ts';
 import type { PacketHop } from '../../../kernel/network/round-trip.ts';
+import { isCommand } from '../../../kernel/recorded-calls.ts';
+import { type SentPacket, sentPacketsOf } from '../packets/connections.ts';
 import { partyOf } from '../../../kernel/recorder.ts';
 import type { KernelState } from '../../../kernel/state.ts';
-import { contains, parseCidr, parseIp } from '../../../lib/address.ts';
+import { contains, isLoopback, parseCidr, parseIp, splitHostPort } from '../../../lib/address.ts';
 import { listenerKey, networkOf, podsOf } from '../../../linux/network/connection-routing.ts';
 import { BRIDGE, UPLINK } from '../../../linux/network/host.ts';
 import { findRoute } from '../../../linux/network/routes.ts';
@@ -61,12 +63,53 @@ export function cableOf(state: KernelState, host: string, ip: string): PodInterf
   return state.hosts.get(host)?.powered ? podsOf(state, host)?.get(ip) : undefined;
 }
 
-/** @returns undefined if nothing listens there */
-export function listenerOf(
-  state: KernelState,
-  { host, destination, isPod }: Extract<PacketHop, { kind: 'arrived' }>,
-  podIp = destination.ip,
-) {
-  const listener = state.listeners.get(listenerKey(state, host, podIp, destination.port, isPod));
+/**
+ * @param insidePod  the address of the pod, if the packet has never left it
+ * @returns          undefined if nothing listens there
+ */
+export function listenerOf(state: KernelState, arrival: Extract<PacketHop, { kind: 'arrived' }>, insidePod?: string) {
+  const { destination, host, isPod } = arrival;
+  const key =
+    insidePod !== undefined && isLoopbackName(destination.ip)
+      ? `${host}/${insidePod}@127.0.0.1:${destination.port}`
+      : listenerKey(state, host, destination.ip, destination.port, isPod);
+  const listener = state.listeners.get(key);
   return listener && placeOf(partyOf(listener.process));
+}
+
+export interface MadeCall extends Omit<SentPacket, 'answer' | 'hasEnded' | 'packet'> {
+  readonly isLost: boolean;
+}
+
+/** The recorded connections, oldest first. Those within a pod pass no routing, so they have no recorded packet. */
+export function madeCallsOf(state: KernelState): MadeCall[] {
+  const withinPods = state.recording.roots.flatMap(({ address, at, caller, id, protocol }): MadeCall[] => {
+    const { host: name, port = 0 } = splitHostPort(address);
+    const pod = caller.ownNetwork && isLoopbackName(name) ? placeOf(caller).pod : undefined;
+    if (!pod) return [];
+    const { host, ip } = caller;
+    return [
+      {
+        id,
+        atUs: at,
+        caller: `pod/${pod.namespace}/${pod.name}`,
+        container: pod.container,
+        isOfCommand: isCommand(caller),
+        isLookup: false,
+        isLost: false,
+        balancer: undefined,
+        attempt: { host, fromHost: host, fromPodIp: ip, ip: '127.0.0.1', port, protocol },
+        target: undefined,
+      },
+    ];
+  });
+  const all = sentPacketsOf(state).map((each): MadeCall => ({ ...each, isLost: each.packet.outcome !== 'delivered' }));
+  // The others keep their order, in which a request follows the calls that its server made for it.
+  for (const call of withinPods) all.splice(all.findLastIndex(({ id }) => id < call.id) + 1, 0, call);
+  return all;
+}
+
+function isLoopbackName(name: string): boolean {
+  const ip = parseIp(name);
+  return name === 'localhost' || (ip !== undefined && isLoopback(ip));
 }

@@ -95,9 +95,10 @@ export function isBroken(way: Way): boolean {
   return hasFailed(way) || failedCallOf(way) !== undefined;
 }
 
-/** A look-up that found an address is part of the request that follows it. */
+/** A look-up that found an address is part of the request that follows it. A ping is no request. */
 function waysIn(calls: readonly RecordedCall[]): readonly Way[] {
-  return groupsIn(calls).flatMap((group) => {
+  const requests = calls.filter(({ protocol }) => protocol !== 'icmp');
+  return groupsIn(requests).flatMap((group) => {
     const last = group.at(-1);
     if (last === undefined) return [];
     if (!isQuery(last) && last.stopsAfter !== 'lookup') return requestWay(last);

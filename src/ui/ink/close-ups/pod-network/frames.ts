@@ -2,8 +2,8 @@
 import type { Machine, Part, PodWay } from '../../../tutor/close-ups/pod-network/data.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';
-import type { Canvas } from '../../canvas.ts';
-import { type Area, drawEmptyPlace } from '../../panorama/blocks.ts';
+import type { Canvas, Point } from '../../canvas.ts';
+import type { Area } from '../../panorama/blocks.ts';
 import type { Style } from '../../theme.ts';
 
 /** A packet that stays in its pod has that pod's frame, with the machine's name below. */
@@ -17,13 +17,19 @@ export function drawMachine(canvas: Canvas, way: PodWay, machine: Machine, area:
   const [top, bottom] = titlesOf(way, machine);
   const isBlamed = way.fault === machine.at;
   if (machine.state === 'on') canvas.frame(x, y, width, height);
-  else drawEmptyPlace(canvas, area, machine.state === 'off' ? 'bad' : 'border');
+  else canvas.line(cornersOf(area), machine.state === 'off' ? 'bad' : 'border', true);
   const style = way.acting === machine.at ? 'selected' : isBlamed ? 'bad' : 'bold';
   canvas.write(x + 1, y, ` ${top} `, style, width - 2);
   if (bottom !== '') canvas.write(x + 1, y + height - 1, ` ${bottom} `, 'dim', width - 2);
   const address = ` ${machine.address} `;
   if (machine.address !== '' && way.namespace === undefined && cells(top) + cells(address) + 8 <= width)
     canvas.write(x + width - 1 - cells(address), y, address, 'dim');
+}
+
+/** Once around the area. */
+function cornersOf({ x, y, width, height }: Area): Point[] {
+  const [right, bottom] = [x + width - 1, y + height - 1];
+  return [{ x, y }, { x: right, y }, { x: right, y: bottom }, { x, y: bottom }, { x, y }];
 }
 
 export function labelOf({ isMissing, name }: Part): string {

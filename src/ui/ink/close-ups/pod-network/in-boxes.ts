@@ -69,8 +69,8 @@ export function drawMachinesInBoxes(canvas: Canvas, way: PodWay, area: Area, opt
   if (!way.wire) return;
   const row = { x: area.x + width, y: top, width: area.width - 2 * width };
   writeCentred(canvas, row, way.acting === 'wire' ? 'selected' : 'bold', way.wire.device);
-  drawWireLane(canvas, way, 'there', { ...row, y: top + 1 });
-  drawWireLane(canvas, way, 'back', { ...row, y: top + 2 });
+  drawWireLane(canvas, way, 'there', { ...row, y: top + 1 }, false);
+  drawWireLane(canvas, way, 'back', { ...row, y: top + 2 }, false);
   writeCentred(canvas, { ...row, y: top + 3 }, 'dim', way.wire.tunnel);
 }
 
@@ -89,7 +89,7 @@ function drawParts(canvas: Canvas, way: PodWay, machine: Machine, area: Area, is
   const total = [...widths, ...gaps].reduce((sum, each) => sum + each, 0);
   const isFar = machine.at === 'targetNode';
   let x = isFar ? area.x + area.width - 2 - total : area.x + 2;
-  if (isFar && parts[0]) lanes(machine.at, parts[0].at, area.x, x - area.x, [false, false]);
+  if (isFar && parts[0]) lanes(machine.at, parts[0].at, area.x, x - area.x, [false, parts[0].kind !== 'veth']);
   for (const [index, part] of parts.entries()) {
     const [before, after] = [parts[index - 1], parts[index + 1]];
     const [width = 0, gap = 0] = [widths[index], gaps[index]];
@@ -107,7 +107,7 @@ function drawParts(canvas: Canvas, way: PodWay, machine: Machine, area: Area, is
     x += width + gap;
   }
   const last = parts.at(-1);
-  if (way.wire && !isFar && last) lanes(last.at, machine.at, x, area.x + area.width - x, [false, false]);
+  if (way.wire && !isFar && last) lanes(last.at, machine.at, x, area.x + area.width - x, [last.kind !== 'veth', false]);
 }
 
 function drawBox(canvas: Canvas, way: PodWay, part: Part, area: Area, isSolid: boolean): void {

@@ -1,5 +1,5 @@
 /** The smallest form: each machine has its parts in one row, and the answer runs along the lower edge. */
-import type { Machine, Part, Place, PodWay } from '../../../tutor/close-ups/pod-network/data.ts';
+import { hasReached, type Machine, type Part, type Place, type PodWay } from '../../../tutor/close-ups/pod-network/data.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';
 import type { Canvas } from '../../canvas.ts';
@@ -7,7 +7,7 @@ import type { Area } from '../../panorama/blocks.ts';
 import { drawMachine, labelOf, styleOf, titlesOf } from './frames.ts';
 import { drawWireLane, endsWithin, type Span, strokeOf } from './lanes.ts';
 
-const narrowestWire = 13;
+const narrowestWire = 12;
 const widestWire = 28;
 
 interface Form {
@@ -34,8 +34,9 @@ export function drawMachinesInRow(canvas: Canvas, way: PodWay, area: Area): void
   const row = { x: area.x + near, y: area.y + 1, width };
   if (cells(wire.tunnel) <= width)
     canvas.write(row.x + Math.floor((width - cells(wire.tunnel)) / 2), area.y, wire.tunnel, 'dim');
-  drawWireLane(canvas, way, 'there', row, wire.device);
-  drawWireLane(canvas, way, 'back', { ...row, y: row.y + 1 });
+  drawWireLane(canvas, way, 'there', row, true, wire.device);
+  // A line that no answer has used would look like a part of the frames.
+  if (hasReached(way, 'back', 'wire')) drawWireLane(canvas, way, 'back', { ...row, y: row.y + 1 }, true);
   for (const [direction, y] of [
     ['there', row.y],
     ['back', row.y + 1],

@@ -61,7 +61,7 @@ export function drawLane(
 }
 
 /** The line between two machines. @param label  stands on it, unless it leads to a third machine */
-export function drawWireLane(canvas: Canvas, way: PodWay, direction: Direction, row: RowSpace, label = ''): void {
+export function drawWireLane(canvas: Canvas, way: PodWay, direction: Direction, row: RowSpace, hasTip: boolean, label = ''): void {
   const { x, y, width } = row;
   const leg = way[direction];
   const [from, to] = inOrder(['callerNode', 'targetNode'], direction);
@@ -82,9 +82,11 @@ export function drawWireLane(canvas: Canvas, way: PodWay, direction: Direction, 
   const hasCrossed = hasReached(way, direction, to);
   const { sign, style } = hasCrossed ? thick : unused;
   write(0, sign.repeat(width), style);
-  if (hasCrossed) write(width - 1, tips[direction], style);
+  if (hasCrossed && hasTip) write(width - 1, tips[direction], style);
   const text = (hasCrossed && leg.detour) || label;
   if (text !== '' && cells(text) + 4 <= width)
     canvas.write(x + Math.floor((width - cells(text) - 2) / 2), y, ` ${text} `, hasCrossed ? undefined : 'dim');
-  if (leg.state === 'tooBig') write(way.fault === from ? 0 : width - 1, glyphs.broken, 'bad');
+  if (leg.state !== 'tooBig') return;
+  write(way.fault === from ? 0 : width - 1, glyphs.broken, 'bad');
+  if (way.fault !== from) write(width - 2, tips[direction], style);
 }

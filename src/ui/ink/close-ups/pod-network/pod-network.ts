@@ -51,7 +51,7 @@ export function drawWay(canvas: Canvas, way: PodWay, area: Area, isSolid: boolea
 }
 
 function writeLeg(canvas: Canvas, { health, state, text }: Leg, { x, y, width }: Area, isSolid: boolean): void {
-  const sign = state === 'arrives' ? '✓' : state === 'unsent' ? '·' : glyphs[health];
+  const sign = health === 'good' ? '✓' : state === 'unsent' ? '·' : glyphs[health];
   canvas.write(x, y, sign, healthStyle[health]);
   const plain = isSolid ? 'bold' : undefined;
   canvas.write(x + 2, y, text, health === 'broken' || health === 'off' ? healthStyle[health] : plain, width - 2);

@@ -1,6 +1,5 @@
 /** Chooses the call that is drawn: the user's own latest one, else the one that the entries name, else one between two nodes. */
-import { sandboxAddressOf } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
-import { type SentPacket, sentPacketsOf } from '../../../../sim/cluster/observe/packets/connections.ts';
+import { type MadeCall, madeCallsOf, sandboxAddressOf } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { Attempt } from '../../../../sim/cluster/observe/packets/rules.ts';
 import { isInServiceRange, serviceIndexOf } from '../../../../sim/cluster/observe/packets/services.ts';
 import { isChange, type KernelState, type LoggedInput } from '../../../../sim/cluster/world.ts';
@@ -36,7 +35,7 @@ const DNS_PORT = 53;
 const silenceUs = 10_000_000;
 
 export function choose(state: KernelState, wish: Wish): Crossing | undefined {
-  const packets = sentPacketsOf(state);
+  const packets = madeCallsOf(state);
   const own = ownCall(state, wish, packets);
   if (own) return crossingOf(state, own);
   const steady = packets.filter(({ atUs, isOfCommand }) => !isOfCommand && state.now - atUs < silenceUs);
@@ -47,14 +46,14 @@ export function choose(state: KernelState, wish: Wish): Crossing | undefined {
   const named = call && crossingOf(state, call);
   // The picture must not say that all is well while the caller's real requests are lost, such as its lookups.
   const last = calls.at(-1);
-  const failing = last?.packet.outcome !== 'delivered' ? last && callOf(state, last) : undefined;
+  const failing = last?.isLost ? callOf(state, last) : undefined;
   if (!failing || !(failing.isLookup || (named?.trip && !named.failure))) return named;
   const lost = crossingOf(state, failing);
   return lost.failure ? lost : named;
 }
 
 /** After the user has changed something, the picture returns to the caller that the lesson is about. */
-function ownCall(state: KernelState, wish: Wish, packets: readonly SentPacket[]): SentCall | undefined {
+function ownCall(state: KernelState, wish: Wish, packets: readonly MadeCall[]): SentCall | undefined {
   const { caller, inputs = [], sinceUs = 0 } = wish;
   const recorded = packets.findLast((sent) => sent.isOfCommand && callOf(state, sent));
   const input = inputs.findLast((each) => callOfInput(state, each));
@@ -68,7 +67,7 @@ function ownCall(state: KernelState, wish: Wish, packets: readonly SentPacket[])
 }
 
 /** @returns undefined if its caller is gone, or if it has called something outside of the cluster */
-export function callOf(state: KernelState, sent: SentPacket): SentCall | undefined {
+export function callOf(state: KernelState, sent: MadeCall): SentCall | undefined {
   const { atUs, attempt, container, isLookup, target } = sent;
   const caller = sent.caller.includes('/') && !sent.balancer ? podWithId(state, sent.caller) : attempt.fromHost;
   if (caller === undefined || !isInCluster(state, attempt)) return undefined;
@@ -99,7 +98,7 @@ function idOf(caller: Pod | string): string {
 }
 
 /** The first by name of the pods that call, so that the picture does not flicker between them. */
-function anyCaller(state: KernelState, steady: readonly SentPacket[], target: Pod | undefined): Pod | undefined {
+function anyCaller(state: KernelState, steady: readonly MadeCall[], target: Pod | undefined): Pod | undefined {
   const callers = steady.flatMap((sent) => (callOf(state, sent) && podWithId(state, sent.caller)) ?? []);
   const others = callers.filter((pod) => pod !== target).sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   return others[0] ?? podApartFrom(state, target);
@@ -129,7 +128,7 @@ function podApartFrom(state: KernelState, other: Pod | string | undefined, only?
 function wishedCall(
   state: KernelState,
   { caller, service, target }: Wish & Pick<Call, 'caller'>,
-  calls: readonly SentPacket[],
+  calls: readonly MadeCall[],
 ): Call | undefined {
   const port = serviceIndexOf(state).ports.get(service ?? '')?.[0];
   if (port) {

@@ -62,7 +62,7 @@ export interface Part {
   readonly at: Place;
   /** A `process` uses the machine's own network: a command, or a pod with `hostNetwork`. A `container` calls another one of its pod through `loopback`. */
   readonly kind: 'pod' | 'process' | 'container' | 'veth' | 'bridge' | 'loopback';
-  /** At most 12 cells: `visitor`, `veth`, `cni0` */
+  /** At most 13 cells: `visitor`, `veth`, `cni0` */
   readonly name: string;
   /** An address, or a veth's whole name; may be empty. */
   readonly detail: string;

@@ -6,14 +6,14 @@ import type { Still } from '../../slowly/narrator.ts';
 import type { Move } from '../frame.ts';
 import type { Crossing } from './crossing.ts';
 import type { Leg, Place, PodNetworkCloseUp, PodWay } from './data.ts';
-import { causeText, detourOf, envelopeOf, machineName, placeAfter, SIDES, TUNNEL_NAMES, textOfRoute, unsent } from './legs.ts';
+import { causeText, detourOf, envelopeOf, placeAfter, SIDES, TUNNEL_NAMES, textOfRoute, unsent } from './legs.ts';
 import { nameOf } from './names.ts';
 import { closeUpOfCrossing } from './pod-network.ts';
 import type { PodNetworkWords } from './words.ts';
 
 const longestLabel = 16;
 /** A packet that circles would fill the replay. */
-const mostHops = 14;
+const mostHops = 20;
 
 export function hopStillsOf(state: KernelState, crossing: Crossing, words: PodNetworkWords): Still<PodNetworkCloseUp>[] {
   const picture = closeUpOfCrossing(state, crossing, words);
@@ -65,12 +65,13 @@ function sentenceOf(state: KernelState, crossing: Crossing, direction: Direction
   const hop = hops[index];
   if (!hop || !destination) return '';
   const { sender, receiver } = SIDES[direction];
-  const nameOfMachine = (host: string) => (host === caller.host ? host : machineName(host, words));
+  const nameOfMachine = (host: string) => (host === 'laptop' && host !== caller.host ? steps.gateway : host);
   const host = nameOfMachine(hop.host);
   const isWrapped = hops.slice(0, index).findLast(({ kind }) => kind === 'wrapped' || kind === 'unwrapped')?.kind === 'wrapped';
+  const answers = hops.some(({ kind }) => kind === 'route') ? 'answersByRoute' : 'answers';
   switch (hop.kind) {
     case 'fromPod':
-      return steps[direction === 'back' ? 'answers' : call.isLookup ? 'looksUp' : 'sends'](nameOf(crossing[sender], crossing), destination.ip);
+      return steps[direction === 'back' ? answers : call.isLookup ? 'looksUp' : 'sends'](nameOf(crossing[sender], crossing), destination.ip);
     case 'switched':
       return steps.switched(hop.bridge);
     case 'passed':

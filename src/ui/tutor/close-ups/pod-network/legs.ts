@@ -77,19 +77,15 @@ export function legOf(state: KernelState, crossing: Crossing, direction: Directi
     return { ...known, health: 'broken', text, state: failure.cause.kind === 'tooBig' ? 'tooBig' : 'lost' };
   }
   const text = leg.bottleneck ? words.legs.small : decisionOf(state, crossing, direction, leg, words);
-  return { ...known, health: 'good', text, state: 'arrives' };
+  return { ...known, health: crossing.isRefused && direction === 'back' ? 'broken' : 'good', text, state: 'arrives' };
 }
 
 export function detourOf({ caller, target }: Crossing, hops: readonly PacketHop[], words: PodNetworkWords): string {
   const third = hops.flatMap((hop) =>
     hop.kind === 'wire' && hop.to !== caller.host && hop.to !== target.host ? hop.to : [],
   );
-  return third[0] === undefined ? '' : machineName(third[0], words);
-}
-
-/** The laptop is the machines' gateway, but it is no laptop in that role. */
-export function machineName(host: string, words: PodNetworkWords): string {
-  return host === 'laptop' ? words.gateway : host;
+  // The laptop is also the machines' gateway.
+  return third[0] === 'laptop' ? words.gateway : (third[0] ?? '');
 }
 
 /** What the sender's machine does with a packet that arrives. */

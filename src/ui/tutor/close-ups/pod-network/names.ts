@@ -1,9 +1,9 @@
 /** Short names for the ends of a call. */
 import type { Crossing, End } from './crossing.ts';
 
-const longest = 12;
+const longest = 13;
 
-/** `weather-7d4b9c6f5-jw7zc` → `weathe…jw7zc` */
+/** `weather-7d4b9c6f5-jw7zc` → `weather…jw7zc` */
 export function shortName(name: string): string {
   return name.length <= longest ? name : `${name.slice(0, longest - 6)}…${name.slice(-5)}`;
 }

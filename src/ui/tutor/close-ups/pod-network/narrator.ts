@@ -1,7 +1,6 @@
 /** Replays a request hop by hop. After a change to a veth, a sandbox, a route or a machine, it shows the change and then the way of the next packet. */
 import { lastChangeIn } from '../../../../sim/cluster/observe/changes.ts';
-import { cableOf, linksOf, sandboxAddressOf } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
-import { sentPacketsOf } from '../../../../sim/cluster/observe/packets/connections.ts';
+import { cableOf, linksOf, madeCallsOf, sandboxAddressOf } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Change } from '../../slowly/change.ts';
 import type { Narrator, Still } from '../../slowly/narrator.ts';
@@ -40,7 +39,7 @@ const sandboxWaitUs = 15_000_000;
 export function narratePodNetwork(state: KernelState, wishNow: () => Wish, change: Change, words: PodNetworkWords): Narrator<PodNetworkCloseUp> {
   // A request that was made before the command says nothing about it.
   const chosen = () => choose(state, { ...wishNow(), sinceUs: wishNow().caller === undefined ? 0 : change.atUs });
-  const earlier = new Set(sentPacketsOf(state).map(({ id }) => id));
+  const earlier = new Set(madeCallsOf(state).map(({ id }) => id));
   let crossing = chosen();
   let wirings = wiringsOf(state, crossing);
   let sources = sourcesOf(state, crossing);
@@ -50,7 +49,7 @@ export function narratePodNetwork(state: KernelState, wishNow: () => Wish, chang
 
   /** A lookup that is answered only precedes the request. */
   function noteRequests(): void {
-    for (const sent of sentPacketsOf(state)) {
+    for (const sent of madeCallsOf(state)) {
       if (!sent.isOfCommand || earlier.has(sent.id)) continue;
       earlier.add(sent.id);
       const call = callOf(state, sent);

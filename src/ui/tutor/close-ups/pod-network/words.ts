@@ -70,7 +70,9 @@ export const podNetworkEnglish = {
   steps: {
     sends: (pod: string, ip: string) => `${pod} sends a packet for ${ip} through its veth.`,
     looksUp: (pod: string, ip: string) => `${pod} sends a DNS lookup to ${ip} through its veth.`,
-    answers: (pod: string, ip: string) => `${pod} answers ${ip}. The answer needs its own route.`,
+    gateway: 'the gateway',
+    answers: (pod: string, ip: string) => `${pod} answers ${ip}.`,
+    answersByRoute: (pod: string, ip: string) => `${pod} answers ${ip}. The answer needs its own route.`,
     switched: (bridge: string) => `Both pods are on ${bridge}, which switches it without a route.`,
     dnat: (host: string, ip: string) => `${host} rewrites its destination to ${ip}.`,
     snat: (host: string, ip: string) => `${host} rewrites its source to ${ip}.`,
@@ -179,7 +181,9 @@ export const podNetworkSpanish: PodNetworkWords = {
   steps: {
     sends: (pod, ip) => `${pod} envía por su veth un paquete para ${ip}.`,
     looksUp: (pod, ip) => `${pod} envía por su veth una consulta DNS a ${ip}.`,
-    answers: (pod, ip) => `${pod} responde a ${ip}. La respuesta necesita su ruta.`,
+    gateway: 'la puerta de enlace',
+    answers: (pod, ip) => `${pod} responde a ${ip}.`,
+    answersByRoute: (pod, ip) => `${pod} responde a ${ip}. La respuesta necesita su ruta.`,
     switched: (bridge) => `Los dos pods están en ${bridge}, que lo conmuta sin ruta.`,
     dnat: (host, ip) => `${host} cambia su destino por ${ip}.`,
     snat: (host, ip) => `${host} cambia su origen por ${ip}.`,
