@@ -127,7 +127,9 @@ function ipRoute(
   };
   // A destination, then pairs of a keyword and its value.
   const isOnLink = /^(add|replace)$/.test(verb) && words.at(-1) === 'onlink' && words.includes('dev');
-  const others = words.slice(0, isOnLink ? -1 : undefined).filter((each, at) => !/^(dev|via)$/.test(each) && !/^(dev|via)$/.test(words[at - 1] ?? ''));
+  const others = words
+    .slice(0, isOnLink ? -1 : undefined)
+    .filter((each, at) => !/^(dev|via)$/.test(each) && !/^(dev|via)$/.test(words[at - 1] ?? ''));
   const [word = ''] = others;
   if (others.length > 1 || (verb === 'get' && words.length > 1))
     return notSimulated(`ip route ${verb} ${words.join(' ')}`);

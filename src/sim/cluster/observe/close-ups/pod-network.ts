@@ -4,13 +4,13 @@ import { mtuOf, type Route } from '../../../k8s/client/netlink.ts';
 import type { PodInterface } from '../../../k8s/client/pod-interfaces.ts';
 import type { PacketHop } from '../../../kernel/network/round-trip.ts';
 import { isCommand } from '../../../kernel/recorded-calls.ts';
-import { type SentPacket, sentPacketsOf } from '../packets/connections.ts';
 import { partyOf } from '../../../kernel/recorder.ts';
 import type { KernelState } from '../../../kernel/state.ts';
 import { contains, isLoopback, parseCidr, parseIp, splitHostPort } from '../../../lib/address.ts';
 import { listenerKey, networkOf, podsOf } from '../../../linux/network/connection-routing.ts';
 import { BRIDGE, UPLINK } from '../../../linux/network/host.ts';
 import { findRoute } from '../../../linux/network/routes.ts';
+import { type SentPacket, sentPacketsOf } from '../packets/connections.ts';
 import { placeOf } from '../requests/ways.ts';
 import { liveSandboxOf, uidOnNode } from './node-pods.ts';
 
@@ -59,8 +59,10 @@ export function sandboxAddressOf(state: KernelState, pod: Pod): string | undefin
   return liveSandboxOf(state, pod.spec.nodeName ?? '', uidOnNode(pod))?.ip || undefined;
 }
 
+/** @returns undefined if the pod has no veth. One that is detached has lost its bridge */
 export function cableOf(state: KernelState, host: string, ip: string): PodInterface | undefined {
-  return state.hosts.get(host)?.powered ? podsOf(state, host)?.get(ip) : undefined;
+  const cable = state.hosts.get(host)?.powered ? podsOf(state, host)?.get(ip) : undefined;
+  return cable && networkOf(state, host).devices.has(cable.device) ? cable : undefined;
 }
 
 /**

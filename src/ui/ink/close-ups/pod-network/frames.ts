@@ -29,7 +29,13 @@ export function drawMachine(canvas: Canvas, way: PodWay, machine: Machine, area:
 /** Once around the area. */
 function cornersOf({ x, y, width, height }: Area): Point[] {
   const [right, bottom] = [x + width - 1, y + height - 1];
-  return [{ x, y }, { x: right, y }, { x: right, y: bottom }, { x, y: bottom }, { x, y }];
+  return [
+    { x, y },
+    { x: right, y },
+    { x: right, y: bottom },
+    { x, y: bottom },
+    { x, y },
+  ];
 }
 
 export function labelOf({ isMissing, name }: Part): string {

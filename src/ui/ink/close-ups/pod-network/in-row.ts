@@ -1,5 +1,11 @@
 /** The smallest form: each machine has its parts in one row, and the answer runs along the lower edge. */
-import { hasReached, type Machine, type Part, type Place, type PodWay } from '../../../tutor/close-ups/pod-network/data.ts';
+import {
+  hasReached,
+  type Machine,
+  type Part,
+  type Place,
+  type PodWay,
+} from '../../../tutor/close-ups/pod-network/data.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import { cells } from '../../../tutor/line.ts';
 import type { Canvas } from '../../canvas.ts';

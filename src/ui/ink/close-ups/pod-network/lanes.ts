@@ -61,7 +61,14 @@ export function drawLane(
 }
 
 /** The line between two machines. @param label  stands on it, unless it leads to a third machine */
-export function drawWireLane(canvas: Canvas, way: PodWay, direction: Direction, row: RowSpace, hasTip: boolean, label = ''): void {
+export function drawWireLane(
+  canvas: Canvas,
+  way: PodWay,
+  direction: Direction,
+  row: RowSpace,
+  hasTip: boolean,
+  label = '',
+): void {
   const { x, y, width } = row;
   const leg = way[direction];
   const [from, to] = inOrder(['callerNode', 'targetNode'], direction);

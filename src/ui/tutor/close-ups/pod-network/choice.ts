@@ -25,7 +25,7 @@ export interface Wish {
   readonly sinceUs?: number | undefined;
 }
 
-export interface SentCall extends Call {
+interface SentCall extends Call {
   readonly atUs: number;
 }
 
@@ -60,10 +60,12 @@ function ownCall(state: KernelState, wish: Wish, packets: readonly MadeCall[]): 
   const [own] = [recorded && callOf(state, recorded), input && callOfInput(state, input)]
     .flatMap((call) => (call && call.atUs >= sinceUs ? call : []))
     .sort((a, b) => b.atUs - a.atUs);
-  if (!own || caller === undefined) return own;
+  if (!own) return undefined;
+  const isRecent = state.now - own.atUs < heldUs;
+  if (caller === undefined) return isRecent || !state.hostByIp.has(own.ip ?? '') ? own : undefined;
   const isOutdated =
     idOf(own.caller) !== idOf(caller) && inputs.some((each) => each.at > own.atUs && isChange(each.input));
-  return state.now - own.atUs < heldUs && !isOutdated ? own : undefined;
+  return isRecent && !isOutdated ? own : undefined;
 }
 
 /** @returns undefined if its caller is gone, or if it has called something outside of the cluster */

@@ -16,7 +16,12 @@ import type { PodNetworkWords } from './words.ts';
 /** As in the table of `crictl pods`. */
 const idLength = 13;
 
-export function controlsOfCrossing(world: World, crossing: Crossing, language: Language, words: PodNetworkWords): PictureControl[] {
+export function controlsOfCrossing(
+  world: World,
+  crossing: Crossing,
+  language: Language,
+  words: PodNetworkWords,
+): PictureControl[] {
   const { state } = world.kernel;
   const { caller, isLocal, target } = crossing;
   const cableAt = (side: Side) => (isLocal ? [] : cableSwitchOf(state, crossing, side, words));
@@ -38,12 +43,20 @@ function requestOf({ kernel, spec }: World, crossing: Crossing, { controls }: Po
   if (!trip || call.ip === undefined || !linksOf(kernel.state, host)) return [];
   const clients = clientsOf(call, call.ip);
   const press = (line: string): Press[] => [
-    { kind: 'send', at: 'caller', name: controls.send, label: controls.sendFrom(nameOf(caller, crossing), call.ip ?? ''), line },
+    {
+      kind: 'send',
+      at: 'caller',
+      name: controls.send,
+      label: controls.sendFrom(nameOf(caller, crossing), call.ip ?? ''),
+      line,
+    },
   ];
   if (!pod) return clients.slice(0, 1).flatMap(([, line]) => press(host === 'laptop' ? line : `ssh ${host} ${line}`));
   const { name, namespace } = pod.metadata;
   const { containers } = pod.spec;
-  for (const container of containers.toSorted((a, b) => Number(b.name === call.container) - Number(a.name === call.container))) {
+  for (const container of containers.toSorted(
+    (a, b) => Number(b.name === call.container) - Number(a.name === call.container),
+  )) {
     const commands = commandsOfImage(spec, container.image ?? '');
     const [, line] = clients.find(([command]) => commands.includes(command)) ?? [];
     const flags = `${namespace === 'default' ? '' : ` -n ${namespace}`}${containers.length > 1 ? ` -c ${container.name}` : ''}`;
@@ -72,7 +85,9 @@ function cableSwitchOf(state: KernelState, crossing: Crossing, side: Side, { con
   const line = `ssh ${host} ${device ? `ip link delete ${device}` : `crictl stopp ${sandbox.id.slice(0, idLength)}`}`;
   const { name } = pod.metadata;
   const label = (device ? controls.cable : controls.newSandbox)(name);
-  return [{ kind: 'switch', at: `${side}Veth`, name: `veth ${endOfName(name)}`, label, isOn: device !== undefined, line }];
+  return [
+    { kind: 'switch', at: `${side}Veth`, name: `veth ${endOfName(name)}`, label, isOn: device !== undefined, line },
+  ];
 }
 
 function routeSwitchOf(state: KernelState, crossing: Crossing, side: Side, { controls }: PodNetworkWords): Switch[] {
@@ -82,7 +97,9 @@ function routeSwitchOf(state: KernelState, crossing: Crossing, side: Side, { con
   const { host, range, route } = needed;
   const line = `ssh ${host} ip route ${route ? `del ${range}` : `add ${range} ${nextHopOf(state, needed)}`}`;
   const name = controls[side === 'caller' ? 'routeThere' : 'routeBack'];
-  return [{ kind: 'switch', at: `${side}Node`, name, label: controls.route(host, range), isOn: route !== undefined, line }];
+  return [
+    { kind: 'switch', at: `${side}Node`, name, label: controls.route(host, range), isOn: route !== undefined, line },
+  ];
 }
 
 /** Another machine's route into a tunnel shows what the plugin wants. flannel's next hop is the first address of the range. */

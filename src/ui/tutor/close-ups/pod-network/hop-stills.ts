@@ -15,7 +15,11 @@ const longestLabel = 16;
 /** A packet that circles would fill the replay. */
 const mostHops = 20;
 
-export function hopStillsOf(state: KernelState, crossing: Crossing, words: PodNetworkWords): Still<PodNetworkCloseUp>[] {
+export function hopStillsOf(
+  state: KernelState,
+  crossing: Crossing,
+  words: PodNetworkWords,
+): Still<PodNetworkCloseUp>[] {
   const picture = closeUpOfCrossing(state, crossing, words);
   const { failure, isRefused, trip } = crossing;
   const { way } = picture;
@@ -35,7 +39,14 @@ export function hopStillsOf(state: KernelState, crossing: Crossing, words: PodNe
       const move = moveOf(way, from, at, label, isLost);
       from = at;
       const detour = detourOf(crossing, leg.hops.slice(0, index + 1), words);
-      const underWay: Leg = { ...way[direction], state: 'underWay', health: 'working', text: words.spoken.states.underWay, reached: at, detour };
+      const underWay: Leg = {
+        ...way[direction],
+        state: 'underWay',
+        health: 'working',
+        text: words.spoken.states.underWay,
+        reached: at,
+        detour,
+      };
       const present = isLast && way[direction].state !== 'tooBig' ? way[direction] : underWay;
       const legs = direction === 'there' ? { there: present, back: unsent('back', '', words) } : { back: present };
       const packet = { ...envelope, health: isLost ? ('broken' as const) : ('working' as const) };
@@ -44,7 +55,13 @@ export function hopStillsOf(state: KernelState, crossing: Crossing, words: PodNe
     });
   });
   if (failure?.cause.kind !== 'tooBig') return stills;
-  const move = moveOf(way, `${SIDES[failure.direction].sender}Node`, 'wire', `${failure.cause.packetBytes} bytes`, true);
+  const move = moveOf(
+    way,
+    `${SIDES[failure.direction].sender}Node`,
+    'wire',
+    `${failure.cause.packetBytes} bytes`,
+    true,
+  );
   const sentence = words.steps.tooBig(failure.host, causeText(state, crossing, failure, words));
   return [...stills, { picture: { ...picture, move }, sentence }];
 }
@@ -58,7 +75,13 @@ export function moveOf(way: PodWay, from: Place, to: Place, label: string, isLos
 }
 
 /** @returns '' for a hop that is no step of its own */
-function sentenceOf(state: KernelState, crossing: Crossing, direction: Direction, index: number, words: PodNetworkWords): string {
+function sentenceOf(
+  state: KernelState,
+  crossing: Crossing,
+  direction: Direction,
+  index: number,
+  words: PodNetworkWords,
+): string {
   const { steps } = words;
   const { call, caller, failure, isLocal, isRefused, trip } = crossing;
   const { destination, hops = [] } = trip?.[direction] ?? {};
@@ -67,11 +90,15 @@ function sentenceOf(state: KernelState, crossing: Crossing, direction: Direction
   const { sender, receiver } = SIDES[direction];
   const nameOfMachine = (host: string) => (host === 'laptop' && host !== caller.host ? steps.gateway : host);
   const host = nameOfMachine(hop.host);
-  const isWrapped = hops.slice(0, index).findLast(({ kind }) => kind === 'wrapped' || kind === 'unwrapped')?.kind === 'wrapped';
+  const isWrapped =
+    hops.slice(0, index).findLast(({ kind }) => kind === 'wrapped' || kind === 'unwrapped')?.kind === 'wrapped';
   const answers = hops.some(({ kind }) => kind === 'route') ? 'answersByRoute' : 'answers';
   switch (hop.kind) {
     case 'fromPod':
-      return steps[direction === 'back' ? answers : call.isLookup ? 'looksUp' : 'sends'](nameOf(crossing[sender], crossing), destination.ip);
+      return steps[direction === 'back' ? answers : call.isLookup ? 'looksUp' : 'sends'](
+        nameOf(crossing[sender], crossing),
+        destination.ip,
+      );
     case 'switched':
       return steps.switched(hop.bridge);
     case 'passed':
@@ -82,9 +109,15 @@ function sentenceOf(state: KernelState, crossing: Crossing, direction: Direction
       return isWrapped ? '' : steps.snat(host, hop.to.ip);
     case 'route':
       if (isWrapped || (hop.host !== caller.host && hop.host === 'laptop' && isDefaultRoute(hop))) return '';
-      return isDefaultRoute(hop) ? steps.defaultRoute(host, hop.destination) : steps.route(host, textOfRoute(state, hop));
+      return isDefaultRoute(hop)
+        ? steps.defaultRoute(host, hop.destination)
+        : steps.route(host, textOfRoute(state, hop));
     case 'wrapped':
-      return steps.wraps(hop.device, TUNNEL_NAMES[hop.tunnel], state.hostByIp.get(hop.destination.ip) ?? hop.destination.ip);
+      return steps.wraps(
+        hop.device,
+        TUNNEL_NAMES[hop.tunnel],
+        state.hostByIp.get(hop.destination.ip) ?? hop.destination.ip,
+      );
     case 'unwrapped':
       return steps.unwraps(hop.device, host);
     case 'wire':

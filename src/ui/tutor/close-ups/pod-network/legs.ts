@@ -1,5 +1,5 @@
 /** Places the hops of a round trip in the picture, and sums up each direction in a line. */
-import { linksOf } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
+import { cableOf, linksOf } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type {
   Direction,
   Failure,
@@ -8,7 +8,7 @@ import type {
   RouteStep,
 } from '../../../../sim/cluster/observe/packets/round-trips.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
-import type { Crossing } from './crossing.ts';
+import type { Crossing, End } from './crossing.ts';
 import type { Envelope, Leg, Place } from './data.ts';
 import { nameOf } from './names.ts';
 import { rangeOf, routeText } from './routes.ts';
@@ -126,11 +126,13 @@ export function causeText(
 ): string {
   const { sender, receiver } = SIDES[direction];
   const rangeAround = (ip: string) => rangeOf(state, { host: crossing[receiver].host, ip }) ?? ip;
+  const unplugged = (end: End) =>
+    causes[cableOf(state, end.host ?? '', end.ip ?? '') ? 'detached' : 'unplugged'](nameOf(end, crossing));
   switch (cause.kind) {
     case 'unplugged':
-      return causes.unplugged(nameOf(crossing[sender], crossing));
+      return unplugged(crossing[sender]);
     case 'noPod':
-      return crossing[receiver].pod ? causes.unplugged(nameOf(crossing[receiver], crossing)) : causes.noPod(cause.ip);
+      return crossing[receiver].pod ? unplugged(crossing[receiver]) : causes.noPod(cause.ip);
     case 'networkUnreachable':
     case 'noRoute':
     case 'beyondGateway':

@@ -80,7 +80,7 @@ function partsOf(state: KernelState, crossing: Crossing, side: Side, words: PodN
     id: '',
     isMissing: !cable,
   };
-  const bridge = cable ? cable.bridge : links.bridge;
+  const bridge = cable ? (cable.bridge ?? (cable.isDetached && words.bridge)) : links.bridge;
   if (bridge === undefined) return [own, veth];
   const detail = links.routes.find(({ dev }) => dev === bridge)?.src ?? '';
   return [

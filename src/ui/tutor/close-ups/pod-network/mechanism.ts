@@ -11,9 +11,9 @@ import type { Mechanism } from '../../slowly/narrator.ts';
 import { textFor } from '../../text/language.ts';
 import { callerOn, choose, type Wish } from './choice.ts';
 import { controlsOfCrossing } from './controls.ts';
-import { narratePodNetwork } from './narrator.ts';
 import type { Crossing } from './crossing.ts';
 import type { PodNetworkCloseUp } from './data.ts';
+import { narratePodNetwork } from './narrator.ts';
 import { closeUpOfCrossing } from './pod-network.ts';
 
 const inputsSearched = 200;
@@ -32,7 +32,8 @@ export const podNetworkMechanism: Mechanism<PodNetworkCloseUp> = {
     const crossing = crossingNow(subject);
     return crossing ? controlsOfCrossing(subject.world, crossing, subject.language, wordsOf(subject)) : [];
   },
-  narrate: (subject, change) => narratePodNetwork(subject.world.kernel.state, () => wishOf(subject), change, wordsOf(subject)),
+  narrate: (subject, change) =>
+    narratePodNetwork(subject.world.kernel.state, () => wishOf(subject), change, wordsOf(subject)),
 };
 
 function wordsOf({ language }: Subject) {
@@ -52,7 +53,9 @@ function crossingNow(subject: Subject): Crossing | undefined {
 function wishOf({ entries, focus, world }: Subject): Wish {
   const named = entries.filter((entry) => entry === 'laptop' || (entry.includes('/') && !namesMechanism(entry)));
   const service = named.map(fullTarget).find((target) => target.startsWith('service/'));
-  const [caller, target] = named.filter((entry) => fullTarget(entry) !== service).map((entry) => endNamed(world, entry));
+  const [caller, target] = named
+    .filter((entry) => fullTarget(entry) !== service)
+    .map((entry) => endNamed(world, entry));
   const selected = service && selectionOf(world, service);
   return {
     caller,
@@ -65,7 +68,9 @@ function wishOf({ entries, focus, world }: Subject): Wish {
 
 function endNamed(world: World, entry: string): Pod | string | undefined {
   if (entry === 'laptop') return entry;
-  return /^(node|machine)\//.test(entry) ? callerOn(world.kernel.state, partsOfTarget(entry).name) : podOf(world, entry);
+  return /^(node|machine)\//.test(entry)
+    ? callerOn(world.kernel.state, partsOfTarget(entry).name)
+    : podOf(world, entry);
 }
 
 function podOf(world: World, entry: string): Pod | undefined {

@@ -1,6 +1,11 @@
 /** Replays a request hop by hop. After a change to a veth, a sandbox, a route or a machine, it shows the change and then the way of the next packet. */
 import { lastChangeIn } from '../../../../sim/cluster/observe/changes.ts';
-import { cableOf, linksOf, madeCallsOf, sandboxAddressOf } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
+import {
+  cableOf,
+  linksOf,
+  madeCallsOf,
+  sandboxAddressOf,
+} from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Change } from '../../slowly/change.ts';
 import type { Narrator, Still } from '../../slowly/narrator.ts';
@@ -36,7 +41,12 @@ const shortWaitUs = 1_000_000;
 const sandboxWaitUs = 15_000_000;
 
 /** @param wishNow  it holds pods, which the fork replaces as it runs */
-export function narratePodNetwork(state: KernelState, wishNow: () => Wish, change: Change, words: PodNetworkWords): Narrator<PodNetworkCloseUp> {
+export function narratePodNetwork(
+  state: KernelState,
+  wishNow: () => Wish,
+  change: Change,
+  words: PodNetworkWords,
+): Narrator<PodNetworkCloseUp> {
   // A request that was made before the command says nothing about it.
   const chosen = () => choose(state, { ...wishNow(), sinceUs: wishNow().caller === undefined ? 0 : change.atUs });
   const earlier = new Set(madeCallsOf(state).map(({ id }) => id));
@@ -138,7 +148,11 @@ function stepsBetween(side: Side, was: Wiring, is: Wiring, { steps }: PodNetwork
   if (ip === was.ip && was.veth !== undefined && is.veth === undefined)
     found.push([node, veth, 'link delete', steps.unplugged(was.veth, name)]);
   if (range !== undefined && was.range !== undefined && was.route !== route)
-    found.push(route ? [node, 'wire', 'route add', steps.routeAdded(host, route)] : [node, 'wire', 'route del', steps.routeDeleted(host, range), 'lost']);
+    found.push(
+      route
+        ? [node, 'wire', 'route add', steps.routeAdded(host, route)]
+        : [node, 'wire', 'route del', steps.routeDeleted(host, range), 'lost'],
+    );
   if (is.mtu !== undefined && was.mtu !== is.mtu) found.push([node, 'wire', `MTU ${is.mtu}`, steps.mtu(host, is.mtu)]);
   return found;
 }

@@ -14,11 +14,7 @@ export interface NeededRoute {
 }
 
 /** @returns undefined if the machine needs none: the other end is no pod of another machine, or a router has the route */
-export function neededRouteOf(
-  state: KernelState,
-  crossing: Crossing,
-  side: Side,
-): NeededRoute | undefined {
+export function neededRouteOf(state: KernelState, crossing: Crossing, side: Side): NeededRoute | undefined {
   const { host } = crossing[side];
   const other = crossing[side === 'caller' ? 'target' : 'caller'];
   const links = linksOf(state, host);

@@ -3,6 +3,7 @@ export const podNetworkEnglish = {
   back: 'back',
   gateway: 'gateway',
   shell: 'shell',
+  bridge: 'bridge',
   off: 'powered off',
   noNode: 'no node',
   noMachine: 'no machine',
@@ -40,6 +41,7 @@ export const podNetworkEnglish = {
   },
   causes: {
     unplugged: (pod: string) => `no veth connects ${pod}`,
+    detached: (pod: string) => `the veth of ${pod} has no bridge`,
     noPod: (ip: string) => `no pod has ${ip}`,
     noRoute: (range: string) => `no route to ${range}`,
     onlyDefaultRoute: (range: string) => `no route to ${range}, so the default one`,
@@ -115,6 +117,7 @@ export const podNetworkSpanish: PodNetworkWords = {
   back: 'vuelta',
   gateway: 'gateway',
   shell: 'shell',
+  bridge: 'bridge',
   off: 'apagado',
   noNode: 'sin nodo',
   noMachine: 'sin máquina',
@@ -151,6 +154,7 @@ export const podNetworkSpanish: PodNetworkWords = {
   },
   causes: {
     unplugged: (pod) => `ningún veth conecta a ${pod}`,
+    detached: (pod) => `el veth de ${pod} no tiene bridge`,
     noPod: (ip) => `ningún pod tiene ${ip}`,
     noRoute: (range) => `sin ruta a ${range}`,
     onlyDefaultRoute: (range) => `sin ruta a ${range}; usa la ruta default`,
