@@ -85,7 +85,8 @@ export type RouteResult =
     }
   | { readonly kind: 'refused' }
   | { readonly kind: 'dropped'; readonly sourcePort?: number | undefined }
-  | { readonly kind: 'unreachable'; readonly error: string };
+  /** `isUnsent`: the caller has no route, so it fails at once. */
+  | { readonly kind: 'unreachable'; readonly isUnsent: boolean };
 
 export interface Programs {
   get(name: string): Program | undefined;

@@ -9,7 +9,7 @@ import type { KernelState } from '../../../sim/kernel/state.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
 import { echoReply } from '../../../sim/lib/network/icmp.ts';
 import { networkOf } from '../../../sim/linux/network/connection-routing.ts';
-import { echoOf } from '../../../sim/linux/network/network.ts';
+import { echoOf, isUnsent } from '../../../sim/linux/network/network.ts';
 import type { Network } from '../../../sim/sh/host.ts';
 import { ShellError } from '../../../sim/sh/task.ts';
 import type { FetchEvent } from '../../../sim/sh/tools/network/http-client.ts';
@@ -25,6 +25,7 @@ const ERRORS = {
   refused: 'connection refused',
   rejected: 'connection refused',
 };
+const UNSENT = 'network is unreachable';
 /** The call of an answer that needed no request. */
 const NO_CALL = -1;
 
@@ -63,7 +64,9 @@ export function machineNetwork(
     // Only inputs may draw from the world's own random numbers.
     const random = randomStream(1, `${state().now} ${host} ${to}`);
     const end = route && !losesPing(state().network, random, host, route.host) ? route : undefined;
-    const error = end?.outcome === 'delivered' ? echoReply(echoOf(end)) : ERRORS[end?.outcome ?? 'dropped'];
+    let error = ERRORS.dropped;
+    if (end?.outcome === 'delivered') error = echoReply(echoOf(end));
+    else if (end !== undefined) error = isUnsent(end) ? UNSENT : ERRORS[end.outcome];
     return answer(tag, { type: 'REPLY', ok: false, error, tripUs: roundTripUs(state(), host, to) });
   }
 
@@ -83,7 +86,7 @@ export function machineNetwork(
       }
       const sent = gateway.inject({ type: 'packet', ...from, to: ip, port, protocol: 'tcp' });
       if (end.outcome !== 'delivered') {
-        answer(tag, { type: 'CONNECTED', ok: false, error: ERRORS[end.outcome] });
+        answer(tag, { type: 'CONNECTED', ok: false, error: end.isUnsent ? UNSENT : ERRORS[end.outcome] });
         return;
       }
       const tls = (state().listeners.get(end.listener?.forward?.addresses[0] ?? '') ?? end.listener)?.tls;

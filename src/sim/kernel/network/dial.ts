@@ -207,7 +207,9 @@ export function createDialer(kernel: Kernel): Dialer {
       case 'refused':
         return { error: `dial tcp ${hostPort(ip, port)}: connect: connection refused`, afterUs: 2 * network.latencyUs };
       case 'unreachable':
-        return { error: `dial tcp ${hostPort(ip, port)}: ${route.error}`, afterUs: NO_ROUTE_US };
+        return route.isUnsent
+          ? { error: `dial tcp ${hostPort(ip, port)}: connect: network is unreachable`, afterUs: MILLISECOND }
+          : { error: `dial tcp ${hostPort(ip, port)}: connect: no route to host`, afterUs: NO_ROUTE_US };
       case 'dropped':
         return dropped(ip, port, route.sourcePort);
     }

@@ -95,7 +95,7 @@ export interface RouteStep {
 
 export type Loss =
   /** The sending pod has no veth, or its veth no bridge. */
-  | { readonly kind: 'unplugged'; readonly ip: string }
+  | { readonly kind: 'unplugged'; readonly ip: string; readonly hasVeth: boolean }
   /** No pod with this address is connected to the machine. */
   | { readonly kind: 'noPod'; readonly ip: string }
   /** The sender has no route for it, or no address of its family, so it is never sent. */

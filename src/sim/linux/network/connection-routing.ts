@@ -15,7 +15,15 @@ import { printRule } from '../netfilter/iptables-print.ts';
 import type { Rule } from '../netfilter/iptables-rule.ts';
 import { onlyProxyFilters } from '../netfilter/nft/ruleset.ts';
 import { freshPort, type HostNetwork, isOwn, newHostNetwork } from './host.ts';
-import { type Delivery, echoOf, largestMessage, type RouteOptions, type RouteOutcome, route } from './network.ts';
+import {
+  type Delivery,
+  echoOf,
+  isUnsent,
+  largestMessage,
+  type RouteOptions,
+  type RouteOutcome,
+  route,
+} from './network.ts';
 import { markOpen, resumeTracking } from './open-connections.ts';
 import type { NetView, TrackedEntry } from './packet-path.ts';
 import { recordedPacket } from './recorded-packet.ts';
@@ -45,6 +53,7 @@ export function viewOf(state: KernelState): NetView {
       const found = podsOf(state, host)?.get(ip);
       return found?.isDetached === true ? undefined : found;
     },
+    hasVeth: (host, ip) => networkOf(state, host).devices.has(podsOf(state, host)?.get(ip)?.device ?? ''),
     link: (from, to) => {
       if (state.hosts.get(to)?.powered === false) return 'off';
       return isCut(state.network, from, to) ? 'cut' : 'up';
@@ -206,10 +215,7 @@ function resultOf(state: KernelState, end: RouteOutcome): RouteResult {
     case 'dropped':
       return { kind: 'dropped' };
     case 'noRoute':
-      return {
-        kind: 'unreachable',
-        error: `connect: ${end.loss.kind === 'networkUnreachable' ? 'network is unreachable' : 'no route to host'}`,
-      };
+      return { kind: 'unreachable', isUnsent: isUnsent(end) };
   }
 }
 

@@ -175,6 +175,12 @@ export function largestMessage(there: PacketSizes, back: PacketSizes): number | 
   return largestSegment(there, back) > there.arriving ? there.arriving - TCP_HEADERS : undefined;
 }
 
+/** Whether the sender's own kernel has refused the packet, because it has no route at all. */
+export function isUnsent(end: RouteOutcome): boolean {
+  const loss = end.outcome === 'noRoute' ? end.loss : undefined;
+  return loss?.kind === 'networkUnreachable' || (loss?.kind === 'unplugged' && !loss.hasVeth);
+}
+
 /** A ping that is larger than an MTU which its sender knows travels in fragments of that size. */
 export function echoOf({ sizes, ttl }: Delivery): Echo {
   const limits = [sizes.there, sizes.back].filter(({ own, path, arriving }) => Math.min(own, path) > arriving);

@@ -36,7 +36,11 @@ function sendFromPod(journey: Journey, host: HostNetwork, podIp: string, packet:
   enter(packet);
   const own = journey.view.pod(host.name, podIp);
   if (own === undefined) {
-    lose(journey, host, 'noRoute', { kind: 'unplugged', ip: podIp });
+    lose(journey, host, 'noRoute', {
+      kind: 'unplugged',
+      ip: podIp,
+      hasVeth: journey.view.hasVeth?.(host.name, podIp) === true,
+    });
     return;
   }
   packet.inInterface = own.bridge ?? own.device;

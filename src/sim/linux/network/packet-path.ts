@@ -21,6 +21,8 @@ export interface NetView {
   happens?(probability: number): boolean;
   /** The interface of the pod that has this address on the host. */
   pod(host: string, ip: string): PodInterface | undefined;
+  /** Whether a pod that is not connected still has its veth, and so its routes. */
+  hasVeth?(host: string, ip: string): boolean;
   /** State of the link between two hosts: `cut`, or `off` when the target has no power. Default: up. */
   link?(from: string, to: string): 'up' | 'cut' | 'off';
   /** Whether there is a listener at this address, in the pod with that IP or on the host itself. Default: yes. */

@@ -119,9 +119,12 @@ export function headOf(answer: HttpAnswer, isHttp2 = false): string {
   return `${first}\n${lines.join('')}\n`;
 }
 
+export const NETWORK_UNREACHABLE = 'Network is unreachable';
+
 const FAILURES: readonly (readonly [RegExp, FetchFailure['kind'], string])[] = [
   [/tls:|x509:/, 'tls', 'Protocol error'],
   [/refused/, 'refused', 'Connection refused'],
+  [/network is unreachable/, 'unreachable', NETWORK_UNREACHABLE],
   [/no route|unreachable/, 'unreachable', 'No route to host'],
   [/timeout/, 'unconnected', 'Connection timed out'],
   [/deadline/, 'timeout', 'Connection timed out'],

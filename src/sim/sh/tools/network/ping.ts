@@ -9,6 +9,7 @@ import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated, readOptions, usage } from '../options.ts';
 import { beginFetch, MAX_SECONDS, outcomeOf, restart } from './fetching.ts';
 import type { Fetch, FetchOutcome } from './http-client.ts';
+import { NETWORK_UNREACHABLE } from './http-messages.ts';
 
 interface PingState extends Fetch {
   /** Round-trip times in microseconds; -1 if there was no answer. */
@@ -91,7 +92,10 @@ export const ping: Tool<PingState> = {
       return hasCoreutils(run)
         ? fail(run, `ping: ${host}: Name or service not known`, 2)
         : fail(run, `ping: bad address '${host}'`);
+    const isUnsent = trips.length === 0 && outcome.k === 'failed' && outcome.text === NETWORK_UNREACHABLE;
+    if (isUnsent && hasCoreutils(run)) return fail(run, `ping: connect: ${NETWORK_UNREACHABLE}`, 2);
     if (trips.length === 0) write(run, heading(run, state));
+    if (isUnsent) return fail(run, `ping: sendto: ${NETWORK_UNREACHABLE}`);
     const isTooBig =
       outcome.k === 'echoed' && (state.size ?? DEFAULT_SIZE) + ICMP_HEADER + IP_HEADER > outcome.largestBytes;
     trips.push(outcome.k === 'echoed' && !isTooBig ? outcome.tripUs : -1);
