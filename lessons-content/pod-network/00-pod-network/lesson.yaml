@@ -21,7 +21,7 @@ world:
 picture: [close-up/pod-network, pod/visitor, pod/web]
 requests: visitor
 steps:
-  - { id: local, premise: serving, ask: { options: [one, pod, node], answer: pod, observeAt: pause, shownBy: ["curl: (7)"] } }
+  - { id: local, premise: serving, ask: { options: [one, pod, node], answer: pod, observeAt: pause, shownBy: ["<title>Welcome"] } }
   - { id: pause, premise: serving }
   - id: cable
     premise: [serving, visited]
