@@ -35,6 +35,9 @@ for (const [device, options] of [
     await enters('kubectl run caller --image=busybox --restart=Never -- wget -qO- web');
     await closeUp.locator('.cu-lit', { hasText: 'HTTP 200' }).waitFor();
     await enters('xray node/node-1');
+    // A node's close-up is not its first tab.
+    await closeUp.waitFor({ state: 'detached' });
+    await learner.page.getByText('close-up', { exact: true }).click();
     await shows(/there and back/);
     await closeUp.locator('.cu-net [data-place="target"]').waitFor();
     await enters('xray cp-1/kube-scheduler');
