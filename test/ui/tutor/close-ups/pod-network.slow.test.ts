@@ -23,7 +23,11 @@ function open(world = runAllSteps(opener.forkInPieces(opener.now)), entries = ['
       for (const language of ['en', 'es'] as const) expectToFit(cluster.picture(language));
       return `\n${cluster.picture().headline.text}\n${drawn(cluster.picture(), width, height)}\n`;
     },
-    sentences: () => cluster.stills().map(({ sentence }) => sentence),
+    sentences: () =>
+      cluster.stills().map(({ picture: { move }, sentence }) => {
+        expect(move?.to[0]?.key, sentence).not.toBe(move?.from.key);
+        return sentence;
+      }),
     press(name: string, seconds = 1) {
       const control = cluster.controls().find((each) => each.name === name)!;
       return cluster.type(buttonsOf(control)[0]!.line, seconds);

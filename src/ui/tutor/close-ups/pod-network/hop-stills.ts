@@ -1,5 +1,5 @@
 /** A round trip as the steps of a replay: one for each hop, there and back. */
-import { type Direction, isDefaultRoute } from '../../../../sim/cluster/observe/packets/round-trips.ts';
+import { type Direction, isDefaultRoute, type PacketHop } from '../../../../sim/cluster/observe/packets/round-trips.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { clip } from '../../line.ts';
 import type { Still } from '../../slowly/narrator.ts';
@@ -36,7 +36,12 @@ export function hopStillsOf(
       const envelope = envelopeOf(state, leg, index + 1);
       const isLost = hop.kind === 'lost' || (isLast && isRefused);
       const label = envelope.outer === '' ? (envelope.inner.split(' ').at(-1) ?? '') : (way.wire?.tunnel ?? '');
-      const move = moveOf(way, from, at, label, isLost);
+      const move = moveOf(
+        way,
+        ...(from === at ? stepWithin(way, direction, at, hop) : ([from, at] as const)),
+        label,
+        isLost,
+      );
       from = at;
       const detour = detourOf(crossing, leg.hops.slice(0, index + 1), words);
       const underWay: Leg = {
@@ -64,6 +69,13 @@ export function hopStillsOf(
   );
   const sentence = words.steps.tooBig(failure.host, causeText(state, crossing, failure, words));
   return [...stills, { picture: { ...picture, move }, sentence }];
+}
+
+/** A machine may handle a packet in several hops. Each is drawn as a move towards the packet's next place. */
+function stepWithin(way: PodWay, direction: Direction, at: Place, hop: PacketHop): readonly [from: Place, to: Place] {
+  const { sender, receiver } = SIDES[direction];
+  if (!way.wire || at === `${receiver}Node`) return hop.kind === 'unwrapped' ? ['wire', at] : [at, receiver];
+  return at === 'wire' ? [`${sender}Node`, at] : [at, 'wire'];
 }
 
 export function moveOf(way: PodWay, from: Place, to: Place, label: string, isLost = false): Move {

@@ -22,7 +22,7 @@ export const SIDES = {
 } as const;
 
 /** A third machine lies on the wire. */
-export function placeOfHost({ caller, target }: Crossing, host: string): Place {
+function placeOfHost({ caller, target }: Crossing, host: string): Place {
   if (host === caller.host || caller.host === target.host) return 'callerNode';
   return host === target.host ? 'targetNode' : 'wire';
 }
