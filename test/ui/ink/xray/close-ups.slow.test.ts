@@ -291,6 +291,14 @@ test('every component has a close-up while the machines boot, and before there i
   world = booted;
 });
 
+test("a Node's close-up shows a call of one of its pods", () => {
+  const view = inspect(world, 'node/cp-1', 'closeUp')?.view;
+  if (view?.kind !== 'closeUp') throw new Error('the Node has no close-up');
+  const closeUps = (['en', 'es'] as const).map((language) => view.describe(textFor(language).xray.closeUps));
+  seen.push(...closeUps);
+  for (const closeUp of closeUps) expect(closeUp.of === 'podNetwork' && closeUp.way?.machines[0]?.name).toBe('cp-1');
+});
+
 test('a secret task has no close-up', () => {
   expect(inspect(world, 'cp-1/etcd', 'closeUp', true)?.tabs).not.toContain('closeUp');
 });
