@@ -149,6 +149,7 @@ describe('a terminal', () => {
     const { shell } = laptop();
     expect(await say(shell, 'ssh node-1 ip route add RANGE via 192.168.56.22')).toContain('rather than "RANGE"');
     expect(await say(shell, 'ssh node-1 ip route add 10.9.0.0/24 via IP')).toContain('rather than "IP"');
+    expect(await say(shell, 'ssh node-1 ip route add 10.9.0.0/24')).toContain('No such device');
     expect(await say(shell, 'ssh node-1 systemctl enable')).toContain('Too few arguments.');
   });
 

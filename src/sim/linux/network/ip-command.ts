@@ -150,6 +150,8 @@ function ipRoute(
   if (via !== undefined && canonicalIp(via) === undefined) return invalid('inet address', via);
   const known = network.routes.some((route) => route.to === cidr);
   if (verb === 'add' || verb === 'replace') {
+    if (via === undefined && device === undefined)
+      return { stdout: '', stderr: 'RTNETLINK answers: No such device\n', exitCode: 2 };
     if (known && verb === 'add') return { stdout: '', stderr: 'RTNETLINK answers: File exists\n', exitCode: 2 };
     const route = { to: cidr, via, dev: option('dev') ?? UPLINK, ...(isOnLink && { isOnLink }) };
     network.routes = Object.freeze([...network.routes.filter((other) => other.to !== cidr), route]);
