@@ -127,6 +127,15 @@ test('a deleted veth comes back with a new sandbox', async () => {
   expect(picture().headline.health).toBe('good');
 });
 
+test('a caller without a veth keeps its target while its lookups are lost too', async () => {
+  const { picture, press, type } = open();
+  await press('veth visitor');
+  for (let second = 0; second < 8; second++) {
+    await type('true', 1);
+    expect(picture().headline.text).toBe('The request to web is lost on node-1');
+  }
+});
+
 test("it follows the user's own calls, and returns to the lesson's after a change", async () => {
   const { look, picture, type } = open();
   await type('kubectl exec web -c tools -- wget -qO- localhost');
@@ -136,7 +145,7 @@ test("it follows the user's own calls, and returns to the lesson's after a chang
     ╭ network namespace of web ╮
     │    tools ━ lo ━ nginx    │
     ╰ node-2 ──────────────────╯
-    there ✓ through lo, inside the network namespace of web
+    there ✓ through lo (localhost), in the network namespace of web
     back  ✓ through lo, without leaving web
     "
   `);

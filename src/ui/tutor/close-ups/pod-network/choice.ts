@@ -48,6 +48,8 @@ export function choose(state: KernelState, wish: Wish): Crossing | undefined {
   const last = calls.at(-1);
   const failing = last?.isLost ? callOf(state, last) : undefined;
   if (!failing || !(failing.isLookup || (named?.trip && !named.failure))) return named;
+  // Without its veth the caller loses every packet alike, and a lookup never learns to which machine it would go.
+  if (named?.failure?.direction === 'there' && named.failure.cause.kind === 'unplugged') return named;
   const lost = crossingOf(state, failing);
   return lost.failure ? lost : named;
 }
