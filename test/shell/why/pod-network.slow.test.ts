@@ -73,6 +73,14 @@ describe('with routes between the nodes', () => {
     ]);
   });
 
+  test.each(['ssh node-2 curl localhost', `curl -m 1 ${WEB}`])(
+    'why explains `%s` only until the next change',
+    async (line) => {
+      expect((await run(line)).why()).toBeDefined();
+      expect((await run(`${line}; sleep 1; ${NO_WAY_BACK}`)).why()).toBeUndefined();
+    },
+  );
+
   test('why blames the node without the rule of a Service, and then its kube-proxy', async () => {
     const { why } = await run(`kubectl -n kube-system delete daemonset kube-proxy; sleep 10
       ssh node-1 iptables -t nat -F KUBE-SERVICES; ${GET} 10.96.0.80`);

@@ -108,9 +108,7 @@ export function lastFailedRequest(
   const request = requestFor(context, way);
   const again = canRepeat(context, way) ? askAbout(context, request) : undefined;
   if (again !== undefined) {
-    // The user may have deleted since what had this address.
-    const isOutdated =
-      way.calls.length === 0 && UNKNOWN_DESTINATION.has(kindOfCause(again.answer)) && lastChangeUs(context) > way.at;
+    const isOutdated = isMisaddressed(again) && lastChangeUs(context) > way.at;
     return again.answer.isRemark === true || isOutdated ? undefined : again;
   }
   if (!isStillTrue(context, way)) return undefined;
@@ -145,7 +143,7 @@ function canRepeat({ state }: Investigation, { server }: Way): boolean {
   return !isTooLargeToFork(state) && (server?.program !== PORT_FORWARD || state.processes.has(server.process));
 }
 
-const UNKNOWN_DESTINATION = new Set<Kind | undefined>(['callsNobody', 'callsOutside']);
+const UNKNOWN_DESTINATION = new Set<Kind | undefined>(['callsNobody', 'callsOutside', 'podIpOutside']);
 const UNEXPLAINED = new Set<Kind | undefined>([
   'unreachable',
   'staysSilent',
@@ -153,6 +151,16 @@ const UNEXPLAINED = new Set<Kind | undefined>([
   'rejectsCertificate',
   undefined,
 ]);
+
+/**
+ * Whether the request went where nothing can answer. After the user's next change it is of no interest: that change may have deleted what had
+ * the address, and has not caused the failure.
+ */
+function isMisaddressed({ answer, way }: AskedRequest): boolean {
+  const [cause] = causesOf(answer);
+  if (isKind(cause, 'closedPort')) return way.ip === '127.0.0.1' && cause.nodePorts === '';
+  return way.calls.length === 0 && UNKNOWN_DESTINATION.has(cause?.kind);
+}
 
 function kindOfCause(answer: Finding): Kind | undefined {
   return causesOf(answer)[0]?.kind;
