@@ -78,7 +78,7 @@ describe('a release', () => {
   });
 
   test('that fails after the build leaves the clone unchanged', () => {
-    expect(() => release('1.10.0', (copy) => produce(copy, 13_000_001))).toThrow('has 13000001 bytes');
+    expect(() => release('1.10.0', (copy) => produce(copy, 14_000_001))).toThrow('has 14000001 bytes');
     expect(status()).toBe('');
   });
 
