@@ -229,3 +229,8 @@ function formatIpv6(words: readonly number[]): string {
   if (start < 0) return hex.join(':');
   return `${hex.slice(0, start).join(':')}::${hex.slice(start + length).join(':')}`;
 }
+
+/** Whether a CIDR is that of a default route: `0.0.0.0/0` or `::/0`. */
+export function isDefaultRange(cidr: string): boolean {
+  return cidr.endsWith('/0');
+}

@@ -1,11 +1,12 @@
 /** A running sandbox as the node's kernel knows it. `ps`, `crictl inspect`, `lsns`, `/proc/PID/ns`, `ip` and `nsenter` all read this record. */
 
 import { type HostLinks, NETWORK } from '../../k8s/client/netlink.ts';
-import { NETNS_DISK, type NetworkNamespaces, netnsName } from '../../k8s/client/pod-interfaces.ts';
+import { netnsName } from '../../k8s/client/pod-interfaces.ts';
 import type { ProcessInfo } from '../../kernel/io.ts';
 import { pidOfLife } from '../../kernel/processes.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import type { Namespaces } from '../../lib/linux/namespaces.ts';
+import { podsOf } from '../network/connection-routing.ts';
 import { CONTAINERD_DISK, type ContainerdDisk, type StoredSandbox } from './containerd-state.ts';
 
 /** Inode numbers of the namespaces that the kernel creates at boot. */
@@ -60,7 +61,7 @@ export function namespaceInode(pid: number, kind: (typeof CREATED)[number]): num
 export function sandboxRecords(state: KernelState, host: string): SandboxRecord[] {
   const machine = state.hosts.get(host);
   const disk = machine?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
-  const pods = (machine?.disks.get(NETNS_DISK) as NetworkNamespaces | undefined)?.pods;
+  const pods = podsOf(state, host);
   const links = machine?.linux.get(NETWORK) as HostLinks | undefined;
   return [...(disk?.sandboxes.values() ?? [])].flatMap((sandbox): SandboxRecord[] => {
     const shim = state.processes.get(sandbox.shim);

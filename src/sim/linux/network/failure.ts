@@ -1,5 +1,7 @@
 /** Finds the hop that is to blame for a failed round trip. That is not always the hop at which the packet ends. */
-import type { Bottleneck, Direction, Loss, RoundTrip, RouteStep } from '../../kernel/network/round-trip.ts';
+
+import type { Bottleneck, Direction, Loss, RoundTrip } from '../../kernel/network/round-trip.ts';
+import { isDefaultRange } from '../../lib/address.ts';
 
 export interface Failure {
   readonly direction: Direction;
@@ -31,7 +33,7 @@ function lossIn(trip: RoundTrip, direction: Direction): Failure | undefined {
   const { host, loss } = last;
   if (loss.kind === 'beyondGateway' || loss.kind === 'loop') {
     const isBefore = (at: string) => loss.kind === 'loop' || at !== host;
-    const index = hops.findLastIndex((hop) => hop.kind === 'route' && isDefaultRoute(hop) && isBefore(hop.host));
+    const index = hops.findLastIndex((hop) => hop.kind === 'route' && isDefaultRange(hop.range) && isBefore(hop.host));
     const hop = hops[index];
     if (hop?.kind === 'route')
       return { direction, index, host: hop.host, cause: { kind: 'onlyDefaultRoute', ip: hop.destination } };
@@ -39,14 +41,10 @@ function lossIn(trip: RoundTrip, direction: Direction): Failure | undefined {
   return { direction, index: hops.length - 1, host, cause: loss };
 }
 
-export function bottleneckIn(trip: RoundTrip, direction: Direction): Failure | undefined {
+function bottleneckIn(trip: RoundTrip, direction: Direction): Failure | undefined {
   const { bottleneck, hops = [] } = trip[direction] ?? {};
   if (bottleneck === undefined) return undefined;
   const { host } = bottleneck;
   const index = hops.findIndex((hop) => hop.kind === 'wire' && (hop.host === host || hop.to === host));
   return { direction, index, host, cause: { kind: 'tooBig', ...bottleneck } };
-}
-
-export function isDefaultRoute({ range }: RouteStep): boolean {
-  return range.endsWith('/0');
 }

@@ -1,6 +1,8 @@
 /** Hops and failures in the words of `trace packet`, which are those of Linux's tools. */
+
 import type { Endpoint, PacketStep, Plug } from '../../kernel/network/round-trip.ts';
-import { type Failure, isDefaultRoute } from './failure.ts';
+import { isDefaultRange } from '../../lib/address.ts';
+import type { Failure } from './failure.ts';
 
 /** @returns the place, such as `nat PREROUTING`, and what happens there */
 export function hopText(hop: PacketStep): readonly [place: string, what: string] {
@@ -17,7 +19,7 @@ export function hopText(hop: PacketStep): readonly [place: string, what: string]
       return ['nat POSTROUTING', `${hop.target} ${address(hop.from)} to ${address(hop.to)}`];
     case 'route': {
       const way = `${hop.via === undefined ? '' : ` via ${hop.via}`} dev ${hop.device}`;
-      return ['route', `${hop.destination}${way} (${isDefaultRoute(hop) ? 'default' : hop.range})`];
+      return ['route', `${hop.destination}${way} (${isDefaultRange(hop.range) ? 'default' : hop.range})`];
     }
     case 'wrapped':
       return ['tunnel', `${hop.device} wraps it in a packet: ${outerText(hop)}`];

@@ -1,7 +1,7 @@
 /** The routing table of a host. The longest matching prefix wins. */
 
 import type { Route } from '../../k8s/client/netlink.ts';
-import { type Ip, isIpv6, networkOf, parseCidr } from '../../lib/address.ts';
+import { type Ip, isDefaultRange, isIpv6, networkOf, parseCidr } from '../../lib/address.ts';
 import { UPLINK } from './host.ts';
 import { ipOf } from './packet.ts';
 
@@ -59,7 +59,7 @@ export function printRoutes(routes: readonly Route[], family: 4 | 6, isBusybox =
 
 /** busybox does not say who created a route. */
 function printBusyboxRoute({ to, via, dev, src, protocol, isOnLink }: Route): string {
-  const target = to.endsWith('/0') ? 'default' : to.replace(isIpv6(to) ? /\/128$/ : /\/32$/, '');
+  const target = isDefaultRange(to) ? 'default' : to.replace(isIpv6(to) ? /\/128$/ : /\/32$/, '');
   if (dev === '') return `blackhole ${target} `;
   const way = `${target} ${via === undefined ? '' : `via ${via} `}dev ${dev} `;
   const end = isOnLink === true ? 'onlink ' : '';

@@ -6,7 +6,7 @@ import type { PacketHop } from '../../../kernel/network/round-trip.ts';
 import { isCommand } from '../../../kernel/recorded-calls.ts';
 import { partyOf } from '../../../kernel/recorder.ts';
 import type { KernelState } from '../../../kernel/state.ts';
-import { contains, isLoopback, parseCidr, parseIp, splitHostPort } from '../../../lib/address.ts';
+import { contains, isDefaultRange, isLoopback, parseCidr, parseIp, splitHostPort } from '../../../lib/address.ts';
 import { listenerKey, networkOf, podsOf } from '../../../linux/network/connection-routing.ts';
 import { BRIDGE, UPLINK } from '../../../linux/network/host.ts';
 import { findRoute } from '../../../linux/network/routes.ts';
@@ -41,7 +41,7 @@ export function linksOf(state: KernelState, host: string | undefined): MachineLi
 /** The route that leads to an address, unless that is only the default one. */
 export function ownRouteTo(links: MachineLinks | undefined, ip: string): Route | undefined {
   const route = links && parseIp(ip) && findRoute(links.routes, ip);
-  return route?.to.endsWith('/0') === false ? route : undefined;
+  return route && !isDefaultRange(route.to) ? route : undefined;
 }
 
 /** The range of the machine's own pods to which an address belongs: that of its bridge, or a block that a plugin has given it. */

@@ -7,7 +7,7 @@ import { route } from '../../../linux/network/network.ts';
 import type { Attempt } from './rules.ts';
 
 export type * from '../../../kernel/network/round-trip.ts';
-export { type Failure, failureOf, isDefaultRoute } from '../../../linux/network/failure.ts';
+export { type Failure, failureOf } from '../../../linux/network/failure.ts';
 
 /**
  * It leaves no trace.

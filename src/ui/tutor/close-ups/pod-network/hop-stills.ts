@@ -1,6 +1,7 @@
 /** A round trip as the steps of a replay: one for each hop, there and back. */
-import { type Direction, isDefaultRoute, type PacketHop } from '../../../../sim/cluster/observe/packets/round-trips.ts';
+import type { Direction, PacketHop } from '../../../../sim/cluster/observe/packets/round-trips.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
+import { isDefaultRange } from '../../../../sim/lib/address.ts';
 import { clip } from '../../line.ts';
 import type { Still } from '../../slowly/narrator.ts';
 import type { Move } from '../frame.ts';
@@ -120,8 +121,8 @@ function sentenceOf(
     case 'snat':
       return isWrapped ? '' : steps.snat(host, hop.to.ip);
     case 'route':
-      if (isWrapped || (hop.host !== caller.host && hop.host === 'laptop' && isDefaultRoute(hop))) return '';
-      return isDefaultRoute(hop)
+      if (isWrapped || (hop.host !== caller.host && hop.host === 'laptop' && isDefaultRange(hop.range))) return '';
+      return isDefaultRange(hop.range)
         ? steps.defaultRoute(host, hop.destination)
         : steps.route(host, textOfRoute(state, hop));
     case 'wrapped':

@@ -1,6 +1,8 @@
 /** The boxes of the picture: each machine with the pods, veths, bridge and routes that a call meets. */
+
 import { cableOf, linksOf, ownRouteTo } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
+import { isDefaultRange } from '../../../../sim/lib/address.ts';
 import { keyOf } from '../pieces.ts';
 import type { Crossing, Side } from './crossing.ts';
 import type { Machine, Part, RouteLine } from './data.ts';
@@ -125,7 +127,7 @@ function routesOf(
   const ends = side === 'caller' ? [target, caller] : [caller, target];
   const routes = ends.flatMap(({ host: there, ip, isOnHost }) => {
     if (ip === undefined || (isOnHost && there === host)) return [];
-    return ownRouteTo(links, ip) ?? links?.routes.find(({ to }) => to.endsWith('/0')) ?? [];
+    return ownRouteTo(links, ip) ?? links?.routes.find(({ to }) => isDefaultRange(to)) ?? [];
   });
   const lines = [...new Set(routes)].map(
     (route): RouteLine => ({ text: routeText(route, links?.uplink), state: used.has(route.to) ? 'used' : 'unused' }),

@@ -1,6 +1,8 @@
 /** The two routes on which a call depends: the caller's machine needs one to the target, and the target's one back. */
+
 import { linksOf, ownRouteTo, podRangeOf, type Route } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
+import { isDefaultRange } from '../../../../sim/lib/address.ts';
 import { nodeWithRangeOf } from './addresses.ts';
 import type { Crossing, End, Side } from './crossing.ts';
 
@@ -22,7 +24,7 @@ export function neededRouteOf(state: KernelState, crossing: Crossing, side: Side
   if (!links || host === undefined || peer === undefined || peer === host || other.isOnHost || !ip) return undefined;
   const route = ownRouteTo(links, ip);
   if (route) return { host, range: route.to, peer, route };
-  const gateway = state.hostByIp.get(links.routes.find(({ to }) => to.endsWith('/0'))?.via ?? '');
+  const gateway = state.hostByIp.get(links.routes.find(({ to }) => isDefaultRange(to))?.via ?? '');
   if (ownRouteTo(linksOf(state, gateway), ip)) return undefined;
   return { host, range: rangeOf(state, other) ?? ip, peer, route: undefined };
 }
@@ -35,7 +37,7 @@ export function rangeOf(state: KernelState, { host, ip = '' }: Pick<End, 'host' 
 
 /** As `ip route` begins its line. A route into a tunnel is named by its interface. */
 export function routeText({ dev, to, via }: Route, uplink = dev): string {
-  const range = to.endsWith('/0') ? 'default' : to.replace(/\/(32|128)$/, '');
+  const range = isDefaultRange(to) ? 'default' : to.replace(/\/(32|128)$/, '');
   if (dev === '') return `blackhole ${range}`;
   return via !== undefined && dev === uplink ? `${range} via ${via}` : `${range} dev ${dev}`;
 }
