@@ -43,6 +43,56 @@ const deployment = (name: string, spec: object) => ({
   spec: { selector: { matchLabels: { a: 'b' } }, ...spec },
 });
 
+describe('a write that changes nothing after defaulting', () => {
+  const env = [{ name: 'POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }];
+  const web = deployment('web', { template: template({ env }) });
+  const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' } };
+  const revision = ({ body }: HttpResponse) => (body as KubeObject).metadata.resourceVersion;
+
+  it.each([
+    ['a default inside an atomic field', `${DEPLOYMENTS}/web`, web],
+    [
+      'a zero that becomes a default',
+      '/api/v1/namespaces/default/services/web',
+      { ...service, spec: { ports: [{ port: 80, targetPort: 0 }] } },
+    ],
+    [
+      'a quantity in another spelling',
+      `${DEPLOYMENTS}/web`,
+      deployment('web', { template: template({ resources: { limits: { cpu: '0.5' } } }) }),
+    ],
+    [
+      'the empty fields of a Go struct',
+      `${DEPLOYMENTS}/web`,
+      {
+        ...deployment('web', { strategy: {}, template: template({ resources: {} }) }),
+        metadata: { name: 'web', creationTimestamp: null },
+        status: {},
+      },
+    ],
+  ])('stores nothing: an apply with %s', (_, path, body) => {
+    const world = createWorld();
+    const first = apply(world, path, 'm1', body);
+    expect(first.status).toBe(201);
+    world.run(2);
+    const again = apply(world, path, 'm1', body);
+    expect([revision(again), managers(again)]).toEqual([revision(first), managers(first)]);
+  });
+
+  it('stores nothing if a client changes only the times of managedFields', () => {
+    const world = createWorld();
+    const first = world.post(MAPS, map('a', { k: '1' }));
+    const patch = [{ op: 'replace', path: '/metadata/managedFields/0/time', value: '2020-01-01T00:00:00Z' }];
+    expect(revision(world.patch(`${MAPS}/a`, patch, 'application/json-patch+json'))).toBe(revision(first));
+  });
+
+  it('is stored if it adds a manager', () => {
+    const world = createWorld();
+    const first = apply(world, `${MAPS}/c`, 'm1', map('c', { a: '1' }));
+    expect(revision(apply(world, `${MAPS}/c`, 'm2', map('c', { a: '1' })))).not.toBe(revision(first));
+  });
+});
+
 describe('server-side apply', () => {
   it('creates objects, shares fields, and removes fields that their manager no longer sets', () => {
     const world = createWorld();

@@ -82,10 +82,19 @@ function writerOf({ http, attributes }: ApiRequest, { apiVersion }: Kind): Write
   return { manager, operation: 'Update', apiVersion, subresource: attributes.subresource };
 }
 
-/** Whether a change leaves the object and explicitly set managedFields as they are. */
+/**
+ * Whether a change leaves the object and explicitly set managedFields as they are. Their times do not count: an apply gets a new time
+ * when it removes a default, although defaulting then restores it.
+ * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/fieldmanager/equality.go
+ */
 export function isSameAsBefore(change: Change, old: KubeObject): boolean {
   if (!deepEqual(change.object, old)) return false;
-  return !('ledger' in change) || change.ledger === ledgerOf(old) || !hasExplicitManagers(change.ledger);
+  if (!('ledger' in change) || change.ledger === ledgerOf(old) || !hasExplicitManagers(change.ledger)) return true;
+  return deepEqual(withoutTimes(change.ledger?.managers ?? NOBODY), withoutTimes(managersOf(old)));
+}
+
+function withoutTimes(managers: Managers): readonly object[] {
+  return writeManagers(managers).map(({ time: _time, ...entry }) => entry);
 }
 
 /** The value to store: the object with its managed fields, without resourceVersion, which etcd assigns when storing. */
