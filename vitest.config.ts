@@ -38,16 +38,23 @@ const generators = [
 ];
 
 /** The slow tests of which `.ci/run` runs only a sample. */
-const sweeps = readdirSync(join(import.meta.dirname, 'test'), { recursive: true, encoding: 'utf8' })
-  .filter((path) => /\.slow\.test\.tsx?$/.test(path))
-  .map((path) => `test/${path}`)
-  .filter((path) => readFileSync(join(import.meta.dirname, path), 'utf8').includes('/support/sweep.ts'));
+const sweeps = testsWith(/\.slow\.test\.tsx?$/, '/support/sweep.ts');
+/** They have a part of their own in `.ci/run full`, which installs Go. */
+const go = testsWith(/\.full\.test\.ts$/, 'hasGo');
+
+function testsWith(ending: RegExp, text: string): string[] {
+  return readdirSync(join(import.meta.dirname, 'test'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => ending.test(path))
+    .map((path) => `test/${path}`)
+    .filter((path) => readFileSync(join(import.meta.dirname, path), 'utf8').includes(text));
+}
 
 /** By mode. Those of `old-node` depend most on Node's version. */
 const INCLUDED: Readonly<Record<string, string[]>> = {
   generate: generators,
   slow,
   full,
+  go,
   sweeps,
   solvable,
   'old-node': ['test/host/library/*.test.ts', 'test/host/serve/{protocol,etcd}.slow.test.ts'],
@@ -85,7 +92,9 @@ export default defineConfig(({ mode }) => {
               (name) => `test/support/${name}.ts`,
             ),
             include: INCLUDED[mode] ?? ['test/**/*.test.{ts,tsx}'],
-            exclude: isSystems ? [] : [systems, ...(isQuick ? [...slow, ...full, ...solvable] : alone)],
+            exclude: isSystems
+              ? []
+              : [systems, ...(isQuick ? [...slow, ...full, ...solvable] : alone), ...(mode === 'full' ? go : [])],
           },
         },
         {

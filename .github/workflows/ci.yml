@@ -26,7 +26,7 @@ jobs:
       fail-fast: false
       matrix:
         stage: [quick, static, package, slow, old-node, systems, solvable, verify, fuzz]
-        include: ${{ fromJSON(inputs.full && '[{"stage":"full tests"},{"stage":"full sweeps"},{"stage":"full lessons"},{"stage":"full causes"},{"stage":"full seeds"}]' || '[]') }}
+        include: ${{ fromJSON(inputs.full && '[{"stage":"full tests"},{"stage":"full go"},{"stage":"full sweeps"},{"stage":"full lessons"},{"stage":"full causes"},{"stage":"full seeds"}]' || '[]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:

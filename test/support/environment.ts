@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { reportSkippedCases } from './kubernetes-cases.ts';
-import { missingTools } from './tools.ts';
+import { goSetting, missingTools } from './tools.ts';
 
 export function setup(): () => void {
   if (process.env['K8SD_REQUIRE_TOOLS']) {
@@ -15,7 +15,9 @@ export function setup(): () => void {
   // Some tests run programs as another user.
   chmodSync(folder, 0o755);
   process.env['TMPDIR'] = folder;
-  // No test writes to the user's cache, or leaves a process behind that does. The tests of the cache turn it on.
+  // Go keeps its usual build cache, because filling an empty one takes minutes.
+  process.env['GOCACHE'] = goSetting('GOCACHE');
+  // No other test writes to the user's cache, or leaves a process behind that does. The tests of the cache turn it on.
   process.env['XDG_CACHE_HOME'] = join(folder, 'cache');
   process.env['K8SD_NO_CACHE'] = '1';
   // `built-program.ts` looks once, instead of every start of the program.

@@ -29,6 +29,16 @@ export function hasJava(): boolean {
   return Number(/^javac (\d+)/.exec(stdout ?? '')?.[1]) >= 17;
 }
 
+/** `.ci/run full go` runs the files `*.full.test.ts` that call this. Kubernetes 1.36 needs Go 1.26. */
+export function hasGo(): boolean {
+  return Number(/^go1\.(\d+)/.exec(goSetting('GOVERSION'))?.[1]) >= 26;
+}
+
+/** @returns nothing without Go */
+export function goSetting(name: string): string {
+  return spawnSync('go', ['env', name], { encoding: 'utf8' }).stdout?.trim() ?? '';
+}
+
 /** Options of `unshare` for a private set of mounts. */
 export const unshare = ['--user', '--map-root-user', '--mount'];
 
@@ -43,6 +53,7 @@ export function missingTools(): string[] {
     'Python with pytest and kubernetes': findPython(),
     'Java 17 or newer': hasJava(),
     'user namespaces': canMount(),
+    ...(process.env['K8SD_REQUIRE_TOOLS'] === 'go' && { 'Go 1.26 or newer': hasGo() }),
   };
   return Object.entries(found).flatMap(([name, value]) => (value ? [] : name));
 }
