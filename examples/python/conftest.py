@@ -1,4 +1,5 @@
 """Fixtures that give every test a clean simulated cluster."""
+
 import json
 import shutil
 import subprocess

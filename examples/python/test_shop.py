@@ -31,7 +31,9 @@ def test_a_broken_release_leaves_the_old_pods_running(cluster):
     status = apps.read_namespaced_deployment("shop", "default").status
     assert (status.available_replicas, status.updated_replicas) == (2, 1)
     core = client.CoreV1Api(cluster.api)
-    [broken] = [pod for pod in core.list_namespaced_pod("default").items if pod.status.container_statuses[0].restart_count]
+    [broken] = [
+        pod for pod in core.list_namespaced_pod("default").items if pod.status.container_statuses[0].restart_count
+    ]
     assert "no such table" in core.read_namespaced_pod_log(broken.metadata.name, "default")
 
 
