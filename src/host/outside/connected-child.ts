@@ -1,4 +1,5 @@
 /** One run of the learner's command, with a port and a kubeconfig of its own. So each request is known to come from this run. */
+import type { StartSeconds } from '../../lessons/projects/start-wait.ts';
 import type { SentRequest } from '../../shell/laptop/background/request-log.ts';
 import type { AnswerEvent, CallId, World } from '../../sim/cluster/world.ts';
 import { type ClientCalls, createClientCalls } from '../library/client-calls.ts';
@@ -14,6 +15,8 @@ export interface CommandSettings {
   /** Simulated seconds per real second. */
   readonly speed: number;
   readonly environment: Environment;
+  /** Tests shorten them. */
+  readonly startSeconds?: StartSeconds;
 }
 
 /** What all starts of a command share. */

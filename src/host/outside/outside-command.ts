@@ -25,9 +25,9 @@ export function outsideCommand(settings: CommandSettings): OutsideCommand {
     line,
     folder,
     read: (names) => Object.fromEntries(names.flatMap(entryOf)),
-    join(world, signal) {
+    join(world, signal, onWait) {
       left.clear();
-      return new TrialClock(world, { ...settings, onLeftFiles }, signal);
+      return new TrialClock(world, { ...settings, onLeftFiles }, signal, onWait);
     },
     leftFiles: () => [...left].map(([home, names]) => ({ home, names: [...names] })),
   };

@@ -27,6 +27,8 @@ import { isWindows } from './user-environment.ts';
 const KUBECONFIG = join('.kube', 'config');
 /** They describe a cluster that ends with its trial. */
 const OF_ONE_START = [KUBECONFIG, START_UP_FOLDER, join('.kube', 'cache'), join('.kube', 'http-cache')];
+/** Each run of `go` counts its use there, and no setting moves that folder. It changes no trial, so no verdict should name it. */
+const GO_COUNTERS = ['.config', join('.config', 'go'), join('.config', 'go', 'telemetry')] as const;
 
 /** A name in this class is a path below both homes; the empty name is the home itself. */
 export class ProgramHome {
@@ -59,7 +61,16 @@ export class ProgramHome {
   #clear(removesLinks: boolean): string[] {
     if (!this.#isFolder('')) return [];
     if (this.#isFolder('.kube')) for (const name of OF_ONE_START) removeTree(join(this.path, name));
+    this.#removeGoCounters();
     return this.#clearFolder('', removesLinks);
+  }
+
+  #removeGoCounters(): void {
+    // Through a link, they would be the user's own.
+    if (!GO_COUNTERS.every((name) => this.#isFolder(name))) return;
+    const [settings, go, counters] = GO_COUNTERS;
+    removeTree(join(this.path, counters));
+    for (const name of [go, settings]) attempt(() => rmdirSync(join(this.path, name)));
   }
 
   #clearFolder(folder: string, removesLinks: boolean): string[] {

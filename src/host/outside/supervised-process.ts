@@ -4,7 +4,7 @@
  */
 
 import { excerpt } from '../../lessons/goals/findings.ts';
-import { CONNECT_SECONDS } from '../../lessons/projects/outside-command.ts';
+import { START_SECONDS, type StartWait } from '../../lessons/projects/start-wait.ts';
 import { Allowance, type Excess } from '../../shell/laptop/background/allowance.ts';
 import { requestContains, type SentRequest } from '../../shell/laptop/background/request-log.ts';
 import { lineSplitter, type ScriptEvent } from '../../shell/laptop/background/script-log.ts';
@@ -28,8 +28,8 @@ const ERROR_LINE = /^(?!I\d{4} |\s).*(error|exception|panic|fatal|not found|no s
 interface ProcessRun {
   readonly child: ConnectedChild;
   readonly allowance: Allowance;
-  /** In real time; undefined once it has sent a request. */
-  connectByMs: number | undefined;
+  /** The real time of its start; undefined once it has sent a request. */
+  connectingSinceMs: number | undefined;
   isPaused: boolean;
   /** The write after which it is killed. `killAtUs` is set when that has entered the cluster. */
   lastWrite?: { readonly line: string; killAtUs?: number };
@@ -49,6 +49,7 @@ export class SupervisedProcess implements Supervised {
   #run: ProcessRun | undefined;
   #startAtUs = 0;
   #isStopped = false;
+  #hasConnected = false;
   #writesLeft = NEVER;
 
   /** It starts at its first `exchange`. @param name  the script in whose place it runs */
@@ -69,7 +70,21 @@ export class SupervisedProcess implements Supervised {
 
   /** It has been started, and has not sent a request yet. */
   get isConnecting(): boolean {
-    return this.#run?.connectByMs !== undefined;
+    return this.#run?.connectingSinceMs !== undefined;
+  }
+
+  /** Set while it is connecting. */
+  get wait(): StartWait | undefined {
+    const sinceMs = this.#run?.connectingSinceMs;
+    if (sinceMs === undefined) return undefined;
+    const { again, first } = this.#settings.startSeconds ?? START_SECONDS;
+    const last = this.#logs.log.entries.at(-1);
+    return {
+      command: this.#label,
+      seconds: Math.floor((realNowMs() - sinceMs) / 1_000),
+      limitSeconds: this.#hasConnected ? again : first,
+      lastLine: last?.kind === 'line' ? last.text : undefined,
+    };
   }
 
   /** Whether `exchange` would pass something on. */
@@ -81,10 +96,11 @@ export class SupervisedProcess implements Supervised {
 
   /** Starts or kills it if the time has come, and passes its requests to the cluster and the answers to it. */
   exchange(): void {
-    const run = this.#run;
+    const [run, { wait }] = [this.#run, this];
     if (!run) {
       if (!this.#isStopped && this.#world.now >= this.#startAtUs) this.#start();
-    } else if (realNowMs() > (run.connectByMs ?? NEVER)) this.stop({ kind: 'unconnected' });
+    } else if (wait && wait.seconds >= wait.limitSeconds)
+      this.stop({ kind: 'unconnected', seconds: wait.limitSeconds });
     else if (run.lastWrite?.killAtUs !== undefined) {
       if (this.#world.now >= run.lastWrite.killAtUs) this.#end({ kind: 'killed', after: run.lastWrite.line });
     } else if (!run.isPaused) this.#passMessages(run);
@@ -135,8 +151,7 @@ export class SupervisedProcess implements Supervised {
           else if (!this.#run?.lastWrite) this.#end({ kind: 'ended', status });
         },
       });
-      const connectByMs = realNowMs() + CONNECT_SECONDS * 1_000;
-      this.#run = { child, allowance: new Allowance(), connectByMs, isPaused: false };
+      this.#run = { child, allowance: new Allowance(), connectingSinceMs: realNowMs(), isPaused: false };
     } catch (problem) {
       this.stop();
       err(`${problem}\n`);
@@ -146,7 +161,8 @@ export class SupervisedProcess implements Supervised {
 
   #take(run: ProcessRun, body: unknown): SentRequest | undefined {
     const { requests } = this.#logs;
-    run.connectByMs = undefined;
+    run.connectingSinceMs = undefined;
+    this.#hasConnected = true;
     this.#onRequest();
     if (run.lastWrite || !this.#spend('request', 1)) return undefined;
     if (this.pausesBefore !== undefined && requestContains(body, this.pausesBefore)) this.#setPaused(true);

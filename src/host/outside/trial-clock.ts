@@ -3,6 +3,7 @@
  * starts, and is skipped while none can act. Lost time is never made up, so that a busy computer does not shorten a program's deadline.
  */
 import type { OutsideClock } from '../../lessons/projects/outside-command.ts';
+import { START_SECONDS, type WaitListener } from '../../lessons/projects/start-wait.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
 import type { ProgramLogs, Supervised } from '../../shell/laptop/background/supervised.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -18,6 +19,7 @@ export class TrialClock implements OutsideClock {
   readonly #world: World;
   readonly #settings: StartSettings;
   readonly #signal: AbortSignal;
+  readonly #onWait: WaitListener | undefined;
   readonly #processes: SupervisedProcess[] = [];
   /** The cluster's time at the last exchange, and the real time at which that ended. */
   #last = { us: 0, realMs: 0 };
@@ -25,10 +27,11 @@ export class TrialClock implements OutsideClock {
   #catchingUp: Promise<void> | undefined;
   #endRest = () => {};
 
-  constructor(world: World, settings: StartSettings, signal: AbortSignal) {
+  constructor(world: World, settings: StartSettings, signal: AbortSignal, onWait?: WaitListener) {
     this.#world = world;
     this.#settings = settings;
     this.#signal = signal;
+    this.#onWait = onWait;
     signal.addEventListener('abort', () => {
       for (const each of this.#processes) each.stop();
     });
@@ -75,8 +78,22 @@ export class TrialClock implements OutsideClock {
     this.#exchange();
     await nextTurn();
     for (let ms = leftMs(); ms > 0; ms = leftMs()) await this.#rest(ms);
-    for (this.#exchange(); this.#has('isConnecting'); this.#exchange()) await this.#rest(STEP_MS);
+    await this.#awaitConnections();
     this.#last = { us: now, realMs: Math.max(dueMs, realNowMs()) };
+  }
+
+  async #awaitConnections(): Promise<void> {
+    const { explained, shown } = this.#settings.startSeconds ?? START_SECONDS;
+    let told: 'began' | 'long' | undefined;
+    for (this.#exchange(); this.#has('isConnecting'); this.#exchange()) {
+      const wait = this.#processes.find(({ isConnecting }) => isConnecting)?.wait;
+      if (wait && told !== 'long' && wait.seconds >= (told ? explained : shown)) {
+        told = told ? 'long' : 'began';
+        this.#onWait?.(told === 'long' ? { kind: told, wait } : { kind: told });
+      }
+      await this.#rest(STEP_MS);
+    }
+    if (told) this.#onWait?.({ kind: 'ended' });
   }
 
   #exchange(): void {

@@ -5,9 +5,7 @@ import type { Outside } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { manifestsOf } from './manifests.ts';
 import type { LeftFiles, Project, ProjectFiles, Stage } from './project.ts';
-
-/** Real seconds from its start in which a program must send a request. */
-export const CONNECT_SECONDS = 30;
+import type { WaitListener } from './start-wait.ts';
 
 export interface OutsideCommand {
   /** As the learner has typed it. */
@@ -17,7 +15,7 @@ export interface OutsideCommand {
   /** @returns those of these files that are in the folder */
   read(names: readonly string[]): ProjectFiles;
   /** Prepares one trial. The signal ends all its processes. */
-  join(world: World, signal: AbortSignal): OutsideClock;
+  join(world: World, signal: AbortSignal, onWait?: WaitListener): OutsideClock;
   /** What the program had in its homes whenever it ended during the last trial. */
   leftFiles(): LeftFiles[];
 }

@@ -6,7 +6,6 @@ import { quote } from '../../shell/laptop/bash-text.ts';
 import type { Shell } from '../../shell/laptop/shell.ts';
 import { excerpt } from '../goals/findings.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import { CONNECT_SECONDS } from './outside-command.ts';
 import { onLine } from './places.ts';
 import type { ProjectFiles } from './project.ts';
 import { encodingMistake } from './script-encoding.ts';
@@ -38,7 +37,7 @@ export async function unfitProgram(
 
 /** @returns why the program is not started again, if this entry says so */
 export function stopReasonOf(entry: ScriptLogEntry): LocalizedText | undefined {
-  if (entry.kind === 'unconnected') return unconnected(entry.file, entry.status);
+  if (entry.kind === 'unconnected') return unconnected(entry);
   if (entry.kind !== 'excess') return undefined;
   const { excess, file } = entry;
   return said((words) => {
@@ -48,12 +47,11 @@ export function stopReasonOf(entry: ScriptLogEntry): LocalizedText | undefined {
   });
 }
 
-function unconnected(command: string, status: number | undefined): LocalizedText {
+function unconnected({ file: command, seconds = 0, status }: ScriptLogEntry & { kind: 'unconnected' }): LocalizedText {
   return said((words) => {
     if (status === NOT_FOUND) return words.commandNotFound(command);
     if (status === NOT_EXECUTABLE) return words.notExecutable(command);
-    const verdict =
-      status === undefined ? words.neverConnected(command, CONNECT_SECONDS) : words.endedEarly(command, status);
+    const verdict = status === undefined ? words.neverConnected(command, seconds) : words.endedEarly(command, status);
     return `${verdict} ${words.otherCluster}`;
   });
 }

@@ -20,6 +20,7 @@ import type { OutsideClock, OutsideCommand } from './outside-command.ts';
 import { stopReasonOf } from './program-mistakes.ts';
 import { Programs } from './programs.ts';
 import type { ProgramEffort, RequestTimes, TrialClient, TrialPart } from './project.ts';
+import type { WaitListener } from './start-wait.ts';
 import { type Trap, Traps } from './traps.ts';
 import { TrialLimits } from './trial-limits.ts';
 import { said } from './words.ts';
@@ -46,6 +47,7 @@ export interface StorySettings {
   /** The learner's. */
   readonly signal: AbortSignal | undefined;
   readonly command: OutsideCommand | undefined;
+  readonly onWait?: WaitListener | undefined;
 }
 
 interface StoryFrame {
@@ -60,7 +62,7 @@ export function beginStory(world: World, settings: StorySettings): Promise<Story
   const limits = new TrialLimits(world);
   const ending = new AbortController();
   const signal = AbortSignal.any([limits.signal, ending.signal, ...(settings.signal ? [settings.signal] : [])]);
-  const clock = settings.command?.join(world, signal);
+  const clock = settings.command?.join(world, signal, settings.onWait);
   return new Promise((resolve) => {
     const play = (own: Gateway) =>
       new Promise((leave) => {

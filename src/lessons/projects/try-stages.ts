@@ -17,6 +17,7 @@ import type { FailurePoint, PlacedText, StageResult } from './project.ts';
 import { type Project, type ProjectFiles, type Stage, type TryNews, worldOfStage } from './project.ts';
 import { encodingMistakeIn } from './script-encoding.ts';
 import { startProject } from './start-project.ts';
+import type { WaitListener } from './start-wait.ts';
 import { beginStory, type Story, withFinding } from './story.ts';
 import { said } from './words.ts';
 
@@ -31,6 +32,8 @@ export interface TryOptions {
   readonly present?: readonly string[] | undefined;
   /** Takes the place of the script, in the stages that allow it. Of the files, only the manifests count there, and starters replace missing ones. */
   readonly command?: OutsideCommand | undefined;
+  /** Called while a trial stands still, because the command has not connected yet. */
+  readonly onWait?: WaitListener | undefined;
   /** Where snapshots are. */
   readonly platformFiles?: Files | undefined;
 }
@@ -43,7 +46,7 @@ const WORD_WITH_VALUE = /[\w-]*(?:<\w+>[\w-]*)+/g;
 export async function* tryStages(
   lesson: Pick<Lesson, 'id' | 'world' | 'project'>,
   given: ProjectFiles,
-  { stages, seed, signal, platformFiles, present, ...options }: TryOptions,
+  { stages, seed, signal, platformFiles, present, onWait, ...options }: TryOptions,
 ): AsyncGenerator<TryNews, void> {
   const { project } = lesson;
   if (project === undefined) return;
@@ -64,7 +67,7 @@ export async function* tryStages(
     const { world } = (await unlessAborted(setUp(start, platformFiles), signal)) ?? {};
     if (world === undefined) return;
     const drawn = drawValues(project.draw, randomStream(seed, id), NAMES);
-    const story = await beginStory(world, { drawn, functions: project.functions, signal, command });
+    const story = await beginStory(world, { drawn, functions: project.functions, signal, command, onWait });
     let result: StageResult;
     try {
       writeFiles(story.prepared.gateway, files);

@@ -75,7 +75,12 @@ const english = {
   endedEarly: (command: string, status: number) =>
     `"${command}" ended with status ${status} before its first request: ${status === 0 ? 'it must connect to the cluster in $KUBECONFIG' : 'look for the error in its output'}.`,
   neverConnected: (command: string, seconds: number) =>
-    `"${command}" sent no request in ${seconds} s: make it connect to the cluster in $KUBECONFIG, and build it first if that takes long.`,
+    `"${command}" sent no request in ${seconds} s: make it connect to the cluster in $KUBECONFIG.`,
+  waitingForProgram: 'Waiting for your program to connect',
+  longWait: (command: string, seconds: number, minutes: number) =>
+    `"${command}" has sent no request in ${seconds} s. A first compilation can take minutes, so the trial waits up to ${minutes} min, with the cluster's clock stopped. Ctrl-C gives up.`,
+  notCompiling:
+    'If it is not compiling, stop it: it must connect to the cluster in $KUBECONFIG, and may be using another.',
   otherCluster: 'It may have used another cluster: make sure that it names no kubeconfig or server of its own.',
   leftFiles: (names: readonly string[], home: string) =>
     `Your program has left ${nameList(names, 'en', MAX_NAMED_FILES)} in its home, ${home}. What is there can change later trials; delete what it should not keep.`,
@@ -166,7 +171,12 @@ const spanish: typeof english = {
   endedEarly: (command, status) =>
     `"${command}" terminó con el estado ${status} antes de su primera petición: ${status === 0 ? 'debe conectarse al clúster de $KUBECONFIG' : 'busca el error en su salida'}.`,
   neverConnected: (command, seconds) =>
-    `"${command}" no envió ninguna petición en ${seconds} s: haz que se conecte al clúster de $KUBECONFIG, y compílalo antes si eso tarda.`,
+    `"${command}" no envió ninguna petición en ${seconds} s: haz que se conecte al clúster de $KUBECONFIG.`,
+  waitingForProgram: 'Esperando a que tu programa se conecte',
+  longWait: (command, seconds, minutes) =>
+    `"${command}" no ha enviado ninguna petición en ${seconds} s. La primera compilación puede tardar minutos, así que la prueba espera hasta ${minutes} min, con el reloj del clúster detenido. Ctrl-C cancela la espera.`,
+  notCompiling:
+    'Si no se está compilando, detenlo: debe conectarse al clúster de $KUBECONFIG, y puede que esté usando otro.',
   otherCluster: 'Puede que haya usado otro clúster: comprueba que no indique un kubeconfig o un servidor propio.',
   leftFiles: (names, home) =>
     `Tu programa dejó ${nameList(names, 'es', MAX_NAMED_FILES)} en su carpeta personal, ${home}. Lo que haya ahí puede cambiar las pruebas siguientes; borra lo que no deba conservar.`,

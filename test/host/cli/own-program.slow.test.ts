@@ -178,6 +178,14 @@ test.each([
   expect([status, errors.includes('single quotes')]).toEqual([expected, expected === 2]);
 });
 
+test("the verdict does not name Go's counters, and those in the real home stay", async () => {
+  const line = 'mkdir -p ~/.config/go/telemetry/local; echo 1 > ~/.config/go/telemetry/local/count';
+  const counted = folderWith({ '.config/go/telemetry/mode': 'local' });
+  for (const HOME of [folderWith(), counted])
+    expect((await run(['try', 'my-scheduler', '--run', line], false, { HOME })).out).not.toContain('has left');
+  expect(readdirSync(join(counted, '.config/go/telemetry'))).toEqual(['local', 'mode']);
+});
+
 test('the verdict names what the program has left in its home', async () => {
   const environment = { HOME: folderWith(), XDG_STATE_HOME: folderWith() };
   const tried = (...words: string[]) => run(['try', 'my-scheduler', '--run', ...words], false, environment);

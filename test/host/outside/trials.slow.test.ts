@@ -4,21 +4,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { outsideCommand } from '../../../src/host/outside/outside-command.ts';
+import { START_SECONDS, type WaitNews } from '../../../src/lessons/projects/start-wait.ts';
 import { FAIL, played, printedIn, timesOf } from '../../lessons/projects/made-up-trial.ts';
 import { ownEnvironment } from './children.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'k8sd-trials-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-const commandOf = (line: string, folder = root) => ({
-  command: outsideCommand({ line, folder, speed: 1, environment: ownEnvironment() }),
+const commandOf = (line: string, folder = root, startSeconds = START_SECONDS) => ({
+  command: outsideCommand({ line, folder, speed: 1, environment: ownEnvironment(), startSeconds }),
 });
 
-function program(code: string) {
+function program(code: string, line = 'node p.mjs', startSeconds = START_SECONDS) {
   const folder = mkdtempSync(join(root, 'program-'));
   const client = new URL('bare-client.mjs', import.meta.url);
   writeFileSync(join(folder, 'p.mjs'), `import { create, get, send, sleep } from '${client}';\n${code}`);
-  return commandOf('node p.mjs', folder);
+  return commandOf(line, folder, startSeconds);
 }
 
 describe.concurrent('a real process', () => {
@@ -29,10 +30,32 @@ describe.concurrent('a real process', () => {
       'node -e "throw Error(1)"',
       /ended with status 1 before its first request.* may have used another cluster.*\nLast error of .*: Error: 1$/,
     ],
-    ['sleep 999', /^"sleep 999" sent no request in 30 s.* may have used another cluster/],
     ['yes', /^yes was stopped, because it floods its output/],
   ])('%s gets a sentence', async (line, sentence) => {
     expect((await played(commandOf(line), { waitSeconds: 5 })).detail.en).toMatch(sentence);
+  });
+
+  test('gets a sentence if it never connects', async () => {
+    const { detail } = await played(commandOf('sleep 999', root, { ...START_SECONDS, first: 2 }), { waitSeconds: 5 });
+    expect(detail.en).toMatch(/^"sleep 999" sent no request in 2 s.* may have used another cluster/);
+  });
+
+  test('may take long for its first start, while the trial says so, but not for a later one', async () => {
+    const seconds = { shown: 1, explained: 2, first: 100, again: 2 };
+    const slow = program("await get('nodes?watch=true');", 'echo compiling; sleep 3; node p.mjs', seconds);
+    const told: WaitNews[] = [];
+    const result = await played(
+      { ...slow, onWait: (news) => told.push(news) },
+      { waitSeconds: 1 },
+      { program: { action: 'kill' }, waitSeconds: 11 },
+    );
+    expect(told.slice(0, 3)).toMatchObject([
+      { kind: 'began' },
+      { kind: 'long', wait: { lastLine: 'compiling', limitSeconds: 100 } },
+      { kind: 'ended' },
+    ]);
+    expect(timesOf(result).slice(0, 4)).toEqual(['0 started', '0 compiling', '1 killed', '11 started']);
+    expect(result.detail.en).toContain('sent no request in 2 s');
   });
 
   test('is stopped when it floods the API server', async () => {

@@ -11,7 +11,7 @@ const stage = lesson.project!.stages[0]!;
 
 export const FAIL = { run: 'false' };
 
-interface Settings extends Pick<TryOptions, 'command'> {
+interface Settings extends Pick<TryOptions, 'command' | 'onWait'> {
   readonly script?: string | undefined;
   readonly invariant?: Partial<TrialPart>[];
 }
@@ -20,13 +20,13 @@ const whole = (part: Partial<TrialPart>) => ({ start: false, keep: [], waitSecon
 
 /** Without parts, it plays the first stage. */
 export async function played(
-  { script, command, invariant = [] }: Settings,
+  { script, invariant = [], ...options }: Settings,
   ...parts: Partial<TrialPart>[]
 ): Promise<StageResult> {
   const stages = [parts.length > 0 ? { ...stage, trial: parts.map(whole) } : stage];
   const project = { ...lesson.project!, stages, invariant: invariant.map(whole) };
   const files = script === undefined ? {} : { 'scheduler.sh': script };
-  for await (const news of tryStages({ ...lesson, project }, files, { stages: [stage.id], seed: 1, command }))
+  for await (const news of tryStages({ ...lesson, project }, files, { stages: [stage.id], seed: 1, ...options }))
     if (news.kind === 'result') return news.result;
   throw new Error('no result');
 }

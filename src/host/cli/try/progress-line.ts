@@ -24,6 +24,11 @@ export class ProgressLine {
     if (!this.#shown) return;
     clearInterval(this.#shown.timer);
     this.#shown = undefined;
+    this.erase();
+  }
+
+  /** Makes room for another text. The line comes back below it. */
+  erase(): void {
     this.#output.write(ERASE_LINE);
   }
 

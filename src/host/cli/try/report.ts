@@ -6,6 +6,7 @@ import { effortText } from '../../../lessons/projects/effort.ts';
 import { leftFilesTexts } from '../../../lessons/projects/left-files.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { Project, Stage, StageResult } from '../../../lessons/projects/project.ts';
+import { longWaitText, type StartWait } from '../../../lessons/projects/start-wait.ts';
 import { wrap } from '../../../ui/tutor/line.ts';
 import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
 import { logLines } from '../../../ui/tutor/project/program-output.ts';
@@ -46,6 +47,11 @@ export function verdictText(report: Report, stage: Stage, result: StageResult): 
   // A mistake in a file fails every trial in the same way, and is printed once.
   const isRepeated = result.detail[language] === results.at(-1)?.detail[language];
   return verdict('✗', isRepeated ? '' : result.detail[language]);
+}
+
+export function waitText({ context, language }: Report, wait: StartWait): string {
+  const lines = longWaitText(wait)[language].split('\n');
+  return indented(context.stdout.isTTY ? lines.flatMap((line) => wrap(line, terminalWidth() - INDENT.length)) : lines);
 }
 
 /** What follows the last verdict. */

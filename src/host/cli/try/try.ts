@@ -5,6 +5,7 @@ import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { Project, Stage } from '../../../lessons/projects/project.ts';
 import { standIns } from '../../../lessons/projects/sources.ts';
+import { WAITING, type WaitNews } from '../../../lessons/projects/start-wait.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
@@ -15,7 +16,7 @@ import { lessonRootsOf } from '../lesson-roots.ts';
 import { wholeNumber } from '../numbers.ts';
 import { commandOf, misuse, type ProjectRequest } from './own-program.ts';
 import { ProgressLine } from './progress-line.ts';
-import { closingText, isPassed, jsonText, numberOf, type Report, verdictText } from './report.ts';
+import { closingText, isPassed, jsonText, numberOf, type Report, verdictText, waitText } from './report.ts';
 import { writeStarter } from './starter.ts';
 import { readNamedManifests, readProject } from './tried-files.ts';
 
@@ -74,8 +75,21 @@ async function tryProject(
   const report: Report = { ...request, lesson, project, results: [], unfit };
   const options = { seed, present, command, platformFiles: context.platform.files };
   for (const stage of asked.filter((each) => !unfit.includes(each))) {
-    for await (const news of tryStages(lesson, files, { ...options, stages: [stage.id] })) {
-      if (news.kind === 'progress') progress?.show(`… ${numberOf(report, stage.id)} ${news.doing[language]}`);
+    let doing = '';
+    const show = (text: string) => progress?.show(`… ${numberOf(report, stage.id)} ${text}`);
+    const onWait = (news: WaitNews) => {
+      if (news.kind === 'long') {
+        progress?.erase();
+        // The standard output is for the verdicts, and may be JSON.
+        context.stderr.write(waitText(report, news.wait));
+      }
+      show(news.kind === 'ended' ? doing : `${WAITING[language]}. ${textFor(language).project.stopsTry}`);
+    };
+    for await (const news of tryStages(lesson, files, { ...options, onWait, stages: [stage.id] })) {
+      if (news.kind === 'progress') {
+        doing = news.doing[language];
+        show(doing);
+      }
       if (news.kind !== 'result') continue;
       progress?.clear();
       print(verdictText(report, stage, news.result));

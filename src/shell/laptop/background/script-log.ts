@@ -11,8 +11,8 @@ export type ScriptEvent =
   | { readonly kind: 'ended'; readonly status: number }
   /** `after` is the command whose write was its last. */
   | { readonly kind: 'killed'; readonly after?: string | undefined }
-  /** A program outside the simulation has ended with this status, or has waited too long, before its first request. */
-  | { readonly kind: 'unconnected'; readonly status?: number }
+  /** A program outside the simulation has ended with this status, or has used up these real seconds, before its first request. */
+  | { readonly kind: 'unconnected'; readonly status?: number; readonly seconds?: number }
   /** It is not started again. */
   | { readonly kind: 'excess'; readonly excess: Excess };
 

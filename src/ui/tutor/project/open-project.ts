@@ -7,6 +7,7 @@ import { manifestsOf } from '../../../lessons/projects/manifests.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { LineMessage, Project, ProjectFiles, Stage } from '../../../lessons/projects/project.ts';
 import { ProjectRun } from '../../../lessons/projects/project-run.ts';
+import { WAITING } from '../../../lessons/projects/start-wait.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
@@ -356,7 +357,7 @@ export class OpenProject implements ProjectControls {
   #projectView(run: ProjectRun, language: Language): ProjectView {
     const { lesson, stage, stages, stagesSoFar } = run;
     const picture = pictureAt(lesson, run.state.stepIndex);
-    const { failure, progress, shown, stages: tried = [] } = this.#trials.last ?? {};
+    const { failure, isWaiting, progress, shown, stages: tried = [] } = this.#trials.last ?? {};
     const isOfThisStage = tried.length === stagesSoFar.length;
     const faultyLine = this.#faultyLine(isOfThisStage && !this.#runsCommand ? failure?.detail.place : undefined);
     const { command } = this.#options;
@@ -386,7 +387,10 @@ export class OpenProject implements ProjectControls {
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,
       showsPanorama: !this.isLooking && !drawn && picture.includes('stage'),
       isBeforeTry: this.#storyOf(run, language) !== undefined,
-      trying: progress && { stage: stageName(stages, progress.id, language), doing: progress.doing[language] },
+      trying: progress && {
+        stage: stageName(stages, progress.id, language),
+        doing: (isWaiting ? WAITING : progress.doing)[language],
+      },
       hasFailed: isOfThisStage && failure !== undefined,
       canLook: isOfThisStage && shown?.world !== undefined,
       isLooking: this.isLooking,

@@ -5,6 +5,7 @@ import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { FailurePoint, ProgramCopy, StageResult, TryNews } from '../../../lessons/projects/project.ts';
 import type { ProjectRun } from '../../../lessons/projects/project-run.ts';
+import type { WaitNews } from '../../../lessons/projects/start-wait.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
 import type { ScriptLog, ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
@@ -99,7 +100,12 @@ export class Trials {
     this.#begin(now);
     onNews();
     const seed = lesson.world.seed + (this.#versions % PROVED_SEEDS);
-    const options = { stages, seed, signal, command, platformFiles, present: this.#files.visiblePaths };
+    const onWait = (news: WaitNews) => {
+      if (signal.aborted) return;
+      this.#tell(...now.takeWait(news));
+      onNews();
+    };
+    const options = { stages, seed, signal, command, onWait, platformFiles, present: this.#files.visiblePaths };
     const redrawing = picture && setInterval(() => now.hasVerdict || picture.redraw(), redrawEveryMs);
     try {
       for await (const news of tryStages(lesson, textsOf(now.files), options)) {

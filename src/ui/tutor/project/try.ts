@@ -2,6 +2,7 @@
 import { effortText } from '../../../lessons/projects/effort.ts';
 import { leftFilesTexts } from '../../../lessons/projects/left-files.ts';
 import type { Project, Stage, StageResult, TryNews } from '../../../lessons/projects/project.ts';
+import { longWaitText, type WaitNews } from '../../../lessons/projects/start-wait.ts';
 import type { SharedFiles } from '../../../platform/shared-folder.ts';
 import { literal } from '../notes.ts';
 import { otherResultsNote, remark, resultNote, successNote, type Telling } from './notes.ts';
@@ -12,6 +13,8 @@ export class Try {
   readonly stages: readonly Stage[];
   /** Undefined once it has ended. */
   progress: Extract<TryNews, { kind: 'progress' }> | undefined;
+  /** The trial stands still until the command connects. */
+  isWaiting = false;
   /** The try stops at its first failure, so that the stage's explanation can follow that verdict. */
   readonly isBrief: boolean;
   readonly #project: Project;
@@ -74,6 +77,13 @@ export class Try {
       ...(offersLook ? [remark((words) => words.canLook)] : []),
       ...(success ? [successNote(success)] : []),
     ];
+  }
+
+  /** @returns the notes for the learner */
+  takeWait(news: WaitNews): Telling[] {
+    this.isWaiting = news.kind !== 'ended';
+    if (news.kind !== 'long') return [];
+    return [remark((_, language) => longWaitText(news.wait)[language].split('\n').map(literal).join('\n'))];
   }
 
   end(): void {
