@@ -7,6 +7,7 @@ import { openEndpoint } from '../library/endpoint.lazy.ts';
 import { NO_CALL, replyWith } from '../serve/last-events.ts';
 import type { ClientRequest, LiveWorld } from '../serve/live-world.ts';
 import { type ChildOptions, startChild } from './child.ts';
+import { HeldLeases } from './held-leases.ts';
 import type { Environment } from './user-environment.ts';
 
 export interface CommandSettings {
@@ -30,6 +31,8 @@ export interface ChildListeners extends Pick<ChildOptions, 'onOutput' | 'onExit'
 export interface ConnectedChild {
   /** Its requests and their answers wait here until they are exchanged. */
   readonly calls: ClientCalls;
+  /** Passes on the events of late watches whose time has come. */
+  deliverLate(): void;
   kill(): void;
 }
 
@@ -37,6 +40,15 @@ export interface ConnectedChild {
 export function startConnected(world: World, settings: StartSettings, listeners: ChildListeners): ConnectedChild {
   const calls = createClientCalls(world, () => {});
   const open = new Map<CallId | string, SentRequest>();
+  const leases = new HeldLeases();
+  /** For each call, what has come and is not due yet. */
+  const late = new Map<SentRequest, { readonly dueUs: number; deliver(): void }[]>();
+
+  function deliverDue(sent: SentRequest): void {
+    const queue = late.get(sent) ?? [];
+    while (queue[0] && queue[0].dueUs <= world.now) queue.shift()?.deliver();
+    if (queue.length === 0) late.delete(sent);
+  }
 
   function ask(request: ClientRequest, { listener }: { listener(event: AnswerEvent): void }): CallId | string {
     const sent = listeners.onRequest(request.body);
@@ -44,7 +56,11 @@ export function startConnected(world: World, settings: StartSettings, listeners:
     if (!sent || sent.refusal) return NO_CALL;
     const call = calls.live.ask(request, (event) => {
       if (event.type === 'REPLY' && open.delete(call)) sent.end(event);
-      listener(event);
+      if (sent.logged) leases.notice(request, sent.logged, event);
+      const queue = late.get(sent) ?? [];
+      queue.push({ dueUs: sent.dueUs(world.now), deliver: () => listener(event) });
+      late.set(sent, queue);
+      deliverDue(sent);
     });
     open.set(call, sent);
     return call;
@@ -54,7 +70,9 @@ export function startConnected(world: World, settings: StartSettings, listeners:
     ...calls.live,
     ask: (request, listener) => ask(request, { listener }),
     closeConnections(call) {
-      open.get(call)?.end();
+      const sent = open.get(call);
+      sent?.end();
+      if (sent) late.delete(sent);
       open.delete(call);
       calls.live.closeConnections(call);
     },
@@ -63,11 +81,15 @@ export function startConnected(world: World, settings: StartSettings, listeners:
   const child = startChild({ ...settings, ...listeners, kubeconfig: endpoint.kubeconfig });
   return {
     calls,
+    deliverLate() {
+      for (const sent of late.keys()) deliverDue(sent);
+    },
     kill() {
       child.kill();
       endpoint.close();
       for (const sent of open.values()) sent.end();
       for (const call of calls.ids()) world.inject({ type: 'cancel', call });
+      leases.release(world);
     },
   };
 }

@@ -24,6 +24,8 @@ const MAX_NAME_LENGTH = 40;
 const FAILED_STATUS = 1;
 /** Most loggers write every line to stderr. So only a line with such a word counts as an error, unless it is indented or klog marks it as information. */
 const ERROR_LINE = /^(?!I\d{4} |\s).*(error|exception|panic|fatal|not found|no such|denied)/i;
+/** A function in Go's stack trace, such as `runtime.logPanic({0x1c, 0x2})`. */
+const STACK_FRAME = /^(created by )?[\w./*()[\]%-]+(\([^:]*\)| in goroutine \d+)$/;
 
 interface ProcessRun {
   readonly child: ConnectedChild;
@@ -130,8 +132,10 @@ export class SupervisedProcess implements Supervised {
     this.#writesLeft = count;
   }
 
-  #passMessages({ child: { calls }, lastWrite }: ProcessRun): void {
+  #passMessages({ child, lastWrite }: ProcessRun): void {
+    const { calls } = child;
     calls.isOpening();
+    child.deliverLate();
     calls.deliver();
     calls.admit();
     if (lastWrite) lastWrite.killAtUs = this.#world.now + ARRIVAL_US;
@@ -139,7 +143,9 @@ export class SupervisedProcess implements Supervised {
 
   #start(): void {
     const out = lineSplitter((text) => this.#note({ kind: 'line', text, isError: false }));
-    const err = lineSplitter((text) => this.#note({ kind: 'line', text, isError: ERROR_LINE.test(text) }));
+    const err = lineSplitter((text) =>
+      this.#note({ kind: 'line', text, isError: ERROR_LINE.test(text) && !STACK_FRAME.test(text) }),
+    );
     this.#note({ kind: 'started' });
     try {
       const child = startConnected(this.#world, this.#settings, {

@@ -12,12 +12,15 @@ const SHOWN_REQUESTS = 3;
 /** An older error did not come again, not even after a restart, so the program has handled it. */
 const RECENT_US = RESTART_US + 2 * SECOND;
 const SILENCE_SECONDS = 15;
+/** A wait for a Lease is named if it took this long, and has ended so recently that it may have used up the time of a part. */
+const LEASE_WAIT = { atLeastUs: 5 * SECOND, withinUs: 30 * SECOND };
 /** Many commands print this below their error. */
 const POINTER_TO_HELP = /^(Try|See) .*--help' for /;
 
 export function lastSigns({ log, requests }: ProgramLogs, nowUs: number): LocalizedText | undefined {
   const sentences = [
     stateOf(log.entries, requests, nowUs),
+    leaseWaitOf(requests, nowUs),
     lastLineOf(log.entries, requests.entries.length > 0, nowUs),
     lastRequestsOf(requests.entries),
   ].filter((sentence) => sentence !== undefined);
@@ -31,15 +34,15 @@ function stateOf(log: readonly ScriptLogEntry[], requests: RequestLog, nowUs: nu
   const seconds = Math.floor((nowUs - Math.max(atUs, requests.lastUs)) / SECOND);
   const isSilent = (kind === 'started' || kind === 'resumed') && seconds >= SILENCE_SECONDS;
   const sender = requests.entries.at(-1)?.sender;
-  if (sender === undefined) return undefined;
-  if (isSilent) return (words) => words[requests.isWatching ? 'onlyWatches' : 'silent'](sender, seconds);
-  const waitsToLead = requests.entries.every(readsLeaderLease);
-  return waitsToLead ? (words) => words.onlyLease(sender) : undefined;
+  if (sender === undefined || !isSilent) return undefined;
+  return (words) => words[requests.isWatching ? 'onlyWatches' : 'silent'](sender, seconds);
 }
 
-/** A node's Lease is a heartbeat, and elects nobody. */
-function readsLeaderLease({ method, path: { name, namespace, resource } }: LoggedRequest): boolean {
-  return method === 'GET' && resource === 'leases' && name !== '' && namespace !== 'kube-node-lease';
+function leaseWaitOf({ leaseWait }: RequestLog, nowUs: number): TrialSentence | undefined {
+  if (!leaseWait) return undefined;
+  const { lease, sender, sinceUs, untilUs } = leaseWait;
+  if (untilUs - sinceUs < LEASE_WAIT.atLeastUs || nowUs - untilUs > LEASE_WAIT.withinUs) return undefined;
+  return (words) => words.waitedForLease(sender, Math.round((untilUs - sinceUs) / SECOND), lease);
 }
 
 /** @param hasRequests  they say more than a line that is no error */

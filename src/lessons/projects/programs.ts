@@ -16,7 +16,7 @@ const FOLDER = '/opt/project';
 
 export class Programs {
   readonly log = new ScriptLog();
-  readonly requests = new RequestLog();
+  readonly requests: RequestLog;
   readonly #gateway: Gateway;
   readonly #outside: OutsideClock | undefined;
   #scripts: Supervised[] = [];
@@ -26,6 +26,7 @@ export class Programs {
   constructor(gateway: Gateway, outside?: OutsideClock) {
     this.#gateway = gateway;
     this.#outside = outside;
+    this.requests = new RequestLog(outside !== undefined);
   }
 
   /** One for each program and machine, and further copies that a trial has started. */

@@ -124,10 +124,21 @@ export interface TrialPart {
   readonly killAfterWrites?: number | undefined;
   /** The part is played this many times at most. In each round, another read of the programs fails. */
   readonly failReads?: number | undefined;
+  /** The same with their writes. */
+  readonly failWrites?: number | undefined;
+  /** Holds for the whole part. */
+  readonly lateWatch?: LateWatch | undefined;
   /** The time that each script has, and the goal. */
   readonly withinSeconds: number;
   /** `<found>` stands for what was found. */
   readonly failure?: LocalizedText | undefined;
+}
+
+/** The events of a resource reach the programs late, while their requests are answered at once. */
+export interface LateWatch {
+  /** Its plural: `configmaps`. */
+  readonly resource: string;
+  readonly bySeconds: number;
 }
 
 export interface ProgramAction {
@@ -160,6 +171,8 @@ export interface StageResult {
   readonly success?: LocalizedText | undefined;
   /** Only for a passed trial with programs. */
   readonly effort?: ProgramEffort | undefined;
+  /** Only for a pass: that a program has crashed, or that a trap never closed. */
+  readonly remarks?: readonly LocalizedText[] | undefined;
   /** The cluster at the end of the trial. Absent if the files could not be read, so that no cluster was started. */
   readonly world?: World | undefined;
   /** The output of the learner's programs in that cluster. */

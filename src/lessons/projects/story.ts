@@ -16,10 +16,11 @@ import { type Values, withValues } from '../task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { withinLimit } from '../time-limit.ts';
 import { Client } from './client.ts';
+import { Crashes } from './crashes.ts';
 import type { OutsideClock, OutsideCommand } from './outside-command.ts';
 import { stopReasonOf } from './program-mistakes.ts';
 import { Programs } from './programs.ts';
-import type { ProgramEffort, RequestTimes, TrialClient, TrialPart } from './project.ts';
+import type { LateWatch, ProgramEffort, RequestTimes, TrialClient, TrialPart } from './project.ts';
 import type { WaitListener } from './start-wait.ts';
 import { type Trap, Traps } from './traps.ts';
 import { TrialLimits } from './trial-limits.ts';
@@ -92,6 +93,7 @@ export class Story {
   readonly #kept = new Map<string, string>();
   readonly #client: Client;
   readonly #traps: Traps;
+  readonly #crashes: Crashes;
   readonly #clock: OutsideClock | undefined;
   #clientSettings: TrialClient | undefined;
   #waitedUs = 0;
@@ -102,6 +104,7 @@ export class Story {
     this.programs.log.onEntry = (entry) => {
       limits.exceed(stopReasonOf(entry));
       this.#traps.notice(entry);
+      this.#crashes.notice(entry);
     };
     this.limits = limits;
     this.signal = signal;
@@ -109,6 +112,7 @@ export class Story {
     this.#settings = settings;
     this.#client = new Client(gateway);
     this.#traps = new Traps(gateway, this.programs, signal);
+    this.#crashes = new Crashes(!this.programs.areScripts);
     this.#clock = clock;
   }
 
@@ -117,6 +121,11 @@ export class Story {
     const { requests, scripts } = this.programs;
     const seconds = Number((this.#waitedUs / SECOND).toFixed(1));
     return scripts.length > 0 ? { requests: requests.count, seconds } : undefined;
+  }
+
+  /** What the learner should know about a pass. */
+  get remarks(): LocalizedText[] {
+    return [this.#crashes.text ?? [], this.#traps.untested].flat();
   }
 
   /** Fills the values into all texts of a part, or of a sentence. `<found>` stays. */
@@ -130,11 +139,34 @@ export class Story {
 
   /** Plays all of a part but its `start`. @returns undefined if all went well */
   async play(part: TrialPart): Promise<Finding | undefined> {
-    const rounds = part.killAfterWrites ?? part.failReads;
+    if (!part.lateWatch) return this.#playRounds(part);
+    const trap = await this.#delayWatch(part.lateWatch);
+    const finding = await this.#playRounds(part);
+    const cause = trap.remove();
+    return finding && { ...finding, cause: finding.cause ?? cause };
+  }
+
+  /** A wrong name would delay nothing, and the trial would seem to have tested it. */
+  async #delayWatch(watch: LateWatch): Promise<Trap> {
+    const { exitCode, stdout } = await this.prepared.shell.runScript('kubectl api-resources -o name', {
+      signal: this.signal,
+    });
+    if (exitCode === 0 && !stdout.split('\n').some((name) => name.split('.')[0] === watch.resource))
+      throw new InputError(
+        `lateWatch: the cluster has no resource ${watch.resource}; use its plural, as kubectl api-resources shows it`,
+        FAILED_STATUS,
+      );
+    return this.#traps.delayWatch(watch);
+  }
+
+  async #playRounds(part: TrialPart): Promise<Finding | undefined> {
+    const rounds = part.killAfterWrites ?? part.failReads ?? part.failWrites;
     if (rounds === undefined) return this.#playOnce(part);
     for (let round = 1; round <= rounds && !this.signal.aborted; round++) {
       this.#kept.set(ROUND, String(round));
-      const trap = part.failReads ? this.#traps.failRead(round) : await this.#traps.killAfterWrites(round);
+      const trap = part.killAfterWrites
+        ? await this.#traps.killAfterWrites(round)
+        : this.#traps.failRequest(part.failReads ? 'read' : 'write', round);
       const finding = await this.#playOnce(part, trap);
       const cause = trap.remove();
       if (finding) return { ...finding, cause };

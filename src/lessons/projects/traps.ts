@@ -1,9 +1,11 @@
 /** The traps that a trial sets for the learner's programs. A trap that never closed proves nothing, so the trial waits for each. */
+import type { Access } from '../../shell/laptop/background/request-faults.ts';
 import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { Programs } from './programs.ts';
+import type { LateWatch } from './project.ts';
 import { said } from './words.ts';
 
 /** The time that a program gets for one pass through its loop. */
@@ -25,11 +27,18 @@ export class Traps {
   readonly #signal: AbortSignal;
   /** The last kill after a write. */
   #killed: { readonly file: string; readonly after: string } | undefined;
+  /** For each kind of request that was to fail: whether one did. */
+  readonly #hasFailed = new Map<Access, boolean>();
 
   constructor(gateway: Gateway, programs: Programs, signal: AbortSignal) {
     this.#gateway = gateway;
     this.#programs = programs;
     this.#signal = signal;
+  }
+
+  /** Says which failures the programs have never met. */
+  get untested(): LocalizedText[] {
+    return [...this.#hasFailed].flatMap(([access, has]) => (has ? [] : said((words) => words.untested[access])));
   }
 
   notice(entry: ScriptLogEntry): void {
@@ -50,26 +59,42 @@ export class Traps {
     };
   }
 
-  failRead(round: number): Trap {
+  failRequest(access: Access, round: number): Trap {
     const { requests } = this.#programs;
-    const hasClosed = () => requests.failedRead !== undefined;
-    if (round === 1) requests.forgetFailedReads();
-    requests.failNewRead(true);
+    const { faults } = requests;
+    const hasClosed = () => faults.failed !== undefined;
+    const lastUs = () => (access === 'read' ? requests.lastReadUs : requests.lastWriteUs);
+    if (round === 1) faults.forgetFailures();
+    faults.failNew(access);
     return {
       settle: async () => {
-        // The rest of the present pass, the sleep, and a whole pass: by then each read has had its turn.
+        // The rest of the present pass, the sleep, and a whole pass: by then each request has had its turn.
         await this.#wait(hasClosed, WORK_SECONDS);
-        const { lastReadUs, isWatching } = requests;
-        const readsAgain = () => hasClosed() || requests.lastReadUs > lastReadUs;
-        await this.#wait(readsAgain, SLEEP_SECONDS[isWatching ? 'watching' : 'polling']);
-        if (readsAgain()) await this.#wait(hasClosed, WORK_SECONDS);
-        requests.failNewRead(false);
+        const beforeUs = lastUs();
+        const asksAgain = () => hasClosed() || lastUs() > beforeUs;
+        await this.#wait(asksAgain, SLEEP_SECONDS[requests.isWatching ? 'watching' : 'polling']);
+        if (asksAgain()) await this.#wait(hasClosed, WORK_SECONDS);
+        faults.stopFailing();
         if (hasClosed()) await this.#gateway.sleep(WORK_SECONDS * 1_000, this.#signal);
       },
       remove: () => {
-        requests.failNewRead(false);
-        const read = requests.failedRead;
-        return read && said((words) => words.failedRead(read.line));
+        faults.stopFailing();
+        const { failed } = faults;
+        this.#hasFailed.set(access, this.#hasFailed.get(access) || hasClosed());
+        return failed && said((words) => words.failed[access](failed.line));
+      },
+    };
+  }
+
+  /** Events that are held back at its end still come at their time. */
+  delayWatch({ resource, bySeconds }: LateWatch): Trap {
+    const { faults } = this.#programs.requests;
+    const sinceUs = this.#gateway.world.now;
+    faults.lateWatch = { resource, byUs: bySeconds * SECOND };
+    return {
+      remove: () => {
+        faults.lateWatch = undefined;
+        return faults.lateUntilUs > sinceUs ? said((words) => words.lateWatch(resource, bySeconds)) : undefined;
       },
     };
   }

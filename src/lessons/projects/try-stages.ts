@@ -80,7 +80,7 @@ export async function* tryStages(
       result =
         failure && detail
           ? { ...end, ok: false, detail, failure: failure.point }
-          : { ...end, ok: true, detail: PASSED, success, effort: story.effort };
+          : { ...end, ok: true, detail: PASSED, success, effort: story.effort, remarks: story.remarks };
     } finally {
       story.end();
     }

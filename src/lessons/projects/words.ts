@@ -88,8 +88,19 @@ const english = {
     `${file} has sent no request for ${seconds} s and has no open watch: look for the line where it hangs or sleeps.`,
   onlyWatches: (file: string, seconds: number) =>
     `${file} has an open watch, but has sent no request for ${seconds} s: see whether it hangs or has missed a change.`,
-  onlyLease: (file: string) => `${file} has only asked for a Lease: turn its leader election off.`,
-  failedRead: (request: string) => `The API server answered one read with error 503: ${request}`,
+  waitedForLease: (file: string, seconds: number, lease: string) =>
+    `${file} waited ${seconds} s for the Lease ${lease}, and does no work until it leads: turn its leader election off, or use a Lease that nobody else holds.`,
+  crashed: (file: string, count: number, status: number, error: string) =>
+    `${file} ended by itself during the trial, ${count === 1 ? 'with' : `${count} times, first with`} status ${status}.${error && ` Its error: ${error}`}`,
+  failed: {
+    read: (request: string) => `The API server answered one read with error 503: ${request}`,
+    write: (request: string) => `The API server answered one write with error 503: ${request}`,
+  },
+  lateWatch: (resource: string, seconds: number) => `The watch of ${resource} was ${seconds} s late.`,
+  untested: {
+    read: 'Failed reads were not tested, because the program sent none at that time.',
+    write: 'Failed writes were not tested, because the program sent none at that time.',
+  },
   notCaught: (text: string, seconds: number) => `No request with "${text}" came within ${seconds} s.`,
   lastRequests: 'Last requests:',
   stillOpen: 'still open',
@@ -184,8 +195,19 @@ const spanish: typeof english = {
     `${file} lleva ${seconds} s sin enviar peticiones y no tiene ningún watch abierto: busca la línea en la que se queda colgado o dormido.`,
   onlyWatches: (file, seconds) =>
     `${file} tiene un watch abierto, pero lleva ${seconds} s sin enviar peticiones: mira si se colgó o pasó por alto un cambio.`,
-  onlyLease: (file) => `${file} solo ha pedido un Lease: desactiva su elección de líder.`,
-  failedRead: (request) => `El API server respondió a una lectura con el error 503: ${request}`,
+  waitedForLease: (file, seconds, lease) =>
+    `${file} esperó ${seconds} s por el Lease ${lease}, y no trabaja hasta ser líder: desactiva su elección de líder o usa un Lease que nadie más tenga.`,
+  crashed: (file, count, status, error) =>
+    `${file} terminó por sí solo durante la prueba, ${count === 1 ? 'con' : `${count} veces, la primera con`} el estado ${status}.${error && ` Su error: ${error}`}`,
+  failed: {
+    read: (request) => `El API server respondió a una lectura con el error 503: ${request}`,
+    write: (request) => `El API server respondió a una escritura con el error 503: ${request}`,
+  },
+  lateWatch: (resource, seconds) => `El watch de ${resource} llevaba ${seconds} s de retraso.`,
+  untested: {
+    read: 'No se probaron las lecturas fallidas, porque el programa no envió ninguna en ese momento.',
+    write: 'No se probaron las escrituras fallidas, porque el programa no envió ninguna en ese momento.',
+  },
   notCaught: (text, seconds) => `No llegó ninguna petición con "${text}" en ${seconds} s.`,
   lastRequests: 'Últimas peticiones:',
   stillOpen: 'sigue abierta',

@@ -13,7 +13,7 @@ import {
   text,
 } from '../../sim/lib/schema/shape.ts';
 import { partsOfUrl } from '../goals/fetch-url.ts';
-import type { Program, ProgramAction, Stage, TrialClient, TrialPart } from '../projects/project.ts';
+import type { LateWatch, Program, ProgramAction, Stage, TrialClient, TrialPart } from '../projects/project.ts';
 import { drawField } from '../task/fields.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { faultShape } from './fault-shapes.ts';
@@ -77,6 +77,17 @@ const programAction: Shape<ProgramAction> = mapped(
   },
 );
 
+const lateWatch: Shape<LateWatch> = mapped(
+  fields('During this part, the events of one resource reach the programs late', {
+    resource: text('Its plural: configmaps'),
+    by: seconds('The delay', 3),
+  }),
+  ({ resource, by }, place) => {
+    if (by === 0) place.at('by').complain('must be more than 0s');
+    return { resource, bySeconds: by };
+  },
+);
+
 const part: Shape<TrialPart> = mapped(
   fields(
     'A part of the story. What it has happens in this order: start, run, fault, heal, program, client, wait, caught, until, expect, lost',
@@ -110,6 +121,14 @@ const part: Shape<TrialPart> = mapped(
           50,
         ),
       ),
+      failWrites: optional(
+        number(
+          'Play the part up to this many times; in each <round>, answer another write of the programs with 503',
+          1,
+          50,
+        ),
+      ),
+      lateWatch: optional(lateWatch),
       within: seconds('The time that each script has, and the goal', 60),
       failure: optional(sentence('What the learner reads if this part fails; <found> stands for what was found')),
     },
@@ -119,6 +138,8 @@ const part: Shape<TrialPart> = mapped(
       place.at('keep').complain('needs run or until in the same part');
     if (rest.failReads !== undefined && rest.killAfterWrites !== undefined)
       place.at('failReads').complain('needs a part without killAfterWrites');
+    if (rest.failWrites !== undefined && (rest.killAfterWrites ?? rest.failReads) !== undefined)
+      place.at('failWrites').complain('needs a part without killAfterWrites and failReads');
     return { ...rest, keep: keep.match(/\S+/g) ?? [], waitSeconds: wait, withinSeconds: within };
   },
 );

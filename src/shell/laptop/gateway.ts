@@ -295,19 +295,24 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
     }
     options.onOpen?.(call);
     const openedAt = world.now;
-    const queue: ReplyChunk[] = [];
+    const queue: { readonly piece: ReplyChunk; readonly dueUs: number }[] = [];
+    const push = (piece: ReplyChunk) => queue.push({ piece, dueUs: sent?.dueUs(world.now) ?? 0 });
     let ended = false;
     const stop = world.onAnswer(call, (event) => {
-      if (event.type === 'STREAM') queue.push({ item: event.item });
+      if (event.type === 'STREAM') push({ item: event.item });
       else {
         ended = true;
         sent?.end(resultOf(event));
-        queue.push({ end: resultOf(event) });
+        push({ end: resultOf(event) });
       }
     });
     try {
       for (;;) {
-        const piece = queue.shift();
+        const { piece, dueUs = 0 } = queue.shift() ?? {};
+        if (dueUs > world.now && !(await drive(() => false, dueUs, options.signal))) {
+          yield { end: ABORTED };
+          return;
+        }
         if (piece !== undefined) {
           yield piece;
           if ('end' in piece) return;

@@ -117,6 +117,52 @@ describe.concurrent('a real process', () => {
     expect(printedIn(await played(reader, { waitSeconds: 2 }, { failReads: 9 })).sort()).toEqual(['nodes', 'secrets']);
   });
 
+  test('gets 503 for a watch that begins with all objects, and not for one that continues', async () => {
+    const watcher = program(`for (;; await sleep(300))
+      for (const from of ['', '1'])
+        if ((await get('nodes?watch=true&timeoutSeconds=1&resourceVersion=' + from)) === 503) console.log('from', from);`);
+    expect(printedIn(await played(watcher, { failReads: 9 }))).toEqual(['from ']);
+  });
+
+  test('gets a late watch late, and its other answers at once', async () => {
+    const watcher = program(`await get('nodes'); await sleep(1000);
+      for (const name of ['configmaps', 'secrets'])
+        get(name + '?watch=true&timeoutSeconds=1').then(() => console.log(name));
+      console.log(await create('now')); await sleep(9e4);`);
+    const result = await played(watcher, { lateWatch: { resource: 'configmaps', bySeconds: 3 }, waitSeconds: 9 });
+    expect(printedIn(result)).toEqual(['201', 'secrets', 'configmaps']);
+    const [secrets, configmaps] = result.log!.slice(-2).map(({ atUs }) => atUs);
+    expect((configmaps! - secrets!) / 1e6).toBeGreaterThan(2);
+  });
+
+  test('leaves no Lease behind when it is killed, unless somebody else has taken that since', async () => {
+    const leader = program(`for (const name of ['own', 'taken'])
+      await send('POST', '/apis/coordination.k8s.io/v1/namespaces/default/leases', { metadata: { name }, spec: { holderIdentity: 'me' } });
+      await sleep(9e4);`);
+    const result = await played(
+      leader,
+      { until: `kubectl patch lease taken -p 'spec: {holderIdentity: other}'`, waitSeconds: 2 },
+      { program: { action: 'kill' }, waitSeconds: 1 },
+      { run: 'test "$(kubectl get leases -o name)" = lease.coordination.k8s.io/taken' },
+    );
+    expect(result.detail.en).toBe('');
+  });
+
+  test('passes after a panic, which the pass names', async () => {
+    const trace = [
+      'panic: interface conversion: interface {} is cache.DeletedFinalStateUnknown, not *v1.Pod',
+      'goroutine 7 [running]:',
+      'k8s.io/apimachinery/pkg/util/runtime.logPanic({0x1c, 0x2})',
+      'panic({0x17d2e00?, 0xc000?})',
+      '\t/usr/local/go/src/runtime/panic.go:860 +0x13a',
+      'created by main.handleErrors in goroutine 1',
+    ];
+    const panics = program(`await get('nodes'); console.error(${JSON.stringify(trace.join('\n'))}); process.exit(2);`);
+    expect((await played(panics, { waitSeconds: 5 })).remarks).toMatchObject([
+      { en: `node p.mjs ended by itself during the trial, with status 2. Its error: ${trace[0]}` },
+    ]);
+  });
+
   test('loses its watch with the API server', async () => {
     const result = await played(
       program("await get('nodes?watch=true'); console.log(await get('nodes')); await sleep(9e4);"),

@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import type { Lesson, WrittenLesson } from '../../../lessons/lesson.ts';
 import { effortText } from '../../../lessons/projects/effort.ts';
-import { leftFilesTexts } from '../../../lessons/projects/left-files.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { Project, Stage, StageResult } from '../../../lessons/projects/project.ts';
+import { remarksOn } from '../../../lessons/projects/remarks.ts';
 import { longWaitText, type StartWait } from '../../../lessons/projects/start-wait.ts';
 import { wrap } from '../../../ui/tutor/line.ts';
 import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
@@ -40,9 +40,9 @@ export function numberOf({ project }: Report, id: string): number {
 /** Call it before the result is added to the report. */
 export function verdictText(report: Report, stage: Stage, result: StageResult): string {
   const { language, project, results } = report;
-  const left = leftFilesTexts(result, results).map((text) => text[language]);
+  const remarks = remarksOn(result, results).map((text) => text[language]);
   const verdict = (mark: string, detail = '') =>
-    stageText(report, mark, stage, [detail, ...left].filter(Boolean).join('\n'));
+    stageText(report, mark, stage, [detail, ...remarks].filter(Boolean).join('\n'));
   if (result.ok) return verdict('✓', effortText(project, stage, result)?.[language]);
   // A mistake in a file fails every trial in the same way, and is printed once.
   const isRepeated = result.detail[language] === results.at(-1)?.detail[language];
@@ -79,6 +79,7 @@ export function jsonText(report: Report): string {
       log: logLines(result?.log ?? [], language),
       requests: result?.effort?.requests,
       seconds: result?.effort?.seconds,
+      remarks: result?.remarks?.length ? result.remarks.map((text) => text[language]) : undefined,
       leftFiles: result?.leftFiles?.flatMap(({ home, names }) => names.map((name) => join(home, name))),
     };
   });

@@ -1,10 +1,11 @@
-/** The requests that some programs send, with their answers. A trial counts and quotes them, and can make a read fail. */
+/** The requests that some programs send, with their answers. A trial counts and quotes them. */
 import { type HttpRequest, type HttpResponse, isOn } from '../../../sim/k8s/api/http.ts';
 import { parseApiPath, type ResourcePath } from '../../../sim/k8s/api/path.ts';
 import { serviceUnavailable } from '../../../sim/k8s/api/status.ts';
 import type { CallResult } from '../../../sim/k8s/kubectl/connection.ts';
 import { at, text } from '../../../sim/lib/fields.ts';
 import { cleanText } from '../clean-text.ts';
+import { RequestFaults } from './request-faults.ts';
 
 const MAX_ENTRIES = 200;
 const SELECTORS = ['labelSelector', 'fieldSelector'];
@@ -30,26 +31,40 @@ export interface SentRequest {
   readonly logged?: LoggedRequest;
   /** If set, this is the answer, and the request must not reach the cluster. */
   readonly refusal?: HttpResponse;
+  /** When the sender may get a piece of the answer that has come now. It must keep their order. */
+  dueUs(nowUs: number): number;
   /** Without a result, the sender has closed the request. The first call counts. */
   end(result?: CallResult): void;
 }
 
+/** A program has asked for a Lease again and again, and none of the programs has written one meanwhile. */
+export interface LeaseWait {
+  readonly sender: string;
+  readonly lease: string;
+  readonly sinceUs: number;
+  readonly untilUs: number;
+}
+
 export class RequestLog {
+  readonly faults: RequestFaults;
   /** Also those to etcd and to a container runtime, but not the discovery of the API. */
   count = 0;
   lastUs = 0;
   lastReadUs = 0;
   /** The programs set it, because they can also change a cluster without a request. */
   lastWriteUs = 0;
-  /** The read that has failed since `failNewRead(true)`. */
-  failedRead: LoggedRequest | undefined;
+  /** The latest. */
+  leaseWait: LeaseWait | undefined;
   /** Oldest first. A request takes the place of an equal one. */
   readonly #entries = new Map<string, LoggedRequest>();
   readonly #watches = new Set<LoggedRequest>();
-  readonly #failed = new Set<string>();
-  /** By sender. */
-  readonly #lastReads = new Map<string, string>();
-  #failsNewRead = false;
+  /** The first read of a Lease since one was written. */
+  #leaseReadUs: number | undefined;
+
+  /** @param isOfProcesses  the programs are real processes, and no scripts */
+  constructor(isOfProcesses: boolean) {
+    this.faults = new RequestFaults(isOfProcesses);
+  }
 
   get entries(): LoggedRequest[] {
     return [...this.#entries.values()];
@@ -59,22 +74,11 @@ export class RequestLog {
     return this.#watches.size > 0;
   }
 
-  /** The next read of a kind that has not failed yet is answered with 503. */
-  failNewRead(isWanted: boolean): void {
-    this.#failsNewRead = isWanted;
-    if (isWanted) this.failedRead = undefined;
-  }
-
-  /** Each read counts as new again. */
-  forgetFailedReads(): void {
-    this.#failed.clear();
-  }
-
   add(sender: string, body: unknown, nowUs: number): SentRequest {
     const path = isHttp(body) ? parseApiPath(body.path) : undefined;
     if (text(body, 'method') !== '' && path?.type !== 'nonResource') this.count++;
     this.lastUs = nowUs;
-    if (!isHttp(body) || path === undefined || path.type === 'nonResource') return { end() {} };
+    if (!isHttp(body) || path === undefined || path.type === 'nonResource') return { dueUs: (us) => us, end() {} };
     const logged: LoggedRequest = {
       sender,
       kind: kindOf(body, path),
@@ -88,16 +92,24 @@ export class RequestLog {
       logged.answer = answerOf(result);
       logged.hasSucceeded = result?.ok === true && statusOf(result.body) < 300;
       this.#watches.delete(logged);
+      if (logged.hasSucceeded && logged.kind === 'routine' && isLeaderLease(path)) this.#noteLease(logged, nowUs);
       if (result) this.#remember(logged);
     };
     // Until its answer is there, the answer to an equal request says more.
     if (logged.kind === 'watch' || !this.#entries.has(keyOf(logged))) this.#remember(logged);
     if (logged.kind === 'watch') this.#watches.add(logged);
-    if (logged.kind !== 'read') return { logged, end };
-    this.lastReadUs = nowUs;
-    if (!this.#mustFail(logged)) return { logged, end };
+    if (this.faults.accessOf(logged, body.query) === 'read') this.lastReadUs = nowUs;
+    const sent = { logged, dueUs: (us: number) => this.faults.dueUs(logged, us), end };
+    if (!this.faults.mustFail(logged, body.query)) return sent;
     end({ ok: true, body: UNAVAILABLE });
-    return { logged, refusal: UNAVAILABLE, end };
+    return { ...sent, refusal: UNAVAILABLE };
+  }
+
+  #noteLease({ method, path, sender }: LoggedRequest, nowUs: number): void {
+    if (method !== 'GET') this.#leaseReadUs = undefined;
+    else if (this.#leaseReadUs === undefined) this.#leaseReadUs = nowUs;
+    else if (path.name !== '')
+      this.leaseWait = { sender, lease: path.name, sinceUs: this.#leaseReadUs, untilUs: nowUs };
   }
 
   #remember(request: LoggedRequest): void {
@@ -106,21 +118,11 @@ export class RequestLog {
     const [oldest = ''] = this.#entries.keys();
     if (this.#entries.size > MAX_ENTRIES) this.#entries.delete(oldest);
   }
+}
 
-  /**
-   * Reads of single objects are alike whatever the name. The same read after another one counts as new, because it probably comes from
-   * another line of the program, with its own handling of errors.
-   */
-  #mustFail(request: LoggedRequest): boolean {
-    const { name, namespace, resource, subresource } = request.path;
-    const read = name === '' ? request.line : `${namespace}/${resource}/${subresource}`;
-    const key = `${request.sender} ${this.#lastReads.get(request.sender)} ${read}`;
-    this.#lastReads.set(request.sender, read);
-    if (!this.#failsNewRead || this.failedRead || this.#failed.has(key)) return false;
-    this.#failed.add(key);
-    this.failedRead = request;
-    return true;
-  }
+/** A node's Lease is a heartbeat, and elects nobody. */
+export function isLeaderLease({ namespace, resource }: ResourcePath): boolean {
+  return resource === 'leases' && namespace !== 'kube-node-lease';
 }
 
 /** Whether the text stands in `METHOD path`, or in the request as JSON. */

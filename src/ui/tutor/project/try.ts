@@ -1,7 +1,7 @@
 /** One try: the trials of some stages with the files as they were when it began, and how far it has come. */
 import { effortText } from '../../../lessons/projects/effort.ts';
-import { leftFilesTexts } from '../../../lessons/projects/left-files.ts';
 import type { Project, Stage, StageResult, TryNews } from '../../../lessons/projects/project.ts';
+import { remarksOn } from '../../../lessons/projects/remarks.ts';
 import { longWaitText, type WaitNews } from '../../../lessons/projects/start-wait.ts';
 import type { SharedFiles } from '../../../platform/shared-folder.ts';
 import { literal } from '../notes.ts';
@@ -61,7 +61,7 @@ export class Try {
     if (news.kind !== 'result') return [];
     const [{ result }, { failure }] = [news, this];
     const isShown = !failure && (!result.ok || !this.hasVerdict);
-    const left = leftFilesTexts(result, this.#results).map((text) => remark((_, language) => literal(text[language])));
+    const remarks = remarksOn(result, this.#results).map((text) => remark((_, language) => literal(text[language])));
     // The other clusters cannot be looked at, so they are not kept.
     this.#results.push(isShown ? result : { ...result, world: undefined });
     if (failure) return this.#notesAfter(failure);
@@ -73,7 +73,7 @@ export class Try {
     const offersLook = !result.ok && result.world && !this.isBrief;
     return [
       resultNote(this.stages, result, effort),
-      ...left,
+      ...remarks,
       ...(offersLook ? [remark((words) => words.canLook)] : []),
       ...(success ? [successNote(success)] : []),
     ];
