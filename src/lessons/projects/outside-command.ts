@@ -1,5 +1,6 @@
 /** The command of `--run`: a real process on the learner's computer that takes the place of a project's script. The host implements it. */
 
+import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { ProgramLogs, Supervised } from '../../shell/laptop/background/supervised.ts';
 import type { Outside } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -12,12 +13,23 @@ export interface OutsideCommand {
   readonly line: string;
   /** Where it runs. */
   readonly folder: string;
+  /** Only built-in projects have one. */
+  readonly solution?: GoSolution | undefined;
   /** @returns those of these files that are in the folder */
   read(names: readonly string[]): ProjectFiles;
   /** Prepares one trial. The signal ends all its processes. */
   join(world: World, signal: AbortSignal, onWait?: WaitListener): OutsideClock;
   /** What the program had in its homes whenever it ended during the last trial. */
   leftFiles(): LeftFiles[];
+}
+
+/** A program that passes all stages that take a command. */
+export interface GoSolution {
+  /** The one file in which it differs from the Go starter. */
+  readonly file: string;
+  readonly text: string;
+  /** Writes the whole program into a new subfolder of the command's folder. */
+  write(): { readonly subfolder: string; readonly problem?: SaveProblem };
 }
 
 /** Keeps a trial's cluster in step with the real time of its processes. */

@@ -115,6 +115,36 @@ test('--starter adds the manifests, overwrites nothing, and prints the next comm
   expect(out).toMatch(/exists already.*npm install.* learn my-operator --run "node operator.mjs" --files /s);
 });
 
+const goStarter = (id: string, folder: string) => run(['try', id, '--starter', 'go', '--files', folder]);
+
+test('the Go starter is a whole module, and a second one keeps the work and an older go.mod', async () => {
+  const folder = folderWith();
+  const { out } = await goStarter('my-scheduler', folder);
+  expect(readdirSync(folder)).toEqual(['go.mod', 'go.sum', 'main.go', 'scheduler.go']);
+  expect(out).toMatch(/goes into scheduler\.go.*time:\n +go -C \S+ build .*--run "go run \." --files /s);
+  for (const name of ['go.mod', 'main.go']) writeFileSync(join(folder, name), 'mine');
+  expect((await goStarter('my-scheduler', folder)).out).toContain(`go -C ${folder} mod tidy`);
+  expect(readFileSync(join(folder, 'main.go'), 'utf8')).toBe('mine');
+});
+
+test('the Go starter stays out of the folder of another Go program', async () => {
+  const scheduler = folderWith();
+  await goStarter('my-scheduler', scheduler);
+  const others = ['main.go', 'go.mod', 'controller.go'].map((name) => folderWith({ [name]: '' }));
+  for (const folder of [scheduler, ...others]) {
+    const before = readdirSync(folder);
+    const { errors, status } = await goStarter('my-controller', folder);
+    expect([status, readdirSync(folder)]).toEqual([2, before]);
+    expect(errors).toContain(`--files ${join(folder, 'my-controller')}`);
+  }
+});
+
+test('below a go.work, the Go starter gets a workspace of its own', async () => {
+  const folder = join(folderWith({ 'go.work': 'use ./other' }), 'new');
+  await goStarter('my-operator', folder);
+  expect(readFileSync(join(folder, 'go.work'), 'utf8')).toMatch(/^go 1\.\d+.*\n\nuse \.\n$/);
+});
+
 test('in the folder of a series, a starter and its command get the subfolder of their project', async () => {
   const folder = folderWith({ 'scheduler.sh': '', 'above.py': '' });
   const subfolder = join(folder, 'my-controller');

@@ -48,7 +48,7 @@ export const ownProgram: readonly Flag[] = [
   {
     name: 'starter',
     value: 'LANGUAGE',
-    choices: ['python', 'javascript'],
+    choices: ['go', 'python', 'javascript'],
     about: 'write a first program for --run into that folder; never overwrites a file',
   },
 ];

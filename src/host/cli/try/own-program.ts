@@ -11,7 +11,9 @@ import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { wholeNumber } from '../numbers.ts';
+import { goSolution } from './go-module.ts';
 import { folderProblem, folderToRunIn } from './program-folder.ts';
+import { starterOf } from './starter-files.ts';
 
 export interface ProjectRequest {
   readonly parsed: Parsed;
@@ -46,7 +48,10 @@ export async function commandOf(request: ProjectRequest): Promise<OutsideCommand
   const kubeconfig = ownKubeconfigIn(line, folder, context.environment);
   if (kubeconfig !== undefined) throw misuse(words.ownKubeconfig(kubeconfig));
   const { outsideCommand } = await import('../../outside/outside-command.ts');
-  return outsideCommand({ line, folder, speed, environment: context.environment });
+  const { files } = context.platform;
+  const starter = starterOf(files, lesson.folder, 'go');
+  const solution = starter && goSolution(files, folder, starter);
+  return { ...outsideCommand({ line, folder, speed, environment: context.environment }), solution };
 }
 
 /** @throws InputError unless the command line names one project that takes a command */

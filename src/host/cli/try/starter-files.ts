@@ -1,14 +1,21 @@
-/** The starters for `--run`. Each is the one file in `starters/LANGUAGE/` of a built-in project. A pack has none, because it must bring no real program. */
+/**
+ * The starters and the solutions for `--run`. A built-in project has them in `starters/LANGUAGE/` and `solutions/LANGUAGE/`.
+ * A pack has none, because it must bring no real program.
+ */
+import type { ProjectFiles } from '../../../lessons/projects/project.ts';
 import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import type { Files } from '../../../platform/files.ts';
 import { fileNameOf, joinPath } from '../../../platform/path.ts';
-import { text } from '../../../sim/lib/fields.ts';
+import { record, text } from '../../../sim/lib/fields.ts';
 
 export const STARTERS_ASSET = 'starters.json';
 
-interface Starter {
+export interface Starter {
+  /** The name of the file in which the learner writes. */
   readonly file: string;
-  readonly content: string;
+  readonly files: ProjectFiles;
+  /** The text that `file` has in a program that passes all stages. Empty if there is none. */
+  readonly solution: string;
 }
 
 /** @returns the starters by keys such as `02-my-scheduler/python` */
@@ -16,11 +23,11 @@ export function readStarters(files: Files, lessonSources: string): Record<string
   const starters: Record<string, Starter> = {};
   const projects = joinPath(lessonSources, 'projects');
   for (const project of files.list(projects) ?? []) {
-    const folder = joinPath(projects, project, 'starters');
-    for (const language of files.list(folder) ?? []) {
-      const file = files.list(joinPath(folder, language))?.find((name) => /^\w+\.\w+$/.test(name));
-      const content = file && files.read(joinPath(folder, language, file));
-      if (file && content) starters[`${project}/${language}`] = { file, content };
+    for (const language of files.list(joinPath(projects, project, 'starters')) ?? []) {
+      const given = textsIn(files, joinPath(projects, project, 'starters', language));
+      const solved = textsIn(files, joinPath(projects, project, 'solutions', language));
+      const [file] = [...Object.keys(solved), ...Object.keys(given)];
+      if (file) starters[`${project}/${language}`] = { file, files: given, solution: solved[file] ?? '' };
     }
   }
   return starters;
@@ -31,5 +38,12 @@ export function starterOf(files: Files, lessonFolder: string, language: string):
     readBuildOutput(files, STARTERS_ASSET) ?? (files.lessonSources && readStarters(files, files.lessonSources));
   const key = `${fileNameOf(lessonFolder)}/${language}`;
   const file = text(all, key, 'file');
-  return file === '' ? undefined : { file, content: text(all, key, 'content') };
+  const given = Object.entries(record(all, key, 'files')).map(([name, content]) => [name, text(content)]);
+  return file === '' ? undefined : { file, files: Object.fromEntries(given), solution: text(all, key, 'solution') };
+}
+
+/** Leaves out caches, backups and binaries. */
+function textsIn(files: Files, folder: string): ProjectFiles {
+  const names = (files.list(folder) ?? []).filter((name) => /^\w+\.\w+$/.test(name));
+  return Object.fromEntries(names.map((name) => [name, files.read(joinPath(folder, name)) ?? '']));
 }

@@ -79,7 +79,7 @@ function aboutRealTool({ course, hasFailed, language, line }: Situation): string
   if (program === 'git' && (project?.hasCommand || project?.hasFolder)) return words.otherTerminal(program);
   if (!project?.takesCommand || !runtimes.includes(program)) return undefined;
   if (project.hasCommand) return `${words.otherTerminal(program)} ${words.tryRunsCommand}`;
-  if (program === 'go') return words.otherLanguage(`${id} --run "go run ."`);
+  if (program === 'go') return words.otherLanguage(`${id} --starter go`);
   return words.otherLanguage(`${id} --starter ${['node', 'npm'].includes(program) ? 'javascript' : 'python'}`);
 }
 

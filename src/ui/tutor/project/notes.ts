@@ -1,6 +1,7 @@
 /** What a project says between the lines of the shell. A note is put into words when it is printed, in the language of that moment. */
 import { excerpt } from '../../../lessons/goals/findings.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
+import { hasManifestEnding } from '../../../lessons/projects/manifests.ts';
 import type { Project, ProjectFiles, Stage, StageResult } from '../../../lessons/projects/project.ts';
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
 import { fileList } from '../../../shell/laptop/home/name-list.ts';
@@ -113,13 +114,14 @@ export function solutionNotes(files: ProjectFiles, solution: ProjectFiles): Tell
   ];
 }
 
-/** The script of a solution, for a learner who writes in another language. */
-export function modelNotes({ programs }: Project, { solution }: Stage): Telling[] {
-  const scripts = programs.map(
-    ({ file }): Telling =>
-      () => ({ tone: 'hint', markdown: `**${literal(file)}**`, output: indented((solution[file] ?? '').trimEnd()) }),
-  );
-  return [...scripts, remark((words) => words.onlyModel)];
+/** The scripts of a solution with the helpers that they call, for a learner who writes in another language. */
+export function modelNotes({ solution }: Stage): Telling[] {
+  const scripts = Object.entries(solution).filter(([path]) => !hasManifestEnding(path));
+  return [...scripts.map(([path, text]) => fileNote(path, text)), remark((words) => words.onlyModel)];
+}
+
+export function fileNote(path: string, text: string): Telling {
+  return () => ({ tone: 'hint', markdown: `**${literal(path)}**`, output: indented(text.trimEnd()) });
 }
 
 export function solutionUsedNote(copies: readonly string[]): Telling {

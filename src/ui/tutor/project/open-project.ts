@@ -27,6 +27,7 @@ import { type Language, textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
 import { withOurFiles } from './command-files.ts';
 import { writtenDrafts } from './drafts.ts';
+import { GoSolutionOffer } from './go-solution.ts';
 import type { Home } from './home.ts';
 import { LearnerFiles } from './learner-files.ts';
 import {
@@ -64,6 +65,7 @@ export class OpenProject implements ProjectControls {
   /** The ids of the stages whose own text has replaced their story. */
   readonly #explained = new Set<string>();
   readonly #real: RealCluster;
+  readonly #goSolution: GoSolutionOffer | undefined;
   readonly #notes: Telling[] = [];
   /** Set by `begin`. */
   #open: { readonly run: ProjectRun; readonly own: OwnCluster } | undefined;
@@ -78,6 +80,7 @@ export class OpenProject implements ProjectControls {
     this.#files = new LearnerFiles(id, project, options);
     this.#project = project;
     this.#trials = new Trials(this.#files, options, (...notes) => this.#tell(...notes));
+    this.#goSolution = options.command?.solution && new GoSolutionOffer(options.command.solution);
     this.#real = new RealCluster(options.files, () => this.#tell());
   }
 
@@ -214,15 +217,18 @@ export class OpenProject implements ProjectControls {
     this.#explained.add(stage?.id ?? '');
     if (!stage) return;
     this.#files.readBesideCommand();
-    if (this.#runsCommand) this.#tell(...modelNotes(this.#project, stage));
-    else this.#tell(...solutionNotes(textsOf(this.#files.used), this.#solutionOf(stage)));
+    if (this.#runsCommand) this.#tell(...(this.#goSolution?.show() ?? modelNotes(stage)));
+    else {
+      if (this.#goSolution) this.#tell(remark((words) => words.fitsScript));
+      this.#tell(...solutionNotes(textsOf(this.#files.used), this.#solutionOf(stage)));
+    }
   }
 
   async takeSolution(line: string): Promise<void> {
     if (this.#arrive) await this.#answerOffer(false);
     const stage = this.#open?.run.stagesSoFar.at(-1);
     if (!stage) return;
-    if (this.#runsCommand) return this.#tell(remark((words) => words.onlyModel));
+    if (this.#runsCommand) return this.#tell(...(this.#goSolution?.write() ?? [remark((words) => words.onlyModel)]));
     const solution = this.#solutionOf(stage);
     this.#files.readBesideCommand();
     const beside = Object.entries(this.#files.besideCommand).flatMap(([path, text]) =>

@@ -33,8 +33,14 @@ export const projectEnglish = {
   writeProgram: 'Write your program in your editor, then type `try`.',
   fixProgram: 'Fix your program in your editor, then `try` again.',
   onlyModel: 'The solution is in bash, so it is only a model for your program.',
+  goIsFinal:
+    'The solution is one Go program that passes **all stages, also the later ones**. In another language, it is a model for yours. Type `solution` again to read it, or `solution use` to get it in a new folder.',
+  goIsModel: 'It needs the other files of `--starter go`. `solution use` writes them all into a new folder.',
+  goWritten: (folder: string, file: string) =>
+    `The solution is in \`${folder}/${file}\`, in the folder of your command. Your files are unchanged. To try it, copy it over the file of the Go starter, or quit and use \`--run "go -C ${folder} run ."\``,
+  fitsScript: 'This solution fits our script. For a program in Go, type `solution` at an earlier stage.',
   editYourself: (files: string) =>
-    `The tutor does not write into the folder of your command. Change ${files} there, as \`solution\` shows.`,
+    `The tutor changes no file in the folder of your command. Change ${files} there, as \`solution\` shows.`,
   noTrialOutput: 'Your command runs only in a `try`. Its output is here when a trial has ended.',
   othersPassed: (numbers: string) => `Earlier stages that pass: ${numbers}.`,
   othersFailed: (numbers: string) => `Stages that fail too: ${numbers}.`,
@@ -94,7 +100,7 @@ export const projectEnglish = {
   solutionUsed: 'Your files are now the solution.',
   copies: (files: string) => `What you had written is in ${files}.`,
   lastHint: '`solution` shows how your files differ from one that passes.',
-  lastHintForCommand: '`solution` shows a bash script that passes, as a model for your program.',
+  lastHintForCommand: '`solution` offers a program that passes, as a model for your program.',
   stagePassed: 'Stage passed',
   complete: 'Project complete',
   askRestart: (how: string) => `This gives you a new cluster, and keeps your files. Type \`${how}\` again to do it.`,
@@ -155,8 +161,15 @@ export const projectSpanish: typeof projectEnglish = {
   writeProgram: 'Guarda tu programa en tu editor y luego escribe `probar`.',
   fixProgram: 'Arregla tu programa en tu editor y vuelve a `probar`.',
   onlyModel: 'La solución está en bash, así que solo es un modelo para tu programa.',
+  goIsFinal:
+    'La solución es un único programa en Go que supera **todas las etapas, también las siguientes**. Si usas otro lenguaje, te sirve de modelo. Escribe `solución` otra vez para leerla, o `solución usar` para recibirla en una carpeta nueva.',
+  goIsModel: 'Necesita los demás archivos de `--starter go`. `solución usar` los escribe todos en una carpeta nueva.',
+  goWritten: (folder, file) =>
+    `La solución está en \`${folder}/${file}\`, dentro de la carpeta de tu comando. Tus archivos no cambiaron. Para probarla, cópiala sobre el archivo del programa inicial en Go, o sal y usa \`--run "go -C ${folder} run ."\``,
+  fitsScript:
+    'Esta solución es para nuestro script. Para ver un programa en Go, escribe `solución` en una etapa anterior.',
   editYourself: (files) =>
-    `El tutor no escribe en la carpeta de tu comando. Cambia allí ${files}, como muestra \`solución\`.`,
+    `El tutor no cambia archivos en la carpeta de tu comando. Cambia allí ${files}, como muestra \`solución\`.`,
   noTrialOutput: 'Tu comando solo se ejecuta al `probar`. Verás su salida cuando termine una prueba.',
   othersPassed: (numbers) => `Etapas anteriores que pasan: ${numbers}.`,
   othersFailed: (numbers) => `Etapas que también fallan: ${numbers}.`,
@@ -214,7 +227,7 @@ export const projectSpanish: typeof projectEnglish = {
   solutionUsed: 'Tus archivos son ahora la solución.',
   copies: (files) => `Lo que habías escrito está en ${files}.`,
   lastHint: '`solución` muestra en qué se diferencian tus archivos de una que supera la prueba.',
-  lastHintForCommand: '`solución` muestra un script de bash que supera la prueba, como modelo para tu programa.',
+  lastHintForCommand: '`solución` ofrece un programa que supera la prueba, como modelo para tu programa.',
   stagePassed: 'Etapa superada',
   complete: 'Proyecto completado',
   askRestart: (how) => `Esto te da un clúster nuevo y conserva tus archivos. Escribe \`${how}\` otra vez para hacerlo.`,

@@ -16,6 +16,10 @@ const en = {
   kept: (path: string) => `${path} exists already, and was not changed.`,
   install: 'Install the official client:',
   installWithPip: 'Install the official client, in a virtual environment if pip asks for one:',
+  compileGo: (file: string) =>
+    `Your code goes into ${file}. You need Go 1.26 or newer.\nDownload and compile the libraries, which takes a few minutes the first time:`,
+  otherGoProgram: (path: string, folder: string) =>
+    `${path} belongs to another Go program, and Go would compile both as one: choose a new folder, such as --files ${folder}`,
   afterStarter: {
     try: 'Then run the trials. The first one that fails prints its task:',
     learn: 'Then open the project:',
@@ -24,7 +28,7 @@ const en = {
   usage: 'say which project: try PROJECT --files DIR, or try PROJECT --run COMMAND.',
   nameFolder: 'say which folder has your files: try PROJECT --files DIR.',
   nameProgram:
-    'say what to try: --files DIR for a bash script, or --run COMMAND for any program; --starter python or --starter javascript writes a first one.',
+    'say what to try: --files DIR for a bash script, or --run COMMAND for any program; --starter go, --starter python or --starter javascript writes a first one.',
   wrongStage: (stages: number) => `--stage takes the number of a stage of this project, from 1 to ${stages}.`,
   wrongSpeed: '--speed takes a whole number from 1 to 1000.',
   speedNeedsRun: '--speed works only with --run; other trials already run as fast as they can.',
@@ -60,6 +64,10 @@ const es: typeof en = {
   kept: (path) => `${path} ya existe y no se modificó.`,
   install: 'Instala el cliente oficial:',
   installWithPip: 'Instala el cliente oficial, en un entorno virtual si pip lo pide:',
+  compileGo: (file) =>
+    `Tu código va en ${file}. Necesitas Go 1.26 o posterior.\nDescarga y compila las bibliotecas; la primera vez tarda unos minutos:`,
+  otherGoProgram: (path, folder) =>
+    `${path} pertenece a otro programa en Go, y Go compilaría ambos como uno solo: elige una carpeta nueva, como --files ${folder}`,
   afterStarter: {
     try: 'Luego ejecuta las pruebas. La primera que falle imprime su tarea:',
     learn: 'Después abre el proyecto:',
@@ -68,7 +76,7 @@ const es: typeof en = {
   usage: 'indica el proyecto: try PROYECTO --files CARPETA, o try PROYECTO --run COMANDO.',
   nameFolder: 'indica la carpeta con tus archivos: try PROYECTO --files CARPETA.',
   nameProgram:
-    'indica qué probar: --files CARPETA para un script de bash, o --run COMANDO para cualquier programa; --starter python o --starter javascript escribe uno inicial.',
+    'indica qué probar: --files CARPETA para un script de bash, o --run COMANDO para cualquier programa; --starter go, --starter python o --starter javascript escribe uno inicial.',
   wrongStage: (stages) => `--stage recibe el número de una etapa de este proyecto, de 1 a ${stages}.`,
   wrongSpeed: '--speed recibe un número entero de 1 a 1000.',
   speedNeedsRun: '--speed solo funciona con --run; las demás pruebas ya van lo más rápido posible.',

@@ -3,6 +3,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { goSolution } from '../../../../src/host/cli/try/go-module.ts';
+import { readStarters } from '../../../../src/host/cli/try/starter-files.ts';
+import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { outsideCommand } from '../../../../src/host/outside/outside-command.ts';
 import { ownEnvironment } from '../../../host/outside/children.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
@@ -18,7 +21,13 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
       'hello.yaml',
       'apiVersion: example.com/v1\nkind: Website\nmetadata: {name: hello}\nspec: {replicas: 1, text: mine}\n',
     );
-    const command = outsideCommand({ line: 'node mine.cjs', folder, speed: 1, environment: ownEnvironment() });
+    const starter = readStarters(nodeFiles, join(import.meta.dirname, '../../../../lessons-content'))[
+      '07-my-operator/go'
+    ]!;
+    const command = {
+      ...outsideCommand({ line: 'node mine.cjs', folder, speed: 1, environment: ownEnvironment() }),
+      solution: goSolution(nodeFiles, folder, starter),
+    };
     app = await openTutor(1, 'en', { lessonId: 'my-operator', command }, environment);
     await app.sees('node mine.cjs runs only in the trials');
     await app.settled();
@@ -61,13 +70,20 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
     expect(app.tutor.state.lesson?.hints).toEqual([expect.stringContaining('list the Websites')]);
   });
 
-  test('the solution is only a model', async () => {
+  test('the solution is in Go, comes after a warning, and overwrites no file', async () => {
     const before = app.tutor.project?.files;
-    for (const line of ['solution', 'solution use']) {
-      await app.run('clear');
-      await app.run(line);
-      expect(app.screen()).toContain('only a model');
-    }
+    for (const line of ['clear', 'solution use']) await app.run(line);
+    await app.sees('all stages');
+    expect(existsSync(join(folder, 'go-solution'))).toBe(false);
+    await app.run('solution');
+    await app.sees('func podLabels');
+    for (const line of ['solution use', 'solution use']) await app.run(line);
+    expect(readdirSync(folder).filter((name) => name.startsWith('go'))).toEqual(['go-solution']);
+    write('go-solution/operator.go', 'mine');
+    await app.run('solution use');
+    await app.sees('go-solution-2/operator.go');
+    expect(readFileSync(join(folder, 'go-solution/operator.go'), 'utf8')).toBe('mine');
+    expect(readFileSync(join(folder, 'go-solution-2/operator.go'), 'utf8')).toContain('func podLabels');
     expect(app.tutor.project?.files).toEqual(before);
   });
 
