@@ -7,14 +7,14 @@ import { onTestFinished } from 'vitest';
 import { realCertificates } from './real-certificates.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: a review is any JSON
-type Answer = (request: any) => unknown;
+type Answer = (request: any, target: string | undefined) => unknown;
 
 /** @param answer  gives the fields of the response @returns the `clientConfig` that leads to the server */
 export async function startWebhook(answer: Answer, host = '127.0.0.1') {
   const { ca, certificate, key } = realCertificates('IP:127.0.0.1,DNS:localhost');
   const server = createServer({ cert: certificate, key }, async (incoming, outgoing) => {
     const { request, ...review } = (await json(incoming)) as { request: { uid: string } };
-    const response = { uid: request.uid, ...((await answer(request)) as object) };
+    const response = { uid: request.uid, ...((await answer(request, incoming.url)) as object) };
     outgoing.setHeader('Content-Type', 'application/json').end(JSON.stringify({ ...review, response }));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

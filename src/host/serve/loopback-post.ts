@@ -73,7 +73,7 @@ async function exchange(socket: TLSSocket, call: OutsideCall, name: string, give
     'Content-Type': text(call.body, 'headers', 'Content-Type'),
     'User-Agent': text(call.body, 'headers', 'User-Agent'),
   };
-  const path = text(call.body, 'path').replace(/^(?!\/)/, '/');
+  const path = text(call.body, 'path');
   const request = process
     .getBuiltinModule('node:http')
     .request({ createConnection: () => socket, method: 'POST', path, headers });

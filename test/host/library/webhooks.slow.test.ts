@@ -31,12 +31,68 @@ describe.skipIf(!hasOpenssl)("a webhook on the user's machine", () => {
     await expect(cluster.apply(reviewedMap('bad'))).rejects.toThrow('"my.example.com" denied the request: no');
   });
 
-  it('converts custom resources', async () => {
+  it('is called at the path that client-go makes of its URL', async () => {
     const cluster = await open();
-    const clientConfig = await startWebhook(({ objects, desiredAPIVersion: apiVersion }) => ({
-      result: { status: 'Success' },
+    const { url, caBundle } = await startWebhook((_, target) => ({ allowed: true, warnings: [target] }));
+    for (const [index, [written, called]] of [
+      ['//mutate--v1-secret', '/mutate--v1-secret'],
+      ['', '/'],
+      ['/a/../b/./c/', '/b/c'],
+      ['/a%2F%2Fb ñ!', '/a/b%20%C3%B1%21'],
+    ].entries()) {
+      await cluster.apply(configurationOf('Validating', { url: `${new URL(url).origin}${written}`, caBundle }));
+      expect(await cluster.apply(reviewedMap(`map-${index}`))).toEqual({ warnings: [`${called}?timeout=10s`] });
+    }
+  });
+
+  it('receives the options of the request', async () => {
+    const cluster = await open();
+    const seen: object[] = [];
+    const hook = await startWebhook(({ options }) => ({ allowed: seen.push(options) > 0 }));
+    await cluster.apply(reviewedMap('a'));
+    const rules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['*'], resources: ['configmaps'] }];
+    await cluster.apply(configurationOf('Validating', hook, { rules }));
+    await cluster.run(`
+      kubectl label configmap a b=c --dry-run=server
+      kubectl delete configmap a --cascade=foreground --grace-period=3 --dry-run=server`);
+    const common = { apiVersion: 'meta.k8s.io/v1', dryRun: ['All'] };
+    expect(seen).toEqual([
+      { ...common, kind: 'UpdateOptions', fieldManager: 'kubectl-label' },
+      { ...common, kind: 'DeleteOptions', gracePeriodSeconds: 3, propagationPolicy: 'Foreground' },
+    ]);
+  });
+
+  it('mutates a new object before it has a uid, a creation time or a generated name, and may name it', async () => {
+    const cluster = await open();
+    const seen: unknown[] = [];
+    const hook = await startWebhook(({ name, object: { metadata, data } }) => {
+      seen.push([name, Object.keys(metadata).toSorted()]);
+      const patch = btoa(JSON.stringify([{ op: 'add', path: `/metadata/${data.field}`, value: data.value }]));
+      return { allowed: true, patchType: 'JSONPatch', patch };
+    });
+    await cluster.apply(configurationOf('Mutating', hook));
+    const metadata = { generateName: 'a-', labels: { reviewed: 'yes' } };
+    for (const [field, value, name] of [
+      ['generateName', 'a-', /^a-\w{5}$/],
+      ['generateName', 'b-', /^b-\w{5}$/],
+      ['name', 'chosen', /^chosen$/],
+    ] as const) {
+      const stdin = JSON.stringify({ ...reviewedMap(''), metadata, data: { field, value } });
+      const { stdout } = await cluster.run('kubectl create -f - -o jsonpath={.metadata.name}', { stdin });
+      expect(stdout).toMatch(name);
+      const assigned = { uid: expect.any(String), creationTimestamp: expect.any(String) };
+      expect(cluster.get(`configmap/${stdout}`)?.metadata).toMatchObject(assigned);
+    }
+    expect(seen).toEqual(Array(3).fill([undefined, ['generateName', 'labels', 'namespace']]));
+  });
+
+  it('converts custom resources, also at a URL with two slashes', async () => {
+    const cluster = await open();
+    const { url, caBundle } = await startWebhook(({ objects, desiredAPIVersion: apiVersion }, target) => ({
+      result: { status: target?.startsWith('/review?') ? 'Success' : 'Failure' },
       convertedObjects: objects.map((object: object) => ({ ...object, apiVersion, seenAs: apiVersion })),
     }));
+    const clientConfig = { url: url.replace('/review', '//review'), caBundle };
     const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
     const spec = {
       group: 'example.com',

@@ -5,7 +5,7 @@
 
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
-import type { DeleteOptions } from '../../k8s/apiserver/write/deletion.ts';
+import type { DeleteOptions } from '../../k8s/apiserver/request.ts';
 import { type Mvcc, type StoredKeyValue, valueAt, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 import { endOfPrefix } from '../observe/etcd.ts';
 import { oldestSeenRevision, type SeenInformers } from './informers.ts';

@@ -161,6 +161,39 @@ export function noSubresource({ attributes }: ApiRequest, { custom, group, plura
   return custom === undefined ? resourceNotFound() : notFound({ group, resource: plural }, attributes.name);
 }
 
+export interface DeleteOptions {
+  readonly gracePeriodSeconds?: number | undefined;
+  readonly propagationPolicy?: string | undefined;
+  readonly orphanDependents?: boolean | undefined;
+  readonly preconditions?:
+    | { readonly uid?: string | undefined; readonly resourceVersion?: string | undefined }
+    | undefined;
+  readonly dryRun?: readonly string[] | undefined;
+  readonly ignoreStoreReadErrorWithClusterBreakingPotential?: boolean | undefined;
+}
+
+/** DeleteOptions from the body, or from the query when there is no body. */
+export function deleteOptions({ http }: ApiRequest): DeleteOptions {
+  if (typeof http.body === 'object' && http.body !== null) {
+    const { gracePeriodSeconds, ...body } = http.body as DeleteOptions;
+    return gracePeriodSeconds == null ? body : { ...body, gracePeriodSeconds: negativeToOne(gracePeriodSeconds) };
+  }
+  const query = http.query ?? {};
+  const grace = query['gracePeriodSeconds'];
+  const policy = query['propagationPolicy'];
+  const orphan = query['orphanDependents'];
+  return {
+    ...(grace !== undefined && { gracePeriodSeconds: negativeToOne(Number(grace)) }),
+    ...(policy !== undefined && { propagationPolicy: policy }),
+    ...(orphan !== undefined && { orphanDependents: isOn(query, 'orphanDependents') }),
+    ...(query['dryRun'] && { dryRun: [query['dryRun']] }),
+  };
+}
+
+function negativeToOne(seconds: number): number {
+  return seconds < 0 ? 1 : seconds;
+}
+
 interface Options {
   readonly dryRun?: unknown;
 }

@@ -27,7 +27,7 @@ export function celVariables(admission: Admission, review: Review, params?: Kube
     oldObject: celValue(review.oldObject ?? null),
     params: celValue(params ?? null),
     namespaceObject: celValue(around ?? null),
-    request: celValue(admissionRequest(admission, review.version)),
+    request: celValue(admissionRequest(admission, review)),
     ...authorizerOf(admission),
   };
 }

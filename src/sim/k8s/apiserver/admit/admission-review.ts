@@ -22,7 +22,7 @@ import type { AppResponse } from '../../../lib/network/http.ts';
 import { groupVersionKindText } from '../../api/encoding/wrong-type.ts';
 import type { Kind } from '../../api/kind.ts';
 import { subresourceInfo } from '../discover/discovery-resources.ts';
-import { isDryRun } from '../request.ts';
+import { deleteOptions, isDryRun } from '../request.ts';
 import type { Admission } from './admission-plugin.ts';
 import { namespaceOf, type Review, requestedVersion } from './reviewed-request.ts';
 import { decodeAnswer, STATUS, UID } from './webhook-answer.ts';
@@ -59,20 +59,24 @@ const REVIEW = struct('v1.AdmissionReview', {
 
 const PATCH = slice(map(ANY, 'jsonpatch.Operation'), 'jsonpatch.Patch');
 
-export function admissionReview(admission: Admission, { version, object, oldObject }: Review, uid: string): object {
+export function admissionReview(admission: Admission, review: Review, uid: string): object {
+  const { object, oldObject } = review;
   const request = {
     uid,
-    ...admissionRequest(admission, version),
-    object: object ?? null,
+    ...admissionRequest(admission, review),
+    object:
+      object?.metadata?.name === ''
+        ? { ...object, metadata: { ...object.metadata, name: undefined } }
+        : (object ?? null),
     oldObject: oldObject ?? null,
   };
   return { kind: 'AdmissionReview', apiVersion: V1, request };
 }
 
 /** The request without its objects; CEL knows it as `request`. */
-export function admissionRequest(admission: Admission, version: Kind): object {
-  const { request, user, name, subresource, operation } = admission;
-  const { fieldManager, fieldValidation } = request.http.query ?? {};
+export function admissionRequest(admission: Admission, { version, object }: Review): object {
+  const { request, user, subresource, operation } = admission;
+  const name = operation === 'CREATE' && object?.metadata?.name === '' ? '' : admission.name;
   const requested = requestedVersion(admission);
   const typeOf = (kind: Kind) => {
     const part = subresourceInfo(kind, subresource);
@@ -91,16 +95,34 @@ export function admissionRequest(admission: Admission, version: Kind): object {
     operation,
     userInfo: { username: user.name, uid: user.uid || undefined, groups: user.groups, extra: user.extra },
     dryRun: isDryRun(request),
-    options: { kind: OPTIONS[operation], apiVersion: 'meta.k8s.io/v1', fieldManager, fieldValidation },
+    options: optionsOf(admission),
   };
 }
 
-const OPTIONS: Readonly<Record<Admission['operation'], string | undefined>> = {
-  CREATE: 'CreateOptions',
-  UPDATE: 'UpdateOptions',
-  DELETE: 'DeleteOptions',
-  CONNECT: undefined,
-};
+/**
+ * The options of the operation. A patch has those of the creation or update that it causes, so `force` is missing.
+ * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,update,patch,delete}.go
+ */
+function optionsOf({ request, operation, kind, old }: Admission): object | null {
+  const apiVersion = 'meta.k8s.io/v1';
+  if (operation === 'CONNECT') return null;
+  if (operation === 'DELETE') {
+    const { gracePeriodSeconds: asked, preconditions, orphanDependents, propagationPolicy } = deleteOptions(request);
+    // The strategy of a kind that terminates gracefully has already filled in the period.
+    const gracePeriodSeconds = (old && kind.deletionGraceSeconds(old, asked)) ?? asked;
+    const dryRun = isDryRun(request) ? ['All'] : undefined;
+    const options = { gracePeriodSeconds, preconditions, orphanDependents, propagationPolicy, dryRun };
+    return { kind: 'DeleteOptions', apiVersion, ...options };
+  }
+  const { dryRun, fieldManager, fieldValidation } = request.http.query ?? {};
+  return {
+    kind: operation === 'CREATE' ? 'CreateOptions' : 'UpdateOptions',
+    apiVersion,
+    dryRun: dryRun ? [dryRun] : undefined,
+    fieldManager: fieldManager || undefined,
+    fieldValidation: fieldValidation || undefined,
+  };
+}
 
 /** @returns the response, or why it is invalid: `received invalid webhook response: …` */
 export function readReview(answer: AppResponse, uid: string, phase: 'mutating' | 'validating'): ReviewAnswer {

@@ -7,7 +7,7 @@ import { celVariables, conditionsHold, withOwnVariables } from './admission-cond
 import { type Admission, type AdmissionResult, forbid } from './admission-plugin.ts';
 import { type Invocation, ignoresFailures, invocationsFor, type PolicyProblem } from './policy-bindings.ts';
 import { mutate } from './policy-mutation.ts';
-import { fromVersion, inVersion, postedKind, reviewOf } from './reviewed-request.ts';
+import { fromVersion, inVersion, postedKind, reviewOf, withoutAssigned } from './reviewed-request.ts';
 
 export function mutatingPolicies(admission: Admission, object: KubeObject): AdmissionResult {
   const { request, isReinvoked } = admission;
@@ -49,7 +49,8 @@ function run(
   fail: (message: string) => void,
 ): KubeObject | undefined {
   const { matchConditions, variables, mutations = [] } = policy.spec ?? {};
-  const variablesFor = (each: KubeObject) => celVariables(admission, reviewOf(admission, version, each), params);
+  const variablesFor = (each: KubeObject) =>
+    celVariables(admission, reviewOf(admission, version, withoutAssigned(admission, each)), params);
   const isMatched = conditionsHold(matchConditions, () => variablesFor(object));
   if (typeof isMatched === 'string') fail(isMatched);
   if (isMatched !== true) return undefined;

@@ -4,9 +4,11 @@
  */
 
 import { text } from '../../../lib/fields.ts';
+import { baseName } from '../../../lib/paths.ts';
 import { readAs } from '../../api/custom/custom-kind.ts';
 import { defineKind, type Kind } from '../../api/kind.ts';
 import { bindings } from '../../api/kinds/cluster/bindings.ts';
+import { generateName } from '../../api/names.ts';
 import type { KubeObject } from '../../api/types.ts';
 import { shown } from '../convert/served-version.ts';
 import type { ApiRequest } from '../memory.ts';
@@ -27,6 +29,36 @@ export function reviewOf(admission: Admission, version: Kind, object: KubeObject
   const seen = (each: KubeObject) =>
     subresource === 'scale' ? scaleOf(admission.kind, each) : inVersion(admission, version, each);
   return { version, object: object && seen(object), oldObject: old && seen(old) };
+}
+
+/**
+ * The object as mutating admission sees it. The real server gives a new object its uid, creation time and generated name only afterwards,
+ * and webhooks recognise a creation by their absence. A name that is still to be generated is empty.
+ * @source staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
+ */
+export function withoutAssigned(admission: Admission, object: KubeObject): KubeObject {
+  if (!isNewObject(admission)) return object;
+  const { http, change } = admission.request;
+  const { uid: _uid, creationTimestamp: _time, ...metadata } = object.metadata;
+  // The key follows a name that a webhook has set only after mutating admission.
+  const isGenerated = text(http.body, 'metadata', 'name') === '' && metadata.name === baseName(change?.key ?? '');
+  return { ...object, metadata: isGenerated ? { ...metadata, name: '' } : metadata };
+}
+
+/** Puts the hidden fields of `before` back into an object that a webhook has changed. */
+export function withAssigned(admission: Admission, changed: KubeObject, before: KubeObject): KubeObject {
+  if (!isNewObject(admission)) return changed;
+  const { uid, creationTimestamp } = before.metadata;
+  const { name, generateName: prefix = '' } = changed.metadata ?? {};
+  const generated = () =>
+    prefix === (before.metadata.generateName ?? '')
+      ? before.metadata.name
+      : prefix && generateName(prefix, (n) => Math.floor(admission.server.io.random() * n));
+  return { ...changed, metadata: { ...changed.metadata, name: name || generated(), uid, creationTimestamp } };
+}
+
+function isNewObject({ operation, subresource, request }: Admission): boolean {
+  return operation === 'CREATE' && subresource === '' && request.change !== undefined;
 }
 
 /** Converts an object from the version of `admission.kind`. */

@@ -24,7 +24,7 @@ import { celVariables, conditionsHold } from './admission-conditions.ts';
 import { isExempt, matchesSelectors, matchingVersion } from './admission-match.ts';
 import { type Admission, forbid } from './admission-plugin.ts';
 import { type AdmissionResponse, admissionReview, readReview } from './admission-review.ts';
-import { fromVersion, inVersion, postedKind, reviewOf } from './reviewed-request.ts';
+import { fromVersion, inVersion, postedKind, reviewOf, withAssigned, withoutAssigned } from './reviewed-request.ts';
 import { callHook, failedPost } from './webhook-call.ts';
 
 export type HookPhase = 'mutating' | 'validating';
@@ -109,10 +109,14 @@ function ask(server: Server, request: ApiRequest, round: HookRound, admission: A
   if (untrusted !== undefined) return failed(server, request, round, hook, `could not get REST client: ${untrusted}`);
   const uid = newUid(server);
   const tag: HookTag = { kind: 'webhook', request: request.call, hook: index, uid };
-  const review = reviewOf(admission, versionFor(hook, admission), round.object);
+  const review = reviewOf(admission, versionFor(hook, admission), seenIn(round.phase, admission, round.object));
   const problem = callHook(server, hook, admissionReview(admission, review, uid), tag);
   if (problem === undefined) round.open++;
   else failed(server, request, round, hook, `failed to call webhook: ${failedPost(hook, problem)}`);
+}
+
+function seenIn(phase: HookPhase, admission: Admission, object: KubeObject | undefined): KubeObject | undefined {
+  return phase === 'mutating' && object !== undefined ? withoutAssigned(admission, object) : object;
 }
 
 function versionFor({ rules, matchPolicy }: Webhook, admission: Admission): Kind {
@@ -136,7 +140,7 @@ function judged(
   }
   if (response.patch.length === 0 || round.object === undefined || admission.operation === 'CONNECT') return;
   const kind = versionFor(hook, admission);
-  const patched = applyJsonPatch(inVersion(admission, kind, round.object), response.patch);
+  const patched = applyJsonPatch(inVersion(admission, kind, withoutAssigned(admission, round.object)), response.patch);
   if (!patched.ok) {
     round.refused ??= internalError(patched.status.message ?? 'the patch does not apply');
     return;
@@ -147,7 +151,7 @@ function judged(
     round.refused ??= internalError(decoded.error);
     return;
   }
-  const object = fromVersion(admission, kind, type.defaults(decoded.value));
+  const object = fromVersion(admission, kind, type.defaults(withAssigned(admission, decoded.value, round.object)));
   if (deepEqual(object, round.object)) return;
   noteMutation(request, hook.name, round.object, object);
   round.object = object;
@@ -196,7 +200,7 @@ function relevantHooks(
   for (const configuration of cachedIn(me, PREFIX[phase], '') as readonly WebhookConfiguration[]) {
     for (const hook of configuration.webhooks ?? []) {
       const version = matchingVersion(admission, hook.rules, hook.matchPolicy);
-      const review = version && reviewOf(admission, version, object);
+      const review = version && reviewOf(admission, version, seenIn(phase, admission, object));
       if (review === undefined || !matchesSelectors(admission, hook, review)) continue;
       const isMeant = conditionsHold(hook.matchConditions, () => celVariables(admission, review));
       if (isMeant === true) hooks.push(hook);

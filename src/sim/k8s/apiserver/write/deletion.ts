@@ -7,7 +7,6 @@ import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
 import { decodeObject } from '../../api/encoding/decode.ts';
 import { type FieldError, invalid, notSupported } from '../../api/field-error.ts';
-import { isOn } from '../../api/http.ts';
 import type { Kind } from '../../api/kind.ts';
 import {
   badRequest,
@@ -25,22 +24,11 @@ import { convertTo } from '../convert/conversion.ts';
 import { selectConverted, splitFields } from '../convert/custom-fields.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { listOptions } from '../read/list-options.ts';
-import { answer, kindOf, refuse, refuseAt, storageKey, warn } from '../request.ts';
+import { answer, type DeleteOptions, deleteOptions, kindOf, refuse, refuseAt, storageKey, warn } from '../request.ts';
 import { listFailure } from '../store/unreadable.ts';
 import { selectObjects } from '../watch/watchers.ts';
 import { existingOf } from './proposal.ts';
 import { isUncollected } from './uncollected.ts';
-
-export interface DeleteOptions {
-  readonly gracePeriodSeconds?: number | undefined;
-  readonly propagationPolicy?: string | undefined;
-  readonly orphanDependents?: boolean | undefined;
-  readonly preconditions?:
-    | { readonly uid?: string | undefined; readonly resourceVersion?: string | undefined }
-    | undefined;
-  readonly dryRun?: readonly string[] | undefined;
-  readonly ignoreStoreReadErrorWithClusterBreakingPotential?: boolean | undefined;
-}
 
 /** Kinds for which a deletion returns the object instead of a Status. */
 export const ANSWER_OBJECT: ReadonlySet<string> = new Set([
@@ -207,28 +195,6 @@ function answerCollection(server: Server, request: ApiRequest, kind: Kind, objec
     metadata: { resourceVersion: String(server.me.cache.revision) },
     items: objects,
   });
-}
-
-/** DeleteOptions from the body, or from the query when there is no body. */
-export function deleteOptions({ http }: ApiRequest): DeleteOptions {
-  if (typeof http.body === 'object' && http.body !== null) {
-    const { gracePeriodSeconds, ...body } = http.body as DeleteOptions;
-    return gracePeriodSeconds == null ? body : { ...body, gracePeriodSeconds: negativeToOne(gracePeriodSeconds) };
-  }
-  const query = http.query ?? {};
-  const grace = query['gracePeriodSeconds'];
-  const policy = query['propagationPolicy'];
-  const orphan = query['orphanDependents'];
-  return {
-    ...(grace !== undefined && { gracePeriodSeconds: negativeToOne(Number(grace)) }),
-    ...(policy !== undefined && { propagationPolicy: policy }),
-    ...(orphan !== undefined && { orphanDependents: isOn(query, 'orphanDependents') }),
-    ...(query['dryRun'] && { dryRun: [query['dryRun']] }),
-  };
-}
-
-function negativeToOne(seconds: number): number {
-  return seconds < 0 ? 1 : seconds;
 }
 
 function unreadableOptions({ http }: ApiRequest): Status | undefined {

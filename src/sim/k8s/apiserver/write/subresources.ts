@@ -32,9 +32,9 @@ import {
 import type { Condition, KubeObject, Pod, Status } from '../../api/types.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { scaleOf } from '../read/reads.ts';
-import { refuse, refuseAt, storageKey } from '../request.ts';
+import { type DeleteOptions, refuse, refuseAt, storageKey } from '../request.ts';
 import { mustKind } from '../resources.ts';
-import { type DeleteOptions, deletionOf, preconditionConflict, wrongOptions } from './deletion.ts';
+import { deletionOf, preconditionConflict, wrongOptions } from './deletion.ts';
 import { chargeBudget } from './eviction.ts';
 import { applyTo, ledgerAfterWrite, managersBefore } from './managed-fields.ts';
 import { admitPosted } from './posted-objects.ts';

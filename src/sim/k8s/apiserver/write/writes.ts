@@ -134,8 +134,8 @@ export function validate(server: Server, request: ApiRequest): undefined {
   if (request.change === undefined) return;
   beginCheck(request, 'validation');
   const distinct = withDistinctOwners(request.change.object, 'admitted', (text) => warn(request, text));
-  const change = distinct === request.change.object ? request.change : { ...request.change, object: distinct };
-  const kind = kindOfChange(server, request, change);
+  const kind = kindOfChange(server, request, request.change);
+  const change = admittedChange(kind, request.change, distinct);
   const { subresource, old } = change;
   const early = refusalBeforeStrategy(server, request, kind, change);
   const { refused: wrong, ...stored } =
@@ -169,6 +169,13 @@ export function validate(server: Server, request: ApiRequest): undefined {
   }
   if (callWebhooks(server, request, 'validating', admission, judged)) webhooksAnswered(server, request);
   else chargeQuotas(server, request);
+}
+
+/** Mutating admission may have given a new object another name, and so another key. */
+function admittedChange(kind: Kind, change: Change, object: KubeObject): Change {
+  const { namespace = '', name } = object.metadata;
+  const key = change.operation === 'CREATE' ? storageKey(kind, namespace, name) : change.key;
+  return object === change.object && key === change.key ? change : { ...change, object, key };
 }
 
 function refusalBeforeStrategy(server: Server, request: ApiRequest, kind: Kind, change: Change): Status | undefined {
