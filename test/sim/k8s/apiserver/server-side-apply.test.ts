@@ -94,6 +94,17 @@ describe('a write that changes nothing after defaulting', () => {
 });
 
 describe('server-side apply', () => {
+  it('updates an object that another apply has created meanwhile', () => {
+    const world = createWorld();
+    const answers = ['a', 'b'].map((key) => {
+      const request = { path: `${MAPS}/c`, contentType: APPLY, query: { fieldManager: key } };
+      return world.send({ ...request, method: 'PATCH', body: map('c', { [key]: '1' }) }, 1);
+    });
+    world.run(1);
+    expect(answers.map((answer) => answer()?.status).toSorted()).toEqual([200, 201]);
+    expect(world.get(`${MAPS}/c`).body).toMatchObject({ data: { a: '1', b: '1' } });
+  });
+
   it('creates objects, shares fields, and removes fields that their manager no longer sets', () => {
     const world = createWorld();
     const first = apply(world, `${MAPS}/c`, 'm1', map('c', { a: '1', b: '1' }));

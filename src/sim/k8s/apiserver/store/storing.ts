@@ -109,7 +109,8 @@ export function stored(server: Server, request: ApiRequest, reply: EtcdAnswer): 
   // An allocation is made again from the watch cache, which may never catch up.
   if (change.also !== undefined && server.io.now - request.receivedAt >= server.me.options.requestTimeoutMs * 1_000)
     return refuse(request, requestTimedOut());
-  if (change.operation === 'CREATE') {
+  // An apply or a PUT that has lost the race to create the object starts again, as an update.
+  if (change.operation === 'CREATE' && request.http.method === 'POST') {
     // The name is free; the conflict was in an allocation made in the same transaction.
     if (kv === undefined) return;
     const { generateName: prefix, name } = change.object.metadata;
