@@ -6,7 +6,7 @@ import { type ClientCalls, createClientCalls } from '../library/client-calls.ts'
 import { openEndpoint } from '../library/endpoint.lazy.ts';
 import { NO_CALL, replyWith } from '../serve/last-events.ts';
 import type { ClientRequest, LiveWorld } from '../serve/live-world.ts';
-import { type ChildOptions, startChild } from './child.ts';
+import { type Child, type ChildOptions, startChild } from './child.ts';
 import { HeldLeases } from './held-leases.ts';
 import type { Environment } from './user-environment.ts';
 
@@ -78,14 +78,19 @@ export function startConnected(world: World, settings: StartSettings, listeners:
     },
   };
   const endpoint = openEndpoint(live, { staysOpen: true });
-  const child = startChild({ ...settings, ...listeners, kubeconfig: endpoint.kubeconfig });
+  let child: Child | undefined;
+  // The port listens only after this turn, and a compiled program could find it closed.
+  const starting = setImmediate(() => {
+    child = startChild({ ...settings, ...listeners, kubeconfig: endpoint.kubeconfig });
+  });
   return {
     calls,
     deliverLate() {
       for (const sent of late.keys()) deliverDue(sent);
     },
     kill() {
-      child.kill();
+      clearImmediate(starting);
+      child?.kill();
       endpoint.close();
       for (const sent of open.values()) sent.end();
       for (const call of calls.ids()) world.inject({ type: 'cancel', call });

@@ -172,3 +172,18 @@ describe.concurrent('a real process', () => {
     expect(printedIn(result)).toEqual(['ECONNRESET']);
   });
 });
+
+test('a process finds its port open, also if the tutor is busy just after its start', async () => {
+  const { command } = program("console.log(await get('nodes')); await sleep(9e4);");
+  const join: typeof command.join = (...given) => {
+    const clock = command.join(...given);
+    const run = clock.run.bind(clock);
+    clock.run = (...parts) => {
+      const started = run(...parts);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_000);
+      return started;
+    };
+    return clock;
+  };
+  expect(printedIn(await played({ command: { ...command, join } }, { waitSeconds: 2 }))).toEqual(['200']);
+});
