@@ -94,7 +94,7 @@ steps:
     stage:
       title: { en: One pod finds a node, es: Un pod encuentra nodo }
       reference: { requests: 40, seconds: 0.2 }
-      hints: [{ say: write }]
+      hints: [{ say: write }, { say: queue }]
       bashHints: [{ say: here }]
       right:
         - |
@@ -129,7 +129,7 @@ steps:
     stage:
       title: { en: Not every node will do, es: No vale cualquier nodo }
       reference: { requests: 44, seconds: 0 }
-      hints: [{ say: keep }]
+      hints: [{ say: keep }, { say: sync }]
       bashHints: [{ say: skip }]
       # A controller soon gives a taint to a node that is cordoned or not Ready.
       right: ["sed -i '/= true/d; /= false/d' scheduler.sh"]
@@ -184,7 +184,7 @@ steps:
     stage:
       title: { en: The pod may choose, es: El pod puede elegir }
       reference: { requests: 46, seconds: 0.1 }
-      hints: [{ say: subset }]
+      hints: [{ say: subset }, { say: wake }]
       bashHints: [{ say: labels }]
       trial:
         - doing: { en: Pods ask for labels, es: Unos pods piden etiquetas }
@@ -240,7 +240,7 @@ steps:
     stage:
       title: { en: Room for the pod, es: Sitio para el pod }
       reference: { requests: 48, seconds: 0 }
-      hints: [{ say: sum }]
+      hints: [{ say: sum }, { say: freed }]
       bashHints: [{ say: awk }]
       wrong:
         - sed -i 's/complain .*/true/' scheduler.sh
@@ -315,7 +315,7 @@ steps:
     stage:
       title: { en: The emptiest node, es: El nodo más vacío }
       reference: { requests: 42, seconds: 0 }
-      hints: [{ say: most }]
+      hints: [{ say: most }, { say: compare }]
       bashHints: [{ say: sort }]
       wrong: ["sed -i 's/sort -n -r/sort -r/' scheduler.sh"]
       trial:
@@ -352,8 +352,8 @@ steps:
   - id: burst
     stage:
       title: { en: Ten at once, es: Diez a la vez }
-      reference: { requests: 71, seconds: 0 }
-      hints: [{ say: assume }]
+      reference: { requests: 69, seconds: 4.1 }
+      hints: [{ say: assume }, { say: late }]
       bashHints: [{ say: append }]
       trial:
         - run: remove web; load cache 2500m <first>
@@ -362,6 +362,7 @@ steps:
           program: { do: pause }
         - run: for number in $(seq 10); do pod <shop>-$number 900m; done | kubectl create -f -
           program: { do: resume }
+          lateWatch: &late { resource: pods, by: 2s }
           until: count=$(kubectl get pods --field-selector spec.nodeName= -o name | wc -l); echo $count; test $count -le 1
           keep: count
           within: 100s
@@ -400,6 +401,7 @@ steps:
         - program: { do: pause }
         - run: for number in 1 2 3; do pod <blog>-$number 1; done | kubectl create -f -
           program: { do: resume }
+          lateWatch: *late
           until: kubectl get pods --field-selector spec.nodeName= -o name | cut -d / -f 2 | none
           keep: pod
           within: 35s
@@ -418,8 +420,8 @@ steps:
   - id: outage
     stage:
       title: { en: The API server restarts, es: El API server se reinicia }
-      reference: { requests: 256, seconds: 1.7 }
-      hints: [{ say: empty }]
+      reference: { requests: 339, seconds: 0 }
+      hints: [{ say: empty }, { say: retry }]
       bashHints: [{ say: status }]
       right: ["sed -i 's/sleep 1/sleep 10/' scheduler.sh"]
       wrong:
@@ -450,6 +452,16 @@ steps:
             en: search-<round> requests only 10m of CPU, and still has no node after 25 s.
             es: search-<round> solo pide 10m de CPU y sigue sin nodo después de 25 s.
         - &waits { run: only_on report, keep: pod node cpu free status, failure: *full }
+        # Once the other pods run, no event comes that could wake a program which does not retry.
+        - doing: { en: A write fails while nothing else happens, es: Falla una escritura mientras no pasa nada más }
+          until: kubectl get pods --field-selector spec.nodeName!=,status.phase=Pending -o name | none
+        - failWrites: 2
+          run: sleep 2; create mail-<round> 10m
+          until: node_of mail-<round> | grep -q .
+          within: 35s
+          failure:
+            en: mail-<round> requests only 10m of CPU, and still has no node after 35 s. Nothing else has changed in that time.
+            es: mail-<round> solo pide 10m de CPU y sigue sin nodo después de 35 s. Nada más cambió en ese tiempo.
         - program: { do: pause, before: /binding }
         - run: create upload 100m
           caught: true

@@ -62,6 +62,12 @@ project:
       echo "$counts"
       test "$counts" = "$2 $2 $2"
     }
+    # rests KINDS prints one of these objects that changes within 8 s, and fails if there is one.
+    rests() {
+      versions() { kubectl get "$1" -o jsonpath='{range .items[*]}{.kind}/{.metadata.name} {.metadata.resourceVersion}{"\n"}{end}'; }
+      versions "$1" > /tmp/versions; sleep 8
+      if versions "$1" | grep -v -x -F -f /tmp/versions | awk 'NR == 1 { print $1 }' | grep .; then return 1; fi
+    }
     # reports KIND/NAME '2 2 2 2' prints the replicas, the updated, the ready and the available ones in a status, and compares them.
     reports() {
       counts=$(kubectl get "$1" -o json | jq -r '.status | [.replicas, .updatedReplicas, .readyReplicas, .availableReplicas] | map(. // 0) | join(" ")')
@@ -89,7 +95,7 @@ steps:
     stage:
       title: { en: Create what is missing, es: Crea lo que falta }
       reference: { requests: 29, seconds: 1.1 }
-      hints: [{ say: difference }]
+      hints: [{ say: difference }, { say: expect }]
       bashHints: [{ say: manifest }, { say: loop }]
       wrong:
         - sed -i 's/n = have/n = 0/' replicaset.sh
@@ -148,7 +154,7 @@ steps:
     stage:
       title: { en: Delete what is too many, es: Borra lo que sobra }
       reference: { requests: 57, seconds: 2.2 }
-      hints: [{ say: sort }]
+      hints: [{ say: sort }, { say: count }]
       bashHints: [{ say: lines }, { say: tail }]
       wrong: ["sed -i 's/state != \"Ready\", //' tools.sh"]
       trial:
@@ -223,7 +229,7 @@ steps:
     stage:
       title: { en: Which pods count, es: Qué pods cuentan }
       reference: { requests: 78, seconds: 0.7 }
-      hints: [{ say: filter }]
+      hints: [{ say: filter }, { say: changes }]
       bashHints: [{ say: name }, { say: mine }]
       wrong:
         - sed -i 's/ && $3 != "Ended"//' replicaset.sh
@@ -342,8 +348,8 @@ steps:
   - id: status
     stage:
       title: { en: Say what you see, es: Di lo que ves }
-      reference: { requests: 67, seconds: 9.3 }
-      hints: [{ say: report }]
+      reference: { requests: 60, seconds: 9.5 }
+      hints: [{ say: report }, { say: differs }]
       bashHints: [{ say: ready }, { say: quotes }]
       wrong:
         - sed -i 's/ready=.*/ready=$have/' replicaset.sh
@@ -365,6 +371,13 @@ steps:
           failure:
             en: "Both pods of Deployment <shop> run. Its status says: replicas <all>, updated <updated>, ready <ready>, available <available>."
             es: "Los dos pods del Deployment <shop> corren. Su status dice: replicas <all>, updated <updated>, ready <ready>, available <available>."
+        - doing: { en: Nothing changes, es: Nada cambia }
+          until: rests replicasets,pods
+          keep: object
+          within: 30s
+          failure:
+            en: Both pods of <shop> run, and nobody touches them. But your program changes <object> again and again.
+            es: Los dos pods de <shop> corren y nadie los toca. Pero tu programa cambia <object> una y otra vez.
         - doing: { en: A new version is released, es: Se despliega una versión nueva }
           run: kubectl set image deployment/<shop> nginx=nginx:1.28; sleep 2
           until: reports deployment/<shop> '2 2 2 2'
@@ -429,7 +442,7 @@ steps:
   - id: crash
     stage:
       title: { en: Killed after each write, es: Muere después de cada escritura }
-      reference: { requests: 127, seconds: 42.8 }
+      reference: { requests: 187, seconds: 39.8 }
       hints: [{ say: cures }, { say: errors }]
       bashHints: [{ say: once }]
       right:
@@ -479,9 +492,66 @@ steps:
           until: wanted=$((<round> + 1)); echo $wanted; created $wanted || true; settled <blog> $wanted; test $made = $wanted
           keep: wanted made have owned ready
           within: 45s
-          failure:
+          failure: &equal
             en: "<blog> was never scaled down, so these numbers must be equal. Pods wanted: <wanted>. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>. Created in all: <made>."
             es: "<blog> nunca se redujo, así que estos números deben ser iguales. Pods que pide: <wanted>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>. Creados en total: <made>."
+        # A program with a cache reads only when it starts, which is 10 s after a kill.
+        - doing: { en: "Your program restarts, and a read fails", es: Tu programa se reinicia y falla una lectura }
+          failReads: 3
+          program: { do: kill }
+          wait: 10s
+          until: &exact echo <wanted>; created <wanted> || true; settled <blog> <wanted>; test $made = <wanted>
+          keep: wanted made have owned ready
+          within: 15s
+          failure: *equal
+        # The annotation makes a program look again, before its cache shows the new pod.
+        - doing: { en: The watch of the pods is late, es: El watch de los pods llega tarde }
+          run: echo $((<wanted> + 1))
+          keep: wanted
+        - lateWatch: { resource: pods, by: 4s }
+          run: scale <blog> <wanted>; sleep 2; kubectl annotate replicaset <blog> example.com/audit=grown > /dev/null; sleep 3; echo <wanted>
+          until: *exact
+          keep: wanted made have owned ready
+          within: 35s
+          failure: *equal
+        # Nothing else happens meanwhile, so no event wakes a program which does not retry.
+        - doing: { en: Each of your program's writes fails once, es: Cada escritura de tu programa falla una vez }
+          run: "kubectl delete replicaset <blog>; replicaset <chat> 1 0 'readinessGates: [{conditionType: example.com/warm}]'"
+          until: has <chat> -ge 1 status.phase=Running && reports replicaset/<chat> '1 0 0 0'
+          within: 45s
+          failure:
+            en: ReplicaSet <chat> is new, and wants one pod. It has none that runs, or its status does not count that.
+            es: El ReplicaSet <chat> es nuevo y pide un pod. No tiene ninguno en marcha, o su status no lo cuenta.
+        - failWrites: 1
+          run: gate <chat> True
+          until: reports replicaset/<chat> '1 0 1 1'
+          keep: all updated ready available
+          within: 35s
+          failure:
+            en: "The only pod of <chat> became Ready. The ReplicaSet's status says: replicas <all>, ready <ready>, available <available>."
+            es: "El único pod de <chat> pasó a Ready. El status del ReplicaSet dice: replicas <all>, ready <ready>, available <available>."
+        - failWrites: 2
+          run: scale <chat> $((<round> + 1))
+          until: echo $((<round> + 1)); has <chat> -eq $((<round> + 1))
+          keep: wanted have
+          within: 35s
+          failure: &stuck
+            en: "<chat> was scaled, and nothing else has happened since. Pods wanted: <wanted>. Pods that it has: <have>."
+            es: "<chat> cambió de tamaño y no ha pasado nada más desde entonces. Pods que pide: <wanted>. Pods que tiene: <have>."
+        - until: has <chat> -eq <wanted> status.phase=Running
+        - failWrites: 2
+          run: sleep 1; scale <chat> $((<wanted> - 1))
+          until: wanted=$(kubectl get replicaset <chat> -o jsonpath='{.spec.replicas}'); echo $wanted; has <chat> -eq $wanted
+          keep: wanted have
+          within: 35s
+          failure: *stuck
+        - run: kubectl delete replicaset <chat> > /dev/null; replicaset <blog> 2; echo 2
+          keep: wanted
+        - until: has <blog> -ge 2
+          within: 35s
+          failure:
+            en: ReplicaSet <blog> was deleted and created again. The new one lacks pods.
+            es: El ReplicaSet <blog> se borró y se creó de nuevo. Al nuevo le faltan pods.
         # The pod is deleted while the program has no watch open.
         - doing: { en: The API server restarts, es: El API server se reinicia }
           run: ssh cp-1 'systemctl stop kubelet; pkill -9 kube-apiserver'; sleep 2

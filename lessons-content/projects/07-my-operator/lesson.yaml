@@ -39,8 +39,20 @@ project:
       echo $left
       test -z "$left"
     }
+    # The same for some Websites. It prints the name of the first that has left something.
+    all_cleaned() { for name in "$@"; do left=$(cleaned $name) || { echo $name $left; return 1; }; done; }
     finalizers() { kubectl get website "$1" --ignore-not-found -o jsonpath='{.metadata.finalizers[*]}'; }
     uids() { kubectl get deployment,service "$1" --ignore-not-found -o jsonpath='{.items[*].metadata.uid}'; }
+    # Prints an object that changes within 10 s, and fails if there is one.
+    rests() {
+      versions() {
+        for what in websites,deployments,services 'configmaps -n dns'; do
+          kubectl get $what -o jsonpath='{range .items[*]}{.kind}/{.metadata.name} {.metadata.resourceVersion}{"\n"}{end}'
+        done
+      }
+      versions > /tmp/versions; sleep 10
+      if versions | grep -v -x -F -f /tmp/versions | awk 'NR == 1 { print $1 }' | grep .; then return 1; fi
+    }
     gone() { if exists "$1" "$2"; then return 1; fi; }
     # Repeats a check for 45 s. If it never holds, the error is what the operator's pod was last refused.
     soon() {
@@ -75,7 +87,7 @@ steps:
   - id: objects
     stage:
       title: { en: A Website gets its objects, es: Un Website recibe sus objetos }
-      hints: [{ say: create }]
+      hints: [{ say: create }, { say: owner }]
       bashHints: [{ say: second }, { say: service }]
       trial:
         - &empty
@@ -137,7 +149,7 @@ steps:
   - id: heal
     stage:
       title: { en: It heals them, es: Los repara }
-      hints: [{ say: declare }]
+      hints: [{ say: declare }, { say: rest }]
       bashHints: [{ say: apply }]
       wrong: ["sed -i 's/kubectl apply -f -/& || break/' operator.sh"]
       trial:
@@ -184,8 +196,14 @@ steps:
             en: The API server restarted, and then the text of Website <shop> became "No more <word>". Its Service answers "<answer>".
             es: El API server se reinició, y luego el texto del Website <shop> pasó a ser "No more <word>". Su Service responde "<answer>".
         - doing: { en: Nothing is wrong, es: Todo está bien }
-          run: kubectl get deployment <shop> -o jsonpath='{.spec}' > /tmp/spec
-          wait: 10s
+          run: kubectl get deployment <shop> -o jsonpath='{.spec}' > /tmp/spec; kubectl rollout status deployment <shop> --timeout 20s || true
+        # The first seconds may still bring a status that the release has made necessary.
+        - until: rests
+          keep: object
+          within: 35s
+          failure:
+            en: Nothing was wrong with <shop>, and your program changes <object> again and again.
+            es: A <shop> no le pasaba nada, y tu programa cambia <object> una y otra vez.
         - &same
           run: test "$(uids <shop>)" = "$(cat /tmp/uids)"
           failure:
@@ -208,6 +226,21 @@ steps:
           failure:
             en: Deployment <shop> was deleted, and nobody has created it again.
             es: Se borró el Deployment <shop> y nadie lo ha vuelto a crear.
+        # No other event follows that could wake a program which does not retry.
+        - until: says <shop> "No more <word>"
+          keep: answer
+          within: 40s
+          failure:
+            en: The Service and the Deployment of <shop> were created again. The Service should answer "No more <word>", and answers "<answer>".
+            es: El Service y el Deployment de <shop> se crearon de nuevo. El Service debería responder "No more <word>" y responde "<answer>".
+        - doing: { en: "Its Service is deleted again, and a write fails", es: Se vuelve a borrar su Service y falla una escritura }
+          failWrites: 4
+          run: sleep 1; kubectl delete service <shop>
+          until: exists service <shop>
+          within: 35s
+          failure:
+            en: Service <shop> was deleted, and nobody has created it again.
+            es: Se borró el Service <shop> y nadie lo ha vuelto a crear.
         # It is first in every list.
         - doing: { en: The API server refuses the Service of another Website, es: El API server rechaza el Service de otro Website }
           run: website a.<blog> 0 Closed; sleep 1; website <shop> 0 Closed
@@ -222,7 +255,7 @@ steps:
   - id: status
     stage:
       title: { en: The Website answers back, es: El Website responde }
-      hints: [{ say: report }]
+      hints: [{ say: report }, { say: observed }]
       bashHints: [{ say: ready }, { say: patch }]
       wrong: ["sed -i 's/${ready:-0}/$replicas/' operator.sh"]
       trial:
@@ -263,9 +296,18 @@ steps:
           until: is website <shop> .metadata.resourceVersion <version>
           keep: have
           within: 2s
-          failure:
+          failure: &changed
             en: "Website <shop> rightly reported 1 ready replica, and your program changed it: its resourceVersion went from <version> to <have>."
             es: "El Website <shop> informaba bien de 1 réplica lista, y tu programa lo cambió: su resourceVersion pasó de <version> a <have>."
+        # A program with a cache reads only when it starts, which is 10 s after a kill.
+        - doing: { en: "Your program restarts, and a read fails", es: Tu programa se reinicia y falla una lectura }
+          failReads: 3
+          program: { do: kill }
+          wait: 10s
+          until: is website <shop> .metadata.resourceVersion <version>
+          keep: have
+          within: 2s
+          failure: *changed
         - *same
         - doing: { en: Its only running pod is lost, es: Se pierde su único pod en marcha }
           run: kubectl delete pods --field-selector status.phase=Running --wait=false
@@ -275,6 +317,25 @@ steps:
           failure:
             en: The only running pod of Website <shop> was deleted, and no node takes new ones. Its status.readyReplicas is <have>.
             es: Se borró el único pod en marcha del Website <shop> y ningún nodo acepta otros. Su status.readyReplicas es <have>.
+        - run: website <shop> 1 "Fresh <word>"
+          until: is website <shop> .status.observedGeneration 3
+          keep: have
+          within: 25s
+          failure:
+            en: The spec of Website <shop> has changed twice, so its generation is 3. Its status.observedGeneration is <have>.
+            es: El spec del Website <shop> cambió dos veces, así que su generation es 3. Su status.observedGeneration es <have>.
+        # When the pod gets ready, its Deployment changes for the last time, so no event wakes a program which does not retry.
+        - doing: { en: "Its pod comes and goes, and a write fails", es: "Su pod va y viene, y falla una escritura" }
+          failWrites: 3
+          run: |
+            if [ <round> = 2 ]; then kubectl cordon node-1; kubectl delete pods --all --wait=false; else kubectl uncordon node-1; fi
+            for look in $(seq 20); do if is deployment <shop> .status.readyReplicas $((<round> % 2)); then break; fi; sleep 1; done
+          until: echo $((<round> % 2)); is website <shop> .status.readyReplicas $((<round> % 2))
+          keep: ready have
+          within: 35s
+          failure:
+            en: The readyReplicas of Deployment <shop> became <ready>. The Website's status.readyReplicas is still <have>.
+            es: El readyReplicas del Deployment <shop> pasó a <ready>. El status.readyReplicas del Website sigue siendo <have>.
 
   - id: finalizer
     stage:
@@ -352,16 +413,51 @@ steps:
           failure:
             en: Another team added the DNS record chat just before you wrote yours, and it is lost.
             es: Otro equipo añadió el registro DNS chat justo antes de que escribieras el tuyo, y se perdió.
-        - doing: { en: Your program is killed while it cleans up, es: Tu programa muere mientras limpia }
-          run: |
+        - run: |
             kubectl patch website <blog> --type merge -p 'metadata: {finalizers: null}'
-            for number in 1 2; do website <shop>-$number 0 Closed; done
-          until: for name in <shop>-{1,2}; do registered $name || { echo $name; exit 1; }; done
+        # The newest Website is first in every list, so the writes that are counted are for that.
+        - doing: { en: Your program is killed while it sets a Website up, es: Tu programa muere mientras prepara un Website }
+          killAfterWrites: 4
+          run: website <mail>-$((9 - <round>)) 0 Closed
+          wait: 3s
+          until: |
+            name=<mail>-$((9 - <round>))
+            echo $name $(record $name | grep . || echo -) $(kubectl get website,deployment,service $name --ignore-not-found -o jsonpath='{.items[*].kind}')
+            registered $name && test "$(uids $name | wc -w)" = 2
+          keep: name value kinds
+          within: 35s
+          failure:
+            en: "Website <name> is new. Its DNS record: <value>. Objects of that name: <kinds>."
+            es: "El Website <name> es nuevo. Su registro DNS: <value>. Objetos con ese nombre: <kinds>."
+        - run: kubectl delete websites --all --wait=false
+          until: all_cleaned <mail>-{5,6,7,8}
+          keep: name left
+          within: 45s
+          failure: &uncleaned
+            en: "Website <name> was deleted. Still there: <left>."
+            es: "Se borró el Website <name>. Todavía queda: <left>."
+        # A cache of the ConfigMap does not show the record yet when the Website is deleted.
+        - doing: { en: "A watch is late, and a new Website is deleted at once", es: Un watch llega tarde y un Website nuevo se borra enseguida }
+          lateWatch: &late { resource: configmaps, by: 5s }
+          run: website <chat> 0 Closed
+          until: echo <chat>; registered <chat>
           keep: name
           within: 35s
           failure: &unregistered
             en: Website <name> lacks its DNS record.
             es: Al Website <name> le falta su registro DNS.
+        - lateWatch: *late
+          run: kubectl delete website <chat> --wait=false
+          until: all_cleaned <chat>
+          keep: name left
+          within: 35s
+          failure: *uncleaned
+        - doing: { en: Your program is killed while it cleans up, es: Tu programa muere mientras limpia }
+          run: for number in 1 2 3 4; do website <shop>-$number 0 Closed; done
+          until: for name in <shop>-{1,2,3,4}; do registered $name || { echo $name; exit 1; }; done
+          keep: name
+          within: 45s
+          failure: *unregistered
         # After the first kill, each round begins at the program's start.
         - wait: 2s
         - killAfterWrites: 2
@@ -374,9 +470,16 @@ steps:
           failure:
             en: "Website <shop>-<round> was deleted. Still there: <left>."
             es: "Se borró el Website <shop>-<round>. Todavía queda: <left>."
+        - doing: { en: A write fails while your program cleans up, es: Una escritura falla mientras tu programa limpia }
+          failWrites: 2
+          run: kubectl delete website <shop>-$((<round> + 2)) --wait=false
+          until: all_cleaned <shop>-$((<round> + 2))
+          keep: name left
+          within: 40s
+          failure: *uncleaned
         - doing: { en: A read fails while your program cleans up, es: Una lectura falla mientras tu programa limpia }
-          run: for number in 1 2 3 4; do website <wiki>-$number 0 Closed; done
-          until: for name in <wiki>-{1,2,3,4}; do registered $name || { echo $name; exit 1; }; done
+          run: for number in 1 2 3 4 5; do website <wiki>-$number 0 Closed; done
+          until: for name in <wiki>-{1,2,3,4,5}; do registered $name || { echo $name; exit 1; }; done
           keep: name
           within: 45s
           failure: *unregistered
@@ -389,6 +492,15 @@ steps:
           failure:
             en: "Website <wiki>-<round> was deleted. Still there: <left>."
             es: "Se borró el Website <wiki>-<round>. Todavía queda: <left>."
+        # A program with a cache reads only when it starts.
+        - program: { do: stop }
+        - failReads: 1
+          run: kubectl delete website <wiki>-5 --wait=false
+          program: { do: start }
+          until: all_cleaned <wiki>-5
+          keep: name left
+          within: 40s
+          failure: *uncleaned
         - doing: { en: The DNS provider refuses all changes for a while, es: El proveedor de DNS rechaza todos los cambios por un rato }
           run: |
             kubectl patch configmap records -n dns -p 'immutable: true'
