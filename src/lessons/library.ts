@@ -1,15 +1,23 @@
 /** Loads the built-in lessons and those of additional folders. */
 import type { Files } from '../platform/files.ts';
+import type { WrittenLesson } from './lesson.ts';
 import { type LoadedLessons, loadLessons } from './load.ts';
 import { builtInLessons } from './start/build-output.ts';
 
-export function loadLibrary(files: Files, extra: readonly string[] = []): LoadedLessons {
+export interface Library extends LoadedLessons {
+  /** The projects with `needsRun`. They are not among the lessons, because only `try --run` can use them. */
+  readonly runOnly: readonly WrittenLesson[];
+}
+
+export function loadLibrary(files: Files, extra: readonly string[] = []): Library {
   const sources = files.lessonSources;
   const own =
     sources === undefined ? { lessons: builtInLessons(files) ?? [], complaints: [] } : loadLessons(files, [sources]);
   const { lessons, complaints } = loadLessons(files, extra, own.lessons);
+  const all = lessons.map((lesson): WrittenLesson => (own.lessons.includes(lesson) ? lesson : { ...lesson, isFromPack: true }));
   return {
-    lessons: lessons.map((lesson) => (own.lessons.includes(lesson) ? lesson : { ...lesson, isFromPack: true })),
+    lessons: all.filter(({ project }) => !project?.needsRun),
+    runOnly: all.filter(({ project }) => project?.needsRun),
     complaints: [...own.complaints, ...complaints],
   };
 }

@@ -4,7 +4,7 @@
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
-import { isHidden } from '../platform/shared-folder.ts';
+import { isHidden, MAX_FILE_BYTES } from '../platform/shared-folder.ts';
 import { plainText } from '../sim/lib/schema/plain-text.ts';
 import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import { loadDemo } from './demo/load-demo.ts';
@@ -85,13 +85,11 @@ export function loadLesson(
   const data = readLessonYaml(yamlFile, readText(files, yamlFile, complaints) ?? '', complaints);
   if (data === undefined) return undefined;
   const texts = textsIn(files, folder, data, complaints);
-  const manifests = data.world.manifests.map((name) => ({
-    name,
-    text: readBeside(files, folder, name, yamlFile, complaints),
-  }));
-  const beside = Object.fromEntries(
-    data.world.files.map((name) => [name, readBeside(files, folder, name, yamlFile, complaints)]),
-  );
+  // A generated CRD that embeds a pod's spec is larger than the files of a lesson may be.
+  const limitBytes = data.project?.needsRun ? MAX_FILE_BYTES : maxBytes;
+  const textOf = (name: string) => readBeside(files, folder, name, complaints, limitBytes);
+  const manifests = data.world.manifests.map((name) => ({ name, text: textOf(name) }));
+  const beside = Object.fromEntries(data.world.files.map((name) => [name, textOf(name)]));
   const { after } = data.world;
   const first = earlier.find(({ id }) => id === after)?.world;
   if (after !== undefined && first === undefined)
@@ -147,7 +145,8 @@ function textsIn(files: Files, folder: string, data: LessonData, complaints: Sch
   const has = (language: LessonLanguage) => files.stat(joinPath(folder, `${language}.md`)) !== undefined;
   const read = (language: LessonLanguage) => textIn(files, folder, language, data, complaints);
   if (has('en') && has('es')) return { en: read('en'), es: read('es') };
-  const only = read(has('es') ? 'es' : 'en');
+  const needsNone = data.project?.needsRun && data.project.stages.every(({ hints }) => hints.length === 0);
+  const only = needsNone && !has('en') && !has('es') ? readLessonText('', '', data, []) : read(has('es') ? 'es' : 'en');
   return { en: only, es: only };
 }
 
@@ -169,7 +168,7 @@ function textIn(
   return { ...read, steps: Object.fromEntries(steps) };
 }
 
-function readBeside(files: Files, folder: string, name: string, yamlFile: string, complaints: SchemaError[]): string {
+function readBeside(files: Files, folder: string, name: string, complaints: SchemaError[], limitBytes: number): string {
   const names = name.split('/');
   // `readText` refuses a link only at the end of a path.
   const isBelowLink = names.some(
@@ -178,17 +177,17 @@ function readBeside(files: Files, folder: string, name: string, yamlFile: string
   const isHiddenBelow = names.length > 1 && isHidden(name);
   if (names.includes('') || name.startsWith('..') || name.includes('\\') || isHiddenBelow || isBelowLink) {
     complaints.push({
-      file: yamlFile,
+      file: joinPath(folder, 'lesson.yaml'),
       line: 1,
       field: 'world',
       message: `'${name}' must be the name of a file in the lesson's own folder, or in a subfolder that is neither hidden nor a link`,
     });
     return '';
   }
-  return readText(files, joinPath(folder, name), complaints) ?? '';
+  return readText(files, joinPath(folder, name), complaints, limitBytes) ?? '';
 }
 
-export function readText(files: Files, file: string, complaints: SchemaError[]): string | undefined {
+export function readText(files: Files, file: string, complaints: SchemaError[], limitBytes = maxBytes): string | undefined {
   const fail = (message: string) => {
     complaints.push({ file, line: 1, field: '', message });
     return undefined;
@@ -197,7 +196,7 @@ export function readText(files: Files, file: string, complaints: SchemaError[]):
   // A link could point to any file on the machine.
   if (found !== undefined && found.kind !== 'file')
     return fail('is no file but a link or the like; a lesson holds its own files only');
-  if (found !== undefined && found.bytes > maxBytes) return fail('is larger than 256 kB');
+  if (found !== undefined && found.bytes > limitBytes) return fail(`is larger than ${limitBytes / 1024} kB`);
   const text = files.read(file);
   if (text !== undefined) return plainText(text);
   const isText = /(lesson\.yaml|\.md)$/.test(file);

@@ -1,5 +1,6 @@
 /** Loads the lessons for the UI, fast enough for the first frame. */
 import type { Files } from '../platform/files.ts';
+import { quotePath } from '../platform/path.ts';
 import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import { headOf, type LessonHead, type WrittenLesson } from './lesson.ts';
 import type { Projects } from './projects/project.ts';
@@ -13,6 +14,8 @@ export interface OpenedLessons {
   /** Reads only this lesson; also finds short versions. */
   readonly lessonOf: (id: string) => WrittenLesson | undefined;
   readonly relevance: Relevance;
+  /** The projects that only `try --run` can use. They are not among the lessons. */
+  readonly runOnly: readonly WrittenLesson[];
   /** The errors in the additional lessons. */
   readonly complaints: readonly SchemaError[];
   /** The first of them as a sentence; empty if there is none. */
@@ -36,13 +39,13 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
     });
     const lessons = () => heads?.flatMap(({ id }) => lessonOf(id) ?? []) ?? [];
     const relevance = relevanceIn(() => builtInSearchIndex(files) ?? indexLessons(lessons()));
-    if (heads) return { heads, lessons, lessonOf, relevance, complaints: [], complaint: '' };
+    if (heads) return { heads, lessons, lessonOf, relevance, runOnly: [], complaints: [], complaint: '' };
   }
   const [{ loadLibrary }, { formatSchemaError }] = await Promise.all([
     import('./library.ts'),
     import('../sim/lib/schema/yaml-position.ts'),
   ]);
-  const { lessons, complaints } = loadLibrary(files, extra);
+  const { lessons, runOnly, complaints } = loadLibrary(files, extra);
   const heads = lessons.map(headOf);
   const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));
   return {
@@ -50,9 +53,15 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
     lessons: () => lessons,
     lessonOf,
     relevance: relevanceIn(() => indexLessons(lessons)),
+    runOnly,
     complaints,
     complaint: complaints[0] ? formatSchemaError(complaints[0]) : '',
   };
+}
+
+/** What every command but `try --run` says about a project with `needsRun`. */
+export function runOnlyText({ folder, id }: WrittenLesson): string {
+  return `${id} has no solution and only tests a program of yours: use try ${id} --lessons ${quotePath(folder)} --run COMMAND.`;
 }
 
 export function projectsIn({ heads, lessonOf }: Pick<OpenedLessons, 'heads' | 'lessonOf'>): Projects {

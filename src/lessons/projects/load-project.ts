@@ -26,13 +26,13 @@ export function loadProject(source: ProjectFolder, { stages, ...settings }: Proj
     stages: stages.map((stage) => {
       const starters = filesBelow(source, stage.id, 'starter');
       const changed = filesBelow(source, stage.id, 'solution');
-      if (Object.keys(changed).length === 0) {
+      if (Object.keys(changed).length === 0 && !settings.needsRun) {
         const file = joinPath(source.folder, stage.id, 'solution');
         source.complaints.push({
           file,
           line: 0,
           field: '',
-          message: 'must be a folder with the files that pass the stage',
+          message: 'must be a folder with the files that pass the stage; a pack for try --run alone sets project.needsRun',
         });
       }
       solution = { ...starters, ...solution, ...changed };

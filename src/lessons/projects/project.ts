@@ -19,6 +19,8 @@ export interface Projects {
 }
 
 export interface Project {
+  /** It only tests the command of `try --run`. It has no solutions, so the tutor does not show it and `verify` cannot prove it. */
+  readonly needsRun?: boolean | undefined;
   /** A script that gives the files to a cluster. It runs in the laptop's home. Without it, the manifests among the files are applied. */
   readonly start?: string | undefined;
   readonly programs: readonly Program[];

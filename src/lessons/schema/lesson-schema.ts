@@ -73,10 +73,13 @@ const question = fields('A question; with evidence it is a hypothesis, without i
   ),
 });
 
+/** Every lesson needs these, except a project with `needsRun`, which no learner sees. */
+export const LISTING_FIELDS = ['track', 'level', 'mode'];
+
 export const lessonShape = fields('A lesson', {
   id: text('The id: lower-case words joined by dashes'),
-  track: text(`Its chapter: a name of your own, or one of ${TRACKS.join(', ')}`),
-  level: number('The difficulty, from 1 (easy) to 3 (hard)', 1, 3),
+  track: optional(text(`Its chapter: a name of your own, or one of ${TRACKS.join(', ')}`)),
+  level: optional(number('The difficulty, from 1 (easy) to 3 (hard)', 1, 3)),
   minutes: optional(number('How many minutes it takes; by default, this follows from its words and tasks', 1, 60)),
   prerequisites: list('Lessons to take first', text('An id')),
   concepts: list('The concepts that it teaches', text('A concept: Service, labels, …')),
@@ -84,7 +87,7 @@ export const lessonShape = fields('A lesson', {
   teaches: vocabulary('What its texts explain'),
   needs: vocabulary('What it uses without explaining it'),
   certs: list('The competences of exams that it covers', text('An exam and a competence: CKA/services')),
-  mode: choice('How much guidance the learner gets, from learn (the most) to incident (the least)', MODES),
+  mode: optional(choice('How much guidance the learner gets, from learn (the most) to incident (the least)', MODES)),
   sources: list('Where the idea comes from', text('A source')),
   world: fields('The cluster, and what breaks in it', {
     cluster: text(
@@ -201,4 +204,9 @@ export const lessonSchema: JsonSchema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   title: 'A lesson of k8s-descompuesto',
   ...lessonShape.schema,
+  if: {
+    required: ['project'],
+    properties: { project: { type: 'object', required: ['needsRun'], properties: { needsRun: { const: true } } } },
+  },
+  else: { required: LISTING_FIELDS },
 };

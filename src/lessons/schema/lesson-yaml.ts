@@ -4,13 +4,12 @@ import { isRecord } from '../../sim/lib/is-record.ts';
 import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import { readYaml, type SchemaError, type YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import type { Question, WrittenLesson } from '../lesson.ts';
-import type { Project } from '../projects/project.ts';
+import type { Program, Project, Stage } from '../projects/project.ts';
 import type { Goal, WeakCondition } from '../task/goal.ts';
 import type { Mark } from '../task/mark.ts';
 import { hasGoals } from '../tasks.ts';
 import { clearComplaints } from './clear-complaints.ts';
-import { lessonShape } from './lesson-schema.ts';
-import type { StageData } from './project-shapes.ts';
+import { LISTING_FIELDS, lessonShape } from './lesson-schema.ts';
 
 /** A lesson without its texts and the contents of referenced files. */
 export type LessonData = Omit<WrittenLesson, 'texts' | 'folder' | 'minutes' | 'world' | 'project'> & {
@@ -23,8 +22,11 @@ export type LessonData = Omit<WrittenLesson, 'texts' | 'folder' | 'minutes' | 'w
 };
 
 export type ProjectData = Omit<Project, 'stages' | 'sources'> & {
-  readonly stages: readonly (StageData & { readonly id: string })[];
+  readonly stages: readonly Omit<Stage, 'starters' | 'solution'>[];
 };
+
+/** The place that the command of `--run` takes in a project without a script. */
+const COMMAND: Program = { file: 'program', hosts: ['laptop'] };
 
 export function readLessonYaml(file: string, text: string, complaints: SchemaError[]): LessonData | undefined {
   const found: SchemaError[] = [];
@@ -35,15 +37,23 @@ export function readLessonYaml(file: string, text: string, complaints: SchemaErr
 }
 
 function readLesson(root: YamlPosition): LessonData {
-  const { world, goals: namedGoals, forbid, steps, project, ...read } = lessonShape.read(root);
-  const stages = steps.flatMap(({ id, stage }) => (stage ? [{ id, ...stage }] : []));
+  const { world, goals: namedGoals, forbid, steps, project, track, level, mode, ...read } = lessonShape.read(root);
+  const stages = steps.flatMap(({ id, stage }) =>
+    stage ? [{ id, ...stage, title: stage.title ?? { en: id, es: id } }] : [],
+  );
+  if (project?.needsRun) checkNeedsRun(root, steps.length);
+  else for (const name of LISTING_FIELDS) if (root.at(name).value === undefined) root.at(name).complain('is missing');
+  const settings = project?.needsRun ? { ...project, programs: [COMMAND] } : project;
   if (project && stages.length === 0) root.at('project').complain('needs a step with a stage');
   const { breaks, settle, ...restOfWorld } = world;
   const goals: Record<string, Goal> = {};
   for (const [name, goal] of Object.entries(namedGoals)) if (goal) goals[name] = goal;
   const data: LessonData = {
     ...read,
-    ...(stages.length > 0 && { project: { draw: {}, programs: [], functions: '', invariant: [], ...project, stages } }),
+    track: track ?? '',
+    level: level ?? 1,
+    mode: mode ?? 'learn',
+    ...(stages.length > 0 && { project: { draw: {}, programs: [], functions: '', invariant: [], ...settings, stages } }),
     steps: steps.map(({ stage: _stage, ...step }) => step),
     world: { ...restOfWorld, timeline: breaks, settleSeconds: settle },
     goals,
@@ -72,6 +82,14 @@ function checkProject(root: YamlPosition, { steps }: LessonData): void {
     refuse(place, ['solution', 'decoys', 'premise', 'holdClock']);
     if (!/^[a-z0-9][a-z0-9-]*$/.test(id)) place.at('id').complain('must be lower-case words joined by dashes');
   }
+}
+
+/** The command is the only program, and no solution exists that a script could edit. */
+function checkNeedsRun(root: YamlPosition, steps: number): void {
+  const stages = Array.from({ length: steps }, (_, index) => root.at('steps').item(index).at('stage'));
+  const unused = stages.flatMap((stage) => ['programs', 'right', 'wrong', 'bashHints'].map((name) => stage.at(name)));
+  for (const place of [root.at('project').at('programs'), ...unused])
+    if (place.value !== undefined) place.complain('has no use with needsRun, which tests only the command of --run');
 }
 
 function checkLessonSolutions(root: YamlPosition, { solutions, steps }: LessonData): void {

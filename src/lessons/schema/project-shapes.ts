@@ -23,14 +23,23 @@ const ACTIONS = ['kill', 'stop', 'start', 'pause', 'resume'] as const;
 const MIN_INTERVAL_SECONDS = 0.05;
 
 /** A stage without its files, which are in the lesson's folder. */
-export type StageData = Omit<Stage, 'id' | 'starters' | 'solution'>;
+type StageData = Omit<Stage, 'id' | 'title' | 'starters' | 'solution'> & {
+  readonly title: LocalizedText | undefined;
+};
 
+/** A plain text is shown in both languages. */
 function sentence(description: string): Shape<LocalizedText> {
   const shape = fields(description, { en: optional(text('In English')), es: optional(text('In Spanish')) });
-  return mapped({ ...shape, isOptional: false }, ({ en, es }, place) => {
-    if (en === undefined && es === undefined) place.complain('needs en or es');
-    return { en: en ?? es ?? '', es: es ?? en ?? '' };
-  });
+  const plain = text(description);
+  return {
+    schema: { ...shape.schema, type: ['object', 'string'] },
+    isOptional: false,
+    read(place) {
+      const { en, es } = typeof place.value === 'string' ? { en: plain.read(place), es: undefined } : shape.read(place);
+      if (en === undefined && es === undefined) place.complain('needs en or es');
+      return { en: en ?? es ?? '', es: es ?? en ?? '' };
+    },
+  };
 }
 
 const client: Shape<TrialClient> = mapped(
@@ -146,7 +155,7 @@ const part: Shape<TrialPart> = mapped(
 
 export const stageShape: Shape<StageData> = mapped(
   fields('Makes the step a stage of a project. Its files are in the folders <id>/starter and <id>/solution', {
-    title: sentence('Its name in the results of try'),
+    title: optional(sentence("Its name in the results of try; by default, the step's id")),
     taughtBy: list('The lessons that teach what it needs', text('An id')),
     cluster: optional(text('The cluster of its trial, if it needs another one than world.cluster')),
     programs: optional(list("The programs that its trial starts, if they are not the project's", program)),
@@ -178,6 +187,9 @@ export const stageShape: Shape<StageData> = mapped(
 );
 
 export const projectShape = fields('Settings of a project, which is a lesson whose steps have stages', {
+  needsRun: optional(
+    flag('It only tests the program of try --run, so it needs no track, level, mode, programs, texts or solutions', false),
+  ),
   start: optional(text('A script that gives the files to a cluster; by default, the manifests among them are applied')),
   programs: list("The learner's programs", program),
   functions: text('Shell functions for the scripts in run and until', ''),

@@ -2,7 +2,7 @@
 
 import { commandWordsOf, type ExamPlan } from '../../lessons/exam/plan.ts';
 import type { Lesson, WrittenLesson } from '../../lessons/lesson.ts';
-import { type OpenedLessons, openLessons, projectsIn } from '../../lessons/open-lessons.ts';
+import { type OpenedLessons, openLessons, projectsIn, runOnlyText } from '../../lessons/open-lessons.ts';
 import type { OutsideCommand } from '../../lessons/projects/outside-command.ts';
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
 import { demoOptionsOf } from '../../lessons/start/demo-options.ts';
@@ -186,7 +186,8 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
       library.complaint ||
       opening.talk?.notice ||
       aboutWorld(opening, language) ||
-      aboutFiles(opening, library, language),
+      aboutFiles(opening, library, language) ||
+      (opening.lessonId === undefined ? library.runOnly.map(runOnlyText).join(' ') : ''),
     lessonId: opening.lessonId,
     sharedMark: opening.sharedMark,
     isAuto: opening.isAuto === true,

@@ -9,16 +9,22 @@ const [ca, cert, key] = ['certificate-authority', 'client-certificate', 'client-
 );
 const agent = new Agent({ ca, cert, key, keepAlive: true, maxSockets: 20 });
 
-/** @returns the status, or the code of the error */
-export function send(method, path, body) {
-  return new Promise((resolve) => {
+/** @returns the response, as soon as its head is there */
+export function open(method, path, body) {
+  return new Promise((resolve, reject) => {
     const options = { method, agent, headers: { 'content-type': 'application/json' } };
-    request(field('server') + path, options, (response) =>
-      response.resume().on('close', () => resolve(response.statusCode)),
-    )
-      .on('error', ({ code }) => resolve(code))
+    request(field('server') + path, options, resolve)
+      .on('error', reject)
       .end(body && JSON.stringify(body));
   });
+}
+
+/** @returns the status, or the code of the error */
+export function send(method, path, body) {
+  return open(method, path, body).then(
+    (response) => new Promise((resolve) => response.resume().on('close', () => resolve(response.statusCode))),
+    ({ code }) => code,
+  );
 }
 
 export const get = (resource) => send('GET', `/api/v1/${resource}`);

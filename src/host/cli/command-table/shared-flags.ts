@@ -43,7 +43,7 @@ export const ownProgram: readonly Flag[] = [
     name: 'run',
     value: 'COMMAND',
     about:
-      'test your own program for my-scheduler, my-controller or my-operator, in any language; it runs on your computer, in the folder of --files or else the current one, and must use the cluster and the client certificate in KUBECONFIG',
+      'test your own program, in any language, in a project such as my-operator or one of --lessons; it runs on your computer, in the folder of --files or else the current one, and must use the cluster and the client certificate in KUBECONFIG',
   },
   {
     name: 'starter',

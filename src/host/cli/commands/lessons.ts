@@ -3,6 +3,7 @@
 import { byChapter, placeInCourse } from '../../../lessons/course.ts';
 import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { loadLibrary } from '../../../lessons/library.ts';
+import { runOnlyText } from '../../../lessons/open-lessons.ts';
 import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
@@ -20,8 +21,9 @@ export const runLessons = withPlainOutput(async (parsed, context) => {
   const language = decideLanguage(parsed.values.get('lang'), context.environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
   const { files } = context.platform;
-  const { lessons, complaints } = loadLibrary(files, lessonRootsOf(parsed, context.environment));
+  const { lessons, runOnly, complaints } = loadLibrary(files, lessonRootsOf(parsed, context.environment));
   for (const complaint of complaints) complain(context, formatSchemaError(complaint), exitStatus.failed);
+  for (const lesson of runOnly) complain(context, `not listed: ${runOnlyText(lesson)}`, exitStatus.good);
   const { progress } = readProgressOrWarn(context, language);
   context.stdout.write(
     parsed.switches.has('json')

@@ -8,6 +8,7 @@ import { loadCatalogue, openCatalogue } from '../../../lessons/incidents/catalog
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { loadLibrary } from '../../../lessons/library.ts';
+import { runOnlyText } from '../../../lessons/open-lessons.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
 import { exerciseFiles, readExercise } from '../../../lessons/skills/exercise-yaml.ts';
 import { loadSkills, unknownSkills } from '../../../lessons/skills/load-skills.ts';
@@ -61,8 +62,9 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
     return complain(context, `--jobs takes a whole number from 1 to ${MAX_JOBS}.`, exitStatus.usage);
   const { files } = context.platform;
   const packs = lessonRootsOf(parsed, context.environment);
-  const { lessons: loaded, complaints: aboutLessons } = loadLibrary(files, packs);
-  const withIds = withRootsAsIds(parsed, { lessons: () => loaded, complaints: aboutLessons });
+  const { lessons: loaded, runOnly, complaints: aboutLessons } = loadLibrary(files, packs);
+  const withIds = withRootsAsIds(parsed, { lessons: () => loaded, runOnly, complaints: aboutLessons });
+  for (const lesson of runOnly) complain(context, `not verified: ${runOnlyText(lesson)}`, exitStatus.good);
   const folder = givenDemoFolder(context, loaded);
   // Each thread opens the folder that its lesson names.
   const lessons = loaded.map((lesson) => (lesson.demo && folder !== undefined ? { ...lesson, folder } : lesson));

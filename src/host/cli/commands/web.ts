@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { openLessons } from '../../../lessons/open-lessons.ts';
+import { openLessons, runOnlyText } from '../../../lessons/open-lessons.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
@@ -42,8 +42,11 @@ export const runWeb: CommandRun = async (parsed, context) => {
       exitStatus.usage,
     );
   const folders = lessonRootsOf(parsed, context.environment);
-  const { heads, lessons, complaint } = await openLessons(files, folders);
+  const { heads, lessons, runOnly, complaint } = await openLessons(files, folders);
   if (complaint !== '') return complain(context, complaint, exitStatus.failed);
+  const asked = runOnly.find(({ id }) => id === values.get('lesson'));
+  if (asked) return complain(context, runOnlyText(asked), exitStatus.usage);
+  for (const each of runOnly) complain(context, `not on the page: ${runOnlyText(each)}`, exitStatus.good);
   const named = new Set(lists.get('lessons')?.map((path) => resolve(path)));
   const demos = lessons().filter(({ demo }) => demo && named.has(resolve(demo.file)));
   const lesson = values.get('lesson') ?? (demos.length === 1 && named.size === 1 ? demos[0]?.id : undefined);

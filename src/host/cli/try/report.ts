@@ -104,15 +104,16 @@ function failureText(report: Report, { id, log = [] }: StageResult): string {
   const { context, language, lesson, parsed } = report;
   const words = TRY_TEXT[language];
   const number = numberOf(report, id);
+  const task = taskOf(report, id);
   const tutor = suggestedCommand(['learn', lesson.id], ['run', 'files', 'lessons', 'lang'], parsed, context);
   // The verdict has already said why the program was given up.
   const events = log.filter(({ kind }) => kind !== 'unconnected' && kind !== 'excess');
   return [
     events.length > 0 ? `\n${words.log}\n${indented(logLines(events, language))}` : '',
-    `\n${taskText(number, taskOf(report, id), language)}\n`,
+    task === '' ? '\n' : `\n${taskText(number, task, language)}\n`,
     parsed.values.has('stage') ? '' : `${words.onlyStage(number)}\n`,
     log.length === 0 && takesCommand(report.project) && !parsed.values.has('run') ? `${words.otherLanguage}\n` : '',
-    `${words.hints}\n${indented([tutor])}`,
+    report.project.needsRun ? '' : `${words.hints}\n${indented([tutor])}`,
   ].join('');
 }
 

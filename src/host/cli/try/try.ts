@@ -1,13 +1,14 @@
 /** `try`: runs the trials of a project on the files of a folder, or on a real program. It needs no terminal. */
 import { resolve } from 'node:path';
-import type { LessonHead, WrittenLesson } from '../../../lessons/lesson.ts';
-import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
+import { headOf, type LessonHead, type WrittenLesson } from '../../../lessons/lesson.ts';
+import { type OpenedLessons, openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import type { Project, Stage } from '../../../lessons/projects/project.ts';
 import { standIns } from '../../../lessons/projects/sources.ts';
 import { WAITING, type WaitNews } from '../../../lessons/projects/start-wait.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
+import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus, withPlainOutput } from '../command.ts';
@@ -40,13 +41,24 @@ async function openProject(parsed: Parsed, context: CommandContext, progress?: P
   if (!language) throw misuse('K8SD_LANG takes es or en.');
   const [id] = operands;
   if (id === undefined) throw misuse(TRY_TEXT[language].usage);
-  const library = await openLessons(platform.files, lessonRootsOf(parsed, environment));
+  const library = withRunOnly(await openLessons(platform.files, lessonRootsOf(parsed, environment)));
   const lesson = library.lessonOf(id);
-  // The project may exist but fail to load: then the load error helps more.
-  if (!lesson && library.complaint !== '') return complain(context, library.complaint, exitStatus.failed);
+  // Also if the project is there: a pack that fails to load may have meant to replace it.
+  for (const complaint of library.complaints) complain(context, formatSchemaError(complaint), exitStatus.failed);
+  if (!lesson && library.complaints.length > 0) return exitStatus.failed;
   if (!lesson?.project) throw misuse(noSuchProject(id, library.heads, projectsIn(library).ids));
+  if (lesson.project.needsRun && !values.has('run')) throw misuse(TRY_TEXT[language].needsRun(id));
   const request = { parsed, library, language, context };
   return values.has('starter') ? writeStarter('try', request) : tryProject(lesson, lesson.project, request, progress);
+}
+
+function withRunOnly(library: OpenedLessons): OpenedLessons {
+  const { heads, lessonOf, runOnly } = library;
+  return {
+    ...library,
+    heads: [...heads, ...runOnly.map(headOf)],
+    lessonOf: (id) => runOnly.find((lesson) => lesson.id === id) ?? lessonOf(id),
+  };
 }
 
 async function tryProject(

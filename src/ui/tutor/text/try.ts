@@ -29,6 +29,7 @@ const en = {
   nameFolder: 'say which folder has your files: try PROJECT --files DIR.',
   nameProgram:
     'say what to try: --files DIR for a bash script, or --run COMMAND for any program; --starter go, --starter python or --starter javascript writes a first one.',
+  needsRun: (id: string) => `${id} only tests a program of yours: add --run COMMAND, with the command that starts it.`,
   wrongStage: (stages: number) => `--stage takes the number of a stage of this project, from 1 to ${stages}.`,
   wrongSpeed: '--speed takes a whole number from 1 to 1000.',
   speedNeedsRun: '--speed works only with --run; other trials already run as fast as they can.',
@@ -77,6 +78,7 @@ const es: typeof en = {
   nameFolder: 'indica la carpeta con tus archivos: try PROYECTO --files CARPETA.',
   nameProgram:
     'indica qué probar: --files CARPETA para un script de bash, o --run COMANDO para cualquier programa; --starter go, --starter python o --starter javascript escribe uno inicial.',
+  needsRun: (id) => `${id} solo prueba un programa tuyo: añade --run COMANDO, con el comando que lo inicia.`,
   wrongStage: (stages) => `--stage recibe el número de una etapa de este proyecto, de 1 a ${stages}.`,
   wrongSpeed: '--speed recibe un número entero de 1 a 1000.',
   speedNeedsRun: '--speed solo funciona con --run; las demás pruebas ya van lo más rápido posible.',
