@@ -53,3 +53,23 @@ test('an error quotes a selector in the field order of the Go struct', () => {
     '{"matchLabels":{"a":"2","b":"1"},"matchExpressions":[]}',
   );
 });
+
+describe('times are stored as Go writes them', () => {
+  const decoded = (fields: object) => decodeObject('core.Event', fields);
+
+  test.each([
+    ['firstTimestamp', '2026-03-01T10:00:00.987654+00:00', '2026-03-01T10:00:00Z'],
+    ['firstTimestamp', '2026-03-01T01:00:00+02:00', '2026-02-28T23:00:00Z'],
+    ['firstTimestamp', '9999-12-31T23:59:59.999999999Z', '9999-12-31T23:59:59Z'],
+    ['eventTime', '2026-03-01T10:00:00.000123-05:30', '2026-03-01T15:30:00.000123Z'],
+  ])('%s: %s becomes %s', (field, given, stored) => {
+    expect(decoded({ [field]: given })).toMatchObject({ ok: true, value: { [field]: stored } });
+  });
+
+  test('a MicroTime needs six digits', () => {
+    expect(decoded({ eventTime: '2026-03-01T10:00:00Z' })).toEqual({
+      ok: false,
+      error: expect.stringContaining('cannot parse "Z" as ".000000"'),
+    });
+  });
+});

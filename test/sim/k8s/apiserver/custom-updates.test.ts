@@ -183,10 +183,17 @@ describe('a custom resource', () => {
     expect(outcome(patch(`${inSecond}/status`, {}))).toBe('things.ex.com "versions" not found');
   });
 
-  it('cannot be created while its definition is being deleted', () => {
+  it('cannot be created while its definition is being deleted, and discovery then announces no writes', () => {
+    const announces = (verbs: string) =>
+      expect(world.get('/apis/ex.com/v1').body).toHaveProperty(
+        'resources',
+        expect.arrayContaining([expect.objectContaining({ name: 'things', verbs: verbs.split(' ') })]),
+      );
     created('last');
+    announces('delete deletecollection get list patch create update watch');
     world.delete(`${DEFINITIONS}/things.ex.com`);
     world.run(1);
     expect(outcome(tryOut({}))).toContain('create not allowed while custom resource definition is terminating');
+    announces('delete deletecollection get list watch');
   });
 });

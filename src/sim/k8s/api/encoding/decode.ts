@@ -7,7 +7,7 @@
 import { base64Problem } from '../../../lib/base64.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { goTimeProblem } from '../../../lib/time/go-time-errors.ts';
-import { parseMicroTime } from '../../../lib/time/time.ts';
+import { formatTime, parseTime } from '../../../lib/time/time.ts';
 import { canonicalQuantity, parseQuantity } from '../quantity.ts';
 import {
   type FieldSchema,
@@ -231,12 +231,7 @@ function decodeScalar(decoding: Decoding, scalar: ScalarType, goName: string, gi
     case 'Time':
     case 'MicroTime':
       if (typeof given !== 'string') return mismatch(decoding, given, 'string');
-      if (parseMicroTime(given) !== undefined) return given;
-      return fail(
-        decoding,
-        goTimeProblem(given, scalar === 'MicroTime' ? 'microTime' : 'time') ??
-          `not simulated: the time ${JSON.stringify(given)}`,
-      );
+      return decodeTime(decoding, given, scalar === 'MicroTime' ? 'microTime' : 'time');
     case 'bytes':
       return decodeBytes(decoding, given, goName);
     case 'any':
@@ -255,6 +250,24 @@ function decodeNestedSchema(decoding: Decoding, goName: string, given: unknown):
   const decoded = goName === 'JSONSchemaPropsOrArray' && Array.isArray(given) ? given.map(decode) : decode(given);
   decoding.unknown.length = unknownBefore;
   return decoded;
+}
+
+/** The length of a time as Go writes it. */
+const TIME_LENGTHS = { time: 20, microTime: 27 };
+
+/**
+ * Go writes every time in UTC, and a `Time` in whole seconds, whatever the client has sent.
+ * @source staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/{time,micro_time}.go
+ */
+function decodeTime(decoding: Decoding, given: string, layout: keyof typeof TIME_LENGTHS): string | undefined {
+  if (given.length === TIME_LENGTHS[layout] && given.endsWith('Z') && parseTime(given) !== undefined) return given;
+  const problem = goTimeProblem(given, layout);
+  // The fraction stays text, because a number lacks the digits for the microseconds of a distant year.
+  const fraction = /\.\d+/.exec(given)?.[0] ?? '';
+  const epochMs = parseTime(given.replace(fraction, ''));
+  if (problem !== undefined || epochMs === undefined)
+    return fail(decoding, problem ?? `not simulated: the time ${JSON.stringify(given)}`);
+  return layout === 'time' ? formatTime(epochMs) : `${formatTime(epochMs).slice(0, -1)}${fraction}Z`;
 }
 
 function decodeBytes(decoding: Decoding, given: unknown, goName: string): unknown {

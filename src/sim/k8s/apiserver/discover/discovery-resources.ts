@@ -81,11 +81,20 @@ function mainResource(kind: Kind) {
     singularName: kind.singular,
     namespaced: kind.namespaced,
     kind: kind.kind,
-    verbs: kind.verbs,
+    verbs: announcedVerbs(kind),
     ...(kind.shortNames.length > 0 && { shortNames: kind.shortNames }),
     ...(kind.categories.length > 0 && { categories: kind.categories }),
     ...(kind.stored && { storageVersionHash: storageVersionHash(kind) }),
   };
+}
+
+/**
+ * A custom resource has its own order. While its definition is being deleted, it announces no writes, although updates are still served.
+ * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_discovery_controller.go
+ */
+function announcedVerbs({ custom, isTerminating, verbs }: Kind): readonly string[] {
+  if (custom === undefined) return verbs;
+  return ['delete', 'deletecollection', 'get', 'list', ...(isTerminating ? [] : ['patch', 'create', 'update']), 'watch'];
 }
 
 /** Changes when the storage version of the kind changes, so that clients notice. */
@@ -204,7 +213,7 @@ function aggregatedResource(kind: Kind) {
     responseKind: { group: '', version: '', kind: kind.kind },
     scope: kind.namespaced ? 'Namespaced' : 'Cluster',
     singularResource: kind.singular,
-    verbs: kind.verbs,
+    verbs: announcedVerbs(kind),
     ...(shortNames.length > 0 && { shortNames }),
     ...(categories.length > 0 && { categories }),
     ...(subresources.length > 0 && { subresources }),
