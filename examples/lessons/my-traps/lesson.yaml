@@ -3,6 +3,8 @@
 # The operator of this example copies each Notice to a ConfigMap in kube-public, and removes it with a finalizer.
 id: my-traps
 world:
+  # Pods of any image start, and pass their probes.
+  cluster: "images: { '*': {} }"
   # CHANGE 1: your CRDs and one sample object, relative to this file.
   files: [config/crd/bases/example.com_notices.yaml, config/samples/notice.yaml]
 project:

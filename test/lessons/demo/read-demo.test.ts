@@ -194,11 +194,11 @@ describe('a path as an operand', () => {
   };
   const named = (...operands: string[]) => {
     const parsed = withPathsAsRoots({ operands, switches: new Set(), values: new Map(), lists: new Map() }, nodeFiles);
-    const { complaints, lessons } = loadLibrary(
+    const { complaints, lessons, runOnly } = loadLibrary(
       { ...nodeFiles, lessonSources: undefined },
       parsed.lists.get('lessons'),
     );
-    return { ...withRootsAsIds(parsed, { complaints, lessons: () => lessons }), complaints };
+    return { ...withRootsAsIds(parsed, { complaints, lessons: () => lessons, runOnly }), complaints };
   };
 
   test('names a demo, a folder with one, or a pack', () => {
