@@ -72,7 +72,10 @@ steps:
     stage:
       title: Each write fails once
       trial:
-        - { failWrites: 50, run: lifecycle write-<round>, within: 2m }
+        - { failWrites: 50, run: create new-<round>, until: ready new-<round> }
+        # Each round deletes another object. Raise both numbers if a deletion takes more than five kinds of writes.
+        - { run: 'for n in $(seq 5); do create old-$n; soon ready old-$n; done', within: 4m }
+        - { failWrites: 5, run: delete old-<round>, until: cleaned old-<round> }
   - id: reads
     stage:
       title: Each read fails once

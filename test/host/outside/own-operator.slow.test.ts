@@ -33,7 +33,7 @@ describe.concurrent('the example of traps', () => {
   test.each([
     ['restless', 2, /Notice\/rest changed/],
     ['copies-once', 3, /killed after its write number 1 .*"ready kill-1" still fails/s],
-    ['copies-once', 4, /503.*POST .*configmaps.*"ready write-\d" still fails/s],
+    ['copies-once', 4, /503.*POST .*configmaps \(new-\d\)/],
     ['trusts-cache', 6, /"cleaned late" still fails. configmap\/late is still there/],
   ])('refuses the mistake %s in stage %i', async (mistake, stage, verdict) => {
     const { output, status } = await tried(mistake, '--stage', String(stage));
