@@ -1,5 +1,6 @@
 # Traps for your own operator. Copy this file into the operator's folder, change the four places marked CHANGE, and run:
 #   k8s-descompuesto try my-traps --lessons . --run bin/manager
+# The operator gets an administrator's kubeconfig. No webhook is registered, so switch its webhook server off.
 # The operator of this example copies each Notice to a ConfigMap in kube-public, and removes it with a finalizer.
 id: my-traps
 world:
@@ -60,6 +61,7 @@ steps:
       trial:
         - { run: create rest; soon ready rest, wait: 3s }
         - { run: versions > /tmp/before, wait: 10s }
+        # The script prints the objects whose versions differ.
         - run: versions > /tmp/after; sort /tmp/before /tmp/after | uniq -u; cmp -s /tmp/before /tmp/after
           keep: object others
           failure: Nothing was wrong, and <object> changed.
@@ -88,4 +90,7 @@ steps:
       title: Its cache is behind
       trial:
         # CHANGE 4: a resource that your operator both watches and writes.
-        - { lateWatch: { resource: configmaps, by: 3s }, run: lifecycle late, within: 2m }
+        - lateWatch: { resource: configmaps, by: 3s }
+          # The second object is deleted before the cache has seen what was created for it.
+          run: lifecycle slow; create quick; sleep 1; delete quick; sleep 5; soon cleaned quick
+          within: 3m

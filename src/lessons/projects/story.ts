@@ -222,13 +222,18 @@ export class Story {
     const { gateway, shell, world } = this.prepared;
     const [script, functions] = [this.filled(written), this.filled(this.#settings.functions)];
     const endUs = world.now + withinSeconds * SECOND;
-    const run = (signal: AbortSignal) => shell.runScript(`set -e\n${functions}\n${script}`, { signal });
+    // A notice about a limit of the simulator must not hide the script's own error.
+    let limit = '';
+    const onLimits = (text: string) => {
+      limit = excerpt(text.trim(), 200);
+    };
+    const run = (signal: AbortSignal) => shell.runScript(`set -e\n${functions}\n${script}`, { signal, onLimits });
     const { exitCode, stdout, stderr } = await withinLimit(gateway, withinSeconds, run, this.signal);
     this.#keep(keep, stdout);
     if (exitCode === 0) return undefined;
     // kubectl exec adds this line to the command's own error.
     const error = stderr.split('\n').findLast((line) => line.trim() !== '' && !line.startsWith('command terminated'));
-    const last = excerpt(error ?? '', 200);
+    const last = `${excerpt(error ?? '', 200)}\n${limit}`.trim();
     const found = said((words) =>
       world.now >= endUs
         ? `${words.stepHangs(withinSeconds)} ${last}`.trim()

@@ -57,6 +57,8 @@ interface ScriptOptions {
   readonly onRefusal?: ((status: JsonObject) => void) | undefined;
   /** Gets the background jobs that still run when the script ends, and that end with it. */
   readonly onJobsLeft?: (jobs: readonly string[]) => void;
+  /** Gets the notices about limits of the simulator, which otherwise go to standard error. */
+  readonly onLimits?: (text: string) => void;
 }
 
 export interface ScriptResult {
@@ -340,7 +342,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     },
     async runScript(
       text,
-      { screen, signal = new AbortController().signal, stdin, onRefusal, onJobsLeft, keepsOutput = true } = {},
+      { screen, signal = new AbortController().signal, stdin, onRefusal, onJobsLeft, onLimits, keepsOutput = true } = {},
     ) {
       copyFolder((notice) => screen?.err(notice), text);
       let stdout = '';
@@ -358,7 +360,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
           if (keepsOutput) stderr += piece;
           screen?.err(piece);
         },
-        afterCommand: () => notices.scripts.tell(collect.err, text),
+        afterCommand: () => notices.scripts.tell(onLimits ?? collect.err, text),
       };
       const machine = open(firstHost, userOn(firstHost), gateway, onRefusal && [kubectlReporting(onRefusal)]);
       const before = memory.unattended.length;
@@ -366,7 +368,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       const left = memory.unattended.splice(before);
       onJobsLeft?.(left.flatMap((each) => each.jobs()));
       for (const each of left) each.hangUp();
-      notices.scripts.tell(collect.err, text);
+      notices.scripts.tell(onLimits ?? collect.err, text);
       tellOfFolder((notice) => screen?.err(notice));
       return { stdout, stderr, exitCode };
     },

@@ -67,3 +67,8 @@ test('two copies of a program race in the same way each time', async () => {
   expect(second.log).toEqual(first.log);
   expect(second.world!.inputs).toEqual(first.world!.inputs);
 });
+
+test("a notice about a limit of the simulator follows the error of a trial's script, and does not replace it", async () => {
+  const run = 'kubectl get --raw /statusz 2> /dev/null || true; kubectl get pod none';
+  expect((await tried('sleep 99', { run })).detail.en).toMatch(/^Error .*"none" not found\nSimulator limit .*statusz/);
+});
