@@ -14,7 +14,9 @@ export function loadLibrary(files: Files, extra: readonly string[] = []): Librar
   const own =
     sources === undefined ? { lessons: builtInLessons(files) ?? [], complaints: [] } : loadLessons(files, [sources]);
   const { lessons, complaints } = loadLessons(files, extra, own.lessons);
-  const all = lessons.map((lesson): WrittenLesson => (own.lessons.includes(lesson) ? lesson : { ...lesson, isFromPack: true }));
+  const all = lessons.map(
+    (lesson): WrittenLesson => (own.lessons.includes(lesson) ? lesson : { ...lesson, isFromPack: true }),
+  );
   return {
     lessons: all.filter(({ project }) => !project?.needsRun),
     runOnly: all.filter(({ project }) => project?.needsRun),

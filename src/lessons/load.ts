@@ -187,7 +187,12 @@ function readBeside(files: Files, folder: string, name: string, complaints: Sche
   return readText(files, joinPath(folder, name), complaints, limitBytes) ?? '';
 }
 
-export function readText(files: Files, file: string, complaints: SchemaError[], limitBytes = maxBytes): string | undefined {
+export function readText(
+  files: Files,
+  file: string,
+  complaints: SchemaError[],
+  limitBytes = maxBytes,
+): string | undefined {
   const fail = (message: string) => {
     complaints.push({ file, line: 1, field: '', message });
     return undefined;

@@ -32,7 +32,8 @@ export function loadProject(source: ProjectFolder, { stages, ...settings }: Proj
           file,
           line: 0,
           field: '',
-          message: 'must be a folder with the files that pass the stage; a pack for try --run alone sets project.needsRun',
+          message:
+            'must be a folder with the files that pass the stage; a pack for try --run alone sets project.needsRun',
         });
       }
       solution = { ...starters, ...solution, ...changed };

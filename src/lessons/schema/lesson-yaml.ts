@@ -53,7 +53,9 @@ function readLesson(root: YamlPosition): LessonData {
     track: track ?? '',
     level: level ?? 1,
     mode: mode ?? 'learn',
-    ...(stages.length > 0 && { project: { draw: {}, programs: [], functions: '', invariant: [], ...settings, stages } }),
+    ...(stages.length > 0 && {
+      project: { draw: {}, programs: [], functions: '', invariant: [], ...settings, stages },
+    }),
     steps: steps.map(({ stage: _stage, ...step }) => step),
     world: { ...restOfWorld, timeline: breaks, settleSeconds: settle },
     goals,

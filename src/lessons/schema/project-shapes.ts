@@ -188,7 +188,10 @@ export const stageShape: Shape<StageData> = mapped(
 
 export const projectShape = fields('Settings of a project, which is a lesson whose steps have stages', {
   needsRun: optional(
-    flag('It only tests the program of try --run, so it needs no track, level, mode, programs, texts or solutions', false),
+    flag(
+      'It only tests the program of try --run, so it needs no track, level, mode, programs, texts or solutions',
+      false,
+    ),
   ),
   start: optional(text('A script that gives the files to a cluster; by default, the manifests among them are applied')),
   programs: list("The learner's programs", program),

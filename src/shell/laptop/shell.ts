@@ -342,7 +342,15 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     },
     async runScript(
       text,
-      { screen, signal = new AbortController().signal, stdin, onRefusal, onJobsLeft, onLimits, keepsOutput = true } = {},
+      {
+        screen,
+        signal = new AbortController().signal,
+        stdin,
+        onRefusal,
+        onJobsLeft,
+        onLimits,
+        keepsOutput = true,
+      } = {},
     ) {
       copyFolder((notice) => screen?.err(notice), text);
       let stdout = '';

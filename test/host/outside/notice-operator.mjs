@@ -17,7 +17,8 @@ async function call(method, path, body, tolerated) {
 
 async function reconcile(notice) {
   const { deletionTimestamp, finalizers, name } = notice.metadata;
-  const update = (change, subresource = '') => call('PUT', `${NOTICES}/${name}${subresource}`, { ...notice, ...change });
+  const update = (change, subresource = '') =>
+    call('PUT', `${NOTICES}/${name}${subresource}`, { ...notice, ...change });
   const setFinalizers = (names) => update({ metadata: { ...notice.metadata, finalizers: names } });
   const copy = () => call('POST', COPIES, { metadata: { name }, data: notice.spec }, 409);
   if (deletionTimestamp) {

@@ -193,7 +193,8 @@ export const learnCommands: readonly ListedCommand[] = [
     name: 'try',
     group: 'learn',
     summary: 'test your files or your program for a project',
-    about: 'run the trials of a project on the files of a folder, or on a program of yours; exit status 1 if one fails. To test your own operator against kills, failed requests and a late cache, copy examples/lessons/my-traps/lesson.yaml from this package',
+    about:
+      'run the trials of a project on the files of a folder, or on a program of yours; exit status 1 if one fails. To test your own operator against kills, failed requests and a late cache, copy examples/lessons/my-traps/lesson.yaml from this package',
     operands: 'PROJECT',
     flags: [
       { ...filesFlag, about: 'the folder with your files' },

@@ -94,7 +94,14 @@ function mainResource(kind: Kind) {
  */
 function announcedVerbs({ custom, isTerminating, verbs }: Kind): readonly string[] {
   if (custom === undefined) return verbs;
-  return ['delete', 'deletecollection', 'get', 'list', ...(isTerminating ? [] : ['patch', 'create', 'update']), 'watch'];
+  return [
+    'delete',
+    'deletecollection',
+    'get',
+    'list',
+    ...(isTerminating ? [] : ['patch', 'create', 'update']),
+    'watch',
+  ];
 }
 
 /** Changes when the storage version of the kind changes, so that clients notice. */
