@@ -1,5 +1,6 @@
 /** A pack with `needsRun`: what it may leave out, and what each command says about it. */
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { runWords } from '../../../src/host/cli/main.ts';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
@@ -51,6 +52,15 @@ test('the list of lessons leaves it out, and says so', async () => {
   const { lines, out, status } = await run(pack, 'lessons');
   expect(out).not.toMatch(/^ +mine /m);
   expect([status, ...lines]).toEqual([0, expect.stringContaining('not listed: mine has no solution')]);
+});
+
+test('verify proves the other lessons of a folder, and names the one that it leaves out', async () => {
+  const examples = fileURLToPath(new URL('../../../examples/lessons', import.meta.url));
+  expect(await run(examples, 'verify', examples, '--seeds', '1', '--jobs', '1')).toEqual({
+    out: expect.stringMatching(/^ok +my-page: .*\n$/),
+    lines: [expect.stringContaining('not verified: my-traps has no solution')],
+    status: 0,
+  });
 });
 
 test('try reports all mistakes at once', async () => {

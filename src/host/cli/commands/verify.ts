@@ -31,7 +31,7 @@ import {
   incidentSubjects,
   systemsOf,
 } from '../incidents/verify.ts';
-import { lessonRootsOf } from '../lesson-roots.ts';
+import { isPath, lessonRootsOf } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { numberRange, wholeNumber } from '../numbers.ts';
 import { withRootsAsIds } from '../root-ids.ts';
@@ -64,7 +64,8 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
   const packs = lessonRootsOf(parsed, context.environment);
   const { lessons: loaded, runOnly, complaints: aboutLessons } = loadLibrary(files, packs);
   const withIds = withRootsAsIds(parsed, { lessons: () => loaded, runOnly, complaints: aboutLessons });
-  for (const lesson of runOnly) complain(context, `not verified: ${runOnlyText(lesson)}`, exitStatus.good);
+  if (parsed.operands.every(isPath))
+    for (const lesson of runOnly) complain(context, `not verified: ${runOnlyText(lesson)}`, exitStatus.good);
   const folder = givenDemoFolder(context, loaded);
   // Each thread opens the folder that its lesson names.
   const lessons = loaded.map((lesson) => (lesson.demo && folder !== undefined ? { ...lesson, folder } : lesson));
