@@ -40,7 +40,7 @@ const generators = [
 /** The slow tests of which `.ci/run` runs only a sample. */
 const sweeps = testsWith(/\.slow\.test\.tsx?$/, '/support/sweep.ts');
 /** They have a part of their own in `.ci/run full`, which installs Go. */
-const go = testsWith(/\.full\.test\.ts$/, 'hasGo');
+const go = testsWith(/\.full\.test\.ts$/, 'hasGo()');
 
 function testsWith(ending: RegExp, text: string): string[] {
   return readdirSync(join(import.meta.dirname, 'test'), { recursive: true, encoding: 'utf8' })
