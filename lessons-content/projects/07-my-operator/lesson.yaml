@@ -6,7 +6,7 @@ minutes: 45
 concepts: [operator, CustomResourceDefinition, ownerReferences, finalizer, RBAC]
 world:
   cluster: small
-picture: [deployment/hello]
+picture: [website/hello, deployment/hello]
 project:
   programs: [{ file: operator.sh }]
   draw:

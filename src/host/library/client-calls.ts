@@ -3,7 +3,7 @@
  * cluster does not depend on the speed of this machine.
  */
 
-import type { AnswerEvent, CallId, World } from '../../sim/cluster/world.ts';
+import { type AnswerEvent, type CallId, isChange, type World } from '../../sim/cluster/world.ts';
 import type { Us } from '../../sim/lib/units.ts';
 import { BROKEN, lastEventsOf } from '../serve/last-events.ts';
 import type { ClientRequest, LiveWorld } from '../serve/live-world.ts';
@@ -46,8 +46,11 @@ interface Call {
   onOpen?: () => void;
 }
 
-/** @param onRequest  called whenever a client sends something */
-export function createClientCalls(world: World, onRequest: () => void): ClientCalls {
+/**
+ * @param onRequest  called whenever a client sends something
+ * @param program    the input log names it beside the changes, so that `undo` does not take them for the learner's
+ */
+export function createClientCalls(world: World, onRequest: () => void, program?: string): ClientCalls {
   const calls = new Map<CallId, Call>();
   const awaited = new Set<CallId>();
   const opening = new Map<CallId, () => void>();
@@ -60,7 +63,9 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
   let spokeAt: Us | undefined;
 
   function open(ticket: CallId, call: Call): void {
-    const result = world.inject(call.clientRequest);
+    const isOfProgram = program !== undefined && isChange(call.clientRequest);
+    const command = isOfProgram ? { host: 'laptop', line: program, at: world.now, program } : undefined;
+    const result = world.inject(call.clientRequest, command);
     if (!result.ok || result.call === undefined) {
       respond(ticket, call, BROKEN);
       return;

@@ -21,7 +21,10 @@ export interface CommandSettings {
 }
 
 /** What all starts of a command share. */
-export type StartSettings = CommandSettings & Pick<ChildOptions, 'onLeftFiles'>;
+export interface StartSettings extends CommandSettings, Pick<ChildOptions, 'onLeftFiles'> {
+  /** Nothing waits for its first request, so that may take any time. */
+  readonly hasNoDeadline?: boolean;
+}
 
 export interface ChildListeners extends Pick<ChildOptions, 'onOutput' | 'onExit'> {
   /** @returns undefined if the request is to be dropped */
@@ -38,7 +41,8 @@ export interface ConnectedChild {
 
 /** @throws if no port can be opened, or no kubeconfig written */
 export function startConnected(world: World, settings: StartSettings, listeners: ChildListeners): ConnectedChild {
-  const calls = createClientCalls(world, () => {});
+  const { kernel } = world;
+  const calls = createClientCalls(world, () => {}, settings.line);
   const open = new Map<CallId | string, SentRequest>();
   const leases = new HeldLeases();
   /** For each call, what has come and is not due yet. */
@@ -93,6 +97,8 @@ export function startConnected(world: World, settings: StartSettings, listeners:
       child?.kill();
       endpoint.close();
       for (const sent of open.values()) sent.end();
+      // After a rewind, these IDs belong to other calls.
+      if (world.kernel !== kernel) return;
       for (const call of calls.ids()) world.inject({ type: 'cancel', call });
       leases.release(world);
     },

@@ -1,10 +1,11 @@
-/** The command of `--run`, as trials use it. */
+/** The command of `--run`, as trials and the learner's own cluster use it. */
 import { statSync } from 'node:fs';
 import type { OutsideCommand } from '../../lessons/projects/outside-command.ts';
 import { joinPath } from '../../platform/path.ts';
 import { MAX_FILE_BYTES } from '../../platform/shared-folder.ts';
 import { attempt } from '../nodejs/attempt.ts';
 import { nodeFiles } from '../nodejs/files.ts';
+import { BackgroundProcess } from './background-process.ts';
 import type { CommandSettings } from './connected-child.ts';
 import { TrialClock } from './trial-clock.ts';
 
@@ -29,6 +30,7 @@ export function outsideCommand(settings: CommandSettings): OutsideCommand {
       left.clear();
       return new TrialClock(world, { ...settings, onLeftFiles }, signal, onWait);
     },
+    runInBackground: (world, logs, listeners) => new BackgroundProcess(world, settings, logs, listeners),
     leftFiles: () => [...left].map(([home, names]) => ({ home, names: [...names] })),
   };
 }

@@ -1,7 +1,7 @@
 /** The command of `--run`: a real process on the learner's computer that takes the place of a project's script. The host implements it. */
 
 import type { SaveProblem } from '../../platform/save-problem.ts';
-import type { ProgramLogs, Supervised } from '../../shell/laptop/background/supervised.ts';
+import type { ProgramLogs, ScriptState, Supervised } from '../../shell/laptop/background/supervised.ts';
 import type { Outside } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { manifestsOf } from './manifests.ts';
@@ -19,6 +19,8 @@ export interface OutsideCommand {
   read(names: readonly string[]): ProjectFiles;
   /** Prepares one trial. The signal ends all its processes. */
   join(world: World, signal: AbortSignal, onWait?: WaitListener): OutsideClock;
+  /** Starts a copy in a cluster whose time the caller moves. It starts anew when a source file is saved, and after a rewind. */
+  runInBackground(world: World, logs: ProgramLogs, listeners: BackgroundListeners): BackgroundCommand;
   /** What the program had in its homes whenever it ended during the last trial. */
   leftFiles(): LeftFiles[];
 }
@@ -30,6 +32,17 @@ export interface GoSolution {
   readonly text: string;
   /** Writes the whole program into a new subfolder of the command's folder. */
   write(): { readonly subfolder: string; readonly problem?: SaveProblem };
+}
+
+export interface BackgroundCommand {
+  /** `connecting`: it has sent no request yet, as while it compiles. `stopped`: only a save or a rewind starts it again. */
+  readonly state: ScriptState | 'connecting';
+  stop(): void;
+}
+
+export interface BackgroundListeners {
+  onState(state: BackgroundCommand['state']): void;
+  onSaved(): void;
 }
 
 /** Keeps a trial's cluster in step with the real time of its processes. */

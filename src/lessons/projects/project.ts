@@ -1,7 +1,7 @@
 /** A project: a lesson whose stages share the learner's files. Trials judge what these files do in a fresh cluster, and never read their text. */
 
-import type { ScriptLog, ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
-import type { ScriptState } from '../../shell/laptop/background/supervised.ts';
+import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
+import type { ProgramLogs, ScriptState } from '../../shell/laptop/background/supervised.ts';
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import type { Fault, World } from '../../sim/cluster/world.ts';
 import type { Goal, Hint } from '../task/goal.ts';
@@ -220,7 +220,7 @@ export type TryNews =
       readonly kind: 'cluster';
       readonly id: string;
       readonly gateway: Gateway;
-      readonly programs: { readonly copies: readonly ProgramCopy[]; readonly log: ScriptLog };
+      readonly programs: ProgramLogs & { readonly copies: readonly ProgramCopy[] };
     }
   | { readonly kind: 'result'; readonly result: StageResult };
 

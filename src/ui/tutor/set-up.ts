@@ -304,6 +304,7 @@ async function lessonProviderOf(
           projects: projectsIn(library),
           series,
           command: commandOf(id),
+          attach: settings.attach,
         });
       }),
     async review(request) {

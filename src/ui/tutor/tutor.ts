@@ -214,9 +214,10 @@ export class Tutor {
     return true;
   }
 
-  /** Stops a try, saves the sandbox if the user changed something, and prints the sentences of `takeCopies`. Call it after the open lesson is saved. */
+  /** Stops a try and the learner's program, saves the sandbox if the user changed something, and prints the sentences of `takeCopies`. Call it after the open lesson is saved. */
   keepAtExit(): void {
     this.project?.stopTry();
+    this.project?.setShown(false);
     this.sandbox.saveIfChanged();
     for (const sentence of this.takeCopies()) this.options.platform.program.complain(`${sentence}\n`);
   }

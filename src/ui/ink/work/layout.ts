@@ -25,6 +25,8 @@ export interface Needs {
   /** Of the whole scene without the empty rows at its end: now, and when the output was printed. */
   readonly drawnScene: number;
   readonly sceneAtOutput: number;
+  /** Rows below the whole scene that it gets only if neither the text nor the latest output needs them. */
+  readonly belowScene?: number;
   /** The scene keeps its size, even if the text must fold to its task. */
   readonly isSceneFirst: boolean;
   /** The same, as long as the latest output fits below the scene. */
@@ -134,14 +136,15 @@ function sideBySide(needs: Needs, { left, most }: Room): Band {
   const isDivided = !needs.isTextAlone;
   const [beside, below] = isDivided ? [needs.scene, 0] : [0, needs.sceneRow];
   const least = Math.max(beside, textIn(wideBand.rows, needs) + below);
-  const usual = Math.max(wideBand.rows, beside, needs.text + below);
+  const tallest = beside + (isDivided ? (needs.belowScene ?? 0) : 0);
+  const usual = Math.max(wideBand.rows, tallest, needs.text + below);
   const band = Math.min(most, usual, Math.max(least, left));
   const placed = (rows: number, left: number): Area => ({
     top: Number(band === usual && rows + below < band),
     left,
     rows: Math.min(rows, band - below),
   });
-  const scene = isDivided ? placed(beside, wideBand.sceneLeft) : { top: band - below, left: 0, rows: below };
+  const scene = isDivided ? placed(tallest, wideBand.sceneLeft) : { top: band - below, left: 0, rows: below };
   return { band, text: placed(textIn(band - below, needs), 0), scene, isDivided };
 }
 
@@ -154,7 +157,8 @@ function stacked(size: ScreenSize, needs: Needs, room: Room): Band {
   // Only the output and a scene that comes first may take words of the text.
   const keepsWords = isWhole ? !needs.isSceneFirst && !needs.isSceneBeforeText : left === most;
   const text = Math.min(most, Math.max(textIn(left - leastScene, needs), keepsWords ? dense : 0));
-  const scene = Math.min(most - text, isWhole ? Math.max(leastScene, Math.min(needs.scene, left - text)) : leastScene);
+  const tallest = needs.scene + (needs.belowScene ?? 0);
+  const scene = Math.min(most - text, isWhole ? Math.max(leastScene, Math.min(tallest, left - text)) : leastScene);
   const isFolded = text < needs.text || (!isWhole && keepsWholeScene(size, needs, { most, left: most }));
   // Spare rows go to the output, the gap between text and scene, the output again, and the gap below the header.
   const spare = size.height >= spaciousFrom && !isFolded ? most - text - scene : 0;

@@ -14,6 +14,7 @@ import type { TerminalModel } from '../terminal-model.ts';
 import { isSideBySide, usualHeight, wideBand } from './layout.ts';
 import { openPage } from './step-text.ts';
 import { captionOfTrial } from './trial-caption.ts';
+import { requestsOfTrial } from './trial-requests.ts';
 
 /** The header, a gap, two rows of output, the two rules, what to do, and the prompt. */
 const rowsAroundPanorama = 8;
@@ -31,7 +32,12 @@ export function isSceneFirst({ cluster, state }: TerminalModel): boolean {
 
 /** @returns the scene in the size for which the layout has these rows */
 export function sceneRows(model: TerminalModel, rows: number, width: number): readonly Row[] {
-  if (rows > 1) return wholeSceneOf(model).slice(0, rows);
+  if (rows > 1) {
+    const whole = wholeSceneOf(model);
+    const requests = requestRowsOf(model);
+    // A heading alone says nothing.
+    return [...whole, ...(rows > whole.length + 1 ? requests : [])].slice(0, rows);
+  }
   const row = rows === 1 ? sceneRowOf(model, width) : undefined;
   return row ? [row] : [];
 }
@@ -47,17 +53,27 @@ export function wholeSceneOf(model: TerminalModel): readonly Row[] {
   const scene = sceneOf(model);
   if (!scene) return [];
   const { width, height } = isMechanism(scene) ? roomOfMechanism(model) : sceneSize;
-  const caption = captionOfTrial(model, state.width - 2 - (isSideBySide(model) ? wideBand.sceneLeft : 0));
+  const caption = captionOfTrial(model, widthOfScene(model));
   return lastScene([scene, theme, width, height, caption.join()], () => [
     ...rowsFrom(caption),
     ...drawScene(scene, theme, { width, height }),
   ]);
 }
 
+/** The requests of a trial's program stand below its scene. A close-up uses that room itself. */
+export function requestRowsOf(model: TerminalModel): readonly Row[] {
+  const scene = drawnTrialOf(model) && sceneOf(model);
+  return scene && !isMechanism(scene) ? rowsFrom(requestsOfTrial(model, widthOfScene(model))) : [];
+}
+
+function widthOfScene(model: TerminalModel): number {
+  return model.state.width - 2 - (isSideBySide(model) ? wideBand.sceneLeft : 0);
+}
+
 /** The room depends on the terminal and the lesson, and never on the output, so the picture keeps its height. */
 function roomOfMechanism(model: TerminalModel): PaneSize {
   const { lesson, state } = model;
-  const width = state.width - 2 - (isSideBySide(model) ? wideBand.sceneLeft : 0);
+  const width = widthOfScene(model);
   // An opener teaches with its picture, and other lessons also with their output.
   const ofFurtherRows = lesson?.isOpener ? (isSideBySide(model) ? 6 / 7 : 2 / 3) : 1 / 3;
   const share = sceneSize.height + Math.floor(Math.max(0, state.height - usualHeight) * ofFurtherRows);

@@ -12,12 +12,15 @@ import { foldedHeights } from './folded-page.ts';
 import { isSideBySide, type Layout, layoutOf, type Needs, type Shape, wideBand } from './layout.ts';
 import { type Output, promptRows } from './output.ts';
 import { outputIn, rowsOfOutput } from './output-pane.ts';
-import { isSceneFirst, sceneRowOf, wholeSceneOf } from './scene.ts';
+import { isSceneFirst, requestRowsOf, sceneRowOf, wholeSceneOf } from './scene.ts';
 import { openPage } from './step-text.ts';
 import { toDoRows } from './to-do.ts';
 
 type Lines = readonly (Note | string)[];
 type OutputNeeds = Pick<Needs, 'output' | 'sceneAtOutput'>;
+
+/** While a trial runs, the text folds to make this room for its requests and their heading. */
+const leastRequestRows = 4;
 
 const lastNeeds = createMemo<OutputNeeds>();
 
@@ -54,7 +57,12 @@ function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
   // After `goal`, an incident's ticket and its goals need the rows of the scene.
   const isBriefed = shape === 'stacked' && state.band === 'briefing' && lesson?.ticket && !isFirst && !last;
   const scene = shape === 'zoomed' || isBriefed ? [] : wholeSceneOf(model);
-  const drawnScene = Math.max(2, scene.findLastIndex(({ text }) => withoutColours(text).trim() !== '') + 1);
+  const requests = scene.length > 0 ? requestRowsOf(model).length : 0;
+  const watchedRequests = isWatched && trying ? Math.min(requests, leastRequestRows) : 0;
+  const drawnScene =
+    watchedRequests > 0
+      ? scene.length + watchedRequests
+      : Math.max(2, scene.findLastIndex(({ text }) => withoutColours(text).trim() !== '') + 1);
   // The beginning of a trial's failure and its picture matter more than the task, which `goal` brings back.
   const isFailure =
     lesson?.project?.hasFailed && latest.some((line) => typeof line !== 'string' && line.tone === 'wrong');
@@ -65,6 +73,7 @@ function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
     isTextAlone: page.isAlone === true,
     scene: scene.length,
     sceneRow: Number(shape !== 'zoomed' && sceneRowOf(model, state.width - 2) !== undefined),
+    belowScene: requests,
     drawnScene,
     isSceneFirst: isFirst,
     isSceneBeforeText: isFailure === true && drawnTrialOf(model) !== undefined,

@@ -6,8 +6,8 @@ import type { TaskView } from '../task-view.ts';
 
 /** A program of the learner on one of its machines. */
 export interface ProgramView extends Omit<ProgramCopy, 'state'> {
-  /** A trial may start its programs late, and the command of `--run` never runs in the learner's own cluster. */
-  readonly state: ProgramCopy['state'] | 'onlyInTrials' | 'unstarted';
+  /** A trial may start its programs late. The command of `--run` is `connecting` until its first request, and the learner runs it while it is `attached`. */
+  readonly state: ProgramCopy['state'] | 'attached' | 'connecting' | 'unstarted';
   /** The component in whose place it stands. */
   readonly replaces?: string | undefined;
 }

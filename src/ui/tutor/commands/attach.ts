@@ -21,6 +21,8 @@ export function attachCommands(tutor: Tutor) {
     const { setUp, example } = open.attached;
     const lines = setUp.flatMap(({ shell, commands }, index) => [text.inTerminal(shell, index === 0), ...commands]);
     tutor.say([...lines, text.next, example].join('\n'));
+    tutor.project?.noteAttach();
+    tutor.view.onChange();
   }
 
   return { attach: () => void attach() };

@@ -12,7 +12,8 @@ const states = {
   waiting: warning,
   stopped: broken,
   unstarted: idle,
-  onlyInTrials: idle,
+  connecting: idle,
+  attached: idle,
 };
 
 export function programThing(program: ProgramView, language: Language, name = program.file): Thing {

@@ -16,7 +16,7 @@ export interface FilesOptions extends FolderAccess {
   /** Where the progress is kept. */
   readonly directory: string;
   readonly projects: Projects;
-  /** Takes the place of the project's script in its trials. */
+  /** Takes the place of the project's script, in its trials and in the learner's own cluster. */
   readonly command?: OutsideCommand | undefined;
   /** All projects of one tutor share it. `chosenFor` is the id of the project for which the learner has chosen the folder. */
   readonly series: { folder?: SharedFolder | undefined; chosenFor?: string | undefined };

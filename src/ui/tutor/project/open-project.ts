@@ -42,6 +42,7 @@ import {
   undoneNotes,
 } from './notes.ts';
 import { OwnCluster } from './own-cluster.ts';
+import { OwnCommand } from './own-command.ts';
 import { outputNote } from './program-output.ts';
 import { programViews } from './program-views.ts';
 import type { ProjectControls, ProjectView, TryViewer } from './project-view.ts';
@@ -68,7 +69,8 @@ export class OpenProject implements ProjectControls {
   readonly #goSolution: GoSolutionOffer | undefined;
   readonly #notes: Telling[] = [];
   /** Set by `begin`. */
-  #open: { readonly run: ProjectRun; readonly own: OwnCluster } | undefined;
+  #open: { readonly run: ProjectRun; readonly own: OwnCluster; readonly command: OwnCommand | undefined } | undefined;
+  #isShown = false;
   /** Gives the starters and starts the files. Set while the offer of a folder waits for its answer. */
   #arrive: (() => Promise<void>) | undefined;
   /** The id of the stage whose solution was shown last. */
@@ -108,14 +110,9 @@ export class OpenProject implements ProjectControls {
 
   /** The programs of the learner's own cluster. One that could not be started counts as stopped. */
   get programs(): ProgramView[] {
-    const { own, run } = this.#open ?? {};
-    const { command } = this.#options;
-    return programViews(
-      run?.lesson.project?.programs ?? [],
-      own?.copies ?? [],
-      command ? 'onlyInTrials' : 'stopped',
-      command?.line,
-    );
+    const { command, own, run } = this.#open ?? {};
+    const programs = run?.lesson.project?.programs ?? [];
+    return programViews(programs, own?.copies ?? [], command?.state ?? 'stopped', this.#options.command?.line);
   }
 
   /** Opens a new cluster with the learner's files, at the first stage that is not passed. */
@@ -124,7 +121,7 @@ export class OpenProject implements ProjectControls {
     const isFirst = this.#open === undefined;
     this.keep();
     if (isFirst && !command) await this.#files.findFolder();
-    if (isFirst && command) this.#tell(remark((words) => words.onlyInTrials(literal(command.line))));
+    if (isFirst && command) this.#tell(remark((words) => words.ownCommand.runsHere(literal(command.line))));
     const known = progressOf(progress, lesson.id);
     for (const id of passedIn(known)) this.#passed.add(id);
     await loadLazyFiles();
@@ -147,9 +144,27 @@ export class OpenProject implements ProjectControls {
     }
     if (isFirst && !command && known?.usesCommand === true)
       this.#tell(remark((words) => words.withoutCommand(lesson.id)));
-    this.#open = { run, own };
+    this.#open?.command?.follow(false);
+    const hooks = { tell: this.#tell.bind(this), onSaved: () => this.#trials.leavePicture() };
+    this.#open = { run, own, command: command && new OwnCommand(command, prepared.world, hooks) };
     this.#trials.close();
     return run;
+  }
+
+  setShown(isShown: boolean): void {
+    this.#isShown = isShown;
+    this.#placeCommand();
+  }
+
+  noteAttach(): void {
+    const { command } = this.#open ?? {};
+    if (!command) return;
+    // Only one cluster is served at a time, so the learner's own is no longer attached during `look`.
+    command.isLeftToLearner = !this.isLooking && !command.isLeftToLearner;
+    const sentence = this.isLooking ? 'inTrial' : command.isLeftToLearner ? 'leftToLearner' : 'takenBack';
+    this.#tell(remark((words) => words.ownCommand[sentence]));
+    this.#trials.leavePicture();
+    this.#placeCommand();
   }
 
   keep(): SaveProblem | undefined {
@@ -167,7 +182,9 @@ export class OpenProject implements ProjectControls {
     const story = this.#storyOf(run, 'en');
     const { used } = this.#files;
     const files = this.#options.command ? withOurFiles(used, run.stagesSoFar) : used;
-    const now = new Try(this.#project, files, run.stagesSoFar, story !== undefined);
+    const now = new Try(this.#project, files, run.stagesSoFar, story !== undefined, this.#runsCommand);
+    this.#open.command?.follow(false);
+    this.#open.command?.keepQuietUntilSaved();
     try {
       await this.#trials.play(now, run, viewer);
       if (now.hasPassed) {
@@ -183,6 +200,7 @@ export class OpenProject implements ProjectControls {
     }
     // Files that were saved outside run here too. The try has said all about them.
     if (!this.isLooking) await own.start();
+    this.#placeCommand();
   }
 
   stopTry(): boolean {
@@ -192,6 +210,7 @@ export class OpenProject implements ProjectControls {
   look(): void {
     this.keep();
     if (this.#open) this.#trials.look(this.#open.run.lesson);
+    this.#placeCommand();
   }
 
   async endLook(): Promise<void> {
@@ -200,14 +219,15 @@ export class OpenProject implements ProjectControls {
     this.#trials.close();
     this.#tell(remark((words) => words.lookEnds));
     await this.#open?.own.startAndTell();
+    this.#placeCommand();
   }
 
   showOutput(): void {
-    const { log, opened } = this.#trials;
+    const { isInFront, log, opened } = this.#trials;
+    const { command, own } = this.#open ?? {};
     if (opened) this.#tell(outputNote(opened.result.log ?? [], true));
-    else if (!this.#options.command) this.#tell(outputNote(this.#open?.own.programs.log.entries ?? [], false));
-    else if (log) this.#tell(outputNote(log, true));
-    else this.#tell(remark((words) => words.noTrialOutput));
+    else if (command && isInFront && log) this.#tell(outputNote(log, true));
+    else this.#tell(outputNote((command ?? own?.programs)?.log.entries ?? [], false));
   }
 
   showSolution(): void {
@@ -298,6 +318,10 @@ export class OpenProject implements ProjectControls {
     return this.#options.command !== undefined && takesCommand(this.#project, this.#open?.run.stagesSoFar.at(-1));
   }
 
+  #placeCommand(): void {
+    this.#open?.command?.follow(this.#isShown && !this.isTrying && !this.isLooking);
+  }
+
   #solutionOf({ solution }: Stage): ProjectFiles {
     return this.#options.command ? manifestsOf(solution) : solution;
   }
@@ -382,6 +406,7 @@ export class OpenProject implements ProjectControls {
       isFileOutside: file !== undefined && Object.hasOwn(this.#files.besideCommand, file),
       drawnTrial: drawn && {
         drawings: drawn.drawings,
+        requests: drawn.requests,
         stage: stageName(stages, drawn.id, language),
         state: shown ? verdict : 'running',
       },

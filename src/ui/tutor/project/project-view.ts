@@ -3,6 +3,7 @@
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { LineMessage, ProjectFiles } from '../../../lessons/projects/project.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
+import type { LoggedRequest } from '../../../shell/laptop/background/request-log.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Note } from '../shell/scrollback.ts';
@@ -48,6 +49,8 @@ export interface TrialView {
   readonly stage: string;
   readonly state: 'failed' | 'passed' | 'running';
   readonly drawings: Drawings;
+  /** Of its programs, oldest first. Undefined without programs, and after a failure, whose verdict quotes them. */
+  readonly requests: (() => readonly LoggedRequest[]) | undefined;
 }
 
 export interface Drawings {
@@ -95,6 +98,10 @@ export interface ProjectControls {
   readonly files: ProjectFiles;
   readonly isTrying: boolean;
   readonly isLooking: boolean;
+  /** The command of `--run` runs in the learner's own cluster only while the project is on the screen. */
+  setShown(isShown: boolean): void;
+  /** Call it after `attach`. In turn, it leaves the command of `--run` to the learner, and takes it back. */
+  noteAttach(): void;
   /** Runs the trial of this stage, then the earlier ones. */
   try(viewer: TryViewer): Promise<void>;
   /** @returns whether a try was running */

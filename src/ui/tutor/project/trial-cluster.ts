@@ -15,7 +15,7 @@ export interface TrialCluster {
   readonly home: Home;
 }
 
-interface TrialOptions {
+interface TrialOptions extends Pick<WorldProviderOptions, 'attach'> {
   /** The files that the trial was given. */
   readonly files: SharedFiles;
   readonly focus: WorldProviderOptions['focus'];
@@ -27,7 +27,7 @@ interface TrialOptions {
 
 export function openTrialCluster(
   trial: World,
-  { files, focus, onSaved, shellOptions, store }: TrialOptions,
+  { attach, files, focus, onSaved, shellOptions, store }: TrialOptions,
 ): TrialCluster {
   const { gateway, shell, world } = enter(trial.fork(), shellOptions);
   const home = new Home({ gateway, shell, world }, store, files);
@@ -42,6 +42,7 @@ export function openTrialCluster(
     return status;
   };
   const cluster = new WorldProvider({
+    attach,
     world,
     gateway,
     openShell: () => ({ ...shell, run }),

@@ -10,27 +10,28 @@ import type { Panorama } from '../panorama/panorama.ts';
 import { panoramaOf } from '../panorama/panorama-of.ts';
 import { isOfMachines } from '../scene/entries.ts';
 import type { Focus } from '../scene/focus.ts';
-import type { Scene } from '../scene/scene.ts';
+import type { Path, Scene, Tier } from '../scene/scene.ts';
 import { sceneOf } from '../scene/scene-of.ts';
 import type { Language } from '../text/language.ts';
 import type { Drawings } from './project-view.ts';
 import { sceneOfFailure, worldOfFailure } from './trial-failure.ts';
 
-/** @param failure  of a trial that has ended */
+/** @param end  of a trial that has ended */
 export function drawingsOfTrial(
   world: World,
   lesson: Lesson,
   programs: () => readonly ProgramView[],
-  failure?: FailurePoint,
+  end?: FailurePoint | 'passed',
 ): Drawings {
   const [scenes, panoramas] = [new DrawingMemo<Scene>(), new DrawingMemo<Panorama>()];
   const view = createClusterReader(() => world);
   const focus = () => focusOfTrial(lesson, programs());
   let failed: World | undefined;
   const sceneIn = (language: Language, isSwitched: boolean | undefined) => {
-    if (!failure) return sceneOf(world, focus(), language, isSwitched);
-    failed ??= worldOfFailure(world, failure, focus());
-    return sceneOfFailure(failed, failure, focus(), language, isSwitched);
+    if (!end) return sceneOf(world, focus(), language, isSwitched);
+    if (end === 'passed') return withoutLostRequests(sceneOf(world, focus(), language, isSwitched));
+    failed ??= worldOfFailure(world, end, focus());
+    return sceneOfFailure(failed, end, focus(), language, isSwitched);
   };
   return {
     scene: (language, isSwitched) =>
@@ -59,6 +60,13 @@ export function focusOfTrial(lesson: Lesson, programs: readonly ProgramView[]): 
     goals: {},
     programs,
   };
+}
+
+/** A trial also checks that some requests fail. In red, such a request would contradict the pass. */
+function withoutLostRequests(scene: Scene): Scene {
+  const whole = (tier: Tier): Tier => (tier.wire === 'broken' ? { ...tier, wire: 'meant' } : tier);
+  const calm = (path: Path): Path => (path.visitor?.tone === 'failing' ? { tiers: path.tiers.map(whole) } : path);
+  return scene.kind === 'path' ? { ...scene, paths: scene.paths.map(calm) } : scene;
 }
 
 /** A click on a thing with an id would open the X-ray of the learner's own cluster. */

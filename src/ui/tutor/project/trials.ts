@@ -3,20 +3,22 @@
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { areSameFiles, textsOf } from '../../../lessons/projects/files.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
-import type { FailurePoint, ProgramCopy, StageResult, TryNews } from '../../../lessons/projects/project.ts';
+import type { ProgramCopy, StageResult, TryNews } from '../../../lessons/projects/project.ts';
 import type { ProjectRun } from '../../../lessons/projects/project-run.ts';
 import type { WaitNews } from '../../../lessons/projects/start-wait.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
+import type { RequestLog } from '../../../shell/laptop/background/request-log.ts';
 import type { ScriptLog, ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { ProgramView } from '../cluster/parts-view.ts';
+import type { Attach } from '../cluster/provider.ts';
 import { literal } from '../notes.ts';
 import type { FilesOptions, LearnerFiles } from './learner-files.ts';
 import { remark, stageName, type Telling } from './notes.ts';
 import { programViews } from './program-views.ts';
-import type { Drawings, TryViewer } from './project-view.ts';
+import type { TrialView, TryViewer } from './project-view.ts';
 import { openTrialCluster, type TrialCluster } from './trial-cluster.ts';
 import { TrialPace } from './trial-pace.ts';
 import { drawingsOfTrial, focusOfTrial } from './trial-picture.ts';
@@ -24,13 +26,14 @@ import type { Try } from './try.ts';
 
 export interface TrialsOptions extends FilesOptions {
   readonly shellOptions: ShellOptions;
+  /** Absent in a browser. */
+  readonly attach?: Attach | undefined;
 }
 
-interface DrawnTrial {
+interface DrawnTrial extends Pick<TrialView, 'drawings' | 'requests'> {
   readonly id: string;
   /** The step at which the learner has typed `try`. */
   readonly stepIndex: number;
-  readonly drawings: Drawings;
 }
 
 const redrawEveryMs = 100;
@@ -39,6 +42,8 @@ export class Trials {
   last: Try | undefined;
   /** Set during `look`. */
   opened: (TrialCluster & { readonly result: StageResult }) | undefined;
+  /** From a try until the learner turns to their own cluster, also in a medium without a picture. */
+  isInFront = false;
   /** Of the trial that has begun last. */
   #newestLog: ScriptLog | undefined;
   #drawn: DrawnTrial | undefined;
@@ -70,7 +75,9 @@ export class Trials {
 
   /** A trial stays in the picture after its end, until the learner turns to another cluster. */
   leavePicture(): void {
-    if (this.isRunning || !this.#drawn) return;
+    if (this.isRunning) return;
+    this.isInFront = false;
+    if (!this.#drawn) return;
     this.#drawn = undefined;
     this.#tell();
   }
@@ -79,22 +86,27 @@ export class Trials {
   async play(now: Try, run: ProjectRun, { onNews, picture }: TryViewer): Promise<void> {
     const { command, files: platformFiles } = this.#options;
     const [{ lesson }, { stepIndex }, { order: stages, signal }] = [run, run.state, now];
-    const draw = (id: string, world: World, copies: () => readonly ProgramCopy[], failure?: FailurePoint) => {
+    let sent: RequestLog | undefined;
+    const draw = (id: string, world: World, copies: () => readonly ProgramCopy[], result?: StageResult) => {
       const programs = () => this.#programsOf(lesson, id, copies());
-      this.#drawn = picture && { id, stepIndex, drawings: drawingsOfTrial(world, lesson, programs, failure) };
+      const drawings = drawingsOfTrial(world, lesson, programs, result?.ok ? 'passed' : result?.failure);
+      const hasPrograms = (now.stages.at(-1)?.programs ?? lesson.project?.programs ?? []).length > 0;
+      const requests = hasPrograms && result?.ok !== false ? () => sent?.entries ?? [] : undefined;
+      this.#drawn = picture && { id, stepIndex, drawings, requests };
     };
     const follow = (news: TryNews) => {
       if (news.kind === 'cluster') this.#newestLog = news.programs.log;
       if (news.kind === 'cluster' && news.id === stages[0] && picture) {
         const { gateway, id, programs } = news;
+        sent = programs.requests;
         draw(id, gateway.world, () => programs.copies);
         // A command runs in real time already.
         const isRealTime = command && lesson.project && takesCommand(lesson.project, now.stages.at(-1));
         if (!isRealTime) gateway.pace = new TrialPace(gateway.world, () => programs.copies, picture.speed);
       } else if (news.kind === 'result') {
-        const { copies = [], failure, id, ok, world } = news.result;
+        const { copies = [], id, ok, world } = news.result;
         if (!ok) run.endHintPause();
-        if (world && now.shown?.id === id) draw(id, world, () => copies, failure);
+        if (world && now.shown?.id === id) draw(id, world, () => copies, news.result);
       }
     };
     this.#begin(now);
@@ -125,7 +137,8 @@ export class Trials {
   stop(): boolean {
     if (!this.isRunning) return false;
     this.last?.end();
-    if (!this.last?.hasVerdict) this.leavePicture();
+    // `output` still shows what the stopped trial has printed.
+    if (!this.last?.hasVerdict) this.#drawn = undefined;
     this.#tell(remark((words) => words.stopped));
     return true;
   }
@@ -140,6 +153,7 @@ export class Trials {
     const { copies = [], id, ok, world } = shown;
     const focus = focusOfTrial(lesson, this.#programsOf(lesson, id, copies));
     const cluster = openTrialCluster(world, {
+      attach: this.#options.attach,
       files,
       focus: focus && (() => focus),
       onSaved: () => this.#tell(remark((words) => words.keptInLook)),
@@ -162,6 +176,7 @@ export class Trials {
     else if (before?.failure && !this.#options.command) this.#tell(remark((words) => words.sameFiles));
     this.close();
     this.last = now;
+    this.isInFront = true;
     this.#tell();
   }
 

@@ -18,10 +18,12 @@ export class Try {
   /** The try stops at its first failure, so that the stage's explanation can follow that verdict. */
   readonly isBrief: boolean;
   readonly #project: Project;
+  readonly #hasCommand: boolean;
   readonly #results: StageResult[] = [];
   readonly #stopping = new AbortController();
 
-  constructor(project: Project, files: SharedFiles, stages: readonly Stage[], isBrief: boolean) {
+  constructor(project: Project, files: SharedFiles, stages: readonly Stage[], isBrief: boolean, hasCommand = false) {
+    this.#hasCommand = hasCommand;
     this.#project = project;
     this.isBrief = isBrief;
     this.files = files;
@@ -74,7 +76,7 @@ export class Try {
     return [
       resultNote(this.stages, result, effort),
       ...remarks,
-      ...(offersLook ? [remark((words) => words.canLook)] : []),
+      ...(offersLook ? [remark((words) => (this.#hasCommand ? words.canDebug : words.canLook))] : []),
       ...(success ? [successNote(success)] : []),
     ];
   }

@@ -16,18 +16,30 @@ export const projectEnglish = {
     failed: (stage: string) => `✗ The cluster of trial ${stage}`,
     look: '`look` opens it',
     short: 'Trial:',
+    requests: 'Your program’s requests, newest first',
     failsAt: (object: string) => `The trial fails at ${object}`,
     failsWhen: (doing: string | undefined): string => (doing ? `Fails at “${doing}”` : 'The trial fails'),
     firstLoss: 'Shown: the first lost request',
   },
-  onlyInTrials: (command: string) =>
-    `**${command}** runs only in the trials of \`try\`, not in this cluster. Its files are on your computer, and this shell does not see them.`,
+  /** The command of `--run` in the learner's own cluster. */
+  ownCommand: {
+    runsHere: (command: string) =>
+      `**${command}** runs in this cluster too, and restarts when you save. See its \`output\`. To use a debugger, type \`attach\`.`,
+    running: (command: string) => `**${command}** runs again in your cluster.`,
+    waiting: (command: string) => `**${command}** has ended, and starts again in 10 s. See its \`output\`.`,
+    stopped: (command: string) => `**${command}** does not run: see its \`output\`. It starts again when you save.`,
+    leftToLearner:
+      'Start your program or its debugger there. The tutor has stopped its own copy, so that the two do not compete. `attach` again starts that copy.',
+    takenBack: 'The tutor runs your program again, so end your own copy. Your kubectl stays connected.',
+    inTrial:
+      'Start your program or its debugger there. No other copy runs in this cluster, and no deadline. `pause` lets its time run.',
+  },
   withoutCommand: (id: string) =>
     `**Now \`try\` tests the bash script, not your own program.** For yours, quit and run this in its folder: \`npx k8s-descompuesto learn ${id} --run "COMMAND"\``,
   otherLanguage: (flags: string) =>
     `This shell runs only bash. For that language, quit and run this on your computer: \`npx k8s-descompuesto learn ${flags}\``,
   otherTerminal: (program: string) => `This shell is simulated, so use \`${program}\` in another terminal.`,
-  tryRunsCommand: '`try` runs your program.',
+  tryRunsCommand: 'The tutor runs your program by itself.',
   needsPod: (file: string) =>
     `This stage needs a simulated pod, where your command cannot run. In its trial, our ${file} from the stage before stands in. Use \`look\` to examine that pod.`,
   writeProgram: 'Write your program in your editor, then type `try`.',
@@ -41,7 +53,6 @@ export const projectEnglish = {
   fitsScript: 'This solution fits our script. For a program in Go, type `solution` at an earlier stage.',
   editYourself: (files: string) =>
     `The tutor changes no file in the folder of your command. Change ${files} there, as \`solution\` shows.`,
-  noTrialOutput: 'Your command runs only in a `try`. Its output is here when a trial has ended.',
   othersPassed: (numbers: string) => `Earlier stages that pass: ${numbers}.`,
   othersFailed: (numbers: string) => `Stages that fail too: ${numbers}.`,
   write: (file: string) => `Write with \`nano ${file}\`, then type \`try\`.`,
@@ -60,6 +71,7 @@ export const projectEnglish = {
   passed: (stage: string) => `Passed: ${stage}`,
   failed: (stage: string) => `Failed: ${stage}`,
   canLook: '`look` opens the cluster of the failed trial.',
+  canDebug: '`look` opens the cluster of the failed trial, and `attach` lets your debugger in.',
   sameFiles: 'Your files have not changed since the last try. Did you save them?',
   stopped: 'The try was stopped.',
   isTrying: 'A try is running. Ctrl-C stops it.',
@@ -144,18 +156,29 @@ export const projectSpanish: typeof projectEnglish = {
     failed: (stage) => `✗ El clúster de la prueba ${stage}`,
     look: '`mirar` lo abre',
     short: 'Prueba:',
+    requests: 'Peticiones de tu programa, la última primero',
     failsAt: (object) => `La prueba falla en ${object}`,
     failsWhen: (doing) => (doing ? `Falla en «${doing}»` : 'La prueba falla'),
     firstLoss: 'Se ve la primera petición perdida',
   },
-  onlyInTrials: (command) =>
-    `**${command}** solo se ejecuta al \`probar\`, no en este clúster. Sus archivos están en tu equipo, y esta shell no los ve.`,
+  ownCommand: {
+    runsHere: (command) =>
+      `**${command}** también corre en este clúster y se reinicia cuando guardas. Mira su \`salida\`. Para usar un depurador, escribe \`conectar\`.`,
+    running: (command) => `**${command}** vuelve a correr en tu clúster.`,
+    waiting: (command) => `**${command}** terminó y arranca de nuevo en 10 s. Mira su \`salida\`.`,
+    stopped: (command) => `**${command}** no corre: mira su \`salida\`. Arranca de nuevo cuando guardes.`,
+    leftToLearner:
+      'Arranca allí tu programa o su depurador. El tutor detuvo su copia para que no compitan. Otro `conectar` la arranca de nuevo.',
+    takenBack: 'El tutor vuelve a ejecutar tu programa, así que termina tu copia. Tu kubectl sigue conectado.',
+    inTrial:
+      'Arranca allí tu programa o su depurador. En este clúster no corre otra copia ni hay plazos. `pausa` deja correr su tiempo.',
+  },
   withoutCommand: (id) =>
     `**Ahora \`probar\` usa el script de bash, no tu programa.** Para usar el tuyo, sal y ejecuta en su carpeta: \`npx k8s-descompuesto learn ${id} --run "COMANDO"\``,
   otherLanguage: (flags) =>
     `Esta shell solo ejecuta bash. Para usar ese lenguaje, sal y ejecuta en tu equipo: \`npx k8s-descompuesto learn ${flags}\``,
   otherTerminal: (program) => `Esta shell es simulada, así que usa \`${program}\` en otra terminal.`,
-  tryRunsCommand: '`probar` ejecuta tu programa.',
+  tryRunsCommand: 'El tutor ya ejecuta tu programa.',
   needsPod: (file) =>
     `Esta etapa necesita un pod simulado, donde tu comando no puede ejecutarse. En su prueba lo sustituye nuestro ${file} de la etapa anterior. Usa \`mirar\` para examinar ese pod.`,
   writeProgram: 'Guarda tu programa en tu editor y luego escribe `probar`.',
@@ -170,7 +193,6 @@ export const projectSpanish: typeof projectEnglish = {
     'Esta solución es para nuestro script. Para ver un programa en Go, escribe `solución` en una etapa anterior.',
   editYourself: (files) =>
     `El tutor no cambia archivos en la carpeta de tu comando. Cambia allí ${files}, como muestra \`solución\`.`,
-  noTrialOutput: 'Tu comando solo se ejecuta al `probar`. Verás su salida cuando termine una prueba.',
   othersPassed: (numbers) => `Etapas anteriores que pasan: ${numbers}.`,
   othersFailed: (numbers) => `Etapas que también fallan: ${numbers}.`,
   write: (file) => `Edita con \`nano ${file}\` y luego escribe \`probar\`.`,
@@ -189,6 +211,7 @@ export const projectSpanish: typeof projectEnglish = {
   passed: (stage) => `Superada: ${stage}`,
   failed: (stage) => `Fallida: ${stage}`,
   canLook: '`mirar` abre el clúster de la prueba fallida.',
+  canDebug: '`mirar` abre el clúster de la prueba fallida, y `conectar` deja entrar a tu depurador.',
   sameFiles: 'Tus archivos no han cambiado desde la última prueba. ¿Los guardaste?',
   stopped: 'Las pruebas se detuvieron.',
   isTrying: 'Las pruebas están en marcha. Ctrl-C las detiene.',

@@ -9,6 +9,7 @@ interface Kinds {
   ClusterRole: Api.RoleObject;
   ClusterRoleBinding: Api.RoleBindingObject;
   CronJob: Api.CronJob;
+  CustomResourceDefinition: Api.KubeObject;
   DaemonSet: Api.DaemonSet;
   Deployment: Api.Deployment;
   EndpointSlice: Api.EndpointSlice;

@@ -10,7 +10,8 @@ export const programTones: Readonly<Record<ProgramView['state'], Tone>> = {
   waiting: 'waiting',
   stopped: 'failing',
   unstarted: 'plain',
-  onlyInTrials: 'plain',
+  connecting: 'plain',
+  attached: 'plain',
 };
 
 /** @returns the learner's program that does the work of this component on this machine */

@@ -164,7 +164,7 @@ export class Workspaces {
     options.lessons.keep();
     const finished = lesson?.isFinished ? lesson.id : this.#open?.page?.series;
     this.#typedLines = this.#open?.shell.terminal.editor.history ?? this.#typedLines;
-    this.#open = undefined;
+    this.#setOpen(undefined);
     if (tutor.chosenTalk) {
       this.#endChosenTalk();
       return;
@@ -268,10 +268,16 @@ export class Workspaces {
     const tutor = this.#tutor;
     const { page, run } = workspace;
     this.#interrupt();
-    this.#open = workspace;
+    this.#setOpen(workspace);
     // An exercise cannot be presented.
     const screen = page ? 'textPage' : !run ? 'sandbox' : tutor.options.talk?.lessonOf(run.id) ? 'talk' : 'lesson';
     tutor.send({ type: 'workspace.opened', screen });
+  }
+
+  #setOpen(workspace: Workspace | undefined): void {
+    this.#tutor.project?.setShown(false);
+    this.#open = workspace;
+    this.#tutor.project?.setShown(true);
   }
 
   #interrupt(): void {

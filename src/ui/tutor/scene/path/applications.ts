@@ -60,15 +60,40 @@ export function applicationsIn(world: World): Route[] {
   return routes.sort((a, b) => rank(a) - rank(b));
 }
 
-/** The last changed first. */
+/** The work of the learner's operator: each custom object, the last changed first, leads to the application that it owns. */
+export function withCustomOwners(world: World, applications: readonly Route[]): Route[] {
+  const { state } = world.kernel;
+  const owners = lastChanged(
+    all(world, 'CustomResourceDefinition').flatMap(({ metadata }) => customObjects(state, metadata.name)),
+  );
+  const ownerUidsOf = ({ target }: Stop) =>
+    [target, ...(target.startsWith('service/') ? backendsOf(world, target).boxes : [])].flatMap((each) =>
+      textsAt(objectNamed(state, each), 'metadata.ownerReferences.uid'),
+    );
+  const uids = new Map(applications.map((route) => [route, route.stops.flatMap(ownerUidsOf)]));
+  const isOwner = ({ metadata }: KubeObject, route: Route) => uids.get(route)?.includes(metadata.uid ?? '');
+  return [
+    ...owners.map((owner) => ({
+      stops: [
+        { target: targetOf(owner) },
+        ...applications.flatMap((route) => (isOwner(owner, route) ? route.stops : [])),
+      ],
+    })),
+    ...applications.filter((route) => !owners.some((owner) => isOwner(owner, route))),
+  ];
+}
+
 function ownObjects(world: World): KubeObject[] {
-  const objects = [
+  return lastChanged([
     ...all(world, 'Ingress'),
     ...customObjects(world.kernel.state, 'httproute'),
     ...all(world, 'Service').filter((service) => targetOf(service) !== 'service/default/kubernetes'),
     ...workloadsIn(world),
     ...all(world, 'Pod').filter(({ metadata }) => !metadata.ownerReferences?.length),
-  ];
+  ]);
+}
+
+function lastChanged(objects: readonly KubeObject[]): KubeObject[] {
   return objects
     .filter(({ metadata }) => !isOfSystem(metadata.namespace))
     .map((object) => ({ object, time: changedAt(object) }))

@@ -7,7 +7,7 @@ import { isTrouble, type Note, type Path, type PathScene, type Place, placesOfTi
 import type { Subject } from '../subject.ts';
 import { partsOfEntry } from '../workloads.ts';
 import { accessPaths } from './access.ts';
-import { applicationsIn } from './applications.ts';
+import { applicationsIn, withCustomOwners } from './applications.ts';
 import { boxOf, boxOfSelection, isBox } from './boxes.ts';
 import { contextOf, fact, failing, hasNoPower, type Noted, noted, type PathContext } from './context.ts';
 import { pillOf, statusOf } from './pills.ts';
@@ -23,7 +23,8 @@ export function pathOf(subject: Subject): PathScene {
   const context = contextOf(subject);
   const { entries, language, world } = context;
   const ofLesson = [...routesOf(context).map((route) => pathOfRoute(context, route)), ...accessPaths(context)];
-  const applications = ofLesson.length > 0 ? [] : applicationsIn(world);
+  const own = ofLesson.length > 0 ? [] : applicationsIn(world);
+  const applications = ofLesson.length === 0 && subject.focus?.programs?.length ? withCustomOwners(world, own) : own;
   const paths = withoutRepeats(
     ofLesson.length > 0
       ? ofLesson.toSorted((a, b) => Number(isFailing(b)) - Number(isFailing(a)))

@@ -1,0 +1,36 @@
+/** The rows below the scene of a trial that list what the learner's program asks the API server. */
+import type { LoggedRequest } from '../../../shell/laptop/background/request-log.ts';
+import { cells, clip } from '../../tutor/line.ts';
+import { drawnTrialOf } from '../../tutor/present/scenery.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+
+/** The header, the scene with its caption, some output, what to do, and the prompt. */
+const rowsAround = 20;
+const leastRows = 6;
+const statusWidth = 3;
+
+/** @returns a heading and the requests, newest first. The number of rows depends only on the screen, so that the output below stays in its place */
+export function requestsOfTrial(model: TerminalModel, width: number): string[] {
+  const { state, text, theme } = model;
+  const requests = drawnTrialOf(model)?.requests?.();
+  if (!requests) return [];
+  const rows = Array.from({ length: Math.max(leastRows, state.height - rowsAround) - 1 }, (_, index) => {
+    const request = requests.at(-1 - index);
+    return request ? rowOf(request, width, model) : '';
+  });
+  return [theme.paint('dim', clip(text.project.drawnTrial.requests, width)), ...rows];
+}
+
+/** `201 POST /apis/apps/v1/namespaces/default/deployments (shop)` */
+function rowOf({ answer, hasSucceeded, kind, line }: LoggedRequest, width: number, { theme }: TerminalModel): string {
+  const status = answer === undefined ? '…' : (/^\d{3}\b/.exec(answer)?.[0] ?? '-');
+  const style = hasSucceeded ? 'good' : answer ? 'warn' : 'dim';
+  const request = withShortPath(line, width - statusWidth - 1);
+  return `${theme.paint(style, status.padStart(statusWidth))} ${kind === 'write' ? request : theme.paint('dim', request)}`;
+}
+
+/** The end of a path names the object, so a long one loses its beginning. */
+function withShortPath(line: string, width: number): string {
+  const shorter = line.replace(/ (…)?\/[^/?]+(?=\/)/, ' …');
+  return cells(line) <= width || shorter === line ? clip(line, width) : withShortPath(shorter, width);
+}
