@@ -12,6 +12,8 @@ import type { Environment } from './user-environment.ts';
 
 export interface CommandSettings {
   readonly line: string;
+  /** With it, the input log marks the program's changes as not the learner's. */
+  readonly name?: string;
   readonly folder: string;
   /** Simulated seconds per real second. */
   readonly speed: number;
@@ -42,7 +44,7 @@ export interface ConnectedChild {
 /** @throws if no port can be opened, or no kubeconfig written */
 export function startConnected(world: World, settings: StartSettings, listeners: ChildListeners): ConnectedChild {
   const { kernel } = world;
-  const calls = createClientCalls(world, () => {}, settings.line);
+  const calls = createClientCalls(world, () => {}, settings.name);
   const open = new Map<CallId | string, SentRequest>();
   const leases = new HeldLeases();
   /** For each call, what has come and is not due yet. */

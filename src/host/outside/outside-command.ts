@@ -30,7 +30,8 @@ export function outsideCommand(settings: CommandSettings): OutsideCommand {
       left.clear();
       return new TrialClock(world, { ...settings, onLeftFiles }, signal, onWait);
     },
-    runInBackground: (world, logs, listeners) => new BackgroundProcess(world, settings, logs, listeners),
+    runInBackground: (world, name, logs, listeners) =>
+      new BackgroundProcess(world, { ...settings, name }, logs, listeners),
     leftFiles: () => [...left].map(([home, names]) => ({ home, names: [...names] })),
   };
 }

@@ -19,8 +19,11 @@ export interface OutsideCommand {
   read(names: readonly string[]): ProjectFiles;
   /** Prepares one trial. The signal ends all its processes. */
   join(world: World, signal: AbortSignal, onWait?: WaitListener): OutsideClock;
-  /** Starts a copy in a cluster whose time the caller moves. It starts anew when a source file is saved, and after a rewind. */
-  runInBackground(world: World, logs: ProgramLogs, listeners: BackgroundListeners): BackgroundCommand;
+  /**
+   * Starts a copy in a cluster whose time the caller moves. It starts anew when a source file is saved, and after a rewind.
+   * @param name  the input log names it beside the program's changes
+   */
+  runInBackground(world: World, name: string, logs: ProgramLogs, listeners: BackgroundListeners): BackgroundCommand;
   /** What the program had in its homes whenever it ended during the last trial. */
   leftFiles(): LeftFiles[];
 }

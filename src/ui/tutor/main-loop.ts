@@ -41,9 +41,10 @@ export function startClock(tutor: Tutor): () => void {
     for (const check of [tutor.run?.observe(), tutor.run?.findSetback?.()])
       check?.then((hasChanged) => hasChanged && tutor.view.onChange()).catch(tutor.options.onBug);
     tutor.run?.checkPremises?.()?.catch(tutor.options.onBug);
-    // Shell commands can also change the cluster between two ticks.
-    if (tutor.cluster.revision !== seen) tutor.view.onChange();
-    seen = tutor.cluster.revision;
+    // Shell commands can also change the cluster between two ticks, and a real program has news while the cluster is paused.
+    const revision = tutor.cluster.revision + (tutor.project?.revision ?? 0);
+    if (revision !== seen) tutor.view.onChange();
+    seen = revision;
   }, passEveryMs);
   const stopPreparing = prepareAhead(tutor);
   return () => {

@@ -22,7 +22,6 @@ export function attachCommands(tutor: Tutor) {
     const lines = setUp.flatMap(({ shell, commands }, index) => [text.inTerminal(shell, index === 0), ...commands]);
     tutor.say([...lines, text.next, example].join('\n'));
     tutor.project?.noteAttach();
-    tutor.view.onChange();
   }
 
   return { attach: () => void attach() };

@@ -86,7 +86,6 @@ export class OpenProject implements ProjectControls {
     this.#real = new RealCluster(options.files, () => this.#tell());
   }
 
-  /** Changes whenever the view may have changed, or there is a note. */
   get revision(): number {
     return this.#revision;
   }

@@ -6,6 +6,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { ProgramView } from '../cluster/parts-view.ts';
 import { literal } from '../notes.ts';
 import { remark, type Telling } from './notes.ts';
+import { nameOfCommand } from './program-views.ts';
 
 type News = 'running' | 'stopped' | 'waiting';
 
@@ -55,6 +56,7 @@ export class OwnCommand {
   #start(): BackgroundCommand {
     return this.#command.runInBackground(
       this.#world,
+      nameOfCommand(this.#command.line),
       { log: this.log, requests: new RequestLog() },
       {
         onState: (state) => this.#hooks.tell(...this.#notesOn(state)),

@@ -41,7 +41,8 @@ export function logLines(log: readonly ScriptLogEntry[], language: Language): st
 
 function textOf(entry: ScriptLogEntry, language: Language): string {
   const { events } = textFor(language).project;
-  if (entry.kind === 'line') return `│ ${entry.text}`;
+  // klog pads the process ID, and a wrapped line would be indented to that column.
+  if (entry.kind === 'line') return `│ ${entry.text.replace(/^([IWEF]\d{4} \S+) +/, '$1 ')}`;
   if (entry.kind === 'excess' || entry.kind === 'unconnected') return `· ${stopReasonOf(entry)?.[language]}`;
   if (entry.kind === 'ended') return `· ${events.ended(entry.status)}`;
   return `· ${entry.kind === 'killed' && entry.after ? events.killedAfter(entry.after) : events[entry.kind]}`;

@@ -26,7 +26,7 @@ export function programViews(
 }
 
 /** A long line loses its folders and its flags first. */
-function nameOfCommand(line: string): string {
+export function nameOfCommand(line: string): string {
   const short = line.length > longestCommand ? line.replace(/\S*[/\\](?=\S)| --\S+/g, '') : line;
   return shortened(short, longestCommand);
 }

@@ -94,6 +94,8 @@ export interface UndoneFiles {
 }
 
 export interface ProjectControls {
+  /** Grows whenever the view may have changed, or there is a note. */
+  readonly revision: number;
   /** Only the project's. */
   readonly files: ProjectFiles;
   readonly isTrying: boolean;

@@ -60,12 +60,16 @@ export function applicationsIn(world: World): Route[] {
   return routes.sort((a, b) => rank(a) - rank(b));
 }
 
-/** The work of the learner's operator: each custom object, the last changed first, leads to the application that it owns. */
+/** The work of the learner's operator: each custom object, the newest first, leads to the application that it owns. */
 export function withCustomOwners(world: World, applications: readonly Route[]): Route[] {
   const { state } = world.kernel;
-  const owners = lastChanged(
-    all(world, 'CustomResourceDefinition').flatMap(({ metadata }) => customObjects(state, metadata.name)),
-  );
+  const createdAt = ({ metadata }: KubeObject) => Date.parse(metadata.creationTimestamp ?? '') || 0;
+  // Each write of a status would swap two that were sorted by their last change.
+  const owners = all(world, 'CustomResourceDefinition')
+    .flatMap(({ metadata }) => customObjects(state, metadata.name))
+    .filter(({ metadata }) => !isOfSystem(metadata.namespace))
+    .sort((a, b) => createdAt(b) - createdAt(a))
+    .slice(0, mostObjects);
   const ownerUidsOf = ({ target }: Stop) =>
     [target, ...(target.startsWith('service/') ? backendsOf(world, target).boxes : [])].flatMap((each) =>
       textsAt(objectNamed(state, each), 'metadata.ownerReferences.uid'),
@@ -84,16 +88,13 @@ export function withCustomOwners(world: World, applications: readonly Route[]): 
 }
 
 function ownObjects(world: World): KubeObject[] {
-  return lastChanged([
+  const objects = [
     ...all(world, 'Ingress'),
     ...customObjects(world.kernel.state, 'httproute'),
     ...all(world, 'Service').filter((service) => targetOf(service) !== 'service/default/kubernetes'),
     ...workloadsIn(world),
     ...all(world, 'Pod').filter(({ metadata }) => !metadata.ownerReferences?.length),
-  ]);
-}
-
-function lastChanged(objects: readonly KubeObject[]): KubeObject[] {
+  ];
   return objects
     .filter(({ metadata }) => !isOfSystem(metadata.namespace))
     .map((object) => ({ object, time: changedAt(object) }))
