@@ -3,6 +3,7 @@
  * so the program's requests wait while the cluster is paused.
  */
 import type { BackgroundCommand, BackgroundListeners } from '../../lessons/projects/outside-command.ts';
+import { START_SECONDS } from '../../lessons/projects/start-wait.ts';
 import { type ProgramLogs, RESTART_US } from '../../shell/laptop/background/supervised.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { realNowMs } from '../nodejs/real-time.ts';
@@ -11,6 +12,8 @@ import { watchSources } from './source-watch.ts';
 import { SupervisedProcess } from './supervised-process.ts';
 
 const EXCHANGE_EVERY_MS = 20;
+/** Nothing waits for the first request, so a compilation may take any time. */
+const WITHOUT_LIMIT = { ...START_SECONDS, first: Number.POSITIVE_INFINITY, again: Number.POSITIVE_INFINITY };
 
 export class BackgroundProcess implements BackgroundCommand {
   readonly #world: World;
@@ -28,7 +31,7 @@ export class BackgroundProcess implements BackgroundCommand {
   constructor(world: World, settings: CommandSettings, logs: ProgramLogs, listeners: BackgroundListeners) {
     this.#world = world;
     // The next trial names the files that are left.
-    this.#settings = { ...settings, hasNoDeadline: true, onLeftFiles() {} };
+    this.#settings = { ...settings, startSeconds: WITHOUT_LIMIT, onLeftFiles() {} };
     this.#logs = logs;
     this.#listeners = listeners;
     this.#kernel = world.kernel;

@@ -18,15 +18,12 @@ export interface CommandSettings {
   /** Simulated seconds per real second. */
   readonly speed: number;
   readonly environment: Environment;
-  /** Tests shorten them. */
+  /** Tests shorten them, and the learner's own cluster has no limit. */
   readonly startSeconds?: StartSeconds;
 }
 
 /** What all starts of a command share. */
-export interface StartSettings extends CommandSettings, Pick<ChildOptions, 'onLeftFiles'> {
-  /** Nothing waits for its first request, so that may take any time. */
-  readonly hasNoDeadline?: boolean;
-}
+export type StartSettings = CommandSettings & Pick<ChildOptions, 'onLeftFiles'>;
 
 export interface ChildListeners extends Pick<ChildOptions, 'onOutput' | 'onExit'> {
   /** @returns undefined if the request is to be dropped */
