@@ -20,7 +20,11 @@ export function attachCommands(tutor: Tutor) {
     }
     const { setUp, example } = open.attached;
     const lines = setUp.flatMap(({ shell, commands }, index) => [text.inTerminal(shell, index === 0), ...commands]);
-    tutor.say([...lines, text.next, example].join('\n'));
+    const [heading = '', ...rest] = [...lines, text.next, example];
+    // Markdown would join the lines, and break a command that has to be copied.
+    if (tutor.shell && tutor.model().policy.hasNotes)
+      tutor.folding.reply({ tone: 'info', markdown: heading, output: rest });
+    else tutor.say([heading, ...rest].join('\n'));
     tutor.project?.noteAttach();
   }
 

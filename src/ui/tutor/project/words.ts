@@ -29,10 +29,10 @@ export const projectEnglish = {
     waiting: (command: string) => `**${command}** has ended, and starts again in 10 s. See its \`output\`.`,
     stopped: (command: string) => `**${command}** does not run: see its \`output\`. It starts again when you save.`,
     leftToLearner:
-      'Start your program or its debugger there. The tutor has stopped its own copy, so that the two do not compete. `attach` again starts that copy.',
+      'Start your program or its debugger in that terminal. The tutor has stopped its own copy, so that the two do not compete. `attach` again starts that copy.',
     takenBack: 'The tutor runs your program again, so end your own copy. Your kubectl stays connected.',
     inTrial:
-      'Start your program or its debugger there. No other copy runs in this cluster, and no deadline. `pause` lets its time run.',
+      'Start your program or its debugger in that terminal. No other copy runs here, and nothing times out. `pause` lets the cluster’s time run.',
   },
   withoutCommand: (id: string) =>
     `**Now \`try\` tests the bash script, not your own program.** For yours, quit and run this in its folder: \`npx k8s-descompuesto learn ${id} --run "COMMAND"\``,
@@ -168,10 +168,10 @@ export const projectSpanish: typeof projectEnglish = {
     waiting: (command) => `**${command}** terminó y arranca de nuevo en 10 s. Mira su \`salida\`.`,
     stopped: (command) => `**${command}** no corre: mira su \`salida\`. Arranca de nuevo cuando guardes.`,
     leftToLearner:
-      'Arranca allí tu programa o su depurador. El tutor detuvo su copia para que no compitan. Otro `conectar` la arranca de nuevo.',
+      'Arranca tu programa o su depurador en esa terminal. El tutor detuvo su copia para que no compitan. Otro `conectar` la arranca de nuevo.',
     takenBack: 'El tutor vuelve a ejecutar tu programa, así que termina tu copia. Tu kubectl sigue conectado.',
     inTrial:
-      'Arranca allí tu programa o su depurador. En este clúster no corre otra copia ni hay plazos. `pausa` deja correr su tiempo.',
+      'Arranca tu programa o su depurador en esa terminal. Aquí no corre otra copia ni hay plazos. `pausa` deja correr el tiempo del clúster.',
   },
   withoutCommand: (id) =>
     `**Ahora \`probar\` usa el script de bash, no tu programa.** Para usar el tuyo, sal y ejecuta en su carpeta: \`npx k8s-descompuesto learn ${id} --run "COMANDO"\``,
