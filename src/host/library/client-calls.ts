@@ -3,7 +3,7 @@
  * cluster does not depend on the speed of this machine.
  */
 
-import { type AnswerEvent, type CallId, isChange, type World } from '../../sim/cluster/world.ts';
+import type { AnswerEvent, CallId, World } from '../../sim/cluster/world.ts';
 import type { Us } from '../../sim/lib/units.ts';
 import { BROKEN, lastEventsOf } from '../serve/last-events.ts';
 import type { ClientRequest, LiveWorld } from '../serve/live-world.ts';
@@ -48,9 +48,13 @@ interface Call {
 
 /**
  * @param onRequest  called whenever a client sends something
- * @param program    the input log names it beside the changes, so that `undo` does not take them for the learner's
+ * @param entry      takes the requests into the world
  */
-export function createClientCalls(world: World, onRequest: () => void, program?: string): ClientCalls {
+export function createClientCalls(
+  world: World,
+  onRequest: () => void,
+  entry: Pick<World, 'inject'> = world,
+): ClientCalls {
   const calls = new Map<CallId, Call>();
   const awaited = new Set<CallId>();
   const opening = new Map<CallId, () => void>();
@@ -63,9 +67,7 @@ export function createClientCalls(world: World, onRequest: () => void, program?:
   let spokeAt: Us | undefined;
 
   function open(ticket: CallId, call: Call): void {
-    const isOfProgram = program !== undefined && isChange(call.clientRequest);
-    const command = isOfProgram ? { host: 'laptop', line: program, at: world.now, program } : undefined;
-    const result = world.inject(call.clientRequest, command);
+    const result = entry.inject(call.clientRequest);
     if (!result.ok || result.call === undefined) {
       respond(ticket, call, BROKEN);
       return;

@@ -1,7 +1,7 @@
 /** One run of the learner's command, with a port and a kubeconfig of its own. So each request is known to come from this run. */
 import type { StartSeconds } from '../../lessons/projects/start-wait.ts';
 import type { SentRequest } from '../../shell/laptop/background/request-log.ts';
-import type { AnswerEvent, CallId, World } from '../../sim/cluster/world.ts';
+import { type AnswerEvent, type CallId, isChange, type World } from '../../sim/cluster/world.ts';
 import { type ClientCalls, createClientCalls } from '../library/client-calls.ts';
 import { openEndpoint } from '../library/endpoint.lazy.ts';
 import { NO_CALL, replyWith } from '../serve/last-events.ts';
@@ -41,7 +41,8 @@ export interface ConnectedChild {
 /** @throws if no port can be opened, or no kubeconfig written */
 export function startConnected(world: World, settings: StartSettings, listeners: ChildListeners): ConnectedChild {
   const { kernel } = world;
-  const calls = createClientCalls(world, () => {}, settings.name);
+  const entry = entryOf(world, settings.name);
+  const calls = createClientCalls(world, () => {}, entry);
   const open = new Map<CallId | string, SentRequest>();
   const leases = new HeldLeases();
   /** For each call, what has come and is not due yet. */
@@ -99,7 +100,14 @@ export function startConnected(world: World, settings: StartSettings, listeners:
       // After a rewind, these IDs belong to other calls.
       if (world.kernel !== kernel) return;
       for (const call of calls.ids()) world.inject({ type: 'cancel', call });
-      leases.release(world);
+      leases.release(entry);
     },
   };
+}
+
+/** `undo` skips the changes of a program, and `slowly` names their sender. */
+function entryOf(world: World, program: string | undefined): Pick<World, 'inject'> {
+  if (program === undefined) return world;
+  const command = () => ({ host: 'laptop', line: program, at: world.now, program });
+  return { inject: (input) => world.inject(input, isChange(input) ? command() : undefined) };
 }

@@ -25,7 +25,7 @@ export class HeldLeases {
     this.#deletions.set(deletion.path, { ...request, body: deletion });
   }
 
-  release(world: World): void {
+  release(world: Pick<World, 'inject'>): void {
     for (const deletion of this.#deletions.values()) world.inject(deletion);
   }
 }

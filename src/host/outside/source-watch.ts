@@ -26,13 +26,13 @@ type SeenFiles = ReadonlyMap<string, SeenFile>;
  * at each start does not restart itself for ever.
  * @returns a function that stops watching
  */
-export function watchSources(folder: string, line: string, onSaved: () => void): () => void {
+export function watchSources(folder: string, line: string, onSaved: () => void, everyMs = LOOK_EVERY_MS): () => void {
   let isStopped = false;
   async function look(before?: SeenFiles): Promise<void> {
     const now = await readSources(folder, line, before);
     if (isStopped) return;
     if (before && !haveSameContent(before, now)) onSaved();
-    setTimeout(() => void look(now), LOOK_EVERY_MS).unref();
+    setTimeout(() => void look(now), everyMs).unref();
   }
   void look();
   return () => {

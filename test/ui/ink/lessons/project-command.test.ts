@@ -29,7 +29,7 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
       solution: goSolution(nodeFiles, folder, starter),
     };
     app = await openTutor(1, 'en', { lessonId: 'my-operator', command }, environment);
-    await app.sees('node mine.cjs runs only in the trials');
+    await app.sees('node mine.cjs runs in this cluster too');
     await app.settled();
   }, 120_000);
   afterAll(() => {
@@ -37,7 +37,7 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
     expect(app.bug()).toBeUndefined();
   });
 
-  test("the own cluster has the folder's manifests and no program, and the folder gets no file", async () => {
+  test("the own cluster has the folder's manifests and not our script, and the folder gets no file", async () => {
     await app.run("sleep 3; kubectl get websites,deployments -o jsonpath='{.items[*].kind} {..spec.text}'");
     expect(app.tutor.shell?.terminal.lastOutput?.trim()).toBe('Website mine');
     expect(readdirSync(folder)).toEqual(['hello.yaml']);
@@ -94,12 +94,13 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
   ])('%s ends the process', async (_name, end) => {
     const file = join(folder, 'pid');
     const pid = () => (existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0);
-    rmSync(file, { force: true });
-    write('mine.cjs', 'require("fs").writeFileSync("pid", String(process.pid)); setTimeout(() => {}, 60_000)');
+    write('mine.cjs', 'setInterval(() => require("fs").writeFileSync("pid", String(process.pid)), 100)');
     await app.run('try');
-    await expect.poll(pid, patiently).toBeGreaterThan(0);
+    // Until the try, the copy in the learner's own cluster may have written it.
+    rmSync(file, { force: true });
+    const ofTrial = await vi.waitUntil(pid, patiently);
     end();
-    await vi.waitFor(() => expect(() => process.kill(pid(), 0)).toThrow(), 20_000);
+    await vi.waitFor(() => expect(() => process.kill(ofTrial, 0)).toThrow(), 20_000);
   });
 
   test('another project does not get the command', async () => {

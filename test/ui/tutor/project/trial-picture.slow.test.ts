@@ -23,7 +23,7 @@ async function tried(id: string, stageId: string, edit?: readonly [RegExp, strin
     if (news.kind !== 'result') continue;
     const { copies = [], detail, failure, ok, world } = news.result;
     const views = programViews(programs, copies, 'unstarted', undefined);
-    const scene = drawingsOfTrial(world!, lesson, () => views, failure).scene('en');
+    const scene = drawingsOfTrial(world!, lesson, () => views, ok ? 'passed' : failure).scene('en');
     const closeUp = scene.kind === 'closeUp' ? scene.closeUp : undefined;
     const way = closeUp?.of === 'packet' ? closeUp.way : undefined;
     return { ok, verdict: detail.en, scene, headline: closeUp?.headline, way, spoken: describeScene(scene).join(' ') };
@@ -78,4 +78,11 @@ test('my-scheduler marks the node to which the pod was wrongly bound', async () 
   const [, pod, node] = /You bound (\S+) to (\S+)/.exec(verdict) ?? [];
   const at = placesOf(scene).find(({ name }) => name === node)?.key;
   expect(scene.notes[0]).toEqual({ moment: 'cause', tone: 'failing', at, text: `The trial fails at Pod ${pod}` });
+});
+
+test('my-operator leads from each Website to its objects, and shows no failed request after a pass', async () => {
+  const { ok, scene, spoken } = await tried('my-operator', 'objects', [/^$/, '']);
+  expect(ok).toBe(true);
+  expect(spoken).toMatch(/Website (\S+) .*Service \1 .*Deployment \1/);
+  expect(placesOf(scene).filter(({ tone }) => tone === 'failing')).toEqual([]);
 });
