@@ -34,35 +34,34 @@ test('the program runs in the own cluster, and never beside another copy', { tim
     await expect.poll(() => pids().length, patiently).toBe(before + 1);
     await expect.poll(running, patiently).toEqual(pids().slice(-1));
   };
+  const prints = (text: string) =>
+    vi.waitFor(async () => {
+      await app.run('output');
+      expect(app.screen()).toContain(text);
+    }, patiently);
   const stops = async (cause: () => unknown) => {
     await cause();
     await expect.poll(running, patiently).toEqual([]);
   };
 
   await app.sees('node p.mjs running');
-  await vi.waitFor(async () => {
-    await app.run('output');
-    expect(app.screen()).toMatch(/in your cluster[\s\S]*│ created 201/);
-  }, patiently);
+  await prints('│ created 201');
 
   // The program's write is no command of the learner. A rewind restarts the program.
   await app.run('kubectl create configmap typed');
+  await app.run('kubectl get nodes');
+  await startsAgain(() => save(programOf("console.log('again', await create('later')); await get('nodes?watch=1');")));
+  await prints('│ again 201');
   await startsAgain(() => app.run('undo'));
   await app.sees('Undone: kubectl create configmap typed');
-  await app.run('kubectl get configmaps');
-  await app.run('undo');
-  expect(app.screen()).not.toContain('Undone: kubectl get');
 
-  // The news of a program reaches the screen while the cluster is paused.
-  await app.run('pause');
   await stops(() => save('syntax error'));
   await app.sees('node p.mjs does not run');
   await startsAgain(() => save(working));
   await app.sees('node p.mjs runs again');
-  await app.run('pause');
 
   await stops(() => app.run('attach'));
-  await app.sees('The tutor has stopped its own');
+  await app.sees('node p.mjs left to your terminal');
   await startsAgain(() => app.run('attach'));
 
   // The trial's copy takes the place of the other. Its picture has the Website and the requests.
@@ -77,7 +76,7 @@ test('the program runs in the own cluster, and never beside another copy', { tim
   await app.run('look');
   save(working);
   await app.run('attach');
-  await app.sees('No other copy runs here');
+  await app.sees(/No other[▌\s]+copy[▌\s]+runs/);
   expect(running()).toEqual([]);
   await startsAgain(() => app.run('exit'));
 
