@@ -57,7 +57,7 @@ export class OwnCommand {
     return this.#command.runInBackground(
       this.#world,
       nameOfCommand(this.#command.line),
-      { log: this.log, requests: new RequestLog() },
+      { log: this.log, requests: new RequestLog(true) },
       {
         onState: (state) => this.#hooks.tell(...this.#notesOn(state)),
         onSaved: () => {

@@ -83,6 +83,6 @@ test('my-scheduler marks the node to which the pod was wrongly bound', async () 
 test('my-operator leads from each Website to its objects, and shows no failed request after a pass', async () => {
   const { ok, scene, spoken } = await tried('my-operator', 'objects', [/^$/, '']);
   expect(ok).toBe(true);
-  expect(spoken).toMatch(/Website (\S+) .*Service \1 .*Deployment \1/);
+  expect(spoken).toMatch(/Website (\w+), then Service \1, then Deployment \1/);
   expect(placesOf(scene).filter(({ tone }) => tone === 'failing')).toEqual([]);
 });
