@@ -72,7 +72,7 @@ test('the program runs in the own cluster, and never beside another copy', { tim
 
   await stops(() => save('syntax error'));
   await app.run('try');
-  await app.sees('attach lets your debugger in');
+  await app.sees('attach lets a debugger in');
   await app.run('look');
   save(working);
   await app.run('attach');
