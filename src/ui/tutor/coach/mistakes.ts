@@ -78,7 +78,7 @@ function aboutRealTool({ course, hasFailed, language, line }: Situation): string
   const words = textFor(language).project;
   if (program === 'git' && (project?.hasCommand || project?.hasFolder)) return words.otherTerminal(program);
   if (!project?.takesCommand || !runtimes.includes(program)) return undefined;
-  if (project.hasCommand) return `${words.otherTerminal(program)} ${words.tryRunsCommand}`;
+  if (project.hasCommand) return `${words.otherTerminal(program)} ${words.tutorRunsCommand}`;
   if (program === 'go') return words.otherLanguage(`${id} --starter go`);
   return words.otherLanguage(`${id} --starter ${['node', 'npm'].includes(program) ? 'javascript' : 'python'}`);
 }

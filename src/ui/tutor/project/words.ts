@@ -39,7 +39,7 @@ export const projectEnglish = {
   otherLanguage: (flags: string) =>
     `This shell runs only bash. For that language, quit and run this on your computer: \`npx k8s-descompuesto learn ${flags}\``,
   otherTerminal: (program: string) => `This shell is simulated, so use \`${program}\` in another terminal.`,
-  tryRunsCommand: 'The tutor runs your program by itself.',
+  tutorRunsCommand: 'The tutor runs your program by itself.',
   needsPod: (file: string) =>
     `This stage needs a simulated pod, where your command cannot run. In its trial, our ${file} from the stage before stands in. Use \`look\` to examine that pod.`,
   writeProgram: 'Write your program in your editor, then type `try`.',
@@ -178,7 +178,7 @@ export const projectSpanish: typeof projectEnglish = {
   otherLanguage: (flags) =>
     `Esta shell solo ejecuta bash. Para usar ese lenguaje, sal y ejecuta en tu equipo: \`npx k8s-descompuesto learn ${flags}\``,
   otherTerminal: (program) => `Esta shell es simulada, así que usa \`${program}\` en otra terminal.`,
-  tryRunsCommand: 'El tutor ya ejecuta tu programa.',
+  tutorRunsCommand: 'El tutor ya ejecuta tu programa.',
   needsPod: (file) =>
     `Esta etapa necesita un pod simulado, donde tu comando no puede ejecutarse. En su prueba lo sustituye nuestro ${file} de la etapa anterior. Usa \`mirar\` para examinar ese pod.`,
   writeProgram: 'Guarda tu programa en tu editor y luego escribe `probar`.',
