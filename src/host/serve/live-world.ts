@@ -6,6 +6,7 @@
 import type { AnswerEvent, Input, World } from '../../sim/cluster/world.ts';
 import type { HttpResponse } from '../../sim/k8s/api/http.ts';
 import type { CallId } from '../../sim/kernel/io.ts';
+import { text } from '../../sim/lib/fields.ts';
 import { callOwnWebhooks } from './own-webhooks.ts';
 import { reportOpenedStreams } from './streams/opened-streams.ts';
 
@@ -45,6 +46,9 @@ const SLICE_MS = 6;
 /** After a longer pause, such as a suspended machine, the missed time is skipped. */
 const MAX_ABSENCE_MS = 120_000;
 const MAX_REST_MS = 100;
+const WRITES: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
+/** From etcd to the API server, to a load balancer and to the client. On each, jitter may let a response overtake its watch event. */
+const HOPS = 3;
 
 /** @param usualSpeed  simulated seconds per real second */
 export function runInRealTime(world: World, usualSpeed: number): RealTimeWorld {
@@ -57,6 +61,7 @@ export function runInRealTime(world: World, usualSpeed: number): RealTimeWorld {
   let isDue = false;
   let isStopped = false;
   let speed = usualSpeed;
+  let hasAnsweredWrite = false;
   const webhooks = callOwnWebhooks(world, followWebhooks);
   const isCallingOut = () => webhooks.workingSince() !== undefined;
 
@@ -88,6 +93,12 @@ export function runInRealTime(world: World, usualSpeed: number): RealTimeWorld {
     );
   }
 
+  /** A write's watch events would otherwise wait for the clock or for the next request, and a client's cache would lag more than on a real cluster. */
+  function deliverWatchEvents(): void {
+    hasAnsweredWrite = false;
+    world.runUntil(world.now + Math.min(LEAD_US, HOPS * world.spec.latencies.jitterUs));
+  }
+
   function turn(): void {
     isDue = false;
     if (isStopped) return;
@@ -95,6 +106,7 @@ export function runInRealTime(world: World, usualSpeed: number): RealTimeWorld {
     const clock = clockUs();
     const limit = awaited.size > 0 ? clock + LEAD_US : clock;
     if (world.now < limit) run(clock, limit);
+    if (hasAnsweredWrite) deliverWatchEvents();
     for (const listener of moveListeners) listener(false);
     reportOpenedStreams(world, opening, awaited);
     const isBusy = world.now < clock || (awaited.size > 0 && world.now < limit);
@@ -125,7 +137,10 @@ export function runInRealTime(world: World, usualSpeed: number): RealTimeWorld {
       awaited.add(call);
       const stop = world.onAnswer<Body, Item>(call, (event) => {
         awaited.delete(call);
-        if (event.type === 'REPLY') stop();
+        if (event.type === 'REPLY') {
+          stop();
+          hasAnsweredWrite ||= WRITES.has(text(clientRequest.body, 'method'));
+        }
         listener(event);
       });
       wake();
