@@ -462,6 +462,35 @@ steps:
           failure:
             en: mail-<round> requests only 10m of CPU, and still has no node after 35 s. Nothing else has changed in that time.
             es: mail-<round> solo pide 10m de CPU y sigue sin nodo después de 35 s. Nada más cambió en ese tiempo.
+        # A webhook without a server makes each Binding fail with status 500.
+        - doing: { en: "Bindings fail for a while, and the nodes change", es: "Los Bindings fallan por un rato, y los nodos cambian" }
+          run: |
+            kubectl label node <second> lane=open
+            kubectl create -f - <<END
+            {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: audit}, webhooks: [{
+              name: audit.example.com, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {namespace: default, name: audit}},
+              rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [bindings, pods/binding]}]}]}
+            END
+          program: { do: pause, before: /binding }
+          wait: 1s
+        - run: 'create chat 10m "nodeSelector: {lane: open}"'
+          caught: true
+          within: 25s
+          failure:
+            en: Pod chat arrived, with the nodeSelector lane=open, which <second> matches. <found>
+            es: Llegó el pod chat, con el nodeSelector lane=open, que <second> cumple. <found>
+        - { program: { do: resume }, wait: 1s }
+        - run: kubectl label node <second> lane-; kubectl label node <third> lane=open; sleep 2; kubectl delete validatingwebhookconfiguration audit
+          until: node_of chat | grep .
+          keep: node
+          within: 35s
+          failure:
+            en: The Bindings of chat failed for 3 s. It fits on <third>, and still has no node 35 s later.
+            es: Los Bindings de chat fallaron durante 3 s. Cabe en <third>, y 35 s después sigue sin nodo.
+        - run: test <node> = <third>
+          failure:
+            en: While the Bindings of chat failed, the label lane=open that it needs moved to <third>. You bound it to <node>.
+            es: Mientras fallaban los Bindings de chat, la etiqueta lane=open que necesita pasó a <third>. Lo asignaste a <node>.
         - program: { do: pause, before: /binding }
         - run: create upload 100m
           caught: true

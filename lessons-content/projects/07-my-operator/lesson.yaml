@@ -151,7 +151,9 @@ steps:
       title: { en: It heals them, es: Los repara }
       hints: [{ say: declare }, { say: rest }]
       bashHints: [{ say: apply }]
-      wrong: ["sed -i 's/kubectl apply -f -/& || break/' operator.sh"]
+      wrong:
+        - sed -i 's/kubectl apply -f -/& || break/' operator.sh
+        - sed -i 's/kubectl apply -f -/&; kubectl annotate website "$name" seen=$SECONDS --overwrite/' operator.sh
       trial:
         - *empty
         - start: true
@@ -165,6 +167,15 @@ steps:
           failure:
             en: Somebody scaled Deployment <shop> to 0 by hand. Website <shop> still wants 1 replica, and the Deployment has <have>.
             es: Alguien redujo a mano el Deployment <shop> a 0. El Website <shop> sigue pidiendo 1 réplica y el Deployment tiene <have>.
+        # A cache that selects by a label no longer shows it.
+        - doing: { en: Somebody removes its labels and scales it up, es: Alguien quita sus etiquetas y lo amplía }
+          run: "kubectl patch deployment <shop> --type merge -p '{metadata: {labels: null}, spec: {replicas: 2}}'"
+          until: is deployment <shop> .spec.replicas 1
+          keep: have
+          within: 25s
+          failure:
+            en: Somebody removed the labels of Deployment <shop>, and scaled it to 2. Website <shop> still wants 1 replica, and the Deployment has <have>.
+            es: Alguien quitó las etiquetas del Deployment <shop> y lo amplió a 2. El Website <shop> sigue pidiendo 1 réplica y el Deployment tiene <have>.
         - doing: { en: Somebody changes its image, es: Alguien cambia su imagen }
           run: kubectl get deployment <shop> -o jsonpath='{.spec.template.spec.containers[0].image}'
           keep: image
@@ -336,6 +347,23 @@ steps:
           failure:
             en: The readyReplicas of Deployment <shop> became <ready>. The Website's status.readyReplicas is still <have>.
             es: El readyReplicas del Deployment <shop> pasó a <ready>. El status.readyReplicas del Website sigue siendo <have>.
+        # The program may finish its work on the first change, and stands still before it can act on the second.
+        - doing: { en: The Website changes again while your program works on it, es: El Website vuelve a cambiar mientras tu programa trabaja en él }
+          program: { do: pause, before: /deployments }
+        - run: website <shop> 1 "Last <word>"
+          caught: true
+          within: 25s
+          failure:
+            en: Website <shop> got a new text. <found>
+            es: El Website <shop> recibió un texto nuevo. <found>
+        - run: website <shop> 0 Closed; sleep 1
+          program: { do: resume, before: /deployments }
+          wait: 2s
+        - run: "! is website <shop> .status.observedGeneration 5 || is deployment <shop> .spec.replicas 0"
+          failure:
+            en: Generation 5 of Website <shop> wants 0 replicas, and its Deployment still has 1. But its status.observedGeneration is already 5.
+            es: La generation 5 del Website <shop> pide 0 réplicas y su Deployment aún tiene 1. Pero su status.observedGeneration ya es 5.
+        - program: { do: resume }
 
   - id: finalizer
     stage:
@@ -346,6 +374,7 @@ steps:
         - sed -i 's/unregister "$name" && release "$name"/release "$name"; unregister "$name"/' operator.sh
         - sed -i 's/ && release/; release/' operator.sh
         - sed -i 's/hold "$name" || continue/hold "$name"/' operator.sh
+        - sed -i '/^ *register/d; s/hold "$name" || continue/kubectl get website "$name" -o json | grep -q example.com.dns || { &; register "$name"; }/' operator.sh
       trial:
         - *empty
         - start: true

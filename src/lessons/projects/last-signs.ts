@@ -1,5 +1,6 @@
 /** What the learner's programs did last before a trial failed: their end or silence, their last error, and their last requests with the answers. */
-import type { LoggedRequest, RequestLog } from '../../shell/laptop/background/request-log.ts';
+import type { LoggedRequest } from '../../shell/laptop/background/logged-request.ts';
+import type { RequestLog } from '../../shell/laptop/background/request-log.ts';
 import { nameOfCopy, type ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
 import { type ProgramLogs, RESTART_US } from '../../shell/laptop/background/supervised.ts';
 import { SECOND } from '../../sim/lib/units.ts';

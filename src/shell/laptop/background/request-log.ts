@@ -5,6 +5,7 @@ import { serviceUnavailable } from '../../../sim/k8s/api/status.ts';
 import type { CallResult } from '../../../sim/k8s/kubectl/connection.ts';
 import { at, text } from '../../../sim/lib/fields.ts';
 import { cleanText } from '../clean-text.ts';
+import { isLeaderLease, type LoggedRequest } from './logged-request.ts';
 import { RequestFaults } from './request-faults.ts';
 
 const MAX_ENTRIES = 200;
@@ -12,19 +13,6 @@ const SELECTORS = ['labelSelector', 'fieldSelector'];
 /** Client libraries write these beside the program's own work. */
 const ROUTINE = ['events', 'leases'];
 const UNAVAILABLE: HttpResponse = { status: 503, body: serviceUnavailable('the server cannot answer right now') };
-
-/** A request for objects of the Kubernetes API. */
-export interface LoggedRequest {
-  readonly sender: string;
-  readonly kind: 'read' | 'watch' | 'write' | 'routine';
-  readonly method: HttpRequest['method'];
-  readonly path: ResourcePath;
-  /** `GET /api/v1/pods?labelSelector=app=web`, or `POST /api/v1/namespaces (shop)` */
-  readonly line: string;
-  /** The status with the message of an error, or the error of the connection. Empty if the sender did not wait for it; undefined while it is open. */
-  answer: string | undefined;
-  hasSucceeded?: boolean;
-}
 
 /** What the sender of a request must do for the log. */
 export interface SentRequest {
@@ -118,11 +106,6 @@ export class RequestLog {
     const [oldest = ''] = this.#entries.keys();
     if (this.#entries.size > MAX_ENTRIES) this.#entries.delete(oldest);
   }
-}
-
-/** A node's Lease is a heartbeat, and elects nobody. */
-export function isLeaderLease({ namespace, resource }: ResourcePath): boolean {
-  return resource === 'leases' && namespace !== 'kube-node-lease';
 }
 
 /** Whether the text stands in `METHOD path`, or in the request as JSON. */
