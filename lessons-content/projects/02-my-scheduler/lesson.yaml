@@ -420,7 +420,7 @@ steps:
   - id: outage
     stage:
       title: { en: The API server restarts, es: El API server se reinicia }
-      reference: { requests: 339, seconds: 0 }
+      reference: { requests: 269, seconds: 1.7 }
       hints: [{ say: empty }, { say: retry }]
       bashHints: [{ say: status }]
       right: ["sed -i 's/sleep 1/sleep 10/' scheduler.sh"]

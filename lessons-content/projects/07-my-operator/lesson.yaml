@@ -169,7 +169,8 @@ steps:
             es: Alguien redujo a mano el Deployment <shop> a 0. El Website <shop> sigue pidiendo 1 réplica y el Deployment tiene <have>.
         # A cache that selects by a label no longer shows it.
         - doing: { en: Somebody removes its labels and scales it up, es: Alguien quita sus etiquetas y lo amplía }
-          run: "kubectl patch deployment <shop> --type merge -p '{metadata: {labels: null}, spec: {replicas: 2}}'"
+          run: |
+            kubectl patch deployment <shop> --type merge -p '{"metadata": {"labels": null}, "spec": {"replicas": 2}}'
           until: is deployment <shop> .spec.replicas 1
           keep: have
           within: 25s

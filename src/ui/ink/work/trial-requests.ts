@@ -1,5 +1,5 @@
 /** The rows below the scene of a trial that list what the learner's program asks the API server. */
-import type { LoggedRequest } from '../../../shell/laptop/background/request-log.ts';
+import type { LoggedRequest } from '../../../shell/laptop/background/logged-request.ts';
 import { cells, clip } from '../../tutor/line.ts';
 import { drawnTrialOf } from '../../tutor/present/scenery.ts';
 import type { TerminalModel } from '../terminal-model.ts';

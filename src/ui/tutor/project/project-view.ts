@@ -3,7 +3,7 @@
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { LineMessage, ProjectFiles } from '../../../lessons/projects/project.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
-import type { LoggedRequest } from '../../../shell/laptop/background/request-log.ts';
+import type { LoggedRequest } from '../../../shell/laptop/background/logged-request.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Note } from '../shell/scrollback.ts';
