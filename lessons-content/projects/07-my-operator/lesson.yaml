@@ -348,9 +348,9 @@ steps:
           failure:
             en: The readyReplicas of Deployment <shop> became <ready>. The Website's status.readyReplicas is still <have>.
             es: El readyReplicas del Deployment <shop> pasó a <ready>. El status.readyReplicas del Website sigue siendo <have>.
-        # The program may finish its work on the first change, and stands still before it can act on the second.
+        # The program may finish its work on the first change, and stands still before it writes the Deployment's args again.
         - doing: { en: The Website changes again while your program works on it, es: El Website vuelve a cambiar mientras tu programa trabaja en él }
-          program: { do: pause, before: /deployments }
+          program: { do: pause, before: Last <word> }
         - run: website <shop> 1 "Last <word>"
           caught: true
           within: 25s
@@ -358,7 +358,7 @@ steps:
             en: Website <shop> got a new text. <found>
             es: El Website <shop> recibió un texto nuevo. <found>
         - run: website <shop> 0 Closed; sleep 1
-          program: { do: resume, before: /deployments }
+          program: { do: resume, before: -text }
           wait: 2s
         - run: "! is website <shop> .status.observedGeneration 5 || is deployment <shop> .spec.replicas 0"
           failure:
