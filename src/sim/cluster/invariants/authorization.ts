@@ -4,7 +4,6 @@ import { parseToken } from '../../k8s/api/certificates/service-account-token.ts'
 import type { KubeObject, Pod, PolicyRule, RoleRef } from '../../k8s/api/types.ts';
 import { serviceAccountUser } from '../../k8s/apiserver/authenticate/authentication.ts';
 import { impersonated } from '../../k8s/apiserver/authenticate/impersonation.ts';
-import { ruleAllows, rulesIn } from '../../k8s/apiserver/authorize/rbac.ts';
 import type { Attributes } from '../../k8s/apiserver/memory.ts';
 import { attributesOf } from '../../k8s/apiserver/request.ts';
 import { currentValue, type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
@@ -23,6 +22,10 @@ interface Writer {
 interface Binding extends KubeObject {
   readonly roleRef: RoleRef;
   readonly subjects?: readonly { readonly kind: string; readonly name: string; readonly namespace?: string }[];
+}
+
+interface Role extends KubeObject {
+  readonly rules?: readonly PolicyRule[] | null;
 }
 
 /** Keys of RBAC objects. */
@@ -45,10 +48,20 @@ export function wrongWriter(
   const key = `${writer.name} ${verb} ${group}/${resource}/${subresource} ${namespace}/${name}`;
   let isAllowed = rights.get(key);
   if (isAllowed === undefined) {
-    isAllowed = rulesOf(store, writer, namespace).some((rule) => ruleAllows(rule, attributes));
+    isAllowed = rulesOf(store, writer, namespace).some((rule) => covers(rule, attributes));
     rights.set(key, isAllowed);
   }
   return isAllowed ? undefined : `no role allows ${writer.name} to make this request`;
+}
+
+/** Reads a rule as RBAC's documentation defines it. Calling the authorizer instead would hide its bugs. */
+function covers(rule: PolicyRule, { verb, group, resource, subresource, name }: Attributes): boolean {
+  const lists = (list: readonly string[] | undefined, ...wanted: string[]) =>
+    list?.some((item) => item === '*' || wanted.includes(item)) === true;
+  const resources = subresource === '' ? [resource] : [`${resource}/${subresource}`, `*/${subresource}`];
+  const names = rule.resourceNames ?? [];
+  if (names.length > 0 && !names.includes(name)) return false;
+  return lists(rule.verbs, verb) && lists(rule.apiGroups, group) && lists(rule.resources, ...resources);
 }
 
 function writerOf(certificate: string | undefined, token: string | undefined): Writer | undefined {
@@ -71,8 +84,8 @@ function rulesOf(store: Mvcc, writer: Writer, namespace: string): PolicyRule[] {
       if (binding?.subjects?.some((subject) => isSubject(subject, writer)) !== true) return true;
       const { kind, name } = binding.roleRef;
       const role = kind === 'Role' ? `/registry/roles/${namespace}/${name}` : `/registry/clusterroles/${name}`;
-      const found = currentValue(store, role)?.value as unknown as KubeObject | undefined;
-      if (found !== undefined) rules.push(...rulesIn(found));
+      const found = currentValue(store, role)?.value as unknown as Role | undefined;
+      rules.push(...(found?.rules ?? []));
       return true;
     });
   }

@@ -4,10 +4,8 @@
  */
 
 import { podRequests } from '../../k8s/api/pods/pod-resources.ts';
-import { firstUntoleratedTaint } from '../../k8s/api/pods/tolerations.ts';
 import { resourceBaseUnits } from '../../k8s/api/quantity.ts';
-import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
-import type { EndpointSlice, Node, Pod, Service } from '../../k8s/api/types.ts';
+import type { EndpointSlice, Node, Pod, Service, Taint } from '../../k8s/api/types.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { text } from '../../lib/fields.ts';
@@ -81,13 +79,24 @@ function checkPods(pods: readonly Pod[], nodes: readonly Node[]): Violation[] {
 function fits(pod: Pod, { metadata, spec, status }: Node, pods: readonly Pod[]): boolean {
   if (pod.spec['affinity'] !== undefined || pod.spec.nodeSelector !== undefined) return false;
   if (spec?.unschedulable === true) return false;
-  if (firstUntoleratedTaint({ metadata, spec } as Node, pod.spec.tolerations, false) !== undefined) return false;
+  if (spec?.taints?.some((taint) => repels(taint, pod)) === true) return false;
   const there = pods.filter((other) => other.spec.nodeName === metadata.name && !isOver(other));
   if (there.length >= Number(status?.allocatable?.['pods'] ?? 110)) return false;
   return Object.entries(podRequests(pod.spec)).every(([resource, amount]) => {
     const used = there.reduce((sum, other) => sum + (podRequests(other.spec)[resource] ?? 0), 0);
     return used + amount <= resourceBaseUnits(resource, status?.allocatable?.[resource] ?? '0');
   });
+}
+
+/** Reads tolerations as their documentation defines them. Calling the scheduler's function instead would hide its bugs. */
+function repels(taint: Taint, { spec }: Pod): boolean {
+  if (taint.effect === 'PreferNoSchedule') return false;
+  return !spec.tolerations?.some(
+    ({ key, effect, operator, value }) =>
+      (!key || key === taint.key) &&
+      (!effect || effect === taint.effect) &&
+      (operator === 'Exists' || (value ?? '') === (taint.value ?? '')),
+  );
 }
 
 /** K21: what a kubelet has allocated to containers fits its node. Only when idle, because it reports its pods one by one. */
@@ -183,7 +192,6 @@ function checkEndpoints(state: KernelState, pods: readonly Pod[]): Violation[] {
     const { selector, type, publishNotReadyAddresses } = service.spec;
     const { name, namespace } = service.metadata;
     if (selector === undefined || type === 'ExternalName' || publishNotReadyAddresses === true) return [];
-    const selected = selectorOfMap(selector);
     const wanted = pods
       .filter(
         (pod) =>
@@ -191,7 +199,7 @@ function checkEndpoints(state: KernelState, pods: readonly Pod[]): Violation[] {
           pod.metadata.deletionTimestamp === undefined &&
           (pod.status?.podIP ?? '') !== '' &&
           !isOver(pod) &&
-          matchesSelector(selected, pod.metadata.labels) &&
+          Object.entries(selector ?? {}).every(([key, value]) => pod.metadata.labels?.[key] === value) &&
           isTrue(pod, 'Ready'),
       )
       .map((pod) => pod.status?.podIP ?? '');

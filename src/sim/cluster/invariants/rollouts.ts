@@ -6,7 +6,6 @@
  */
 
 import { DESIRED } from '../../k8s/api/deployment-annotations.ts';
-import { scaledValue } from '../../k8s/api/int-or-percent.ts';
 import type { Deployment, EndpointSlice, KubeObject, Pod, ReplicaSet, StatefulSet } from '../../k8s/api/types.ts';
 import { currentValue, type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 import { endOfPrefix } from '../observe/etcd.ts';
@@ -123,8 +122,11 @@ function limitsOf({ spec }: Deployment): { readonly most: number; readonly least
   const { replicas = 1, strategy } = spec;
   const wanted = replicas ?? 1;
   const { maxSurge = '25%', maxUnavailable = '25%' } = strategy?.rollingUpdate ?? {};
-  const surge = scaledValue(maxSurge ?? '25%', wanted, true) ?? 0;
-  const unavailable = scaledValue(maxUnavailable ?? '25%', wanted, false) ?? 0;
+  // Rounded here, not with the controller's function, whose mistakes would otherwise pass.
+  const pods = (limit: number | string) =>
+    typeof limit === 'number' ? limit : (Number.parseInt(limit, 10) * wanted) / 100;
+  const surge = Math.ceil(pods(maxSurge ?? '25%'));
+  const unavailable = Math.floor(pods(maxUnavailable ?? '25%'));
   const without = surge === 0 && unavailable === 0 ? 1 : unavailable;
   return { most: wanted + surge, least: wanted - without };
 }
