@@ -5,7 +5,7 @@
 import type { EtcdId } from '../api/protocols/etcd.ts';
 import { checkRaft, createRaftChecker, type RaftChecker, type RaftMemberView } from './raft/invariants.ts';
 import type { EtcdDisk, EtcdMemory } from './server-memory.ts';
-import { logPosition, type Mvcc, type StoredKeyValue } from './store/mvcc.ts';
+import type { Mvcc, StoredKeyValue } from './store/mvcc.ts';
 import type { Store } from './store/store.ts';
 
 /** One member: its data directory, and its process's memory while it runs. */
@@ -82,12 +82,15 @@ function checkStore(checker: EtcdChecker, { memberId: id, store }: EtcdDisk, vio
   } else if (known.voters !== store.voters.join()) {
     violations.push(`E5: after entry ${appliedIndex}, ${id} and another member disagree on the voters`);
   }
-  for (let at = logPosition(mvcc, seen.revision + 1); at < mvcc.log.length; at++) {
-    checkChange(store, mvcc.log[at]!, id, violations);
-  }
+  for (const change of changesAfter(mvcc, seen.revision)) checkChange(store, change, id, violations);
   seen.applied = appliedIndex;
   seen.revision = mvcc.revision;
   seen.compactRevision = mvcc.compactRevision;
+}
+
+/** The changes after a revision, found without the search that the store's watches use. */
+export function changesAfter({ log }: Mvcc, revision: number): readonly StoredKeyValue[] {
+  return log.slice(log.findLastIndex(({ modRevision }) => modRevision <= revision) + 1);
 }
 
 /** E4: the version counts the changes since the key's creation. L2: a key is attached to the lease of its newest value only. */

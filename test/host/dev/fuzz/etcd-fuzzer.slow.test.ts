@@ -7,6 +7,7 @@ import type * as Election from '../../../../src/sim/k8s/etcd/raft/election.ts';
 import type * as Leader from '../../../../src/sim/k8s/etcd/raft/leader.ts';
 import type * as Log from '../../../../src/sim/k8s/etcd/raft/log.ts';
 import type * as Raft from '../../../../src/sim/k8s/etcd/raft/raft.ts';
+import type * as ReadIndex from '../../../../src/sim/k8s/etcd/raft/read-index.ts';
 import type * as Ready from '../../../../src/sim/k8s/etcd/raft/ready.ts';
 import type * as Reads from '../../../../src/sim/k8s/etcd/reads.ts';
 import type * as Apply from '../../../../src/sim/k8s/etcd/store/apply.ts';
@@ -50,7 +51,9 @@ vi.mock('../../../../src/sim/k8s/etcd/raft/election.ts', async (load) => {
 vi.mock('../../../../src/sim/k8s/etcd/raft/log.ts', async (load) => {
   const real = await load<typeof Log>();
   const isUpToDate: typeof real.isUpToDate = (log, index, term) =>
-    is('votes for every candidate') || real.isUpToDate(log, index, term);
+    is('votes by the length of the log alone')
+      ? index >= real.lastIndex(log)
+      : is('votes for every candidate') || real.isUpToDate(log, index, term);
   return { ...real, isUpToDate };
 });
 
@@ -59,6 +62,17 @@ vi.mock('../../../../src/sim/k8s/etcd/raft/disk.ts', async (load) => {
   const writeRaftDisk: typeof real.writeRaftDisk = (disk, write) =>
     real.writeRaftDisk(disk, is('does not persist its vote') ? { ...write, vote: '0' } : write);
   return { ...real, writeRaftDisk };
+});
+
+vi.mock('../../../../src/sim/k8s/etcd/raft/read-index.ts', async (load) => {
+  const real = await load<typeof ReadIndex>();
+  const receiveReadIndex: typeof real.receiveReadIndex = (raft, message) => {
+    const needsHeartbeats = real.receiveReadIndex(raft, message);
+    if (is('answers reads without confirming that it still leads'))
+      for (const id of raft.voters) real.acknowledgeReads(raft, id, real.heartbeatContext(raft));
+    return needsHeartbeats;
+  };
+  return { ...real, receiveReadIndex };
 });
 
 vi.mock('../../../../src/sim/k8s/etcd/raft/ready.ts', async (load) => {
@@ -143,10 +157,10 @@ vi.mock('../../../../src/sim/k8s/etcd/store/apply.ts', async (load) => {
 const SEEDS = 120;
 
 /** The invariants violated by the first seed that violates any. */
-function found(bug: string, faults?: readonly EtcdFault[]): string {
+function found(bug: string, faults?: readonly EtcdFault[], seeds = SEEDS): string {
   planted.bug = bug;
   try {
-    for (let seed = 1; seed <= SEEDS; seed++) {
+    for (let seed = 1; seed <= seeds; seed++) {
       const { violations } = fuzzEtcdSeed(seed, { faults });
       if (violations.length > 0) return violations.map(({ detail }) => detail).join('\n');
     }
@@ -163,18 +177,33 @@ describe('the etcd fuzzer', { timeout: 120_000 }, () => {
     const reached = new Set(results.flatMap(({ reached: some }) => some));
     for (const each of ['fault lost fsync', 'watch overtaken by compaction', 'lease expired', 'fault promote member'])
       expect(reached).toContain(each);
+    for (const each of [
+      'logs diverged',
+      'candidate with a longer but older log',
+      'candidate with a shorter but newer log',
+      'leader deposed before its first commit',
+      'read sent to a deposed leader',
+    ])
+      expect(reached).toContain(each);
   });
 
   it('repeats the same run for the same seed', () => {
     expect(fuzzEtcdSeed(7)).toEqual(fuzzEtcdSeed(7));
   });
 
+  it.each([
+    ['votes by the length of the log alone', /^R8:/],
+    ['commits entries of older terms by counting replicas', /^R11:/],
+    ['does not persist its vote', /^R10:/],
+    ['answers reads without confirming that it still leads', /^E1:/],
+  ])("finds raft's classic mistake with its first seed: a member that %s", (bug, invariant) => {
+    expect(found(bug, undefined, 1)).toMatch(invariant);
+  });
+
   it.each<[string, RegExp, (readonly EtcdFault[])?]>([
-    ['commits entries of older terms by counting replicas', /R11/, ['kill', 'partition', 'cut', 'slow disk']],
     ['counts learners towards the quorum', /R7|R9|R4/, ['add member', 'partition', 'kill', 'slow link']],
     ['tells followers to commit entries that they lack', /R12/, ['kill']],
-    ['votes for every candidate', /R4|R6/],
-    ['does not persist its vote', /R10/],
+    ['votes for every candidate', /R8/],
     ['replies before the entries are persisted', /R10/],
     ['applies a membership change twice', /E5/],
     ['skips watch events for changes from a snapshot', /W[36]/, ['cut', 'partition']],

@@ -11,7 +11,7 @@ import { isOwnEvent, type ReplyEvent } from '../../../../sim/kernel/events.ts';
 import type { KernelEvent } from '../../../../sim/kernel/queue.ts';
 import { nextInt, type RandomStream } from '../../../../sim/kernel/random.ts';
 import { isLinearizable, type Operation } from './linearizability.ts';
-import { CLIENT, ipOf, type Members, positionOf } from './members.ts';
+import { CLIENT, ipOf, type Members, positionOf, raftOf } from './members.ts';
 
 const KEYS = ['a', 'b', 'c'] as const;
 
@@ -35,7 +35,8 @@ export interface Clients {
   readonly members: Members;
   readonly random: RandomStream;
   readonly byKey: Map<string, Operation[]>;
-  readonly open: Map<number, { readonly client: number; readonly asked: OpenRequest }>;
+  /** By call. A request of `askOnce` has no client. */
+  readonly open: Map<number, { readonly client: number | undefined; readonly asked: OpenRequest }>;
   readonly past: Map<number, HistoricalRead>;
   order: number;
   nextValue: number;
@@ -104,12 +105,12 @@ export function handleClientEvent(clients: Clients, event: KernelEvent): boolean
   clients.open.delete(event.call);
   if (event.ok) answered(clients, open.asked, event.body);
   else if (isRefused(event.error)) forget(clients, open.asked);
-  later(clients, open.client);
+  if (open.client !== undefined) later(clients, open.client);
   return true;
 }
 
 function ask(clients: Clients, client: number): void {
-  const { random, members, byKey } = clients;
+  const { random, members } = clients;
   const key = KEYS[nextInt(random, 0, KEYS.length)]!;
   const host = members.hosts[nextInt(random, 0, members.hosts.length)]!;
   if (nextInt(random, 0, 8) === 0) {
@@ -124,6 +125,19 @@ function ask(clients: Clients, client: number): void {
     return;
   }
   const kind = (['get', 'get', 'put', 'put', 'delete', 'swap', 'swap'] as const)[nextInt(random, 0, 7)]!;
+  send(clients, client, host, kind, key);
+}
+
+/** Sends one more request to a chosen member. Its reply is checked like all others. */
+export function askOnce(clients: Clients, host: string, kind: Operation['kind']): void {
+  send(clients, undefined, host, kind, KEYS[0]);
+}
+
+function send(clients: Clients, client: number | undefined, host: string, kind: Operation['kind'], key: string): void {
+  const { random, members, byKey } = clients;
+  const raft = raftOf(members, host);
+  if (kind === 'get' && raft?.role === 'leader' && raft.term < members.checker.raft.committedInTerm)
+    members.reached.add('read sent to a deposed leader');
   // Guesses the current value, so that about half of the swaps succeed.
   const expected = Math.max(1, clients.nextValue - nextInt(random, 1, 4));
   const value = clients.nextValue++;

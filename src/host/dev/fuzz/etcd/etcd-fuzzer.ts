@@ -9,12 +9,13 @@ import { SECOND } from '../../../../sim/lib/units.ts';
 import type { SeedResult } from '../fuzzer.ts';
 import { type Clients, checkHistories, createClients, handleClientEvent } from './clients.ts';
 import { ETCD_FAULTS, type EtcdFault, type Heal, injectFault, manageMembers, newestDisk } from './faults.ts';
+import { changeLeaders } from './leader-changes.ts';
 import { checkLeases, createLeases, handleLeaseEvent, type Leases } from './leases.ts';
 import { checkMembers, createMembers, diskOf, type Members, processOf } from './members.ts';
 import { createWatchers, handleWatchEvent, type Watchers } from './watchers.ts';
 
 export interface EtcdFuzzOptions {
-  /** Only these faults; by default a random selection. */
+  /** Only these faults; by default a random selection, and for some seeds quick changes of leader before them. */
   readonly faults?: readonly EtcdFault[] | undefined;
   readonly stormSeconds?: number | undefined;
   /** Called with the members before the start; tests use it to plant a bug. */
@@ -28,7 +29,6 @@ interface FuzzRun {
   readonly clients: Clients;
   readonly watchers: Watchers;
   readonly leases: Leases;
-  readonly reached: Set<string>;
   readonly history: string[];
   readonly log: (line: string) => void;
 }
@@ -39,11 +39,11 @@ const PATIENCE_SECONDS = 10 + 45;
 
 export function fuzzEtcdSeed(seed: number, options: EtcdFuzzOptions = {}): SeedResult {
   const run = begin(seed, options);
-  const { members, reached, history } = run;
-  const { kernel, broken } = members;
+  const { members, history } = run;
+  const { kernel, broken, reached } = members;
   let notConverged: string[] = [];
   try {
-    notConverged = live(run, options);
+    notConverged = live(seed, run, options);
   } catch (error) {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
     broken.push(`X: ${text.split('\n').slice(0, 4).join(' ')}`);
@@ -79,7 +79,6 @@ function begin(seed: number, { onStart, log }: EtcdFuzzOptions): FuzzRun {
     clients: createClients(members, random, nextInt(random, 2, 6)),
     watchers: createWatchers(members, random),
     leases: createLeases(members, random),
-    reached: new Set(),
     history,
     log: (line) => {
       const text = `${(members.kernel.state.now / SECOND).toFixed(3)} s  ${line}`;
@@ -90,10 +89,14 @@ function begin(seed: number, { onStart, log }: EtcdFuzzOptions): FuzzRun {
   return run;
 }
 
-function live(run: FuzzRun, { faults, stormSeconds = STORM_SECONDS }: EtcdFuzzOptions): string[] {
-  const { members, clients } = run;
+function live(seed: number, run: FuzzRun, { faults, stormSeconds = STORM_SECONDS }: EtcdFuzzOptions): string[] {
+  const { members, clients, log } = run;
   const { kernel, broken } = members;
   runUntil(run, 3 * SECOND);
+  if (faults === undefined && seed % 2 === 1 && members.used.size > 1) {
+    const wait = (durationUs: number, isDone?: () => boolean) => runUntil(run, kernel.state.now + durationUs, isDone);
+    changeLeaders({ members, clients, random: randomStream(seed, 'fuzz etcd leaders'), wait, log });
+  }
   storm(run, kernel.state.now + stormSeconds * SECOND, faults);
   const end = kernel.state.now + PATIENCE_SECONDS * SECOND;
   let wrong = ['the members have not been checked yet'];
@@ -107,20 +110,29 @@ function live(run: FuzzRun, { faults, stormSeconds = STORM_SECONDS }: EtcdFuzzOp
   clients.resting = true;
   runUntil(run, kernel.state.now + 4 * SECOND);
   if (broken.length === 0) checkHistories(clients);
+  noteReached(run);
+  return wrong;
+}
+
+function noteReached({ members, watchers, leases }: FuzzRun): void {
+  const { ledger, leaders, committedTerms, committedInTerm } = members.checker.raft;
+  const committed = new Set(committedTerms.values());
+  const fruitless = [...leaders.keys()].filter((term) => term < committedInTerm && !committed.has(term));
   for (const [name, count] of [
-    ['watch resumed', run.watchers.resumed],
-    ['watch overtaken by compaction', run.watchers.compacted],
-    ['lease expired', run.leases.expired],
+    ['logs diverged', [...ledger.values()].filter((terms) => terms.size > 1).length],
+    ['leader deposed before its first commit', fruitless.length],
+    ['watch resumed', watchers.resumed],
+    ['watch overtaken by compaction', watchers.compacted],
+    ['lease expired', leases.expired],
     ['data lost with a disk', Number(members.hasLost)],
   ] as const)
-    if (count > 0) run.reached.add(name);
-  return wrong;
+    if (count > 0) members.reached.add(name);
 }
 
 /** Injects and heals random faults; finally heals all. */
 function storm(run: FuzzRun, end: number, only: readonly EtcdFault[] | undefined): void {
-  const { members, random, reached, log } = run;
-  const { kernel, broken } = members;
+  const { members, random, log } = run;
+  const { kernel, broken, reached } = members;
   const some = ETCD_FAULTS.filter((kind) => nextFloat(random) < (kind === 'lost fsync' ? 0.1 : 0.6));
   const kinds = only ?? some;
   const pauseUs = nextInt(random, 100_000, 1_500_000);
@@ -146,9 +158,10 @@ function storm(run: FuzzRun, end: number, only: readonly EtcdFault[] | undefined
   log('all faults are healed');
 }
 
-function runUntil({ members, leases }: FuzzRun, time: number): void {
+function runUntil({ members, leases }: FuzzRun, time: number, isDone?: () => boolean): void {
   const { kernel, broken } = members;
   for (let at = kernel.nextAt(); at !== undefined && at <= time && broken.length === 0; at = kernel.nextAt()) {
+    if (isDone?.() === true) return;
     kernel.step();
     checkMembers(members);
     checkLeases(leases);

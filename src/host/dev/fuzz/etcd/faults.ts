@@ -30,12 +30,20 @@ export type EtcdFault = (typeof ETCD_FAULTS)[number];
 /** Heals a fault. */
 export type Heal = () => void;
 
-/** @returns the function that heals it; undefined if the fault was not possible */
-export function injectFault(members: Members, random: RandomStream, kind: EtcdFault): Heal | undefined {
+/**
+ * @param target  the machine to hit; by default a random one whose member runs
+ * @returns the function that heals it; undefined if the fault was not possible
+ */
+export function injectFault(
+  members: Members,
+  random: RandomStream,
+  kind: EtcdFault,
+  target?: string,
+): Heal | undefined {
   const { kernel, hosts } = members;
-  const { calls, processes, state } = kernel;
+  const { processes, state } = kernel;
   const pick = <T>(items: readonly T[]): T | undefined => items[nextInt(random, 0, Math.max(1, items.length))];
-  const host = pick(hosts.filter((name) => processOf(members, name) !== undefined));
+  const host = target ?? pick(hosts.filter((name) => processOf(members, name) !== undefined));
   const store = newestDisk(members)?.store;
   if (host === undefined || store === undefined) return undefined;
   const other = pick(hosts.filter((name) => name !== host))!;
@@ -43,12 +51,6 @@ export function injectFault(members: Members, random: RandomStream, kind: EtcdFa
   const ask = (body: EtcdRequest): Heal => {
     askMember(members, host, body);
     return nothing;
-  };
-  const link = (pairs: readonly (readonly [string, string])[], broken: object, whole: object): Heal => {
-    for (const [from, to] of pairs) calls.setLink(from, to, broken);
-    return () => {
-      for (const [from, to] of pairs) calls.setLink(from, to, whole);
-    };
   };
   const both = [
     [host, other],
@@ -68,19 +70,18 @@ export function injectFault(members: Members, random: RandomStream, kind: EtcdFa
       processes.pause(`${host}/etcd`);
       return () => processes.resume(`${host}/etcd`);
     case 'cut':
-      return link(both, { cut: true }, { cut: false });
+      return link(members, both, { cut: true }, { cut: false });
     case 'one-way cut':
-      return link([both[0]], { cut: true }, { cut: false });
-    case 'partition': {
-      const inside = hosts.filter((name) => name === host || nextFloat(random) < 0.3);
-      const outside = hosts.filter((name) => !inside.includes(name));
-      const pairs = inside.flatMap((from) => outside.flatMap((to) => [[from, to] as const, [to, from] as const]));
-      return link(pairs, { cut: true }, { cut: false });
-    }
+      return link(members, [both[0]], { cut: true }, { cut: false });
+    case 'partition':
+      return cutOff(
+        members,
+        hosts.filter((name) => name === host || nextFloat(random) < 0.3),
+      );
     case 'loss':
-      return link(both, { loss: nextFloat(random) * 0.7 }, { loss: 0 });
+      return link(members, both, { loss: nextFloat(random) * 0.7 }, { loss: 0 });
     case 'slow link':
-      return link(both, { extraUs: nextInt(random, 1_000, 400_000) }, { extraUs: 0 });
+      return link(members, both, { extraUs: nextInt(random, 1_000, 400_000) }, { extraUs: 0 });
     case 'slow disk':
       machine.fsyncUs = nextInt(random, 5_000, 1_500_000);
       return () => {
@@ -122,6 +123,20 @@ export function injectFault(members: Members, random: RandomStream, kind: EtcdFa
 }
 
 const nothing: Heal = () => undefined;
+
+/** Separates some machines from those of the other members. Clients still reach both sides. */
+export function cutOff(members: Members, inside: readonly string[]): Heal {
+  const outside = members.hosts.filter((name) => !inside.includes(name));
+  const pairs = inside.flatMap((from) => outside.flatMap((to) => [[from, to] as const, [to, from] as const]));
+  return link(members, pairs, { cut: true }, { cut: false });
+}
+
+function link({ kernel }: Members, pairs: readonly (readonly [string, string])[], broken: object, whole: object): Heal {
+  for (const [from, to] of pairs) kernel.calls.setLink(from, to, broken);
+  return () => {
+    for (const [from, to] of pairs) kernel.calls.setLink(from, to, whole);
+  };
+}
 
 export function newestDisk(members: Members): EtcdDisk | undefined {
   let newest: EtcdDisk | undefined;

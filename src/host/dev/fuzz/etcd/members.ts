@@ -3,16 +3,18 @@
 import { memoryOf } from '../../../../sim/cluster/observe/processes.ts';
 import { etcdProgram } from '../../../../sim/k8s/etcd/etcd.machine.ts';
 import {
+  changesAfter,
   checkEtcd,
   createEtcdChecker,
   type EtcdChecker,
   type EtcdMemberState,
 } from '../../../../sim/k8s/etcd/etcd-invariants.ts';
 import { writeRaftDisk } from '../../../../sim/k8s/etcd/raft/disk.ts';
-import { checkSent } from '../../../../sim/k8s/etcd/raft/invariants.ts';
+import { checkSent, endOf } from '../../../../sim/k8s/etcd/raft/invariants.ts';
 import type { RaftMessage } from '../../../../sim/k8s/etcd/raft/message.ts';
+import type { RaftMemory } from '../../../../sim/k8s/etcd/raft/state.ts';
 import type { EtcdDisk } from '../../../../sim/k8s/etcd/server-memory.ts';
-import { logPosition, type StoredKeyValue } from '../../../../sim/k8s/etcd/store/mvcc.ts';
+import type { StoredKeyValue } from '../../../../sim/k8s/etcd/store/mvcc.ts';
 import { clonePlain } from '../../../../sim/kernel/clone.ts';
 import { addHost, createKernel, createKernelState, EXTERNAL, type Kernel } from '../../../../sim/kernel/kernel.ts';
 import { createNetwork } from '../../../../sim/kernel/network/network.ts';
@@ -36,6 +38,8 @@ export interface Members {
   compactRevision: number;
   /** Violations; each begins with the id of the invariant. */
   readonly broken: string[];
+  /** Faults and rare situations that this run has covered. */
+  readonly reached: Set<string>;
   /** Share of duplicated raft messages. */
   twice: number;
   /** Data directories at the time their disks stopped syncing. */
@@ -70,6 +74,7 @@ export function createMembers(
     revision: 1,
     compactRevision: 0,
     broken: [],
+    reached: new Set(),
     twice: [0, 0, 0.2][nextInt(random, 0, 3)]!,
     unsynced: new Map(),
     hasLost: false,
@@ -89,10 +94,22 @@ function watchPost(members: Members, random: RandomStream): void {
     const server = memoryOf(state.processes.get(io.self), 'etcd')?.server;
     const wrong = server && isRaftMessage(event) ? checkSent(server.raft, server.disk.wal, event) : undefined;
     if (wrong !== undefined) broken.push(wrong);
+    if (server && isRaftMessage(event)) noteVote(members, server.raft, event);
     post(address, event, over);
     // A duplicated proposal would be applied twice; raft does not prevent that, but the streams between members do.
     if (members.twice > 0 && event.type !== 'MsgProp' && nextFloat(random) < members.twice) post(address, event, over);
   };
+}
+
+/** Notes an answer to a candidate for which the length of the logs and their last terms give different verdicts. */
+function noteVote(members: Members, voter: RaftMemory, { type, to }: RaftMessage): void {
+  if (type !== 'MsgVoteResp' && type !== 'MsgPreVoteResp') return;
+  const candidate = members.hosts.map((host) => raftOf(members, host)).find((raft) => raft?.id === to);
+  if (candidate === undefined) return;
+  const own = endOf(voter.log);
+  const other = endOf(candidate.log);
+  if (other.index > own.index && other.term < own.term) members.reached.add('candidate with a longer but older log');
+  if (other.index < own.index && other.term > own.term) members.reached.add('candidate with a shorter but newer log');
 }
 
 function isRaftMessage(event: KernelEvent): event is KernelEvent & RaftMessage {
@@ -105,6 +122,10 @@ export function ipOf({ kernel }: Members, host: string): string {
 
 export function processOf({ kernel }: Members, host: string): Process | undefined {
   return kernel.state.processes.get(`${host}/etcd`);
+}
+
+export function raftOf(members: Members, host: string): RaftMemory | undefined {
+  return memoryOf(processOf(members, host), 'etcd')?.server?.raft;
 }
 
 export function diskOf({ kernel }: Members, host: string): EtcdDisk | undefined {
@@ -175,7 +196,7 @@ export function checkMembers(members: Members): void {
   const mvcc = newest?.store.mvcc;
   if (mvcc === undefined || (mvcc.revision === members.revision && mvcc.compactRevision === members.compactRevision))
     return;
-  for (let at = logPosition(mvcc, members.revision + 1); at < mvcc.log.length; at++) history.push(mvcc.log[at]!);
+  history.push(...changesAfter(mvcc, members.revision));
   members.revision = Math.max(members.revision, mvcc.revision);
   members.compactRevision = Math.max(members.compactRevision, mvcc.compactRevision);
 }

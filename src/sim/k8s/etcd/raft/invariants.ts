@@ -1,10 +1,10 @@
 /**
  * The invariants of raft (R1 … R11), checked after every step over the members' state. The checker remembers what it has seen and looks only
- * at new entries, so it is cheap. It never changes the members.
+ * at new entries, so it is cheap. It never changes the members. It calls no function of raft, because a bug in that function would hide itself.
  */
 import type { EtcdId } from '../../api/protocols/etcd.ts';
 import type { RaftDisk } from './disk.ts';
-import { isUpToDate, lastIndex, lastTerm, type RaftLog, termAt } from './log.ts';
+import type { RaftLog } from './log.ts';
 import { NONE, type RaftEntry, type RaftMessage } from './message.ts';
 import type { RaftMemory } from './state.ts';
 
@@ -155,12 +155,27 @@ function checkLeader(
   }
 }
 
+/** R8: of two logs, the one whose last entry has the older term is behind; with equal terms, the shorter one (raft §5.4.1). */
 function checkVote(raft: RaftMemory, members: readonly RaftMemberView[], violations: string[]): void {
   const candidate = members.find((other) => other.id === raft.vote)?.raft;
   if (candidate === undefined || candidate.term !== raft.term) return;
-  if (!isUpToDate(raft.log, lastIndex(candidate.log), lastTerm(candidate.log))) {
+  // Another leader of this term may have replaced the log with which the candidate asked.
+  if (candidate.lead !== NONE && candidate.lead !== candidate.id) return;
+  const own = endOf(raft.log);
+  const other = endOf(candidate.log);
+  if (other.term === own.term ? other.index < own.index : other.term < own.term) {
     violations.push(`R8: ${raft.id} voted in term ${raft.term} for ${raft.vote}, whose log is behind`);
   }
+}
+
+/** Index and term of a log's last entry, which may be compacted. */
+export function endOf({ entries, offset, offsetTerm }: RaftLog): Pick<RaftEntry, 'index' | 'term'> {
+  return entries.at(-1) ?? { index: offset, term: offsetTerm };
+}
+
+/** -1 if the log does not have that index. */
+function termAt({ entries, offset, offsetTerm }: RaftLog, index: number): number {
+  return index === offset ? offsetTerm : (entries[index - offset - 1]?.term ?? -1);
 }
 
 /** R3: the same index and term mean the same entry with the same predecessor on every member. */
@@ -176,7 +191,7 @@ function checkNewEntries(
   if (restarted || log.rewriteCount > seen.rewriteCount + 1) from = log.offset;
   else if (log.rewriteCount !== seen.rewriteCount) from = Math.min(from, log.rewriteFrom - 1);
   if (from < log.offset) from = log.offset;
-  const last = lastIndex(log);
+  const last = endOf(log).index;
   for (let index = from + 1; index <= last; index++) {
     const entry = log.entries[index - log.offset - 1]!;
     const previousTerm = termAt(log, index - 1);
