@@ -1,6 +1,5 @@
 /** What passes between the simulation and a real editor, while it runs and when it ends. */
 
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -13,6 +12,7 @@ import { SharedSettings } from '../../src/shell/laptop/machine/shared-settings.t
 import { createShell } from '../../src/shell/laptop/shell.ts';
 import { Editors } from '../../src/ui/tutor/text-editor/editors.ts';
 import { openLaptop, say } from '../shell/laptop/story.ts';
+import { has } from '../support/tools.ts';
 
 const newFolder = () => mkdtempSync(join(tmpdir(), 'k8sd-edit-'));
 const editorOf = (EDITOR: string) =>
@@ -57,26 +57,23 @@ test('the simulated .vimrc reaches vi, and what is left out is named once', asyn
   expect((await say(shell, 'vi b; cat b')).trim()).toBe('set number');
 });
 
-test.skipIf(spawnSync('vim', ['--version']).status !== 0)(
-  'real vim ignores a modeline, whatever its own vimrc says',
-  async () => {
-    const own = join(newFolder(), 'vimrc');
-    writeFileSync(own, 'set nocompatible modeline modelines=5\n');
-    const { edit } = editorOf(`vim -es -u ${own} -c '%retab' -c wq`);
-    const vimrc = { text: 'set et', onLeftOut: () => {} };
-    expect(await edit('\ta\n# vim: ts=3\n', 'a', 'vi', undefined, vimrc)).toMatch(/^ {8}a/);
-  },
-);
+test.skipIf(!has('vim'))('real vim ignores a modeline, whatever its own vimrc says', async () => {
+  const own = join(newFolder(), 'vimrc');
+  writeFileSync(own, 'set nocompatible modeline modelines=5\n');
+  const { edit } = editorOf(`vim -es -u ${own} -c '%retab' -c wq`);
+  const vimrc = { text: 'set et', onLeftOut: () => {} };
+  expect(await edit('\ta\n# vim: ts=3\n', 'a', 'vi', undefined, vimrc)).toMatch(/^ {8}a/);
+});
 
 test.each([
   ['/root/.exrc', 'copy.exrc'],
   ['/root/_vimrc', 'copy_vimrc'],
   ['/root/año|b\\c.yaml', 'año_b_c.yaml'],
 ])('the copy of %s is named %s', async (path, name) => {
-  expect(await editorOf('echo * >').edit('', path)).toBe(`${name}\n`);
+  expect(await editorOf(`sh -c 'echo * > "$0"'`).edit('', path)).toBe(`${name}\n`);
 });
 
-test('links, binary files and huge files stay outside, and are named', async () => {
+test.skipIf(!has('Unix commands'))('links, binary files and huge files stay outside, and are named', async () => {
   const outside = editorOf('ln -s a link; ln -s . loop; seq 200000 > huge; printf "text\\0" > binary; echo new >');
   const events: unknown[] = [];
   outside.tell = (problem, files) => events.push(problem, ...files.split(', ').map((file) => basename(file)));
@@ -84,7 +81,7 @@ test('links, binary files and huge files stay outside, and are named', async () 
   expect(events).toEqual([['new\n', undefined], 'leftOut', 'binary', 'huge', 'link', 'loop']);
 });
 
-test.each(['sh', 'LANG=C sh'])(
+test.skipIf(!has('Unix commands')).each(['sh', 'LANG=C sh'])(
   'a save arrives while %s is open, and closing ends it without a further save',
   async (program) => {
     const outside = editorOf(
@@ -121,7 +118,7 @@ test('in an exam the default editor is vi, if there is one and the user has chos
   expect(await opened({ PATH })).toBe('vi');
   expect(await opened({ PATH }, 'nano')).toBe('built-in');
   expect(await opened({ PATH: newFolder() })).toBe('built-in');
-  expect(await opened({ PATH: `${PATH}:${process.env['PATH']}`, EDITOR: 'printf own >' })).toBe('own');
+  expect(await opened({ PATH: `${PATH}:${process.env['PATH']}`, EDITOR: `sh -c 'printf own > "$0"'` })).toBe('own');
 });
 
 test("an exam's next task gets the .vimrc, unless it has its own", async () => {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { expect, it } from 'vitest';
 import { at, text } from '../../src/sim/lib/fields.ts';
+import { has } from '../support/tools.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
@@ -34,7 +35,7 @@ it('its container has the oldest Node that the package supports', () => {
 
 const ADDRESS = 'https://example.org/owner/name';
 
-it.each([
+it.skipIf(!has('bash')).each([
   ['the right tag and address', 'v1.2.3', `git+${ADDRESS}.git`, /^$/, 0],
   ['another version', 'v1.2.4', `git+${ADDRESS}.git`, /The tag is v1\.2\.4, but .* 1\.2\.3/, 1],
   ['no address', 'v1.2.3', undefined, /has no public address/, 1],

@@ -8,6 +8,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { root } from '../../scripts/changes.cjs';
 import { readAddress, SETTING_FILE, setAddress } from '../../scripts/release/address.ts';
 import { type Produce, prepare, requestOf } from '../../scripts/release/prepare.ts';
+import { has } from '../support/tools.ts';
 
 const CHANGELOG = '# Changelog\n\n## Unreleased\n\n- New.\n\n## 1.9.0 (2026-01-01)\n\n- Old.\n';
 const FIXTURE = 'test/released/version-1.10.0/checks.json';
@@ -47,7 +48,7 @@ const lockOf = (version: string) => ({
   packages: { '': { version }, 'node_modules/a': { version: '1.9.0' } },
 });
 
-describe('a release', () => {
+describe.skipIf(!has('git'))('a release', () => {
   const produce = (copy: string, bytes = 3) => {
     write(copy, FIXTURE, JSON.parse(readFileSync(join(copy, 'package.json'), 'utf8')).version);
     write(copy, 'release/a.tgz', new Uint8Array(bytes));
@@ -111,7 +112,7 @@ describe('a release', () => {
   });
 });
 
-describe('the public address', () => {
+describe.skipIf(!has('git'))('the public address', () => {
   /** What the program would say with the setting in the tiny repository. */
   function texts() {
     const module = { exports: {} as typeof import('../../src/sim/lib/project-address.ts') };

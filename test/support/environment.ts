@@ -1,9 +1,9 @@
 /** The environment of all tests and of the programs that they start: a folder for temporary files, which is deleted at the end. */
-import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { reportSkippedCases } from './kubernetes-cases.ts';
-import { goSetting, missingTools } from './tools.ts';
+import { goSetting, missingTools, reportSkippedTests } from './tools.ts';
 
 export function setup(): () => void {
   if (process.env['K8SD_REQUIRE_TOOLS']) {
@@ -11,7 +11,8 @@ export function setup(): () => void {
     if (missing.length > 0)
       throw new Error(`Tests would be skipped without ${missing.join(', ')}. .ci/install-tools installs them.`);
   }
-  const folder = mkdtempSync(join(tmpdir(), 'k8sd-'));
+  // On macOS the path of the temporary folder has a link in it, and programs report the real path.
+  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'k8sd-'));
   // Some tests run programs as another user.
   chmodSync(folder, 0o755);
   process.env['TMPDIR'] = folder;
@@ -26,6 +27,7 @@ export function setup(): () => void {
   delete process.env['NODE_EXTRA_CA_CERTS'];
   return () => {
     reportSkippedCases();
+    reportSkippedTests();
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   };
 }

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { contentOf } from '../../../src/host/nodejs/folder/read-folder.ts';
+import { has } from '../../support/tools.ts';
 
 /** Lists names as macOS may. */
 function listDecomposed(): void {
@@ -18,7 +19,7 @@ function listDecomposed(): void {
   });
 }
 
-test.runIf(process.platform === 'linux').each(['NFC', 'NFD'])(
+test.skipIf(!has('Linux')).each(['NFC', 'NFD'])(
   'a name is composed only if the disk takes that spelling: %s',
   (form) => {
     const folder = mkdtempSync(join(tmpdir(), 'k8sd-names-'));

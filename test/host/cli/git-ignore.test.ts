@@ -5,8 +5,11 @@ import { basename, dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { openSharedFolder } from '../../../src/host/nodejs/folder/shared-folder.ts';
 import { folderWith, writeInto } from '../../support/folders.ts';
+import { has } from '../../support/tools.ts';
 
 afterEach(() => void vi.unstubAllEnvs());
+
+const withGit = test.skipIf(!has('git', 'Unix commands'));
 
 const FILES = ['secret.yaml', 'web.yaml', 'build/a', 'sub/build/a', 'sub/secret.yaml', 'sub/web.yaml'];
 
@@ -28,7 +31,7 @@ function privateIn(folder: string, shared = openSharedFolder(folder)): string[] 
 
 const SETTING = String.raw`printf '[core]\nexcludesFile = ~/list\n'`;
 
-test.for<[string, string, Record<string, string>?]>([
+withGit.for<[string, string, Record<string, string>?]>([
   ['include', `${SETTING} > ~/more; git config --global include.path more`],
   ['includeIf', `${SETTING} > ~/more; git config --global includeIf.gitdir:~/app/.path more`],
   ['a setting that is given twice', `git config --global core.excludesFile none; ${SETTING} >> ~/.gitconfig`],
@@ -53,12 +56,12 @@ test.for<[string, string, Record<string, string>?]>([
   expect(privateIn(folder)).toEqual(ignored);
 });
 
-test('outside a repository, only the .gitignore files of the folder itself hold', () => {
+withGit('outside a repository, only the .gitignore files of the folder itself hold', () => {
   const folder = setUp("rm -rf .git; echo '*' > ../.gitignore; echo /web.yaml > .gitignore");
   expect(privateIn(folder)).toEqual(['web.yaml']);
 });
 
-test('a new file is judged by the newest settings', () => {
+withGit('a new file is judged by the newest settings', () => {
   const folder = setUp('rm secret.yaml');
   const shared = openSharedFolder(folder);
   expect(privateIn(folder, shared)).toEqual([]);
@@ -66,18 +69,18 @@ test('a new file is judged by the newest settings', () => {
   expect(privateIn(folder, shared)).toEqual(['secret.yaml', 'sub/secret.yaml']);
 });
 
-test('without git, the .gitignore files hold', () => {
+withGit('without git, the .gitignore files hold', () => {
   const folder = setUp('cp ~/list sub/.gitignore; echo /web.yaml > .git/info/exclude');
   vi.stubEnv('PATH', folderWith());
   expect(privateIn(folder)).toEqual(['web.yaml', 'sub/secret.yaml']);
 });
 
-test('if git never answers, all files of that repository are private', () => {
+withGit('if git never answers, all files of that repository are private', () => {
   const folder = setUp('git init -q sub; mkfifo ~/pipe; git -C sub config include.path ~/pipe');
   expect(privateIn(folder)).toEqual(FILES.filter((path) => path.startsWith('sub/')));
 });
 
-test("a stranger's repository runs no program", () => {
+withGit("a stranger's repository runs no program", () => {
   const program = String.raw`printf '#!/bin/sh\ntouch ~/ran\n' > git; chmod +x git; mkdir -p node_modules/.bin; cp git node_modules/.bin`;
   const settings = ['core.fsmonitor', 'core.pager', 'pager.config', 'pager.rev-parse'].map(
     (name) => `git config ${name} "$PWD/git"`,

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -43,7 +43,9 @@ const inShell = (out: string, script: string) => {
 test('the printed commands work with any path, and closing the terminal deletes the keys', async () => {
   const state = mkdtempSync(join(tmpdir(), "k8sd it's mine "));
   const { out, end } = await startServe(state, '--etcd');
-  const said = inShell(out, 'cat "$KUBECONFIG" "$ETCDCTL_KEY"');
+  const said = ['KUBECONFIG', 'ETCDCTL_KEY']
+    .map((name) => readFileSync(inShell(out, `printf %s "$${name}"`), 'utf8'))
+    .join('');
   expect(said).toContain('client-key-data');
   expect(said).toContain('PRIVATE KEY');
   expect(said).toContain('current-context: k8s-descompuesto');

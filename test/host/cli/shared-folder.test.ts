@@ -13,6 +13,7 @@ import { sessionFromText } from '../../../src/shell/laptop/sessions/session-text
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { History } from '../../../src/ui/tutor/cluster/history.ts';
 import { folderWith, writeInto } from '../../support/folders.ts';
+import { has } from '../../support/tools.ts';
 
 const booted = await bootedWorld(NAMED_CLUSTERS.small, 1);
 
@@ -172,7 +173,7 @@ test('a private file can be changed and removed on the laptop, and a rewind brin
   expect(await run('rewind 1s > /dev/null; cat .env .aws/*')).toBe('A=DUMMY\nDUMMY\n');
 });
 
-test('the visible files that are private are those that git ignores', () => {
+test.skipIf(!has('git'))('the visible files that are private are those that git ignores', () => {
   const paths = [
     'a.log',
     'keep.log',
@@ -205,12 +206,17 @@ test('the visible files that are private are those that git ignores', () => {
   expect(found).toHaveLength(7);
 });
 
-test('what a real editor saves beside its copy comes back, and replaces no text', async () => {
-  const EDITOR = 'cp a.yaml b.yaml; mkdir d; echo new | tee c d/e .a.yaml.swp >';
-  const { edit } = createOutsideEditor(folderWith(), { PATH: process.env['PATH'], EDITOR });
-  const { shell } = enter(booted.fork(), { edit });
-  expect(await shell.runScript('mkdir w; cd w; echo old | tee c > a.yaml; vi a.yaml; grep -r . | sort')).toMatchObject({
-    stdout: 'a.yaml:new\nb.yaml:old\nc.mine-1:new\nc:old\nd/e:new\n',
-    stderr: 'c exists already, so your text is in c.mine-1.\n',
-  });
-});
+test.skipIf(!has('Unix commands'))(
+  'what a real editor saves beside its copy comes back, and replaces no text',
+  async () => {
+    const EDITOR = 'cp a.yaml b.yaml; mkdir d; echo new | tee c d/e .a.yaml.swp >';
+    const { edit } = createOutsideEditor(folderWith(), { PATH: process.env['PATH'], EDITOR });
+    const { shell } = enter(booted.fork(), { edit });
+    expect(
+      await shell.runScript('mkdir w; cd w; echo old | tee c > a.yaml; vi a.yaml; grep -r . | sort'),
+    ).toMatchObject({
+      stdout: 'a.yaml:new\nb.yaml:old\nc.mine-1:new\nc:old\nd/e:new\n',
+      stderr: 'c exists already, so your text is in c.mine-1.\n',
+    });
+  },
+);

@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { saveFile } from '../../../src/host/nodejs/save-file.ts';
 import { explainSaveProblem } from '../../../src/platform/save-problem.ts';
+import { has } from '../../support/tools.ts';
 
 const newFolder = () => mkdtempSync(join(tmpdir(), 'k8sd-'));
 
@@ -55,14 +56,18 @@ test('creates missing folders only on request, with permissions matching the fil
   expect(modeOfFolder('open', 0o644)).toBe(0o755 & ~process.umask());
 });
 
+function sentence(path: string): string | undefined {
+  const problem = saveFile(path, 'x', { makesFolders: true });
+  return problem && explainSaveProblem(problem);
+}
+
+test.skipIf(!has('/dev/full'))('a save to a full disk says so', () => {
+  expect(sentence('/dev/full')).toBe('/dev/full cannot be saved: the disk is full; free some space and try again.');
+});
+
 test('a failed save gives one sentence with file, cause and advice', () => {
   const folder = newFolder();
   writeFileSync(join(folder, 'plain'), '');
-  const sentence = (path: string) => {
-    const problem = saveFile(path, 'x', { makesFolders: true });
-    return problem && explainSaveProblem(problem);
-  };
-  expect(sentence('/dev/full')).toBe('/dev/full cannot be saved: the disk is full; free some space and try again.');
   expect(sentence(folder)).toBe(`${folder} cannot be saved: it is a folder; choose the name of a file.`);
   const below = join(folder, 'plain', 'state', 'file');
   expect(sentence(below)).toMatch(/^\S+ cannot be saved: a part of this path is a file, not a folder; /);

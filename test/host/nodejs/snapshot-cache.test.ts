@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { cacheFolder } from '../../../src/host/nodejs/cache-folder.ts';
 import { readCached, writeCached } from '../../../src/host/nodejs/snapshots/snapshot-cache.ts';
 import { snapshotName } from '../../../src/platform/snapshot-name.ts';
+import { has } from '../../support/tools.ts';
 
 const text = JSON.stringify(Array.from({ length: 40 }, (_, index) => index * index));
 const snapshot = gzipSync(text);
@@ -52,7 +53,7 @@ test('a file that is cut off or has a changed bit never gives another text', () 
 });
 
 test.each([
-  ['a pipe', (path: string) => execFileSync('mkfifo', [path])],
+  ...(has('Unix commands') ? [['a pipe', (path: string) => execFileSync('mkfifo', [path])] as const] : []),
   ['a folder', (path: string) => mkdirSync(path)],
   ['a damaged read-only file', (path: string) => writeFileSync(path, 'x', { mode: 0o400 })],
 ])('%s in the place of a snapshot is ignored, then replaced', (_, create) => {

@@ -7,6 +7,7 @@ import { childEnvironment } from '../../../src/host/outside/child-environment.ts
 import { ownKubeconfigs } from '../../../src/host/outside/own-kubeconfigs.ts';
 import { treeIn } from '../../../src/host/outside/windows-tree.ts';
 import { folderWith, textsIn } from '../../support/folders.ts';
+import { has } from '../../support/tools.ts';
 import { bundleParent } from './bundle-parent.ts';
 import { isRunning, PATH, patiently, start } from './children.ts';
 
@@ -20,7 +21,7 @@ async function expectEnded(output: string): Promise<void> {
   await expect.poll(() => output.match(/\d+/g)?.filter(isRunning), patiently).toEqual([]);
 }
 
-describe('a child', () => {
+describe.skipIf(!has('bash', 'Unix commands'))('a child', () => {
   it('runs in its folder without input, and ends after its last output', async () => {
     const long = '€'.repeat(100_000);
     const folder = realpathSync(folderWith({ long }));
@@ -86,7 +87,7 @@ describe('the environment', () => {
   });
 });
 
-describe('no process is left', () => {
+describe.skipIf(!has('bash', 'Unix commands'))('no process is left', () => {
   const parentFile = join(folderWith(), 'parent.cjs');
   beforeAll(() => bundleParent(parentFile));
 

@@ -2,9 +2,9 @@
 import { linkSync, realpathSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { ownKubeconfigIn } from '../../../src/host/outside/surroundings.ts';
 import { folderWith, writeInto } from '../../support/folders.ts';
+import { has } from '../../support/tools.ts';
 import { start } from './children.ts';
 
 const configOf = (name: string) => `clusters: [{ name: ${name}, cluster: { server: 'https://127.0.0.1:1' } }]\n`;
@@ -26,35 +26,39 @@ const outputOf = async (line: string, environment: Record<string, string>) => {
   return stdout + stderr;
 };
 
-describe("a start-up file that sets KUBECONFIG runs, and the program still gets the trial's", () => {
-  const SH = 'export SEEN=yes KUBECONFIG=@/clusters/prod.yaml\n';
-  const SHOW = `'echo $SEEN; cat $KUBECONFIG'`;
+describe.skipIf(!has('Unix commands'))(
+  "a start-up file that sets KUBECONFIG runs, and the program still gets the trial's",
+  () => {
+    const SH = 'export SEEN=yes KUBECONFIG=@/clusters/prod.yaml\n';
+    const SHELLS = ['bash', 'zsh', 'fish', 'tcsh'] as const;
+    const SHOW = `'echo $SEEN; cat $KUBECONFIG'`;
 
-  it.for<[string, Record<string, string>, Record<string, string>?]>([
-    ['bash -lc', { '.bash_profile': SH }],
-    ['bash -lc', { '.bash_login': SH, '.profile': 'SEEN=no' }],
-    ['bash -lc', { '.profile': `${SH} export HOME=@; return` }],
-    ['bash -lc', { '.bash_profile': '. @/more', more: SH }],
-    ['bash -c', { more: SH }, { BASH_ENV: '@/more' }],
-    [`bash -lc 'bash -c "$0"'`, { '.profile': 'export BASH_ENV=@/more', more: SH }],
-    [`bash -c '. ~/.bashrc; eval "$0"'`, { '.bashrc': SH }],
-    ['sh -lc', { '.profile': SH }],
-    ['zsh -c', { '.zshenv': SH }],
-    ['zsh -c', { '.zshenv': SH.replace('@', '$HOME') }],
-    ['zsh -lc', { '.zshenv': 'export ZDOTDIR=@/zsh', 'zsh/.zprofile': SH }],
-    ['zsh -lc', { '.zshenv': 'ZDOTDIR=$HOME', '.zlogin': SH }],
-    ['zsh -c', { 'zsh/.zshenv': SH }, { ZDOTDIR: '@/zsh' }],
-    [`zsh -c 'zsh -c "$0"'`, { '.zshenv': SH }],
-    ['fish -c', { '.config/fish/conf.d/kube.fish': SH }],
-    ['fish -c', { '.config/fish/config.fish': SH }, { XDG_CONFIG_HOME: '@/.config' }],
-    ['tcsh -c', { '.cshrc': 'setenv SEEN yes\nsetenv KUBECONFIG @/clusters/prod.yaml\n' }],
-  ])('%s with %j', async ([command, files, variables], { skip }) => {
-    if (!findProgram(command.split(' ')[0] ?? '')) return skip();
-    expect(await outputOf(`${command} ${SHOW}`, newUser(files, variables))).toBe('yes\ntrial\n');
-  });
-});
+    it.for<[string, Record<string, string>, Record<string, string>?]>([
+      ['bash -lc', { '.bash_profile': SH }],
+      ['bash -lc', { '.bash_login': SH, '.profile': 'SEEN=no' }],
+      ['bash -lc', { '.profile': `${SH} export HOME=@; return` }],
+      ['bash -lc', { '.bash_profile': '. @/more', more: SH }],
+      ['bash -c', { more: SH }, { BASH_ENV: '@/more' }],
+      [`bash -lc 'bash -c "$0"'`, { '.profile': 'export BASH_ENV=@/more', more: SH }],
+      [`bash -c '. ~/.bashrc; eval "$0"'`, { '.bashrc': SH }],
+      ['sh -lc', { '.profile': SH }],
+      ['zsh -c', { '.zshenv': SH }],
+      ['zsh -c', { '.zshenv': SH.replace('@', '$HOME') }],
+      ['zsh -lc', { '.zshenv': 'export ZDOTDIR=@/zsh', 'zsh/.zprofile': SH }],
+      ['zsh -lc', { '.zshenv': 'ZDOTDIR=$HOME', '.zlogin': SH }],
+      ['zsh -c', { 'zsh/.zshenv': SH }, { ZDOTDIR: '@/zsh' }],
+      [`zsh -c 'zsh -c "$0"'`, { '.zshenv': SH }],
+      ['fish -c', { '.config/fish/conf.d/kube.fish': SH }],
+      ['fish -c', { '.config/fish/config.fish': SH }, { XDG_CONFIG_HOME: '@/.config' }],
+      ['tcsh -c', { '.cshrc': 'setenv SEEN yes\nsetenv KUBECONFIG @/clusters/prod.yaml\n' }],
+    ])('%s with %j', async ([command, files, variables], { skip }) => {
+      skip(!has(...SHELLS.filter((shell) => command.startsWith(shell))));
+      expect(await outputOf(`${command} ${SHOW}`, newUser(files, variables))).toBe('yes\ntrial\n');
+    });
+  },
+);
 
-describe("in the program's home, a kubeconfig of the user is the trial's", () => {
+describe.skipIf(!has('Unix commands'))("in the program's home, a kubeconfig of the user is the trial's", () => {
   it.for<[Record<string, string>, Record<string, string>]>([
     [{}, { KUBECONFIG: '/missing:@/clusters/prod.yaml' }],
     [{}, { KUBECONFIG: '~/clusters/prod.yaml' }],

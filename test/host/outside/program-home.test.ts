@@ -3,7 +3,10 @@ import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { folderWith, textsIn } from '../../support/folders.ts';
+import { has } from '../../support/tools.ts';
 import { patiently, start } from './children.ts';
+
+const withCommands = it.skipIf(!has('Unix commands'));
 
 const FILES = {
   '.kube/config': 'real\n',
@@ -24,18 +27,21 @@ function newUser() {
   return { realHome: environment.HOME, begin, run };
 }
 
-it('has all of the real home but .kube, and its temporary files are removed without touching that', async () => {
-  const { realHome, run } = newUser();
-  chmodSync(join(realHome, 'bin/program'), 0o755);
-  const litter =
-    'cd "$TMPDIR"; mkdir new; ln -s ~/bin/ new/link; chmod 500 new; mkdir ~/.kube/cache; echo x > ~/.kube/config';
-  const { home, names, stderr, stdout } = await run(`~/bin/program; cat ~/.npmrc ~/.kube/config; ${litter}; pwd >&2`);
-  expect([stdout, names]).toEqual(['mine\nsettings\ntrial\n', []]);
-  expect([stderr.trim(), join(home, '.kube')].map(existsSync)).toEqual([false, false]);
-  expect(textsIn(realHome)).toEqual(FILES);
-});
+withCommands(
+  'has all of the real home but .kube, and its temporary files are removed without touching that',
+  async () => {
+    const { realHome, run } = newUser();
+    chmodSync(join(realHome, 'bin/program'), 0o755);
+    const litter =
+      'cd "$TMPDIR"; mkdir new; ln -s ~/bin/ new/link; chmod 500 new; mkdir ~/.kube/cache; echo x > ~/.kube/config';
+    const { home, names, stderr, stdout } = await run(`~/bin/program; cat ~/.npmrc ~/.kube/config; ${litter}; pwd >&2`);
+    expect([stdout, names]).toEqual(['mine\nsettings\ntrial\n', []]);
+    expect([stderr.trim(), join(home, '.kube')].map(existsSync)).toEqual([false, false]);
+    expect(textsIn(realHome)).toEqual(FILES);
+  },
+);
 
-it('keeps what the program leaves, and names it after every start that can see it', async () => {
+withCommands('keeps what the program leaves, and names it after every start that can see it', async () => {
   const { realHome, run } = newUser();
   const changes =
     'echo hello > ~/sched.log; mkdir -p ~/.m2/repository; mv ~/docs/a ~/a.old; echo "# more" >> ~/.profile';
@@ -48,33 +54,36 @@ it('keeps what the program leaves, and names it after every start that can see i
   expect(readFileSync(join(realHome, '.profile'), 'utf8')).toBe(FILES['.profile']);
 });
 
-it("a folder that the program has made does not hide the user's later one", async () => {
+withCommands("a folder that the program has made does not hide the user's later one", async () => {
   const { realHome, run } = newUser();
   await run('mkdir ~/.m2; touch ~/.m2/downloaded');
   execFileSync('sh', ['-c', 'mkdir .m2; touch .m2/settings.xml'], { cwd: realHome });
   expect(await run('ls ~/.m2')).toMatchObject({ stdout: 'downloaded\nsettings.xml\n', names: ['.m2/downloaded'] });
 });
 
-it('a path that a tool has written into a real file works afterwards', async () => {
+withCommands('a path that a tool has written into a real file works afterwards', async () => {
   const { realHome, run } = newUser();
   await run('echo "cat \\"$HOME/docs/a\\"" > ~/bin/shim');
   expect(execFileSync('sh', [join(realHome, 'bin/shim')], { encoding: 'utf8' })).toBe('text\n');
 });
 
-it('two copies have two homes, and a later one has the first again, also if its tutor was killed', async () => {
-  const { begin, run } = newUser();
-  const first = begin('echo ~; sleep 100');
-  await expect.poll(() => first.seen.stdout, patiently).toContain('\n');
-  const second = await run('true');
-  first.kill();
-  expect(second.home).not.toBe(first.left.home);
-  const endedId = execFileSync('sh', ['-c', 'echo $$'], { encoding: 'utf8' }).trim();
-  writeFileSync(`${first.left.home}.claimed-by-${endedId}`, '');
-  expect((await run('true')).home).toBe(first.left.home);
-  expect(readdirSync(dirname(second.home))).toHaveLength(2);
-});
+withCommands(
+  'two copies have two homes, and a later one has the first again, also if its tutor was killed',
+  async () => {
+    const { begin, run } = newUser();
+    const first = begin('echo ~; sleep 100');
+    await expect.poll(() => first.seen.stdout, patiently).toContain('\n');
+    const second = await run('true');
+    first.kill();
+    expect(second.home).not.toBe(first.left.home);
+    const endedId = execFileSync('sh', ['-c', 'echo $$'], { encoding: 'utf8' }).trim();
+    writeFileSync(`${first.left.home}.claimed-by-${endedId}`, '');
+    expect((await run('true')).home).toBe(first.left.home);
+    expect(readdirSync(dirname(second.home))).toHaveLength(2);
+  },
+);
 
-it.each(['rm -r ~/.kube; ln -s REAL/.kube ~/.kube', 'rm -r ~; ln -s REAL ~'])(
+withCommands.each(['rm -r ~/.kube; ln -s REAL/.kube ~/.kube', 'rm -r ~; ln -s REAL ~'])(
   'after `%s`, tidying and the next start leave the real home alone',
   async (line) => {
     const { realHome, run } = newUser();
@@ -84,7 +93,7 @@ it.each(['rm -r ~/.kube; ln -s REAL/.kube ~/.kube', 'rm -r ~; ln -s REAL ~'])(
   },
 );
 
-it('a link that leads back to the home does not keep the program from starting', async () => {
+withCommands('a link that leads back to the home does not keep the program from starting', async () => {
   const { realHome, run } = newUser();
   symlinkSync(realHome, join(realHome, 'here'));
   expect((await run('cat ~/here/docs/a')).stdout).toBe('text\n');

@@ -5,10 +5,13 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts';
 
+/** An editor that adds a word to the file's only line. */
+const adding = (word: string) => `sh -c 'read -r line < "$0"; echo "$line ${word}" > "$0"'`;
+
 test.each([
-  ['sed -i s/1/3/', 'replicas: 3\n', []],
-  ['true', 'replicas: 1\n', ['instant']],
-  ['false', undefined, ['failed']],
+  [adding('more'), 'replicas: 1 more\n', []],
+  ['sh -c true', 'replicas: 1\n', ['instant']],
+  ['sh -c false', undefined, ['failed']],
   ['no-such-editor 2>&-', undefined, ['missing']],
 ])('EDITOR=%s', async (command, saved, told) => {
   const directory = mkdtempSync(join(tmpdir(), 'k8sd-edit-'));
@@ -32,8 +35,8 @@ test('as in kubectl, KUBE_EDITOR overrides EDITOR, and VISUAL is ignored', async
     const directory = mkdtempSync(join(tmpdir(), 'k8sd-edit-'));
     return createOutsideEditor(directory, { ...environment, ...editors }).edit('1\n', 'web.yaml');
   };
-  expect(await saved({ VISUAL: 'sed -i s/1/visual/', EDITOR: 'sed -i s/1/editor/' })).toBe('editor\n');
-  expect(await saved({ KUBE_EDITOR: 'sed -i s/1/kube/', EDITOR: 'sed -i s/1/editor/' })).toBe('kube\n');
+  expect(await saved({ VISUAL: adding('visual'), EDITOR: adding('editor') })).toBe('1 editor\n');
+  expect(await saved({ KUBE_EDITOR: adding('kube'), EDITOR: adding('editor') })).toBe('1 kube\n');
 });
 
 test('the EDITOR=vi that npx sets is not the choice of the user', () => {

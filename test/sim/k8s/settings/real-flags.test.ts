@@ -7,6 +7,7 @@ import { findProgram } from '../../../../src/host/nodejs/find-program.ts';
 import { entriesOf, findEntry } from '../../../../src/sim/lib/flags/support.ts';
 import { COMPONENT_TABLES } from '../../../rules/support/component-tables.ts';
 import { openLaptop, say } from '../../../shell/laptop/story.ts';
+import { has } from '../../../support/tools.ts';
 
 const TITLES = {
   'kube-apiserver': 'kube-apiserver',
@@ -31,7 +32,7 @@ function realProgram(name: string): string | undefined {
 
 describe.each(Object.entries(TITLES))('%s', (name, title) => {
   const [table, path] = [COMPONENT_TABLES[title]!, realProgram(name)];
-  test.skipIf(!path)('has the flags of the real program, and no others', () => {
+  test.skipIf(!has('kube-apiserver') || !path)('has the flags of the real program, and no others', () => {
     const real = flagsIn(spawnSync(path ?? '', ['--help'], { encoding: 'utf8' }).stdout);
     expect(real.length).toBeGreaterThan(40);
     expect(real.filter((flag) => findEntry(table, flag) === undefined && !ONLY_REAL.includes(flag))).toEqual([]);
