@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { bundledSource } from './test/support/bundled-source.ts';
+import { canRunKubectl, KUBECTL_PLATFORM, reportSkipped } from './test/support/tools.ts';
 
 /** `npm test` leaves them to `npm run test:slow`, because each takes more than about three seconds. */
 const slow = ['test/**/*.slow.test.{ts,tsx}'];
@@ -42,6 +43,14 @@ const sweeps = testsWith(/\.slow\.test\.tsx?$/, '/support/sweep.ts');
 /** They have a part of their own in `.ci/run full`, which installs Go. */
 const go = testsWith(/\.full\.test\.ts$/, 'hasGo()');
 
+/** The files that run the real kubectl or helm, if this machine cannot. They are left out whole, because their setup may need those too. */
+function testsWithoutKubectl(): string[] {
+  if (canRunKubectl()) return [];
+  reportSkipped(KUBECTL_PLATFORM);
+  const uses = ['/real-tools.ts', '/compare-kubectl.ts', '.kubectl('];
+  return uses.flatMap((text) => testsWith(/\.(slow|full)\.test\.ts$/, text));
+}
+
 function testsWith(ending: RegExp, text: string): string[] {
   return readdirSync(join(import.meta.dirname, 'test'), { recursive: true, encoding: 'utf8' })
     .filter((path) => ending.test(path))
@@ -65,6 +74,7 @@ export default defineConfig(({ mode }) => {
   const isQuick = mode === 'quick';
   const isGenerating = mode === 'generate';
   const isSystems = mode === 'systems';
+  const unrunnable = isQuick || isGenerating ? [] : testsWithoutKubectl();
   return {
     test: {
       // Many of the slow tests wait for a terminal, a browser or a real client.
@@ -94,7 +104,12 @@ export default defineConfig(({ mode }) => {
             include: INCLUDED[mode] ?? ['test/**/*.test.{ts,tsx}'],
             exclude: isSystems
               ? []
-              : [systems, ...(isQuick ? [...slow, ...full, ...solvable] : alone), ...(mode === 'full' ? go : [])],
+              : [
+                  systems,
+                  ...unrunnable,
+                  ...(isQuick ? [...slow, ...full, ...solvable] : alone),
+                  ...(mode === 'full' ? go : []),
+                ],
           },
         },
         {

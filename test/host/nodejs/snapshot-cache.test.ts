@@ -52,11 +52,12 @@ test('a file that is cut off or has a changed bit never gives another text', () 
   }
 });
 
-test.each([
-  ...(has('Unix commands') ? [['a pipe', (path: string) => execFileSync('mkfifo', [path])] as const] : []),
-  ['a folder', (path: string) => mkdirSync(path)],
-  ['a damaged read-only file', (path: string) => writeFileSync(path, 'x', { mode: 0o400 })],
-])('%s in the place of a snapshot is ignored, then replaced', (_, create) => {
+test.for<[string, (path: string) => unknown]>([
+  ['a pipe', (path) => execFileSync('mkfifo', [path])],
+  ['a folder', (path) => mkdirSync(path)],
+  ['a damaged read-only file', (path) => writeFileSync(path, 'x', { mode: 0o400 })],
+])('%s in the place of a snapshot is ignored, then replaced', ([what, create], { skip }) => {
+  skip(what === 'a pipe' && !has('Unix commands'));
   const folder = newFolder();
   mkdirSync(folder);
   create(join(folder, name));
