@@ -108,7 +108,7 @@ it.each([
 });
 
 it('each row of PERFORMANCE.md is for a benchmark that exists', () => {
-  const rows = read('docs/PERFORMANCE.md').matchAll(/^\| `([\w-]+)` (?:\|[^|\n]+){3}\|$/gm);
+  const rows = read('docs/PERFORMANCE.md').matchAll(/^\| `([\w-]+)` (?:\|[^|\n]+){2,3}\|$/gm);
   const names = [...rows].map(([, name]) => name);
   expect(names).not.toEqual([]);
   expect(benchmarks.map(({ name }) => name)).toEqual(expect.arrayContaining(names));

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, write
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { atMost, withoutGoal } from '../../../src/host/dev/bench/benchmark.ts';
+import { againstPeer, atMost, withoutGoal } from '../../../src/host/dev/bench/benchmark.ts';
 import { benchmarksFor } from '../../../src/host/dev/bench/benchmarks.ts';
 import { comparisonResult, inTurns } from '../../../src/host/dev/bench/comparison.ts';
 import { inTemporaryFolder, runNode } from '../../../src/host/dev/bench/processes.ts';
@@ -52,6 +52,25 @@ it.each([
   });
 });
 
+it.each([
+  { sign: '≤', value: 2_200, ratio: 0.44, ok: true },
+  { sign: '≤', value: 5_010, ratio: 1, ok: false },
+  { sign: '≥', value: 5_000, ratio: 1, ok: true },
+  { sign: '≥', value: 2_200, ratio: 0.44, ok: false },
+] as const)('judges $value against a peer of 5,000 by the ratio: $sign 1 is $ok', ({ sign, value, ratio, ok }) => {
+  const [own, peer] = [
+    { name: 'any', value, unit: 'ms' },
+    { name: 'real', value: 5_000 },
+  ];
+  expect(againstPeer(own, peer, [sign, 1])).toEqual({ ...own, peer, ratio, goal: `${sign} 1 × real`, ok });
+});
+
+it('gives no verdict without the peer, and says why', () => {
+  const own = { name: 'any', value: 25, unit: 'ms' };
+  const note = 'not compared: it needs real';
+  expect(againstPeer(own, 'it needs real', ['≤', 1])).toEqual({ ...own, goal: 'none', ok: true, unjudged: true, note });
+});
+
 it('gives only the figure without a base', () => {
   const result = comparisonResult({ name: 'any', unit: 'ms', measures: 'time' }, 25);
   expect(result).toEqual({ name: 'any', value: 25, unit: 'ms', goal: 'none', ok: true, unjudged: true });
@@ -86,31 +105,41 @@ it('gives no figure for a process that fails or never shows the text', async () 
   await expect(runNode(['-p', '"other"'], { until: 'ready' })).rejects.toThrow('other');
 });
 
-it('fills in the rows of PERFORMANCE.md, and keeps no figure of an earlier run', () =>
+it('writes each verdict and each missed limit into PERFORMANCE.md, and keeps no figure of an earlier run', () =>
   inTemporaryFolder(async (folder) => {
     const [script, page, program] = ['scripts/table.mjs', 'docs/PERFORMANCE.md', 'bin/k8s-descompuesto.cjs'] as const;
     cpSync(new URL('../../../scripts/performance-table.mjs', import.meta.url), join(folder, script));
     for (const name of ['docs', 'bin']) mkdirSync(join(folder, name));
     const rows = ['a', 'b', 'c', 'd', 'e'].map((name) => `| \`${name}\` | what | 1 ms | – |`);
-    writeFileSync(join(folder, page), ['Measured on: Old, Node 20.', ...rows].join('\n'));
+    const head = ['', '| other benchmark that misses its limit | figure | compared with |', '|---|---|---|'];
+    const misses = ['mended', 'skipped'].map((name) => `| \`${name}\` | 2 ms | limit: ≤ 1 ms, missed |`);
+    writeFileSync(join(folder, page), ['Measured on: Old, Node 20.', ...rows, ...head, ...misses, ''].join('\n'));
     const results = [
       withoutGoal('a', 1_576.14, 'ms'),
       atMost('b', 19.48, 'ms', 25),
       atMost('c', 1_340, 'ms', 1_200),
-      { ...atMost('d', 807.41, 'ms', 1_000), peer: { name: 'real', value: 3_234 } },
+      againstPeer({ name: 'd', value: 807.41, unit: 'ms' }, { name: 'real', value: 3_234 }, ['≤', 1]),
+      atMost('mended', 1, 'ms', 1),
+      againstPeer({ name: 'slow', value: 400, unit: 'puts/s' }, { name: 'real', value: 1_000 }, ['≥', 0.5]),
+      { ...atMost('large', 900, 'MB', 800), peer: { name: 's CPU', value: 30 } },
     ];
     const report = JSON.stringify({ node: 'v24', cpu: 'New', results });
     // Like `bench`, it exits with 1 because a goal is missed.
     const bench = `console.error(...process.argv.slice(2)); console.log(${JSON.stringify(report)}); process.exitCode = 1`;
     writeFileSync(join(folder, program), bench);
     const { status, stderr } = spawnSync(process.execPath, [script], { cwd: folder, encoding: 'utf8' });
-    expect([status, stderr]).toEqual([1, 'bench a b c d e --json\ne has no result.\n']);
+    expect([status, stderr]).toEqual([1, 'bench --json\ne has no result.\nskipped has no result.\n']);
     expect(readFileSync(join(folder, page), 'utf8').split('\n')).toEqual([
       `Measured on: New, ${availableParallelism()} cores, Node 24.`,
       '| `a` | what | 1,600 ms | – |',
-      '| `b` | what | 19 ms | limit: ≤ 25 ms |',
+      '| `b` | what | 19 ms | limit: ≤ 25 ms, met |',
       '| `c` | what | 1,300 ms | limit: ≤ 1,200 ms, missed |',
-      '| `d` | what | 810 ms | 0.25 × real (3,200 ms) |',
+      '| `d` | what | 810 ms | 0.25 × real (3,200 ms); limit: ≤ 1 ×, met |',
       '| `e` | what | not measured | – |',
+      ...head,
+      '| `slow` | 400 puts/s | 0.4 × real (1,000 puts/s); limit: ≥ 0.5 ×, missed |',
+      '| `large` | 900 MB | limit: ≤ 800 MB, missed |',
+      '| `skipped` | not measured | – |',
+      '',
     ]);
   }));

@@ -8,7 +8,7 @@ export interface BenchResult {
   readonly ratio?: number | undefined;
   /** Why there is no peer. */
   readonly note?: string;
-  /** For example `≤ 150`, `≥ 1000` or `none`. A number is in the unit of `value`. */
+  /** For example `≤ 150`, `≥ 0.5 × etcd` or `none`. A number alone is in the unit of `value`. */
   readonly goal: string;
   /** False if the goal is missed. */
   readonly ok: boolean;
@@ -57,6 +57,33 @@ export function atLeast(name: string, value: number, unit: string, limit: number
 
 export function withoutGoal(name: string, value: number, unit: string): BenchResult {
   return { name, value: round(value), unit, goal: 'none', ok: true, unjudged: true };
+}
+
+/** The bound of our figure divided by the peer's. */
+export type PeerLimit = readonly [sign: '≤' | '≥', times: number];
+
+/**
+ * Judges a figure only by its ratio to a peer of the same run, which depends much less on the machine than the figure does.
+ * @param peer  or the reason why there is none; the figure then has no goal
+ * @param ownRatio  for a benchmark that takes the median of several ratios
+ */
+export function againstPeer(
+  { name, value, unit }: Pick<BenchResult, 'name' | 'value' | 'unit'>,
+  peer: NonNullable<BenchResult['peer']> | string,
+  [sign, times]: PeerLimit,
+  ownRatio?: number,
+): BenchResult {
+  if (typeof peer === 'string') return { ...withoutGoal(name, Math.round(value), unit), note: `not compared: ${peer}` };
+  const ratio = ownRatio ?? value / peer.value;
+  return {
+    name,
+    value: Math.round(value),
+    unit,
+    peer: { name: peer.name, value: Math.round(peer.value) },
+    ratio: round(ratio),
+    goal: `${sign} ${times} × ${peer.name}`,
+    ok: sign === '≤' ? ratio <= times : ratio >= times,
+  };
 }
 
 export function round(value: number): number {

@@ -1,6 +1,6 @@
 /** The library, as a test uses it. Each benchmark runs scripts in new processes, which load the built package. */
 import { pathToFileURL } from 'node:url';
-import { atMost, type Benchmark, type BenchResult, round, withoutGoal } from './benchmark.ts';
+import { againstPeer, atMost, type Benchmark, type BenchResult, round } from './benchmark.ts';
 import { compared, inTurns } from './comparison.ts';
 import { libraryOf, missingBuild, ownVersion, runNode } from './processes.ts';
 
@@ -120,7 +120,7 @@ const BENCHMARKS: readonly Benchmark[] = [
   },
   {
     name: 'library-100-pods',
-    what: `CPU time until 100 pods are Ready on three workers, in a new process; if the current directory has ${PEER} installed, also its time divided by ours.`,
+    what: `CPU time until 100 pods are Ready on three workers, in a new process; if the current directory has ${PEER} installed, we must need no more than it does.`,
     run: measurePods,
   },
   compared(
@@ -144,10 +144,10 @@ async function measurePods(): Promise<BenchResult> {
   const name = 'library-100-pods';
   const hasPeer = await resultOf(`try { import.meta.resolve('${PEER}'); console.log(1); } catch { console.log(0); }`);
   const [ours, theirs] = await inTurns(3, () => resultOf(PODS), hasPeer ? () => resultOf(PEER_PODS) : undefined);
-  if (theirs === undefined) return atMost(name, ours, 'ms', 2_000);
-  // The peer simulates other things, so the ratio is information and no goal.
-  const peer = { name: PEER, value: Math.round(theirs) };
-  return { ...withoutGoal(name, Math.round(ours), 'ms'), peer, ratio: round(theirs / ours) };
+  const peer = theirs === undefined ? `it needs ${PEER} in the current directory` : { name: PEER, value: theirs };
+  const result = againstPeer({ name, value: ours, unit: 'ms' }, peer, ['≤', 1]);
+  // Earlier releases give this ratio the other way round: how many times as fast we are.
+  return theirs === undefined ? result : { ...result, ratio: round(theirs / ours) };
 }
 
 async function medianOf(script: string): Promise<number> {

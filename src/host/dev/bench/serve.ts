@@ -5,7 +5,7 @@ import { type ClientHttp2Session, connect } from 'node:http2';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
-import { atLeast, atMost, type Benchmark, type BenchResult, median } from './benchmark.ts';
+import { againstPeer, atMost, type Benchmark, type BenchResult, median, type PeerLimit } from './benchmark.ts';
 import { startRealApiServer } from './real-servers.ts';
 
 const IN_FLIGHT = 64;
@@ -154,10 +154,9 @@ async function ratesOf(request: Request): Promise<Figures> {
   });
 }
 
-function withPeer(result: BenchResult, { ours, real }: Figures): BenchResult {
-  if (typeof real === 'string') return { ...result, note: `not compared: ${real}` };
-  const peer = { name: 'kube-apiserver', value: Math.round(real) };
-  return { ...result, peer, ratio: Math.round((100 * ours) / real) / 100 };
+function withPeer(name: string, unit: string, { ours, real }: Figures, limit: PeerLimit): BenchResult {
+  const peer = typeof real === 'string' ? real : { name: 'kube-apiserver', value: real };
+  return againstPeer({ name, value: ours, unit }, peer, limit);
 }
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
@@ -169,7 +168,7 @@ const httpsGets: Benchmark = {
   what: 'GETs of one object per second over HTTPS, 64 concurrent, including authentication, RBAC and etcd. Compared with the real kube-apiserver, if it and etcd are in PATH.',
   async run() {
     const rates = await ratesOf((session) => ask(session, { ':path': '/api/v1/namespaces/default' }));
-    return withPeer(atLeast('https-gets', rates.ours, 'GETs/s', 2_000), rates);
+    return withPeer('https-gets', 'GETs/s', rates, ['≥', 1]);
   },
 };
 
@@ -180,7 +179,7 @@ const httpsCreates: Benchmark = {
     const rates = await ratesOf((session, index) =>
       ask(session, { ':path': MAPS, ...POST }, `{"metadata":{"name":"bench-${index}"},"data":{"a":"1"}}`),
     );
-    return withPeer(atLeast('https-creates', rates.ours, 'creates/s', 1_500), rates);
+    return withPeer('https-creates', 'creates/s', rates, ['≥', 1]);
   },
 };
 
@@ -255,7 +254,7 @@ const serveReady: Benchmark = {
       const real = await startRealApiServer();
       return { ours, real: typeof real === 'string' ? real : readyMsOf(real) };
     });
-    return withPeer(atMost('serve-ready', times.ours, 'ms', 1_000), times);
+    return withPeer('serve-ready', 'ms', times, ['≤', 1]);
   },
 };
 

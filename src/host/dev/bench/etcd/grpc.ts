@@ -5,7 +5,7 @@ import { type ClientHttp2Session, connect } from 'node:http2';
 import { type Rpc, rpcs } from '../../../../shell/laptop/etcd-messages/schema.ts';
 import { steadyRegex } from '../../../../sim/lib/regex/steady-regex.ts';
 import { encode } from '../../../serve/etcd/wire.ts';
-import { type Benchmark, type BenchResult, median } from '../benchmark.ts';
+import { againstPeer, type Benchmark, type BenchResult, median } from '../benchmark.ts';
 import { startRealEtcd } from '../real-servers.ts';
 import { startServe } from '../serve.ts';
 
@@ -96,15 +96,10 @@ async function compare(name: string, method: string, messageOf: (index: number) 
   }
   ours.end();
   theirs?.end();
-  const result = {
-    name,
-    value: Math.round(median(rates.map(([rate]) => rate))),
-    unit: `${name.replace('etcd-', '')}/s`,
-  };
-  if (theirs === undefined) return { ...result, goal: 'half of etcd, which is not installed here', ok: true };
-  const ratio = Math.round(median(rates.map(([rate, peer]) => rate / peer)) * 100) / 100;
-  const peer = { name: 'etcd', value: Math.round(median(rates.map(([, rate]) => rate))) };
-  return { ...result, peer, ratio, goal: '≥ 0.5 × etcd', ok: ratio >= 0.5 };
+  const own = { name, value: median(rates.map(([rate]) => rate)), unit: `${name.replace('etcd-', '')}/s` };
+  const real = { name: 'etcd', value: median(rates.map(([, rate]) => rate)) };
+  const ratio = median(rates.map(([rate, peer]) => rate / peer));
+  return againstPeer(own, theirs === undefined ? 'it needs etcd in PATH' : real, ['≥', 0.5], ratio);
 }
 
 const puts: Benchmark = {

@@ -1,7 +1,7 @@
 /** Time from start to the first frame, compared with the start of Node itself. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { atMost, type Benchmark, type BenchResult, median } from '../benchmark.ts';
+import { againstPeer, type Benchmark, type BenchResult, median } from '../benchmark.ts';
 import { firstFrameVariable } from '../first-frame-variable.ts';
 import { inTemporaryFolder } from '../processes.ts';
 
@@ -31,17 +31,10 @@ async function measureFirstFrame(name: string, isCold: boolean, limit: number): 
       ours.push(await start([script], isCold ? join(cache, String(round)) : cache));
     }
   });
-  const peer = { name: 'node -e 0', value: Math.round(median(bare)) };
-  const ratio = median(ours) / median(bare);
-  const judged = atMost(name, ratio, '× node -e 0', limit);
-  return {
-    ...judged,
-    value: Math.round(median(ours)),
-    unit: 'ms',
-    peer,
-    ratio: judged.value,
-    goal: `≤ ${limit} × node -e 0`,
-  };
+  return againstPeer({ name, value: median(ours), unit: 'ms' }, { name: 'node -e 0', value: median(bare) }, [
+    '≤',
+    limit,
+  ]);
 }
 
 /** @returns milliseconds from process start to its first output, or to its exit when it prints nothing */
