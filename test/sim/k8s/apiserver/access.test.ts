@@ -107,6 +107,21 @@ describe('authorization', () => {
     expect(world.ask({ path: `${PODS}/box` }, JANE).status).toBe(404);
   });
 
+  it('allows a rule with resourceNames only for those objects, and so for no list', () => {
+    const world = createWorld();
+    world.post(`${RBAC}/namespaces/default/roles`, {
+      metadata: { name: 'box' },
+      rules: [{ apiGroups: [''], resources: ['pods'], resourceNames: ['box'], verbs: ['get', 'list'] }],
+    });
+    world.post(`${RBAC}/namespaces/default/rolebindings`, {
+      metadata: { name: 'box' },
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'box' },
+      subjects: [{ kind: 'Group', name: 'devs', apiGroup: 'rbac.authorization.k8s.io' }],
+    });
+    const statuses = [`${PODS}/box`, `${PODS}/other`, PODS].map((path) => world.ask({ path }, JANE).status);
+    expect(statuses).toEqual([404, 403, 403]);
+  });
+
   it('supports access reviews and impersonation', () => {
     const world = createWorld();
     const review = { spec: { resourceAttributes: { namespace: 'default', verb: 'list', resource: 'pods' } } };

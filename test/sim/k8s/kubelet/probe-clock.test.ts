@@ -124,3 +124,13 @@ it("a probe's command sees the last literal value of a variable, and none from v
     'Unhealthy: Readiness probe failed: ls: /no--last--$(UNKNOWN): No such file or directory',
   );
 });
+
+it('only consecutive failures reach failureThreshold, because a success starts the count again', () => {
+  // It passes three times and fails twice, over and over.
+  const command = ['sh', '-c', 'echo >> /tmp/runs; test $(( ($(wc -l < /tmp/runs) - 1) % 5 )) -lt 3'];
+  run('sleep 9999', { livenessProbe: { exec: { command }, periodSeconds: 2, failureThreshold: 3 } });
+  cluster.run(35);
+  expect(cluster.events('app').join()).toContain('Liveness probe failed');
+  expect(status()?.restartCount).toBe(0);
+  expect(cluster.events('app').join()).not.toContain('failed liveness probe');
+});
