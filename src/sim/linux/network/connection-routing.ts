@@ -53,7 +53,7 @@ export function viewOf(state: KernelState): NetView {
       const found = podsOf(state, host)?.get(ip);
       return found?.isDetached === true ? undefined : found;
     },
-    hasVeth: (host, ip) => networkOf(state, host).devices.has(podsOf(state, host)?.get(ip)?.device ?? ''),
+    hasVeth: (host, ip) => vethOf(state, host, ip) !== undefined,
     link: (from, to) => {
       if (state.hosts.get(to)?.powered === false) return 'off';
       return isCut(state.network, from, to) ? 'cut' : 'up';
@@ -244,6 +244,12 @@ function ipv6ListenerKey(state: KernelState, host: string, ip: string, port: num
 
 export function podsOf(state: KernelState, host: string): ReadonlyMap<string, PodInterface> | undefined {
   return (state.hosts.get(host)?.disks.get(NETNS_DISK) as NetworkNamespaces | undefined)?.pods;
+}
+
+/** The interface of the pod with this address, if its end on the host still exists. */
+export function vethOf(state: KernelState, host: string, ip: string): PodInterface | undefined {
+  const veth = podsOf(state, host)?.get(ip);
+  return veth && networkOf(state, host).devices.has(veth.device) ? veth : undefined;
 }
 
 /** Writes to the kernel log (`dmesg`). Repeated lines are written once. */

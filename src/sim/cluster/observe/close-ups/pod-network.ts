@@ -7,7 +7,7 @@ import { isCommand } from '../../../kernel/recorded-calls.ts';
 import { partyOf } from '../../../kernel/recorder.ts';
 import type { KernelState } from '../../../kernel/state.ts';
 import { contains, isDefaultRange, isLoopback, parseCidr, parseIp, splitHostPort } from '../../../lib/address.ts';
-import { listenerKey, networkOf, podsOf } from '../../../linux/network/connection-routing.ts';
+import { listenerKey, networkOf, vethOf } from '../../../linux/network/connection-routing.ts';
 import { BRIDGE, UPLINK } from '../../../linux/network/host.ts';
 import { findRoute } from '../../../linux/network/routes.ts';
 import { type SentPacket, sentPacketsOf } from '../packets/connections.ts';
@@ -61,8 +61,7 @@ export function sandboxAddressOf(state: KernelState, pod: Pod): string | undefin
 
 /** @returns undefined if the pod has no veth. One that is detached has lost its bridge */
 export function cableOf(state: KernelState, host: string, ip: string): PodInterface | undefined {
-  const cable = state.hosts.get(host)?.powered ? podsOf(state, host)?.get(ip) : undefined;
-  return cable && networkOf(state, host).devices.has(cable.device) ? cable : undefined;
+  return state.hosts.get(host)?.powered ? vethOf(state, host, ip) : undefined;
 }
 
 /**
