@@ -120,10 +120,10 @@ export class Coach {
     const memory = this.#memoryOf(shell, cluster.facts);
     // A project's files are applied by `try`.
     if (policy.grading !== 'onTry') memory.past.compareFiles(cluster.facts);
-    memory.past.findEmptied(cluster.facts);
     this.#readStep(memory);
     const situation = situationOf(ended, tutor, cluster.facts, memory);
     const { hasFailed, line, output, place } = situation;
+    memory.past.findEmptied(cluster.facts, ended.line, hasFailed);
     const { commands = [], hosts = [] } = tutor.state.lesson ?? {};
     const isOffered = situation.cluster.commandsEqualTo(ended.line, commands).length > 0;
     const isMisplaced = index !== undefined && wayTo(hosts[index], place) !== undefined;

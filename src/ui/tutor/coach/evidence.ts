@@ -1,6 +1,7 @@
 /** The facts with which the coach compares a line, and which of them a remark may reveal. */
 import type { KubectlFailure } from '../../../sim/k8s/kubectl/client.ts';
 import { resolvePath } from '../../../sim/lib/paths.ts';
+import type { OverwrittenFile } from '../overwritten.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import type { correctionsEnglish } from './corrections-en.ts';
 import { HOME, type Place } from './place.ts';
@@ -40,8 +41,8 @@ export interface Past {
   readonly givenFiles: ReadonlyMap<string, string>;
   /** The paths of the manifests that were changed and not applied since, the latest last. */
   readonly unapplied: readonly string[];
-  /** The manifest in which the line has left no object, with the kinds that it had. */
-  readonly emptied?: { readonly path: string; readonly kinds: readonly string[] } | undefined;
+  /** The manifest in which the line has left no object. */
+  readonly emptied?: OverwrittenFile | undefined;
 }
 
 /** Whether a remark can say this name without giving anything away. */

@@ -64,8 +64,8 @@ export function awaitsApply(content: string, cluster: ClusterFacts): boolean {
   });
 }
 
-export function aboutEmptied({ corrections, hasFailed, line, past }: Evidence): string | undefined {
-  if (!past.emptied || !line.includes('>')) return undefined;
+export function aboutEmptied({ corrections, hasFailed, past }: Evidence): string | undefined {
+  if (!past.emptied) return undefined;
   return (hasFailed ? corrections.emptied : corrections.overwritten)(code(baseName(past.emptied.path)));
 }
 

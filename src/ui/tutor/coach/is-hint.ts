@@ -21,6 +21,7 @@ export function isHint(
   const { line, task } = evidence;
   const offered = task.offered.flatMap(wordsIn);
   const typed = isSentence ? [] : wordsIn(line).map(bare);
+  // Only code spans count, so the wording of a remark cannot change the verdict.
   const supplied = (markdown.match(/`[^`]+`/g) ?? [])
     .flatMap(wordsIn)
     .filter((word) => !neutral.test(word) && !offered.includes(word) && !isAmong(bare(word), typed));

@@ -1,5 +1,7 @@
 /** Keeps what has happened in one shell: the words that it has printed, and the manifests that were edited and not applied. */
 
+import { documentsIn } from '../../../lessons/projects/manifests.ts';
+import { overwrittenFiles } from '../overwritten.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { namesIn, type Past } from './evidence.ts';
 import { awaitsApply, manifestsOn } from './files.ts';
@@ -26,12 +28,13 @@ export class ShellPast implements Past {
     this.#beforeLine = manifestsOn(cluster);
   }
 
-  /** Finds a manifest that has no object left. The shell empties the file after `>` even if the command fails. */
-  findEmptied(cluster: ClusterFacts): void {
-    this.emptied = [...this.#beforeLine]
-      .filter(([path]) => cluster.file(LAPTOP, path)?.search(/kind|apiVersion/i) === -1)
-      .map(([path, content]) => ({ path, kinds: content.match(/(?<=^kind: )\w+/gm) ?? [] }))
-      .find(({ kinds }) => kinds.length > 0);
+  /** Finds a manifest in which `>` has left no object. Outside a project, a learner may well reuse a file for other objects. */
+  findEmptied(cluster: ClusterFacts, line: string, hasFailed: boolean): void {
+    this.emptied = [...this.#beforeLine].flatMap(([path, before]) => {
+      const after = cluster.file(LAPTOP, path);
+      if (after === undefined || after === before || documentsIn(path, after).length > 0) return [];
+      return overwrittenFiles(line, hasFailed, { [path]: before }, { [path]: after });
+    })[0];
   }
 
   /** Call it after each line. A file that differs from the cluster only because the cluster has changed is not unapplied. */

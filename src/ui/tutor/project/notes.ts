@@ -6,10 +6,10 @@ import type { Project, ProjectFiles, Stage, StageResult } from '../../../lessons
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
 import { fileList } from '../../../shell/laptop/home/name-list.ts';
 import { literal } from '../notes.ts';
+import type { OverwrittenFile } from '../overwritten.ts';
 import { describeProjectNotice, type ProjectNotice } from '../saving/projects/project-notices.ts';
 import type { Note } from '../shell/scrollback.ts';
 import { type Language, textFor } from '../text/language.ts';
-import type { OverwrittenFile } from './overwritten.ts';
 import type { UndoneFiles } from './project-view.ts';
 import { differenceOf } from './solution.ts';
 import type { projectEnglish } from './words.ts';

@@ -11,11 +11,11 @@ import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { fileOfText } from '../../../platform/shared-folder.ts';
 import type { ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
+import { overwrittenFiles } from '../overwritten.ts';
 import { dueStarters } from './drafts.ts';
 import { Home } from './home.ts';
 import type { LearnerFiles } from './learner-files.ts';
 import { excessNote, notStartedNote, overwrittenNote, remark, startedNote, type Telling } from './notes.ts';
-import { overwrittenFiles } from './overwritten.ts';
 import { unappliedNote } from './unapplied.ts';
 
 const changesByHand = /\bk(ubectl)? +(create|expose|scale|autoscale|set|edit|patch|label|annotate) /;
@@ -109,7 +109,7 @@ export class OwnCluster {
     const status = await this.#prepared.shell.run(line, write, signal);
     const started = await this.start(signal);
     const after = textsOf(store.files);
-    const losses = overwrittenFiles(line, status, before, after);
+    const losses = overwrittenFiles(line, status !== 0, before, after);
     for (const loss of losses) this.#tell(overwrittenNote(loss));
     // An empty file needs no second note.
     if (started && !losses.some(({ isEmpty }) => isEmpty)) this.#tell(started);

@@ -73,8 +73,8 @@ test.each([
 ])('if the file had a %s, a Service is written to %s', (kind, file) => {
   const past = new ShellPast(clusterWith());
   past.beforeLine(clusterWith({ 'laptop /root/a.yaml': `kind: ${kind}` }));
-  past.findEmptied(clusterWith({ 'laptop /root/a.yaml': '' }));
   const line = 'kubectl create service till --port=80 --dry-run=client -o yaml > a.yaml';
+  past.findEmptied(clusterWith({ 'laptop /root/a.yaml': '' }), line, true);
   expect(saidOn(refused(line, { past }))).toContain(`> ${file}\``);
 });
 
@@ -130,7 +130,8 @@ test.each([
 ])('a manifest that is overwritten with "%s" gets a warning: %s', (content, expected) => {
   const past = new ShellPast(clusterWith());
   past.beforeLine(clusterWith({ 'laptop /root/a.yaml': 'kind: Pod' }));
-  past.findEmptied(clusterWith({ 'laptop /root/a.yaml': content }));
-  const warning = aboutEmptied(situation(`echo '${content}' > a.yaml`, '', { hasFailed: false, past })) ?? '';
+  const line = `echo '${content}' > a.yaml`;
+  past.findEmptied(clusterWith({ 'laptop /root/a.yaml': content }), line, false);
+  const warning = aboutEmptied(situation(line, '', { hasFailed: false, past })) ?? '';
   expect(warning.includes('`undo`')).toBe(expected);
 });

@@ -181,7 +181,7 @@ function withLine(command: SimpleCommand, call: Call, reason: string | undefined
 function withSafeFile(end: string, call: Call, evidence: Evidence): string {
   const { emptied } = evidence.past;
   const kind = createdKind(call);
-  if (!emptied || emptied.kinds.join() === kind?.kind) return end;
+  if (!emptied || emptied.lost.map((name) => name.split('/')[0]).join() === kind?.singular) return end;
   const stem = kind?.singular ?? 'output';
   const directory = emptied.path.slice(0, -baseName(emptied.path).length);
   let file = `${stem}.yaml`;

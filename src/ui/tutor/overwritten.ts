@@ -1,8 +1,8 @@
 /** Notices that the `>` of a command has taken away what the learner had written. */
-import { objectNamesIn } from '../../../lessons/projects/object-names.ts';
-import type { ProjectFiles } from '../../../lessons/projects/project.ts';
-import { fileNameOf } from '../../../platform/path.ts';
-import { hasWork } from './drafts.ts';
+import { objectNamesIn } from '../../lessons/projects/object-names.ts';
+import type { ProjectFiles } from '../../lessons/projects/project.ts';
+import { fileNameOf } from '../../platform/path.ts';
+import { hasWork } from './project/drafts.ts';
 
 export interface OverwrittenFile {
   readonly path: string;
@@ -14,7 +14,7 @@ export interface OverwrittenFile {
 /** A command that succeeds may replace a text, as long as the files keep its objects. */
 export function overwrittenFiles(
   line: string,
-  status: number,
+  hasFailed: boolean,
   before: ProjectFiles,
   after: ProjectFiles,
 ): OverwrittenFile[] {
@@ -27,6 +27,6 @@ export function overwrittenFiles(
     const isEmpty = now.trim() === '';
     const kept = objectNamesIn(after);
     const lost = objectNamesIn({ [path]: old }).filter((name) => !kept.includes(name));
-    return status !== 0 || isEmpty || lost.length > 0 ? [{ path, isEmpty, lost }] : [];
+    return hasFailed || isEmpty || lost.length > 0 ? [{ path, isEmpty, lost }] : [];
   });
 }
