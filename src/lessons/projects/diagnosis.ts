@@ -162,7 +162,9 @@ function troubledPod(own: Own, trouble: Trouble | undefined, all: readonly Own[]
     ...sentencesOf(pod, cause, applied),
   ];
   const field = cause.mistake && writtenField(at(podOf(own.written), 'spec'), pod, cause.mistake);
-  return field ? onField(own, `${podSpecPath(own.live)}.${fieldText(field)}`, ...sentences) : onNoLine(...sentences);
+  if (field) return onField(own, `${podSpecPath(own.live)}.${fieldText(field)}`, ...sentences);
+  const logLine = 'end' in cause ? cause.lastLogLine : undefined;
+  return { ...onNoLine(...sentences), mentions: logLine ? [{ foreignText: logLine }] : [] };
 }
 
 function podSpecPath({ kind }: KubeObject): string {

@@ -63,7 +63,9 @@ export function readManifests(
     }
   }
   if (manifests.length > 0 || mayBeNone) return { ok: true, manifests };
-  return { ok: false, problem: said((words) => words.noManifests(excerpt(present.toSorted().join(', '), 60))) };
+  const sorted = present.toSorted();
+  const problem = said((words) => words.noManifests(excerpt(sorted.join(', '), 60)));
+  return { ok: false, problem: { ...problem, mentions: sorted.map((file) => ({ file })) } };
 }
 
 function tooManyReplicas(document: YamlDocument, objects: readonly JsonObject[]): PlacedText | undefined {

@@ -7,9 +7,9 @@ import type { Shell } from '../../shell/laptop/shell.ts';
 import { excerpt } from '../goals/findings.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { onLine } from './places.ts';
-import type { ProjectFiles } from './project.ts';
+import type { PlacedText, ProjectFiles } from './project.ts';
 import { encodingMistake } from './script-encoding.ts';
-import { said } from './words.ts';
+import { said, saidOfFile } from './words.ts';
 
 const MAX_QUOTED = 160;
 /** The exit statuses of a shell that cannot run a command. */
@@ -17,13 +17,9 @@ const NOT_EXECUTABLE = 126;
 const NOT_FOUND = 127;
 
 /** @returns why bash cannot run this file */
-export async function unfitProgram(
-  shell: Shell,
-  files: ProjectFiles,
-  file: string,
-): Promise<LocalizedText | undefined> {
+export async function unfitProgram(shell: Shell, files: ProjectFiles, file: string): Promise<PlacedText | undefined> {
   const text = files[file];
-  if (text === undefined) return said((words) => words.noProgram(file));
+  if (text === undefined) return saidOfFile(file, (words) => words.noProgram(file));
   const mistake = encodingMistake(file, text);
   if (mistake) return mistake;
   const { exitCode, stderr } = await shell.runScript(`bash -n ${quote(file)}`);
@@ -36,11 +32,11 @@ export async function unfitProgram(
 }
 
 /** @returns why the program is not started again, if this entry says so */
-export function stopReasonOf(entry: ScriptLogEntry): LocalizedText | undefined {
+export function stopReasonOf(entry: ScriptLogEntry): PlacedText | undefined {
   if (entry.kind === 'unconnected') return unconnected(entry);
   if (entry.kind !== 'excess') return undefined;
   const { excess, file } = entry;
-  return said((words) => {
+  return saidOfFile(file, (words) => {
     if (excess === 'command') return words.tooManyCommands(file, ALLOWED.command, ALLOWANCE_SECONDS);
     if (excess === 'request') return words.tooManyRequests(file, ALLOWED.request, ALLOWANCE_SECONDS);
     return excess === 'output' ? words.tooMuchOutput(file) : words.endlessLoop(file);

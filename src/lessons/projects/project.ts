@@ -237,4 +237,9 @@ export interface LineMessage {
 /** What went wrong. It has a `place` if it names a line. */
 export interface PlacedText extends LocalizedText {
   readonly place?: LineMessage;
+  /** In the order of the text. */
+  readonly mentions?: readonly Mention[];
 }
+
+/** A file that one of our sentences names, or a text that may name one: that of a stage's author, or the output of a program. */
+export type Mention = { readonly file: string } | { readonly foreignText: string };

@@ -1,15 +1,14 @@
 /** Finds a script that bash cannot run because of how an editor has saved it. Bash's own errors do not name that cause. */
 import { isUtf16 } from '../../sim/lib/bytes.ts';
 import { baseName } from '../../sim/lib/paths.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
-import type { Project, ProjectFiles, Stage } from './project.ts';
+import type { PlacedText, Project, ProjectFiles, Stage } from './project.ts';
 import { pathOf } from './sources.ts';
-import { said } from './words.ts';
+import { saidOfFile } from './words.ts';
 
-export function encodingMistake(file: string, text: string): LocalizedText | undefined {
-  if (isUtf16(text)) return said((words) => words.utf16(file));
-  if (text.includes('\r\n')) return said((words) => words.windowsLineEnds(file));
-  return text.startsWith('\uFEFF') ? said((words) => words.byteOrderMark(file)) : undefined;
+export function encodingMistake(file: string, text: string): PlacedText | undefined {
+  if (isUtf16(text)) return saidOfFile(file, (words) => words.utf16(file));
+  if (text.includes('\r\n')) return saidOfFile(file, (words) => words.windowsLineEnds(file));
+  return text.startsWith('\uFEFF') ? saidOfFile(file, (words) => words.byteOrderMark(file)) : undefined;
 }
 
 /** Looks at the scripts that the project, the trial or a program names, and at those that these name. A program itself is checked before it starts. */
@@ -17,7 +16,7 @@ export function encodingMistakeIn(
   files: ProjectFiles,
   { programs, start }: Project,
   { trial }: Stage,
-): LocalizedText | undefined {
+): PlacedText | undefined {
   const scripts = new Map(
     Object.entries(files).filter(([path, text]) => /\.(ba)?sh$/.test(path) || /^\uFEFF?#!/.test(text)),
   );

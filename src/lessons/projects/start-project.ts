@@ -66,7 +66,10 @@ async function giveFiles(
   if (start !== undefined) {
     const { exitCode, stderr } = await run(start);
     if (exitCode === 0) return undefined;
-    return said((words) => words.startFails(excerpt(stderr, 300) || words.scriptFails(excerpt(start), exitCode)));
+    const problem = said((words) =>
+      words.startFails(excerpt(stderr, 300) || words.scriptFails(excerpt(start), exitCode)),
+    );
+    return { ...problem, mentions: [{ foreignText: stderr.trim() || start }] };
   }
   const read = readManifests(files, programs.length > 0);
   if (!read.ok) return read.problem;

@@ -20,7 +20,7 @@ import { Crashes } from './crashes.ts';
 import type { OutsideClock, OutsideCommand } from './outside-command.ts';
 import { stopReasonOf } from './program-mistakes.ts';
 import { Programs } from './programs.ts';
-import type { LateWatch, ProgramEffort, RequestTimes, TrialClient, TrialPart } from './project.ts';
+import type { LateWatch, PlacedText, ProgramEffort, RequestTimes, TrialClient, TrialPart } from './project.ts';
 import type { WaitListener } from './start-wait.ts';
 import { type Trap, Traps } from './traps.ts';
 import { TrialLimits } from './trial-limits.ts';
@@ -38,7 +38,7 @@ export interface Finding {
   /** The object that was asked for. */
   readonly subject?: string | undefined;
   /** Says which trap the learner's program had fallen into, if any. */
-  readonly cause?: LocalizedText | undefined;
+  readonly cause?: PlacedText | undefined;
   readonly firstLoss?: RequestTimes | undefined;
 }
 

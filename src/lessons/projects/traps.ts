@@ -5,8 +5,8 @@ import type { Gateway } from '../../shell/laptop/gateway.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { Programs } from './programs.ts';
-import type { LateWatch } from './project.ts';
-import { said } from './words.ts';
+import type { LateWatch, PlacedText } from './project.ts';
+import { said, saidOfFile } from './words.ts';
 
 /** The time that a program gets for one pass through its loop. */
 const WORK_SECONDS = 3;
@@ -18,7 +18,7 @@ export interface Trap {
   /** Called between the part's actions and its checks. */
   settle?(): Promise<void>;
   /** @returns what has happened to the program; undefined if the trap did not close */
-  remove(): LocalizedText | undefined;
+  remove(): PlacedText | undefined;
 }
 
 export class Traps {
@@ -54,7 +54,7 @@ export class Traps {
       remove: () => {
         for (const script of scripts) script.killAfterWrites();
         const killed = this.#killed;
-        return killed && said((words) => words.killedAfter(killed.file, writes, killed.after));
+        return killed && saidOfFile(killed.file, (words) => words.killedAfter(killed.file, writes, killed.after));
       },
     };
   }

@@ -2,7 +2,7 @@
 import type { Outside } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
+import type { PlacedText } from './project.ts';
 import { said } from './words.ts';
 
 /** A trial of a few minutes with a few pods takes a tenth of this. */
@@ -14,7 +14,7 @@ const MAX_MINUTES = 60;
 
 export class TrialLimits implements Outside {
   /** Says which limit has ended the trial. */
-  exceeded: LocalizedText | undefined;
+  exceeded: PlacedText | undefined;
   readonly #world: World;
   readonly #ending = new AbortController();
   readonly #lastStep: number;
@@ -31,7 +31,7 @@ export class TrialLimits implements Outside {
     return this.#ending.signal;
   }
 
-  exceed(reason: LocalizedText | undefined): void {
+  exceed(reason: PlacedText | undefined): void {
     this.exceeded ??= reason;
     if (reason) this.#ending.abort();
   }

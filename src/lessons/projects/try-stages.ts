@@ -124,7 +124,9 @@ async function* playTrial(
       return { text: inLines(limits.exceeded, diagnoseLoad(world, manifestsIn(world)), signs()), point };
     if (refused || signal.aborted) return refused && { text: refused, point };
     if (finding === undefined) continue;
-    const failure = withFinding(part.failure && story.filled(part.failure), finding.found);
+    const told = withFinding(part.failure && story.filled(part.failure), finding.found);
+    // The author's sentence, with what the author's check has found.
+    const failure = { ...told, mentions: [{ foreignText: told.en }] };
     const { cause, firstLoss, subject } = finding;
     const names = story.filled(part.failure?.en.match(WORD_WITH_VALUE) ?? []);
     const text = inLines(cause, failure, diagnose(world, manifestsIn(world), subject), signs());
@@ -142,6 +144,7 @@ function inLines(...texts: readonly (PlacedText | undefined)[]): PlacedText {
   const given = texts.filter((text) => text !== undefined);
   return {
     ...given.find(({ place }) => place),
+    mentions: given.flatMap(({ mentions = [] }) => mentions),
     en: given.map(({ en }) => en).join('\n'),
     es: given.map(({ es }) => es).join('\n'),
   };

@@ -1,6 +1,7 @@
 /** What a failed trial says. The texts of kubectl and of the cluster stay in English, as on a real cluster. */
 import { nameList } from '../../shell/laptop/home/name-list.ts';
 import { excerpt, localizer } from '../goals/findings.ts';
+import type { PlacedText } from './project.ts';
 
 const MAX_NAMED_FILES = 8;
 
@@ -225,6 +226,10 @@ const spanish: typeof english = {
 export type TrialSentence = (words: typeof english) => string;
 
 export const said = localizer({ en: english, es: spanish });
+
+export function saidOfFile(file: string, sentence: TrialSentence): PlacedText {
+  return { ...said(sentence), mentions: [{ file }] };
+}
 
 const MAX_QUOTED = 260;
 

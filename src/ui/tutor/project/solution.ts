@@ -51,7 +51,10 @@ export function fileToEdit(
   const own = Object.keys(files);
   // A scratch file called `pods` is not meant by that word.
   const nameable = own.filter((path) => path in solution || /[./]/.test(path));
-  const named = own.find((path) => path === failure?.place?.file) ?? firstPathIn(failure?.en ?? '', nameable);
+  const mentioned = (failure?.mentions ?? []).map((mention) =>
+    'file' in mention ? mention.file : firstPathIn(mention.foreignText, nameable),
+  );
+  const named = [failure?.place?.file, ...mentioned].find((path) => path !== undefined && own.includes(path));
   const changed = Object.keys(solution).filter((path) => solution[path] !== before[path]);
   const isNew = (path: string) => before[path] === undefined && starters[path] === undefined;
   const likely = changed.find((path) => own.includes(path) && solution[path] !== starters[path]) ?? changed.find(isNew);
