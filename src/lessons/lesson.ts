@@ -10,6 +10,7 @@ import type { Mark } from './task/mark.ts';
 import type { Fix, Task } from './task/task.ts';
 import { commandsIn } from './texts/commands-in.ts';
 import type { LocalizedText } from './texts/localized-text.ts';
+import type { LoggedChange } from './texts/logged-change.ts';
 import { termsIn } from './texts/terms.ts';
 
 /** The built-in tracks. A pack may name others. */
@@ -54,7 +55,7 @@ export interface Lesson extends Task {
   /** Only in an exercise: the random values that its text does not give. No goal may show them. */
   readonly unstated?: readonly string[];
   /** Recent changes, as an on-call engineer would be told. */
-  readonly changeLog?: readonly LocalizedText[];
+  readonly changeLog?: readonly LoggedChange[];
   /** Only in an incident: identifies the catalogue from which it was drawn. */
   readonly catalogueMark?: string | undefined;
   readonly steps: readonly Step[];

@@ -6,6 +6,7 @@ import type { Mark } from '../task/mark.ts';
 import type { Change } from '../task/task.ts';
 import type { Choices } from '../task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
+import type { LoggedChange } from '../texts/logged-change.ts';
 import type { Demand } from './judge/failure.ts';
 import type { Area, IncidentPlan } from './plan.ts';
 
@@ -201,5 +202,5 @@ export interface Incident extends Draft {
   readonly plan: IncidentPlan;
   readonly symptom: Symptom;
   /** With the times of the cluster's clock. */
-  readonly changeLog: readonly LocalizedText[];
+  readonly changeLog: readonly LoggedChange[];
 }

@@ -4,7 +4,7 @@ import { InputError } from '../../platform/input-error.ts';
 import { createGateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Start } from '../task/task.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
+import type { LoggedChange } from '../texts/logged-change.ts';
 import { openCluster } from './open-cluster.ts';
 import { prepare } from './prepare.ts';
 import { lessonRecipe } from './recipe.ts';
@@ -17,7 +17,7 @@ const FAILED_STATUS = 1;
 export interface SetUp {
   readonly world: World;
   /** The lines of the changes, each with the time on the cluster's clock. */
-  readonly changeLog: readonly LocalizedText[];
+  readonly changeLog: readonly LoggedChange[];
 }
 
 /**
@@ -51,9 +51,9 @@ async function makeChanges(
   world: World,
   { id, changes = [] }: Start,
   onShare?: (share: number) => void,
-): Promise<LocalizedText[]> {
+): Promise<LoggedChange[]> {
   const gateway = createGateway(world);
-  const changeLog: LocalizedText[] = [];
+  const changeLog: LoggedChange[] = [];
   for (const [index, { script, log, minutesBefore, waitSeconds }] of changes.entries()) {
     onShare?.((index + 1) / (changes.length + 1));
     // The machines are suspended meanwhile, so the objects get the ages of the story at no cost.
@@ -65,7 +65,7 @@ async function makeChanges(
       const message = log ? `"${log.en}" fails: ${error.split('\n')[0]}` : `${id} cannot be set up: ${error}`;
       throw new InputError(message, FAILED_STATUS);
     }
-    if (log) changeLog.push({ en: `${time} ${log.en}`, es: `${time} ${log.es}` });
+    if (log) changeLog.push({ time, en: `${time} ${log.en}`, es: `${time} ${log.es}` });
     if (waitSeconds !== undefined) await letPass(world, waitSeconds);
   }
   return changeLog;

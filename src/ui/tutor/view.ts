@@ -120,6 +120,8 @@ export interface StepView {
   readonly missing: readonly string[];
   /** Recent changes to the cluster; empty on steps where they do not help. */
   readonly changeLog: readonly string[];
+  /** For each of them, the beginning that says when it was made; empty if it has none. */
+  readonly changeTimes?: readonly string[];
   /** Only in an incident: identifies the catalogue from which it was drawn. */
   readonly catalogueMark?: string | undefined;
   /** The hints shown so far, Markdown. */

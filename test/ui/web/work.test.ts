@@ -1,5 +1,6 @@
 /** The working screen's texts and buttons, without a browser. */
 import { expect, test } from 'vitest';
+import { timeOfChange } from '../../../src/lessons/texts/logged-change.ts';
 import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { emptyScene } from '../../../src/ui/tutor/scene/scene.ts';
 import type { LessonView } from '../../../src/ui/tutor/view.ts';
@@ -20,7 +21,8 @@ test.each([
   ['Lun ', 'nodos: uno más'],
   ['', 'Monitoring was moved'],
 ])('a recent change has "%s" in the column of times, and then "%s"', (time, what) => {
-  const { changes } = workOf(modelOf({ changeLog: [time + what] }), 'lesson');
+  const changeTimes = [timeOfChange({ en: time + what, es: '' }, 'en')];
+  const { changes } = workOf(modelOf({ changeLog: [time + what], changeTimes }), 'lesson');
   expect(changes?.at(-1)).toEqual(element('ul', element('li', element('time', time), element('span', what))));
 });
 

@@ -2,6 +2,7 @@
 import { VERSION } from '../../../platform/version.ts';
 import type { LessonLanguage } from '../../lesson.ts';
 import { code, literal } from '../../texts/inline-markdown.ts';
+import { timeOfChange } from '../../texts/logged-change.ts';
 import { solutionOf } from '../draft.ts';
 import type { Cause, Incident } from '../incident.ts';
 import { flagsOf } from '../plan.ts';
@@ -85,7 +86,8 @@ function causesOf(
   const items = incident.causes.map((cause) => {
     const change = course?.fixes.find(({ id }) => id === cause.id)?.[language] ?? '';
     const fix = gone.includes(cause.id) ? words.fix(literal(change)) : words.workedAround;
-    const time = incident.changeLog[lineOf(incident, cause)]?.en.split(' ')[0];
+    const logged = incident.changeLog[lineOf(incident, cause)];
+    const time = logged && timeOfChange(logged, language);
     const origin = time ? words.logged(time) : cause.develops ? words.noChange : words.unlogged;
     const marks = cause.marks?.map((mark) => literal(mark[language])).join('; ') || code(cause.subject);
     const told = brief.includes(cause) ? words.inBrief(marks) : cause[language].trim().replaceAll('\n', ' ');

@@ -13,6 +13,7 @@ import { findingWithout } from '../../../lessons/task/unstated.ts';
 import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../lessons/tasks.ts';
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
+import { timeOfChange } from '../../../lessons/texts/logged-change.ts';
 import {
   hasExperiment,
   hasShown,
@@ -77,6 +78,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
   const isRevisited = state.stepIndex < farthest && solution.length === 0;
   // The changes came before the lesson, so they say nothing about a task that opens later.
   const showsChangeLog = state.stepIndex === 0 || (hasGoals(step) && taskFor(lesson, state.stepIndex).openFrom === 0);
+  const changes = showsChangeLog ? (lesson.changeLog ?? []) : [];
   return {
     id: lesson.id,
     title: text.title,
@@ -99,7 +101,8 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
       ...state.weak.flatMap((key) => text.weak?.[key] ?? []),
       ...(state.shortCutRemarks ?? []).map((remark) => literal(remark[language])),
     ],
-    changeLog: showsChangeLog ? (lesson.changeLog ?? []).map((entry) => entry[language]) : [],
+    changeLog: changes.map((change) => change[language]),
+    changeTimes: changes.map((change) => timeOfChange(change, language)),
     catalogueMark: lesson.catalogueMark,
     hints: needsHelp ? run.currentHints().flatMap((key) => text.hints[key] ?? ownCauseHint(run, language)) : [],
     solution,

@@ -39,7 +39,7 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
     text: marked,
     ...task,
     question: task?.question ? { ...task.question, text: withTerms(task.question.text, terms) } : choicesOf(model),
-    changes: changesOf(lesson?.changeLog ?? [], text.lesson.changeLog),
+    changes: changesOf(lesson, text.lesson.changeLog),
     buttons: [...otherButtons(model), ...mainButton(model)],
     isZoomed: state.isZoomed && !state.isSlowly,
     isPictureFirst: lesson?.isOpener === true,
@@ -57,13 +57,11 @@ function hasNewOutput({ lesson, state, step, terminal }: PageModel): boolean {
   return endsWithNote && step !== 'question' && (lesson?.verdicts.length ?? 0) > 0;
 }
 
-/** A change may begin with its time, its day, or both. */
-const timeAndChange = /^((?:\S+ )?\d+:\d\d |(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun|Lun|Mar|Mié|Jue|Vie|Sáb|Dom) (?!\d)|)(.*)$/s;
-
-function changesOf(changes: readonly string[], title: string): Rich[] {
-  const items = changes.map((change) => {
-    const [, time = '', what = ''] = timeAndChange.exec(plainText(change)) ?? [];
-    return element('li', element('time', time), element('span', what));
+function changesOf(lesson: LessonView | undefined, title: string): Rich[] {
+  const items = (lesson?.changeLog ?? []).map((change, index) => {
+    const when = lesson?.changeTimes?.[index];
+    const time = when ? `${when} ` : '';
+    return element('li', element('time', plainText(time)), element('span', plainText(change.slice(time.length))));
   });
   return items.length === 0 ? [] : [element('strong', title), element('ul', ...items)];
 }

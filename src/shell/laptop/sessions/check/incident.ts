@@ -131,7 +131,7 @@ const content = fields({
     ),
     plan: fields({ seed: count, level: count, area: optional(text) }),
     symptom,
-    changeLog: listOf(localized),
+    changeLog: listOf(fields({ ...languages, time: optional(text) })),
     catalogueMark: optional(text),
   }),
   trail: fields({
