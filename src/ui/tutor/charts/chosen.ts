@@ -4,8 +4,8 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { storedPods } from '../close-ups/pieces.ts';
+import { splitPodName } from '../pod-name.ts';
 import { namedHosts } from '../scene/hosts.ts';
-import { generatedName } from '../scene/pods.ts';
 import {
   childrenOf,
   isOfSystem,
@@ -75,8 +75,8 @@ export function chosenKeys(world: World, entries: readonly string[]): readonly K
 
 /** `web-7d4b9c6f5-jw7zc` → `web-…-jw7zc`, and `…jw7zc` for a narrow box. */
 export function podNames(whole: string): { readonly name: string; readonly short: string } {
-  const [, owner = whole, hash, end = ''] = generatedName.exec(whole) ?? [];
-  const name = `${shortened(owner)}${hash && owner.length <= longestOwner ? '-…' : ''}${end}`;
+  const { end, gap, owner } = splitPodName(whole);
+  const name = `${shortened(owner)}${owner.length <= longestOwner ? gap : ''}${end}`;
   return { name, short: end.length > 5 ? `…${end.slice(1)}` : name };
 }
 

@@ -1,11 +1,9 @@
 /** Pods as the scene shows them: the point in their lifecycle, a tone, and the status in kubectl's words. */
 import type { PodView } from '../cluster/parts-view.ts';
+import { splitPodName } from '../pod-name.ts';
 import { isTrouble, type Lifecycle, type Pod, type PodCount, type Pods, type Tone } from './scene.ts';
 
 const mostListed = 8;
-
-/** Kubernetes generates the end of a name, and a template's hash, without vowels. */
-export const generatedName = /^(.+?)(-[bcdfghj-np-tv-z2-9]{6,10}|-\d{8})?(-[bcdfghj-np-tv-z\d]{5}|-\d+)$/;
 
 const tones: Readonly<Record<Lifecycle, Tone>> = {
   ready: 'well',
@@ -31,14 +29,14 @@ function lifecycleOf({ health, state }: PodView): Lifecycle {
 /** @param view  from `podView`, which hides nothing that `kubectl get pods` prints */
 export function podOf(view: PodView): Pod {
   const { name, namespace, node, state } = view;
-  const [, owner = name, hash, end = ''] = generatedName.exec(name) ?? [];
+  const { end, gap, owner } = splitPodName(name);
   const key = `pod/${namespace}/${name}`;
   const lifecycle = lifecycleOf(view);
   return {
     key,
     id: key,
     owner,
-    suffix: hash ? `-…${end}` : end,
+    suffix: `${gap}${end}`,
     lifecycle,
     tone: tones[lifecycle],
     status: state,

@@ -5,6 +5,7 @@ import { type Fact, VERBS } from '../../../sim/cluster/observe/consequences/fact
 import { describeFault, FAULTS } from '../../../sim/cluster/world.ts';
 import { text } from '../../../sim/lib/fields.ts';
 import { cells, clip, neutralise } from '../line.ts';
+import { shortPodName } from '../pod-name.ts';
 import { type Beat, isUnschedulable } from './beats.ts';
 import type { Change } from './change.ts';
 import type { Story } from './story.ts';
@@ -173,9 +174,8 @@ function objectsOf(facts: readonly Fact[], words: SlowlyWords, level: Detail): s
   return listOf(groups, words);
 }
 
-/** The hash in the name of a Deployment's pod says nothing: `web-…-k2x9z`. */
 function shortName({ subject: { kind, name } }: Fact): string {
-  return kind === 'Pod' ? name.replace(/-[b-df-hj-np-tv-z2-9]{8,10}(?=-\w{5}$)/, '-…') : name;
+  return kind === 'Pod' ? shortPodName(name) : name;
 }
 
 function listOf(all: readonly string[], words: SlowlyWords): string {

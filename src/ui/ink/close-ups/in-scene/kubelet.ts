@@ -6,9 +6,9 @@ import {
   type PodRow,
   shownPods,
 } from '../../../tutor/close-ups/kubelet/data.ts';
-import { shortPodName } from '../../../tutor/close-ups/kubelet/pod-name.ts';
 import { glyphs } from '../../../tutor/health.ts';
 import { cells, clip, ends, toWidth, wrap } from '../../../tutor/line.ts';
+import { shortPodName } from '../../../tutor/pod-name.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
 import { ink } from '../shapes.ts';

@@ -6,6 +6,7 @@ import {
   type Target,
 } from '../../../../sim/cluster/observe/close-ups/api-requests.ts';
 import { kindOfResource } from '../../../../sim/k8s/api/kinds.ts';
+import { splitPodName } from '../../pod-name.ts';
 import type { Mark, RequestRow } from './data.ts';
 import type { ApiServerWords } from './words.ts';
 
@@ -50,8 +51,8 @@ function namesOf({ verb, group, resource, subresource, name, path }: Target) {
     ...(resource === 'pods' ? [] : (kind?.shortNames.slice(0, 1) ?? [])),
   ];
   const kinds = subresource === '' ? names : [...names.map((each) => `${each}/${subresource}`), subresource];
-  // A generated name is known only by its prefix, which may end in the hash of a pod template.
-  return { verb, kinds, name: name.replace(/(-[b-df-hj-np-tv-z2-9]{8,10})?-$/, '-…') };
+  // A generated name is known only by its prefix, so any end stands in for the real one.
+  return { verb, kinds, name: name.endsWith('-') ? `${splitPodName(`${name}xxxxx`).owner}-…` : name };
 }
 
 function markAt(gate: Exclude<Gate, 'handler'>, { checked, mutations, target, gate: last }: SeenRequest): Mark {

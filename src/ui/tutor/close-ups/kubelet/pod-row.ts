@@ -8,12 +8,12 @@ import {
 import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import { summarizePod } from '../../../../sim/k8s/api/pods/pod-row.ts';
 import { podHealth } from '../../cluster/cluster-view.ts';
+import { shortPodName } from '../../pod-name.ts';
 import { shortened } from '../../shortened.ts';
 import type { Statement } from '../frame.ts';
 import { actingCopy } from '../pieces.ts';
 import { type PodRow, STATIONS } from './data.ts';
 import type { NodeReading } from './node.ts';
-import { shortPodName } from './pod-name.ts';
 import { healthOf, isRunning, killingProbe, type Situation } from './situation.ts';
 import type { Terms } from './situation-words.ts';
 import type { KubeletWords } from './words.ts';
@@ -103,7 +103,7 @@ export function termsOf(node: NodeReading, { pod, situation }: PlacedPod, words:
   const killer = container && instance && killingProbe(node, pod, container, instance);
   const limit = container?.spec?.resources?.limits?.['memory'];
   return {
-    pod: shortPodName(pod.name.replace(/-[bcdf-hj-np-tv-z2-9]{8,10}(?=-\w{5}$)/, '-…'), longestName),
+    pod: shortPodName(pod.name, longestName),
     host: node.host,
     ip: pod.sandbox?.ip ?? '',
     image: shortened(container?.spec?.image?.split('/').at(-1) ?? '', longestName),

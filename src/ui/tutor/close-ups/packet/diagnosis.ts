@@ -3,7 +3,7 @@ import { deafnessOf, type Forwarding } from '../../../../sim/cluster/observe/pac
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { splitHostPort } from '../../../../sim/lib/address.ts';
 import type { Health } from '../../health.ts';
-import { shortened } from '../../shortened.ts';
+import { shortPodName } from '../../pod-name.ts';
 import type { Statement } from '../frame.ts';
 import type { PacketWords } from './words.ts';
 
@@ -15,10 +15,7 @@ const mostChecked = 20;
 
 /** `pod/default/web-7d4b9c6f5-jw7zc` → `web-…-jw7zc` */
 export function shortName(target: string): string {
-  const name = target.slice(target.lastIndexOf('/') + 1);
-  if (name.length <= longestName) return name;
-  const byWords = name.replace(/-.*-/, '-…-');
-  return byWords.length <= longestName ? byWords : shortened(name, longestName);
+  return shortPodName(target.slice(target.lastIndexOf('/') + 1), longestName);
 }
 
 export function diagnose(

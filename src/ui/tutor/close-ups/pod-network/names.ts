@@ -1,11 +1,12 @@
 /** Short names for the ends of a call. */
+import { shortened } from '../../shortened.ts';
 import type { Crossing, End } from './crossing.ts';
 
 const longest = 13;
 
 /** `weather-7d4b9c6f5-jw7zc` → `weather…jw7zc` */
 export function shortName(name: string): string {
-  return name.length <= longest ? name : `${name.slice(0, longest - 6)}…${name.slice(-5)}`;
+  return shortened(name, longest);
 }
 
 /** A pod, else a machine, else an address that nobody has. */

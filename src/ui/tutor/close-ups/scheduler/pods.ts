@@ -4,11 +4,12 @@ import { isOver } from '../../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { shortPodName } from '../../pod-name.ts';
 import type { Subject } from '../../scene/subject.ts';
 import { isOfSystem, podsOfEntry, workloadNamed } from '../../scene/workloads.ts';
-import { shortened } from '../../shortened.ts';
 import { keyOf, storedPods } from '../pieces.ts';
 
+const longestName = 20;
 const lastNamed = memoizeLast<readonly Pod[]>();
 const lastChosen = memoizeLast<Pod | undefined>();
 
@@ -37,8 +38,7 @@ export function isSibling(pod: Pod, other: Pod | undefined): boolean {
 
 /** `web-…-jw7zc` */
 export function shortName({ metadata }: Pod): string {
-  const name = metadata.name.replace(`-${metadata.labels?.['pod-template-hash']}-`, '-…-');
-  return shortened(name, 20);
+  return shortPodName(metadata.name, longestName);
 }
 
 /** The pods that a lesson's `picture` names; undefined if it names neither a pod nor a workload that exists. */
