@@ -174,7 +174,10 @@ test("--run takes the project's manifests from its folder, and stops at the firs
   expect(status).toBe(1);
   expect(first).toMatchObject({ ok: false, tried: true, detail: expect.stringContaining('hello.yaml:') });
   expect(first.task).not.toContain('operator.sh');
-  expect(first.hints).toEqual([expect.stringContaining('list the Websites')]);
+  expect(first.hints).toEqual([
+    expect.stringContaining('creates both objects'),
+    expect.stringContaining('garbage collector'),
+  ]);
   expect(others).toMatchObject(stages.slice(1).map(({ id }) => ({ id, ok: false, tried: false })));
 });
 

@@ -65,9 +65,12 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
   });
 
   test('the hints leave bash out, and end with the solution as a model', async () => {
-    for (const line of ['clear', 'hint', 'true', 'hint']) await app.run(line);
+    for (const line of ['clear', 'hint', 'true', 'hint', 'true', 'hint']) await app.run(line);
     await app.sees('as a model for your program');
-    expect(app.tutor.state.lesson?.hints).toEqual([expect.stringContaining('list the Websites')]);
+    expect(app.tutor.state.lesson?.hints).toEqual([
+      expect.stringContaining('creates both objects'),
+      expect.stringContaining('garbage collector'),
+    ]);
   });
 
   test('the solution is in Go, comes after a warning, and overwrites no file', async () => {
