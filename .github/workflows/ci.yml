@@ -28,7 +28,8 @@ jobs:
         stage: [quick, static, package, slow, old-node, systems, solvable, verify, fuzz]
         include: ${{ fromJSON(inputs.full && '[{"stage":"full tests"},{"stage":"full go"},{"stage":"full sweeps"},{"stage":"full lessons"},{"stage":"full causes"},{"stage":"full seeds"}]' || '[]') }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    # Twice what `slow` or the longest part takes on two slow cores; docs/CI.md has the times.
+    timeout-minutes: 150
     container:
       # The tests compare with the etcd and kubectl of Debian 12. The image also has the oldest Node that the package supports.
       image: node:20.19-bookworm

@@ -13,7 +13,7 @@ export const examEnglish = {
   time: 'Time',
   timeLeft: 'Time left',
   howItWorks: 'How it works',
-  isPractice: `This is not the real exam: the tasks are our own. It models Kubernetes ${MODELLED_RELEASE}; the real exam may use another version.`,
+  isPractice: `This is not the real exam: the tasks are our own. It models Kubernetes ${MODELLED_RELEASE}; the real exam uses a newer version.`,
   rules:
     'Each task has its own cluster and says where to work; ssh takes you to a node. Your aliases, variables and functions on the laptop stay from task to task. Solve them in any order, and flag those that you want to come back to. Each part of a task earns its share of the task’s weight. Nothing tells you how you are doing until the end.',
   /** @param command  undefined for the built-in editor */

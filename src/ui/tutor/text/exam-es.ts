@@ -15,7 +15,7 @@ export const examSpanish: typeof examEnglish = {
   time: 'Tiempo',
   timeLeft: 'Tiempo restante',
   howItWorks: 'Cómo funciona',
-  isPractice: `No es el examen real: las tareas son nuestras. Simula Kubernetes ${MODELLED_RELEASE}; el examen real puede usar otra versión.`,
+  isPractice: `No es el examen real: las tareas son nuestras. Simula Kubernetes ${MODELLED_RELEASE}; el examen real usa una versión más reciente.`,
   rules:
     'Cada tarea tiene su propio clúster y dice dónde trabajar; con ssh entras en un nodo. Tus alias, variables y funciones en laptop se conservan entre tareas. Resuelve las tareas en el orden que quieras y marca las que quieras retomar. Cada apartado vale su parte del peso de la tarea. Hasta el final, nada te dice cómo vas.',
   editor: (command) => `kubectl edit abre ${command ?? 'el editor integrado; en el examen real abre vi'}.`,
