@@ -1,13 +1,17 @@
-/** A remark with the command that it proposes, and the choice of the first remark that holds in a copy of the cluster. */
+/** A remark with what it supplies and proposes, and the choice of the first remark that holds in a copy of the cluster. */
 
 import type { Tried } from '../../../lessons/try-in-copy.ts';
-import type { Evidence } from './evidence.ts';
+import { code, type Evidence } from './evidence.ts';
 
-/** A string is Markdown that proposes nothing that could be tried. */
+/** A string is Markdown that supplies nothing and proposes nothing. */
 export type Remark = string | Advice;
 
 export interface Advice {
   readonly markdown: string;
+  /** The lines, forms, flags and values that it gives the learner, without the commands that it names in passing. */
+  readonly supplies?: readonly string[];
+  /** It names the tutor's word `hint`, so the coach does not suggest that word again. */
+  readonly namesHintWord?: boolean;
   /** It gives the command that the learner was looking for. */
   readonly isAnswer?: boolean;
   readonly proposal?: Proposal | undefined;
@@ -20,7 +24,7 @@ interface Proposal {
   /** The next best remark, given what the line has printed. */
   ifFails(output: string): Remark | undefined;
   /** The remark if the line destroys something that a goal needs. */
-  readonly ifLoses: string;
+  readonly ifLoses: Remark;
 }
 
 type TryInCopy = (lines: readonly string[]) => Promise<Tried | undefined>;
@@ -34,6 +38,21 @@ const waitForRollout = 'sleep 30';
 
 export function adviceOf(remark: Remark): Advice {
   return typeof remark === 'string' ? { markdown: remark } : remark;
+}
+
+/** Passes the parts to the sentence as code, and records them as what the remark supplies. */
+export function supplying<Parts extends string[]>(sentence: (...parts: Parts) => string, ...parts: Parts): Advice;
+export function supplying(sentence: (...parts: string[]) => string, ...parts: string[]): Advice {
+  return { markdown: sentence(...parts.map(code)), supplies: parts };
+}
+
+/** Joins the sentences of remarks that propose nothing. */
+export function joined(...remarks: readonly (Remark | undefined)[]): Advice {
+  const all = remarks.flatMap((remark) => (remark ? adviceOf(remark) : []));
+  return {
+    markdown: all.map(({ markdown }) => markdown).join(' '),
+    supplies: all.flatMap(({ supplies = [] }) => supplies),
+  };
 }
 
 export function needsTrial({ proposal, unlessSolvedBy }: Advice): boolean {

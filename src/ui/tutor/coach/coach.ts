@@ -8,7 +8,7 @@ import { isUnanswered } from '../step.ts';
 import type { TextDocument } from '../text-editor/document.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ViewModel } from '../view-model.ts';
-import { nameOf, readWord } from '../words.ts';
+import { readWord } from '../words.ts';
 import { type Advice, adviceOf, afterTrial, INTERRUPTED, needsTrial, type Remark } from './advice.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { code, namesIn } from './evidence.ts';
@@ -187,8 +187,7 @@ export class Coach {
   #advise(shell: ShellPane, situation: Situation, advice: Advice): void {
     const { cluster, hasFailed, hasHints, language } = situation;
     const memory = this.#memoryOf(shell, cluster);
-    const lacksHint = !advice.markdown.includes(code(nameOf('hint', language)));
-    const isStuck = hasFailed && hasHints && memory.failuresInARow === stuckAfter && lacksHint;
+    const isStuck = hasFailed && hasHints && memory.failuresInARow === stuckAfter && !advice.namesHintWord;
     this.#tell(shell, memory, isStuck ? `${advice.markdown} ${coachWords[language].stuck}` : advice.markdown, true);
     const { lesson } = this.#tutor.state;
     if (
@@ -300,12 +299,17 @@ export class Coach {
     if (shellPrompt.test(prompt)) return isSentence(line) ? aboutPlainWords(situation) : undefined;
     const word = readWord(line)?.word;
     const words = coachWords[language];
+    const namesHintWord = word?.command === 'hint';
     // A program has its own `help` and `quit`, and a here-document may hold any word.
     if (prompt !== continuedPrompt)
-      return word && !word.takes && !/^(help|quit)$/.test(line) ? words.notForProgram(code(line)) : undefined;
+      return word && !word.takes && !/^(help|quit)$/.test(line)
+        ? { markdown: words.notForProgram(code(line)), namesHintWord }
+        : undefined;
     const isAnswer = /^\d$/.test(line) && isUnanswered(tutor.state.lesson);
     const isOpen = shell.terminal.prompt === continuedPrompt;
-    return isOpen && (word || isAnswer || line === 'exit') ? words.swallowed(code(line)) : undefined;
+    return isOpen && (word || isAnswer || line === 'exit')
+      ? { markdown: words.swallowed(code(line)), namesHintWord }
+      : undefined;
   }
 }
 
@@ -353,14 +357,14 @@ function situationOf(ended: EndedLine, tutor: Tutor, cluster: ClusterFacts, memo
 }
 
 /** A lesson does not say which of its commands fail. @returns why this command did, if no lesson could intend the reason */
-function accidentOf(situation: Situation, { createdAtUs, deleted }: Memory, nowUs: number): string | undefined {
+function accidentOf(situation: Situation, { createdAtUs, deleted }: Memory, nowUs: number): Remark | undefined {
   const { hasFailed, language, output, place } = situation;
   const missed = missedDeletion(situation, deleted);
   if (missed) return coachWords[language].deleted(code(missed.name));
   const isStarting = /ContainerCreating|PodInitializing|container not found \(|not have a host assigned/.test(output);
   if (hasFailed && isStarting && nowUs - createdAtUs < startUs) return coachWords[language].tooEarly;
   const isEdited = situation.past.unapplied.some((path) => situation.line.includes(baseName(path)));
-  if (hasFailed && isEdited) return aboutManifest(situation, language) ?? errorIn(situation)?.markdown;
+  if (hasFailed && isEdited) return aboutManifest(situation, language) ?? errorIn(situation);
   const hasLeftHome = place.kind === 'machine' && place.host === 'laptop' && place.directory !== '~';
   return hasLeftHome && hasFailed ? wrongShell(situation) : undefined;
 }

@@ -1,4 +1,7 @@
-/** What the coach says about a mistake, in Markdown. A reason is short, because the corrected line follows it. */
+/**
+ * What the coach says about a mistake, in Markdown. A reason is short, because the corrected line follows it.
+ * A command that a sentence gives to the learner is a parameter (see `supplying`). One that it spells out never counts as a hint.
+ */
 export const correctionsEnglish = {
   /** What stands in a proposed line for a value that only the learner knows. */
   holes: {
@@ -14,6 +17,8 @@ export const correctionsEnglish = {
     pod: 'POD',
     value: 'VALUE',
   },
+  /** The placeholders that only `forms.ts` uses. */
+  placeholders: { new: 'NEW', node: 'NODE', old: 'OLD', path: 'PATH', port: 'PORT', text: 'TEXT' },
   didYouMean: (line: string) => `Did you mean ${line}?`,
   tryLine: (line: string) => `Try ${line}.`,
   stepHas: (line: string) => `The command of this step is ${line}.`,
@@ -21,26 +26,26 @@ export const correctionsEnglish = {
   needsKubectl: 'That is a command of kubectl.',
   noDocker: 'Here kubectl does the work of Docker.',
   dockerWords: 'Here kubectl does the work of Docker: `get pods`, `run`, `logs`, `exec` and `delete`.',
-  noImages: 'You handle no images here: a node pulls the one that a pod names, as in `kubectl run NAME --image=IMAGE`.',
+  noImages: (form: string) => `You handle no images here: a node pulls the one that a pod names, as in ${form}.`,
   otherVerb: (typed: string, meant: string) => `kubectl says ${meant}, not ${typed}.`,
   noSwitch: (typed: string) => `kubectl has no ${typed}: you say how many pods should run.`,
   ownVerb: (verb: string) => `${verb} is a verb of its own.`,
   verbFirst: 'The verb comes first.',
   noVerb: 'kubectl needs one of its verbs first, such as `get`, `describe` or `apply`. `kubectl help` lists them.',
   subcommands: (command: string, names: string) => `${command} goes on with one of these: ${names}.`,
-  runsPod: '`run` creates a pod.',
+  runsPod: (verb: string) => `${verb} creates a pod.`,
   runsOnePod: '`run` creates only a single pod.',
-  exposes: '`expose` creates a Service for existing pods.',
-  serviceForm: 'A Service is created for existing pods: `kubectl expose deployment NAME --port=NUMBER`.',
+  exposes: (verb: string) => `${verb} creates a Service for existing pods.`,
+  serviceForm: (form: string) => `A Service is created for existing pods: ${form}.`,
   secretType: 'A Secret needs its type before its name.',
-  createForm: 'Say what to create: `kubectl create KIND NAME`. `kubectl create -h` lists the kinds.',
-  onlyManifest: (kind: string) =>
-    `\`create\` has no command for ${kind}. Write a manifest, then \`kubectl apply -f FILE\`.`,
-  appliesFile: '`apply` sends a file to the cluster.',
-  applyForm: '`apply` takes a file, not an object: `kubectl apply -f FILE`.',
+  createForm: (form: string) => `Say what to create: ${form}. \`kubectl create -h\` lists the kinds.`,
+  onlyManifest: (kind: string, form: string) =>
+    `\`create\` has no command for ${kind}. Write a manifest, then ${form}.`,
+  appliesFile: (verb: string) => `${verb} sends a file to the cluster.`,
+  applyForm: (form: string) => `\`apply\` takes a file, not an object: ${form}.`,
   editsFile: (line: string) => `\`kubectl edit\` changes an object in the cluster. For a file, use ${line}.`,
-  editsObject: '`edit` changes an object that exists.',
-  otherFields: 'Change other fields in the manifest, or with `kubectl edit`.',
+  editsObject: (verb: string) => `${verb} changes an object that exists.`,
+  otherFields: (form: string) => `Change other fields in the manifest, or with ${form}.`,
   opensFiles: (editor: string, line: string) => `${editor} opens files. For an object in the cluster, use ${line}.`,
   explainsKinds: '`explain` is about kinds, not objects.',
   createsOnce: '`create` only makes new objects.',
@@ -51,7 +56,7 @@ export const correctionsEnglish = {
   plainName: 'The name needs no flag.',
   noFlag: (flag: string, command: string) => `${command} has no flag ${flag}.`,
   seeFlags: (line: string) => `${line} lists its flags.`,
-  setsEnv: 'Create it first, then use `kubectl set env`.',
+  setsEnv: (form: string) => `Create it first, then use ${form}.`,
   hasFlag: (command: string) => `${command} has it.`,
   readsFile: (flag: string) => `${flag} reads a file, and there is none with that name.`,
   loginFlag: (flag: string, right: string) =>
@@ -73,19 +78,20 @@ export const correctionsEnglish = {
   flagAfterDashes: 'The flags of kubectl go before `--`.',
   quotedCommand: 'In quotes, it is all one program name.',
   noBash: 'That image has no bash.',
-  noCd: 'Each `exec` runs one program, and `cd` is none. Give the whole path, or open a shell: `kubectl exec -it POD -- sh`.',
+  noCd: (form: string) =>
+    `Each \`exec\` runs one program, and \`cd\` is none. Give the whole path, or open a shell: ${form}.`,
   tooMany: (word: string) => `${word} is a word too many.`,
   onlyForCreate: (type: string) => `Only \`create\` takes the type ${type}; here it counts as a name.`,
   wasDeleted: (name: string) => `${name} was deleted all the same.`,
-  removesLabel: 'A dash after its key removes a label: `kubectl label KIND NAME KEY-`.',
+  removesLabel: (form: string) => `A dash after its key removes a label: ${form}.`,
   noDirectory: (name: string) => `${name} is a namespace, not a directory.`,
-  choosesNamespace: '`-n NAMESPACE` chooses the namespace for one command, as in `kubectl get pods -n NAMESPACE`.',
+  choosesNamespace: (flag: string, form: string) => `${flag} chooses the namespace for one command, as in ${form}.`,
   becameArgument: (name: string, word: string) =>
     `The pod is called just ${name}. Its container got ${word} as an argument, and may fail.`,
   splitTag: (tag: string, line: string) =>
     `After a space, ${tag} is an argument for the container, not the tag of the image. Run ${line}, then write \`IMAGE:TAG\`.`,
   shellEnded: (line: string) => `Without \`-it\`, the shell gets no keyboard and ends at once. Try ${line}.`,
-  silentCurl: 'The request failed, and `-s` hides the reason. With `-sS`, curl prints it.',
+  silentCurl: (flags: string) => `The request failed, and \`-s\` hides the reason. With ${flags}, curl prints it.`,
   needsPod: 'Say which pod.',
   needsName: 'The name is missing.',
   needsKind: (example: string) => `Say which kind, such as ${example}.`,
@@ -112,15 +118,12 @@ export const correctionsEnglish = {
   otherKind: (kind: string, name: string, other: string) =>
     `There is no ${kind} ${name}, only a ${other} with that name.`,
   otherNamespace: (name: string, namespace: string) => `${name} is in the namespace ${namespace}.`,
-  misplaced: (kind: string, name: string, home: string, wanted: string) =>
-    `The ${kind} ${name} is in the namespace ${home}, but is needed in ${wanted}. Create it there, with \`-n\`.`,
+  misplaced: (kind: string, name: string, home: string, wanted: string, flag: string) =>
+    `The ${kind} ${name} is in the namespace ${home}, but is needed in ${wanted}. Create it there, with ${flag}.`,
   noNamespace: (name: string) => `There is no namespace \`${name}\`. \`kubectl get namespaces\` lists them.`,
-  namespaceFirst: (name: string) =>
-    `There is no namespace \`${name}\` yet. \`kubectl create namespace ${name}\` creates it.`,
-  listedElsewhere: (namespace: string | undefined): string =>
-    namespace === undefined
-      ? 'There are some in other namespaces. `-A` lists them all.'
-      : `There are some in another namespace. Try \`-n ${namespace}\`.`,
+  namespaceFirst: (name: string, line: string) => `There is no namespace ${name} yet. ${line} creates it.`,
+  inOtherNamespace: (flag: string) => `There are some in another namespace. Try ${flag}.`,
+  inOtherNamespaces: (flag: string) => `There are some in other namespaces. ${flag} lists them all.`,
   noLabels: (line: string) => `Nothing here has those labels. ${line} shows the labels.`,
   exists: (kind: string, name: string) => `The ${kind} ${name} exists already.`,
   changeIt: 'Check the name. If you mean that one, change it instead of creating it.',
@@ -136,17 +139,16 @@ export const correctionsEnglish = {
 
   podCalled: (name: string, line: string) =>
     `That pod is called ${name}: \`run\` takes the name without a kind. ${line} removes it.`,
-  redirectsHere: "That `>` writes on the laptop. To write in the container: `-- sh -c 'echo TEXT > FILE'`.",
+  redirectsHere: (form: string) => `That \`>\` writes on the laptop. To write in the container: ${form}.`,
   unchanged: '`unchanged`: the cluster already has what the file says. If you edited it, check that you saved it.',
-  wentTo: (used: string, wanted: string) =>
-    `That went to the namespace ${used}. The task is about \`${wanted}\`: add \`-n ${wanted}\`.`,
+  wentTo: (used: string, wanted: string, flag: string) =>
+    `That went to the namespace ${used}. The task is about ${wanted}: add ${flag}.`,
   relativePath: (file: string, wanted: string) =>
     `${file} is in the current directory, which \`pwd\` shows. The file of the task is ${wanted}.`,
   taskSays: (typed: string, wanted: string) => `You typed ${typed}, and the task says ${wanted}.`,
 
   noFile: (file: string) => `There is no file ${file} here. \`ls\` shows what there is.`,
-  fileInPod: (file: string) =>
-    `${file} is not on the laptop. A container has its own files: \`kubectl exec POD -- COMMAND\`.`,
+  fileInPod: (file: string, form: string) => `${file} is not on the laptop. A container has its own files: ${form}.`,
   noFileInPod: (file: string) =>
     `The container has no ${file}. Its files are not those of the laptop; \`ls\` there shows them.`,
   writeFirst: (file: string, line: string) => `${file} does not exist yet. Write it first: ${line}.`,
@@ -160,30 +162,32 @@ export const correctionsEnglish = {
     otherName: (typed: string, wanted: string) => `the object is called ${typed}, and the task says ${wanted}.`,
   },
 
-  localhost:
-    '`localhost` is the laptop here, and nothing listens on that port. Ask from a pod: `kubectl exec POD -- curl …`.',
+  localhost: (form: string) =>
+    `\`localhost\` is the laptop here, and nothing listens on that port. Ask from a pod: ${form}.`,
   noSsh: (line: string) => `\`ssh\` leads only to nodes. For a shell in a pod, use ${line}.`,
   podHasNoName: (line: string) => `The laptop cannot reach a pod by its name. Ask from inside, as in ${line}.`,
-  insideAddress: 'The addresses of pods and Services work only inside the cluster: `kubectl exec POD -- curl …`.',
+  insideAddress: (form: string) => `The addresses of pods and Services work only inside the cluster: ${form}.`,
   serviceName: (name: string, host: string) => `From any namespace, pods reach the Service ${name} as ${host}.`,
   servicePort: (name: string, ports: string) => `The Service ${name} does not have that port. It has ${ports}.`,
   behindService: (name: string) =>
     `The Service ${name} has that port, but no pod behind it answered. \`kubectl describe service\` shows its endpoints.`,
   failures: {
-    nameEverywhere: '`-A` does not go with a name. Leave out the name, or say its namespace with `-n`.',
+    nameEverywhere: (flag: string) =>
+      `\`-A\` does not go with a name. Leave out the name, or say its namespace with ${flag}.`,
     readOnly: 'That path is mounted read-only, so nothing can be written there.',
     noHost:
       'That name did not resolve. Check its spelling; `kubectl get services -A` shows the names that pods can use.',
     refused: 'The connection failed: nothing accepts it at that address and port. Check both, and what is behind them.',
     timeout: 'No answer came in time: the request was dropped on its way, or what it waits for is not ready.',
     httpError: 'The server was reached, and answered with an error. Check the path of the URL.',
-    badUrl: 'curl could not read the address. The form is `curl http://HOST:PORT/PATH`.',
-    notExecutable: 'That file is not executable. Run a script with `sh FILE`; `cat FILE` shows any file.',
+    badUrl: (form: string) => `curl could not read the address. The form is ${form}.`,
+    notExecutable: (form: string) =>
+      `That file is not executable. Run a script with ${form}; \`cat FILE\` shows any file.`,
     directory: 'That is a directory. `ls` shows the files in it.',
     noDirectory: 'That is a file, not a directory. `cat` shows it, and `nano` edits it.',
     syntax: 'The shell could not read the line. Signs such as `( ) < > ; &` need quotes to count as text.',
-    sed: "The form is `sed -i 's/OLD/NEW/' FILE`, with three slashes. `nano FILE` also edits a file.",
-    base64: '`base64` reads a file or a pipe, and `-d` needs the whole encoded text: `echo TEXT | base64 -d`.',
+    sed: (form: string) => `The form is ${form}, with three slashes. \`nano FILE\` also edits a file.`,
+    base64: (form: string) => `\`base64\` reads a file or a pipe, and \`-d\` needs the whole encoded text: ${form}.`,
     helmArguments:
       'Helm takes the name of the release first. `install` and `upgrade` also take the chart: `RELEASE ./FOLDER`.',
     noRelease: 'Helm has no release with that name in this namespace. `helm list -A` shows them.',

@@ -14,6 +14,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
     pod: 'POD',
     value: 'VALOR',
   },
+  placeholders: { new: 'NUEVO', node: 'NODO', old: 'VIEJO', path: 'RUTA', port: 'PUERTO', text: 'TEXTO' },
   didYouMean: (line) => `¿Querías decir ${line}?`,
   tryLine: (line) => `Prueba ${line}.`,
   stepHas: (line) => `El comando de este paso es ${line}.`,
@@ -21,27 +22,25 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   needsKubectl: 'Ese comando es de kubectl.',
   noDocker: 'Aquí kubectl hace el trabajo de Docker.',
   dockerWords: 'Aquí kubectl hace el trabajo de Docker: `get pods`, `run`, `logs`, `exec` y `delete`.',
-  noImages:
-    'Aquí no manejas imágenes: el nodo descarga la que pide el pod, como en `kubectl run NOMBRE --image=IMAGEN`.',
+  noImages: (form) => `Aquí no manejas imágenes: el nodo descarga la que pide el pod, como en ${form}.`,
   otherVerb: (typed, meant) => `En kubectl se dice ${meant}, no ${typed}.`,
   noSwitch: (typed) => `kubectl no tiene ${typed}: tú dices cuántos pods debe haber.`,
   ownVerb: (verb) => `${verb} ya es un verbo.`,
   verbFirst: 'Primero va el verbo.',
   noVerb: 'kubectl necesita primero uno de sus verbos, como `get`, `describe` o `apply`. Los ves con `kubectl help`.',
   subcommands: (command, names) => `${command} sigue con uno de estos: ${names}.`,
-  runsPod: 'Un pod se crea con `run`.',
+  runsPod: (verb) => `Un pod se crea con ${verb}.`,
   runsOnePod: '`run` solo crea un pod suelto.',
-  exposes: '`expose` crea un Service para pods que ya existen.',
-  serviceForm: 'Un Service se crea para pods que ya existen: `kubectl expose deployment NOMBRE --port=NÚMERO`.',
+  exposes: (verb) => `${verb} crea un Service para pods que ya existen.`,
+  serviceForm: (form) => `Un Service se crea para pods que ya existen: ${form}.`,
   secretType: 'Un Secret lleva su tipo antes del nombre.',
-  createForm: 'Falta decir qué crear: `kubectl create TIPO NOMBRE`. Los tipos salen con `kubectl create -h`.',
-  onlyManifest: (kind) =>
-    `\`create\` no tiene un comando para ${kind}. Escribe un manifiesto y usa \`kubectl apply -f ARCHIVO\`.`,
-  appliesFile: 'Un archivo se envía al clúster con `apply`.',
-  applyForm: '`apply` recibe un archivo, no un objeto: `kubectl apply -f ARCHIVO`.',
+  createForm: (form) => `Falta decir qué crear: ${form}. Los tipos salen con \`kubectl create -h\`.`,
+  onlyManifest: (kind, form) => `\`create\` no tiene un comando para ${kind}. Escribe un manifiesto y usa ${form}.`,
+  appliesFile: (verb) => `Un archivo se envía al clúster con ${verb}.`,
+  applyForm: (form) => `\`apply\` recibe un archivo, no un objeto: ${form}.`,
   editsFile: (line) => `\`kubectl edit\` cambia un objeto del clúster. Para un archivo, usa ${line}.`,
-  editsObject: '`edit` cambia un objeto que ya existe.',
-  otherFields: 'Los demás campos se cambian en el manifiesto o con `kubectl edit`.',
+  editsObject: (verb) => `${verb} cambia un objeto que ya existe.`,
+  otherFields: (form) => `Los demás campos se cambian en el manifiesto o con ${form}.`,
   opensFiles: (editor, line) => `${editor} abre archivos. Para un objeto del clúster, usa ${line}.`,
   explainsKinds: '`explain` habla de tipos, no de objetos.',
   createsOnce: '`create` solo crea objetos nuevos.',
@@ -52,7 +51,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   plainName: 'El nombre va sin opción.',
   noFlag: (flag, command) => `${command} no tiene la opción ${flag}.`,
   seeFlags: (line) => `Mira cuáles tiene con ${line}.`,
-  setsEnv: 'Créalo primero y luego usa `kubectl set env`.',
+  setsEnv: (form) => `Créalo primero y luego usa ${form}.`,
   hasFlag: (command) => `${command} sí la tiene.`,
   readsFile: (flag) => `${flag} lee un archivo, y no hay ninguno con ese nombre.`,
   loginFlag: (flag, right) =>
@@ -74,19 +73,20 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   flagAfterDashes: 'Las opciones de kubectl van antes de `--`.',
   quotedCommand: 'Entre comillas, todo es el nombre de un programa.',
   noBash: 'Esa imagen no trae bash.',
-  noCd: 'Cada `exec` ejecuta un programa, y `cd` no lo es. Usa la ruta entera, o abre una shell: `kubectl exec -it POD -- sh`.',
+  noCd: (form) =>
+    `Cada \`exec\` ejecuta un programa, y \`cd\` no lo es. Usa la ruta entera, o abre una shell: ${form}.`,
   tooMany: (word) => `Sobra ${word}.`,
   onlyForCreate: (type) => `Solo \`create\` lleva el tipo ${type}; aquí cuenta como un nombre.`,
   wasDeleted: (name) => `${name} se borró de todos modos.`,
-  removesLabel: 'Un label se quita con un guion tras su clave: `kubectl label TIPO NOMBRE CLAVE-`.',
+  removesLabel: (form) => `Un label se quita con un guion tras su clave: ${form}.`,
   noDirectory: (name) => `${name} es un namespace, no un directorio.`,
-  choosesNamespace: '`-n NAMESPACE` elige el namespace de un comando, como en `kubectl get pods -n NAMESPACE`.',
+  choosesNamespace: (flag, form) => `${flag} elige el namespace de un comando, como en ${form}.`,
   becameArgument: (name, word) =>
     `El pod se llama solo ${name}. Su contenedor recibió ${word} como argumento, y puede fallar.`,
   splitTag: (tag, line) =>
     `Tras un espacio, ${tag} es un argumento del contenedor, no el tag de la imagen. Ejecuta ${line} y escribe \`IMAGEN:TAG\`.`,
   shellEnded: (line) => `Sin \`-it\`, la shell no recibe el teclado y termina enseguida. Prueba ${line}.`,
-  silentCurl: 'La petición falló, y `-s` oculta el motivo. Con `-sS`, curl lo muestra.',
+  silentCurl: (flags) => `La petición falló, y \`-s\` oculta el motivo. Con ${flags}, curl lo muestra.`,
   needsPod: 'Falta decir qué pod.',
   needsName: 'Falta el nombre.',
   needsKind: (example) => `Falta el tipo, como ${example}.`,
@@ -112,14 +112,12 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   createFirst: 'Créalo primero.',
   otherKind: (kind, name, other) => `No hay ningún ${kind} ${name}, solo un ${other} con ese nombre.`,
   otherNamespace: (name, namespace) => `${name} está en el namespace ${namespace}.`,
-  misplaced: (kind, name, home, wanted) =>
-    `El ${kind} ${name} está en el namespace ${home}, pero hace falta en ${wanted}. Créalo ahí, con \`-n\`.`,
+  misplaced: (kind, name, home, wanted, flag) =>
+    `El ${kind} ${name} está en el namespace ${home}, pero hace falta en ${wanted}. Créalo ahí, con ${flag}.`,
   noNamespace: (name) => `El namespace \`${name}\` no existe. Mira cuáles hay con \`kubectl get namespaces\`.`,
-  namespaceFirst: (name) => `El namespace \`${name}\` aún no existe. Se crea con \`kubectl create namespace ${name}\`.`,
-  listedElsewhere: (namespace) =>
-    namespace === undefined
-      ? 'Sí hay en otros namespaces. Con `-A` los ves todos.'
-      : `Sí hay en otro namespace. Prueba con \`-n ${namespace}\`.`,
+  namespaceFirst: (name, line) => `El namespace ${name} aún no existe. Se crea con ${line}.`,
+  inOtherNamespace: (flag) => `Sí hay en otro namespace. Prueba con ${flag}.`,
+  inOtherNamespaces: (flag) => `Sí hay en otros namespaces. Con ${flag} los ves todos.`,
   noLabels: (line) => `Aquí nada tiene esos labels. Los ves con ${line}.`,
   exists: (kind, name) => `El ${kind} ${name} ya existe.`,
   changeIt: 'Revisa el nombre. Si te refieres a ese, cámbialo en vez de crearlo.',
@@ -133,16 +131,15 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   deleteFirst: (line) => `Para crearlo de otra forma, ejecuta antes ${line}.`,
 
   podCalled: (name, line) => `Ese pod se llama ${name}: \`run\` lleva el nombre sin el tipo. Lo quitas con ${line}.`,
-  redirectsHere: "Ese `>` escribe en la laptop. Para escribir en el contenedor: `-- sh -c 'echo TEXTO > ARCHIVO'`.",
+  redirectsHere: (form) => `Ese \`>\` escribe en la laptop. Para escribir en el contenedor: ${form}.`,
   unchanged: '`unchanged`: el clúster ya tiene lo que dice el archivo. Si lo editaste, comprueba que lo guardaste.',
-  wentTo: (used, wanted) => `Eso fue al namespace ${used}. La tarea habla de \`${wanted}\`: añade \`-n ${wanted}\`.`,
+  wentTo: (used, wanted, flag) => `Eso fue al namespace ${used}. La tarea habla de ${wanted}: añade ${flag}.`,
   relativePath: (file, wanted) =>
     `${file} está en el directorio actual, que ves con \`pwd\`. El archivo de la tarea es ${wanted}.`,
   taskSays: (typed, wanted) => `Escribiste ${typed}, y la tarea dice ${wanted}.`,
 
   noFile: (file) => `Aquí no existe el archivo ${file}. Con \`ls\` ves cuáles hay.`,
-  fileInPod: (file) =>
-    `${file} no está en la laptop. Un contenedor tiene sus propios archivos: \`kubectl exec POD -- COMANDO\`.`,
+  fileInPod: (file, form) => `${file} no está en la laptop. Un contenedor tiene sus propios archivos: ${form}.`,
   noFileInPod: (file) =>
     `El contenedor no tiene ${file}. Sus archivos no son los de la laptop; los ves con \`ls\` ahí dentro.`,
   writeFirst: (file, line) => `${file} todavía no existe. Escríbelo primero: ${line}.`,
@@ -155,32 +152,30 @@ export const correctionsSpanish: typeof correctionsEnglish = {
     otherName: (typed, wanted) => `el objeto se llama ${typed}, y la tarea dice ${wanted}.`,
   },
 
-  localhost:
-    'Aquí `localhost` es la laptop, y nada escucha en ese puerto. Pregunta desde un pod: `kubectl exec POD -- curl …`.',
+  localhost: (form) => `Aquí \`localhost\` es la laptop, y nada escucha en ese puerto. Pregunta desde un pod: ${form}.`,
   noSsh: (line) => `Con \`ssh\` solo entras en nodos. Para una shell en un pod, usa ${line}.`,
   podHasNoName: (line) => `La laptop no llega a un pod por su nombre. Pregunta desde dentro, como en ${line}.`,
-  insideAddress: 'Las direcciones de pods y Services solo sirven dentro del clúster: `kubectl exec POD -- curl …`.',
+  insideAddress: (form) => `Las direcciones de pods y Services solo sirven dentro del clúster: ${form}.`,
   serviceName: (name, host) => `Desde cualquier namespace, los pods llegan al Service ${name} como ${host}.`,
   servicePort: (name, ports) => `El Service ${name} no tiene ese puerto. Tiene ${ports}.`,
   behindService: (name) =>
     `El Service ${name} tiene ese puerto, pero ningún pod respondió. Mira sus endpoints con \`kubectl describe service\`.`,
   failures: {
-    nameEverywhere: '`-A` no va con un nombre. Quita el nombre, o indica su namespace con `-n`.',
+    nameEverywhere: (flag) => `\`-A\` no va con un nombre. Quita el nombre, o indica su namespace con ${flag}.`,
     readOnly: 'Esa ruta está montada como solo lectura, así que ahí no se puede escribir.',
     noHost:
       'Ese nombre no se resolvió. Revisa cómo se escribe; `kubectl get services -A` muestra los que sirven en los pods.',
     refused: 'La conexión falló: nada la acepta en esa dirección y ese puerto. Revisa los dos, y lo que hay detrás.',
     timeout: 'No llegó respuesta a tiempo: la petición se descartó por el camino, o lo que espera no está listo.',
     httpError: 'El servidor recibió la petición y respondió con un error. Revisa la ruta de la URL.',
-    badUrl: 'curl no entendió la dirección. La forma es `curl http://HOST:PUERTO/RUTA`.',
-    notExecutable:
-      'Ese archivo no es ejecutable. Un script se ejecuta con `sh ARCHIVO`; `cat ARCHIVO` muestra cualquiera.',
+    badUrl: (form) => `curl no entendió la dirección. La forma es ${form}.`,
+    notExecutable: (form) =>
+      `Ese archivo no es ejecutable. Un script se ejecuta con ${form}; \`cat ARCHIVO\` muestra cualquiera.`,
     directory: 'Eso es un directorio. Con `ls` ves sus archivos.',
     noDirectory: 'Eso es un archivo, no un directorio. `cat` lo muestra y `nano` lo edita.',
     syntax: 'La shell no entendió la línea. Los signos como `( ) < > ; &` necesitan comillas para valer como texto.',
-    sed: "La forma es `sed -i 's/VIEJO/NUEVO/' ARCHIVO`, con tres barras. También puedes editar con `nano ARCHIVO`.",
-    base64:
-      '`base64` lee un archivo o una tubería, y `-d` necesita el texto codificado entero: `echo TEXTO | base64 -d`.',
+    sed: (form) => `La forma es ${form}, con tres barras. También puedes editar con \`nano ARCHIVO\`.`,
+    base64: (form) => `\`base64\` lee un archivo o una tubería, y \`-d\` necesita el texto codificado entero: ${form}.`,
     helmArguments:
       'Helm lleva primero el nombre de la release. `install` y `upgrade` llevan también el chart: `RELEASE ./CARPETA`.',
     noRelease: 'Helm no tiene una release con ese nombre en este namespace. Las ves con `helm list -A`.',

@@ -1,5 +1,7 @@
 /** Explains the usual errors. Also explains, once each, the states of a pod and the conveniences that a real node lacks. */
 import type { Language } from '../text/language.ts';
+import { supplying } from './advice.ts';
+import { formsIn, hasForm } from './forms.ts';
 import { LAPTOP, targetOf } from './place.ts';
 import { coachWords, type Explanation, type Situation } from './situation.ts';
 import type { coachEnglish } from './words-en.ts';
@@ -76,13 +78,16 @@ const states: Patterns<'states'> = [
   ['namespace', /deleted from \S+ namespace$/m],
 ];
 
-export function errorIn({ hasFailed, language, output }: Situation): Explanation | undefined {
+export function errorIn({ corrections, hasFailed, language, output }: Situation): Explanation | undefined {
   // A log or an event may quote an error, but then the command has not failed.
   const told = hasFailed
     ? output
     : (/^(Edit cancelled|No resources found|Defaulted container).*/.exec(output)?.[0] ?? '');
   const [id] = errors.find(([, pattern]) => pattern.test(told)) ?? [];
-  return id && { id, markdown: coachWords[language].errors[id] };
+  if (!id) return undefined;
+  const words = coachWords[language].errors;
+  const forms = formsIn(corrections);
+  return hasForm(forms, id) ? { id, ...supplying(words[id], forms.ofError[id]) } : { id, markdown: words[id] };
 }
 
 export function statesIn(output: string, language: Language): Explanation[] {

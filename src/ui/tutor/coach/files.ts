@@ -3,7 +3,7 @@
 import { isApplied, readManifest } from '../../../lessons/goals/manifest-file.ts';
 import { nearest } from '../../../lessons/texts/nearest.ts';
 import { baseName, parentOf } from '../../../sim/lib/paths.ts';
-import type { Advice } from './advice.ts';
+import { type Advice, type Remark, supplying } from './advice.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { code, type Evidence, mayName, pathOf } from './evidence.ts';
 import { HOME, LAPTOP } from './place.ts';
@@ -37,9 +37,9 @@ export function similarFile(file: string, evidence: Evidence): string | undefine
   return found === undefined || found === typed ? undefined : `${file.slice(0, -typed.length)}${found}`;
 }
 
-export function aboutMissingFile(file: string, { corrections, task }: Evidence): string {
+export function aboutMissingFile(file: string, { corrections, task }: Evidence): Remark {
   const isToWrite = task.solution.some((line) => line.includes(`> ${file}`)) && task.words.has(baseName(file));
-  return isToWrite ? corrections.writeFirst(code(file), code(`nano ${file}`)) : corrections.noFile(code(file));
+  return isToWrite ? supplying(corrections.writeFirst, file, `nano ${file}`) : corrections.noFile(code(file));
 }
 
 /** The manifests in the home directory of the laptop, by path. */
@@ -74,7 +74,7 @@ export function aboutUnapplied({ corrections, past, place }: Evidence): Advice |
   if (path === undefined || place.kind !== 'machine' || place.host !== LAPTOP) return undefined;
   const file = path.replace(`${HOME}/`, place.directory === '~' ? '' : '~/');
   const line = `kubectl apply -f ${file}`;
-  const markdown = corrections.notApplied(code(file), code(line));
+  const reminder = supplying(corrections.notApplied, file, line);
   // If kubectl refuses the file, the learner still has to see that error.
-  return { markdown, proposal: { line, ifFails: () => markdown, ifLoses: corrections.fileWouldLose(code(file)) } };
+  return { ...reminder, proposal: { line, ifFails: () => reminder, ifLoses: corrections.fileWouldLose(code(file)) } };
 }

@@ -1,9 +1,8 @@
-/** Decides whether a remark counts as a hint: it does if it shows a verb or an argument that the learner had not typed. */
+/** Decides whether a remark counts as a hint: it does if it supplies a verb or an argument that the learner had not typed. */
 import { nearest } from '../../../lessons/texts/nearest.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type { Advice } from './advice.ts';
-import { contentOf, type Evidence } from './evidence.ts';
-import { fileIn } from './manifests.ts';
+import type { Evidence } from './evidence.ts';
 
 /** A placeholder, a program's help and the way back to the laptop are no part of an answer. */
 const neutral = /^(kubectl|exit|-h|--help|\p{Lu}+)$/u;
@@ -13,26 +12,24 @@ const neutral = /^(kubectl|exit|-h|--help|\p{Lu}+)$/u;
  * @param earlier     the learner's earlier commands in this step
  */
 export function isHint(
-  { isAnswer, markdown }: Advice,
-  evidence: Evidence,
+  { isAnswer, supplies = [] }: Pick<Advice, 'isAnswer' | 'supplies'>,
+  { line, task }: Evidence,
   isSentence = false,
   earlier: readonly string[] = [],
 ): boolean {
-  const { line, task } = evidence;
   const offered = task.offered.flatMap(wordsIn);
   const typed = isSentence ? [] : wordsIn(line).map(bare);
-  // Only code spans count, so the wording of a remark cannot change the verdict.
-  const supplied = (markdown.match(/`[^`]+`/g) ?? [])
+  const supplied = supplies
     .flatMap(wordsIn)
     .filter((word) => !neutral.test(word) && !offered.includes(word) && !isAmong(bare(word), typed));
   if (isAnswer) return supplied.length > 0;
-  // Other remarks name commands in passing, most often a `get` that lists a kind.
+  // Any other remark counts only if the solution needs the word. A `get` that lists a kind gives nothing away.
   const needed = task.solution.flatMap((each) => wordsIn(each.split('\n', 1).join('')));
-  // A remark on a manifest quotes the learner's own fields, and a reminder may repeat their own command.
-  const written = wordsIn(contentOf(evidence, fileIn(line)) ?? '').map(bare);
+  // A reminder may repeat the learner's own command.
   const typedBefore = earlier.flatMap(wordsIn);
-  const isKnown = (word: string) => typedBefore.includes(word) || isAmong(bare(word), written);
-  return supplied.some((word) => needed.includes(word) && word !== 'get' && !findKind(word) && !isKnown(word));
+  return supplied.some(
+    (word) => needed.includes(word) && word !== 'get' && !findKind(word) && !typedBefore.includes(word),
+  );
 }
 
 function wordsIn(text: string): string[] {

@@ -1,7 +1,9 @@
 /** The remarks that fit any failed line: the meaning of its error, or the usage of its command. */
 import type { KubectlFailure } from '../../../sim/k8s/kubectl/client.ts';
 import { integer, nameOf, objects } from '../../../sim/lib/fields.ts';
+import { type Remark, supplying } from './advice.ts';
 import { code, type Evidence } from './evidence.ts';
+import { formsIn, hasForm } from './forms.ts';
 import { callsIn, formOf } from './kubectl/call.ts';
 import { LAPTOP } from './place.ts';
 import { commandsOf } from './shell-words.ts';
@@ -37,29 +39,37 @@ const failures: readonly (readonly [Failure, RegExp])[] = [
 const answers = /^(diff|cmp|test|\[|false|which|why|pgrep|kubectl diff|systemctl (status|is-))/;
 
 /** @returns the meaning of an error of another program than kubectl */
-export function aboutFailure(evidence: Evidence): string | undefined {
+export function aboutFailure(evidence: Evidence): Remark | undefined {
   const { corrections, line, output } = evidence;
   const [id] = failures.find(([, pattern]) => pattern.test(output)) ?? [];
   if (!id && /\bcurl (.* )?-s\b/.test(line) && /^(command terminated.*\s*)?$/.test(output) && !line.includes('|'))
-    return corrections.silentCurl;
-  return aboutPodAddress(evidence) ?? aboutService(evidence) ?? (id && corrections.failures[id]);
+    return supplying(corrections.silentCurl, '-sS');
+  return aboutPodAddress(evidence) ?? aboutService(evidence) ?? (id && meaningOf(id, corrections));
+}
+
+function meaningOf(id: Failure, corrections: Evidence['corrections']): Remark {
+  const forms = formsIn(corrections);
+  return hasForm(forms, id) ? supplying(corrections.failures[id], forms.ofError[id]) : corrections.failures[id];
 }
 
 /** The learner is on the laptop, and takes a pod for a machine. */
-function aboutPodAddress({ cluster, corrections, isSecret, line, output, place }: Evidence): string | undefined {
+function aboutPodAddress({ cluster, corrections, isSecret, line, output, place }: Evidence): Remark | undefined {
   if (place.kind !== 'machine' || place.host !== LAPTOP || !/^(curl|wget|ssh|ping) /.test(line)) return undefined;
-  if (/connect to (localhost|127\.0\.0\.1)/.test(output)) return corrections.localhost;
+  const { curlInPod } = formsIn(corrections);
+  if (/connect to (localhost|127\.0\.0\.1)/.test(output)) return supplying(corrections.localhost, curlInPod);
   const host = /resolve host(?:name|:) ([\w-]+)/.exec(output)?.[1];
   const isPod = !isSecret && cluster.all('pods').some((pod) => nameOf(pod) === host);
   if (line.startsWith('ssh') && host)
-    return corrections.noSsh(code(`kubectl exec -it ${isPod ? host : corrections.holes.pod} -- sh`));
-  if (isPod) return corrections.podHasNoName(code(`kubectl exec ${host} -- curl localhost`));
+    return supplying(corrections.noSsh, `kubectl exec -it ${isPod ? host : corrections.holes.pod} -- sh`);
+  if (isPod) return supplying(corrections.podHasNoName, `kubectl exec ${host} -- curl localhost`);
   const address = /\b10\.\d+\.\d+\.\d+/.exec(line)?.[0];
-  return address && /curl: \((7|28)\)|100% packet loss/.test(output) ? corrections.insideAddress : undefined;
+  return address && /curl: \((7|28)\)|100% packet loss/.test(output)
+    ? supplying(corrections.insideAddress, curlInPod)
+    : undefined;
 }
 
 /** Compares the host and port of a failed request with the Services. What is wrong with one may be for the learner to find. */
-function aboutService({ cluster, corrections, line, output, task }: Evidence): string | undefined {
+function aboutService({ cluster, corrections, line, output, task }: Evidence): Remark | undefined {
   const [, unknown] = /(?:resolve host:|bad address|can't find) '?([\w-]+)/.exec(output) ?? [];
   const asked = output.includes('timed out') ? /[ /]([a-z][\w-]*)[\w.-]*:(\d+)/.exec(line) : undefined;
   const [, closed, port] = /connect to ([\w-]+)\S* port (\d+)/.exec(output) ?? asked ?? [];
@@ -67,14 +77,14 @@ function aboutService({ cluster, corrections, line, output, task }: Evidence): s
   if (task.isSearch || !service || other) return undefined;
   const { name, namespace = 'default' } = service.metadata;
   const host = `${name}.${namespace}`;
-  if (unknown !== undefined) return line.includes(host) ? undefined : corrections.serviceName(code(name), code(host));
+  if (unknown !== undefined) return line.includes(host) ? undefined : supplying(corrections.serviceName, name, host);
   const ports = objects(service, 'spec', 'ports').map((each) => integer(each, 'port'));
   return ports.includes(Number(port))
     ? corrections.behindService(code(name))
     : corrections.servicePort(code(name), ports.join(', '));
 }
 
-export function lastResort({ corrections, kubectlFailure, line, output }: Evidence): string | undefined {
+export function lastResort({ corrections, kubectlFailure, line, output }: Evidence): Remark | undefined {
   const words = commandsOf(line).at(-1)?.words ?? [];
   const [program = ''] = words;
   const call = callsIn([line]).at(-1);
@@ -89,7 +99,7 @@ export function lastResort({ corrections, kubectlFailure, line, output }: Eviden
   return isUsage ? corrections.usage(code(program), code(`${program} --help`)) : corrections.failed(code(program));
 }
 
-function aboutKubectlFailure({ path, source }: KubectlFailure, corrections: Evidence['corrections']): string {
-  if (source === 'line') return corrections.form(code(formOf(path)), code(`kubectl ${path} -h`));
+function aboutKubectlFailure({ path, source }: KubectlFailure, corrections: Evidence['corrections']): Remark {
+  if (source === 'line') return supplying(corrections.form, formOf(path), `kubectl ${path} -h`);
   return source === 'cluster' ? corrections.fromServer : corrections.seeMessage;
 }

@@ -4,13 +4,15 @@ import { nearest } from '../../../lessons/texts/nearest.ts';
 import { lessonIdIn } from '../lessons/learn-command.ts';
 import { textFor } from '../text/language.ts';
 import { readWord, wordsOf } from '../words.ts';
-import type { Remark } from './advice.ts';
+import { joined, type Remark, supplying } from './advice.ts';
 import { code, contentOf, mayName } from './evidence.ts';
 import { errorIn } from './explanations.ts';
 import { aboutMissingFile, aboutUnapplied, isManifestName, similarFile } from './files.ts';
+import { formsIn } from './forms.ts';
 import { besideTask, nearOffered } from './kubectl/against-task.ts';
 import { callsIn } from './kubectl/call.ts';
 import { aboutKubectl } from './kubectl/correct.ts';
+import { aboutChoosingNamespace } from './kubectl/verbs.ts';
 import { aboutFailure, lastResort } from './last-resort.ts';
 import { aboutManifest, aboutOtherObject } from './manifests.ts';
 import { LAPTOP, targetOf } from './place.ts';
@@ -91,9 +93,9 @@ function aboutSubcommand({ course, language, line }: Situation): string | undefi
 /** Errors that are about the cluster rather than the line. */
 const tellsCause = ['forbidden', 'refused', 'unauthorized', 'noServer', 'notRunning', 'immutable', 'podImmutable'];
 
-function meaningOfError(situation: Situation, isCauseAsked: boolean): string | undefined {
+function meaningOfError(situation: Situation, isCauseAsked: boolean): Remark | undefined {
   const error = errorIn(situation);
-  return isCauseAsked && tellsCause.includes(error?.id ?? '') ? situation.corrections.fromServer : error?.markdown;
+  return isCauseAsked && tellsCause.includes(error?.id ?? '') ? situation.corrections.fromServer : error;
 }
 
 /** Proposes the line with one whole word replaced, or only that word if the line would still fail. */
@@ -107,23 +109,26 @@ function withWord(
   const parts = typed.split(/([\s=|;@]+)/);
   const at = parts.indexOf(wrong);
   const line = at < 0 ? right : parts.with(at, right).join('');
-  const markdown = sentence(code(line));
+  const advice = supplying(sentence, line);
+  const word = readWord(line)?.word;
   // A copy of the cluster has no tutor and no editor.
-  if (line === right || readWord(line) || /^(nano|vim?) /.test(line)) return markdown;
-  return { markdown, proposal: { line, ifFails: () => sentence(code(right)), ifLoses: corrections.wouldLose } };
+  if (word) return { markdown: advice.markdown, namesHintWord: word.command === 'hint' };
+  if (line === right || /^(nano|vim?) /.test(line)) return advice;
+  return { ...advice, proposal: { line, ifFails: () => supplying(sentence, right), ifLoses: corrections.wouldLose } };
 }
 
 /** The command is right, but this machine, container or directory is not. */
-export function wrongShell(situation: Situation): string | undefined {
+export function wrongShell(situation: Situation): Remark | undefined {
   const { cluster, hasFailed, hasHints, language, line, output, place, task } = situation;
   const words = coachWords[language];
+  const forms = formsIn(situation.corrections);
   const { command, host } = targetOf(line, place);
   const [program = ''] = command.split(' ');
   const missing = missingProgram.exec(output)?.[1] ?? '';
   if (place.kind === 'container' && /^(k|kubectl|helm|ssh|kubeadm|crictl|systemctl|journalctl)$/.test(missing))
     return words.inContainer(missing);
   if (place.kind === 'container' && /^(nano|vim?)$/.test(program) && /not (found|simulated)/.test(output))
-    return words.noEditor;
+    return supplying(words.noEditor, forms.writeFile);
   // A value that is computed, or that is a flag, is meant for the shell.
   const variable = /^(?:export )?(?!KUBE|ETCDCTL)([A-Z][A-Z_]*)=[\w"'][^\s$]*$/.exec(line)?.[1] ?? '';
   const isForCluster =
@@ -132,17 +137,18 @@ export function wrongShell(situation: Situation): string | undefined {
   const isWorker = host !== undefined && host !== LAPTOP && !cluster.file(host, '/etc/kubernetes/admin.conf');
   if (isWorker && output.includes('localhost:8080')) return words.onWorker(host);
   const isLocalEtcd = program === 'etcdctl' && !command.includes('--endpoints') && /deadline|not found/.test(output);
-  if (isLocalEtcd && (host === LAPTOP || (isWorker && !/^(cp|etcd)/.test(host)))) return words.onControlPlane;
+  if (isLocalEtcd && (host === LAPTOP || (isWorker && !/^(cp|etcd)/.test(host))))
+    return supplying(words.onControlPlane, 'ssh');
   const isForNode =
     /^(crictl|kubeadm|kubelet)$/.test(missing) ||
     (/^(systemctl|journalctl|service) .*(kubelet|containerd)/.test(command) &&
       (hasFailed || /No entries/.test(output)));
-  if (host === LAPTOP && isForNode) return words.onNode(program);
+  if (host === LAPTOP && isForNode) return supplying((form) => words.onNode(program, form), forms.ssh);
 
   const file = missingFile.exec(output)?.slice(1).find(Boolean);
   if (file !== undefined && command.includes(file)) {
     if (host === LAPTOP && /^\/(etc\/(kubernetes|cni)|var\/lib\/(kubelet|etcd)|var\/log\/pods)/.test(file))
-      return words.fileOnNode;
+      return supplying(words.fileOnNode, forms.ssh);
     const isAtHome = host === LAPTOP && place.kind === 'machine' && place.directory === '~';
     if (!isAtHome && cluster.file(LAPTOP, `/root/${file.replace(/^\.\//, '')}`) !== undefined)
       return host === LAPTOP ? words.fileAtHome(code(file)) : words.fileOnLaptop(code(file));
@@ -153,7 +159,9 @@ export function wrongShell(situation: Situation): string | undefined {
     ) ?? [];
   const isService =
     service !== undefined && cluster.all('services').some(({ metadata }) => metadata.name === service.split('.')[0]);
-  return isService && host !== undefined && /^(curl|wget|nslookup|ping)$/.test(program) ? words.nameInPods : undefined;
+  return isService && host !== undefined && /^(curl|wget|nslookup|ping)$/.test(program)
+    ? supplying(words.nameInPods, forms.exec)
+    : undefined;
 }
 
 /** The learner expects the cluster to have what is only in a file. */
@@ -171,10 +179,12 @@ const unapplied: Rule = (situation) => {
 const noCommand: Rule = (situation) => {
   const { hasFailed, language, line, output } = situation;
   const words = coachWords[language];
+  const forms = formsIn(situation.corrections);
   const [first = ''] = line.split(/\s+/);
   const missing = hasFailed ? (missingProgram.exec(output) ?? /^not simulated: (\S+)$/m.exec(output))?.[1] : undefined;
   if (hasFailed && /^(\S+@\S+)?[$%] /.test(line)) return words.pastedPrompt;
-  if (hasFailed && /^(---|(- )?[a-z][\w./-]*:(\s|$))/.test(line) && !isSentence(line)) return words.pastedYaml;
+  if (hasFailed && /^(---|(- )?[a-z][\w./-]*:(\s|$))/.test(line) && !isSentence(line))
+    return supplying(words.pastedYaml, forms.editFile, forms.apply);
   if (line === 'exit' && output === '' && targetOf(line, situation.place).host === LAPTOP)
     return textFor(language).shell.howToQuit;
   if (hasFailed && /^[\w./-]+\.(ya?ml|sh)$/.test(line) && /command not found|Permission denied/.test(output))
@@ -192,13 +202,15 @@ const noCommand: Rule = (situation) => {
 };
 
 /** The whole line looks like the name of a file. */
-function aboutBareFile(situation: Situation): string | undefined {
+function aboutBareFile(situation: Situation): Remark {
   const { corrections, language, line, place } = situation;
-  const lineFor = (file: string) => code(`${file.endsWith('.sh') ? 'sh' : 'nano'} ${file}`);
+  const lineFor = (file: string) => `${file.endsWith('.sh') ? 'sh' : 'nano'} ${file}`;
   if (place.kind !== 'machine' || contentOf(situation, line) !== undefined)
-    return coachWords[language].isFile(code(line), lineFor(line));
+    return supplying(coachWords[language].isFile, line, lineFor(line));
   const similar = similarFile(line, situation);
-  return similar === undefined ? aboutMissingFile(line, situation) : corrections.didYouMean(lineFor(similar));
+  return similar === undefined
+    ? aboutMissingFile(line, situation)
+    : supplying(corrections.didYouMean, lineFor(similar));
 }
 
 function unknownProgram(name: string, situation: Situation): Remark | undefined {
@@ -235,14 +247,16 @@ const missingPath: Rule = (situation) => {
   const { cluster, corrections, line, output, place } = situation;
   const file = missingFile.exec(output)?.slice(1).find(Boolean);
   if (file === undefined || !line.includes(file) || /^(base64|ssh) /.test(line)) return undefined;
-  if (line.includes(' exec ') && /> *\//.test(line) && output.startsWith('bash:')) return corrections.redirectsHere;
+  const forms = formsIn(corrections);
+  if (line.includes(' exec ') && /> *\//.test(line) && output.startsWith('bash:'))
+    return supplying(corrections.redirectsHere, forms.writeFileInPod);
   if (place.kind !== 'machine' || line.includes(' exec ')) return corrections.noFileInPod(code(file));
   if (/^(cd|ls) /.test(line) && mayName(situation, file) && cluster.named(`namespace/${file}`))
-    return `${corrections.noDirectory(code(file))} ${corrections.choosesNamespace}`;
+    return joined(corrections.noDirectory(code(file)), aboutChoosingNamespace(corrections));
   const similar = similarFile(file, situation);
   if (similar !== undefined) return withWord(situation, file, similar);
   const isInPod = place.host === LAPTOP && /^\/(?!root|tmp|home)/.test(file);
-  return isInPod ? corrections.fileInPod(code(file)) : aboutMissingFile(file, situation);
+  return isInPod ? supplying(corrections.fileInPod, file, forms.exec) : aboutMissingFile(file, situation);
 };
 
 /** The program has named the command that was probably meant. */
@@ -261,5 +275,5 @@ const unknownHost: Rule = (situation) => {
   const services = isSecret ? [] : cluster.all('services').map(({ metadata }) => metadata.name);
   const names = isSsh ? cluster.machines() : services.filter((name) => mayName(situation, name));
   const meant = names.includes(host) ? undefined : nearest(host, names);
-  return meant && corrections.didYouMean(code(line.replace(host, meant)));
+  return meant && supplying(corrections.didYouMean, line.replace(host, meant));
 };

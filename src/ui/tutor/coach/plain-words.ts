@@ -100,13 +100,15 @@ export function aboutPlainWords(
   const sentence = typed.join(' ');
   if (policy.grading === 'onTry' && (saysDone(line) || asksForTry.test(sentence)))
     return words.tutorWord(nameOf('try', language), textFor(language).wordsAbout.try);
-  if (hasHints && saysDone(line)) return words.checked;
+  if (hasHints && saysDone(line)) return { markdown: words.checked, namesHintWord: true };
   const unknown = aboutUnknownWish(sentence, asking);
   const meaning = meaningIn(unknown === undefined ? line : sentence.replace(everydayTerms, ''), language);
   const form = meaning !== undefined && asksForDefinition.test(sentence) ? undefined : aboutWish(sentence, asking);
   if (form !== undefined) return form;
   if (meaning !== undefined)
-    return hasHints && typed.length > 2 && !asksForMeaning.test(sentence) ? `${meaning} ${words.stuck}` : meaning;
+    return hasHints && typed.length > 2 && !asksForMeaning.test(sentence)
+      ? { markdown: `${meaning} ${words.stuck}`, namesHintWord: true }
+      : meaning;
   const available = wordsOf(policy);
   const synonym = synonyms.find(([, pattern]) => pattern.test(sentence))?.[0];
   // In a longer sentence, "more" or "back" is an ordinary word. A learner who asks for help in a task wants a hint.
@@ -117,6 +119,10 @@ export function aboutPlainWords(
   const meant =
     available.find(({ command, en, es }) => isNamed(en, command) || isNamed(es, command)) ??
     available.find(({ command }) => command === synonym);
-  if (meant) return words.tutorWord(meant[language], textFor(language).wordsAbout[meant.command]);
-  return unknown ?? words.lost[policy.grading === 'none' ? 'sandbox' : hasHints ? 'task' : 'step'];
+  if (meant) {
+    const markdown = words.tutorWord(meant[language], textFor(language).wordsAbout[meant.command]);
+    return { markdown, namesHintWord: meant.command === 'hint' };
+  }
+  const scope = policy.grading === 'none' ? 'sandbox' : hasHints ? 'task' : 'step';
+  return unknown ?? { markdown: words.lost[scope], namesHintWord: scope === 'task' };
 }

@@ -1,6 +1,7 @@
 /** What the coach knows about a line that has run, and what it answers. */
 import type { Policy } from '../policy.ts';
 import type { Language } from '../text/language.ts';
+import type { Advice } from './advice.ts';
 import { correctionsEnglish } from './corrections-en.ts';
 import { correctionsSpanish } from './corrections-es.ts';
 import type { Evidence } from './evidence.ts';
@@ -19,10 +20,9 @@ export interface Situation extends Evidence {
 }
 
 /** The meaning of an error or a state. */
-export interface Explanation {
+export interface Explanation extends Advice {
   /** That of a state is saved in the learner's progress, because it is explained only once. */
   readonly id: string;
-  readonly markdown: string;
 }
 
 export const coachWords: Readonly<Record<Language, typeof coachEnglish>> = { en: coachEnglish, es: coachSpanish };

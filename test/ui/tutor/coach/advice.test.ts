@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import type { Tried } from '../../../../src/lessons/try-in-copy.ts';
 import { adviceOf, afterTrial } from '../../../../src/ui/tutor/coach/advice.ts';
-import { aboutEmptied } from '../../../../src/ui/tutor/coach/files.ts';
+import { aboutEmptied, aboutUnapplied } from '../../../../src/ui/tutor/coach/files.ts';
 import { isHint } from '../../../../src/ui/tutor/coach/is-hint.ts';
 import { remarkOn } from '../../../../src/ui/tutor/coach/mistakes.ts';
 import { ShellPast } from '../../../../src/ui/tutor/coach/shell-past.ts';
-import type { Situation } from '../../../../src/ui/tutor/coach/situation.ts';
+import { corrections, type Situation } from '../../../../src/ui/tutor/coach/situation.ts';
 import { clusterWith, saidOn, situation, task } from './situations.ts';
 
 const refused = (line: string, more?: Partial<Situation>) => situation(line, 'error: refused', more);
@@ -109,19 +109,66 @@ test.each([
   }
 });
 
+test.each([
+  ['kubectl create service nothing', 'error: refused', 'kubectl expose deployment till --port=80', true],
+  ['kubectl create service nothing', 'error: refused', 'kubectl apply -f web.yaml', false],
+  ['kubectl create pod x y', 'error: refused', 'kubectl run x --image=y', true],
+  ['kubectl rm pod nothing', 'error: refused', 'kubectl delete pod menu', true],
+  ['helm install a ./b', 'Error: cannot reuse a name', 'helm upgrade a ./b', true],
+  ['sed s/a/b web.yaml', 'sed: char 5: unterminated command', 'sed -i s/a/b/ web.yaml', true],
+  ['kubectl frobnicate', 'error: refused', 'kubectl apply -f web.yaml', false],
+])('the remark on %s (%s) is a hint for %s: %s, however it is worded', (line, output, solved, expected) => {
+  const reworded = { ...corrections.en, serviceForm: () => 'Use `apply`.', otherVerb: () => 'Use another verb.' };
+  for (const words of [corrections.en, corrections.es, reworded]) {
+    const asked = situation(line, output, { corrections: words, task: task('', { solution: [solved] }) });
+    expect(isHint(adviceOf(remarkOn(asked) ?? ''), asked)).toBe(expected);
+  }
+});
+
+test('no placeholder is a hint, in any language', () => {
+  for (const { holes, placeholders } of Object.values(corrections)) {
+    const supplies = [...Object.values(holes), ...Object.values(placeholders)];
+    expect(isHint({ supplies, isAnswer: true }, situation('kubectl'))).toBe(false);
+  }
+});
+
+test('a remark that replaces a failed proposal supplies only what it shows', () => {
+  const { proposal, supplies } = adviceOf(remarkOn(refused('kubectl lable pod menu a=b')) ?? '');
+  expect(supplies).toEqual(['kubectl label pod menu a=b']);
+  expect(adviceOf(proposal?.ifFails('Error from server (Forbidden)') ?? '').supplies).toEqual(['label']);
+});
+
 test('a corrected field is no hint, though the solution has that word', () => {
-  const asked = refused('kubectl apply -f a.yaml', {
-    cluster: clusterWith({ 'laptop /root/a.yaml': 'imgae: nginx' }),
+  const manifest = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n    imgae: b\n';
+  const asked = situation('kubectl apply -f a.yaml', 'Error from server (BadRequest): strict decoding error', {
+    cluster: clusterWith({ 'laptop /root/a.yaml': manifest }),
     task: task('', { solution: ['kubectl set image pod/menu menu=nginx'] }),
   });
-  expect(isHint({ markdown: 'the field is `image`, not `imgae`.' }, asked)).toBe(false);
+  const advice = adviceOf(remarkOn(asked) ?? '');
+  expect(advice.markdown).toContain('the field is `image`');
+  expect(isHint(advice, asked)).toBe(false);
 });
 
 test('a reminder is a hint only if the learner has not typed its command in this step', () => {
   const apply = 'kubectl apply -f a.yaml';
-  const asked = situation('kubectl get pods', '', { task: task('', { solution: [apply] }) });
-  expect(isHint({ markdown: `Run \`${apply}\`.` }, asked)).toBe(true);
-  expect(isHint({ markdown: `Run \`${apply}\`.` }, asked, false, [apply])).toBe(false);
+  const past = { seen: new Set<string>(), givenFiles: new Map(), unapplied: ['/root/a.yaml'] };
+  const asked = situation('kubectl get pods', '', { past, task: task('', { solution: [apply] }) });
+  const reminder = aboutUnapplied(asked) ?? {};
+  expect(isHint(reminder, asked)).toBe(true);
+  expect(isHint(reminder, asked, false, [apply])).toBe(false);
+});
+
+test.each([
+  ['no entiendo', true],
+  ['give me a hint', true],
+  ['hnit', true],
+  ['ya está', true],
+  ['which pod is broken', true],
+  ['next step', false],
+  ['get pods', false],
+])('the remark on %s names the word hint: %s', (line, expected) => {
+  const { markdown, namesHintWord = false } = adviceOf(remarkOn(situation(line)) ?? '');
+  expect([namesHintWord, markdown.includes('`hint`')]).toEqual([expected, expected]);
 });
 
 test.each([

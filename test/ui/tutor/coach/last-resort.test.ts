@@ -1,5 +1,6 @@
 /** The coach shows the form of a kubectl command only if the line is wrong, whatever words the error has. */
 import { expect, test } from 'vitest';
+import { adviceOf } from '../../../../src/ui/tutor/coach/advice.ts';
 import { correctionsEnglish } from '../../../../src/ui/tutor/coach/corrections-en.ts';
 import { lastResort } from '../../../../src/ui/tutor/coach/last-resort.ts';
 import { openLaptop, say } from '../../../shell/laptop/story.ts';
@@ -35,7 +36,8 @@ test.each([
 ])('%s', async (line, remark) => {
   const shell = openShell();
   const output = await say(shell, line);
-  expect(lastResort(situation(line, output, { kubectlFailure: shell.kubectlFailure() })), output).toContain(remark);
+  const said = lastResort(situation(line, output, { kubectlFailure: shell.kubectlFailure() }));
+  expect(adviceOf(said ?? '').markdown, output).toContain(remark);
 });
 
 test('neither an earlier line nor a script leaves a failure behind', async () => {

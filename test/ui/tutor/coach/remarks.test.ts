@@ -136,8 +136,11 @@ test('etcdctl without certificates, and ssh, say what a real node needs', () => 
 
 test('remarks take two rows at most, and those that may move to the last row fit there', () => {
   for (const { conveniences, errors, lost, states } of Object.values(coachWords)) {
+    // `helm upgrade` is the longest form that one of these sentences takes.
     const longer = (texts: object, most: number) =>
-      Object.values(texts).filter((text) => text.replaceAll('`', '').length > most);
+      Object.values(texts)
+        .map((text) => (typeof text === 'string' ? text : text('helm upgrade')))
+        .filter((text) => text.replaceAll('`', '').length > most);
     expect([...longer({ ...errors, ...lost }, 130), ...longer({ ...states, ...conveniences }, 77)]).toEqual([]);
   }
 });

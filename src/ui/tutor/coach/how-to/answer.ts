@@ -72,17 +72,21 @@ export function aboutWish(sentence: string, situation: Asking): Remark | undefin
   const missing = names
     .map((name) => teachingOf(name, course, textFor(language)))
     .find(({ kind }) => kind !== 'taught');
-  if (missing) return `${whereTaught(missing, wish, language)} ${situation.hasHints ? words.hint : ''}`.trim();
+  if (missing) {
+    const where = whereTaught(missing, wish, language);
+    return situation.hasHints ? { markdown: `${where} ${words.hint}`, namesHintWord: true } : where;
+  }
   const forms = wish.forms.map((form) => `\`${form.replace(PLACEHOLDER, words.placeholder)}\``);
   const markdown = `${words.form(forms)} ${wish.forms.join(' ').match(PLACEHOLDER) ? words.placeholders : ''}`.trim();
-  return { markdown, isAnswer: true };
+  return { markdown, supplies: wish.forms, isAnswer: true };
 }
 
 /** @returns the answer to a question "How do I …?" for which no command is known */
-export function aboutUnknownWish(sentence: string, { course, hasHints, language, policy }: Asking): string | undefined {
+export function aboutUnknownWish(sentence: string, { course, hasHints, language, policy }: Asking): Remark | undefined {
   const words = wordsBy[language];
-  const help = policy.grading === 'none' ? words.commands : hasHints ? words.hint : words.step;
-  return course && asksHow.test(sentence) ? `${words.unknown} ${help}` : undefined;
+  if (!course || !asksHow.test(sentence)) return undefined;
+  const help = policy.grading === 'none' ? 'commands' : hasHints ? 'hint' : 'step';
+  return { markdown: `${words.unknown} ${words[help]}`, namesHintWord: help === 'hint' };
 }
 
 /** A verb of kubectl that `wishes.ts` does not know has its form in its own help. */

@@ -1,6 +1,7 @@
 /** A line of kubectl, read with kubectl's own tables. Unlike kubectl, this reads on after a mistake. */
 import { type FlagSpec, globalFlags, parseSpecs } from '../../../../sim/k8s/kubectl/flags.ts';
 import { commandAt, fixedValuesOf, flagsOf, resolveCommand } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
+import type { Remark } from '../advice.ts';
 import type { Evidence } from '../evidence.ts';
 import { commandsOf, unquoted } from '../shell-words.ts';
 
@@ -30,7 +31,7 @@ export interface Flag {
 export interface Repair {
   readonly words?: readonly string[];
   /** Absent for a typo, which the corrected line explains. */
-  readonly reason?: string | undefined;
+  readonly reason?: Remark | undefined;
   /** Another command that has to run first, and the sentence that proposes it. */
   readonly first?: { readonly line: string; readonly sentence: (line: string) => string };
 }
@@ -142,7 +143,7 @@ export function rewritten(call: Call, parts: Partial<Call>, ...added: readonly s
  * @param path     may end with a first operand
  * @param dropped  operands to leave out
  */
-export function withVerb({ rest }: Call, path: string, dropped: readonly string[], reason?: string): Repair {
+export function withVerb({ rest }: Call, path: string, dropped: readonly string[], reason?: Remark): Repair {
   const kept = dropped.reduce((words, word) => words.toSpliced(words.indexOf(word), 1), rest);
   return { words: [...path.split(' ').filter(Boolean), ...kept], reason };
 }

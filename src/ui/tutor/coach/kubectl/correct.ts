@@ -1,8 +1,8 @@
 /** Repairs a line of kubectl one mistake at a time, until it fits the grammar and the cluster. Only such a line is proposed. */
 import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { baseName } from '../../../../sim/lib/paths.ts';
-import type { Advice, Remark } from '../advice.ts';
-import { code, contentOf, type Evidence, pathOf } from '../evidence.ts';
+import { type Advice, adviceOf, joined, type Remark, supplying } from '../advice.ts';
+import { contentOf, type Evidence, pathOf } from '../evidence.ts';
 import { aboutMissingFile, similarFile } from '../files.ts';
 import { commandsOf, isComputed, type SimpleCommand, unquoted } from '../shell-words.ts';
 import { type Call, type Comparison, type Repair, readCall } from './call.ts';
@@ -116,7 +116,7 @@ function corrected(command: SimpleCommand, start: Repair, evidence: Evidence): R
   let call = readCall(start.words ?? []);
   const reasons = start.reason === undefined ? [] : [start.reason];
   let isChanged = !/^(k|kubectl)$/.test(command.words[0] ?? '');
-  let firstReason = start.reason ?? (isChanged ? corrections.didYouMean(code('kubectl')) : undefined);
+  let firstReason = start.reason ?? (isChanged ? supplying(corrections.didYouMean, 'kubectl') : undefined);
   for (let count = 0; count < mostRepairs; count++) {
     const isBlamed =
       isChanged ||
@@ -131,7 +131,7 @@ function corrected(command: SimpleCommand, start: Repair, evidence: Evidence): R
     }
     if (repair.reason !== undefined) reasons.push(repair.reason);
     const next = readCall(repair.words);
-    const ofVerb = next.path === call.path ? undefined : corrections.didYouMean(code(`kubectl ${next.path}`));
+    const ofVerb = next.path === call.path ? undefined : supplying(corrections.didYouMean, `kubectl ${next.path}`);
     if (!isChanged) firstReason ??= repair.reason ?? ofVerb;
     call = next;
     isChanged = true;
@@ -140,28 +140,28 @@ function corrected(command: SimpleCommand, start: Repair, evidence: Evidence): R
 }
 
 /** No line does what was asked, unless another command runs first. */
-function withoutLine(earlier: string | undefined, { first, reason }: Repair, { corrections }: Evidence): Remark {
-  const reasons = [earlier, reason].filter(Boolean).join(' ');
+function withoutLine(earlier: Remark | undefined, { first, reason }: Repair, { corrections }: Evidence): Remark {
+  const reasons = joined(earlier, reason);
   if (!first) return reasons;
   return {
-    markdown: `${reasons} ${first.sentence(code(first.line))}`,
-    proposal: { line: first.line, ifFails: () => reasons, ifLoses: `${reason} ${corrections.mustStay}` },
+    ...joined(reasons, supplying(first.sentence, first.line)),
+    proposal: { line: first.line, ifFails: () => reasons, ifLoses: joined(reason, corrections.mustStay) },
   };
 }
 
-function withLine(command: SimpleCommand, call: Call, reason: string | undefined, evidence: Evidence): Advice {
+function withLine(command: SimpleCommand, call: Call, reason: Remark | undefined, evidence: Evidence): Advice {
   const { corrections } = evidence;
   const words = ['kubectl', ...call.words];
   const line = `${command.before}${words.join(' ')}${withSafeFile(command.after, call, evidence)}`;
   const changed = words.filter((word) => !command.words.includes(word));
-  const brief = reason ?? corrections.didYouMean(code(changed.at(-1) ?? `kubectl ${call.path}`));
+  const brief = reason ?? supplying(corrections.didYouMean, changed.at(-1) ?? `kubectl ${call.path}`);
   const ifFails = (output: string): Remark => {
     // The commands before this one have run already, and may fail the second time.
     if (/(;|&&) *$/.test(command.before)) return withLine({ ...command, before: '' }, call, reason, evidence);
     const failed = { ...evidence, hasFailed: true, line, output };
     return (
       corrected({ ...command, words }, { words: call.words, reason: brief }, failed) ?? {
-        markdown: brief,
+        ...adviceOf(brief),
         isAnswer: true,
       }
     );
@@ -170,8 +170,7 @@ function withLine(command: SimpleCommand, call: Call, reason: string | undefined
   // A copy of the cluster has no editor.
   const canRun = !hasHole && call.path !== 'edit';
   return {
-    markdown:
-      reason === undefined ? corrections.didYouMean(code(line)) : `${reason} ${corrections.tryLine(code(line))}`,
+    ...joined(reason, supplying(reason === undefined ? corrections.didYouMean : corrections.tryLine, line)),
     isAnswer: true,
     proposal: canRun ? { line, ifFails, ifLoses: corrections.wouldLose } : undefined,
   };

@@ -3,8 +3,10 @@
 import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { subcommandsOf } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
+import { joined, supplying } from '../advice.ts';
 import { code, type Evidence } from '../evidence.ts';
 import { isManifestName } from '../files.ts';
+import { formsIn } from '../forms.ts';
 import { isComputed, unquoted } from '../shell-words.ts';
 import {
   type Call,
@@ -94,8 +96,9 @@ function spelling({ at, spec, words: [word = ''] }: Flag, call: Call, { correcti
     return as(`-${name}`, corrections.oneDash);
   const otherCase = name.length === 1 ? shorts.find((short) => short.toLowerCase() === name.toLowerCase()) : undefined;
   const hasName = call.operands.length > (value === undefined ? 1 : 0) && flagNamed(call, 'image') !== undefined;
-  if (name === 'name' && hasName) return { reason: corrections.form(code(formOf(path)), code(`kubectl ${path} -h`)) };
-  if (path === 'label' && /^(remove|delete|rm)$/.test(name)) return { reason: corrections.removesLabel };
+  if (name === 'name' && hasName) return { reason: supplying(corrections.form, formOf(path), `kubectl ${path} -h`) };
+  if (path === 'label' && /^(remove|delete|rm)$/.test(name))
+    return { reason: supplying(corrections.removesLabel, formsIn(corrections).removeLabel) };
   if (path === 'set image' && name === 'image')
     return { words: words.toSpliced(at, 1, ...(value === undefined ? [] : [value])) };
   if (name === 'name' && /^(run|create |get|delete|describe|logs)/.test(path))
@@ -109,9 +112,10 @@ function spelling({ at, spec, words: [word = ''] }: Flag, call: Call, { correcti
   if (path === 'exec' && !call.command)
     return { words: words.toSpliced(at, 1, '--', name), reason: corrections.dashes };
   const lacking = corrections.noFlag(code(`${dashes}${name}`), verbOf(call));
-  if (/^(env|e)$/.test(name) && path === 'create deployment') return { reason: `${lacking} ${corrections.setsEnv}` };
+  if (/^(env|e)$/.test(name) && path === 'create deployment')
+    return { reason: joined(lacking, supplying(corrections.setsEnv, 'kubectl set env')) };
   const owner = name === 'output' || name === 'o' ? 'get' : siblingWith(name, path);
-  if (owner) return { reason: `${lacking} ${corrections.hasFlag(code(`kubectl ${owner}`))}` };
+  if (owner) return { reason: joined(lacking, supplying(corrections.hasFlag, `kubectl ${owner}`)) };
   return { reason: `${lacking} ${corrections.seeFlags(code(`kubectl ${path} -h`))}` };
 }
 
@@ -155,7 +159,8 @@ function valueRepair({ at, spec, value, words }: Flag, call: Call, evidence: Evi
   if (choices.length > 0 && !choices.includes(text) && !text.includes('=') && evidence.output.includes(text)) {
     const near = nearest(text, choices);
     const plain = choices.filter((each) => !each.endsWith('='));
-    return near ? as(near) : { reason: corrections.choices(flag, plain.map(code).join(', ')) };
+    if (near) return as(near);
+    return { reason: supplying((...shown) => corrections.choices(flag, shown.join(', ')), ...plain) };
   }
   const [, outer, inner] = /^(\d+):(\d+)$/.exec(text) ?? [];
   if (name === 'port' && outer && inner) {
@@ -201,7 +206,7 @@ export const bareValue: Comparison = (call, evidence) => {
       const words = flagWords(name, value);
       return {
         words: rewritten(call, { flags, operands: operands.toSpliced(at, count) }, ...words),
-        reason: evidence.corrections.needsFlag(code(value), code((words[0] ?? '').replace(/=.*/s, '='))),
+        reason: supplying(evidence.corrections.needsFlag, value, (words[0] ?? '').replace(/=.*/s, '=')),
       };
     };
     const [, key = word, value] = /^([\w-]+)=(.*)$/s.exec(word) ?? [];
@@ -274,5 +279,8 @@ export const missingFlag: Comparison = (call, evidence) => {
   const name = asked.find((each) => !flagNamed(call, each));
   if (name === undefined) return undefined;
   const words = flagWords(name, holeFor(name, evidence));
-  return { words: rewritten(call, {}, ...words), reason: corrections.missingFlag(code(words[0]?.split('=')[0] ?? '')) };
+  return {
+    words: rewritten(call, {}, ...words),
+    reason: supplying(corrections.missingFlag, words[0]?.split('=')[0] ?? ''),
+  };
 };

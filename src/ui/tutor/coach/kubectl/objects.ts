@@ -7,6 +7,7 @@ import type { Kind } from '../../../../sim/k8s/api/kind.ts';
 import { allKinds, findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { commandAt } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
 import { nameOf, text, texts } from '../../../../sim/lib/fields.ts';
+import { type Advice, joined, supplying } from '../advice.ts';
 import { code, type Evidence, mayName } from '../evidence.ts';
 import { HOME, LAPTOP } from '../place.ts';
 import { isComputed, unquoted } from '../shell-words.ts';
@@ -143,8 +144,8 @@ export const unknownNamespace: Comparison = (call, evidence) => {
         names.filter((each) => mayName(evidence, each)),
       );
   if (near) return { words: inNamespace(call, near) };
-  const creates = /^(run|create|apply)/.test(call.path);
-  return { reason: (creates ? corrections.namespaceFirst : corrections.noNamespace)(asked) };
+  if (!/^(run|create|apply)/.test(call.path)) return { reason: corrections.noNamespace(asked) };
+  return { reason: supplying(corrections.namespaceFirst, asked, `kubectl create namespace ${asked}`) };
 };
 
 /** A pattern that matches no file reaches kubectl as it was typed, and kubectl takes it for a name. */
@@ -154,7 +155,7 @@ export const wildcard: Comparison = (call, { corrections, output }) => {
   if (!name.includes('*') || !output.includes(`"${name}"`)) return undefined;
   const listing = ['kubectl get', findKind(kind)?.plural ?? kind, ...(flagNamed(call, 'namespace')?.words ?? [])];
   const part = longest?.replace(/^-+/, '');
-  return { reason: corrections.noWildcard(code([...listing, ...(part ? ['| grep', part] : [])].join(' '))) };
+  return { reason: supplying(corrections.noWildcard, [...listing, ...(part ? ['| grep', part] : [])].join(' ')) };
 };
 
 /** The object that the call names does not exist, or the command cannot work on its kind. */
@@ -182,8 +183,8 @@ export const unknownObject: Comparison = (call, evidence) => {
   const home = homeOf(kind, name, evidence);
   if (home !== undefined && (!task.isSearch || task.words.has(home)))
     return isMisplaced(kind, name, namespace, evidence)
-      ? { reason: corrections.misplaced(kind.kind, code(name), code(home), code(namespace ?? '')) }
-      : { words: inNamespace(call, home), reason: corrections.otherNamespace(code(name), code(home)) };
+      ? { reason: aboutMisplaced(kind, name, home, namespace ?? '', evidence) }
+      : { words: inNamespace(call, home), reason: supplying(corrections.otherNamespace, name, home) };
   const longer =
     kind.singular === 'pod'
       ? podsMeantBy(name, namespace, evidence)
@@ -191,7 +192,7 @@ export const unknownObject: Comparison = (call, evidence) => {
   const pod = longer.find((each) => each.startsWith(`${name}-`)) ?? longer[0];
   if (kind.singular === 'pod' && pod && (generated.includes(pod) || mayName(evidence, pod)))
     return call.path === 'delete' && cluster.named(`deployment/${namespace}/${name}`)
-      ? { reason: corrections.podsOf(code(name), code(pod)) }
+      ? { reason: supplying(corrections.podsOf, name, pod) }
       : renamed(pod, corrections.wholeName);
   const absent = corrections.absent(kind.kind, code(name), namespace && code(namespace));
   const isOther = task.words.has(name) || evidence.past.seen.has(name);
@@ -208,9 +209,9 @@ export const unknownObject: Comparison = (call, evidence) => {
     return isHarmless ? { words: rewritten(call, { operands }), reason } : { reason };
   }
   const scope = home !== undefined || task.isSearch ? ' -A' : flagNamed(call, 'namespace') ? ` -n ${namespace}` : '';
-  const listing = code(`kubectl get ${kind.plural}${kind.namespaced ? scope : ''}`);
+  const listing = supplying(corrections.lists, `kubectl get ${kind.plural}${kind.namespaced ? scope : ''}`);
   const isReplaced = kind.singular === 'pod' && evidence.past.seen.has(name) && wasGenerated(cluster, namespace, name);
-  return { reason: `${isReplaced ? corrections.gone(code(name)) : absent} ${corrections.lists(listing)}` };
+  return { reason: joined(isReplaced ? corrections.gone(code(name)) : absent, listing) };
 };
 
 /** The namespace that has such an object. Of several, it is the one that the task names. */
@@ -244,6 +245,10 @@ function isMisplaced(kind: Kind, name: string, namespace: string | undefined, ev
   );
 }
 
+function aboutMisplaced({ kind }: Kind, name: string, home: string, wanted: string, { corrections }: Evidence): Advice {
+  return supplying((...shown) => corrections.misplaced(kind, code(name), code(home), ...shown), wanted, '-n');
+}
+
 /** A pod is neither scaled nor rolled out, but its Deployment is. */
 function withOwner(call: Call, { at, kind, name }: Target, evidence: Evidence): Repair | undefined {
   const { cluster, corrections } = evidence;
@@ -271,7 +276,7 @@ export const unknownReference: Comparison = (call, evidence) => {
   if (!kind || name === undefined || cluster.named(`${typed}/${namespace}/${name}`)) return undefined;
   const home = homeOf(kind, name, evidence);
   if (home !== undefined && (!evidence.isSecret || home === 'default' || task.words.has(home)))
-    return { reason: corrections.misplaced(kind.kind, code(name), code(home), code(namespace)) };
+    return { reason: aboutMisplaced(kind, name, home, namespace, evidence) };
   const near = nearest(name, cluster.all(typed, namespace).map(nameOf));
   if (near && mayName(evidence, near))
     return { words: call.words.map((word) => word.replace(`${typed}/${name}`, `${typed}/${near}`)) };
@@ -319,18 +324,19 @@ export function removalOf(kind: string, name: string, call: Call): string {
 }
 
 /** @returns why a list is empty */
-export function aboutEmptyList(call: Call, evidence: Evidence): string | undefined {
+export function aboutEmptyList(call: Call, evidence: Evidence): Advice | undefined {
   const { cluster, corrections, task } = evidence;
   const kind = findKind(call.operands[0] ?? '');
   if (!kind?.namespaced || flagNamed(call, 'field-selector') || flagNamed(call, 'all-namespaces')) return undefined;
   const namespace = namespaceOf(call, evidence);
   if (flagNamed(call, 'selector') && cluster.all(kind.plural, namespace).length > 0) {
     const scope = flagNamed(call, 'namespace') ? ` -n ${namespace}` : '';
-    return corrections.noLabels(code(`kubectl get ${kind.plural}${scope} --show-labels`));
+    return supplying(corrections.noLabels, `kubectl get ${kind.plural}${scope} --show-labels`);
   }
   // Every cluster has the system's own objects, and they are not what the learner is looking for.
   const homes = cluster.all(kind.plural).flatMap(({ metadata }) => metadata.namespace ?? []);
   const own = [...new Set(homes)].filter((each) => each !== namespace && !/^kube-|-system$|^local-path/.test(each));
   const named = own.filter((each) => !task.isSearch || task.words.has(each));
-  return named.length === 0 ? undefined : corrections.listedElsewhere(named.length === 1 ? named[0] : undefined);
+  if (named.length > 1) return supplying(corrections.inOtherNamespaces, '-A');
+  return named.length === 1 ? supplying(corrections.inOtherNamespace, `-n ${named[0]}`) : undefined;
 }

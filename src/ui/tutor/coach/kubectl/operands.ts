@@ -5,12 +5,14 @@ import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { objectTypeOf, typeSchema } from '../../../../sim/k8s/api/schema.ts';
 import { commandAt, fixedValuesOf, resolveCommand } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
 import { nameOf, objects, text } from '../../../../sim/lib/fields.ts';
+import { type Remark, supplying } from '../advice.ts';
 import { code, type Evidence, mayName } from '../evidence.ts';
+import { formsIn } from '../forms.ts';
 import { isComputed, unquoted } from '../shell-words.ts';
 import { type Call, type Comparison, flagNamed, hasFlag, isFileCall, type Repair, rewritten, valueIn } from './call.ts';
 import { isKnownKind, kindMeant, kindsFor, kindsWith, namespaceOf, targetOf } from './objects.ts';
 
-const withOperands = (call: Call, operands: readonly string[], reason?: string): Repair => ({
+const withOperands = (call: Call, operands: readonly string[], reason?: Remark): Repair => ({
   words: rewritten(call, { operands }),
   reason,
 });
@@ -83,7 +85,7 @@ export const containerCommand: Comparison = (call, { corrections, output }) => {
   const [program = ''] = command;
   if (/^['"].* /.test(program) && command.length === 1)
     return { words: rewritten(call, { command: ['sh', '-c', program] }), reason: corrections.quotedCommand };
-  if (program === 'cd') return { reason: corrections.noCd };
+  if (program === 'cd') return { reason: supplying(corrections.noCd, formsIn(corrections).shellInPod) };
   if (/^(\/bin\/)?bash$/.test(program) && output.includes('bash"'))
     return { words: rewritten(call, { command: command.with(0, 'sh') }), reason: corrections.noBash };
   const late = command.findIndex((word) => /^(-n|--namespace)$/.test(word));
@@ -144,7 +146,7 @@ export const kindOperand: Comparison = (call, evidence) => {
     return withOperands(
       call,
       [holes.kind, ...(needsName ? [holes.name] : []), ...operands],
-      corrections.needsKind(code(kindsFor(call)[0] ?? 'pod')),
+      supplying(corrections.needsKind, kindsFor(call)[0] ?? 'pod'),
     );
   if (first === holes.kind || isComputed(first)) return undefined;
   const [kinds = '', name] = first.split('/');

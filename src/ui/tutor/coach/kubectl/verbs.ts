@@ -4,8 +4,10 @@ import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { plainLetters } from '../../../../lessons/texts/plain-letters.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { commandAt, resolveCommand, subcommandsOf } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
+import { type Advice, joined, supplying } from '../advice.ts';
 import { code, type Evidence } from '../evidence.ts';
 import { isManifestName } from '../files.ts';
+import { formsIn } from '../forms.ts';
 import {
   type Call,
   type Comparison,
@@ -41,6 +43,7 @@ const otherWords: Readonly<Record<string, string>> = {
   'top pod': 'stats',
 };
 const groups = ['rollout', 'set', 'auth'];
+const mostChoices = 7;
 
 function synonymOf(word: string): string | undefined {
   return Object.keys(otherWords).find((path) => otherWords[path]?.split(' ').includes(plainLetters(word)));
@@ -71,7 +74,8 @@ export const unknownVerb: Comparison = (call, evidence) => {
   const choices = () => choicesBelow(path, evidence);
   if (word === undefined) return path === '' ? undefined : choices();
   if (/^(k|kubectl)$/.test(word)) return withVerb(call, path, [word]);
-  if (path === '' && /^(use|switch|cd|usar|cambiar)$/.test(word)) return { reason: corrections.choosesNamespace };
+  if (path === '' && /^(use|switch|cd|usar|cambiar)$/.test(word))
+    return { reason: aboutChoosingNamespace(corrections) };
   if (path === '' && /-contexts?$/.test(word)) return withVerb(call, 'config', []);
   const isKind = kindMeant(word.split('/')[0] ?? '', false) !== undefined;
   const later = rest.findIndex((each) => commandMeant(path, each) !== undefined);
@@ -95,11 +99,14 @@ export const unknownVerb: Comparison = (call, evidence) => {
     return withVerb(call, 'scale', [word], corrections.noSwitch(code(word)));
   if (meant === 'apply' && rest.length === 2 && findKind(rest[0] ?? '') && !rest.some(isManifestName)) {
     const flags = call.flags.filter(({ spec }) => spec?.name === 'namespace');
-    return { words: rewritten(call, { path: 'edit', operands: rest, flags }), reason: corrections.editsObject };
+    return {
+      words: rewritten(call, { path: 'edit', operands: rest, flags }),
+      reason: supplying(corrections.editsObject, 'edit'),
+    };
   }
   const isRenamed = meant !== undefined && meant.split(' ').at(-1) !== word.toLowerCase();
   if (meant)
-    return withVerb(call, meant, [word], isRenamed ? corrections.otherVerb(code(word), code(meant)) : undefined);
+    return withVerb(call, meant, [word], isRenamed ? supplying(corrections.otherVerb, word, meant) : undefined);
   if (path === '' && isManifestName(word)) return withVerb(call, 'apply', [], corrections.verbFirst);
   if (path === '' && isKind) return withVerb(call, 'get', [], corrections.verbFirst);
   const near = nearest(word, subcommandsOf(path)) ?? subcommandsOf(path).find((each) => isStartOf(word, each));
@@ -110,8 +117,14 @@ export const unknownVerb: Comparison = (call, evidence) => {
 };
 
 function choicesBelow(path: string, { corrections }: Evidence): Repair {
-  const choices = corrections.subcommands(code(`kubectl ${path}`), listed(subcommandsOf(path)));
-  return { reason: path === 'set' ? `${choices} ${corrections.otherFields}` : choices };
+  const names = subcommandsOf(path).slice(0, mostChoices);
+  const choices = supplying((...shown) => corrections.subcommands(code(`kubectl ${path}`), shown.join(', ')), ...names);
+  return { reason: path === 'set' ? joined(choices, supplying(corrections.otherFields, 'kubectl edit')) : choices };
+}
+
+export function aboutChoosingNamespace(corrections: Evidence['corrections']): Advice {
+  const { listInNamespace, namespaceFlag } = formsIn(corrections);
+  return supplying(corrections.choosesNamespace, namespaceFlag, listInNamespace);
 }
 
 /** To start or stop what exists and has replicas is neither to create nor to delete it. */
@@ -126,7 +139,6 @@ function switchesWorkload(call: Call, evidence: Evidence): boolean {
 
 const isStartOf = (word: string, name: string) => word.length > 2 && name.startsWith(word);
 const afterVerb = (word: string, verb: string) => word.slice(verb.length).replace(/^[-_.]/, '');
-const listed = (names: readonly string[]) => names.slice(0, 7).map(code).join(', ');
 
 /** `kubectl create` is followed by neither a kind nor a file. */
 export const nothingToCreate: Comparison = (call, { cluster, corrections, hasFailed }) => {
@@ -136,7 +148,7 @@ export const nothingToCreate: Comparison = (call, { cluster, corrections, hasFai
   const namespace = valueIn(call, 'namespace');
   return namespace && !cluster.named(`namespace/${namespace}`)
     ? { words: ['create', 'namespace', namespace], reason: corrections.kindFirst }
-    : { reason: corrections.createForm };
+    : { reason: supplying(corrections.createForm, formsIn(corrections).create) };
 };
 
 /** `kubectl create` is followed by something that it cannot create. */
@@ -146,6 +158,7 @@ export const unknownGenerator: Comparison = (call, evidence) => {
   const [word, ...rest] = operands;
   if (!/^create( secret| service)?$/.test(path) || word === undefined || operands.some(isManifestName))
     return undefined;
+  const forms = formsIn(corrections);
   const typed = (each: string) => resolveCommand(path, kindMeant(each)?.singular ?? each.toLowerCase());
   const near = nearest(word, subcommandsOf(path));
   const meant = typed(word) ?? (near && `${path} ${near}`);
@@ -155,15 +168,19 @@ export const unknownGenerator: Comparison = (call, evidence) => {
   if (path === 'create secret') return withVerb(call, 'create secret generic', [], corrections.secretType);
   if (path === 'create service') {
     const kind = kindsWith(word, call, evidence).find((each) => /^(deployment|pod)$/.test(each));
-    return kind ? withVerb(call, `expose ${kind}`, [], corrections.exposes) : { reason: corrections.serviceForm };
+    return kind
+      ? withVerb(call, `expose ${kind}`, [], supplying(corrections.exposes, 'expose'))
+      : { reason: supplying(corrections.serviceForm, forms.expose) };
   }
   const kind = kindMeant(word);
-  if (kind?.singular === 'pod') return withVerb(call, 'run', [word], corrections.runsPod);
-  if (kind) return { reason: corrections.onlyManifest(code(kind.kind)) };
+  if (kind?.singular === 'pod') return withVerb(call, 'run', [word], supplying(corrections.runsPod, 'run'));
+  if (kind) return { reason: supplying(corrections.onlyManifest, kind.kind, forms.apply) };
   const solved = callsIn(task.solution).find((each) => /^(create |run$)/.test(each.path) && each.operands[0] === word);
   const hasImage = call.words.some((each) => each.startsWith('--image'));
   const guess = solved?.path ?? (hasImage ? 'create deployment' : undefined);
-  return guess ? withVerb(call, guess, [], corrections.kindFirst) : { reason: corrections.createForm };
+  return guess
+    ? withVerb(call, guess, [], corrections.kindFirst)
+    : { reason: supplying(corrections.createForm, forms.create) };
 };
 
 /** The verb exists, but the rest of the line belongs to another one. */
@@ -171,19 +188,19 @@ export const otherVerb: Comparison = (call, { cluster, corrections }) => {
   const { operands, path, words } = call;
   const [word = '', ...rest] = operands;
   if (path === 'run' && (flagNamed(call, 'filename') || isManifestName(word)))
-    return withVerb(call, 'apply', [], corrections.appliesFile);
+    return withVerb(call, 'apply', [], supplying(corrections.appliesFile, 'apply'));
   const isForMany = words.some((each) => each.startsWith('--replicas'));
   const isDeployment = findKind(word)?.singular === 'deployment' && rest.length > 0;
   if (path === 'run' && (isForMany || isDeployment))
     return withVerb(call, 'create deployment', isDeployment ? [word] : [], corrections.runsOnePod);
-  if (path === 'edit' && isManifestName(word)) return { reason: corrections.editsFile(code(`nano ${word}`)) };
+  if (path === 'edit' && isManifestName(word)) return { reason: supplying(corrections.editsFile, `nano ${word}`) };
   const isObject = kindMeant(word.split('/')[0] ?? '', false) !== undefined;
   if (path === 'apply' && isObject && !operands.some(isManifestName) && !flagNamed(call, 'filename'))
-    return { reason: corrections.applyForm };
+    return { reason: supplying(corrections.applyForm, formsIn(corrections).apply) };
   if (path === 'explain' && isObject && rest.length === 1)
     return withVerb(call, 'describe', [], corrections.explainsKinds);
   if (path === 'config use-context' && cluster.named(`namespace/${word}`))
-    return { reason: corrections.choosesNamespace };
+    return { reason: aboutChoosingNamespace(corrections) };
   if (!/^(get|describe)$/.test(path)) return undefined;
   if (word === 'all' && findKind(rest[0] ?? '')) return withVerb(call, path, [word]);
   const log = operands.findIndex((each) => /^logs?$/.test(each));
@@ -199,7 +216,8 @@ export const otherVerb: Comparison = (call, { cluster, corrections }) => {
 export function fromDocker(words: readonly string[], { corrections }: Evidence): Repair {
   const own = words[0] === 'container' ? words.slice(1) : words;
   const [verb = ''] = own;
-  if (/^(pull|push|build|images?|rmi|tag)$/.test(verb)) return { reason: corrections.noImages };
+  if (/^(pull|push|build|images?|rmi|tag)$/.test(verb))
+    return { reason: supplying(corrections.noImages, formsIn(corrections).run) };
   if (/^(ps|ls)$/.test(verb)) return { words: ['get', 'pods'], reason: corrections.noDocker };
   const isKnown = /^(run|exec|logs|inspect|rm|stop|kill|restart|stats|cp)$/.test(verb) || own.some(isKindWord);
   const kept = own.filter((word) => !(verb === 'rm' && word === '-f'));
