@@ -4,9 +4,9 @@
  */
 
 import { isOver, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { selectsLabels } from '../../../sim/cluster/observe/selectors.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { HttpRequest } from '../../../sim/k8s/api/http.ts';
-import { matchesSelector, selectorOf } from '../../../sim/k8s/api/selector.ts';
 import type { LabelSelector, Namespace, NetworkPolicy, Pod } from '../../../sim/k8s/api/types.ts';
 import { nextFloat, nextInt, type RandomStream } from '../../../sim/kernel/random.ts';
 import { contains, parseCidr, parseIp } from '../../../sim/lib/address.ts';
@@ -155,5 +155,5 @@ function selects(
   selector: LabelSelector | null | undefined,
   labels: Readonly<Record<string, string>> | undefined,
 ): boolean {
-  return !selector || matchesSelector(selectorOf(selector), labels);
+  return !selector || selectsLabels(selector, labels);
 }

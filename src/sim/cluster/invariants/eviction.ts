@@ -1,9 +1,10 @@
 /** Invariant K11: every eviction is charged to the PodDisruptionBudget of the pod, while that still allowed one. */
-import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
+
 import type { Pod, PodDisruptionBudget } from '../../k8s/api/types.ts';
 import { type Mvcc, valueAt, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 import { endOfPrefix } from '../observe/etcd.ts';
 import { isOver, isTrue } from '../observe/objects.ts';
+import { selectsLabels } from '../observe/selectors.ts';
 import type { OpenRequest } from './requests.ts';
 
 /** Call after an eviction was granted. @returns the budget that it violates */
@@ -19,8 +20,7 @@ export function wrongEviction(store: Mvcc, { path, revision }: OpenRequest): str
   let wrong: string | undefined;
   visitKeys(store, prefix, endOfPrefix(prefix), (history) => {
     const budget = valueAt(history, revision)?.value as unknown as PodDisruptionBudget | undefined;
-    if (budget === undefined || !matchesSelector(selectorOf(budget.spec.selector), pods[0]?.metadata.labels))
-      return true;
+    if (!budget?.spec.selector || !selectsLabels(budget.spec.selector, pods[0]?.metadata.labels)) return true;
     const states = history.revisions.map(({ value, modRevision }) => ({
       modRevision,
       status: (value as unknown as PodDisruptionBudget).status ?? {},

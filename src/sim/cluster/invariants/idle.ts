@@ -3,7 +3,6 @@
  * they read the whole state.
  */
 
-import { podRequests } from '../../k8s/api/pods/pod-resources.ts';
 import { resourceBaseUnits } from '../../k8s/api/quantity.ts';
 import type { EndpointSlice, Node, Pod, Service, Taint } from '../../k8s/api/types.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -14,6 +13,7 @@ import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/con
 import { isOver, isTrue, objectsOf } from '../observe/objects.ts';
 import { checkCaches } from './caches.ts';
 import { checkNetfilter } from './netfilter.ts';
+import { requestedBy } from './requested.ts';
 import type { Violation } from './violation.ts';
 import { checkWorkloads } from './workloads.ts';
 
@@ -82,8 +82,8 @@ function fits(pod: Pod, { metadata, spec, status }: Node, pods: readonly Pod[]):
   if (spec?.taints?.some((taint) => repels(taint, pod)) === true) return false;
   const there = pods.filter((other) => other.spec.nodeName === metadata.name && !isOver(other));
   if (there.length >= Number(status?.allocatable?.['pods'] ?? 110)) return false;
-  return Object.entries(podRequests(pod.spec)).every(([resource, amount]) => {
-    const used = there.reduce((sum, other) => sum + (podRequests(other.spec)[resource] ?? 0), 0);
+  return Object.entries(requestedBy(pod.spec)).every(([resource, amount]) => {
+    const used = there.reduce((sum, other) => sum + (requestedBy(other.spec)[resource] ?? 0), 0);
     return used + amount <= resourceBaseUnits(resource, status?.allocatable?.[resource] ?? '0');
   });
 }

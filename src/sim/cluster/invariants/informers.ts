@@ -3,10 +3,8 @@
  * whole cache is compared, after a watch event only the changes since the last check, to keep the check cheap.
  */
 
-import { matchesFields, parseFieldSelector } from '../../k8s/api/field-selector.ts';
 import type { Kind } from '../../k8s/api/kind.ts';
 import { storageRange } from '../../k8s/api/kinds.ts';
-import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import type { Informer } from '../../k8s/client/informer.ts';
 import { type Mvcc, type StoredKeyValue, valueAt, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
@@ -16,6 +14,7 @@ import type { Process } from '../../kernel/state.ts';
 import { SECOND, type Us } from '../../lib/units.ts';
 import { informersOf, watchedBy } from '../observe/caches.ts';
 import { endOfPrefix } from '../observe/etcd.ts';
+import { selectedBy } from '../observe/selectors.ts';
 import { changesBetween, type ObjectHistory } from './object-history.ts';
 
 /** State of an informer at its last check. */
@@ -79,20 +78,11 @@ export function oldestSeenRevision(seen: SeenInformers, process: string, name: s
   return seen.get(`${process} ${name}`)?.before ?? 0;
 }
 
-function startTracking(
-  { path, query, extraQuery }: Informer,
-  life: number,
-  first: number,
-  at: Us,
-): InformerState | undefined {
-  const target = watchedBy(path);
+function startTracking(informer: Informer, life: number, first: number, at: Us): InformerState | undefined {
+  const target = watchedBy(informer.path);
   if (target === undefined) return undefined;
   const { kind, namespace } = target;
-  const labels = parseSelector(query['labelSelector'] ?? '');
-  const fields = parseFieldSelector(extraQuery['fieldSelector'] ?? query['fieldSelector'] ?? '');
-  const isSelected = (object: KubeObject) =>
-    (!labels.ok || matchesSelector(labels.selector, object.metadata.labels)) &&
-    (!fields.ok || fields.selector.length === 0 || matchesFields(fields.selector, kind.selectableFields(object)));
+  const isSelected = selectedBy(informer, kind);
   const range = storageRange(kind, namespace);
   return { life, revision: 0, kind, range, isSelected, before: first, next: first, nextAt: at + IN_FLIGHT_US };
 }

@@ -4,7 +4,6 @@
  */
 
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
-import { podRequests } from '../../k8s/api/pods/pod-resources.ts';
 import { CLOUD_FILE, readCloud } from '../../k8s/api/protocols/cloud.ts';
 import type { SandboxConfig } from '../../k8s/api/protocols/cri.ts';
 import { resourceBaseUnits } from '../../k8s/api/quantity.ts';
@@ -29,6 +28,7 @@ import { type Rights, ROLES_AND_BINDINGS } from './authorization.ts';
 import { checkRemoval } from './deletion.ts';
 import { checkInformer, type SeenInformers } from './informers.ts';
 import { createObjectHistory, type ObjectHistory, takeChanges } from './object-history.ts';
+import { requestedBy } from './requested.ts';
 import { checkAnswer, type OpenRequests, recordRequest } from './requests.ts';
 import { checkDecision } from './rollouts.ts';
 import { checkGeneration, checkPodUpdate, checkStillDeleted } from './updates.ts';
@@ -240,7 +240,7 @@ function checkCapacity(state: KernelState): Violation[] {
     const amounts = used.get(nodeName) ?? { pods: 0 };
     used.set(nodeName, amounts);
     amounts['pods'] = (amounts['pods'] ?? 0) + 1;
-    for (const [resource, amount] of Object.entries(podRequests(pod.spec)))
+    for (const [resource, amount] of Object.entries(requestedBy(pod.spec)))
       amounts[resource] = (amounts[resource] ?? 0) + amount;
   }
   return (objectsOf(state, 'nodes') as Node[]).flatMap(({ metadata, status }) =>

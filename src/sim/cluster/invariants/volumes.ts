@@ -1,5 +1,5 @@
 /** K18: a ReadWriteOnce volume is mounted on one node at a time, if its driver attaches volumes. */
-import { allowsManyNodes, csiSourceOf } from '../../k8s/api/protocols/csi.ts';
+import { csiSourceOf } from '../../k8s/api/protocols/csi.ts';
 import type { KubeObject, Node, PersistentVolume } from '../../k8s/api/types.ts';
 import { mountsOf } from '../../kernel/files/mounts.ts';
 import { wallMs } from '../../kernel/hosts.ts';
@@ -33,7 +33,7 @@ export function checkVolumes(state: KernelState): Violation[] {
 function isExclusive(state: KernelState, volume: PersistentVolume): boolean {
   const driver = objectsOf(state, 'csidrivers').find(({ metadata }) => metadata.name === csiSourceOf(volume)?.driver);
   const { attachRequired } = ((driver as KubeObject | undefined)?.['spec'] ?? {}) as { attachRequired?: boolean };
-  return attachRequired !== false && !allowsManyNodes(volume.spec.accessModes);
+  return attachRequired !== false && !volume.spec.accessModes?.some((mode) => mode.endsWith('Many'));
 }
 
 /** False for nodes from which volumes are, or were lately, detached by force. */

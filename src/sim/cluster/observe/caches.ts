@@ -1,9 +1,7 @@
 /** Reads a component's caches and compares them with etcd's store, to show stale ones. */
 
-import { matchesFields, parseFieldSelector } from '../../k8s/api/field-selector.ts';
 import type { Kind } from '../../k8s/api/kind.ts';
 import { allKinds, parseStorageKey, storageRange } from '../../k8s/api/kinds.ts';
-import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
 import type { Informer } from '../../k8s/client/informer.ts';
@@ -14,6 +12,7 @@ import { isRecord } from '../../lib/is-record.ts';
 import { lastChangeIn } from './changes.ts';
 import { clusterStore, entriesBelow } from './etcd.ts';
 import { runs } from './processes.ts';
+import { selectedBy } from './selectors.ts';
 
 export interface CachesView {
   readonly kind: 'caches';
@@ -163,19 +162,16 @@ export function* differencesTo(stored: WatchedVersions, informer: Informer): Gen
 }
 
 /** Versions by UID of the objects that a list with this informer's query would return. */
-export function watchedVersions(store: Mvcc, { path, query, extraQuery }: Informer): WatchedVersions {
+export function watchedVersions(store: Mvcc, informer: Informer): WatchedVersions {
   const versions = new Map<string, { key: string; revision: number }>();
-  const target = watchedBy(path);
+  const target = watchedBy(informer.path);
   if (target === undefined) return versions;
   const { kind, namespace } = target;
-  const labels = parseSelector(query['labelSelector'] ?? '');
-  const fields = parseFieldSelector(extraQuery['fieldSelector'] ?? query['fieldSelector'] ?? '');
+  const isSelected = selectedBy(informer, kind);
   for (const { value, modRevision } of entriesBelow(store, storageRange(kind, namespace))) {
     if (typeof value !== 'object' || value === null) continue;
     const object = value as KubeObject;
-    if (labels.ok && !matchesSelector(labels.selector, object.metadata.labels)) continue;
-    if (fields.ok && !matchesFields(fields.selector, kind.selectableFields(object))) continue;
-    versions.set(`${object.metadata.uid}`, { key: keyOf(object), revision: modRevision });
+    if (isSelected(object)) versions.set(`${object.metadata.uid}`, { key: keyOf(object), revision: modRevision });
   }
   return versions;
 }
