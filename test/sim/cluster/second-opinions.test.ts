@@ -43,7 +43,7 @@ test.each([
   ['rank>2', false],
   ['rank<2', false],
 ])('an informer with the label selector "%s" watches app=web,rank=2: %s', (labelSelector, expected) => {
-  expect(selectedBy({ query: { labelSelector }, extraQuery: {} }, findKind('pod'))(pod)).toBe(expected);
+  expect(selectedBy({ query: { labelSelector }, extraQuery: {} }, findKind('pod')!)(pod)).toBe(expected);
   const parsed = parseSelector(labelSelector);
   expect(parsed.ok ? matchesSelector(parsed.selector, labels) : parsed.error).toBe(expected);
 });
@@ -53,7 +53,7 @@ test.each([
   ['spec.nodeName!=node-1', false],
   ['spec.nodeName=', false],
 ])('an informer with the field selector %s watches a pod on node-1: %s', (fieldSelector, expected) => {
-  expect(selectedBy({ query: {}, extraQuery: { fieldSelector } }, findKind('pod'))(pod)).toBe(expected);
+  expect(selectedBy({ query: {}, extraQuery: { fieldSelector } }, findKind('pod')!)(pod)).toBe(expected);
 });
 
 const asks = (cpu: string) => ({ name: 'c', resources: { requests: { cpu } } });
