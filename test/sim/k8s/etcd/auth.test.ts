@@ -123,6 +123,53 @@ describe('authentication', () => {
     expect(as(world, again, read)).toBe('etcdserver: invalid auth token');
   });
 
+  it.each<[string, EtcdRequest, string]>([
+    ['his deletion', { method: 'UserDelete', name: 'bob' }, 'etcdserver: invalid auth token'],
+    ['a new password of another user', { method: 'UserChangePassword', name: 'root', password: 'new' }, 'ok'],
+    ['a look at his user', { method: 'UserGet', name: 'bob' }, 'ok'],
+    ['a pause of authentication', { method: 'AuthDisable' }, 'etcdserver: invalid auth token'],
+  ])("answers a user's token after %s", (_, request, answer) => {
+    const world = guarded();
+    const bob = logIn(world, 'bob', 'pw');
+    expect(as(world, logIn(world, 'root', 'secret'), request)).toBe('ok');
+    world.error('cp-1', { method: 'AuthEnable' });
+    expect(as(world, bob, { method: 'Range', key: 'shared' })).toBe(answer);
+  });
+
+  it('gives no token to an unknown user, or to one without a password', () => {
+    const world = guarded();
+    const robot = { method: 'UserAdd', name: 'robot', password: '', options: { noPassword: true } } as const;
+    as(world, logIn(world, 'root', 'secret'), robot);
+    expect(() => logIn(world, 'eve', '')).toThrow('invalid user ID or password');
+    expect(() => logIn(world, 'robot', '')).toThrow('password was given for no password user');
+  });
+
+  it('shows the keys of a lease only to a user who may read them all', () => {
+    const world = guarded();
+    const [bob, root] = [logIn(world, 'bob', 'pw'), logIn(world, 'root', 'secret')];
+    const look = (keys: boolean) => as(world, bob, { method: 'LeaseTimeToLive', id: 'f', keys });
+    as(world, root, { method: 'LeaseGrant', id: 'f', ttlSeconds: 60 });
+    as(world, root, { method: 'Put', key: 'shared', value: '', lease: 'f' });
+    expect(look(true)).toBe('ok');
+    as(world, root, { method: 'Put', key: 'secret', value: '', lease: 'f' });
+    expect([look(true), look(false)]).toEqual(['etcdserver: permission denied', 'ok']);
+  });
+
+  it('lets a request wait on a member that has not applied its token yet', () => {
+    const world = guarded();
+    const [leader, slow = ''] = [world.leader(), ...world.followers()];
+    world.slowDisk(slow, 0.3);
+    expect(as(world, logIn(world, 'bob', 'pw', leader), { method: 'Range', key: 'shared' }, slow)).toBe('ok');
+  });
+
+  it('lets a user watch what he may read', () => {
+    const world = guarded();
+    const request = { method: 'Watch', key: 'shared', token: logIn(world, 'bob', 'pw') } as const;
+    const call = world.call('cp-1', request, 0);
+    world.run(0.1);
+    expect(world.watched(call)).toEqual(['created']);
+  });
+
   it('is replicated: users and roles survive restarts and reach lagging members', () => {
     const world = guarded();
     const bob = logIn(world, 'bob', 'pw');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EtcdWorld } from './etcd-world.ts';
+import { EtcdWorld, running } from './etcd-world.ts';
 
 /** Changes one value on a member's disk without going through raft. */
 function damage(world: EtcdWorld, name: string): void {
@@ -19,6 +19,52 @@ function filled(...flags: string[]): EtcdWorld {
   return world;
 }
 
+describe('members with the same data', () => {
+  const FINISHED = 'finished peer corruption check';
+
+  it('are not compared unless a flag asks for it', () => {
+    const world = filled('--compact-hash-check-time=1s');
+    world.good('cp-1', { method: 'Compact', revision: 2 });
+    world.run(2);
+    expect(world.logged(world.leader(), FINISHED)).toEqual([]);
+  });
+
+  it('are compared by the leader alone, and with CompactHashCheck only after a compaction', () => {
+    const world = filled('--feature-gates=CompactHashCheck=true', '--compact-hash-check-time=1s');
+    expect(world.logged(world.leader(), FINISHED)).toEqual([]);
+    world.good('cp-1', { method: 'Compact', revision: 2 });
+    world.run(1.5);
+    expect(world.logged(world.leader(), FINISHED)[0]).toMatchObject({ 'number-of-peers-checked': 2 });
+    for (const name of world.followers()) expect(world.logged(name, FINISHED)).toEqual([]);
+    expect(world.disk('cp-1').store.alarms).toEqual([]);
+  });
+
+  it.each(['--corrupt-check-time=1s', '--feature-gates=CompactHashCheck=true'])(
+    'raise no alarm with %s while one has not applied a compaction or a write yet',
+    (flag) => {
+      const world = filled(flag, '--compact-hash-check-time=1s');
+      const [leader, slow = ''] = [world.leader(), ...world.followers()];
+      world.good(leader, { method: 'Put', key: 'k', value: 'better' });
+      world.run(0.1);
+      world.slowDisk(slow, 5);
+      world.good(leader, { method: 'Compact', revision: 3 });
+      world.run(1.5);
+      world.good(leader, { method: 'Put', key: 'k', value: 'best' });
+      world.run(1.5);
+      expect(world.logged(leader, FINISHED)).not.toEqual([]);
+      expect(world.disk(leader).store.alarms).toEqual([]);
+    },
+  );
+
+  it('are compared as soon as a single member has got a second one', () => {
+    const world = running(1, '--corrupt-check-time=1s');
+    world.good('cp-1', { method: 'MemberAdd', peerUrls: [`http://${world.ip('extra')}:2380`], isLearner: true });
+    world.start('extra', world.args('extra', ['cp-1', 'extra'], 'existing'));
+    world.run(3);
+    expect(world.logged('cp-1', FINISHED).at(-1)).toMatchObject({ 'number-of-peers-checked': 1 });
+  });
+});
+
 describe('members with different data', () => {
   it('are detected by the leader, and writes are rejected', () => {
     const world = filled('--corrupt-check-time=10s');
@@ -31,6 +77,20 @@ describe('members with different data', () => {
     expect(alarms).toEqual([{ memberId: world.disk(follower).memberId, alarm: 'CORRUPT' }]);
     expect(world.error('cp-1', { method: 'Put', key: 'x', value: '1' })).toBe('etcdserver: corrupt cluster');
     expect(world.error('cp-1', { method: 'Range', key: 'k' })).toBe('ok');
+  });
+
+  it('get their alarm although there are other alarms', () => {
+    const world = filled('--corrupt-check-time=1s');
+    const [follower = ''] = world.followers();
+    const { memberId } = world.disk(follower);
+    world.good('cp-1', { method: 'Alarm', action: 'ACTIVATE', memberId, alarm: 'NOSPACE' });
+    world.good('cp-1', { method: 'Alarm', action: 'ACTIVATE', memberId: 'f', alarm: 'CORRUPT' });
+    damage(world, follower);
+    world.run(2);
+    const { alarms, appliedIndex } = world.disk(follower).store;
+    expect(alarms.at(-1)).toEqual({ memberId, alarm: 'CORRUPT' });
+    world.run(2);
+    expect(world.disk(follower).store.appliedIndex).toBe(appliedIndex);
   });
 
   it('raise only one alarm when the leader is the corrupt one, always for the same follower', () => {

@@ -4,31 +4,41 @@ import { kubeadmFiles } from '../../../../src/sim/cluster/bootstrap/files.ts';
 import { hostsOf } from '../../../../src/sim/cluster/spec/hosts.ts';
 import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/spec/named-clusters.ts';
 import { etcdProgram } from '../../../../src/sim/k8s/etcd/etcd.machine.ts';
+import { grpcProxyProgram } from '../../../../src/sim/k8s/etcd/tools/grpc-proxy.machine.ts';
 import { addHost, createKernel, createKernelState, EXTERNAL, type Kernel } from '../../../../src/sim/kernel/kernel.ts';
 import { handshake } from '../../../../src/sim/lib/certificates/certificate.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 
 const PKI = '/etc/kubernetes/pki';
+const CLIENT = [`${PKI}/apiserver-etcd-client.crt`, `${PKI}/apiserver-etcd-client.key`] as const;
+const READ = { method: 'Range', key: 'a' };
 
 /** The control-plane hosts of the `ha` cluster with kubeadm's files; only etcd runs, started from its manifest. */
-function haEtcd() {
+function haEtcd(...flags: string[]) {
   const spec = NAMED_CLUSTERS.ha;
   const state = createKernelState(3);
   const answers = new Map<number, { ok: boolean; body: unknown; error: unknown }>();
-  const kernel = createKernel(state, new Map([['etcd', etcdProgram]]), {
-    handshake,
-    external: (_process, event) => {
-      if (event.type !== 'REPLY') return;
-      answers.set(event['call'] as number, { ok: event['ok'] === true, body: event['body'], error: event['error'] });
+  const kernel = createKernel(
+    state,
+    new Map([
+      ['etcd', etcdProgram],
+      [grpcProxyProgram.name, grpcProxyProgram],
+    ]),
+    {
+      handshake,
+      external: (_process, event) => {
+        if (event.type !== 'REPLY') return;
+        answers.set(event['call'] as number, { ok: event['ok'] === true, body: event['body'], error: event['error'] });
+      },
     },
-  });
+  );
   for (const { name, ip } of hostsOf(spec)) addHost(state, name, ip);
   for (const [host, files] of kubeadmFiles(spec)) {
     for (const [path, content] of Object.entries(files)) kernel.files.writeHost(host, path, content);
   }
   installEtcdMembers(state, spec);
   const names = ['cp-1', 'cp-2', 'cp-3'];
-  for (const name of names) start(kernel, name);
+  for (const name of names) start(kernel, name, flags);
   const ask = (from: string, address: string, body: unknown, certificate?: string, key?: string) => {
     const id = `${from}/curl`;
     if (!state.processes.has(id)) {
@@ -47,10 +57,10 @@ function haEtcd() {
   return { kernel, names, ask };
 }
 
-function start(kernel: Kernel, name: string): void {
+function start(kernel: Kernel, name: string, flags: readonly string[] = []): void {
   const manifest = kernel.state.hosts.get(name)!.files.get('/etc/kubernetes/manifests/etcd.yaml')!.content;
   const args = [...manifest.matchAll(/^ +- (--.*)$/gm)].map(([, argument]) => argument!);
-  kernel.processes.spawn(name, { name: 'etcd', program: 'etcd', args, log: 'etcd' });
+  kernel.processes.spawn(name, { name: 'etcd', program: 'etcd', args: [...args, ...flags], log: 'etcd' });
 }
 
 const leaders = (kernel: Kernel, names: readonly string[]) =>
@@ -62,9 +72,8 @@ describe("etcd from kubeadm's manifest", () => {
     kernel.runUntil(4 * SECOND);
     expect(leaders(kernel, names)).toHaveLength(1);
     const put = { method: 'Put', key: '/registry/x', value: 'y' };
-    const client = [`${PKI}/apiserver-etcd-client.crt`, `${PKI}/apiserver-etcd-client.key`] as const;
-    expect(ask('cp-1', '127.0.0.1:2379', put, ...client)).toMatchObject({ ok: true, body: { ok: true } });
-    expect(ask('cp-2', '192.168.56.11:2379', put, ...client)).toMatchObject({ ok: true, body: { ok: true } });
+    expect(ask('cp-1', '127.0.0.1:2379', put, ...CLIENT)).toMatchObject({ ok: true, body: { ok: true } });
+    expect(ask('cp-2', '192.168.56.11:2379', put, ...CLIENT)).toMatchObject({ ok: true, body: { ok: true } });
   });
 
   it('rejects clients without a certificate', () => {
@@ -73,6 +82,56 @@ describe("etcd from kubeadm's manifest", () => {
     const refused = ask('cp-1', '127.0.0.1:2379', { method: 'Range', key: 'a' });
     expect(refused.ok).toBe(false);
     expect(String(refused.error)).toContain('tls');
+  });
+
+  it.each([
+    [['--client-cert-auth=false'], false],
+    [['--client-cert-auth=false', '--trusted-ca-file='], true],
+  ])('with %j serves a client without a certificate: %s', (flags, ok) => {
+    const { kernel, ask } = haEtcd(...flags);
+    kernel.runUntil(2 * SECOND);
+    expect(ask('cp-1', '127.0.0.1:2379', READ).ok).toBe(ok);
+  });
+
+  it.each([
+    [true, { ok: true }, 'CommonName of client'],
+    [false, { error: { message: 'etcdserver: user name is empty' } }, 'user name is empty'],
+  ])(
+    'takes the common name for the user if --client-cert-auth=%s, but never through the JSON gateway',
+    (flag, body, atGateway) => {
+      const { kernel, ask } = haEtcd(`--client-cert-auth=${flag}`);
+      kernel.runUntil(2 * SECOND);
+      const send = (request: object) => ask('cp-1', '127.0.0.1:2379', request, ...CLIENT).body;
+      for (const name of ['root', 'kube-apiserver-etcd-client']) {
+        send({ method: 'UserAdd', name, password: 'a' });
+        send({ method: 'UserGrantRole', user: name, role: 'root' });
+      }
+      send({ method: 'AuthEnable' });
+      expect(send(READ)).toMatchObject(body);
+      expect(JSON.stringify(send({ ...READ, isGateway: true }))).toContain(atGateway);
+    },
+  );
+
+  it.each(['server', 'peer'])('keeps its old certificates while %s.crt is missing', (name) => {
+    const { kernel, ask } = haEtcd();
+    kernel.runUntil(2 * SECOND);
+    kernel.files.removeHost('cp-1', `${PKI}/etcd/${name}.crt`);
+    kernel.runUntil(3 * SECOND);
+    expect(ask('cp-1', '127.0.0.1:2379', READ, ...CLIENT)).toMatchObject({ body: { ok: true } });
+  });
+
+  it.each([
+    [[], true],
+    [[`--trusted-ca-file=${PKI}/etcd/ca.crt`], false],
+  ])('is reached through a gRPC proxy, which with %j serves a client without a certificate: %s', (flags, ok) => {
+    const { kernel, ask } = haEtcd();
+    const asClient = [`--cert=${CLIENT[0]}`, `--key=${CLIENT[1]}`, `--cacert=${PKI}/etcd/ca.crt`];
+    const asServer = [`--cert-file=${PKI}/etcd/server.crt`, `--key-file=${PKI}/etcd/server.key`];
+    const args = ['grpc-proxy', 'start', ...asClient, ...asServer, ...flags];
+    kernel.processes.spawn('cp-1', { name: 'proxy', program: 'etcd', args, log: 'proxy' });
+    kernel.runUntil(2 * SECOND);
+    expect(ask('cp-1', '127.0.0.1:23790', READ).ok).toBe(ok);
+    expect(ask('cp-1', '127.0.0.1:23790', READ, ...CLIENT)).toMatchObject({ body: { ok: true } });
   });
 
   it('loses a member with an untrusted peer certificate, and gets it back when the certificate is replaced', () => {

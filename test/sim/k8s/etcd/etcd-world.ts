@@ -4,6 +4,8 @@ import type {
   EtcdRequests,
   EtcdResponses,
   EtcdResult,
+  WatchRequest,
+  WatchResponse,
 } from '../../../../src/sim/k8s/api/protocols/etcd.ts';
 import { etcdProgram } from '../../../../src/sim/k8s/etcd/etcd.machine.ts';
 import { checkEtcd, createEtcdChecker, type EtcdMemberState } from '../../../../src/sim/k8s/etcd/etcd-invariants.ts';
@@ -13,20 +15,32 @@ import {
   type EtcdMemory,
   type Server,
 } from '../../../../src/sim/k8s/etcd/server-memory.ts';
+import { etcdutlProgram } from '../../../../src/sim/k8s/etcd/tools/etcdutl.machine.ts';
+import { gatewayProgram } from '../../../../src/sim/k8s/etcd/tools/gateway.machine.ts';
+import { grpcProxyProgram } from '../../../../src/sim/k8s/etcd/tools/grpc-proxy.machine.ts';
 import { addHost, createKernel, createKernelState, EXTERNAL, type Kernel } from '../../../../src/sim/kernel/kernel.ts';
 import type { KernelEvent } from '../../../../src/sim/kernel/queue.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 
 export type Answer<M extends EtcdMethod> = EtcdResult<M> | { readonly ok: false; readonly broken: string };
 
+/** A cluster that has elected its leader. */
+export function running(size: number, ...flags: string[]): EtcdWorld {
+  const world = new EtcdWorld(size, 1, flags);
+  world.run(3);
+  return world;
+}
+
 export class EtcdWorld {
   kernel: Kernel;
+  programs = new Map([etcdProgram, etcdutlProgram, gatewayProgram, grpcProxyProgram].map((each) => [each.name, each]));
   answers = new Map<number, KernelEvent>();
   streams = new Map<number, unknown[]>();
   names: string[];
   broken: string[] = [];
   /** Set by tests that corrupt data on purpose: skips the invariant checks. */
   isDamaged = false;
+  private exitCodes = new Map<unknown, unknown>();
   private checker = createEtcdChecker();
   private extra: readonly string[];
 
@@ -36,9 +50,10 @@ export class EtcdWorld {
     this.names = Array.from({ length: size }, (_, i) => `cp-${i + 1}`);
     for (const [i, name] of [...this.names, 'extra'].entries()) addHost(state, name, `10.0.0.${i + 11}`);
     addHost(state, 'laptop', '10.0.0.9');
-    this.kernel = createKernel(state, new Map([['etcd', etcdProgram]]), {
+    this.kernel = createKernel(state, this.programs, {
       external: (_process, event) => {
         if (event.type === 'REPLY') this.answers.set(event['call'] as number, event);
+        if (event.type === 'EXITED') this.exitCodes.set(event['process'], event['exitCode']);
         if (event.type === 'STREAM') this.streams.get(event['call'] as number)?.push(event['item']);
       },
     });
@@ -74,6 +89,24 @@ export class EtcdWorld {
     this.kernel.processes.spawn(name, { name: 'etcd', program: 'etcd', args, log: 'etcd', config: { tag } });
   }
 
+  /** Runs any command line on a host. @param name  of the process and its log */
+  launch(host: string, [program = '', ...args]: readonly string[], name = 'etcd'): void {
+    this.kernel.processes.spawn(
+      host,
+      { name, program, args, log: name },
+      this.kernel.state.processes.get('laptop/client'),
+    );
+  }
+
+  /** Of a process that was started with `launch`. */
+  exitCode(host: string, name = 'etcd'): unknown {
+    return this.exitCodes.get(`${host}/${name}`);
+  }
+
+  slowDisk(name: string, fsyncSeconds: number): void {
+    this.kernel.state.hosts.get(name)!.fsyncUs = Math.round(fsyncSeconds * SECOND);
+  }
+
   kill(name: string): void {
     this.kernel.processes.signal(`${name}/etcd`, 'SIGKILL');
   }
@@ -107,6 +140,24 @@ export class EtcdWorld {
     });
     this.streams.set(id, []);
     return id;
+  }
+
+  cancel(call: number): void {
+    this.kernel.as(this.kernel.state.processes.get('laptop/client')!, (io) => io.cancel(call));
+  }
+
+  watch(name: string, key: string, options: Partial<WatchRequest> = {}): number {
+    return this.call(name, { method: 'Watch', key, ...options }, 0);
+  }
+
+  /** One line for each response to a watch, such as `created`, `progress` or `PUT a, DELETE b (was old)`. */
+  watched(call: number): string[] {
+    return (this.streams.get(call) as WatchResponse[]).map(({ created, canceled, events }) => {
+      if (events.length === 0) return canceled ? 'canceled' : created ? 'created' : 'progress';
+      return events
+        .map(({ type, kv, prevKv }) => `${type} ${kv.key}${prevKv ? ` (was ${prevKv.value})` : ''}`)
+        .join(', ');
+    });
   }
 
   /** Sends a request and advances the time until the response arrives. */
@@ -153,8 +204,20 @@ export class EtcdWorld {
     return this.names.filter((name) => this.state(name) !== 'leader');
   }
 
-  log(name: string): string {
-    return (this.kernel.state.hosts.get(name)!.logs.get('etcd') ?? []).map(({ text }) => text).join('\n');
+  log(name: string, process = 'etcd'): string {
+    return (this.kernel.state.hosts.get(name)!.logs.get(process) ?? []).map(({ text }) => text).join('\n');
+  }
+
+  /** The entries of the structured log that have this message. */
+  logged(name: string, message: string | RegExp): Record<string, unknown>[] {
+    const lines = this.log(name).split('\n');
+    const entries = lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line));
+    return entries.filter(({ msg }) => (typeof message === 'string' ? msg === message : message.test(msg)));
+  }
+
+  /** Why the member did not start. */
+  startError(name: string): unknown {
+    return this.logged(name, /^(discovery failed|failed to start)$/)[0]?.['error'];
   }
 
   cut(name: string, cut: boolean): void {

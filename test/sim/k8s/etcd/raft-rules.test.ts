@@ -1,65 +1,16 @@
 /** The rules that make raft safe, each on one member whose messages the test writes. */
 import { describe, expect, it } from 'vitest';
-import { createRaftDisk, type RaftDisk, writeRaftDisk } from '../../../../src/sim/k8s/etcd/raft/disk.ts';
 import { checkRaft, createRaftChecker } from '../../../../src/sim/k8s/etcd/raft/invariants.ts';
 import { type RaftMessage, raftMessage } from '../../../../src/sim/k8s/etcd/raft/message.ts';
-import { readIndex, restoreRaft, stepRaft, tickElection } from '../../../../src/sim/k8s/etcd/raft/raft.ts';
-import { persisted, takeReadStates, takeReady } from '../../../../src/sim/k8s/etcd/raft/ready.ts';
-import { createRaftMemory, type RaftMemory } from '../../../../src/sim/k8s/etcd/raft/state.ts';
-import { SECOND } from '../../../../src/sim/lib/units.ts';
-
-const voters = ['a', 'b', 'c'];
-const NOW = 10 * SECOND;
-
-interface Member {
-  readonly raft: RaftMemory;
-  readonly disk: RaftDisk;
-}
-
-/** A disk in term 3 whose entries have these terms. Only the first is committed. */
-function diskWith(...terms: number[]): RaftDisk {
-  const entries = terms.map((term, i) => ({ index: i + 1, term, type: 'Normal', data: i, sizeBytes: 1 }) as const);
-  return { ...createRaftDisk(), term: 3, commit: 1, entries };
-}
-
-function start(disk: RaftDisk, id = 'a'): Member {
-  const options = { electionTimeoutUs: SECOND, preVote: false, checkQuorum: true, maxMessageBytes: 64, seed: 1 };
-  const raft = createRaftMemory({ id, ...options });
-  restoreRaft(raft, { ...disk, applied: 1, voters, learners: [] }, 0);
-  return { raft, disk };
-}
-
-/** Does the server's duties. @returns the messages to other members */
-function flush({ raft, disk }: Member): RaftMessage[] {
-  const { messages, write, messagesAfterPersist } = takeReady(raft);
-  if (write !== undefined) {
-    writeRaftDisk(disk, write);
-    persisted(raft, write);
-  }
-  for (const message of messagesAfterPersist) if (message.to === raft.id) stepRaft(raft, message, NOW);
-  return [...messages, ...messagesAfterPersist].filter(({ to }) => to !== raft.id);
-}
-
-function receive(member: Member, message: RaftMessage): RaftMessage[] {
-  stepRaft(member.raft, message, NOW);
-  return flush(member);
-}
+import { readIndex, stepRaft } from '../../../../src/sim/k8s/etcd/raft/raft.ts';
+import { takeReadStates, takeReady } from '../../../../src/sim/k8s/etcd/raft/ready.ts';
+import { diskWith, elected, flush, type Member, NOW, receive, start, VOTERS as voters } from './raft-member.ts';
 
 /** Whether the member votes in term 4 for a candidate whose log ends with this entry. */
 function votesFor(member: Member, candidate: string, last: { index: number; term: number }): boolean {
   const answers = receive(member, raftMessage('MsgVote', candidate, 'a', 4, last.index, last.term));
   expect(answers).toMatchObject([{ type: 'MsgVoteResp', to: candidate }]);
   return !answers[0]!.reject;
-}
-
-/** Member a as the new leader of term 4, which has appended its empty entry. */
-function elected(disk: RaftDisk): Member {
-  const member = start(disk);
-  tickElection(member.raft, NOW);
-  flush(member);
-  receive(member, raftMessage('MsgVoteResp', 'b', 'a', 4));
-  expect(member.raft.role).toBe('leader');
-  return member;
 }
 
 describe('a member whose log ends with entry 3 of term 2', () => {
@@ -77,7 +28,10 @@ describe('a member whose log ends with entry 3 of term 2', () => {
 
   it.each(candidates)('keeps R8 by voting for a log that is $log: $gets', ({ index, term, gets }) => {
     const voter = start({ ...diskWith(1, 2, 2), vote: 'b' });
-    const candidate = start({ ...diskWith(1, ...Array.from({ length: index - 1 }, () => term)), vote: 'b' }, 'b');
+    const candidate = start(
+      { ...diskWith(1, ...Array.from({ length: index - 1 }, () => term)), vote: 'b' },
+      { id: 'b' },
+    );
     const views = [voter, candidate].map((each) => ({ ...each, id: each.raft.id, applied: 1, voters, incarnation: 1 }));
     expect(checkRaft(createRaftChecker(), views)).toEqual(gets ? [] : [expect.stringMatching(/^R8:/)]);
   });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { decideClusterVersion } from '../../../../src/sim/k8s/etcd/versions.ts';
 import { EtcdWorld } from './etcd-world.ts';
 
 const OLD = 'v3.5.24';
@@ -36,6 +37,22 @@ const versions = (world: EtcdWorld) =>
   });
 
 describe('versions of etcd', () => {
+  it.each([
+    ['', '', ['3.6.8', ''], '3.0.0'],
+    ['', '', ['3.6.8', '3.5.24'], '3.5.0'],
+    ['3.5.0', '', ['3.6.8', ''], undefined],
+    ['3.5.0', '', ['3.6.8', '3.6.1'], '3.6.0'],
+    ['3.6.0', '', ['3.6.8'], undefined],
+    ['3.6.0', '3.5.0', ['3.6.8'], '3.5.0'],
+    ['3.6.0', '3.5.0', ['3.7.0'], undefined],
+    ['3.5.0', '3.5.0', ['3.6.8'], undefined],
+  ])(
+    'moves the cluster version %j, with the downgrade target %j and members of %j, to %s',
+    (clusterVersion, downgradeTarget, members, next) => {
+      expect(decideClusterVersion({ clusterVersion, downgradeTarget }, members)).toBe(next);
+    },
+  );
+
   it('raises the cluster version to 3.6 only after the last member is upgraded', () => {
     const world = oldCluster();
     expect(new Set(versions(world))).toEqual(new Set(['3.5.24//3.5.0']));
