@@ -111,10 +111,12 @@ export const lessonShape = fields('A lesson', {
   ),
   marks: marksField('The causes, which the scene shows at their places once they are no secret'),
   requests: optional(
-    text('A pod that logs a line for each request, beginning with ok or failed; a strip shows them at every step'),
+    text(
+      'A pod that logs a line for each request, beginning with ok or failed; a strip shows them at every step, in the picture stage with one cell for each second',
+    ),
   ),
   short: optional(
-    fields('A short version, for learn --minutes', {
+    fields('A short version, which learn --minutes chooses if its length is nearer; verify tests it too', {
       minutes: number('How many minutes it takes', 1, 60),
       steps: list('Its steps', text('A step'), 1),
     }),
@@ -158,7 +160,9 @@ export const lessonShape = fields('A lesson', {
         list('What the picture shows from this step on', text('An object or a component: service/web, etcd'), 1),
       ),
       slowly: optional(flag('After each command, the close-up or statechart replays what it has set off', false)),
-      offstage: optional(flag('A presenter runs its commands unseen, with the key that opens the step', false)),
+      offstage: optional(
+        flag('A presenter runs its commands unseen, with the key that opens the step; a learner types them', false),
+      ),
       typesAtOnce: optional(flag('A presenter types its first command with the key that opens the step', false)),
       waitFor: optional(awaited),
       stage: optional(stageShape),
@@ -195,8 +199,13 @@ export const lessonShape = fields('A lesson', {
   presenter: fields('Settings for talks', {
     notes: flag('It has speaker notes, under the headings ## notes <step>', false),
     checkpoints: list('The steps that begin the parts of a talk', text('A step')),
-    freshParts: optional(flag('Every part works from the start of the lesson, so a jump takes no time', false)),
-    encore: optional(choice('What the last slide offers the room', ['incident'] as const)),
+    freshParts: optional(
+      flag(
+        'Every part works from the start of the lesson, so a jump takes no time; otherwise it plays the skipped beats',
+        false,
+      ),
+    ),
+    encore: optional(choice('What the last slide offers the room; the key e opens it', ['incident'] as const)),
   }),
 });
 
