@@ -1,5 +1,5 @@
 /** Builds the objects that scheduler plugins read, with only the fields that a test is about. */
-import type { KubeObject, Pod } from '../../../../src/sim/k8s/api/types.ts';
+import type { KubeObject, Node, Pod } from '../../../../src/sim/k8s/api/types.ts';
 
 export const HOST = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';
@@ -10,12 +10,14 @@ export function object(kind: string, name: string, fields: object = {}, metadata
 }
 
 /** A node with 8 CPUs and 16Gi of memory. */
-export function node(name: string, { labels = {}, spec = {}, allocatable = {}, status = {} } = {}): KubeObject {
-  const fields = {
+export function node(name: string, { labels = {}, spec = {}, allocatable = {}, status = {} } = {}): Node {
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { name, uid: name, labels: { [HOST]: name, ...labels } },
     spec,
     status: { allocatable: { cpu: '8', memory: '16Gi', pods: '110', ...allocatable }, ...status },
   };
-  return object('Node', name, fields, { labels: { [HOST]: name, ...labels } });
 }
 
 /** The pod `web-1` has the label `app=web`. */

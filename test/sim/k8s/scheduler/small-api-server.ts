@@ -24,6 +24,10 @@ export interface SmallApiServer {
   refusal: string;
   /** Requests that are denied, as `DELETE pods`. */
   denied?: string;
+  /** Requests other than reads, as `PATCH pods/web/status`. */
+  readonly writes: string[];
+  /** The answer to the last request that this process has sent. */
+  answer?: unknown;
 }
 
 type Args = { context: Context<SmallApiServer, Io>; event: KernelEvent };
@@ -37,6 +41,11 @@ const machine = setup({ types: {} as { context: Context<SmallApiServer, Io>; eve
       entry: ({ context }) => context.io.listen(6443),
       on: {
         REQUEST: { actions: serve },
+        REPLY: {
+          actions: ({ context, event }) => {
+            context.me.answer = event['ok'] === true ? event['body'] : event['error'];
+          },
+        },
         PUT: { actions: ({ context, event }) => put(context.me, context.io, event['object'] as KubeObject) },
         REMOVE: {
           actions: ({ context, event }) =>
@@ -50,7 +59,7 @@ const machine = setup({ types: {} as { context: Context<SmallApiServer, Io>; eve
 const program: Program = {
   name: 'small-api-server',
   machine,
-  init: (): SmallApiServer => ({ revision: 1, collections: new Map(), watches: [], refusal: '' }),
+  init: (): SmallApiServer => ({ revision: 1, collections: new Map(), watches: [], refusal: '', writes: [] }),
 };
 
 const PLURALS: Readonly<Record<string, string>> = {
@@ -108,7 +117,10 @@ function serve({ context: { me, io }, event }: Args): void {
     me.watches.push({ call, collection });
     return;
   }
+  if (request.method !== 'GET')
+    me.writes.push(`${request.method} ${[plural, name, subresource].filter(Boolean).join('/')}`);
   if (me.denied === `${request.method} ${plural}`) fail(403, 'denied');
+  else if (plural.endsWith('reviews')) answer(201, { status: { authenticated: true, allowed: true } });
   else if (request.method === 'GET') {
     if (name === undefined || name === '')
       answer(200, { kind: 'List', metadata: { resourceVersion: String(me.revision) }, items: [...objects.values()] });
@@ -181,6 +193,13 @@ export class ControlPlane {
   advance(seconds: number): void {
     this.seconds += seconds;
     this.kernel.runUntil(Math.round(this.seconds * 1_000_000));
+  }
+
+  /** The answer to a request from the same host, or the error. */
+  request(address: string, request: unknown): unknown {
+    this.kernel.as(this.process('api'), (io) => io.request(address, request, { tag: 'test', timeoutMs: 100 }));
+    this.advance(0.2);
+    return this.api.answer;
   }
 
   get api(): SmallApiServer {
