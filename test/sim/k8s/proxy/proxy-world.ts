@@ -36,6 +36,7 @@ const COLLECTIONS: Readonly<Record<string, string>> = {
   Service: '/api/v1/services',
   Namespace: '/api/v1/namespaces',
   EndpointSlice: '/apis/discovery.k8s.io/v1/endpointslices',
+  ServiceCIDR: '/apis/networking.k8s.io/v1/servicecidrs',
 };
 
 function apiRequest({ context: { me, io }, event }: { context: Context<Api, Io>; event: KernelEvent }): void {
