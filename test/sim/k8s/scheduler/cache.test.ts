@@ -66,6 +66,11 @@ describe('the cache', () => {
     expect(cache).toEqual(snapshotOf(others));
   });
 
+  it('takes an empty namespace for none', () => {
+    const { objects } = snapshotOf([object('StorageClass', 'disks', {}, { namespace: '' })]);
+    expect([...objects.StorageClass.keys()]).toEqual(['disks']);
+  });
+
   it('frees only the host ports of the pod that leaves', () => {
     const listening = (hostPort: number) => ({
       containers: [{ name: 'main', ports: [{ containerPort: 1, hostPort }] }],

@@ -48,6 +48,16 @@ describe('leader election', () => {
     expect([plane.stateOf('scheduler'), leases]).toEqual(['idle', expected]);
   });
 
+  it('ends the leader when it cannot renew its Lease', () => {
+    const plane = started([]);
+    plane.api.denied = 'PUT leases';
+    plane.advance(15);
+    expect([plane.stateOf('scheduler'), plane.log('scheduler').at(-1)]).toEqual([
+      'gone',
+      expect.stringContaining('Leaderelection lost'),
+    ]);
+  });
+
   it.each([
     ['the leader gives up the Lease and exits', 'scheduler', true],
     ['a standby instance exits and leaves the Lease alone', 'second', false],

@@ -1,7 +1,7 @@
 /** What the running scheduler does when pods and claims change while they wait, preempt or are being bound. */
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
-import { claim, mounting, storageClass } from './plugin-objects.ts';
+import { boundClaim, claim, HOST, mounting, podTerm, storageClass, volume } from './plugin-objects.ts';
 import { ControlPlane, node, pod } from './small-api-server.ts';
 
 const PODS = '/api/v1/pods';
@@ -71,6 +71,15 @@ describe('a pod with a nominated node', () => {
 
 describe('preemption', () => {
   const urgent = pod('urgent', '4', { priority: 100 });
+
+  it('leaves the nomination of a pod of equal priority alone', () => {
+    const peer = {
+      ...pod('peer', '2', { priority: 100, preemptionPolicy: 'Never' }),
+      status: { nominatedNodeName: 'node-1' },
+    };
+    const plane = planeAfter([deleting(running('leaving', '4'))], [peer], [pod('urgent', '2', { priority: 100 })]);
+    expect(['peer', 'urgent'].map((name) => plane.pod(name).status?.nominatedNodeName)).toEqual(['node-1', 'node-1']);
+  });
 
   it('marks each victim before it deletes it, and tries the pod again only after the last one', () => {
     const plane = planeAfter([running('a', '2'), running('b', '2')], [urgent]);
@@ -157,6 +166,39 @@ describe('a pod that does not fit', () => {
     expect(plane.events('FailedScheduling')).toEqual([expect.stringMatching(/^.{1020} \.\.\.$/)]);
     expect(plane.pod('web').status?.conditions?.[0]?.message).toContain('x'.repeat(1_100));
   });
+});
+
+it('a pod that a full cluster has rejected loses its nomination', () => {
+  const plane = planeAfter([running('old', '4')], [{ ...pod('web'), status: { nominatedNodeName: 'node-1' } }]);
+  expect([plane.pod('web').status?.nominatedNodeName, plane.scheduler.cluster.nominated.size]).toEqual([null, 0]);
+});
+
+it('a deleted node gets no more pods', () => {
+  const plane = planeAfter([]);
+  plane.remove('/api/v1/nodes', 'node-1');
+  plane.advance(1);
+  change(plane, pod('web'));
+  expect(plane.events('FailedScheduling')).toEqual(['no nodes available to schedule pods']);
+});
+
+it('a pod is placed when its node grows', () => {
+  expect(planeAfter([pod('big', '6')], [node('node-1', '8')]).pod('big').spec.nodeName).toBe('node-1');
+});
+
+it('a pod follows the pod that its affinity names, whether that arrives bound or is scheduled', () => {
+  const near = (app: string) => ({
+    affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [podTerm(app, HOST)] } },
+  });
+  const plane = planeAfter([pod('a', '1', near('db')), pod('b', '1', near('mail'))], [running('db', '1'), pod('mail')]);
+  expect(['a', 'b'].map((name) => plane.pod(name).spec.nodeName)).toEqual(['node-1', 'node-1']);
+});
+
+it('a pod is tried again when its claim appears, and finds a deleted claim missing', () => {
+  const plane = planeAfter([volume('data'), pod('db', '1', mounting('data'))], [boundClaim('data')]);
+  plane.remove('/api/v1/persistentvolumeclaims', 'default/data');
+  plane.advance(1);
+  change(plane, pod('late', '1', mounting('data')));
+  expect(['db', 'late'].map((name) => plane.pod(name).spec.nodeName)).toEqual(['node-1', undefined]);
 });
 
 it('a change to a pod of another scheduler does not queue it', () => {
