@@ -129,14 +129,13 @@ export function loadCache(me: ApiServer, kvs: readonly EtcdKeyValue[], revision:
       // The changes in between are unknown, so watches from earlier revisions must list again.
       resource.events.length = 0;
       resource.head = 0;
-      resource.since = revision;
     }
     for (const address of [...cache.masters.keys()]) {
       if (!seen.has(MASTER_LEASES + address)) cache.masters.delete(address);
     }
   }
   cache.revision = Math.max(cache.revision, revision);
-  if (first) for (const resource of cache.resources.values()) resource.since = revision;
+  for (const resource of cache.resources.values()) resource.since = revision;
   cache.synced = true;
 }
 

@@ -101,13 +101,11 @@ const KUBELET_LABELS: ReadonlySet<string> = new Set([
   'topology.kubernetes.io/zone',
 ]);
 
-/** Labels in the kubernetes.io and k8s.io domains that a kubelet may not set. */
+/** Labels in the kubernetes.io and k8s.io domains that a kubelet may not set, such as those of node-restriction.kubernetes.io. */
 function forbiddenLabels(labels: StringMap): string[] {
   return Object.keys(labels)
     .filter((name) => {
       const domain = name.includes('/') ? name.slice(0, name.indexOf('/')) : '';
-      if (domain === 'node-restriction.kubernetes.io' || domain.endsWith('.node-restriction.kubernetes.io'))
-        return true;
       const ours = /(^|\.)(kubernetes|k8s)\.io$/.test(domain);
       if (!ours || KUBELET_LABELS.has(name)) return false;
       return !/(^|\.)(kubelet|node)\.kubernetes\.io$/.test(domain);
