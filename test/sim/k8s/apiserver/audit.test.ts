@@ -170,3 +170,17 @@ test.each([LOG, `${LOG}.new`])('the server does not start if %s is on a read-onl
   world.run(1);
   expect(world.log().join()).toContain(`ensureLogFile: open ${path}: read-only file system`);
 });
+
+test.each([
+  [2, ['audit-2025-12-31T09-00-00.000.log']],
+  [0, ['audit-2025-12-29T09-00-00.000.log', 'audit-2025-12-31T09-00-00.000.log']],
+])('with a maximum age of %i days, a rotation keeps %j and files of other names', (days, kept) => {
+  const world = auditedWorld(POLICY, '--audit-log-maxsize=1', `--audit-log-maxage=${days}`);
+  const others = ['audit-2025-12-01T09-00-00.000.txt', 'other-2025-12-01T09-00-00.000.log'];
+  const earlier = [...others, 'audit-2025-12-29T09-00-00.000.log', 'audit-2025-12-31T09-00-00.000.log'];
+  for (const name of earlier) world.kernel.files.writeHost('cp-1', `/var/log/kubernetes/${name}`, '');
+  world.kernel.files.writeHost('cp-1', LOG, '\n'.repeat(1024 * 1024));
+  world.get(CMS);
+  const { files } = world.kernel.state.hosts.get('cp-1')!;
+  expect(earlier.filter((name) => files.has(`/var/log/kubernetes/${name}`))).toEqual([...others, ...kept]);
+});

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { publishedInV2, publishedInV3 } from '../../../../src/sim/k8s/apiserver/discover/openapi-custom.ts';
 import { createWorld } from './world.ts';
 
 interface Schema {
@@ -141,4 +142,60 @@ describe('discovery', () => {
       storageVersionHash: '8aSe+NMegvE=',
     });
   });
+});
+
+describe('the core group', () => {
+  it('has the descriptions and media types of the real operations', () => {
+    const { paths } = documentOf('api/v1');
+    const [many, one] = ['', '/{name}'].map((end) => paths[`/api/v1/namespaces/{namespace}/pods${end}`]);
+    expect(many).toMatchObject({
+      get: { description: 'list or watch objects of kind Pod', operationId: 'listCoreV1NamespacedPod' },
+      post: { description: 'create a Pod', 'x-kubernetes-action': 'post', responses: { 201: {}, 202: {} } },
+      delete: { description: 'delete collection of Pod', operationId: 'deleteCoreV1CollectionNamespacedPod' },
+    });
+    expect(one).toMatchObject({
+      get: { description: 'read the specified Pod', 'x-kubernetes-action': 'get' },
+      put: { description: 'replace the specified Pod', 'x-kubernetes-action': 'put', responses: { 201: {} } },
+      delete: { description: 'delete a Pod', responses: { 202: {} } },
+    });
+    const streamed = ['get', 'responses', '200', 'content', 'application/json;stream=watch'];
+    expect(many).toHaveProperty(streamed);
+    for (const absent of [streamed, 'get.responses.201', 'put.responses.202']) expect(one).not.toHaveProperty(absent);
+  });
+
+  it('lists required fields only for types that have some', () => {
+    const { schemas } = documentOf('api/v1').components;
+    expect(schemas['io.k8s.api.core.v1.PodSpec']?.['required']).toEqual(['containers']);
+    expect(schemas['io.k8s.api.core.v1.Pod']).not.toHaveProperty('required');
+  });
+});
+
+describe('the published schema of a custom field', () => {
+  const either = { 'x-kubernetes-int-or-string': true };
+  const anyOf = [{ type: 'integer' }, { type: 'string' }];
+  const keeps = { 'x-kubernetes-preserve-unknown-fields': true };
+  const nullable = { type: 'string', nullable: true };
+  const text = { type: 'string' };
+
+  it.each<[object, object]>([
+    [either, { anyOf }],
+    [{ ...either, anyOf }, {}],
+    [{ ...either, anyOf: [{ minimum: 1 }] }, { allOf: [{ anyOf }] }],
+    [{ type: 'array', items: either }, { items: { ...either, anyOf } }],
+    [{ type: 'object', additionalProperties: either }, { additionalProperties: { ...either, anyOf } }],
+  ])('%j gets %j in v3', (field, added) => {
+    expect(publishedInV3({ properties: { field } }, {}).properties).toEqual({ field: { ...field, ...added } });
+  });
+
+  it.each<[object, object]>([
+    [{ ...text, default: 'a', anyOf }, text],
+    [nullable, {}],
+    [{ ...keeps, type: 'array', items: text }, keeps],
+    [{ ...keeps, ...text }, { ...keeps, ...text }],
+    [{ required: ['a', 'b'], properties: { a: nullable, b: text } }, { required: ['b'], properties: { a: {}, b: text } }],
+    [{ required: ['a'], additionalProperties: nullable }, { additionalProperties: {} }],
+    [{ required: ['a'], additionalProperties: text }, { required: ['a'], additionalProperties: text }],
+  ])('%j becomes %j in v2', (field, published) => {
+    expect(publishedInV2({ properties: { field } }, {}).properties).toEqual({ field: published });
+  }); // biome-ignore format: a table
 });

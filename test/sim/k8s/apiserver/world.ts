@@ -14,6 +14,7 @@ import {
 } from '../../../../src/sim/kernel/kernel.ts';
 import type { Context } from '../../../../src/sim/kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../../../src/sim/kernel/statechart.ts';
+import { decodeBase64 } from '../../../../src/sim/lib/base64.ts';
 import { handshake, issue, privateKeyPem, publicKeyPem } from '../../../../src/sim/lib/certificates/certificate.ts';
 import type { AppRequest } from '../../../../src/sim/lib/network/http.ts';
 import { EPOCH_MS, SECOND } from '../../../../src/sim/lib/units.ts';
@@ -68,6 +69,22 @@ const kubeletMachine = setup({
   },
 });
 
+/** The health port of a component, which always gives the same answer. */
+const healthMachine = (port: number, answer: HttpResponse) =>
+  setup({
+    types: {} as { context: Context<object, Io>; events: { type: 'REQUEST'; call: number } },
+  }).createMachine({
+    id: 'health',
+    context: givenByKernel,
+    initial: 'Serving',
+    states: {
+      Serving: {
+        entry: ({ context }) => context.io.listen(port),
+        on: { REQUEST: { actions: ({ context, event }) => context.io.reply(event.call, answer) } },
+      },
+    },
+  });
+
 /** An aggregated API server for metrics.k8s.io that answers with the user's name. Its certificate is valid for the Service `metrics`. A request with the query `from-now-on` replaces all later answers; their `code` is the HTTP status. */
 const metricsMachine = setup({
   types: {} as { context: Context<object, Io>; events: { type: 'REQUEST'; call: number; body: AppRequest } },
@@ -108,11 +125,13 @@ const metricsMachine = setup({
 export interface Converter {
   /** Number of objects in each call. */
   readonly calls: number[];
+  /** The request of each review. */
+  readonly requests: object[];
 }
 
 type Lamp = KubeObject & { readonly spec: Readonly<Record<string, unknown>> };
 
-/** Converts lamps between `watts` in v1 and `power: 5W` in v2. Lamps named `odd-…` are converted wrongly, each in its own way. As an admission webhook, it answers with the object's `spec`. */
+/** Converts lamps between `watts` in v1 and `power: 5W` in v2. Lamps named `odd-…` are converted wrongly, each in its own way. As an admission webhook, it answers with the object's `spec`, and with the fields in a path `/say/BASE64URL`. */
 const converterMachine = setup({
   types: {} as { context: Context<Converter, Io>; events: { type: 'REQUEST'; call: number; body: AppRequest } },
 }).createMachine({
@@ -134,7 +153,9 @@ const converterMachine = setup({
             const { uid, desiredAPIVersion, objects = [], object } = review.request;
             context.me.calls.push(objects.length);
             const convertedObjects = objects.map((lamp) => converted(lamp, desiredAPIVersion));
-            const response = { uid, convertedObjects, result: { status: 'Success' }, ...object?.spec };
+            context.me.requests.push(review.request);
+            const said: object = JSON.parse(decodeBase64(/^\/say\/([\w-]+)/.exec(body.path)?.[1] ?? '') || '{}');
+            const response = { uid, convertedObjects, result: { status: 'Success' }, ...object?.spec, ...said };
             context.io.reply(call, { status: 200, body: JSON.stringify({ ...review, request: undefined, response }) });
           },
         },
@@ -162,8 +183,10 @@ function converted(lamp: Lamp, apiVersion: string): object {
 }
 
 const programs = new Map<string, Program>([
-  ['converter', { name: 'converter', machine: converterMachine, init: (): Converter => ({ calls: [] }) }],
+  ['converter', { name: 'converter', machine: converterMachine, init: (): Converter => ({ calls: [], requests: [] }) }],
   ['metrics', { name: 'metrics', machine: metricsMachine, init: () => ({}) }],
+  ['scheduler', { name: 'scheduler', machine: healthMachine(10259, { status: 200, body: 'ok' }), init: () => ({}) }],
+  ['manager', { name: 'manager', machine: healthMachine(10257, { status: 500, body: 'ill' }), init: () => ({}) }],
   ['etcd', etcdProgram],
   ['kube-apiserver', apiserverProgram],
   ['client', { name: 'client', machine: clientMachine, init: () => ({ replies: new Map(), streams: new Map() }) }],
