@@ -48,7 +48,7 @@ export function expireRequests(server: Server, io: Io): void {
       server.pending.delete(request);
       server.counts.failedProposals++;
       // Requests that never reached a leader get a plain "deadline exceeded".
-      const error = pending.proposed ? timeoutError(server, io, pending.startUs) : etcdErrors.deadlineExceeded;
+      const error = pending.proposed ? timeoutError(server, pending.startUs) : etcdErrors.deadlineExceeded;
       refuse(io, pending.call, error);
     }
   }
@@ -77,7 +77,7 @@ export function expireRequests(server: Server, io: Io): void {
   advance(server, io);
 }
 
-function timeoutError(server: Server, io: Io, startUs: number): EtcdError {
+function timeoutError(server: Server, startUs: number): EtcdError {
   const { raft, config, leadSinceUs } = server;
   if (startUs > leadSinceUs - 2 * config.electionTimeoutUs && startUs < leadSinceUs)
     return etcdErrors.timeoutLeaderFail;
@@ -88,7 +88,7 @@ function timeoutError(server: Server, io: Io, startUs: number): EtcdError {
       if (raft.voters.includes(peer.id) && peer.activeSinceUs >= 0 && peer.activeSinceUs <= startUs) connected++;
     }
     if (connected < (raft.voters.length >> 1) + 1) return etcdErrors.timeoutConnectionLost;
-  } else if (raft.lead !== NONE && (since < 0 || since > startUs || since > io.now)) {
+  } else if (raft.lead !== NONE && (since < 0 || since > startUs)) {
     return etcdErrors.timeoutConnectionLost;
   }
   return etcdErrors.timeout;

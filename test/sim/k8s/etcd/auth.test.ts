@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { EtcdMethod, EtcdRequest, EtcdRequests } from '../../../../src/sim/k8s/api/protocols/etcd.ts';
 import { EtcdWorld } from './etcd-world.ts';
 
-/** Three members with authentication enabled, and two users: `root`, and `bob`, who may write below `/a/` and read `shared`. */
-function guarded(): EtcdWorld {
-  const world = new EtcdWorld(3);
+/** A cluster with authentication enabled, and two users: `root`, and `bob`, who may write below `/a/` and read `shared`. */
+function guarded(size = 3): EtcdWorld {
+  const world = new EtcdWorld(size);
   world.run(3);
   const [name = ''] = world.names;
   const requests: EtcdRequest[] = [
@@ -108,7 +108,7 @@ describe('authentication', () => {
   });
 
   it('expires a token after five minutes without use, and when the password changes', () => {
-    const world = guarded();
+    const world = guarded(1);
     const bob = logIn(world, 'bob', 'pw');
     const read = { method: 'Range', key: 'shared' } as const;
     for (let i = 0; i < 3; i++) {

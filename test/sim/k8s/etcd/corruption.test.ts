@@ -56,6 +56,31 @@ describe('members with the same data', () => {
     },
   );
 
+  it('are not compared again while an answer is outstanding', () => {
+    const world = filled('--corrupt-check-time=500ms');
+    const [leader, silent = ''] = [world.leader(), ...world.followers()];
+    world.run(0.1);
+    const before = world.logged(leader, FINISHED).length;
+    world.cut(silent, true);
+    world.run(2);
+    expect(world.logged(leader, FINISHED).slice(before)).toEqual([]);
+    world.run(1);
+    expect(world.logged(leader, FINISHED).slice(before)).toMatchObject([{ 'number-of-peers-checked': 1 }]);
+  });
+
+  it('are not judged by a member that has lost its leadership while it waited for an answer', () => {
+    const world = filled('--corrupt-check-time=1s');
+    const [leader, silent = '', other = ''] = [world.leader(), ...world.followers()];
+    world.run(0.1);
+    world.cut(silent, true);
+    world.run(1.2);
+    const before = world.logged(leader, FINISHED).length;
+    expect(world.server(leader)?.hashCheck).toBeDefined();
+    world.good(leader, { method: 'MoveLeader', targetId: world.disk(other).memberId });
+    world.run(3);
+    expect(world.logged(leader, FINISHED)).toHaveLength(before);
+  });
+
   it('are compared as soon as a single member has got a second one', () => {
     const world = running(1, '--corrupt-check-time=1s');
     world.good('cp-1', { method: 'MemberAdd', peerUrls: [`http://${world.ip('extra')}:2380`], isLearner: true });

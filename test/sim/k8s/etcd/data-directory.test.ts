@@ -17,7 +17,7 @@ const ALL = get('a', { rangeEnd: '\0' });
 /** Up to revision 5, with a lease that holds the key b. */
 const HISTORY = [
   { method: 'LeaseGrant', id: 'f', ttlSeconds: 60 },
-  put('c', 'old'),
+  put('c', { kind: 'Pod', spec: { value: 1 } }),
   txn([put('a', 'gone', { lease: 'f' }), put('b', 'leased', { lease: 'f' })]),
   put('c', 'new'),
   del('a'),
@@ -67,6 +67,19 @@ describe('the files of a data directory', () => {
     expect([...copy.kernel.state.hosts.get('extra')!.files.keys()]).toEqual(['/var/lib/etcd/member/notes']);
     expect(copy.logged('extra', 'server has already been initialized')).toMatchObject([{ 'dir-type': 'member' }]);
     expect(original.logged('cp-1', 'Initialize and start etcd server')).toMatchObject([{ 'dir-type': 'empty' }]);
+  });
+
+  it('keep in the log only the entries that the database lacks', () => {
+    const world = running(2);
+    const [leader, follower = ''] = [world.leader(), ...world.followers()];
+    world.good(leader, put('applied'));
+    world.kill(follower);
+    world.call(leader, put('waiting'));
+    world.run(0.1);
+    const log = dataFiles(world.disk(leader), true)
+      .find(({ path }) => path === WAL)
+      ?.content();
+    expect(log?.match(/"key":"\w+"/g)).toEqual(['"key":"waiting"']);
   });
 
   it.each([

@@ -120,6 +120,18 @@ describe("etcd from kubeadm's manifest", () => {
     expect(ask('cp-1', '127.0.0.1:2379', READ, ...CLIENT)).toMatchObject({ body: { ok: true } });
   });
 
+  it('serves the clients of whichever CA its --trusted-ca-file holds at the moment', () => {
+    const { kernel, ask } = haEtcd(`--trusted-ca-file=${PKI}/front-proxy-ca.crt`);
+    kernel.runUntil(2 * SECOND);
+    const { files } = kernel.state.hosts.get('cp-1')!;
+    const served = ['etcd/ca.crt', 'ca.crt'].map((path) => {
+      kernel.files.writeHost('cp-1', `${PKI}/front-proxy-ca.crt`, files.get(`${PKI}/${path}`)!.content);
+      kernel.runUntil(kernel.state.now + SECOND);
+      return ask('cp-1', '127.0.0.1:2379', READ, ...CLIENT).ok;
+    });
+    expect(served).toEqual([true, false]);
+  });
+
   it.each([
     [[], true],
     [[`--trusted-ca-file=${PKI}/etcd/ca.crt`], false],
@@ -132,6 +144,24 @@ describe("etcd from kubeadm's manifest", () => {
     kernel.runUntil(2 * SECOND);
     expect(ask('cp-1', '127.0.0.1:23790', READ).ok).toBe(ok);
     expect(ask('cp-1', '127.0.0.1:23790', READ, ...CLIENT)).toMatchObject({ body: { ok: true } });
+  });
+
+  it.each(['peer.key', 'ca.crt'])('connects to its peers again when a wrong %s is replaced', (name) => {
+    const { kernel } = haEtcd();
+    const path = `${PKI}/etcd/${name}`;
+    const { files, logs } = kernel.state.hosts.get('cp-1')!;
+    const good = files.get(path)!.content;
+    kernel.runUntil(2 * SECOND);
+    kernel.processes.signal('cp-1/etcd', 'SIGKILL');
+    kernel.files.writeHost('cp-1', path, files.get(name === 'ca.crt' ? `${PKI}/ca.crt` : CLIENT[1])!.content);
+    start(kernel, 'cp-1');
+    const connections = () => {
+      kernel.runUntil(kernel.state.now + 3 * SECOND);
+      return logs.get('etcd')?.filter(({ text }) => text.includes('peer became active')).length;
+    };
+    expect(connections()).toBe(2);
+    kernel.files.writeHost('cp-1', path, good);
+    expect(connections()).toBe(4);
   });
 
   it('loses a member with an untrusted peer certificate, and gets it back when the certificate is replaced', () => {

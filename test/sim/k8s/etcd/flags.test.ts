@@ -30,6 +30,7 @@ describe('the command line of etcd', () => {
     ['-name=a -data-dir /data', { name: 'a', dataDir: '/data' }],
     ['--force-new-cluster --name=a', { forceNewCluster: true, name: 'a' }],
     ['--pre-vote=false', { preVote: false, strictReconfigCheck: true }],
+    ['--name=a --data-dir=/data --data-dir=', { dataDir: 'a.etcd' }],
     ['--name=a --', { name: 'a' }],
     ['--initial-cluster-state=new', { initialClusterState: 'new' }],
     ['--initial-cluster-state=existing', { initialClusterState: 'existing' }],

@@ -3,8 +3,10 @@ import { etcdErrors } from '../../../../src/sim/k8s/api/protocols/etcd.ts';
 import {
   checkpoint,
   createLeaseTable,
+  demote,
   dueCheckpoints,
   expiredLeases,
+  FOREVER,
   grant,
   type LeaseTable,
   leaseIds,
@@ -61,6 +63,21 @@ describe('the leases of a leader', () => {
     expect(dueCheckpoints(table, 900 * SECOND)).toEqual([{ id: 'late', remainingTtlSeconds: 200 }]);
   });
 
+  it('are revoked again if the revocation has not been applied after three seconds', () => {
+    const table = granted({ a: 5 });
+    const times = [5 * SECOND - 1, 5 * SECOND, 8 * SECOND - 1, 8 * SECOND];
+    expect(times.map((nowUs) => expiredLeases(table, nowUs))).toEqual([[], ['a'], [], ['a']]);
+  });
+
+  it('neither expire nor get checkpoints once it is a follower', () => {
+    const table = granted({ a: 700 });
+    demote(table);
+    grant(table, 'b', 700, 2, 0);
+    checkpoint(table, 'a', 600, 0);
+    expect(table).toMatchObject({ nextExpiryUs: FOREVER, nextCheckpointUs: FOREVER });
+    expect([expiredLeases(table, 900 * SECOND), dueCheckpoints(table, 300 * SECOND)]).toEqual([[], []]);
+  });
+
   it('get no checkpoint after they have expired', () => {
     expect(dueCheckpoints(granted({ a: 400 }), 400 * SECOND)).toEqual([]);
   });
@@ -82,6 +99,16 @@ describe('a lease', () => {
     expect(world.good('cp-1', { method: 'LeaseTimeToLive', id: 'f' })).toMatchObject({ ttlSeconds: -1 });
     expect(world.good('cp-1', { method: 'LeaseKeepAlive', id: 'f' })).toMatchObject({ ttlSeconds: 0 });
     expect(world.error('cp-1', { method: 'LeaseRevoke', id: 'f' })).toBe(etcdErrors.leaseNotFound.message);
+  });
+
+  it('that was just renewed needs no checkpoint in the log', () => {
+    const world = running(1, '--feature-gates=LeaseCheckpoint=true');
+    world.good('cp-1', lease(1_000));
+    world.run(299.5);
+    world.good('cp-1', { method: 'LeaseKeepAlive', id: 'f' });
+    const { appliedIndex } = world.disk('cp-1').store;
+    world.run(1);
+    expect(world.disk('cp-1').store.appliedIndex).toBe(appliedIndex);
   });
 
   it('lists its keys only when asked, and is renewed without a log entry', () => {

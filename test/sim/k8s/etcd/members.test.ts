@@ -122,6 +122,20 @@ describe('removing a member', () => {
   });
 });
 
+describe('a learner', () => {
+  it.each([
+    [89, etcdErrors.learnerNotReady.message],
+    [90, 'ok'],
+  ])('that has %i percent of the log is answered %j when it is promoted', (percent, answer) => {
+    const world = running(1);
+    const { id } = world.good<'MemberAdd'>('cp-1', add(99, true)).member;
+    while (world.disk('cp-1').store.appliedIndex < 100) world.good('cp-1', put('a'));
+    Object.assign(world.server('cp-1')!.raft.progress.get(id)!, { match: percent, next: percent + 1 });
+    world.isDamaged = true;
+    expect(world.error('cp-1', { method: 'MemberPromote', id })).toBe(answer);
+  });
+});
+
 describe('a request about a member', () => {
   it.each<[EtcdRequest, { message: string }]>([
     [{ method: 'MemberAdd', peerUrls: [] }, etcdErrors.memberBadUrls],

@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { etcdErrors } from '../../../../src/sim/k8s/api/protocols/etcd.ts';
+import { campaignIfAllowed } from '../../../../src/sim/k8s/etcd/raft/election.ts';
 import { NONE, type RaftMessageType, raftMessage, rejection } from '../../../../src/sim/k8s/etcd/raft/message.ts';
 import {
   applyConfChange,
   electionDeadlineUs,
   propose,
   readIndex,
+  removesAllVoters,
   stepRaft,
   tickElection,
   tickHeartbeat,
@@ -91,6 +93,12 @@ describe('a follower', () => {
       expect(member.raft).toMatchObject({ term: 3, vote: NONE, lastHeardUs: NOW });
     },
   );
+
+  it('repeats its vote for the same candidate, whose answer may have been lost, and for no other', () => {
+    const member = start(diskWith(1));
+    const answers = [...'bbc'].flatMap((from) => receive(member, raftMessage('MsgVote', from, 'a', 4, 1, 1)));
+    expect(answers.map(({ reject }) => reject)).toEqual([false, false, true]);
+  });
 
   it.each<[RaftMessageType, boolean, boolean, boolean]>([
     ['MsgApp', true, false, true],
@@ -188,7 +196,20 @@ describe('a leader', () => {
   it('starts no election', () => {
     const { raft } = established();
     tickElection(raft, 2 * NOW);
+    campaignIfAllowed(raft, 'transfer');
     expect(raft).toMatchObject({ role: 'leader', term: 4, lastHeardUs: NOW });
+  });
+});
+
+describe('a change of members leaves no voter', () => {
+  it.each([
+    ['RemoveNode', 'a', 'a', true],
+    ['RemoveNode', 'd', 'a', false],
+    ['RemoveNode', 'a', 'ab', false],
+    ['UpdateNode', 'a', 'a', false],
+  ] as const)('with %s %s among the voters %s: %s', (kind, id, voters, isLast) => {
+    const { raft } = start(diskWith(1), { voters: [...voters], learners: ['d'] });
+    expect(removesAllVoters(raft, { kind, id, context: undefined })).toBe(isLast);
   });
 });
 

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { createRaftDisk, type RaftDisk, writeRaftDisk } from '../../../../src/sim/k8s/etcd/raft/disk.ts';
 import { type RaftEntry, type RaftMessage, raftMessage } from '../../../../src/sim/k8s/etcd/raft/message.ts';
-import { restoreRaft, stepRaft, tickElection } from '../../../../src/sim/k8s/etcd/raft/raft.ts';
+import { propose, restoreRaft, stepRaft, tickElection } from '../../../../src/sim/k8s/etcd/raft/raft.ts';
 import { persisted, takeReady } from '../../../../src/sim/k8s/etcd/raft/ready.ts';
 import { createRaftMemory, type RaftMemory, type RaftOptions } from '../../../../src/sim/k8s/etcd/raft/state.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
@@ -77,4 +77,18 @@ export function following(disk: RaftDisk, setup?: Setup): Member {
   const member = start(disk, setup);
   receive(member, raftMessage('MsgHeartbeat', 'b', 'a', 3));
   return member;
+}
+
+export const ack = (from: string, index: number) => raftMessage('MsgAppResp', from, 'a', 4, index);
+export const alive = (from: string) => raftMessage('MsgHeartbeatResp', from, 'a', 4);
+export const termsOf = ({ disk }: Member) => disk.entries.map(({ term }) => term);
+
+/** The indexes of the entries in each message to this member. */
+export function entriesTo(id: string, messages: readonly RaftMessage[]): number[][] {
+  return messages.filter(({ to }) => to === id).map(({ entries }) => entries.map(({ index }) => index));
+}
+
+export function proposed(leader: Member, sizeBytes = 1): RaftMessage[] {
+  propose(leader.raft, 'Normal', 'x', sizeBytes);
+  return flush(leader);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { compactRaftDisk, writeCommit } from '../../../../src/sim/k8s/etcd/raft/disk.ts';
-import { reportSnapshot, reportUnreachable } from '../../../../src/sim/k8s/etcd/raft/leader.ts';
+import { writeCommit } from '../../../../src/sim/k8s/etcd/raft/disk.ts';
+import { reportUnreachable } from '../../../../src/sim/k8s/etcd/raft/leader.ts';
 import { lastIndex, RaftPanic } from '../../../../src/sim/k8s/etcd/raft/log.ts';
 import {
   type ConfChange,
@@ -19,44 +19,32 @@ import {
 } from '../../../../src/sim/k8s/etcd/raft/raft.ts';
 import {
   applied,
-  hasReady,
   nextCommitted,
   persisted,
   takeReadStates,
   takeReady,
 } from '../../../../src/sim/k8s/etcd/raft/ready.ts';
 import {
+  ack,
+  alive,
   campaigning,
   diskWith,
   elected,
+  entriesTo,
   entry,
   established,
   flush,
   following,
-  type Member,
   NOW,
+  proposed,
   receive,
-  VOTERS,
+  termsOf,
 } from './raft-member.ts';
 
 /** From b, the leader of term 3. */
 const append = (index: number, logTerm: number, entries: RaftEntry[], commit = 0) =>
   raftMessage('MsgApp', 'b', 'a', 3, index, logTerm, commit, 0, entries);
-const ack = (from: string, index: number) => raftMessage('MsgAppResp', from, 'a', 4, index);
-const alive = (from: string) => raftMessage('MsgHeartbeatResp', from, 'a', 4);
 const change = (kind: ConfChange['kind'], id: string): ConfChange => ({ kind, id, context: undefined });
-const termsOf = ({ disk }: Member) => disk.entries.map(({ term }) => term);
-
-/** The indexes of the entries in each message to this member. */
-function entriesTo(id: string, messages: readonly RaftMessage[]): number[][] {
-  return messages.filter(({ to }) => to === id).map(({ entries }) => entries.map(({ index }) => index));
-}
-
-function proposed(leader: Member, sizeBytes = 1): RaftMessage[] {
-  propose(leader.raft, 'Normal', 'x', sizeBytes);
-  return flush(leader);
-}
-
 describe('a follower whose entries have the terms 1, 2, 2', () => {
   it.each<[string, RaftMessage, Partial<RaftMessage>, number[], number]>([
     ['appends after its last entry', append(3, 2, [entry(4, 3)], 4), { index: 4 }, [1, 2, 2, 3], 4],
@@ -105,38 +93,6 @@ describe('a follower whose entries have the terms 1, 2, 2', () => {
     writeCommit(disk, raft.log);
     expect([nextCommitted(raft), disk.commit]).toEqual([undefined, 2]);
     expect(takeReady(raft).write?.entries).toEqual([entry(3, 3), entry(4, 3)]);
-  });
-
-  const snapshotOf = (index: number, term: number, voters = VOTERS, learners: string[] = []): RaftMessage => ({
-    ...raftMessage('MsgSnap', 'b', 'a', 3),
-    snapshot: { index, term, voters, learners, data: undefined },
-  });
-
-  it.each<[string, RaftMessage, number, number[]]>([
-    ['ignores a snapshot of what it has committed', snapshotOf(1, 3), 1, [1, 2, 2]],
-    ['only commits if it has the last entry of a snapshot', snapshotOf(2, 2), 2, [1, 2, 2]],
-    ['ignores a snapshot in which it is no member', snapshotOf(9, 3, ['b']), 1, [1, 2, 2]],
-    ['replaces its log with a newer snapshot', snapshotOf(9, 3), 9, []],
-    ['takes a snapshot as a learner too', snapshotOf(9, 3, ['b'], ['a']), 9, []],
-  ])('%s', (_, message, committed, terms) => {
-    const member = following(diskWith(1, 2, 2));
-    expect(receive(member, message)).toMatchObject([{ type: 'MsgAppResp', reject: false }]);
-    expect([member.raft.log.committed, termsOf(member), hasReady(member.raft)]).toEqual([committed, terms, false]);
-  });
-
-  it('acknowledges a snapshot after it is written, and then writes a newer one that came meanwhile', () => {
-    const { raft } = following(diskWith(1, 2, 2));
-    stepRaft(raft, snapshotOf(9, 3), NOW);
-    const first = takeReady(raft);
-    expect(first).toMatchObject({
-      messages: [],
-      write: { snapshot: { index: 9 } },
-      messagesAfterPersist: [{ index: 9 }],
-    });
-    stepRaft(raft, snapshotOf(12, 3), NOW);
-    persisted(raft, first.write!);
-    expect(raft.log.applied).toBe(9);
-    expect(takeReady(raft).write?.snapshot?.index).toBe(12);
   });
 });
 
@@ -227,50 +183,13 @@ describe('a leader', () => {
     expect(leader.raft.log.committed).toBe(4);
   });
 
-  it('that is the only voter answers a waiting read when it has committed in its term', () => {
+  it('that is the only voter answers a waiting read once, when it has committed in its term', () => {
     const leader = campaigning(diskWith(1), { voters: ['a'] });
     readIndex(leader.raft, 77, NOW);
     expect(takeReadStates(leader.raft)).toEqual([]);
     flush(leader);
     expect(takeReadStates(leader.raft)).toEqual([{ index: 2, context: 77 }]);
-  });
-});
-
-describe('a leader that has compacted the entries which c needs', () => {
-  /** The log begins after entry 5, and c has only entry 1. */
-  function sendingSnapshot(): Member {
-    const disk = { ...diskWith(1, 1, 1, 1, 1), commit: 5 };
-    compactRaftDisk(disk, 5, 1);
-    const leader = elected(disk);
-    expect(receive(leader, rejection('MsgAppResp', 'c', 'a', 4, 5, 1, 1))).toMatchObject([
-      { type: 'MsgSnap', index: 5 },
-    ]);
-    return leader;
-  }
-
-  it('sends it nothing else until it has installed the snapshot', () => {
-    const leader = sendingSnapshot();
-    reportUnreachable(leader.raft, 'c');
-    const sent = [...proposed(leader), ...receive(leader, alive('c')), ...receive(leader, ack('c', 4))];
-    expect(entriesTo('c', sent)).toEqual([]);
-    expect(entriesTo('c', [...receive(leader, ack('c', 5)), ...proposed(leader)])).toEqual([[6, 7], [8]]);
-  });
-
-  it.each([
-    [true, 'MsgApp'],
-    [false, 'MsgSnap'],
-  ])('continues at the next heartbeat, after the snapshot was delivered: %s, with a %s', (delivered, type) => {
-    const leader = sendingSnapshot();
-    reportSnapshot(leader.raft, 'c', delivered);
-    expect(entriesTo('c', proposed(leader))).toEqual([]);
-    expect(receive(leader, alive('c'))).toMatchObject([{ type, index: 5 }]);
-  });
-
-  it('ignores the late report of a snapshot that c has acknowledged', () => {
-    const leader = sendingSnapshot();
-    receive(leader, ack('c', 5));
-    reportSnapshot(leader.raft, 'c', true);
-    expect(entriesTo('c', proposed(leader))).toEqual([[7]]);
+    expect(takeReadStates(leader.raft)).toEqual([]);
   });
 });
 

@@ -134,6 +134,13 @@ describe('a request', () => {
     expect(world.answers.get(call)).toMatchObject({ body: { error } });
   });
 
+  it('that was sent to a leader which died blames the leader failure', () => {
+    const { world, leader, follower } = three();
+    world.kill(leader);
+    world.run(0.5);
+    expect(world.error(follower, put('a'))).toBe(etcdErrors.timeoutLeaderFail.message);
+  });
+
   it('that reads waits until its member has applied what was committed before', () => {
     const { world, leader, follower } = three();
     world.slowDisk(follower, 0.3);
@@ -146,6 +153,19 @@ describe('a request', () => {
     const { world, leader, follower } = three();
     world.kill(leader);
     expect(world.error(follower, get('a'))).toBe('ok');
+  });
+
+  it('about a lease is refused by a leader that was deposed while the request waited', () => {
+    const { world, leader, follower, other } = three();
+    const cut = (cut: boolean) => {
+      for (const name of [follower, other]) world.kernel.calls.setLink(leader, name, { cut });
+    };
+    cut(true);
+    const call = world.call(leader, { method: 'LeaseKeepAlive', id: 'f' }, 0);
+    world.run(3);
+    cut(false);
+    world.run(3.5);
+    expect(world.answers.get(call)).toMatchObject({ body: { error: etcdErrors.notLeader } });
   });
 
   it('about a lease fails on a follower whose leader is gone', () => {

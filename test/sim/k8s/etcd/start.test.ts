@@ -17,6 +17,12 @@ describe('a new member', () => {
       '--listen-peer-urls=https://10.0.0.11:2380',
       'cannot listen on TLS for 10.0.0.11:2380: KeyFile and CertFile are not presented',
     ],
+    ['--listen-client-urls=https://10.0.0.11:2379', 'must be provided for client url https://10.0.0.11:2379'],
+    ['--listen-client-urls=https://10.0.0.11:2379 --cert-file=/a --key-file=/b', 'open /a: no such file or directory'],
+    [
+      '--initial-advertise-peer-urls=http://10.0.0.11:2380,http://10.0.0.11:2390',
+      '--initial-advertise-peer-urls=http://10.0.0.11:2380,http://10.0.0.11:2390',
+    ],
     [
       '--listen-client-urls=https://10.0.0.11:2379 --cert-file=/a',
       'KeyFile and CertFile must both be present[key: , cert: /a]',

@@ -195,6 +195,7 @@ describe('a user who may read r, write w and do both with rw', () => {
     ['compare w', false, txn([], [], [isAbsent('r'), isAbsent('w')])],
     ['read r and write w in a transaction', true, txn([get('r'), put('w')])],
     ['write r in a transaction', false, txn([get('r'), put('r')])],
+    ['write w in a nested transaction', true, txn([txn([put('w')])])],
     ['revoke the lease of w', true, { method: 'LeaseRevoke', id: 'a' }],
     ['revoke the lease of r', false, { method: 'LeaseRevoke', id: 'b' }],
     ['attach a key to the lease of w', true, put('rw', '', { lease: 'a' })],

@@ -175,7 +175,6 @@ function handleAppend(raft: RaftMemory, message: RaftMessage): void {
 function handleSnapshot(raft: RaftMemory, message: RaftMessage): void {
   const { snapshot } = message;
   const { log } = raft;
-  let matched = log.committed;
   if (snapshot !== undefined && snapshot.index > log.committed) {
     if (termAt(log, snapshot.index) === snapshot.term) {
       commitTo(log, snapshot.index);
@@ -185,10 +184,9 @@ function handleSnapshot(raft: RaftMemory, message: RaftMessage): void {
       raft.notes.push(
         `${raft.id} [commit: ${log.committed}] restored snapshot [index: ${snapshot.index}, term: ${snapshot.term}]`,
       );
-      matched = snapshot.index;
     }
   }
-  sendAfterPersist(raft, raftMessage('MsgAppResp', raft.id, message.from, raft.term, matched));
+  sendAfterPersist(raft, raftMessage('MsgAppResp', raft.id, message.from, raft.term, log.committed));
 }
 
 /** When the election timer expires unless the leader is heard before. A member that may not campaign checks again one timeout later. */
