@@ -131,7 +131,24 @@ it('a validating webhook may not return a patch', () => {
   expect(verdict(tried())).toMatch(/^500 .*validating webhook may not return response.patch$/);
 });
 
+it.each<[object, string]>([
+  [{ clusterIP: 'None', ports: [{ port: 443 }] }, 'cannot route to service with ClusterIP "None"'],
+  [{ ports: [{ port: 80 }] }, 'no service port 443 found for service "hook"'],
+])('a webhook cannot be called through a Service with %j', (spec, error) => {
+  register([{ clientConfig: { service: { namespace: 'default', name: 'hook' } } }]);
+  create(world, `${CORE}/services`, { metadata: { name: 'hook' }, spec });
+  expect(verdict(tried())).toContain(error);
+  world.delete(`${CORE}/services/hook`);
+});
+
 describe('a review', () => {
+  it('of a delete has the options of the query', () => {
+    create(world, `${CORE}/secrets`, { metadata: { name: 'a' } });
+    register([], [{ ...ALLOWING, ...on('secrets') }]);
+    world.ask({ method: 'DELETE', path: `${CORE}/secrets/a`, query: { ...DRY, gracePeriodSeconds: '5' } });
+    expect(requests).toMatchObject([{ dryRun: true, options: { dryRun: ['All'], gracePeriodSeconds: 5 } }]);
+  });
+
   it('has the new and the old object, and the options of the operation', () => {
     register([ALLOWING]);
     const { uid } = create(world, MAPS, { metadata: { name: 'kept' } }).metadata;

@@ -196,3 +196,19 @@ it('a deleted ServiceCIDR stays while an address needs it, and for ten more seco
   single.run(11);
   expect(single.get(`${ranges}/extra`).status).toBe(404);
 });
+
+describe('a load balancer', () => {
+  const balancer = (nodePort: number) => ({ type: 'LoadBalancer', ports: [{ port: 80, nodePort }] });
+
+  it('holds the node port that it asks for', () => {
+    objectOf(single.post(SERVICES, service('holder', balancer(30_080))));
+    single.run(0.01);
+    expect(verdict(tried(balancer(30_080)))).toContain('provided port is already allocated');
+    single.delete(`${SERVICES}/holder`);
+  });
+
+  it('with two ports outside the range is told only of the first', () => {
+    const ports = [1, 2].map((port) => ({ name: `p${port}`, port, nodePort: port }));
+    expect(verdict(tried({ type: 'LoadBalancer', ports }))).toMatch(/^422 spec.ports\[0\].nodePort: .* 30000-32767$/);
+  });
+});

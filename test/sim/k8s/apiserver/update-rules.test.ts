@@ -23,6 +23,7 @@ it.each<[string, Partial<HttpRequest> & { path: string }, RegExp]>([
   ['an apply of a number', { ...apply, path: `${MAPS}/a`, body: 5 }, /^400 .*cannot unmarshal number into/],
   ['a strict create with a repeated field', { method: 'POST', path: MAPS, body: { metadata: { name: 'b' } }, complaints: ['duplicate field "data"'], query: { fieldValidation: 'Strict' } }, /^400 .*strict decoding error: duplicate field "data"$/],
   ['a delete of an earlier state of a collection', { method: 'DELETE', path: MAPS, query: { resourceVersion: '1', resourceVersionMatch: 'Exact' } }, /not simulated/],
+  ['a delete with an unknown dry run', { method: 'DELETE', path: `${MAPS}/a`, query: { dryRun: 'Some' } }, /^422 dryRun: Unsupported value/],
   ['a delete with null as options', { method: 'DELETE', path: `${MAPS}/none`, body: null }, /^404 /],
 ])('%s', (_what, request, expected) => {
   expect(verdict(world.ask({ ...request, query: { ...DRY, ...request.query } }))).toMatch(expected);
