@@ -1,6 +1,6 @@
-/** The README's film and its example of code. `node scripts/record-film.mjs` records the film again. */
+/** The README's pictures and its example of code. `scripts/record-film.mjs` and `scripts/record-page.mjs` record the pictures again. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { dist } from '../support/built-program.ts';
@@ -42,6 +42,12 @@ describe.each([
     expect(still).toContain('fault inject power cp-3');
     expect(still.match(/\d\/6/g)).toEqual(['6/6']);
   });
+});
+
+it.each(['', '.es'])('README%s.md shows a small picture of the page in its language', (language) => {
+  const path = `docs/first-page${language}.png`;
+  expect(/^!\[.{40,}\]\((.*\.png)\)$/m.exec(read(`README${language}.md`))?.[1]).toBe(path);
+  expect(statSync(join(root, path)).size).toBeLessThan(200_000);
 });
 
 it('the example of code prints what both READMEs show', () => {

@@ -32,7 +32,8 @@ function outline(markdown: string): string[] {
     if (token.type === 'heading') parts.push(`heading of level ${token.depth}`);
     if (token.type === 'table') parts.push(`table of ${token.rows.length} rows`);
     if (token.type === 'codespan') parts.push(inEnglish(token.text));
-    if (token.type === 'code') parts.push(token.lang === 'text' ? 'screen' : token.text);
+    if (token.type === 'code' && token.lang === 'markdown') parts.push(...outline(token.text));
+    else if (token.type === 'code') parts.push(token.lang === 'text' ? 'screen' : token.text);
     if (token.type === 'link') parts.push(`link to ${token.href.replace(/#.*/, '').replace('.es.md', '.md')}`);
   });
   return parts;
