@@ -5,7 +5,7 @@ import opentype from 'opentype.js';
 
 export const FONT_FILE = createRequire(import.meta.url).resolve('@fontsource/inter/files/inter-latin-600-normal.woff');
 
-/** @returns the `Font` of src/host/serve/page/preview-image.ts */
+/** @returns the `Font` of src/host/serve/page/preview-letters.ts */
 export function letterOutlines() {
   const font = opentype.parse(new Uint8Array(readFileSync(FONT_FILE)).buffer);
   const latin1 = Array.from({ length: 224 }, (_, index) => String.fromCharCode(32 + index));

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { runWords } from '../../../src/host/cli/main.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
@@ -61,6 +62,20 @@ test("--out writes a page with the chosen lesson, keeps a host's own 404.html, a
   writeFileSync(join(other, 'index.html'), 'my course');
   expect(built('web', '--out', other)).toMatchObject({ status: 1, stderr: expect.stringContaining('another page') });
   expect(readdirSync(other)).toEqual(['index.html']);
+});
+
+test("--out with --link replaces its own sitemap, and keeps a host's", () => {
+  const out = folder();
+  const sitemap = join(out, 'sitemap.xml');
+  const demo = fileURLToPath(new URL('../../../examples/demo/drain.md', import.meta.url));
+  const publish = (link: string) => {
+    expect(built('web', '--lessons', demo, '--out', out, '--link', link).status).toBe(0);
+    return readFileSync(sitemap, 'utf8');
+  };
+  expect(publish('https://example.org/old')).toContain('<loc>https://example.org/old/en/learn/drain-md.html</loc>');
+  expect(publish('https://example.org/a&b/')).toMatch(/<loc>https:..example.org.a&(amp|#38);b.en.learn.drain-md.html</);
+  writeFileSync(sitemap, 'mine');
+  expect(publish('https://example.org/')).toBe('mine');
 });
 
 test('--export md has the text, the output, the scene, the solution and the debrief', async () => {

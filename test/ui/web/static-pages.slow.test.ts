@@ -5,8 +5,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import { OPENERS } from '../../../src/lessons/course.ts';
 import { bin } from '../../support/built-program.ts';
-import { inBrowser, serveFiles, sharedBrowser } from './browser.ts';
+import { inBrowser, phone, serveFiles, sharedBrowser } from './browser.ts';
 
 const visit = sharedBrowser();
 const folder = mkdtempSync(join(tmpdir(), 'k8sd-site-'));
@@ -30,13 +31,30 @@ test('every lesson has a page in both languages, with its title, subject, descri
     for (const language of ['en', 'es']) {
       const html = read(`${language}/learn/${id}.html`).replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code));
       expect(html).toContain(`<html lang="${language}">`);
-      expect(/<title>.*/.exec(html)?.[0]).toSatisfy(
-        (line: string) => line.includes(title[language]) && line.includes(subject[language]),
+      expect(/<title>.*/.exec(html)?.[0]).toSatisfy((line: string) =>
+        [title[language], subject[language], 'Kubernetes'].every((part) => line.includes(part)),
       );
       expect(html).toMatch(/name="description" content="[^>]{20}/);
       expect(html).toContain(`property="og:image" content="${published}${language}/learn/${id}.png"`);
       expect(html).toMatch(/class="reading"[^>]*><div class="prose"><(p|h2|blockquote)>/);
+      expect(html).toMatch(/<noscript>.*<details><summary>.*<h2>.*<\/details>/s);
     }
+});
+
+test('every page names its canonical address, and the sitemap lists each of those once', () => {
+  const canonicalOf = (path: string) => /<link rel="canonical" href="(.*)">/.exec(read(path))?.[1];
+  const pages = readdirSync(site, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.html'));
+  const listed = Array.from(read('sitemap.xml').matchAll(/<loc>(.*)<\/loc>/g), ([, address]) => address);
+  const originals = pages.filter((path) => canonicalOf(path) === published + path);
+  expect(listed.sort()).toEqual(originals.map((path) => published + path).sort());
+  expect(originals).toEqual(expect.arrayContaining(['es/learn/etcd.html', 'en/lessons.html', 'docs/usage.html']));
+  expect(pages.filter((path) => !listed.includes(canonicalOf(path)))).toEqual(['404.html']);
+  expect(canonicalOf('index.html')).toBe(`${published}en/index.html`);
+});
+
+test("each chapter's first lesson has its picture", () => {
+  for (const id of OPENERS)
+    for (const language of ['en', 'es']) expect(read(`${language}/learn/${id}.html`)).toContain('class="close-up');
 });
 
 test('a page of the docs has its language and description, and links to the other language', () => {
@@ -112,6 +130,36 @@ inBrowser(
     expect(await learner.page.evaluate(size)).toEqual([1200, 630]);
   },
 );
+
+inBrowser('without scripts, a narrow phone shows the whole picture, and answers only when unfolded', async () => {
+  const { address } = await serveFiles((path) => readFileSync(join(site, path)));
+  const viewport = { width: 360, height: 740 };
+  const { page } = await visit(`${address}en/learn/etcd.html`, { ...phone, viewport, javaScriptEnabled: false });
+  const picture = await page.locator('.close-up').boundingBox();
+  expect(picture?.x).toBeGreaterThanOrEqual(0);
+  expect(picture?.width).toBeGreaterThan(300);
+  const answer = page.locator('.explanation .answer').first();
+  expect(await answer.isVisible()).toBe(false);
+  await page.locator('.explanation summary').tap();
+  expect(await answer.isVisible()).toBe(true);
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(viewport.width);
+});
+
+inBrowser('with scripts, the first picture takes a click at once, and the title stays', async () => {
+  const { address } = await serveFiles((path) => readFileSync(join(site, path)));
+  const { page, screen, sees } = await visit(`${address}en/learn/etcd.html`);
+  await page.getByRole('button', { name: 'Write' }).click();
+  await sees('etcdctl put');
+  expect(read('en/learn/etcd.html')).toContain(`<title>${await page.title()}</title>`);
+  expect(await screen()).not.toContain('Read the whole lesson');
+});
+
+inBrowser("a link from the root to a chapter's first lesson keeps to the root's policy", async () => {
+  const { address } = await serveFiles((path) => readFileSync(join(site, path)));
+  const { page, isInLesson } = await visit(`${address}#lesson=scheduler&lang=es`);
+  await isInLesson();
+  expect(await page.title()).toMatch(/^Cómo funciona el scheduler · Kubernetes · /);
+});
 
 inBrowser('the docs can be searched and read offline after a visit to the tutor', async () => {
   const { address, stop } = await serveFiles((path) => readFileSync(join(site, path)));

@@ -159,7 +159,11 @@ export const learnCommands: readonly ListedCommand[] = [
         value: 'DIR',
         about: 'write the page and its prepared lessons as static files for any web server',
       },
-      { name: 'link', value: 'URL', about: 'URL at which the site will be published; link previews need it' },
+      {
+        name: 'link',
+        value: 'URL',
+        about: 'public URL of the site, for link previews, canonical addresses and a sitemap',
+      },
       { ...language, about: "language (default: that of the visitor's browser)" },
       lessonFolders,
       demoFiles,

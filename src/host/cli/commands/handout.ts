@@ -1,16 +1,14 @@
 /** `handout`: prints lessons as a single HTML file without dependencies, for the phones of an audience. */
 
-import { sentenceToKeep } from '../../../lessons/cure.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
-import { optionOrder } from '../../../lessons/option-order.ts';
-import { solutionAt } from '../../../lessons/tasks.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
 import { withGivenDemoFolder } from '../demo-folders.ts';
-import { fileSection, html, htmlPage, inline } from '../export/html.ts';
+import { explanationOf } from '../export/explanation.ts';
+import { commands, fileSection, html, htmlPage, inline } from '../export/html.ts';
 import { wayBack } from '../export/way-back.ts';
 import { lessonRootsOf } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
@@ -49,34 +47,14 @@ export function handoutPage(lessons: readonly WrittenLesson[], language: Languag
 
 function lessonSection(lesson: WrittenLesson, language: Language, site: string | undefined): string {
   const words = lesson.texts[language];
-  const { learning, lesson: text } = textFor(language);
+  const { learning } = textFor(language);
   const { command, files, remark } = wayBack(lesson, language, site);
-  const steps = lesson.steps.map(({ id, ask }, index) => {
-    const solution = solutionAt(lesson, index);
-    const options = optionOrder(lesson, { id, ask }, lesson.world.seed).map((option) => {
-      const isAnswer = option === ask?.answer;
-      const reply = words.replies?.[`${id}/${option}`];
-      const why = reply === undefined ? '' : `<br><small>✗ ${inline(reply)}</small>`;
-      return `<li${isAnswer ? ' class="answer"' : ''}>${isAnswer ? '✓ ' : ''}${inline(words.options[`${id}/${option}`] ?? option)}${why}</li>`;
-    });
-    return [
-      `<h2>${escaped(text.step(index + 1, lesson.steps.length))}</h2>`,
-      html(words.steps[id] ?? ''),
-      options.length === 0 ? '' : `<ol>${options.join('')}</ol>`,
-      solution ? `<p>${escaped(learning.solution)}:</p>${commands(solution)}` : '',
-    ].join('\n');
-  });
   return [
     `<h1>${inline(words.title)}</h1>`,
     html(words.summary),
     commands([command]),
     html(remark),
-    ...steps,
-    html(sentenceToKeep(words)),
+    explanationOf(lesson, language),
     ...(files.length > 0 ? [`<h2>${escaped(learning.wayBack.files)}</h2>`, ...files.map(fileSection)] : []),
   ].join('\n');
-}
-
-function commands(lines: readonly string[]): string {
-  return `<pre><code>${lines.map((line) => `$ ${escaped(line)}`).join('\n')}</code></pre>`;
 }

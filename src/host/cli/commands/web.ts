@@ -11,12 +11,15 @@ import { isWebAddress } from '../../../ui/web/link.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
 import { activeCache } from '../../nodejs/snapshots/snapshot-places.ts';
 import { isOwnPage } from '../../serve/page/document.ts';
+import { takeFirstPictures } from '../../serve/page/first-pictures.ts';
 import { NOT_FOUND_PATH } from '../../serve/page/not-found-page.ts';
 import { servePage, usualPort } from '../../serve/page/page-server.ts';
 import { contentOf, createSite, type Site } from '../../serve/page/site.ts';
 import { createSiteSnapshots, snapshotPath } from '../../serve/page/site-snapshots.ts';
+import { SITEMAP_PATH } from '../../serve/page/sitemap.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import { withGivenDemoFolder } from '../demo-folders.ts';
+import { explanationOf } from '../export/explanation.ts';
 import { lessonRootsOf } from '../lesson-roots.ts';
 import { listeningFrom } from '../listening.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
@@ -67,6 +70,9 @@ export const runWeb: CommandRun = async (parsed, context) => {
     address: link?.replace(/\/?(index\.html)?$/, '/'),
     lesson,
     language: values.get('lang'),
+    explanationOf,
+    // Opening these clusters takes seconds, for which a server should not make its user wait.
+    ...(out !== undefined && { firstPictures: await takeFirstPictures(published, files) }),
     ...(folders.length > 0 && { lessons: published, catalogue: openCatalogue(files, folders) }),
   });
   if (out !== undefined) return writeSite(site, published, out, context);
@@ -117,11 +123,11 @@ async function writeSite(
   context: CommandContext,
 ): Promise<number> {
   const isForeign = (path: string) => {
-    const html = path.endsWith('.html') ? context.platform.files.read(join(folder, path)) : undefined;
-    return html !== undefined && !isOwnPage(html);
+    const text = /\.(html|xml)$/.test(path) ? context.platform.files.read(join(folder, path)) : undefined;
+    return text !== undefined && !isOwnPage(text);
   };
-  // A host may have its own page for wrong addresses.
-  const paths = [...site.keys()].filter((path) => path !== NOT_FOUND_PATH || !isForeign(path));
+  // A host may have its own page for wrong addresses, and its own sitemap.
+  const paths = [...site.keys()].filter((path) => ![NOT_FOUND_PATH, SITEMAP_PATH].includes(path) || !isForeign(path));
   const foreign = paths.find(isForeign);
   if (foreign !== undefined)
     return complain(

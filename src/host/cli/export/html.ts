@@ -70,6 +70,10 @@ export function inline(source: string): string {
   return plainText(Parser.parseInline(inlineTokensOf(plainText(source)), options()));
 }
 
+export function commands(lines: readonly string[]): string {
+  return `<pre><code>${lines.map((line) => `$ ${escaped(line)}`).join('\n')}</code></pre>`;
+}
+
 export function fileSection({ path, text }: PrintedFile): string {
   return `<h3><code>${escaped(path)}</code></h3>\n<pre><code>${escaped(text)}</code></pre>`;
 }

@@ -1,7 +1,9 @@
 /** The HTML document around a frame, with what search engines and link previews read. */
+import { createHash } from 'node:crypto';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { pageText } from '../../../ui/tutor/text/page.ts';
 import type { Frame, RenderPage } from '../../../ui/web/frame/frame.ts';
+import { lessonTitle } from '../../../ui/web/frame/title.ts';
 import { addressOf } from '../../../ui/web/link.ts';
 
 export interface Page {
@@ -12,12 +14,16 @@ export interface Page {
   readonly description: string;
   /** The path of its preview image. */
   readonly preview: string;
+  /** The path of the page that search engines should list for it; undefined if they should list none. */
+  readonly canonical: string | undefined;
   /** The address of the site's root, if it is not relative to `path`. */
   readonly root?: string;
   /** A script of its own, in the folder of this version. */
   readonly script?: string;
   /** A frame without a place does not start the tutor. */
   frame(): Frame;
+  /** HTML that a visitor without JavaScript can unfold. It may give the lesson away. */
+  readonly explanation?: (() => string) | undefined;
 }
 
 export interface DocumentOptions {
@@ -35,7 +41,15 @@ export interface DocumentOptions {
 export const contentSecurityPolicy =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
-const generator = '<meta name="generator" content="k8s-descompuesto">';
+/** A picture has its geometry in `style` attributes. The policy of its page allows exactly those. */
+function policyFor(html: string): string {
+  const styles = new Set(Array.from(html.matchAll(/<[^<>]* style="([^"]*)"/g), ([, style = '']) => style));
+  if (styles.size === 0) return contentSecurityPolicy;
+  const hashes = [...styles].map((style) => `'sha256-${createHash('sha256').update(style).digest('base64')}'`);
+  return contentSecurityPolicy.replace("style-src 'self'", `$& 'unsafe-hashes' ${hashes.join(' ')}`);
+}
+
+export const generator = '<meta name="generator" content="k8s-descompuesto">';
 
 /** Also knows the page of the first releases. */
 export function isOwnPage(html: string): boolean {
@@ -54,7 +68,13 @@ export function documentOf(
   const root = page.root ?? ('../'.repeat(page.path.split('/').length - 1) || './');
   const app = escaped(root + folder);
   const published = (path: string) => escaped((address ?? root) + path);
-  const title = escaped([page.title, page.subject].filter(Boolean).join(page.title.endsWith('.') ? ' ' : ': '));
+  const title = escaped(
+    place?.lesson === undefined
+      ? [page.title, page.subject].filter(Boolean).join(page.title.endsWith('.') ? ' ' : ': ')
+      : lessonTitle(page.title, page.subject),
+  );
+  const canonical = address && page.canonical && `<link rel="canonical" href="${published(page.canonical)}">\n`;
+  const body = render({ frame, root });
   const data = Object.entries({ lesson, lang: language, room: hasRoom ? '' : undefined }).flatMap(([name, value]) =>
     value === undefined ? [] : ` data-${name}="${escaped(value)}"`,
   );
@@ -73,12 +93,12 @@ export function documentOf(
 <html lang="${frame.language}">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy}">
+<meta http-equiv="Content-Security-Policy" content="${policyFor(body)}">
 <meta name="viewport" content="width=device-width, initial-scale=1, interactive-widget=resizes-content">
 ${generator}
 <title>${title} · k8s-descompuesto</title>
 <meta name="description" content="${escaped(page.description)}">
-<meta property="og:type" content="website">
+${canonical ?? ''}<meta property="og:type" content="website">
 <meta property="og:site_name" content="k8s-descompuesto">
 <meta property="og:title" content="${title}">
 <meta property="og:description" content="${escaped(page.description)}">
@@ -90,9 +110,19 @@ ${place ? `<script src="${app}/first-paint.js"></script>\n` : ''}<link rel="styl
 ${tutor?.join('\n') ?? (page.script ? `<script type="module" src="${app}/${page.script}"></script>` : '')}
 </head>
 <body${data.join('')}>
-<div id="page">${render({ frame, root })}</div>
-${place ? `<noscript><p class="status">${pageText[frame.language].needsScript}</p></noscript>\n<script type="application/json" id="frame">${json}</script>` : ''}
+<div id="page">${body}</div>
+${place ? `<noscript>${withoutScript(page, frame)}</noscript>\n<script type="application/json" id="frame">${json}</script>` : ''}
 </body>
 </html>
 `;
+}
+
+/** `data-nosnippet` keeps a search engine from quoting a solution in its results. */
+function withoutScript({ explanation }: Page, { language }: Frame): string {
+  const words = pageText[language];
+  if (!explanation) return `<p class="status">${words.needsScript}</p>`;
+  return `<section class="explanation" data-nosnippet>
+<p>${words.needsScript}</p>
+<details><summary>${words.explanation}</summary><div class="prose">${explanation()}</div></details>
+</section>`;
 }

@@ -30,6 +30,7 @@ export function notFoundPage({ address = '/', language }: DocumentOptions): Page
     subject: '',
     description: about,
     preview: `${lang}/index.png`,
+    canonical: undefined,
     frame: () => ({
       language: lang,
       page: {

@@ -16,6 +16,10 @@ interface Size {
 const samples = 4;
 const shades = samples * samples;
 
+export function placed(polygons: readonly Polygon[], left: number, top: number, scale: number): Polygon[] {
+  return polygons.map((polygon) => polygon.map(([x, y]) => [left + x * scale, top + y * scale]));
+}
+
 /** The palette has, for each layer, the shades between the background and its colour. */
 export function pngOf(
   size: Size,

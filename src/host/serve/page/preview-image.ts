@@ -1,35 +1,35 @@
-/** The image that chats and social networks show for a link: the page's title and its subject, beside the scene of the first page. */
+/** The image that chats and social networks show for a link: the page's title and its subject, with a picture of a cluster. */
 import { wrap } from '../../../ui/tutor/line.ts';
 import type { Panorama } from '../../../ui/tutor/panorama/panorama.ts';
+import type { CloseUpScene } from '../../../ui/tutor/scene/scene.ts';
 import { drawPanorama } from '../../../ui/web/drawing/draw-panorama.ts';
 import { logo } from '../../../ui/web/logo.ts';
-import { type Polygon, pngOf } from './png.ts';
+import { type Polygon, placed, pngOf } from './png.ts';
+import { closeUpPolygons } from './preview-close-up.ts';
+import { type Font, widthOf, written } from './preview-letters.ts';
 import { polygonsOf } from './preview-scene.ts';
-
-/** The outline of each letter in thousandths of the font's size. `scripts/letters.mjs` makes them. */
-export type Font = Readonly<Record<string, { readonly advance: number; readonly outline: readonly Polygon[] }>>;
 
 const size = { width: 1_200, height: 630 };
 const margin = 64;
 const scene = { left: 650, width: 500, drawnWidth: 560 };
+const colours = {
+  back: [15, 20, 32],
+  wire: [92, 106, 137],
+  dim: [163, 174, 197],
+  good: [91, 216, 152],
+  ink: [255, 255, 255],
+  accent: [122, 167, 255],
+} as const;
 
+/** The title stands beside the cluster of the first page. */
 export function drawPreview(title: string, subject: string, font: Font, picture: Panorama): Uint8Array {
-  const lettersOf = (text: string) => [...text].flatMap((letter) => font[letter] ?? font['?'] ?? []);
-  const widthOf = (text: string) => lettersOf(text).reduce((sum, { advance }) => sum + advance, 0) / 1_000;
-  /** A line that is too long for the room left of the scene gets smaller. */
-  const write = (text: string, left: number, baseline: number, pixels: number, room = scene.left - 40 - left) => {
-    const scale = Math.min(pixels, room / widthOf(text)) / 1_000;
-    let x = left;
-    return lettersOf(text).flatMap(({ advance, outline }) => {
-      x += advance * scale;
-      return placed(outline, x - advance * scale, baseline, scale);
-    });
-  };
+  const write = (text: string, left: number, baseline: number, pixels: number, room = scene.left - 40 - left) =>
+    written(font, text, { left, baseline, pixels, room });
   const drawing = drawPanorama(picture, { width: scene.drawnWidth });
   const { alive, labels, outlines } = polygonsOf(drawing);
   const names = labels.flatMap(({ anchor, font: own, text, x, y }) => {
     const pixels = own === 'title' ? 14 : 11;
-    const before = widthOf(text) * pixels * (anchor === 'end' ? 1 : anchor === 'middle' ? 0.5 : 0);
+    const before = widthOf(font, text) * pixels * (anchor === 'end' ? 1 : anchor === 'middle' ? 0.5 : 0);
     return write(text, x - before, y + pixels / 3, pixels, drawing.width);
   });
   const scale = scene.width / drawing.width;
@@ -38,31 +38,43 @@ export function drawPreview(title: string, subject: string, font: Font, picture:
   const lines = wrap(title, 17).slice(0, 4);
   const top = 350 - 36 * lines.length;
   const below = wrap(subject, 32).slice(0, 2);
-  return pngOf(
-    size,
-    [15, 20, 32],
-    [
-      { colour: [92, 106, 137], polygons: inScene(outlines) },
-      { colour: [91, 216, 152], polygons: inScene(alive) },
-      {
-        colour: [255, 255, 255],
-        polygons: [
-          ...inScene(names),
-          ...write('k8s-descompuesto', margin + 78, 114, 38),
-          ...lines.flatMap((line, row) => write(line, margin, top + 72 * row, 60)),
-        ],
-      },
-      {
-        colour: [122, 167, 255],
-        polygons: [
-          ...placed(logo, margin, 70, 1.9),
-          ...below.flatMap((line, row) => write(line, margin, top + 72 * lines.length + 44 * row, 34)),
-        ],
-      },
-    ],
-  );
+  return pngOf(size, colours.back, [
+    { colour: colours.wire, polygons: inScene(outlines) },
+    { colour: colours.good, polygons: inScene(alive) },
+    {
+      colour: colours.ink,
+      polygons: [
+        ...inScene(names),
+        ...write('k8s-descompuesto', margin + 78, 114, 38),
+        ...lines.flatMap((line, row) => write(line, margin, top + 72 * row, 60)),
+      ],
+    },
+    {
+      colour: colours.accent,
+      polygons: [
+        ...placed(logo, margin, 70, 1.9),
+        ...below.flatMap((line, row) => write(line, margin, top + 72 * lines.length + 44 * row, 34)),
+      ],
+    },
+  ]);
 }
 
-function placed(polygons: readonly Polygon[], left: number, top: number, scale: number): Polygon[] {
-  return polygons.map((polygon) => polygon.map(([x, y]) => [left + x * scale, top + y * scale]));
+/** The title stands above the lesson's first picture, which needs the whole width. */
+export function drawOpenerPreview(title: string, subject: string, font: Font, picture: CloseUpScene): Uint8Array {
+  const width = size.width - 2 * margin;
+  const write = (text: string, left: number, baseline: number, pixels: number, room: number) =>
+    written(font, text, { left, baseline, pixels, room });
+  const { accent, dim, good, ink } = closeUpPolygons(picture, font, { left: margin, top: 200, width, height: 390 });
+  return pngOf(size, colours.back, [
+    { colour: colours.dim, polygons: dim },
+    { colour: colours.good, polygons: good },
+    {
+      colour: colours.ink,
+      polygons: [...ink, ...write(title, margin, 104, 56, 720), ...write('k8s-descompuesto', 896, 94, 28, 240)],
+    },
+    {
+      colour: colours.accent,
+      polygons: [...accent, ...placed(logo, 844, 64, 1.3), ...write(subject, margin, 156, 32, width)],
+    },
+  ]);
 }

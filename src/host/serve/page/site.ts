@@ -21,19 +21,20 @@ import { findCompressed, packagedSnapshots } from '../../nodejs/snapshots/snapsh
 import { appManifest, pngIcons, svgIcon } from './app-manifest.ts';
 import { browserCheck } from './browser-check.ts';
 import { docsPages, readDocs } from './docs/docs-pages.ts';
-import { type DocumentOptions, documentOf, type Page } from './document.ts';
+import { documentOf, type Page } from './document.ts';
 import { firstPaint } from './first-paint.ts';
 import { notFoundPage } from './not-found-page.ts';
-import { drawPreview } from './preview-image.ts';
+import { drawOpenerPreview, drawPreview } from './preview-image.ts';
 import { SNAPSHOTS_FOLDER } from './site-snapshots.ts';
-import { tutorPages } from './tutor-pages.ts';
+import { SITEMAP_PATH, sitemapOf } from './sitemap.ts';
+import { type TutorPageOptions, tutorPages } from './tutor-pages.ts';
 
 type Content = string | Uint8Array;
 
 /** File contents by relative path. Pages and their preview images are made only when they are needed. */
 export type Site = ReadonlyMap<string, Content | (() => Content)>;
 
-export interface SiteOptions extends DocumentOptions {
+export interface SiteOptions extends TutorPageOptions {
   /** Replace the built-in lessons. */
   readonly lessons?: readonly WrittenLesson[] | undefined;
   /** Replaces the built-in systems and causes. */
@@ -83,15 +84,19 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
   const demo = readBuildOutput(files, DEMO_ASSET) as DemoViews;
   const pages = tutorPages(options.lessons ?? builtInLessons(files) ?? [], demo, options);
   const html = (page: Page) => [page.path, () => documentOf(page, render, folder, options)] as const;
+  const { address } = options;
   return new Map<string, Content | (() => Content)>([
     ...versioned,
     ...packagedSnapshots().map((name) => [SNAPSHOTS_FOLDER + name, () => findCompressed(name) ?? ''] as const),
     ['offline.js', `const site = ${JSON.stringify({ folder, paths })};\n${asset('offline.js')}`],
     ...sources.images,
-    ...pages.map(({ preview, subject, title }) => {
-      const { picture } = preview.startsWith('es/') ? demo.es : demo.en;
-      return [preview, () => drawPreview(title, subject, font, picture)] as const;
+    ...pages.map(({ picture, preview, subject, title }) => {
+      const cluster = (preview.startsWith('es/') ? demo.es : demo.en).picture;
+      const draw = () =>
+        picture ? drawOpenerPreview(title, subject, font, picture.scene) : drawPreview(title, subject, font, cluster);
+      return [preview, draw] as const;
     }),
+    ...(address === undefined ? [] : [[SITEMAP_PATH, sitemapOf([...pages, ...docs.pages], address)] as const]),
     ...[...docs.pages, notFoundPage(options), ...pages].map(html),
   ]);
 }

@@ -11,6 +11,7 @@ import { createState } from '../../../ui/tutor/state.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { pageText } from '../../../ui/tutor/text/page.ts';
 import { firstStepHeader } from '../../../ui/tutor/views/header.ts';
+import { closeUpFigure } from '../../../ui/web/frame/figure.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
 import { homeOf } from '../../../ui/web/frame/home.ts';
 import { listOf } from '../../../ui/web/frame/pages/list.ts';
@@ -18,19 +19,32 @@ import { previewFrame } from '../../../ui/web/frame/preview.ts';
 import { inlineOf, richOf, textOf } from '../../../ui/web/frame/rich.ts';
 import { addressOf, type Link } from '../../../ui/web/link.ts';
 import type { DocumentOptions, Page } from './document.ts';
+import type { FirstPicture, FirstPictures } from './first-pictures.ts';
+
+export interface TutorPageOptions extends DocumentOptions {
+  /** Makes the HTML that a lesson's page has for visitors without JavaScript. */
+  readonly explanationOf?: (lesson: WrittenLesson, language: Language) => string;
+  readonly firstPictures?: FirstPictures;
+}
+
+interface TutorPage extends Page {
+  readonly picture?: FirstPicture | undefined;
+}
 
 /** @returns the pages; the last one is the site's root */
-export function tutorPages(
-  lessons: readonly WrittenLesson[],
-  demo: DemoViews,
-  { language, lesson }: DocumentOptions,
-): Page[] {
-  const pages = (['en', 'es'] as const).flatMap((each) => pagesIn(each, lessons, demo[each]));
+export function tutorPages(lessons: readonly WrittenLesson[], demo: DemoViews, options: TutorPageOptions): TutorPage[] {
+  const { language, lesson } = options;
+  const pages = (['en', 'es'] as const).flatMap((each) => pagesIn(each, lessons, demo[each], options));
   const atRoot = pages.filter(({ path }) => path === addressOf({ lesson, lang: language }));
   return [...pages, ...atRoot.map((page) => ({ ...page, path: 'index.html' }))];
 }
 
-function pagesIn(language: Language, lessons: readonly WrittenLesson[], demo: DemoView): Page[] {
+function pagesIn(
+  language: Language,
+  lessons: readonly WrittenLesson[],
+  demo: DemoView,
+  { explanationOf, firstPictures }: TutorPageOptions,
+): TutorPage[] {
   const [text, words] = [textFor(language), pageText[language]];
   const allLessons = listLessons(lessons.map(headOf), emptyProgress, language);
   const page = (
@@ -46,32 +60,42 @@ function pagesIn(language: Language, lessons: readonly WrittenLesson[], demo: De
       subject,
       description,
       preview: path.replace(/html$/, 'png'),
+      canonical: path,
       frame: () => ({ language, place, ...screen() }),
     };
   };
   const newLearner = { allLessons, overview: () => ({ today: [] }) };
   const list = () =>
     listOf({ ...newLearner, state: { ...createState(language), arrangement: 'course' }, found: () => [] });
+  /** @param version  the whole lesson, or its short version */
+  const lessonPage = (version: WrittenLesson, whole: WrittenLesson): TutorPage => {
+    const { subject, summary, title } = version.texts[language];
+    const picture = version.steps[0] === whole.steps[0] ? firstPictures?.get(whole.id)?.[language] : undefined;
+    const description = textOf(inlineOf(summary)) || words.description;
+    return {
+      ...page({ lesson: version.id }, [title, subject, description], () => firstStep(version, language, picture)),
+      canonical: addressOf({ lesson: whole.id, lang: language }),
+      explanation: explanationOf && (() => explanationOf(version, language)),
+      picture,
+    };
+  };
   return [
     page({}, [words.sentence, words.motto, words.description], () => ({ home: homeOf(demo, newLearner, language) })),
     page({ view: 'lessons' }, [words.lessons, text.tagline, words.description], () => ({ page: list() })),
-    ...[...lessons, ...lessons.flatMap((lesson) => shortVersionOf(lesson) ?? [])].map((lesson) => {
-      const { subject, summary, title } = lesson.texts[language];
-      return page({ lesson: lesson.id }, [title, subject, textOf(inlineOf(summary))], () =>
-        firstStep(lesson, language),
-      );
-    }),
+    ...lessons.flatMap((whole) => [whole, shortVersionOf(whole) ?? []].flat().map((each) => lessonPage(each, whole))),
   ];
 }
 
-/** The summary stands where the picture will be. */
-function firstStep(lesson: WrittenLesson, language: Language): Partial<Frame> {
+/** Without a picture, the summary stands in its place. */
+function firstStep(lesson: WrittenLesson, language: Language, picture: FirstPicture | undefined): Partial<Frame> {
   const text = textFor(language);
   const { subject, summary, title } = lesson.texts[language];
+  const frame = previewFrame(previewOfLesson(lesson, emptyProgress), language);
   return {
-    ...previewFrame(previewOfLesson(lesson, emptyProgress), language),
+    ...frame,
     header: firstStepHeader(title, subject, soloVersionOf(lesson).steps.length, text),
-    figure: [{ kind: 'text', text: richOf(summary) }],
+    figure: picture ? closeUpFigure(picture.scene, picture.controls) : [{ kind: 'text', text: richOf(summary) }],
+    work: frame.work && { ...frame.work, ...(picture && { isPictureFirst: true }) },
     output: [{ text: text.lesson.preparing, isTable: false }],
   };
 }

@@ -28,7 +28,8 @@ const english = {
   sourceCode: 'Source code',
   reportBug: 'Report a bug',
   otherLanguage: 'Español',
-  needsScript: 'The cluster runs in your browser, so it needs JavaScript.',
+  needsScript: 'The Kubernetes cluster runs in your browser, so it needs JavaScript.',
+  explanation: 'Read the whole lesson, with its answers and solutions',
   tooOld:
     'This browser is too old for the tutor, which needs at least Safari 16.4, Chrome or Edge 110, or Firefox 115. On an iPhone or iPad, every browser needs iOS 16.4. Update it, or use another device.',
   run: 'Run',
@@ -182,7 +183,8 @@ const spanish: typeof english = {
   sourceCode: 'Código fuente',
   reportBug: 'Informar de un error',
   otherLanguage: 'English',
-  needsScript: 'El clúster corre en tu navegador, así que necesita JavaScript.',
+  needsScript: 'El clúster de Kubernetes corre en tu navegador, así que necesita JavaScript.',
+  explanation: 'Lee la lección entera, con sus respuestas y soluciones',
   tooOld:
     'Este navegador es demasiado antiguo para el tutor, que necesita al menos Safari 16.4, Chrome o Edge 110, o Firefox 115. En un iPhone o iPad, cualquier navegador necesita iOS 16.4. Actualízalo o usa otro dispositivo.',
   run: 'Ejecutar',

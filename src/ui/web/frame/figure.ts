@@ -6,9 +6,10 @@ import type { Panorama } from '../../tutor/panorama/panorama.ts';
 import { drawnTrialOf, panoramaOfProject } from '../../tutor/present/scenery.ts';
 import type { Drawings, TrialView } from '../../tutor/project/project-view.ts';
 import { describeScene } from '../../tutor/scene/describe-scene.ts';
-import type { Caption, MachinesScene, Note, Scene } from '../../tutor/scene/scene.ts';
+import type { Caption, CloseUpScene, MachinesScene, Note, Scene } from '../../tutor/scene/scene.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import { chartBlock } from '../chart/blocks.ts';
+import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Button } from './controls.ts';
@@ -86,12 +87,20 @@ export function sceneBlocks(
       return [{ kind: 'scene', scene, description, drawing, link, heading }, ...bar];
     }
     case 'closeUp':
-      return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true, controls, heading }, captionOf(scene)];
+      return closeUpFigure(scene, controls, heading);
     case 'chart':
       return [chartBlock(scene.chart, width), ...bar, captionOf(scene)];
     case 'empty':
       return onlyNotes;
   }
+}
+
+export function closeUpFigure(
+  scene: CloseUpScene,
+  controls: readonly PictureControl[],
+  heading?: CloseUpBlock['heading'],
+): Block[] {
+  return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true, controls, heading }, captionOf(scene)];
 }
 
 function captionOf({ language, notes, replayed, visits }: Caption): Block {

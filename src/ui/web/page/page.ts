@@ -10,7 +10,7 @@ import { followPlace, leave, listenForHistory, reopen, root, urlOf } from './his
 import { listenForKeys } from './keys.ts';
 import { askToKeepStorage } from './persistence.ts';
 import { setPreference } from './preferences.ts';
-import { readStart, staticPageFor, staticPageIn, windowSize, withProgressNotice } from './start.ts';
+import { readStart, staticPageFor, staticPageIn, windowSize, withFirstPicture, withProgressNotice } from './start.ts';
 import { openWorker } from './worker-port.ts';
 
 /** Older output of the plain screen is removed, because a long page slows screen readers down. */
@@ -25,6 +25,7 @@ let state: PageState = {
   isEmbedded: start.isEmbedded,
   plain: start.isPlain ? { log: [], prompt: '>' } : undefined,
 };
+let staticFrame = served.frame;
 let draw = (_state: PageState) => {};
 let sent = 0;
 let pieces = 0;
@@ -177,11 +178,11 @@ visualViewport?.addEventListener('resize', () => {
 listenForDrops((files) => send({ type: 'dropped', files }));
 listenForKeys(host, () => state);
 listenForHistory(openFromHistory, closeLayers);
-staticPageFor(
-  start,
-  served.frame,
-  (frame) => state.frame.handled === undefined && change({ frame: withProgressNotice(frame) }),
-);
+staticPageFor(start, served.frame, (frame) => {
+  staticFrame = frame;
+  if (state.frame.handled === undefined) change({ frame: withProgressNotice(frame) });
+});
 // React loads beside the tutor.
-draw = await (await import('./mount.tsx')).mount(served, host);
+const drawState = await (await import('./mount.tsx')).mount(served, host);
+draw = (shown) => drawState({ ...shown, frame: withFirstPicture(shown.frame, staticFrame) });
 draw(state);

@@ -56,6 +56,15 @@ export function withProgressNotice(frame: Frame): Frame {
   return lacksProgress ? { ...frame, status: pageText[frame.language].loadingProgress } : frame;
 }
 
+/** While the worker sets up the cluster of an opener's first step, the picture of its static page stays. */
+export function withFirstPicture(frame: Frame, staticFrame: Frame): Frame {
+  const { header, language, pane, work } = frame;
+  const isWaiting = work !== undefined && pane === undefined && header?.progress?.index === 0;
+  const fits =
+    staticFrame.work?.isPictureFirst && staticFrame.work.id === work?.id && staticFrame.language === language;
+  return isWaiting && fits ? { ...frame, figure: staticFrame.figure, work: { ...work, isPictureFirst: true } } : frame;
+}
+
 /** The server sees neither the fragment nor the visitor's language. If they name another page, that one is shown while the tutor loads. */
 export function staticPageFor({ language, link }: Start, served: Frame, show: (frame: Frame) => void): void {
   const address = addressOf({ ...link, lang: language, step: undefined, theme: undefined });
@@ -63,9 +72,12 @@ export function staticPageFor({ language, link }: Start, served: Frame, show: (f
   show({ language, status: pageText[language].loading });
   if (address.includes('#')) return;
   fetch(root + address)
-    .then(async (response) =>
-      show(staticPageIn(new DOMParser().parseFromString(await response.text(), 'text/html')).frame),
-    )
+    .then(async (response) => {
+      // Only the frame is parsed, because this page's policy forbids the `style` attributes of another.
+      const html = await response.text();
+      const script = html.slice(html.lastIndexOf('<script'));
+      show(staticPageIn(new DOMParser().parseFromString(script, 'text/html')).frame);
+    })
     // Offline, or no such lesson: the tutor goes on, or says so.
     .catch(() => {});
 }

@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Frame } from '../frame/frame.ts';
+import { titleOf } from '../frame/title.ts';
 import { Control } from './controls.tsx';
 import { PageDialogView } from './dialogs.tsx';
 import { EditorSlot } from './editor-slot.tsx';
@@ -18,12 +19,12 @@ export function App(state: PageState) {
   const { dialog, editing, ended, notice, plain } = state;
   const { language, room, tools } = state.frame;
   const frame: Frame = ended || plain ? { language, room } : state.frame;
-  const { clock, confirm, header, page, sheet, talk, work } = frame;
+  const { clock, confirm, page, sheet, talk, work } = frame;
   const status = notice ?? frame.status;
   // The style sheet knows the height of an embed before the worker does.
   const mayGlance = frame.handled === undefined ? work !== undefined : frame.glance !== undefined;
   const view = (work ?? talk?.speaker) ? undefined : frame.view;
-  const title = header?.items[0]?.text ?? page?.title ?? pageText[language].motto;
+  const title = titleOf(frame);
   const fillsWindow = Boolean(work ?? talk ?? plain);
   useEffect(() => {
     document.title = `${title} · k8s-descompuesto`;

@@ -93,10 +93,12 @@ export function docsPages(
       const field = { kind: 'docsSearch', label: search, none, failed, index: searchPath } as const;
       return { language, page: { id: 'docs', title, blocks: [field, ...blocks, index] } };
     };
-    const description = textOf(richOf(firstParagraph(markdown))).replace(/\s+/g, ' ');
+    const description = textOf(richOf(firstParagraph(markdown)))
+      .replace(/\s+/g, ' ')
+      .slice(0, longestDescription);
     const preview = `${language}/index.png`;
     const script = 'docs-search.js';
-    return { path, title, subject: '', description: description.slice(0, longestDescription), preview, script, frame };
+    return { path, title, subject: '', description, preview, canonical: path, script, frame };
   };
   const startPage = (language: Language) =>
     pageOf(

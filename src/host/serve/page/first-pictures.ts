@@ -1,0 +1,38 @@
+/** The picture with which each chapter's first lesson opens, from that lesson's own cluster. */
+import { OPENERS } from '../../../lessons/course.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import { createRun } from '../../../lessons/run.ts';
+import { openCluster } from '../../../lessons/start/open-cluster.ts';
+import type { Files } from '../../../platform/files.ts';
+import type { PictureControl } from '../../../ui/tutor/controls/control.ts';
+import { controlsOf } from '../../../ui/tutor/controls/controls-of.ts';
+import { focusOf } from '../../../ui/tutor/lessons/lesson-frame.ts';
+import type { CloseUpScene } from '../../../ui/tutor/scene/scene.ts';
+import { sceneOf } from '../../../ui/tutor/scene/scene-of.ts';
+import { subjectOf } from '../../../ui/tutor/scene/subject.ts';
+import type { Language } from '../../../ui/tutor/text/language.ts';
+
+export interface FirstPicture {
+  readonly scene: CloseUpScene;
+  readonly controls: readonly PictureControl[];
+}
+
+/** By lesson id. */
+export type FirstPictures = ReadonlyMap<string, Readonly<Record<Language, FirstPicture | undefined>>>;
+
+export async function takeFirstPictures(lessons: readonly WrittenLesson[], files: Files): Promise<FirstPictures> {
+  const pictures = new Map<string, Record<Language, FirstPicture | undefined>>();
+  for (const lesson of lessons.filter(({ demo, id }) => !demo && OPENERS.includes(id))) {
+    const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, {}, files));
+    await run.observe();
+    const { world } = run.prepared;
+    const pictureIn = (language: Language) => {
+      const focus = { ...focusOf(run, language), beganAtUs: world.now };
+      const scene = sceneOf(world, focus, language);
+      if (scene.kind !== 'closeUp') return undefined;
+      return { scene, controls: controlsOf(subjectOf(world, focus, language), scene) };
+    };
+    pictures.set(lesson.id, { en: pictureIn('en'), es: pictureIn('es') });
+  }
+  return pictures;
+}

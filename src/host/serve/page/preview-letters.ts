@@ -1,0 +1,33 @@
+/** Turns text into filled polygons, for the image of a link preview. */
+import { type Polygon, placed } from './png.ts';
+
+/** The outline of each letter in thousandths of the font's size. `scripts/letters.mjs` makes them. */
+export type Font = Readonly<Record<string, { readonly advance: number; readonly outline: readonly Polygon[] }>>;
+
+/** In pixels. */
+interface TextPosition {
+  readonly left: number;
+  readonly baseline: number;
+  /** The size of the font. */
+  readonly pixels: number;
+  /** A text that is wider gets smaller. */
+  readonly room: number;
+}
+
+export function written(font: Font, text: string, { baseline, left, pixels, room }: TextPosition): Polygon[] {
+  const scale = Math.min(pixels, room / widthOf(font, text)) / 1_000;
+  let x = left;
+  return lettersOf(font, text).flatMap(({ advance, outline }) => {
+    x += advance * scale;
+    return placed(outline, x - advance * scale, baseline, scale);
+  });
+}
+
+/** @returns the width as a multiple of the font's size */
+export function widthOf(font: Font, text: string): number {
+  return lettersOf(font, text).reduce((sum, { advance }) => sum + advance, 0) / 1_000;
+}
+
+function lettersOf(font: Font, text: string) {
+  return [...text].flatMap((letter) => font[letter] ?? font['?'] ?? []);
+}
