@@ -1,6 +1,6 @@
 /** The guards, actions and actors that `talk.machine.ts` names. */
 import { castDraft, type Draft, produce } from 'immer';
-import { and, assertEvent, assign, type ExtractEvent, fromCallback, not, raise, setup, stateIn } from 'xstate';
+import { and, assign, fromCallback, not, raise, setup, stateIn } from 'xstate';
 import type { Ending, Remark, Report, Stop, TalkContext, TalkEvent, TalkInput } from './talk-state.ts';
 
 /** @returns an action that changes the context with Immer */
@@ -10,13 +10,16 @@ function change(recipe: (draft: Draft<TalkContext>, event: TalkEvent, context: T
   );
 }
 
+type EventOf<Type> = Extract<TalkEvent, { readonly type: Type }>;
+
 /** Like `change`, for an action that reads one type of event. */
 function changeOn<Type extends TalkEvent['type']>(
   type: Type,
-  recipe: (draft: Draft<TalkContext>, event: ExtractEvent<TalkEvent, Type>) => void,
+  recipe: (draft: Draft<TalkContext>, event: EventOf<Type>) => void,
 ) {
+  const isExpected = (event: TalkEvent): event is EventOf<Type> => event.type === type;
   return change((draft, event) => {
-    assertEvent(event, type);
+    if (!isExpected(event)) throw new Error(`An action for ${type} got ${event.type}`);
     recipe(draft, event);
   });
 }
