@@ -52,6 +52,15 @@ describe('priority and fairness', () => {
     );
   });
 
+  it('gives a free seat to a request that waits, and not to a new one', () => {
+    const world = createWorld();
+    giveJaneALevel(world, { type: 'Queue', queuing: { queues: 1, handSize: 1, queueLengthLimit: 200 } });
+    const answers = Array.from({ length: 150 }, () => world.send({ path: '/api/v1/nodes' }, 1, 'jane'));
+    world.patch(`${FLOWS}/prioritylevelconfigurations/janes`, { spec: { limited: { nominalConcurrencyShares: 2 } } });
+    expect(world.ask({ path: '/api/v1/nodes' }, 'jane').status).toBe(403);
+    expect(answers.filter((answer) => answer() === undefined).length).toBeLessThan(10);
+  });
+
   it('rejects a request that has waited for a quarter of the request timeout', () => {
     const world = createWorld([...FLAGS, '--request-timeout=100ms']);
     giveJaneALevel(world, { type: 'Queue', queuing: { queues: 2, handSize: 2, queueLengthLimit: 50 } });

@@ -82,6 +82,13 @@ describe('startup', () => {
     expect(world.get('/apis/batch/v1/jobs')).toMatchObject({ status: 404, body: '404 page not found\n' });
     expect(world.get('/apis/apps/v1/deployments').status).toBe(200);
   });
+
+  it('serves only the groups that --runtime-config names beside api/all=false', () => {
+    const only = '--runtime-config=api/all=false,v1=true,batch/v1=true';
+    const world = createWorld([...FLAGS, only, '--enable-priority-and-fairness=false']);
+    expect(world.get('/apis/batch/v1/jobs').status).toBe(200);
+    expect(world.get('/apis/apps/v1/deployments').status).toBe(404);
+  });
 });
 
 describe('lists and watches at a revision', () => {

@@ -5,7 +5,7 @@ import { at } from '../../../../src/sim/lib/fields.ts';
 import { boundPair, CLAIMED, podWith } from './claims.ts';
 import { failure } from './fake-api.ts';
 import { POD_IP } from './fake-runtime.ts';
-import { GI, gaps, LoneKubelet, objectOf } from './lone-kubelet.ts';
+import { GI, gaps, LoneKubelet, objectOf, podOf } from './lone-kubelet.ts';
 
 const SOCKET = '/var/lib/kubelet/plugins_registry/disk.sock';
 const csi = { driver: 'disk', volumeHandle: 'h1' };
@@ -226,6 +226,15 @@ describe('an NFS share', () => {
     );
     return node.put(podWith(volume)).run(1);
   };
+
+  it('is mounted as soon as the share before it, so that a pod with two starts without a retry', () => {
+    const node = new LoneKubelet();
+    node.listen(NFS_PORT, ({ export: path }: NfsRequest) => ({ host: 'pods', path }));
+    const volumeMounts = ['a', 'b'].map((name) => ({ name, mountPath: `/${name}` }));
+    const volumes = ['a', 'b'].map((name) => ({ name, nfs }));
+    node.put(podOf('web', { volumeMounts }, { volumes })).run(1);
+    expect([mounts(node), node.running()]).toEqual([[true, true], ['web']]);
+  });
 
   it.each([
     [{ nfs }, true],
