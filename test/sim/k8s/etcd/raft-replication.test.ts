@@ -111,6 +111,13 @@ describe('a leader', () => {
     expect(entriesTo('b', [...proposed(leader), ...proposed(leader)])).toEqual([[3, 4]]);
   });
 
+  it('does not take a delayed, older acknowledgement as a sign that it reaches the member again', () => {
+    const leader = established();
+    reportUnreachable(leader.raft, 'b');
+    receive(leader, ack('b', 1));
+    expect(entriesTo('b', [...proposed(leader), ...proposed(leader)])).toEqual([[3]]);
+  });
+
   it('answers the heartbeat response of a member with entries only while it may lack some', () => {
     const leader = established();
     expect(receive(leader, alive('b'))).toEqual([]);

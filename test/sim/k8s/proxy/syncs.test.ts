@@ -174,6 +174,19 @@ describe('the conntrack entries of a UDP Service', () => {
     put(serving(states));
     expect(entries()).toHaveLength(count);
   });
+
+  it('stay although its TCP port of the same number has other endpoints', () => {
+    const udp = [{ name: 'dns', port: 53, protocol: 'UDP' }];
+    const tcp = [{ name: 'dns-tcp', port: 53, protocol: 'TCP' }];
+    const dns = service('dns', '10.96.0.10', { ports: [...udp, ...tcp] });
+    const objects = [dns, slice('dns', [LOCAL], { ports: udp })];
+    const { world, network, put } = oneProxy('', objects, (each) => each.web('node-1', LOCAL));
+    world.call('node-1/caller', '10.96.0.10:53', {}, true);
+    const other = slice('dns', [REMOTE], { ports: tcp });
+    put({ ...other, metadata: { ...other.metadata, name: 'dns-tcp' } });
+    put(slice('dns', [LOCAL, '10.244.2.9'], { ports: udp }));
+    expect(connections(network.conntrack).filter(({ protocol, dnat }) => protocol === 'udp' && dnat)).toHaveLength(1);
+  });
 });
 
 describe('the health of kube-proxy', () => {
