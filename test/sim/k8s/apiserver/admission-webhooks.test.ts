@@ -218,7 +218,8 @@ describe('a review', () => {
     expect(
       verdict(world.post(`${PODS}/${subresource}/${subresource}`, { ...body, metadata: { name: subresource } })),
     ).toMatch(DENIED);
-    expect(requests).toMatchObject([1, 2].map(() => ({ operation: 'CREATE', subResource: subresource, object: body })));
+    const review = { operation: 'CREATE', name: subresource, subResource: subresource, object: body };
+    expect(requests).toMatchObject([review, review]);
   });
 
   it('of exec has the command, and can be denied', () => {

@@ -80,6 +80,7 @@ export function bench(name: string, objects: readonly KubeObject[], settings: Se
 
   for (const object of objects) watch('ADDED', object);
   return {
+    me,
     log,
     put: (object: KubeObject) => watch('MODIFIED', object),
     remove: (object: KubeObject) => watch('DELETED', object),

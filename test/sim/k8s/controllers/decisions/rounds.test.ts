@@ -6,13 +6,14 @@ import {
   createMemory,
   type Reconcile,
 } from '../../../../../src/sim/k8s/controllers/manager/memory.ts';
-import { effectOf } from '../../../../../src/sim/k8s/controllers/manager/rounds/decision.ts';
+import { effectOf, findingOf } from '../../../../../src/sim/k8s/controllers/manager/rounds/decision.ts';
 import {
   recordDecision,
   recordEnd,
   recordWritten,
 } from '../../../../../src/sim/k8s/controllers/manager/rounds/record.ts';
-import { finalized, meta, owners, patched, workload } from './objects.ts';
+import { bench } from './bench.ts';
+import { finalized, meta, ownedBy, owners, patched, pod, workload } from './objects.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const write = (method: Write['request']['method'], path: string, body: object = {}): Write => ({
@@ -104,6 +105,15 @@ describe('the record of rounds', () => {
     expect(rounds().map((round) => [round.action.count, round.written, round.failure?.status])).toEqual([
       [2, written, code],
     ]);
+  });
+
+  it('does not count a pod as found that the same round releases', () => {
+    const set = workload('ReplicaSet');
+    const stray = pod('stray', ownedBy(set));
+    const { me } = bench('replicaset', [set, pod('kept', ownedBy(set)), stray]);
+    const release = patched(owners({ uid: set.metadata.uid, $patch: 'delete' }), meta({ uid: stray.metadata.uid }));
+    const writes = [write('PATCH', `${PODS}/stray`, release), CREATE];
+    expect(findingOf(me, set, writes)).toMatchObject({ found: 1, owned: 2 });
   });
 
   it('holds the latest 64', () => {
