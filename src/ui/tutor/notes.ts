@@ -43,12 +43,12 @@ export function solutionNote({ offersRestart, solution: commands }: LessonView, 
   return { key: `solution ${commands.join('; ')}`, tone: 'hint', markdown };
 }
 
-/** The command that failed before, with what it prints now. */
+/** The command that shows the outcome, with what it prints now. It says "change", because a last task may break something. */
 export function cureNote({ command, output }: Cure, { lesson }: Text): Note {
   return {
     key: 'cure',
     tone: 'right',
-    markdown: `**${lesson.afterFix}** ${quoted(`$ ${command}`)}`,
+    markdown: `**${lesson.afterChange}** ${quoted(`$ ${command}`)}`,
     output: output.trimEnd().split('\n'),
   };
 }

@@ -99,7 +99,7 @@ test('Enter and digits lead through a lesson, and everything on its screens is s
   expect(await enters('')).toContain('Goal, not yet: Three pods of web are Ready.\n');
   expect(await enters('hint')).toMatch(/^Hint: /);
   await enters('');
-  await hears(/After your fix: \$ kubectl get deployment web\n.*\nweb +3\/3/);
+  await hears(/After your change: \$ kubectl get deployment web\n.*\nweb +3\/3/);
   await hears('You expected: nothing happens\nWhat happened: three pods start');
   expect(await enters('', '')).toMatch(
     /Lesson complete\.\nRemember: You declare .*\nType more .*\nEnter: next lesson: /,

@@ -64,7 +64,7 @@ export const en = {
     noGoal: 'This lesson has no goal to meet.',
     goalMet: 'Goal met',
     solved: 'Solved',
-    afterFix: 'After your fix:',
+    afterChange: 'After your change:',
     complete: 'Lesson complete',
     hint: 'Hint',
     hintPause: (seconds: number) => `The next hint comes in ${seconds} s, or after your next command.`,

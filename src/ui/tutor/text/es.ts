@@ -75,7 +75,7 @@ export const es: Text = {
     noGoal: 'Esta lección no tiene ningún objetivo que cumplir.',
     goalMet: 'Objetivo cumplido',
     solved: 'Resuelto',
-    afterFix: 'Tras tu arreglo:',
+    afterChange: 'Tras tu cambio:',
     complete: 'Lección completada',
     hint: 'Pista',
     hintPause: (seconds) => `La siguiente pista llega en ${seconds} s, o tras tu próximo comando.`,

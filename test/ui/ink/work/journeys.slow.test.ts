@@ -34,7 +34,7 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   expect(app.pinned()).toContain('Enter ▸ kubectl scale deployment web --replicas=3');
   await app.run('kubectl scale deployment web --replicas=3');
   await app.sees('✓ Solved');
-  await app.sees(/After your fix: \$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3/);
+  await app.sees(/After your change: \$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3/);
   while (!app.pinned().includes('Lesson complete')) await app.run('');
   expect(app.pinned()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Your first pod/);
   await app.run('');

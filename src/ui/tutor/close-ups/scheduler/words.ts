@@ -217,7 +217,7 @@ export const schedulerSpanish: SchedulerWords = {
   legend: (unit) => `${unit} que pide un pod`,
   nodeMarks: { off: 'apagado', deleted: 'borrado', cordoned: 'acordonado' },
   system: 'sistema',
-  free: (amount) => `libre: ${amount}`,
+  free: (amount) => `${amount} ${Number.parseFloat(amount) === 1 ? 'libre' : 'libres'}`,
   moves: { wins: 'gana', evicts: 'borrar pod', bound: (pods) => `${pods} con nodo` },
   ago: (time) => `hace ${time}`,
   asks: (amount) => `pide ${amount}`,
