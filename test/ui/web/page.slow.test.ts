@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
+import { CHAPTERS, OPENERS } from '../../../src/lessons/course.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { pageText } from '../../../src/ui/tutor/text/page.ts';
 import { bin } from '../../support/built-program.ts';
@@ -222,6 +223,17 @@ inBrowser('a command that is typed while the programs are still arriving runs wh
   await learner.sees(/^\s*42\b/m);
   await learner.page.getByPlaceholder('type a command').waitFor();
 });
+
+const course = CHAPTERS.flatMap(({ lessons }) => lessons);
+
+for (const lesson of sweep(course, (id) => OPENERS.includes(id)))
+  inBrowser(`a link to ${lesson} draws the first step, although the programs arrive later`, async () => {
+    const learner = await visit(`${await serveWeb()}#lesson=${lesson}`);
+    await learner.sees('step 1 of');
+    await learner.page.getByPlaceholder('type a command').waitFor();
+    await learner.enters('echo $((6 * 7))');
+    await learner.sees(/^\s*42\b/m);
+  });
 
 inBrowser('if the programs cannot be loaded, the page says so', async () => {
   const address = await serveWeb();

@@ -119,7 +119,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     });
     const opened = open;
     // The lesson is shown before the lazy files are loaded, unless its first screen needs one.
-    await withLazyFilesIfNeeded(() => [opened.view('en'), opened.cluster.cluster()]);
+    await withLazyFilesIfNeeded(() => [opened.view('en'), opened.cluster.cluster(), opened.cluster.controls('en')]);
     await keysRead();
     return opened;
   };
