@@ -27,7 +27,7 @@ const room = { width: 66, height: 12 };
 const tones: Readonly<Record<string, Tone>> = { 2: 'dim', 32: 'good', 33: 'accent', 34: 'accent', 36: 'accent' };
 
 /** A sign, or words with single spaces between them. */
-const piece = /[[\]·\p{So}⋯]|(?: ?[^ [\]·\p{So}⋯])+/gu;
+const piece = /[[\]·\p{So}⋯⊘]|(?: ?[^ [\]·\p{So}⋯⊘])+/gu;
 
 export function closeUpPolygons(scene: CloseUpScene, font: Font, box: Box): Record<Tone, Polygon[]> {
   const rows = rowsOf(scene);
