@@ -82,8 +82,12 @@ export function expectSceneShowsRepair(cluster: ClusterProvider): void {
     expect(presentOf(scene)).toContain('✓');
     // A close-up has ticks of its own.
     if (scene.kind === 'closeUp') expect(scene.notes.map(({ moment }) => moment)).toContain('mended');
-    // In a healthy cluster too, the scheduler's filter rejects nodes, and the API server lists the requests that it refused earlier.
-    const hasRefusals = scene.kind === 'closeUp' && ['scheduler', 'apiServer'].includes(scene.closeUp.of);
+    // In a healthy cluster too, the scheduler's filter rejects nodes, and the API server and etcd list what they refused earlier.
+    const closeUp = scene.kind === 'closeUp' ? scene.closeUp : undefined;
+    const hasRefusals =
+      closeUp?.of === 'scheduler' ||
+      closeUp?.of === 'apiServer' ||
+      (closeUp?.of === 'etcd' && closeUp.topic === 'revisions');
     expect(presentOf(cluster.scene(language, hasRefusals))).not.toContain(red);
   }
 }

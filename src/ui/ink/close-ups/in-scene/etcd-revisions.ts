@@ -43,17 +43,18 @@ export function revisionChart(
   );
 }
 
-/** The spans are not to scale. A narrow line leaves out the oldest. */
+/** The spans are not to scale. A narrow line leaves out the oldest, and then the label. */
 export function revisionLine({ spans, title }: Omit<Revisions, 'readers'>, width: number, theme: Theme): string {
-  const line = (length: number) => {
+  const line = (length: number, hasLabel: boolean) => {
     const drawn = spans.map(({ end, kind, label }) => {
       const [sign, style] = looks[kind];
-      return `${theme.paint(style, `${sign.repeat(length)} ${label} ${sign.repeat(length)}`)} ${theme.paint('bold', end)}`;
+      const half = sign.repeat(length);
+      return `${theme.paint(style, hasLabel ? `${half} ${label} ${half}` : half + half)} ${theme.paint('bold', end)}`;
     });
     return [title, ...drawn].join(' ');
   };
-  const length = Math.floor((width - cells(line(0))) / (2 * spans.length));
-  return length < 0 && spans.length > 1
-    ? revisionLine({ spans: spans.slice(1), title }, width, theme)
-    : line(Math.max(0, length));
+  const hasLabel = cells(line(0, true)) <= width;
+  if (!hasLabel && spans.length > 1) return revisionLine({ spans: spans.slice(1), title }, width, theme);
+  const length = Math.floor((width - cells(line(0, hasLabel))) / (2 * spans.length));
+  return line(Math.max(0, length), hasLabel);
 }

@@ -81,10 +81,13 @@ function trackLine(pod: PodRow, columns: Columns, theme: Theme): string {
     const rail = theme.paint(isLit ? 'good' : 'border', (isLit ? '━' : '─').repeat((columns.stations[at] ?? 3) - 3));
     return `${theme.paint(mark === 'passed' ? 'good' : 'dim', trackSigns[mark])} ${rail} `;
   });
+  // A narrow room leaves only a few cells for the last station. The line below has the reason.
+  const isCut =
+    track.length === columns.stations.length - 1 && signColumn(pod, columns) + 2 + cells(label) > columns.width;
   const state = ink(
     theme,
     isLit ? (solidStyle[health] ?? 'selected') : healthStyle[health],
-    `${glyphs[health]} ${label}`,
+    isCut ? glyphs[health] : `${glyphs[health]} ${label}`,
   );
   const line = name + rails.join('') + state;
   const tails = [facts.map((fact) => ` · ${fact}`).join(''), ` ${briefFact}`];

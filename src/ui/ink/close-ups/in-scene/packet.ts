@@ -205,7 +205,8 @@ function unreachedLine(pen: Pen, branch: Branch, columns: Columns): string {
   const before = columns.chance + columns.chain + cells('─  DNAT ');
   const indent = before - 1 - cells(reason);
   const address = indent >= 0 ? `${' '.repeat(indent)}${reason} ${ink(pen.theme, 'dim', target)}` : reason;
-  return `${toWidth(address, before + columns.target + cells(' ▸ '))}${podColumns(pen, branch, columns)}`.trimEnd();
+  const start = toWidth(address, before + columns.target + cells(' ▸ '));
+  return withIfFits(start, podColumns(pen, branch, columns).trimEnd(), columns.all);
 }
 
 function podColumns({ theme }: Pen, { node, pod, share, visits }: Branch, columns: Columns): string {

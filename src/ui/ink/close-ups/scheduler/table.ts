@@ -72,7 +72,8 @@ function blockText({ label, isLeaving }: PodBlock, length: number): string {
 function writeVerdict(canvas: Canvas, row: NodeRow, { x, y, width }: RowSpace): void {
   const { texts: plain, free, style, marks, markStyle } = verdictOf(row);
   const texts = free ? [`${plain.at(-1)}: ${free}`, `✗ ${free}`] : plain;
-  const starts = row.choice && row.verdict?.fits === false ? [...texts, '✗'] : texts;
+  const shortest = row.choice ? '✗' : `✗ ${row.verdict?.plugin}`;
+  const starts = row.verdict?.fits === false ? [...texts, shortest] : texts;
   const pairs = marks.flatMap((mark) => starts.map((text) => ({ text, mark: mark && `◂ ${mark}` })));
   const pair = pairs.find(({ text, mark }) => cells(`${text} ${mark}`.trim()) <= width) ?? pairs.at(-1);
   const used = canvas.write(x, y, pair?.text ?? '', style, width);
