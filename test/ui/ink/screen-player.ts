@@ -59,6 +59,8 @@ export async function playByScreen(
     else if (offersMove) {
       await enter(screen.includes(asksForDigit) ? '1' : '');
       if (isAtCommand) await enter(`sleep ${readingSeconds}`);
+      // In a large cluster, skipping a wait takes hundreds of turns, which are not moves.
+      if (screen.includes(onEnter + prompt.step.waiting)) await tutor.run?.goToGoal();
     } else {
       // The tutor asks before it shows a solution.
       for (const word of ['hint', 'solution', 'solution'] as const) await enter(nameOf(word, language));
