@@ -171,8 +171,7 @@ function labelWithin({ verb, kinds, name }: RequestRow, width: number): string {
   const labels = [
     ...starts.map((start) => `${start} ${name}`.trim()),
     // A name that is yet to be generated has no middle to lose.
-    ...(name.endsWith('…') ? [`${verb} ${name}`] : []),
-    `${shortest} ${shortened(name, Math.max(6, width - cells(shortest) - 1))}`,
+    ...(name.endsWith('…') ? [] : [`${shortest} ${shortened(name, Math.max(6, width - cells(shortest) - 1))}`]),
     ...starts,
     ...(name === '' ? [] : [`${verb} ${name}`]),
     ...kinds,
