@@ -121,7 +121,7 @@ describe('a request', () => {
     ['follower', ['leader'], true, connectionLost],
   ])('that is lost at the %s, while %j die and come back: %s, fails with %j', (at, dead, isBack, error) => {
     const { world, ...names } = three();
-    // Raft drops the second of two changes of members, and nobody tells its client.
+    // Raft drops a membership change while another is pending, and the client gets no reply until its request times out.
     const update = { method: 'MemberUpdate', id: 'f', peerUrls: ['http://a:1'] } as const;
     world.slowDisk(names.leader, 0.05);
     world.call(names[at], update);

@@ -167,7 +167,7 @@ describe('a resize', () => {
 it('reports the resources of a pod as its cgroups have them while it runs, and else as in its spec', () => {
   const node = new LoneKubelet().put(podOf('plain', requests('100m')));
   node.start(exactly('100m'), { restartPolicy: 'Never' });
-  // The weight 4 of the pod's cgroup stands for 79m.
+  // The kubelet reads the CPU request back from the cgroup, where it is rounded to cpu.weight 4, which converts to 79m.
   const measured = { limits: { cpu: '100m', memory: '10Mi' }, requests: { cpu: '79m', memory: '10Mi' } };
   expect(node.status()['resources']).toEqual(measured);
   expect(node.containerStatus().resources).toEqual(exactly('100m').resources);
