@@ -1,4 +1,4 @@
-// `node scripts/run-seeds.mjs WORD` runs the lines of .ci/seeds that begin with this command or mark, such as `fuzz` or `causes:`, and prints only what fails.
+// `node scripts/run-seeds.mjs WORD` runs the lines of .ci/seeds that begin with this command or mark, such as `fuzz` or `causes:`, and prints what fails, and a count each minute.
 // They share one process, because the simulator is slow until V8 has optimized it.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { root } from './changes.cjs';
 
 const HOLDS = /^ok | hold$/;
+const PROGRESS_EVERY_MS = 60_000;
 
 const { run } = await import(pathToFileURL(join(root, 'dist/main.js')).href);
 const lines = readFileSync(join(root, '.ci/seeds'), 'utf8')
@@ -34,8 +35,14 @@ process.exitCode = failures === 0 ? 0 : 1;
 async function outputOf(line) {
   const { write } = process.stdout;
   let output = '';
+  let reportedAt = Date.now();
   process.stdout.write = (text) => {
     output += text;
+    if (Date.now() - reportedAt >= PROGRESS_EVERY_MS) {
+      reportedAt = Date.now();
+      const holding = output.split('\n').filter((each) => HOLDS.test(each));
+      write.call(process.stdout, `${line}: ${holding.length} hold so far\n`);
+    }
     return true;
   };
   try {
