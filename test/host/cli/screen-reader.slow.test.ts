@@ -150,7 +150,7 @@ test('the commands after a colon do what they did in the releases', async () => 
     [':goals', /^Goal, not yet: /],
     [':hint', /^Hint: /],
     [':why', /again/],
-    [':peek', /One way to fix it:[\s\S]*kubectl patch service web/],
+    [':peek', /One solution:[\s\S]*kubectl patch service web/],
     [':peek', /kubectl patch service web/],
     ['kubectl delete pod client --wait=false --grace-period=0 --force', /deleted/],
     [':changes', /client/],

@@ -55,6 +55,20 @@ describe('with routes between the nodes', () => {
     },
   );
 
+  test("a copy of another node's CNI file is at fault, and the bridge is not", async () => {
+    const { stdout } = await run(`scp node-1:/etc/cni/net.d/10-bridge.conflist node-2:/etc/cni/net.d/
+      ${pod('late', 'node-2', 'nginx')} sleep 15; why pod/late`);
+    expect(stdout.replace(/\s+/g, ' ')).toContain("is not the node's own, 10.244.2.0/24");
+    expect(stdout).not.toContain('ip link delete');
+  });
+
+  test('a bridge that has an address of another range is at fault', async () => {
+    const { stdout } = await run(`ssh node-2 'ip link delete cni0; sed -i s/244.2/244.9/ /etc/cni/net.d/*'
+      ${pod('early', 'node-2', 'nginx')} sleep 15; ssh node-2 'sed -i s/244.9/244.2/ /etc/cni/net.d/*'
+      ${pod('late', 'node-2', 'nginx')} sleep 15; why pod/late`);
+    expect(stdout.replace(/\s+/g, ' ')).toContain('ip link delete cni0');
+  });
+
   test('a lost answer leaves a half-open connection on the receiving node', async () => {
     const { stdout } = await run(
       `${NO_WAY_BACK} ${GET} ${WEB}; ${ping(WEB)} for n in 1 2; do ssh node-$n conntrack -L -s 10.244.1.2; done`,

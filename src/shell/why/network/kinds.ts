@@ -41,6 +41,7 @@ export interface NetworkKinds {
   noNameServer: { subject: Ref; address: string };
   strayPods: { subject: Ref; pods: string };
   oldBridge: { subject: Ref; bridge: string };
+  wrongCniRange: { subject: Ref; range: string };
   noRange: NoEvidence;
   tunnelTooWide: { subject: Ref; device: string; mtu: number; headers: number; narrow: string; room: number };
   noForwarding: { subject: Ref; file?: string | undefined };

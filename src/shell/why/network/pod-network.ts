@@ -122,15 +122,21 @@ function lastChangeToPodRange(context: Investigation, name: string): Finding | u
   return lastChangeToObject(context, { resource: 'nodes', namespace: '', name, isDeletion: true });
 }
 
-/** The bridge keeps its address when the node gets another range. @param message  of the plugin bridge */
-export function whyOldBridge(context: Investigation, host: string, message: string): Finding | undefined {
-  const bridge = /"([^"]+)" already has an IP address different from/.exec(message)?.[1];
-  return bridge === undefined
-    ? undefined
-    : finding(
-        { kind: 'oldBridge', subject: machineRef(host), bridge },
-        lastChangeToPodRange(context, host) ?? lastChangeToCni(context, machineOfNode(context, host)),
-      );
+/**
+ * The bridge and its configuration disagree. Either the node got another range, or the configuration names a range that is not the node's.
+ * @param message  of the plugin bridge
+ */
+export function whyBridgeDiffers(context: Investigation, node: string, message: string): Finding | undefined {
+  const [, bridge, address = ''] = /"([^"]+)" already has an IP address different from ([\d.]+)/.exec(message) ?? [];
+  if (bridge === undefined) return undefined;
+  const subject = machineRef(node);
+  const changeToCni = lastChangeToCni(context, machineOfNode(context, node));
+  const nodes = objectsOf(context.state, 'nodes') as Node[];
+  const range = nodes.find(({ metadata }) => metadata.name === node)?.spec?.podCIDR ?? '';
+  const [cidr, ip] = [parseCidr(range), parseIp(address)];
+  if (cidr !== undefined && ip !== undefined && !contains(cidr, ip))
+    return finding({ kind: 'wrongCniRange', subject, range }, changeToCni);
+  return finding({ kind: 'oldBridge', subject, bridge }, lastChangeToPodRange(context, node) ?? changeToCni);
 }
 
 /**

@@ -53,6 +53,8 @@ export const networkEnglish: Sentences<NetworkKinds> = {
     `Nobody reaches ${pods} on ${subject}: their addresses belong to another node now. Delete these pods, and they get new ones.`,
   oldBridge: ({ subject, bridge }) =>
     `${bridge} on ${subject} still has the address of the node's earlier range. Remove it with “ip link delete ${bridge}”: the next pod creates it again.`,
+  wrongCniRange: ({ subject, range }) =>
+    `The CNI configuration of ${subject} names a range of addresses that is not the node's own, ${range}.`,
   noRange: 'Nodes get no pod ranges: the controller manager has --allocate-node-cidrs off.',
   tunnelTooWide: ({ subject, device, mtu, headers, narrow, room }) =>
     `Big packets between pods of different nodes get lost. ${device} on ${subject} takes ${mtu} bytes and adds ${headers}, but eth0 of ${narrow} takes only ${room}.`,

@@ -54,6 +54,8 @@ export const networkSpanish: Sentences<NetworkKinds> = {
     `Nadie llega a ${pods} en ${subject}: sus direcciones son ahora de otro nodo. Borra estos pods y recibirán otras nuevas.`,
   oldBridge: ({ subject, bridge }) =>
     `${bridge} en ${subject} conserva la dirección del rango anterior del nodo. Bórralo con “ip link delete ${bridge}”: el próximo pod lo crea de nuevo.`,
+  wrongCniRange: ({ subject, range }) =>
+    `La configuración CNI de ${subject} indica un rango de direcciones que no es el del nodo, ${range}.`,
   noRange: 'Los nodos no reciben rangos de pods: el controller manager tiene --allocate-node-cidrs desactivado.',
   tunnelTooWide: ({ subject, device, mtu, headers, narrow, room }) =>
     `Los paquetes grandes entre pods de nodos distintos se pierden. ${device} en ${subject} admite ${mtu} bytes y añade ${headers}, pero eth0 de ${narrow} solo acepta ${room}.`,

@@ -9,7 +9,7 @@ import { whyUndecryptable } from '../control-plane/encryption.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, machineOfNode, proven, type Statement } from '../finding.ts';
 import { whyRangeFull } from '../network/pod-addresses.ts';
-import { agentsOf, lastChangeToCni, lastCniDaemonSetRemoval, whyOldBridge } from '../network/pod-network.ts';
+import { agentsOf, lastChangeToCni, lastCniDaemonSetRemoval, whyBridgeDiffers } from '../network/pod-network.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeToImage, lastChangeToObject } from '../past-inputs.ts';
 import { claimsOf, whyClaim } from './claims.ts';
@@ -75,7 +75,7 @@ function whyNotBound(context: Investigation, pod: Pod): Finding | undefined {
 /** A CNI plugin failed: because its DaemonSet does not work on this node, or because of what somebody changed there. */
 function whyNoAddress(context: Investigation, { spec: { nodeName = '' } }: Pod, message: string): Finding | undefined {
   const known =
-    deepest(whyOldBridge(context, nodeName, message), whyRangeFull(context, nodeName, message)) ??
+    deepest(whyBridgeDiffers(context, nodeName, message), whyRangeFull(context, nodeName, message)) ??
     deepest(...agentsOf(context, nodeName).map((agent) => context.examine(context, agent)));
   if (known !== undefined) return known;
   for (const { pools } of POD_NETWORKS)

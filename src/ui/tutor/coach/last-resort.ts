@@ -91,7 +91,10 @@ export function lastResort({ corrections, kubectlFailure, line, output }: Eviden
   if (answers.test(words.join(' ')) && !/^(error|usage)|: /i.test(output)) return undefined;
   if (call?.path === 'auth can-i' && /^no\b/m.test(output)) return corrections.answerNo;
   // An earlier command of the line may have printed a table.
-  if (/\bgrep$/.test(program) && !/: |error|usage|exit code|No resources/i.test(output)) return corrections.noMatch;
+  if (/\bgrep$/.test(program) && !/: |error|usage|exit code|No resources/i.test(output)) {
+    const ignoresCase = words.some((word) => /^(-\w*i|--ignore-case)/.test(word));
+    return ignoresCase ? corrections.noMatch : `${corrections.noMatch} ${corrections.capitalsMatter}`;
+  }
   if (output.includes('command terminated with exit code')) return corrections.failedInside;
   if (call?.path === '') return corrections.noVerb;
   if (call && kubectlFailure) return aboutKubectlFailure(kubectlFailure, corrections);

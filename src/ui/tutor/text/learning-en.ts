@@ -30,7 +30,7 @@ export const learningEnglish = {
   clockHeld: 'The clock stands while you read, so that you miss nothing. It runs during your commands.',
   reply: (chosen: string, reply: string) => `You chose: ${chosen}  \n${reply}`,
   remark: 'One more thing',
-  solution: 'One way to fix it',
+  solution: 'One solution',
   /** A cause is followed by the way back. */
   setback: {
     deleted: (name: string) => `${name} had to stay.`,

@@ -30,7 +30,7 @@ export const learningSpanish: typeof learningEnglish = {
   clockHeld: 'El reloj se detiene mientras lees, para que no te pierdas nada. Avanza durante tus comandos.',
   reply: (chosen, reply) => `Elegiste: ${chosen}  \n${reply}`,
   remark: 'Una cosa más',
-  solution: 'Una manera de arreglarlo',
+  solution: 'Una solución',
   setback: {
     deleted: (name) => `Había que conservar ${name}.`,
     changed: (name) => `Había que dejar ${name} como estaba.`,

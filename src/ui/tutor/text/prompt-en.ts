@@ -38,7 +38,7 @@ export const promptEnglish = {
     next: 'go to the next page or step',
     back: 'go to the previous page or step',
     hint: 'get a hint',
-    solution: 'show one way to fix it',
+    solution: 'show one solution',
     goal: 'show the goals and the recent changes',
     more: 'on the last step: read more, such as history and real cases',
     skip: 'skip an exercise',

@@ -36,7 +36,7 @@ export const promptSpanish: typeof promptEnglish = {
     next: 'ir a la página o al paso siguiente',
     back: 'ir a la página o al paso anterior',
     hint: 'pedir una pista',
-    solution: 'ver una manera de arreglarlo',
+    solution: 'ver una solución',
     goal: 'ver los objetivos y los cambios recientes',
     more: 'en el último paso: leer más, como historia y casos reales',
     skip: 'saltar un ejercicio',

@@ -107,9 +107,9 @@ test('a short cut of the exam still counts in the review, until the task is rest
   expect(app.tutor.state.lesson?.shortCut).toBe(shortCut);
   await app.run('solution');
   await app.sees('The solution does not work from here');
-  expect(app.screen()).not.toContain('One way to fix it');
+  expect(app.screen()).not.toContain('One solution');
   app.press('enter', 'enter');
-  await app.sees(/The cluster is as the task starts[\s\S]*One way to fix it/);
+  await app.sees(/The cluster is as the task starts[\s\S]*One solution/);
   await followSolution(app);
   await app.run('study');
   await vi.waitUntil(() => app.tutor.state.lesson?.id === task.study[0]);
@@ -126,7 +126,7 @@ test('why names the unmet goal, and the solution deletes only the object that is
   await app.run('why');
   await app.sees('Not met: ');
   await app.run('solution');
-  await app.sees('One way to fix it');
+  await app.sees('One solution');
   const [removal = '', ...rest] = app.tutor.state.lesson?.solution ?? [];
   expect(removal).toContain('delete service');
   expect(rest).toEqual(task.solutions[0]);

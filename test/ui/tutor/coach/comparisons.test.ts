@@ -234,6 +234,15 @@ test.each([
   expect(remark(line, output)).toContain(expected);
 });
 
+test.each([
+  ['grep', true],
+  ['grep -i', false],
+  ['grep -Ei', false],
+  ['grep --ignore-case', false],
+])('after `%s` finds nothing, the remark mentions capitals: %s', (grep, mentions) => {
+  expect(remark(`kubectl get pods | ${grep} x`, '')?.includes('Capitals')).toBe(mentions);
+});
+
 test.each(['en', 'es'] as const)('the warning before the answer of why is no error (%s)', (language) => {
   expect(remark('why', textFor(language).time.why.answerInShell)).toBeUndefined();
 });
