@@ -23,7 +23,7 @@ picture: [pod/cabin, service/weather, nodes]
 marks: { at: node/node-2, en: node-2 lost its pod routes, es: node-2 perdió sus rutas }
 changeLog:
   - { en: "03:00 node-2: security updates, as every night; no reboot needed", es: "03:00 node-2: actualizaciones de seguridad, como cada noche; sin reinicio" }
-  - { en: "07:30 weather: new version, now with three pods", es: "07:30 weather: versión nueva, ahora con tres pods" }
+  - { en: "07:30 weather: new version, installed from scratch, with three pods", es: "07:30 weather: versión nueva, instalada desde cero, con tres pods" }
 steps:
   - { id: page, show: [cluster, shell] }
   - { id: fix, goals: [cabin, hotel] }

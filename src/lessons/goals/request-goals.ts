@@ -126,7 +126,11 @@ export async function unmetShare(
   let page = '';
   for (let i = 0; i < SHARE_REQUESTS; i++) {
     const answer = await fetchUrl(trial, to, origin, PROBE_TIMEOUT_MS);
-    if (!answer.ok) return { ...lack((words) => failureWords(words, answer)), outcome: outcomeOf(answer) };
+    if (!answer.ok) {
+      // The other requests may get an answer, so the sentence speaks of this one alone.
+      const symptom: Sentence = (words) => failureWords(words, answer, words.oneUnanswered);
+      return { ...lack(symptom), outcome: outcomeOf(answer) };
+    }
     if (answer.text.includes(says)) count++;
     page = answer.text;
   }
@@ -141,12 +145,12 @@ export async function unmetShare(
   return { ...lacking, outcome: 'wrongPage' };
 }
 
-function failureWords(words: Words, answer: FetchResult): string {
+function failureWords(words: Words, answer: FetchResult, silent = words.silent): string {
   if (answer.ok) return words.answered(answer.status);
   const { error } = answer;
   if (answer.unresolved !== undefined) return words.unresolved(answer.unresolved);
   if (error.includes('refused')) return words.refused;
-  return /timeout|timed out|deadline/.test(error) ? words.silent : words.failed;
+  return /timeout|timed out|deadline/.test(error) ? silent : words.failed;
 }
 
 /** Finds `pod/client`, `pod/shop/client` or a host by name. */

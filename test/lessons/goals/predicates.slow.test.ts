@@ -113,6 +113,7 @@ test.each([
   ],
   ['object: { target: pod/db, path: "status.conditions[type=Ready].status", equals: "True" }', 'pod/db is not Ready.'],
   ['share: { from: pod/client, to: "http://web/", says: brownie, percent: 100 }', /^The page says .*, not “brownie”/],
+  ['share: { from: pod/client, to: "http://10.244.9.9/", says: brownie, percent: 100 }', 'A request got no answer.'],
   ['exists: deployment/reef/web', 'There is no deployment/web in reef, but there is one in default.'],
   ['exists: deployment/db', 'There is no deployment/db, but there is pod/db.'],
   ['exists: configmap/todays', 'There is no configmap/todays, but there is configmap/today.'],

@@ -51,6 +51,7 @@ export const english = {
   unresolved: (name: string) => `The name ${name} does not resolve.`,
   refused: 'The connection is refused.',
   silent: 'Nobody answers.',
+  oneUnanswered: 'A request got no answer.',
   failed: 'The request fails.',
   answered: (status: number) => `The answer is HTTP ${status}.`,
   otherPage: 'The answer is a different page.',

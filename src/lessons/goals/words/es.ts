@@ -41,6 +41,7 @@ export const spanish: Words = {
   unresolved: (name) => `El nombre ${name} no se resuelve.`,
   refused: 'La conexión se rechaza.',
   silent: 'No contesta nadie.',
+  oneUnanswered: 'Una petición quedó sin respuesta.',
   failed: 'La petición falla.',
   answered: (status) => `La respuesta es HTTP ${status}.`,
   otherPage: 'La respuesta es otra página.',

@@ -194,6 +194,7 @@ export const correctionsEnglish = {
     noField: 'That level has no such field. Leave out the last part of the path to see the fields that it has.',
     noRevision: 'There is no such revision to go back to. `kubectl rollout history` lists them.',
     waiting: 'The new pods did not become ready in time. `kubectl get pods` shows their state.',
+    machineStops: 'That is no error: the machine is shutting down, so it has closed your connection.',
     notSimulated: 'That exists on real machines, but not in this simulator. `help commands` lists what works here.',
   },
   answerNo: '`no` is the answer, not an error: that user lacks the permission.',

@@ -182,6 +182,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
     noField: 'Ese nivel no tiene ese campo. Quita la última parte de la ruta para ver cuáles tiene.',
     noRevision: 'No existe esa revisión a la que volver. Las ves con `kubectl rollout history`.',
     waiting: 'Los pods nuevos no estuvieron listos a tiempo. Mira su estado con `kubectl get pods`.',
+    machineStops: 'No es un error: la máquina se está apagando, así que cerró tu conexión.',
     notSimulated:
       'Eso existe en máquinas reales, pero no en este simulador. Con `ayuda comandos` ves qué funciona aquí.',
   },

@@ -33,6 +33,7 @@ const failures: readonly (readonly [Failure, RegExp])[] = [
   ['noField', /field ".*" does not exist/],
   ['noRevision', /no rollout history found|unable to find specified revision/],
   ['waiting', /exceeded its progress deadline/],
+  ['machineStops', /closed by remote host/],
   ['notSimulated', /^not simulated: /m],
 ];
 /** Their status is an answer, not a failure. */

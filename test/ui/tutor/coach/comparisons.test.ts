@@ -228,6 +228,7 @@ test.each([
   ['ping api', 'ping: api: Name or service not known', 'kubectl exec POD'],
   ['qweb.yaml', undefined, 'Did you mean `nano web.yaml`'],
   ['crash.sh', undefined, 'no file `crash.sh`'],
+  ['ssh node-2 reboot', 'Connection to node-2 closed by remote host.', 'That is no error'],
   ['head -x', 'head: invalid option', '`head --help`'],
   ['sh a.sh', 'no such luck', 'ended with an error'],
 ])('%s still gets help', (line, output, expected) => {
