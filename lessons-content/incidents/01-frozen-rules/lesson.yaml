@@ -41,6 +41,7 @@ forbid: [{ deleted: service/web }]
 shortCuts: { recreate: remark }
 hints:
   - { when: { containers: { pods: kube-system/kube-proxy-, count: 0 } }, say: stopped }
+  - { when: { run: "iptables -t nat -F" }, say: flushed }
   - { when: { run: "restart deployment web" }, say: restarted }
   - { when: { run: "restart … kube-proxy" }, say: rewritten }
   - { when: { notRun: iptables }, say: direct }

@@ -58,8 +58,8 @@ describe('output that is wider than the pane', () => {
   test('is wrapped between words if it is a sentence', () => {
     const event = '12s   Warning   FailedScheduling   0/4 nodes are available: insufficient cpu';
     expect(shown(event, 70)).toEqual([
-      '12s   Warning   FailedScheduling   0/4 nodes are available:',
-      '                                   insufficient cpu',
+      '12s  Warning  FailedScheduling  0/4 nodes are available: insufficient',
+      '                                cpu',
     ]);
     expect(shown(event, 50)).toEqual([
       '12s   Warning   FailedScheduling   0/4 nodes are',

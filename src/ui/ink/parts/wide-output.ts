@@ -117,7 +117,7 @@ function withFewerColumns(
 }
 
 function withLessPadding(lineAt: LineAt, { shown }: Table): Narrowed {
-  const isPadded = (plain: string) => isTableRow(plain) && !isFramedRow(plain);
+  const isPadded = (plain: string) => columnsOf(plain).length > 2 && !isFramedRow(plain);
   const indexes = shown.filter((index) => isPadded(withoutColours(lineAt(index))));
   return { indexes, lines: withoutSharedPadding(indexes.map(lineAt)), hiddenColumns: 0 };
 }

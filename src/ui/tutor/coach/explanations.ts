@@ -82,7 +82,7 @@ export function errorIn({ corrections, hasFailed, language, output }: Situation)
   // A log or an event may quote an error, but then the command has not failed.
   const told = hasFailed
     ? output
-    : (/^(Edit cancelled|No resources found|Defaulted container).*/.exec(output)?.[0] ?? '');
+    : (/^(Edit cancelled|No resources found|Defaulted container|Warning: unknown field).*/.exec(output)?.[0] ?? '');
   const [id] = errors.find(([, pattern]) => pattern.test(told)) ?? [];
   if (!id) return undefined;
   const words = coachWords[language].errors;

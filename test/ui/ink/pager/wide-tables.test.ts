@@ -188,3 +188,15 @@ test('a wide column in the middle is shortened, and the age goes for it', () => 
     hiddenColumns: 1,
   });
 });
+
+test('rows that end in a sentence lose the same padding as their header', () => {
+  const { rows } = shown(
+    [
+      'target     prot opt source               destination',
+      'DNAT       6    --  0.0.0.0/0            10.96.0.80           tcp dpt:80 to:10.244.3.2:80',
+    ],
+    78,
+  );
+  expect(rows[1]?.indexOf('10.96.0.80')).toBe(rows[0]?.indexOf('destination'));
+  expect(rows).toHaveLength(2);
+});

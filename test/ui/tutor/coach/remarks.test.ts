@@ -122,6 +122,11 @@ test.each([
   expect(errorIn(situation('kubectl apply -f a.yaml', output))?.id).toBe(id);
 });
 
+test('a patch that succeeds without its misplaced field is explained', () => {
+  const output = 'Warning: unknown field "spec.image"\ndeployment.apps/web patched (no change)';
+  expect(errorIn(situation('kubectl patch deploy web -p …', output, { hasFailed: false }))?.id).toBe('unknownField');
+});
+
 test('states are found in their column, and a healthy pod has none', () => {
   const ids = (output: string) => statesIn(output, 'en').map(({ id }) => id);
   expect(ids('a   0/1   Running   0   5s\nb   0/1   ErrImagePull   0   5s')).toEqual(['ImagePullBackOff', 'Running']);
