@@ -1,6 +1,7 @@
 /** The checks of `verify --incidents` and `verify --causes`: the proof that every incident gets, and the checks that would take too long before each play. */
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
+import { objectNamed } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { letPass, runIn } from '../start/unseen.ts';
 import { type Check, withSeed } from '../verify/proving.ts';
@@ -87,8 +88,10 @@ export async function runIncidentTrial(trial: IncidentTrial, files?: Files): Pro
         );
       for (const warning of await warningsAboutCure(incident, files))
         checks.push({ ...check('the cure holds', ''), warning });
-      for (const cause of trial.withLaws ? incident.causes : [])
-        checks.push(...withSeed(plan.seed, await proveLaws(cause, plan.seed, world, cured)));
+      for (const { id, staysBroken } of trial.withLaws ? incident.causes : []) {
+        const reported = staysBroken?.filter((name) => !hasLeftCluster(name, world, cured));
+        checks.push(...withSeed(plan.seed, await proveLaws({ id, staysBroken: reported }, plan.seed, world, cured)));
+      }
     }
     const facts = {
       system: incident.system.id,
@@ -102,6 +105,12 @@ export async function runIncidentTrial(trial: IncidentTrial, files?: Files): Pro
     if (!(error instanceof InputError)) throw error;
     return { checks: [check('draft' in trial ? `proved in ${trial.draft.system.id}` : 'proved', error.message)] };
   }
+}
+
+/** `why` says nothing about a dead machine once the cure has deleted its Node. */
+function hasLeftCluster(name: string, before: World, cured: World): boolean {
+  const isNodeIn = ({ kernel }: World) => objectNamed(kernel.state, `node/${name}`) !== undefined;
+  return isNodeIn(before) && !isNodeIn(cured);
 }
 
 async function evidenceProblem(world: World, cured: World, draft: Draft): Promise<string> {

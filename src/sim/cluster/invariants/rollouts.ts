@@ -83,14 +83,17 @@ function wrongSize(store: Mvcc, since: number, set: ReplicaSet): string | undefi
   if (size === before || deployments.length === 0) return undefined;
   if (deployments.some(({ spec }) => spec.strategy?.type === 'Recreate')) return undefined;
   const limits = deployments.map(limitsOf);
+  const isOwned = (state?: ReplicaSet) =>
+    state?.metadata.ownerReferences?.some(({ uid }) => uid === owner.uid) === true;
   let others = 0;
   let available = 0;
   const prefix = `/registry/replicasets/${namespace}/`;
   visitKeys(store, prefix, endOfPrefix(prefix), ({ key }) => {
     const states = statesSince<ReplicaSet>(store, key, since);
-    if (states[0]?.metadata.ownerReferences?.some(({ uid }) => uid === owner.uid) !== true) return true;
+    if (!states.some(isOwned)) return true;
     const isThis = key === `${prefix}${name}`;
-    if (!isThis) others += Math.min(...states.map(({ spec }) => spec.replicas ?? 1));
+    // The controller need not have counted a ReplicaSet that it has only just adopted.
+    if (!isThis && isOwned(states[0])) others += Math.min(...states.map(({ spec }) => spec.replicas ?? 1));
     const most = Math.max(
       ...states.map(({ spec, status }) => Math.min(spec.replicas ?? 1, status?.availableReplicas ?? 0)),
     );

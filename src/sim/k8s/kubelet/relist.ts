@@ -165,11 +165,15 @@ function reportStandIn(me: KubeletMemory, io: Io, pod: PodWorker, worker: Contai
   recordContainerEvent(me, io, pod, worker, 'Normal', 'NotSimulated', notSimulated);
 }
 
-/** Newest first, by attempt, because the node's clock may have changed between two of them. */
+/**
+ * Newest first, by attempt, because the node's clock may have changed between two of them.
+ * A kubelet that has missed the runtime's events repeats an attempt in a new sandbox. Then the one that runs is the newer.
+ */
 function instancesOf(containers: readonly CriContainer[], name: string): CriContainer[] {
+  const runs = ({ state }: CriContainer) => Number(state === 'CONTAINER_RUNNING');
   return containers
     .filter(({ config }) => config.name === name)
-    .sort((a, b) => b.config.attempt - a.config.attempt || b.createdAtMs - a.createdAtMs);
+    .sort((a, b) => b.config.attempt - a.config.attempt || runs(b) - runs(a) || b.createdAtMs - a.createdAtMs);
 }
 
 /** Adds the termination message: the content of the termination log, or the last lines of the container's log. */
