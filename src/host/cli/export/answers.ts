@@ -1,7 +1,8 @@
 /** The right answers in a printed lesson. As in a talk, each comes after its experiment. */
-import type { Lesson, Question } from '../../../lessons/lesson.ts';
+import type { Question, WrittenLesson } from '../../../lessons/lesson.ts';
 import { answeredQuestionsOf } from '../../../lessons/verdicts.ts';
-import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
+import type { Language } from '../../../ui/tutor/text/language.ts';
+import { printedStepsOf } from './printed-steps.ts';
 
 interface PrintedAnswer {
   readonly ask: Question;
@@ -12,8 +13,9 @@ interface PrintedAnswer {
 }
 
 /** @returns by step, the answers that follow its commands */
-export function answersOf(lesson: Lesson, language: Language): PrintedAnswer[][] {
+export function answersOf(lesson: WrittenLesson, language: Language): PrintedAnswer[][] {
   const { steps, texts } = lesson;
+  const printed = printedStepsOf(lesson, language);
   return answeredQuestionsOf(lesson).map((questions, index) =>
     questions.flatMap((askedAt) => {
       const { ask, id } = steps[askedAt] ?? {};
@@ -21,7 +23,7 @@ export function answersOf(lesson: Lesson, language: Language): PrintedAnswer[][]
       const option = texts[language].options[`${id}/${ask.answer}`] ?? ask.answer;
       // Below a later question, the answer must say to which step it belongs.
       const isAmbiguous = steps.slice(askedAt + 1, index + 1).some((step) => step.ask);
-      const origin = isAmbiguous ? `${textFor(language).lesson.step(askedAt + 1, steps.length)}: ` : '';
+      const origin = isAmbiguous ? `${printed[askedAt]?.place}: ` : '';
       return { ask, isOwn: askedAt === index, text: `✓ ${origin}${option}` };
     }),
   );

@@ -3,14 +3,18 @@ import { sentenceToKeep } from '../../../lessons/cure.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import { solutionAt } from '../../../lessons/tasks.ts';
+import { commandsIn, withoutCommands } from '../../../lessons/texts/commands-in.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { commands, html, inline } from './html.ts';
+import { printedStepsOf } from './printed-steps.ts';
 
 export function explanationOf(lesson: WrittenLesson, language: Language): string {
   const words = lesson.texts[language];
-  const { learning, lesson: text } = textFor(language);
-  const steps = lesson.steps.map(({ id, ask }, index) => {
+  const { learning } = textFor(language);
+  const printed = printedStepsOf(lesson, language);
+  const steps = lesson.steps.map(({ id, ask, offstage }, index) => {
+    const { isHeaded, markdown = '', place = '' } = printed[index] ?? {};
     const solution = solutionAt(lesson, index);
     const options = optionOrder(lesson, { id, ask }, lesson.world.seed).map((option) => {
       const isAnswer = option === ask?.answer;
@@ -19,11 +23,17 @@ export function explanationOf(lesson: WrittenLesson, language: Language): string
       return `<li${isAnswer ? ' class="answer"' : ''}>${isAnswer ? '✓ ' : ''}${inline(words.options[`${id}/${option}`] ?? option)}${why}</li>`;
     });
     return [
-      `<h2>${escaped(text.step(index + 1, lesson.steps.length))}</h2>`,
-      html(words.steps[id] ?? ''),
+      isHeaded ? `<h2>${escaped(place)}</h2>` : '',
+      lesson.demo && offstage ? folded(markdown, learning.preparation) : html(markdown),
       options.length === 0 ? '' : `<ol>${options.join('')}</ol>`,
       solution ? `<p>${escaped(learning.solution)}:</p>${commands(solution)}` : '',
     ].join('\n');
   });
   return [...steps, html(sentenceToKeep(words))].join('\n');
+}
+
+/** The audience has not seen these commands, and they can fill several screens of a phone. */
+function folded(markdown: string, label: string): string {
+  const details = `<details><summary>${escaped(label)}</summary>${commands(commandsIn(markdown))}</details>`;
+  return html(withoutCommands(markdown)) + details;
 }

@@ -17,6 +17,7 @@ import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
 import { answersOf } from './answers.ts';
+import { printedStepsOf } from './printed-steps.ts';
 import { wayBack } from './way-back.ts';
 
 export type Block =
@@ -40,6 +41,7 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
   const demonstrate = createDemonstrator(run, language);
   const commands = demonstrationOf(lesson, language);
   const answersByStep = answersOf(lesson, language);
+  const printed = printedStepsOf(lesson, language);
   const { command, files, remark } = wayBack(lesson, language, site);
   const blocks: Block[] = [
     { kind: 'title', text: words.title },
@@ -51,8 +53,9 @@ export async function playLesson(lesson: WrittenLesson, language: Language, site
   let isSolved = true;
   let lastScene: string | undefined;
   for (const [index, { id, ask, goals, waitFor }] of lesson.steps.entries()) {
-    blocks.push({ kind: 'heading', text: text.lesson.step(index + 1, lesson.steps.length) });
-    blocks.push({ kind: 'markdown', text: words.steps[id] ?? '' });
+    const { isHeaded, markdown = '', place = '' } = printed[index] ?? {};
+    if (isHeaded) blocks.push({ kind: 'heading', text: place });
+    blocks.push({ kind: 'markdown', text: markdown });
     if (index === 0 && lesson.changeLog.length > 0)
       add(text.lesson.changeLog, { kind: 'list', items: lesson.changeLog.map((entry) => entry[language]) });
     if (index === 0 && !lesson.demo) {

@@ -13,6 +13,7 @@ import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
 import { answersOf } from './answers.ts';
 import { waitUntilMet } from './played-lesson.ts';
+import { printedStepsOf } from './printed-steps.ts';
 
 const transcriptWidth = 80;
 /** Simulated time after which a solution that has not met the goals counts as failed. */
@@ -31,11 +32,13 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
   show(`# ${words.title}\n\n${words.summary}`);
   const demonstrate = createDemonstrator(run, language);
   const answers = answersOf(lesson, language);
+  const printed = printedStepsOf(lesson, language);
   const typed = new Set<string>();
   for (const [index, step] of lesson.steps.entries()) {
+    const { isHeaded, markdown = '', place = '' } = printed[index] ?? {};
     say();
-    say(`── ${text.lesson.step(index + 1, lesson.steps.length)} ${'─'.repeat(40)}`);
-    show(words.steps[step.id] ?? '');
+    if (isHeaded) say(`── ${place} ${'─'.repeat(40)}`);
+    show(markdown);
     const wordsOf = (option: string) => (words.options[`${step.id}/${option}`] ?? option).replaceAll('`', '');
     if (index === 0 && lesson.changeLog.length > 0) {
       say(`\n${text.lesson.changeLog}`);

@@ -60,11 +60,13 @@ export const learningEnglish = {
   undone: (line: string) => `Undone: ${line}`,
   nothingToUndo: 'You have changed nothing yet that could be undone.',
   route: (name: string, done: number, all: number) => `${name} ${done} of ${all}`,
+  /** Heads the commands of a demo that its audience does not see. */
+  preparation: 'Preparation',
   wayBack: {
     inBrowser: 'Open this lesson in your browser.',
     needsFolder: 'This lesson is not built in, so the command needs its folder.',
     needsFiles: (names: string) =>
-      `To repeat this demo, save the files at its end in one folder, and run the command there: ${names}.`,
+      `To repeat this demo, save the files at its end (${names}) in one folder, and run the command above there.`,
     files: 'Files',
   },
   demoFiles: {

@@ -57,11 +57,12 @@ export const learningSpanish: typeof learningEnglish = {
   undone: (line) => `Deshecho: ${line}`,
   nothingToUndo: 'Todavía no has cambiado nada que se pueda deshacer.',
   route: (name, done, all) => `${name} ${done} de ${all}`,
+  preparation: 'Preparación',
   wayBack: {
     inBrowser: 'Abre esta lección en tu navegador.',
     needsFolder: 'Esta lección no viene incluida, así que el comando necesita su carpeta.',
     needsFiles: (names) =>
-      `Para repetir esta demo, guarda en una carpeta los archivos del final y ejecuta ahí el comando: ${names}.`,
+      `Para repetir esta demo, guarda en una carpeta los archivos del final (${names}) y ejecuta ahí el comando de arriba.`,
     files: 'Archivos',
   },
   demoFiles: {
