@@ -26,6 +26,11 @@ const FAILED_STATUS = 1;
 const ERROR_LINE = /^(?!I\d{4} |\s).*(error|exception|panic|fatal|not found|no such|denied)/i;
 /** A function in Go's stack trace, such as `runtime.logPanic({0x1c, 0x2})`. */
 const STACK_FRAME = /^(created by )?[\w./*()[\]%-]+(\([^:]*\)| in goroutine \d+)$/;
+/** Go's compiler prints this in place of its eleventh error. */
+const MORE_ERRORS = ': too many errors';
+/** From Go's compiler, or from Python or Node as they load a program. Node also reports bad JSON as a SyntaxError, but at run time. */
+const SOURCE_ERROR =
+  /^(?:\S+\.go:\d+:\d+: (?!too many errors)|(?:Syntax|Indentation|Tab|ModuleNotFound)Error: (?!.*JSON)|Error \[ERR_MODULE_NOT_FOUND\])/;
 
 interface ProcessRun {
   readonly child: ConnectedChild;
@@ -143,9 +148,13 @@ export class SupervisedProcess implements Supervised {
 
   #start(): void {
     const out = lineSplitter((text) => this.#note({ kind: 'line', text, isError: false }));
-    const err = lineSplitter((text) =>
-      this.#note({ kind: 'line', text, isError: ERROR_LINE.test(text) && !STACK_FRAME.test(text) }),
-    );
+    let hasSourceError = false;
+    const err = lineSplitter((text) => {
+      const isSourceError = SOURCE_ERROR.test(text);
+      const isOtherError = ERROR_LINE.test(text) && !STACK_FRAME.test(text) && !text.endsWith(MORE_ERRORS);
+      hasSourceError ||= isSourceError;
+      this.#note({ kind: 'line', text, isError: isSourceError || isOtherError });
+    });
     this.#note({ kind: 'started' });
     try {
       const child = startConnected(this.#world, this.#settings, {
@@ -153,7 +162,7 @@ export class SupervisedProcess implements Supervised {
         onOutput: (piece, isError) => this.#spend('output', piece.length) && (isError ? err : out)(piece),
         onExit: (status) => {
           for (const print of [out, err]) print('\n');
-          if (this.isConnecting) this.stop({ kind: 'unconnected', status });
+          if (this.isConnecting) this.stop({ kind: 'unconnected', status, hasSourceError });
           else if (!this.#run?.lastWrite) this.#end({ kind: 'ended', status });
         },
       });

@@ -43,11 +43,12 @@ export function stopReasonOf(entry: ScriptLogEntry): PlacedText | undefined {
   });
 }
 
-function unconnected({ file: command, seconds = 0, status }: ScriptLogEntry & { kind: 'unconnected' }): LocalizedText {
+function unconnected(entry: ScriptLogEntry & { kind: 'unconnected' }): LocalizedText {
+  const { file: command, hasSourceError, seconds = 0, status } = entry;
   return said((words) => {
     if (status === NOT_FOUND) return words.commandNotFound(command);
     if (status === NOT_EXECUTABLE) return words.notExecutable(command);
     const verdict = status === undefined ? words.neverConnected(command, seconds) : words.endedEarly(command, status);
-    return `${verdict} ${words.otherCluster}`;
+    return hasSourceError ? verdict : `${verdict} ${words.otherCluster}`;
   });
 }

@@ -30,6 +30,12 @@ describe.concurrent('a real process', () => {
       'node -e "throw Error(1)"',
       /ended with status 1 before its first request.* may have used another cluster.*\nLast error of .*: Error: 1$/,
     ],
+    ['node -e "let let"', /in its output\.\nLast error of .*: SyntaxError: /],
+    ['node -e "JSON.parse(undefined)"', /may have used another cluster/],
+    [
+      "printf 'a.go:%s\\n' '4:7: undefined: metav1' '5:1: too many errors' >&2; exit 1",
+      /in its output\.\nLast error of .*: a\.go:4:7: undefined: metav1$/,
+    ],
     ['yes', /^yes was stopped, because it floods its output/],
   ])('%s gets a sentence', async (line, sentence) => {
     expect((await played(commandOf(line), { waitSeconds: 5 })).detail.en).toMatch(sentence);

@@ -12,7 +12,13 @@ export type ScriptEvent =
   /** `after` is the command whose write was its last. */
   | { readonly kind: 'killed'; readonly after?: string | undefined }
   /** A program outside the simulation has ended with this status, or has used up these real seconds, before its first request. */
-  | { readonly kind: 'unconnected'; readonly status?: number; readonly seconds?: number }
+  | {
+      readonly kind: 'unconnected';
+      readonly status?: number;
+      readonly seconds?: number;
+      /** Its code could not be compiled or loaded, so it has not used another cluster either. */
+      readonly hasSourceError?: boolean;
+    }
   /** It is not started again. */
   | { readonly kind: 'excess'; readonly excess: Excess };
 
