@@ -13,6 +13,8 @@ const SHOWN_REQUESTS = 3;
 /** An older error did not come again, not even after a restart, so the program has handled it. */
 const RECENT_US = RESTART_US + 2 * SECOND;
 const SILENCE_SECONDS = 15;
+/** A right program gets these too, when it deletes what is gone or creates what exists. */
+const OFTEN_HARMLESS = [404, 409];
 /** A wait for a Lease is named if it took this long, and has ended so recently that it may have used up the time of a part. */
 const LEASE_WAIT = { atLeastUs: 5 * SECOND, withinUs: 30 * SECOND };
 /** Many commands print this below their error. It is the output of the learner's program, so only its text tells it from the error. */
@@ -47,12 +49,12 @@ function stateOf(log: readonly ScriptLogEntry[], requests: RequestLog, nowUs: nu
   const { kind = 'started', atUs = 0 } = log.findLast((entry) => entry.kind !== 'line') ?? {};
   const seconds = Math.floor((nowUs - Math.max(atUs, requests.lastUs)) / SECOND);
   const isSilent = (kind === 'started' || kind === 'resumed') && seconds >= SILENCE_SECONDS;
-  const sender = requests.entries.at(-1)?.sender;
-  if (sender === undefined || !isSilent) return undefined;
-  return {
-    program: sender,
-    sentence: (words) => words[requests.isWatching ? 'onlyWatches' : 'silent'](sender, seconds),
-  };
+  const request = requests.entries.at(-1);
+  if (request === undefined || !isSilent) return undefined;
+  const { sender, status = 0 } = request;
+  const hasFailed = request.kind === 'write' && status >= 400 && !OFTEN_HARMLESS.includes(status);
+  const what = hasFailed ? 'silentAfterFailure' : requests.isWatching ? 'onlyWatches' : 'silent';
+  return { program: sender, sentence: (words) => words[what](sender, seconds) };
 }
 
 function leaseWaitOf({ leaseWait }: RequestLog, nowUs: number): Sign | undefined {

@@ -89,6 +89,8 @@ const english = {
     `${file} has sent no request for ${seconds} s and has no open watch: look for the line where it hangs or sleeps.`,
   onlyWatches: (file: string, seconds: number) =>
     `${file} has an open watch, but has sent no request for ${seconds} s: see whether it hangs or has missed a change.`,
+  silentAfterFailure: (file: string, seconds: number) =>
+    `The last request of ${file} failed, and it has sent none in the ${seconds} s since: read that answer below.`,
   waitedForLease: (file: string, seconds: number, lease: string) =>
     `${file} waited ${seconds} s for the Lease ${lease}, and does no work until it leads: turn its leader election off, or use a Lease that nobody else holds.`,
   crashed: (file: string, count: number, status: number, error: string) =>
@@ -196,6 +198,8 @@ const spanish: typeof english = {
     `${file} lleva ${seconds} s sin enviar peticiones y no tiene ningún watch abierto: busca la línea en la que se queda colgado o dormido.`,
   onlyWatches: (file, seconds) =>
     `${file} tiene un watch abierto, pero lleva ${seconds} s sin enviar peticiones: mira si se colgó o pasó por alto un cambio.`,
+  silentAfterFailure: (file, seconds) =>
+    `La última petición de ${file} falló, y lleva ${seconds} s sin enviar otra: lee esa respuesta más abajo.`,
   waitedForLease: (file, seconds, lease) =>
     `${file} esperó ${seconds} s por el Lease ${lease}, y no trabaja hasta ser líder: desactiva su elección de líder o usa un Lease que nadie más tenga.`,
   crashed: (file, count, status, error) =>

@@ -121,6 +121,8 @@ test('a pass counts the requests, and the time until the write that it waited fo
 
 test.each([
   ['kubectl get nodes --watch', /has an open watch, but has sent no request for 19 s/],
+  ['kubectl create configmap Bad; sleep 99', /last request of \S+ failed, .* read that answer below.*→ 422 /s],
+  ['kubectl create namespace default; sleep 99', /has sent no request for \d+ s and has no open watch/],
   [
     'kubectl get nodes; while sleep 2; do kubectl get lease -n kube-system kube-controller-manager; done',
     /waited 16 s for the Lease kube-controller-manager.*turn its leader election off/,

@@ -12,6 +12,8 @@ export interface LoggedRequest {
   /** The status with the message of an error, or the error of the connection. Empty if the sender did not wait for it; undefined while it is open. */
   answer: string | undefined;
   hasSucceeded?: boolean;
+  /** Absent unless the API server has answered. */
+  status?: number;
 }
 
 /** A node's Lease is a heartbeat, and elects nobody. */

@@ -79,6 +79,7 @@ export class RequestLog {
       if (logged.answer !== undefined) return;
       logged.answer = answerOf(result);
       logged.hasSucceeded = result?.ok === true && statusOf(result.body) < 300;
+      if (result?.ok) logged.status = statusOf(result.body);
       this.#watches.delete(logged);
       if (logged.hasSucceeded && logged.kind === 'routine' && isLeaderLease(path)) this.#noteLease(logged, nowUs);
       if (result) this.#remember(logged);
