@@ -144,6 +144,15 @@ test('editors, random names, ssh and waits work without the person', async () =>
   expect(outputsOf('kubectl get deploy')).toEqual(['2']);
 });
 
+test('a mistyped kind is left out, a missing custom resource stays, and `exit` heads no step', async () => {
+  const { type, write } = sandbox(await boot('small', 1));
+  const kept = ['kubectl get vpa', 'kubectl get routes', 'kubectl get pods nope'];
+  await type('kubectl get pdos', 'k describe deploymnet/web', ...kept);
+  expect(read(write()?.markdown).shown).toEqual(kept);
+  await type('kubectl run probe --image=busybox -it -- sh', 'exit');
+  expect(write()?.markdown.match(/^## .*/gm)).toEqual(['## kubectl get vpa', '## kubectl run probe']);
+});
+
 test('the website is set up offstage, and any other start is named', async () => {
   const { type, write } = sandbox((await openWebsite()).world);
   await type('kubeclt');

@@ -1,6 +1,8 @@
 /** Turns the typed lines of a sandbox into the commands of a demo, which must have the same effect in a new cluster. */
 import { INTERRUPTED } from '../../../shell/laptop/command.ts';
 import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
+import { allKinds, findKind } from '../../../sim/k8s/api/kinds.ts';
+import { editDistance } from '../../../sim/lib/edit-distance.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { readingSeconds } from '../../demonstration.ts';
 import { isUndoable } from '../../rewinds.ts';
@@ -21,6 +23,9 @@ const SYNTAX_ERROR = 2;
 const UNKNOWN_PROGRAM = 127;
 /** They are about the session, not about the cluster. */
 const OF_SESSION = /^(?:clear|reset|help|history|rewind|share)(?: [^;&|]*)?$/;
+/** Shorter names are too close to each other: `vpa` is no typo of `hpa`. */
+const KIND_OPERAND =
+  /^(?:k|kubectl) (?:get|describe|delete|edit|explain|expose|label|patch|scale) ([a-z]{4,})(?:[ /]|$)/;
 /** A demo may stop a command such as `watch` after this time, so the rest of it counts as a wait. */
 const WATCH_SECONDS = 60;
 const WAIT_UNIT_SECONDS = 5;
@@ -76,8 +81,17 @@ function wholeCommands(lines: readonly TypedLine[]): TypedLine[] {
 /** Any other failure may be the point of the demo. */
 function isNoise({ end, line }: TypedLine, inputs: readonly LoggedInput[]): boolean {
   const isUnparsed = end?.exitCode === SYNTAX_ERROR && inputs.length === 0 && /^[^\w\s]|[(){};]/.test(line);
-  const isTypo = end?.exitCode === UNKNOWN_PROGRAM || end?.isMistyped === true || isUnparsed;
+  const isMistyped = end?.isMistyped === true || (end?.exitCode === 1 && hasMistypedKind(line.trim()));
+  const isTypo = end?.exitCode === UNKNOWN_PROGRAM || isMistyped || isUnparsed;
   return OF_SESSION.test(line.trim()) || (isTypo && !inputs.some(isUndoable));
+}
+
+/** Any other unknown kind may be a custom resource that the demo installs later. */
+function hasMistypedKind(line: string): boolean {
+  const name = KIND_OPERAND.exec(line)?.[1];
+  if (name === undefined || findKind(name)) return false;
+  const names = allKinds.flatMap(({ plural, shortNames, singular }) => [plural, singular, ...shortNames]);
+  return names.some((known) => editDistance(name, known) === 1);
 }
 
 /** A presenter pauses only briefly. If the cluster was still changing after that, the next command may depend on it. */

@@ -93,7 +93,9 @@ function withHeadings(entries: readonly Entry[]): Entry[] {
       hasComments = true;
       headed.push(entry);
     } else {
-      if (!hasComments && (entry.isChange || !isHeaded)) headed.push({ kind: 'heading', text: headingOf(entry.text) });
+      // Leaving a container ends its shell, which is a change, but not the topic of a step.
+      const isTopic = entry.isChange && !/^(?:exit|logout)\b/.test(entry.text);
+      if (!hasComments && (isTopic || !isHeaded)) headed.push({ kind: 'heading', text: headingOf(entry.text) });
       isHeaded = true;
       headed.push(...leading, entry);
       leading = [];
