@@ -153,6 +153,14 @@ describe('a terminal', () => {
     expect(await say(shell, 'ssh node-1 systemctl enable')).toContain('Too few arguments.');
   });
 
+  it('refuses a gateway that is on no network of the machine, unless the route is onlink', async () => {
+    const { shell } = laptop();
+    const add = 'ip route add 10.9.0.0/24 via';
+    expect(await say(shell, `ssh node-1 ${add} 10.244.2.1`)).toContain('Error: Nexthop has invalid gateway.');
+    expect(await say(shell, `ssh node-1 ${add} 10.244.2.1 dev eth0 onlink`)).toBe('');
+    expect(await say(shell, `${add} 192.168.56.22`)).toBe('');
+  });
+
   it('completes commands, kinds, names, machines, faults and files', async () => {
     const { shell } = laptop();
     const candidates = async (line: string) => (await shell.complete(line, line.length)).candidates;

@@ -152,6 +152,11 @@ function ipRoute(
   if (verb === 'add' || verb === 'replace') {
     if (via === undefined && device === undefined)
       return { stdout: '', stderr: 'RTNETLINK answers: No such device\n', exitCode: 2 };
+    if (via !== undefined && !isOnLink && !isIpv6(via) && !isNeighbour(namespace, via))
+      return failure(
+        isBusybox ? 'ip: RTNETLINK answers: Network is unreachable' : 'Error: Nexthop has invalid gateway.',
+        2,
+      );
     if (known && verb === 'add') return { stdout: '', stderr: 'RTNETLINK answers: File exists\n', exitCode: 2 };
     const route = { to: cidr, via, dev: option('dev') ?? UPLINK, ...(isOnLink && { isOnLink }) };
     network.routes = Object.freeze([...network.routes.filter((other) => other.to !== cidr), route]);
@@ -161,6 +166,12 @@ function ipRoute(
     return { stdout: '', stderr: 'RTNETLINK answers: No such process\n', exitCode: 2 };
   network.routes = Object.freeze(network.routes.filter((other) => other.to !== cidr));
   return success('');
+}
+
+/** A gateway must be reachable without another gateway. */
+function isNeighbour({ routes }: Namespace, ip: string): boolean {
+  const direct = routes.filter(({ via }) => via === undefined);
+  return findRoute(direct, ip) !== undefined;
 }
 
 function invalid(expected: string, word: string): CommandResult {
