@@ -14,6 +14,8 @@ import { coachWords, type Situation } from './situation.ts';
 /** Words of sentences that no command line has. */
 const sentenceWords =
   /^(what|whats|how|which|where|who|is|are|i|im|me|my|the|this|that|it|you|please|dont|que|como|cual|donde|quien|es|son|el|la|los|las|un|una|mi|esto|por|favor|no|estoy|want|need|can|quiero|necesito|puedo|muestrame|hola|hello|hi|thanks|gracias)$/;
+/** A loop's variable may be such a word, as in `for i in 1 2; do`. */
+const shellSyntax = /^for (\w+ in |\(\()|; *(do|then)( |$)|<</;
 const asksForMeaning = /\b(whats?|means?|meaning|define|explain|que|significa|explica\w*)\b/;
 const asksForDefinition =
   /^(what (is|are)|whats|que (es|son)|y que es) (an? |the |una? |el |la |los |las )?\w+( \w+)?$(?<!running)|\b(means?|significa|para que sirven?)\b|what an? \w+ is$|\bque es una? |\bdif+erenc|^(what is|whats) an? |^what does|^que hace|^(define|explain|explica\w*)\b/;
@@ -47,7 +49,7 @@ function wordsIn(line: string): string[] {
 }
 
 export function isSentence(line: string): boolean {
-  if (/^(k|kubectl|ssh|echo) |\s-|[|=/]/.test(line)) return false;
+  if (/^(k|kubectl|ssh|echo) |\s-|[|=/]/.test(line) || shellSyntax.test(line)) return false;
   return /^¿|\?$/.test(line) || line.split(' ').some((word) => sentenceWords.test(wordsIn(word).join('')));
 }
 

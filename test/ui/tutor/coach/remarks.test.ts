@@ -4,10 +4,16 @@ import { expect, test } from 'vitest';
 import { conveniencesIn, errorIn, statesIn } from '../../../../src/ui/tutor/coach/explanations.ts';
 import { openingIn } from '../../../../src/ui/tutor/coach/open-input.ts';
 import { hostAfter, wayTo } from '../../../../src/ui/tutor/coach/place.ts';
+import { isSentence } from '../../../../src/ui/tutor/coach/plain-words.ts';
 import { coachWords, type Situation } from '../../../../src/ui/tutor/coach/situation.ts';
 import { at, notFound, saidOn, situation } from './situations.ts';
 
 const [onNode, inPod] = [at('root@node-1:~# '), at('root@web:/# ')];
+
+test.each(['for i in 1 2; do', 'for i in a b', 'for ((i; i < 3; i++))', 'while test $i; do', 'cat > my <<EOF'])(
+  '%s is a command, although it has a word of a sentence',
+  (line) => expect(isSentence(line)).toBe(false),
+);
 
 test.each([
   ['what is a pod?', 'One or more containers'],
