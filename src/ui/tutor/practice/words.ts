@@ -43,7 +43,7 @@ export const practiceEnglish = {
       withHint: 'Solved with a hint',
     } satisfies Record<Success, string>,
     quoted: (skill: string) => `“${skill}”`,
-    workedOn: (skills: string) => `You found what to work on: ${skills}. A second try is usually easier.`,
+    workedOn: (skills: string) => `You found what to work on: ${skills}. The next try is usually easier.`,
     goesOn: (route: string, lesson: string, minutes: number) =>
       `${route}: the next lesson is “${lesson}”, ${minutes} min.`,
     comeBack: (when: string) => `**Come back ${when}.**`,
@@ -128,7 +128,7 @@ export const practiceSpanish: typeof practiceEnglish = {
       withHint: 'Resuelto con una pista',
     },
     quoted: (skill) => `«${skill}»`,
-    workedOn: (skills) => `Ya sabes qué practicar: ${skills}. El segundo intento suele ser más fácil.`,
+    workedOn: (skills) => `Ya sabes qué practicar: ${skills}. El próximo intento suele ser más fácil.`,
     goesOn: (route, lesson, minutes) => `${route}: la siguiente lección es «${lesson}», ${minutes} min.`,
     comeBack: (when) => `**Vuelve ${when}.**`,
     hardeningGoesOn: 'La ruta tiene más ejercicios de hardening para ti.',
