@@ -5,7 +5,7 @@ import { type Remark, supplying } from './advice.ts';
 import { code, type Evidence } from './evidence.ts';
 import { formsIn, hasForm } from './forms.ts';
 import { callsIn, formOf } from './kubectl/call.ts';
-import { LAPTOP } from './place.ts';
+import { LAPTOP, targetOf } from './place.ts';
 import { commandsOf } from './shell-words.ts';
 
 type Failure = keyof Evidence['corrections']['failures'];
@@ -17,7 +17,7 @@ const failures: readonly (readonly [Failure, RegExp])[] = [
     /Could not resolve host|bad address|can't find .*NXDOMAIN|unable to resolve host|Name or service not known/,
   ],
   ['refused', /curl: \(7\)|Connection refused/],
-  ['timeout', /curl: \(28\)|timed out/],
+  ['timeout', /curl: \(28\)|timed out|^Error: context deadline exceeded/m],
   ['httpError', /curl: \(22\)|server returned error/],
   ['badUrl', /curl: \([123]\)/],
   ['notExecutable', /^bash: \S+: Permission denied/m],
@@ -85,7 +85,7 @@ function aboutService({ cluster, corrections, line, output, task }: Evidence): R
     : corrections.servicePort(code(name), ports.join(', '));
 }
 
-export function lastResort({ corrections, kubectlFailure, line, output }: Evidence): Remark | undefined {
+export function lastResort({ corrections, kubectlFailure, line, output, place }: Evidence): Remark | undefined {
   const words = commandsOf(line).at(-1)?.words ?? [];
   const [program = ''] = words;
   const call = callsIn([line]).at(-1);
@@ -100,7 +100,10 @@ export function lastResort({ corrections, kubectlFailure, line, output }: Eviden
   if (call?.path === '') return corrections.noVerb;
   if (call && kubectlFailure) return aboutKubectlFailure(kubectlFailure, corrections);
   const isUsage = /usage|invalid option|unrecognized option|unknown (flag|command|option)|--help/i.test(output);
-  return isUsage ? corrections.usage(code(program), code(`${program} --help`)) : corrections.failed(code(program));
+  // ssh only passes on the status of the command that it has run.
+  const isOwnFailure = program !== 'ssh' || /^ssh: /m.test(output);
+  const [failed = program] = isOwnFailure ? [] : targetOf(words.join(' '), place).command.split(' ');
+  return isUsage ? corrections.usage(code(failed), code(`${failed} --help`)) : corrections.failed(code(failed));
 }
 
 function aboutKubectlFailure({ path, source }: KubectlFailure, corrections: Evidence['corrections']): Remark {

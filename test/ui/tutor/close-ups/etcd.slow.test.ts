@@ -241,9 +241,9 @@ test('the revisions show a compaction, and the clients that a restore has left a
   const kinds = () => picture().revisions.spans.map(({ kind }) => kind);
   await type("ssh cp-1 'etcdctl compaction 100; etcdctl snapshot save old.db'");
   await type('ssh cp-1 etcdctl watch k --rev=60');
+  expect(picture().headline.text).toBe('etcd has forgotten the changes before revision 100');
   expect(`\n${drawn(picture()).replace(/\d+ now/, 'NNN now')}\n`).toMatchInlineSnapshot(`
     "
-    ● etcd has forgotten the changes before revision 100
     revisions   ░░░░░░░░ compacted ░░░░░░░░ 100  ━━━━━━━━━ kept ━━━━━━━━━ NNN now
     your watch  ✗ from 60
     "

@@ -229,6 +229,8 @@ test.each([
   ['qweb.yaml', undefined, 'Did you mean `nano web.yaml`'],
   ['crash.sh', undefined, 'no file `crash.sh`'],
   ['ssh node-2 reboot', 'Connection to node-2 closed by remote host.', 'That is no error'],
+  ['ssh cp-1 etcdctl put a 1', 'Error: context deadline exceeded', 'in time'],
+  ['ssh cp-1 sudo crictl rm 12ab', 'no such luck', '`crictl` ended with an error'],
   ['head -x', 'head: invalid option', '`head --help`'],
   ['sh a.sh', 'no such luck', 'ended with an error'],
 ])('%s still gets help', (line, output, expected) => {

@@ -14,11 +14,7 @@ const looks: Readonly<Record<RevisionSpan['kind'], readonly [string, Style]>> = 
 };
 
 /** The spans from left to right, and below them one row for each kind of client, which ends in the span of its revision. */
-export function revisionChart(
-  { headline, revisions }: EtcdCloseUp,
-  { width, height }: PaneSize,
-  theme: Theme,
-): string[] {
+export function revisionChart({ revisions }: EtcdCloseUp, { width, height }: PaneSize, theme: Theme): string[] {
   const { readers, title } = revisions;
   const nameWidth = Math.min(26, widthOf([title, ...readers.map(({ name }) => name)])) + 1;
   const spans = revisions.spans.length > 2 && width < widthOfThreeSpans ? revisions.spans.slice(1) : revisions.spans;
@@ -34,13 +30,10 @@ export function revisionChart(
     const wire = theme.paint(healthStyle[reader.health], `${'─'.repeat(way)}`);
     return `${toWidth(ink(theme, undefined, reader.name), nameWidth)}${wire} ${statementLine(reader, theme)}`;
   };
-  const top = readers.length + 2 <= height ? [statementLine(headline, theme)] : [];
   const shown = readers.slice(0, height - 1);
   const more = readers.length > shown.length ? theme.paint('dim', ` +${readers.length - shown.length}`) : '';
   const rows = shown.map((reader) => rowOf(reader) + (reader === shown.at(-1) ? more : ''));
-  return [...top, toWidth(theme.paint('bold', title), nameWidth) + drawn.join(''), ...rows].map((line) =>
-    clip(line, width),
-  );
+  return [toWidth(theme.paint('bold', title), nameWidth) + drawn.join(''), ...rows].map((line) => clip(line, width));
 }
 
 /** The spans are not to scale. A narrow line leaves out the oldest, and then the label. */
