@@ -21,7 +21,7 @@ options:
 run:
   - kubectl expose deployment <app> --name=new --port=80
   - kubectl <change>; sleep 8
-  - for name in old new; do kubectl exec client -- curl -m 1 -so /dev/null -w "$name=%{http_code} " $name 2> /dev/null; done; echo
+  - for name in old new; do kubectl exec client -- curl -m 1 -so /dev/null -w "$name=%{http_code} " $name 2> /dev/null; done | xargs
 hints:
   - { en: "kube-proxy writes rules, and the kernel applies them. Is the address in the old rule still in use?", es: "kube-proxy escribe reglas, y el kernel las aplica. ¿Sigue en uso la dirección de la regla antigua?" }
 note:

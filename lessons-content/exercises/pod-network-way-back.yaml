@@ -25,7 +25,7 @@ options:
   neither: { en: neither, es: ninguno, shows: "two=000 three=000" }
 run:
   - ssh <loss>
-  - for name in two three; do kubectl exec client -- curl -m 1 -so /dev/null -w "$name=%{http_code} " $(kubectl get pod $name -o jsonpath='{.status.podIP}') 2> /dev/null; done; echo
+  - for name in two three; do kubectl exec client -- curl -m 1 -so /dev/null -w "$name=%{http_code} " $(kubectl get pod $name -o jsonpath='{.status.podIP}') 2> /dev/null; done | xargs
 hints:
   - { en: "Follow each request, and then its answer. Which node needs a route to which range?", es: "Sigue cada petición, y luego su respuesta. ¿Qué nodo necesita una ruta a qué rango?" }
 note:
