@@ -41,7 +41,7 @@ export const sandboxEnglish = {
   demoName: 'my-demo',
   demoSaved: (path: string) => `Your demo is saved. Present it: \`k8s-descompuesto learn ${path} --present\``,
   demoDownloaded: (name: string) =>
-    `Your demo is downloaded. Present it in a terminal: \`k8s-descompuesto learn ${name} --present\``,
+    `Your demo is downloaded. Present it in a terminal: \`npx k8s-descompuesto learn ${name} --present\``,
   noCommands: 'A demo is made of the commands that you type here, so type some first. `# A comment` becomes a heading.',
   inDemo: {
     title: 'My demo',

@@ -40,7 +40,7 @@ export const sandboxSpanish: SandboxText = {
   demoName: 'mi-demo',
   demoSaved: (path) => `Tu demo está guardada. Preséntala: \`k8s-descompuesto learn ${path} --present\``,
   demoDownloaded: (name) =>
-    `Tu demo se descargó. Preséntala en una terminal: \`k8s-descompuesto learn ${name} --present\``,
+    `Tu demo se descargó. Preséntala en una terminal: \`npx k8s-descompuesto learn ${name} --present\``,
   noCommands:
     'Una demo se hace con los comandos que escribes aquí, así que escribe algunos primero. `# Un comentario` será un título.',
   inDemo: {
