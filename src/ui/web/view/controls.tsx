@@ -4,6 +4,7 @@ import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { LessonOffer } from '../../tutor/views/offer.ts';
 import type { Button, Field, PageAction } from '../frame/controls.ts';
 import { addressOf, linkToLesson } from '../link.ts';
+import { withWholeFlags } from './flags.tsx';
 import { useHost, useLanguage } from './host.ts';
 import { Icon, type IconName } from './icons.tsx';
 
@@ -89,7 +90,7 @@ export function Buttons({
           action={action}
           isCurrent={areTabs && isPrimary}
         >
-          <span>{label}</span>
+          <span>{withWholeFlags(label)}</span>
         </Control>
       ))}
       {children}

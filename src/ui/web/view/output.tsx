@@ -2,6 +2,7 @@
 import { memo, useLayoutEffect, useRef } from 'react';
 import { type EventRow, withEventRows } from '../frame/event-rows.ts';
 import type { OutputBlock } from '../frame/frame.ts';
+import { withWholeFlags } from './flags.tsx';
 import { useWords } from './host.ts';
 import { coloured, VerdictView } from './text.tsx';
 
@@ -49,7 +50,7 @@ const Printed = memo(function Printed({ command, isDetail, isTable, note, text }
   return (
     <div className="printed">
       {note && <VerdictView {...note} />}
-      {command && <pre className="typed">{command}</pre>}
+      {command && <pre className="typed">{withWholeFlags(command)}</pre>}
       {isDetail &&
         text.split('\n').map((line, index) => (
           <pre key={index} className="detail">

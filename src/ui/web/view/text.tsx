@@ -1,21 +1,23 @@
 /** Prose, and text with a terminal's colours. */
 import { createElement, type ReactNode } from 'react';
 import type { Verdict } from '../frame/frame.ts';
-import type { Rich } from '../frame/rich.ts';
+import { type Rich, textOf } from '../frame/rich.ts';
 import { isSelecting, UsableCode } from './code.tsx';
+import { withWholeFlags } from './flags.tsx';
 import { useHost, useWords } from './host.ts';
 
 export function rich(nodes: readonly Rich[]): ReactNode[] {
   return nodes.map((node, key) => {
     if (typeof node === 'string') return node;
     if ('command' in node) return <Command key={key} line={node.command} hasRun={node.hasRun === true} />;
+    const children = node.tag === 'code' ? withWholeFlags(textOf(node.children)) : rich(node.children);
     if (node.use)
       return (
         <UsableCode key={key} use={node.use}>
-          {rich(node.children)}
+          {children}
         </UsableCode>
       );
-    return createElement(node.tag, { ...node.attributes, key }, ...rich(node.children));
+    return createElement(node.tag, { ...node.attributes, key }, ...children);
   });
 }
 
