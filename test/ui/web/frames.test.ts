@@ -110,6 +110,14 @@ test('the first page has the drawing for the width of the window, and both if th
   expect(drawn()).toBe('narrow,wide');
 });
 
+test('the first page knows a learner who has begun a lesson', () => {
+  const demo = { picture: noCluster.panorama('en'), switches: [], line: '', output: '' };
+  const learner = fakeModel();
+  const allLessons = learner.allLessons.map((lesson) => ({ ...lesson, standing: 'new' as const }));
+  expect(homeOf(demo, learner, 'en').isReturning).toBe(true);
+  expect(homeOf(demo, { ...learner, allLessons }, 'en').isReturning).toBe(false);
+});
+
 test("a lesson's row has its summary with the Markdown parsed, and keeps the signs inside code", () => {
   const model = fakeModel({ arrangement: 'course' });
   const allLessons = model.allLessons.map((lesson) => ({ ...lesson, summary: '**Run** `ls *_a`' }));

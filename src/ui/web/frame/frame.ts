@@ -97,6 +97,8 @@ export interface Sheet {
 
 export interface Home {
   readonly entries: readonly LinkRow[];
+  /** The learner has begun a lesson, so a phone shows the entries above the cluster. */
+  readonly isReturning: boolean;
   /** A static page does not know the width of the window, so it has both and the style sheet chooses. The worker draws one. */
   readonly narrow: Drawing | undefined;
   readonly wide: Drawing | undefined;

@@ -39,6 +39,7 @@ export function homeOf(
       about: [],
       isHighlighted: index === 0,
     })),
+    isReturning: learner.allLessons.some(({ standing }) => standing !== 'new'),
     narrow: pixels === undefined || !isWide(pixels) ? draw(352) : undefined,
     wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
     buttons: [

@@ -14,11 +14,11 @@ interface HomeProps {
 }
 
 export function HomeView({ home, isEmbedded, pending = [] }: HomeProps) {
-  const { advice, buttons, command, entries, isRunning, opener } = home;
+  const { advice, buttons, command, entries, isReturning, isRunning, opener } = home;
   const [narrow, wide] = [home.narrow, home.wide].map((drawing) => drawing && withFlips(drawing, pending));
   const words = useWords();
   return (
-    <main className="home">
+    <main className="home" data-returning={isReturning || undefined}>
       <div className="pitch">
         <h1>
           {words.sentence} <span>{words.motto}</span>
