@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { timeOfChange } from '../../../src/lessons/texts/logged-change.ts';
 import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { emptyScene } from '../../../src/ui/tutor/scene/scene.ts';
+import { createScrollback } from '../../../src/ui/tutor/shell/scrollback.ts';
 import type { LessonView } from '../../../src/ui/tutor/view.ts';
 import { figureOf } from '../../../src/ui/web/frame/figure.ts';
 import { glanceFrame } from '../../../src/ui/web/frame/glance.ts';
@@ -39,6 +40,18 @@ test('an exercise says why its scene is empty, until it is solved', () => {
 test('where the cluster is not as a step expects, the main button names only what it does', () => {
   const { buttons } = workOf({ ...modelOf({ difference: 'It differs.' }), step: 'different' }, 'lesson');
   expect(buttons.at(-1)).toMatchObject({ label: 'Get the expected cluster', action: { kind: 'enter' } });
+});
+
+test('the debrief makes room for a verdict that comes with it, but not for those of earlier steps', () => {
+  const hasNewOutput = (shownAt: number) => {
+    const verdict = { shownAt, isPrediction: true, chosen: 'a', answer: 'a', isRight: true, seen: '' };
+    const model = modelOf({ kind: 'debrief', stepIndex: 3, verdicts: [verdict] });
+    const scrollback = createScrollback();
+    scrollback.lines.unshift({ tone: 'right', markdown: 'A note.' });
+    const terminal = model.terminal && { ...model.terminal, scrollback };
+    return workOf({ ...model, step: 'finished', terminal }, 'lesson').hasNewOutput;
+  };
+  expect([1, 3].map(hasNewOutput)).toEqual([false, true]);
 });
 
 test("a low embed shows the last command with the end of its output, without the tutor's notes and without a prompt", () => {

@@ -155,6 +155,8 @@ export interface Work {
   /** False once the learner has gone on to another text. A phone then folds the shell to its prompt. */
   readonly hasNewOutput?: boolean;
   readonly isReplaying?: boolean;
+  /** The last step explains the lesson, so on a phone its text comes before the picture. */
+  readonly isDebrief?: boolean;
 }
 
 /** The row below the picture of a low embed. */
@@ -225,6 +227,8 @@ export interface Question {
   readonly options: readonly Option[];
   /** Answering it is the next thing to do. */
   readonly isDue: boolean;
+  /** An option is chosen, and a later step shows whether it is right. */
+  readonly isBetPlaced?: boolean;
 }
 
 export interface Option {

@@ -45,16 +45,26 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
     isPictureFirst: lesson?.isOpener === true,
     hasNewOutput: hasNewOutput(model),
     isReplaying: state.isSlowly,
+    isDebrief: lesson?.kind === 'debrief',
   };
 }
 
 /** A verdict that comes with the step is new too, but beside a question it would seem to be about that question. */
-function hasNewOutput({ lesson, state, step, terminal }: PageModel): boolean {
+function hasNewOutput(model: PageModel): boolean {
+  const { lesson, state, step, terminal } = model;
   if (!terminal) return false;
   const { isBusy, scrollback } = terminal;
   if (isBusy || latestOutputOf(scrollback, state.textTurn).some((line) => line !== '')) return true;
   const endsWithNote = typeof scrollback.lines.findLast((line) => line !== '') === 'object';
-  return endsWithNote && step !== 'question' && (lesson?.verdicts.length ?? 0) > 0;
+  if (!lesson || !endsWithNote || step === 'question' || isBetPlaced(model)) return false;
+  // The debrief also lists the verdicts of earlier steps.
+  const { kind, stepIndex, verdicts } = lesson;
+  return verdicts.some(({ shownAt = stepIndex }) => kind !== 'debrief' || shownAt >= stepIndex);
+}
+
+/** The learner has chosen an option, and a later step shows whether it is right. */
+function isBetPlaced({ lesson, step }: PageModel): boolean {
+  return step === 'read' && lesson?.question?.chosen !== undefined && lesson.question.answer === undefined;
 }
 
 function changesOf(lesson: LessonView | undefined, title: string): Rich[] {
@@ -111,6 +121,7 @@ function questionOf(lesson: LessonView, question: QuestionView, model: PageModel
     text: inlineOf(splitQuestion(lesson.text)[1] || usualQuestion(question, model)),
     options,
     isDue: model.step === 'question',
+    isBetPlaced: isBetPlaced(model),
   };
 }
 
@@ -162,8 +173,9 @@ function otherButtons(model: PageModel): Button[] {
   const { lesson, policy, state, step, text } = model;
   const words = (...commands: readonly (WordCommand | false)[]) =>
     commands.flatMap((command) => (command ? wordButton(command, model) : []));
-  // A phone has no Esc.
-  if (state.isSlowly) return [commandButton('endSlowly', `${text.prompt.skipReplay} (Esc)`)];
+  // A phone has no Esc, and no room for its name.
+  const escapeKey = model.pixels < widePixels ? '' : ' (Esc)';
+  if (state.isSlowly) return [commandButton('endSlowly', text.prompt.skipReplay + escapeKey)];
   if (policy.grading === 'atEnd') return [...words('back', 'next'), flagButton(model), examEndButton(model)];
   if (model.textPage) return [];
   if (!lesson) return words('faults', 'slowly', 'undo');

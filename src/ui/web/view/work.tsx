@@ -23,7 +23,7 @@ export function WorkView({
 }) {
   const words = useWords();
   const { figure = [], glance, handled, output = [], prompt } = frame;
-  const { hasNewOutput, isPictureFirst, isReplaying, isZoomed = false, question } = work;
+  const { hasNewOutput, isDebrief, isPictureFirst, isReplaying, isZoomed = false, question } = work;
   const isPromptIdle = isPictureFirst && prompt?.line === '' && !prompt.choices && work.buttons.length > 0;
   const hasMainButton = question?.isDue || work.buttons.some(({ isPrimary }) => isPrimary);
   useEffect(() => {
@@ -37,7 +37,9 @@ export function WorkView({
       data-picture-first={isPictureFirst || undefined}
       data-idle-prompt={(isPromptIdle && !isZoomed) || undefined}
       data-new-output={hasNewOutput || undefined}
-      data-asking={question?.isDue || undefined}
+      data-asking={needsRoom(question) || undefined}
+      data-replaying={isReplaying || undefined}
+      data-debrief={isDebrief || undefined}
     >
       <Step work={work} />
       <div className="workspace">
@@ -94,6 +96,11 @@ function ZoomButton({ isZoomed }: { readonly isZoomed: boolean }) {
   );
 }
 
+/** A question keeps its room after the choice, so that the option stays under the learner's finger. */
+function needsRoom(question: Question | undefined): boolean {
+  return question?.isDue === true || question?.isBetPlaced === true;
+}
+
 /** On a small screen, the question may be out of sight below its text. */
 function showQuestion(): void {
   document.querySelector('.question')?.scrollIntoView({ block: 'nearest' });
@@ -111,7 +118,7 @@ const Step = memo(function Step({
 }) {
   const words = useWords();
   const reading = useRef<HTMLDivElement>(null);
-  const isAsking = question?.isDue === true;
+  const isAsking = needsRoom(question);
   const task = useRef<HTMLDivElement>(null);
   // The text is measured once for each step, so that the picture on a phone keeps its size within the step.
   useLayoutEffect(() => {

@@ -1,0 +1,77 @@
+/** Lessons on a low phone in Spanish, whose texts are the longest, in a real Chromium. */
+
+import { expect } from 'vitest';
+import { inBrowser, phone, serveWeb, sharedBrowser, type Visitor } from './browser.ts';
+
+const visit = sharedBrowser();
+const width = 390;
+const height = 740;
+
+async function open(lesson: string): Promise<Visitor> {
+  const learner = await visit(`${await serveWeb()}#lesson=${lesson}&lang=es`, {
+    ...phone,
+    viewport: { width, height },
+    reducedMotion: 'reduce',
+  });
+  await learner.isInLesson();
+  return learner;
+}
+
+const boxOf = async ({ page }: Visitor, selector: string) => (await page.locator(selector).last().boundingBox())!;
+
+/** @returns the text of each matching element that is wider or higher than its box */
+const cutTexts = ({ page }: Visitor, selector: string) =>
+  page.evaluate(`[...document.querySelectorAll('${selector}')]
+    .filter((box) => box.scrollWidth > box.clientWidth || box.scrollHeight > box.clientHeight + 1)
+    .map((box) => box.innerText)`);
+
+inBrowser('a replay has one row of buttons, and no label, note or flag is cut', async () => {
+  const learner = await open('api-server');
+  const { page } = learner;
+  await page.getByRole('textbox').fill('kubectl scale deployment web --replicas=4');
+  await learner.press('Enter');
+  await page.locator('.cu-move').waitFor();
+  expect((await boxOf(learner, '.cu-move')).x).toBeGreaterThanOrEqual(0);
+  for (const viewport of [
+    { width: height, height: width },
+    { width, height },
+  ]) {
+    await page.setViewportSize(viewport);
+    await expect.poll(async () => (await boxOf(learner, '.work > .buttons')).height).toBeLessThan(70);
+  }
+
+  await learner.taps('Omitir la repetición');
+  await page.locator('.sc-caption .sc-note').waitFor();
+  expect(await cutTexts(learner, '.sc-caption, .sc-note')).toEqual([]);
+
+  await learner.taps('Paso siguiente');
+  await learner.taps('403 Forbidden');
+  await learner.taps('Paso siguiente');
+  await learner.sees('--as');
+  const linesOfFlag = `[...document.querySelectorAll('.prose code')].find((code) => code.innerText === '--as').getClientRects().length`;
+  expect(await page.evaluate(linesOfFlag)).toBe(1);
+});
+
+inBrowser('an option stays in its place when it is chosen', async () => {
+  const learner = await open('must-specify');
+  const option = learner.page.locator('.option').last();
+  await learner.sees('ResourceQuota');
+  await option.scrollIntoViewIfNeeded();
+  const before = await boxOf(learner, '.pane');
+  await option.tap();
+  await learner.sees('Paso siguiente');
+  expect(await boxOf(learner, '.pane')).toEqual(before);
+});
+
+inBrowser('a path leaves room for the task, and the first page then begins with the way back to it', async () => {
+  const learner = await open('absent-guard');
+  await learner.taps('Ejecutar: kubectl get deployment web');
+  await learner.taps('Ejecutar: kubectl get pods');
+  await learner.taps('Paso siguiente');
+  await learner.sees('Consigue que');
+  await expect.poll(() => cutTexts(learner, '.reading, .task')).toEqual([]);
+
+  await learner.taps('Inicio');
+  await learner.sees('Continuar');
+  expect((await boxOf(learner, '.pitch .highlighted')).y).toBeLessThan(300);
+});
