@@ -1,4 +1,5 @@
 /** Actions of the pane, which shows a view of the cluster beside the shell, and of the dialogs above it. */
+import { textFor } from '../text/language.ts';
 import { paneText } from '../text/pane.ts';
 import type { Tutor } from '../tutor.ts';
 import type { PaneTab } from './action.ts';
@@ -11,7 +12,7 @@ export function selectPaneTab(tutor: Tutor, tab: PaneTab): void {
   // The X-ray returns to its last subject.
   if (tab === 'xray' && state.partId !== '' && !state.lesson?.areViewsHelp)
     tutor.send({ type: 'overlay.opened', overlay: 'xray', partId: state.partId });
-  else if (tab !== 'scene') tutor.give(tab, `“${paneText[state.language].tabs[tab]}”`);
+  else if (tab !== 'scene') tutor.give(tab, textFor(state.language).inQuotes(paneText[state.language].tabs[tab]));
   else {
     tutor.send({ type: 'overlays.closed' });
     if (tutor.view.showsTraceAsScene?.() && overlay !== 'map') tutor.give('map');

@@ -24,6 +24,7 @@ import { timeEnglish } from './time-en.ts';
 export const en = {
   name: 'English',
   tagline: 'Kubernetes, taken apart',
+  inQuotes: (label: string) => `“${label}”`,
   ...promptEnglish,
   project: projectEnglish,
   tracks: {

@@ -35,6 +35,7 @@ const saveAdvice: Readonly<Record<SaveCause, (detail: string) => string>> = {
 export const es: Text = {
   name: 'Español',
   tagline: 'Kubernetes, descompuesto',
+  inQuotes: (label) => `«${label}»`,
   ...promptSpanish,
   project: projectSpanish,
   tracks: {

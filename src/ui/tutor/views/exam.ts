@@ -196,7 +196,7 @@ function planBlock(plan: ExamPlan, last: SavedSitting | undefined, text: Text): 
     },
     time: { label: exam.time, value: formatCountdown(minutesOf(plan) * 60_000) },
     begin,
-    warning: { forKey: warn(key), forButton: warn(`“${begin.label}”`) },
+    warning: { forKey: warn(key), forButton: warn(text.inQuotes(begin.label)) },
     weights: { title: exam.weights, bars, full: Math.max(...bars.map(({ percent }) => percent)) },
   };
 }
