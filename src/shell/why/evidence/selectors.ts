@@ -10,6 +10,7 @@ import {
 } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject, LabelSelector, Service } from '../../../sim/k8s/api/types.ts';
 import { at } from '../../../sim/lib/fields.ts';
+import { parseTime } from '../../../sim/lib/time/time.ts';
 import { type Finding, type Investigation, nameOf } from '../finding.ts';
 import { refTo } from '../object-refs.ts';
 import { kubectl } from '../requests/places.ts';
@@ -45,12 +46,19 @@ export function aboutSelector(context: Investigation, object: KubeObject): reado
   const intro = object.kind === 'Service' ? [] : [selects];
   if (chosen !== '' || selector.requirements.length === 0) return intro;
   const away = all.find(matches);
-  if (away === undefined) return [...intro, ...nearestLabels(context, selector, here, command)];
+  if (away === undefined) return [...intro, ...nearestLabels(context, selector, byCreationNear(object, here), command)];
   const shown = kubectl('get', away, '--show-labels');
   return [
     ...intro,
     fact(shown, { kind: 'matchesElsewhere', subject: refTo(context, away), namespace: away.metadata.namespace ?? '' }),
   ];
+}
+
+/** Of equally near candidates, the one that was created together with the object is probably the one that it means. */
+function byCreationNear(object: KubeObject, candidates: readonly KubeObject[]): KubeObject[] {
+  const createdMs = ({ metadata }: KubeObject) => parseTime(metadata.creationTimestamp) ?? 0;
+  const gapOf = (candidate: KubeObject) => Math.abs(createdMs(candidate) - createdMs(object));
+  return candidates.toSorted((a, b) => gapOf(a) - gapOf(b));
 }
 
 /** Nothing if the selector matches, or if nothing comes near it. */
