@@ -62,7 +62,7 @@ describe('output that is wider than the pane', () => {
       '                                cpu',
     ]);
     expect(shown(event, 50)).toEqual([
-      '12s   Warning   FailedScheduling   0/4 nodes are',
+      '12s  Warning  FailedScheduling  0/4 nodes are',
       '    available: insufficient cpu',
     ]);
     expect(shown('  - the server refused it', 16)).toEqual(['  - the server', '  refused it']);
