@@ -78,8 +78,8 @@ export class RequestLog {
     const end = (result?: CallResult) => {
       if (logged.answer !== undefined) return;
       logged.answer = answerOf(result);
-      logged.hasSucceeded = result?.ok === true && statusOf(result.body) < 300;
       if (result?.ok) logged.status = statusOf(result.body);
+      logged.hasSucceeded = logged.status !== undefined && logged.status < 300;
       this.#watches.delete(logged);
       if (logged.hasSucceeded && logged.kind === 'routine' && isLeaderLease(path)) this.#noteLease(logged, nowUs);
       if (result) this.#remember(logged);

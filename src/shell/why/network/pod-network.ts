@@ -2,7 +2,7 @@
 
 import { latest } from '../../../sim/addons/finding.ts';
 import { machineRef, type Ref } from '../../../sim/addons/refs.ts';
-import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { mtuOf } from '../../../sim/k8s/client/netlink.ts';
 import { contains, parseCidr, parseIp } from '../../../sim/lib/address.ts';
@@ -131,8 +131,7 @@ export function whyBridgeDiffers(context: Investigation, node: string, message: 
   if (bridge === undefined) return undefined;
   const subject = machineRef(node);
   const changeToCni = lastChangeToCni(context, machineOfNode(context, node));
-  const nodes = objectsOf(context.state, 'nodes') as Node[];
-  const range = nodes.find(({ metadata }) => metadata.name === node)?.spec?.podCIDR ?? '';
+  const range = (objectNamed(context.state, `node/${node}`) as Node | undefined)?.spec?.podCIDR ?? '';
   const [cidr, ip] = [parseCidr(range), parseIp(address)];
   if (cidr !== undefined && ip !== undefined && !contains(cidr, ip))
     return finding({ kind: 'wrongCniRange', subject, range }, changeToCni);

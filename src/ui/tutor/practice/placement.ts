@@ -96,9 +96,9 @@ function endForExperienced(
   incident: string,
   language: Language,
 ): Page {
-  const { home, practice } = textFor(language);
+  const { home, inQuotes, practice } = textFor(language);
   const words = practice.placement;
-  const titles = shown.map(({ title }) => practice.end.quoted(title[language]));
+  const titles = shown.map(({ title }) => inQuotes(title[language]));
   const inside = lessons.find(({ isNext }) => isNext);
   const project = lessons.find((lesson) => lesson.stages !== undefined && lesson.level > 1 && isOpen(lesson));
   const review = lessons.filter((lesson) => isOpen(lesson) && gaps.some((skill) => skill.lessons[0] === lesson.id));

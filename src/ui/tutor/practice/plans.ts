@@ -119,9 +119,10 @@ function endOfPlan(
 
 /** A day without a success names what the learner has worked on. */
 function describeSuccesses(practised: readonly PractisedSkill[], language: Language): string {
-  const { end } = textFor(language).practice;
+  const { inQuotes, practice } = textFor(language);
+  const { end } = practice;
   const titlesWith = (wanted: Success | undefined) =>
-    practised.filter(({ success }) => success === wanted).map(({ skill }) => end.quoted(skill.title[language]));
+    practised.filter(({ success }) => success === wanted).map(({ skill }) => inQuotes(skill.title[language]));
   const items = SUCCESSES.filter((success) => titlesWith(success).length > 0).map(
     (success) => `- ${end.successes[success]}: ${titlesWith(success).join(', ')}`,
   );

@@ -42,7 +42,6 @@ export const practiceEnglish = {
       predicted: 'Predicted right',
       withHint: 'Solved with a hint',
     } satisfies Record<Success, string>,
-    quoted: (skill: string) => `“${skill}”`,
     workedOn: (skills: string) => `You found what to work on: ${skills}. The next try is usually easier.`,
     goesOn: (route: string, lesson: string, minutes: number) =>
       `${route}: the next lesson is “${lesson}”, ${minutes} min.`,
@@ -127,7 +126,6 @@ export const practiceSpanish: typeof practiceEnglish = {
       predicted: 'Predicción acertada',
       withHint: 'Resuelto con una pista',
     },
-    quoted: (skill) => `«${skill}»`,
     workedOn: (skills) => `Ya sabes qué practicar: ${skills}. El próximo intento suele ser más fácil.`,
     goesOn: (route, lesson, minutes) => `${route}: la siguiente lección es «${lesson}», ${minutes} min.`,
     comeBack: (when) => `**Vuelve ${when}.**`,
