@@ -70,6 +70,21 @@ describe('PullImage', () => {
 });
 
 describe('a container', () => {
+  it('keeps its name in all sandboxes of its pod, until it is removed', () => {
+    const node = booted();
+    const { box, config, id } = runPod(node, 'web', 'nginx');
+    must(node.cri<'StopPodSandbox'>({ method: 'StopPodSandbox', id: box.id }));
+    const { sandbox } = must(
+      node.cri<'RunPodSandbox'>({ method: 'RunPodSandbox', config: { ...box.config, attempt: 1 } }),
+    );
+    const create = (attempt: number) =>
+      node.cri<'CreateContainer'>({ method: 'CreateContainer', sandboxId: sandbox.id, config: { ...config, attempt } });
+    expect(create(0)).toEqual({ ok: false, error: expect.stringContaining(`_0" is reserved for "${id}"`) });
+    expect(create(1).ok).toBe(true);
+    must(node.cri<'RemoveContainer'>({ method: 'RemoveContainer', id }));
+    expect(create(0).ok).toBe(true);
+  });
+
   it("responds on its pod's IP address, and writes a log", () => {
     const node = booted();
     const pod = runPod(node, 'web', 'nginx');

@@ -17,7 +17,7 @@ import { containerResized, usageMeasured } from './pods/resize-cgroups.ts';
 import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import { type ContainerWorker, containerSpec, isEnding, type PodWorker, type ProbeKind } from './pods/worker.ts';
 import { recordContainerEvent, recordPodEvent } from './record.ts';
-import { containersListed, runtimeEvent } from './relist.ts';
+import { containersListed, listedWithoutSandbox, runtimeEvent, sandboxStopped } from './relist.ts';
 import { handleStatsReply } from './resource-metrics.ts';
 import { type CriTag, criRequest, criResult, description, isUnavailable } from './runtime.ts';
 import {
@@ -100,14 +100,15 @@ function handlePodReply(me: KubeletMemory, io: Io, pod: PodWorker, tag: CriTag, 
       return;
     }
     case 'ListContainers':
-      containersListed(me, io, pod, criResult<'ListContainers'>(event));
+      if (tag.detail === '') containersListed(me, io, pod, criResult<'ListContainers'>(event));
+      else if (tag.detail === pod.sandboxId) listedWithoutSandbox(me, io, pod, criResult<'ListContainers'>(event));
       return;
     case 'PodSandboxStatus': {
       const result = criResult<'PodSandboxStatus'>(event);
       const isGone = result.ok
         ? result.sandbox.state !== 'SANDBOX_READY'
         : result.error.startsWith('rpc error: code = NotFound');
-      if (isGone && tag.detail === pod.sandboxId) sendToPod(me, io, pod, { type: 'SANDBOX_GONE' });
+      if (isGone && tag.detail === pod.sandboxId) sandboxStopped(io, pod);
       return;
     }
     case 'StopPodSandbox': {

@@ -19,6 +19,8 @@ import { criRequest } from './runtime.ts';
 import { setTimer } from './timers.ts';
 
 const HOUSEKEEPING_US = 2 * SECOND;
+/** In these states, a pod replaces a sandbox that has stopped. */
+const STATES_WITH_SANDBOX: ReadonlySet<string> = new Set(['PodInitializing', 'Running', 'RestartingContainers']);
 
 /** Handles one event of the runtime's event stream. */
 export function runtimeEvent(me: KubeletMemory, io: Io, item: ContainerEvent): void {
@@ -29,12 +31,30 @@ export function runtimeEvent(me: KubeletMemory, io: Io, item: ContainerEvent): v
   const pod = me.pods.get(item.podUid);
   if (pod === undefined) return;
   if (item.type === 'SANDBOX_STOPPED') {
-    if (item.id === pod.sandboxId) sendToPod(me, io, pod, { type: 'SANDBOX_GONE' });
+    if (item.id === pod.sandboxId) sandboxStopped(io, pod);
     return;
   }
   if (item.type === 'CONTAINER_DELETED') return;
   me.relist.add(item.podUid);
   armRelist(me, io);
+}
+
+/** The states of a pod's containers decide whether it gets a new sandbox. The last relist may lack an instance or its exit, so they are listed first. */
+export function sandboxStopped(io: Io, { uid, sandboxId, state }: PodWorker): void {
+  if (STATES_WITH_SANDBOX.has(state))
+    criRequest<'ListContainers'>(io, { method: 'ListContainers', podUid: uid }, { uid, detail: sandboxId });
+}
+
+/** Continues `sandboxStopped`. No container hears of its exit, because it would restart in the old sandbox. */
+export function listedWithoutSandbox(
+  me: KubeletMemory,
+  io: Io,
+  pod: PodWorker,
+  result: CriResult<'ListContainers'>,
+): void {
+  if (!STATES_WITH_SANDBOX.has(pod.state)) return;
+  if (result.ok) recordInstances(io, pod, result.containers);
+  sendToPod(me, io, pod, { type: 'SANDBOX_GONE' });
 }
 
 function armHousekeeping(io: Io, uid: string, sandbox: string): void {
@@ -106,12 +126,7 @@ export function adoptInto(me: KubeletMemory, io: Io, pod: PodWorker, adopted: Ad
   const newest = [...adopted.sandboxes].sort((a, b) => b.config.attempt - a.config.attempt)[0];
   pod.sandboxAttempt = newest?.config.attempt ?? -1;
   const byAge = [...adopted.sandboxes].sort((a, b) => a.config.attempt - b.config.attempt);
-  for (const worker of pod.containers) {
-    const [current, previous] = instancesOf(adopted.containers, worker.name);
-    if (current === undefined) continue;
-    worker.current = withMessage(io, pod, worker, current);
-    worker.previous = previous && withMessage(io, pod, worker, previous);
-  }
+  recordInstances(io, pod, adopted.containers);
   for (const { id } of byAge) if (id !== ready?.id) retireSandbox(io, pod, id);
   if (ready !== undefined) {
     pod.sandboxId = ready.id;
@@ -127,6 +142,15 @@ export function adoptInto(me: KubeletMemory, io: Io, pod: PodWorker, adopted: Ad
     // Containers of an old sandbox start again in the new one, with their restart count kept.
     if (ready !== undefined && current.sandboxId === ready.id) sendToContainer(me, io, pod, worker, { type: 'ADOPT' });
     else worker.attempt = current.config.attempt;
+  }
+}
+
+function recordInstances(io: Io, pod: PodWorker, containers: readonly CriContainer[]): void {
+  for (const worker of pod.containers) {
+    const [current, previous] = instancesOf(containers, worker.name);
+    if (current === undefined) continue;
+    worker.current = withMessage(io, pod, worker, current);
+    worker.previous = previous && withMessage(io, pod, worker, previous);
   }
 }
 
@@ -167,13 +191,12 @@ function reportStandIn(me: KubeletMemory, io: Io, pod: PodWorker, worker: Contai
 
 /**
  * Newest first, by attempt, because the node's clock may have changed between two of them.
- * A kubelet that has missed the runtime's events repeats an attempt in a new sandbox. Then the one that runs is the newer.
+ * The runtime refuses a repeated attempt, but a session from 1.4.0 or earlier may hold one.
  */
 function instancesOf(containers: readonly CriContainer[], name: string): CriContainer[] {
-  const runs = ({ state }: CriContainer) => Number(state === 'CONTAINER_RUNNING');
   return containers
     .filter(({ config }) => config.name === name)
-    .sort((a, b) => b.config.attempt - a.config.attempt || runs(b) - runs(a) || b.createdAtMs - a.createdAtMs);
+    .sort((a, b) => b.config.attempt - a.config.attempt || b.createdAtMs - a.createdAtMs);
 }
 
 /** Adds the termination message: the content of the termination log, or the last lines of the container's log. */

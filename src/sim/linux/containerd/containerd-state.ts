@@ -137,6 +137,14 @@ export function findImage(disk: ContainerdDisk, name: string): StoredImage | und
   return undefined;
 }
 
+export function sandboxesOfPod(disk: ContainerdDisk, podUid: string): StoredSandbox[] {
+  return [...(disk.byPod.get(podUid) ?? [])].flatMap((id) => disk.sandboxes.get(id) ?? []);
+}
+
+export function containersIn(disk: ContainerdDisk, sandbox: StoredSandbox): StoredContainer[] {
+  return [...(disk.bySandbox.get(sandbox.id) ?? [])].flatMap((id) => disk.containers.get(id) ?? []);
+}
+
 export function sandboxOf(stored: StoredSandbox): Sandbox {
   return {
     id: stored.id,

@@ -1,13 +1,27 @@
 /** Lifecycle of a container in containerd: create, start, stop, remove, and recover after a restart. */
 
-import { type ContainerConfig, type CriRequestOf, outputPathOf } from '../../k8s/api/protocols/cri.ts';
+import {
+  type ContainerConfig,
+  type CriRequestOf,
+  outputPathOf,
+  type SandboxConfig,
+} from '../../k8s/api/protocols/cri.ts';
 import { podCgroups } from '../../k8s/api/protocols/pod-cgroups.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import { appArmorProblem } from '../container/confinement.ts';
 import { profileProblem, readFilter, verdictOn } from '../container/seccomp.ts';
 import type { ContainerdEvent, ContainerdMemory, ShimTask } from './containerd.machine.ts';
-import { containerdDisk, findImage, newId, rootfs, type StoredContainer } from './containerd-state.ts';
+import {
+  type ContainerdDisk,
+  containerdDisk,
+  containersIn,
+  findImage,
+  newId,
+  rootfs,
+  type StoredContainer,
+  sandboxesOfPod,
+} from './containerd-state.ts';
 import { failed, notify, ok } from './cri-responses.ts';
 import { detach } from './exec.ts';
 import { imageRegistry } from './images.ts';
@@ -32,18 +46,10 @@ export function createContainer(io: Io, call: CallId, sandboxId: string, config:
     failed(io, call, 'NotFound', `failed to resolve image "${config.imageRef}": image "${config.imageRef}": not found`);
     return;
   }
-  const name = `${config.name}_${sandbox.config.name}_${sandbox.config.namespace}_${sandbox.config.uid}_${config.attempt}`;
-  for (const other of disk.bySandbox.get(sandboxId) ?? []) {
-    const known = disk.containers.get(other);
-    if (known !== undefined && known.config.name === config.name && known.config.attempt === config.attempt) {
-      failed(
-        io,
-        call,
-        'Unknown',
-        `failed to reserve container name "${name}": name "${name}" is reserved for "${other}"`,
-      );
-      return;
-    }
+  const taken = nameProblem(disk, sandbox.config, config);
+  if (taken !== undefined) {
+    failed(io, call, 'Unknown', taken);
+    return;
   }
   const armorError = appArmorProblem(io, config);
   if (armorError !== undefined) {
@@ -80,6 +86,20 @@ export function createContainer(io: Io, call: CallId, sandboxId: string, config:
   }
   siblings.add(container.id);
   ok(io, call, { id: container.id });
+}
+
+/**
+ * A container keeps its name until it is removed. The name lacks the sandbox's attempt, so it is taken in all sandboxes of the pod.
+ * @source containerd internal/cri/server/helpers.go makeContainerName
+ */
+function nameProblem(disk: ContainerdDisk, pod: SandboxConfig, config: ContainerConfig): string | undefined {
+  const nameOf = ({ name, namespace, uid }: SandboxConfig, container: ContainerConfig) =>
+    `${container.name}_${name}_${namespace}_${uid}_${container.attempt}`;
+  const name = nameOf(pod, config);
+  const owner = sandboxesOfPod(disk, pod.uid)
+    .flatMap((sandbox) => containersIn(disk, sandbox).filter((other) => nameOf(sandbox.config, other.config) === name))
+    .at(0);
+  return owner && `failed to reserve container name "${name}": name "${name}" is reserved for "${owner.id}"`;
 }
 
 export function startContainer(me: ContainerdMemory, io: Io, call: CallId, id: string): void {

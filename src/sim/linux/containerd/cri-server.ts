@@ -9,9 +9,11 @@ import {
   type ContainerdDisk,
   containerdDisk,
   containerOf,
+  containersIn,
   findImage,
   imageOf,
   rootfs,
+  sandboxesOfPod,
   sandboxOf,
 } from './containerd-state.ts';
 import { createContainer, removeContainer, startContainer, stopContainer, updateContainer } from './containers.ts';
@@ -163,18 +165,12 @@ function conditions(me: ContainerdMemory): RuntimeCondition[] {
 }
 
 function sandboxes(disk: ContainerdDisk, podUid: string | undefined) {
-  if (podUid === undefined) return [...disk.sandboxes.values()];
-  return [...(disk.byPod.get(podUid) ?? [])].flatMap((id) => disk.sandboxes.get(id) ?? []);
+  return podUid === undefined ? [...disk.sandboxes.values()] : sandboxesOfPod(disk, podUid);
 }
 
 function containers(disk: ContainerdDisk, podUid: string | undefined) {
   if (podUid === undefined) return [...disk.containers.values()].map(containerOf);
-  return sandboxes(disk, podUid).flatMap((sandbox) =>
-    [...(disk.bySandbox.get(sandbox.id) ?? [])].flatMap((id) => {
-      const container = disk.containers.get(id);
-      return container === undefined ? [] : [containerOf(container)];
-    }),
-  );
+  return sandboxesOfPod(disk, podUid).flatMap((sandbox) => containersIn(disk, sandbox).map(containerOf));
 }
 
 function fullName(image: string): string {

@@ -10,7 +10,14 @@ import { passReservation } from '../cni/host-local.ts';
 import { mapPorts } from '../cni/portmap.ts';
 import { containerConfigOf } from '../container/container-process.ts';
 import type { ContainerdEvent, ContainerdMemory } from './containerd.machine.ts';
-import { type ContainerdDisk, containerdDisk, newId, type StoredSandbox, sandboxOf } from './containerd-state.ts';
+import {
+  type ContainerdDisk,
+  containerdDisk,
+  newId,
+  type StoredSandbox,
+  sandboxesOfPod,
+  sandboxOf,
+} from './containerd-state.ts';
 import { containerLost, removeContainer } from './containers.ts';
 import { failed, notify, ok } from './cri-responses.ts';
 import { execDone } from './exec.ts';
@@ -86,9 +93,7 @@ export function runSandbox(me: ContainerdMemory, io: Io, call: CallId, config: S
 function nameProblem(disk: ContainerdDisk, config: SandboxConfig): string | undefined {
   const nameOf = ({ name, namespace, uid, attempt }: SandboxConfig) => `${name}_${namespace}_${uid}_${attempt}`;
   const name = nameOf(config);
-  const owner = [...(disk.byPod.get(config.uid) ?? [])]
-    .map((id) => disk.sandboxes.get(id))
-    .find((other) => other !== undefined && nameOf(other.config) === name);
+  const owner = sandboxesOfPod(disk, config.uid).find((other) => nameOf(other.config) === name);
   return owner && `failed to reserve sandbox name "${name}": name "${name}" is reserved for "${owner.id}"`;
 }
 

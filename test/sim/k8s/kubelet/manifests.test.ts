@@ -96,6 +96,7 @@ describe('a mirror pod', () => {
 
   it.each([
     [403, 3],
+    [404, 3],
     [409, 0],
   ])('is created again every 2 seconds after the error %i', (code, logged) => {
     const node = withFile({ prepare: ({ api }) => api.answers.set('POST pods', () => failure(code)) }).run(3);

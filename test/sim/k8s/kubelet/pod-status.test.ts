@@ -212,8 +212,8 @@ describe('the status manager', () => {
     [500, 'refused', true],
     [422, 'status is invalid', true],
     [422, 'metadata.uid is immutable', false],
-    [404, 'refused', false],
-    [409, 'refused', false],
+    [404, 'namespaces "default" not found', true],
+    [409, 'refused', true],
   ])('repeats a write after the error %i %s: %s', (code, message, isRepeated) => {
     const node = new LoneKubelet();
     node.api.answers.set(STATUS, () => failure(code, message));

@@ -207,6 +207,27 @@ describe('a pod that loses its sandbox', () => {
     expect(node.events('SandboxChanged')).toHaveLength(1);
   });
 
+  it.each([
+    ['Always', {}, [0, 1], 'Running web=running'],
+    ['Never', {}, [0], 'Failed web=Error'],
+    ['OnFailure', exits(0), [0], 'Succeeded web=Completed'],
+  ])('with the policy %s, counts a container whose events were missed', (restartPolicy, web, attempts, summary) => {
+    const node = new LoneKubelet();
+    const { eventStream } = node.runtime;
+    node.runtime.eventStream = 0;
+    node.start(web, { restartPolicy }).runtime.eventStream = eventStream;
+    loseSandbox(node).run(4);
+    expect(node.calls('CreateContainer').map(({ config }) => config.attempt)).toEqual(attempts);
+    expect(node.summary()).toBe(summary);
+  });
+
+  it('repeats no attempt, even if the runtime lists no containers', () => {
+    const node = new LoneKubelet();
+    node.runtime.errors.set('ListContainers', 'rpc error: code = Unknown desc = broken');
+    loseSandbox(loseSandbox(node.start()).run(4)).run(4);
+    expect(node.calls('CreateContainer').map(({ config }) => config.attempt)).toEqual([0, 1, 2]);
+  });
+
   it('keeps one earlier sandbox, for its logs', () => {
     const node = loseSandbox(loseSandbox(new LoneKubelet().start()).run(3)).run(3);
     expect([...node.runtime.sandboxes.values()].map(({ config }) => config.attempt)).toEqual([1, 2]);

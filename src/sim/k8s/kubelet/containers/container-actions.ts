@@ -51,8 +51,8 @@ export function fetchEnvironment(context: ContainerContext): void {
 export function createContainer(context: ContainerContext): void {
   const { me, io, pod, container } = context;
   const spec = specOf(context);
-  container.attempt =
-    container.current === undefined ? Math.max(0, container.attempt) : container.current.config.attempt + 1;
+  container.attempt = nextAttempt(container);
+  container.createdId = '';
   if (!pod.isStatic && me.client !== undefined && !me.informers.services.synced) {
     // `servicesListed` resumes the replacement of an adopted container, or `reportUnreadServices` fails it.
     if (container.current?.sandboxId === pod.sandboxId && container.waiting?.reason !== 'CreateContainerConfigError')
@@ -68,6 +68,11 @@ export function createContainer(context: ContainerContext): void {
   if (me.config !== undefined) writeHostsFile(io, pod, me.config);
   const request = { method: 'CreateContainer', sandboxId: pod.sandboxId, config: result.config } as const;
   criRequest<'CreateContainer'>(io, request, { uid: pod.uid, container: container.name });
+}
+
+/** The last relist may lack the instance that the kubelet created last, or have one whose creation was never confirmed. */
+function nextAttempt({ attempt, createdId, current }: ContainerWorker): number {
+  return Math.max(createdId === '' ? attempt : attempt + 1, (current?.config.attempt ?? -1) + 1);
 }
 
 export function startContainer({ io, pod, container }: ContainerContext): void {

@@ -88,7 +88,7 @@ export function mirrorGone(me: KubeletMemory, io: Io, pod: Pod): void {
 
 export function handleMirrorReply(me: KubeletMemory, io: Io, { key, action }: MirrorTag, event: ReplyEvent): void {
   const reply = readReply(event);
-  if (reply.ok || reply.status === 404) return;
+  if (reply.ok || (action === 'delete' && reply.status === 404)) return;
   const known = me.mirrors.get(key);
   if (action === 'delete' && known !== undefined) me.mirrors.set(key, { ...known, deleting: false });
   if (action === 'create' && reply.status !== 409)

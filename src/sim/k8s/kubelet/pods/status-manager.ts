@@ -138,9 +138,11 @@ export function handleStatusReply(me: KubeletMemory, io: Io, { uid, sent }: Stat
     send(me, io, pod);
     return;
   }
-  if (reply.status === 404 || reply.status === 409) return;
   // Another pod has its name now.
   if (reply.status === 422 && reply.error.includes('metadata.uid')) return;
+  retry(io, pod);
+  // The pod may still exist: the API server also answers 404 while the pod's namespace is missing.
+  if (reply.status === 404 || reply.status === 409) return;
   pod.isUnconfirmed = true;
   if (seen !== undefined && semanticEqual(seen.status?.containerStatuses, sent.containerStatuses))
     observedByApi(me, pod, seen);
@@ -151,7 +153,6 @@ export function handleStatusReply(me: KubeletMemory, io: Io, { uid, sent }: Stat
     'status_manager.go:1054',
     `"Failed to get status for pod" err=${JSON.stringify(reply.error)} podUID="${uid}" pod="${namespace}/${name}"`,
   );
-  retry(io, pod);
 }
 
 function retry(io: Io, pod: PodWorker): void {

@@ -70,7 +70,7 @@ export interface ContainerWorker {
   replaced: boolean;
   /** While it is being stopped: when its grace period ends, and whether it runs its hook, waits for other containers or has been signalled. */
   termination: { readonly deadline: Us; step: 'preStop' | 'turn' | 'signal' } | undefined;
-  /** ID of the newest instance, known from the reply that created it. */
+  /** ID of the instance with the number `attempt`, known from the reply that created it; empty until then. */
   createdId: string;
   /** Events queued by its own actions; empty between steps. */
   readonly next: ContainerEvent[];
