@@ -157,7 +157,7 @@ export const learnCommands: readonly ListedCommand[] = [
       {
         name: 'out',
         value: 'DIR',
-        about: 'write the page and its prepared lessons as static files for any web server',
+        about: 'write the page and its prepared lessons as static files, and remove those of earlier runs',
       },
       {
         name: 'link',

@@ -10,13 +10,11 @@ import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
 import { activeCache } from '../../nodejs/snapshots/snapshot-places.ts';
-import { isOwnPage } from '../../serve/page/document.ts';
 import { takeFirstPictures } from '../../serve/page/first-pictures.ts';
-import { NOT_FOUND_PATH } from '../../serve/page/not-found-page.ts';
+import { type WrittenFolder, writeFolder } from '../../serve/page/folder/write-folder.ts';
 import { servePage, usualPort } from '../../serve/page/page-server.ts';
-import { contentOf, createSite, type Site } from '../../serve/page/site.ts';
+import { createSite, type Site } from '../../serve/page/site.ts';
 import { createSiteSnapshots, snapshotPath } from '../../serve/page/site-snapshots.ts';
-import { SITEMAP_PATH } from '../../serve/page/sitemap.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import { withGivenDemoFolder } from '../demo-folders.ts';
 import { explanationOf } from '../export/explanation.ts';
@@ -122,29 +120,37 @@ async function writeSite(
   folder: string,
   context: CommandContext,
 ): Promise<number> {
-  const isForeign = (path: string) => {
-    const text = /\.(html|xml)$/.test(path) ? context.platform.files.read(join(folder, path)) : undefined;
-    return text !== undefined && !isOwnPage(text);
-  };
-  // A host may have its own page for wrong addresses, and its own sitemap.
-  const paths = [...site.keys()].filter((path) => ![NOT_FOUND_PATH, SITEMAP_PATH].includes(path) || !isForeign(path));
-  const foreign = paths.find(isForeign);
-  if (foreign !== undefined)
-    return complain(
+  const isPrepared = activeCache() !== undefined;
+  const written = writeFolder(site, isPrepared ? lessons.map(snapshotPath) : [], folder);
+  if (typeof written === 'string') return complain(context, written, exitStatus.failed);
+  context.stdout.write(`${reportOf(written, folder).join('\n')}\n`);
+  for (const [path, reason] of written.failed)
+    complain(
       context,
-      `${join(folder, foreign)} is another page and stays as it is: name an empty folder.`,
+      `${join(folder, path)} is from an earlier run and cannot be removed: ${reason}. Delete it before you publish the folder.`,
       exitStatus.failed,
     );
-  for (const path of paths) {
-    const problem = saveFile(join(folder, path), contentOf(site, path) ?? '', { makesFolders: true });
-    if (problem) return complain(context, explainSaveProblem(problem), exitStatus.failed);
-  }
-  context.stdout.write(
-    `Wrote ${paths.length} files to ${folder}. Any static web server can serve that folder; a browser cannot open it as a file.\n`,
-  );
-  if (activeCache() !== undefined) return writeSnapshots(lessons, folder, context);
+  if (written.failed.size > 0) return exitStatus.failed;
+  if (isPrepared) return writeSnapshots(lessons, folder, context);
   context.stdout.write('The cache is off, so no lesson was prepared: most will take some seconds to open.\n');
   return exitStatus.good;
+}
+
+function reportOf({ count, removed, replaced }: WrittenFolder, folder: string): string[] {
+  const pages = removed.filter((path) => path.endsWith('.html')).sort();
+  const files = removed.length === 1 ? '1 file' : `${removed.length} files`;
+  return [
+    `Wrote ${count} files to ${folder}. Any static web server can serve that folder; a browser cannot open it as a file.`,
+    ...(removed.length === 0
+      ? []
+      : [
+          `Removed ${files} of earlier runs; delete them on your web server too.${pages.length > 0 ? ' These pages are gone:' : ''}`,
+        ]),
+    ...pages.map((path) => `  ${path}`),
+    ...replaced.map(
+      (path) => `${join(folder, path)} stays, because it is no longer the file that an earlier run wrote.`,
+    ),
+  ];
 }
 
 /** Last, because the site already works without them. */
