@@ -114,8 +114,8 @@ steps:
           keep: node
           within: 25s
           failure:
-            en: Pod <pod> still has no node after 25 s.
-            es: El pod <pod> sigue sin nodo después de 25 s.
+            en: Pod <pod> still has no node after 25 s. No Binding has given it one.
+            es: El pod <pod> sigue sin nodo después de 25 s. Ningún Binding le ha asignado uno.
         - run: kubectl get node <node> &> /dev/null
           failure:
             en: You bound <pod> to <node>, and the cluster has no node of that name.
@@ -504,7 +504,8 @@ steps:
           wait: 1s
         # The pod is deleted before the program can list or watch again.
         - program: { do: pause }
-        - run: ssh cp-1 systemctl start kubelet
+        # A watch can resume from the revision at which the API server starts. The write to etcd rules that out, so the program must list again.
+        - run: ssh cp-1 'etcdctl put /trial restart; systemctl start kubelet'
           until: kubectl get --raw /readyz > /dev/null
           within: 90s
         - *waits

@@ -556,7 +556,8 @@ steps:
         - doing: { en: The API server restarts, es: El API server se reinicia }
           run: ssh cp-1 'systemctl stop kubelet; pkill -9 kube-apiserver'; sleep 2
           program: { do: pause }
-        - run: ssh cp-1 systemctl start kubelet
+        # A watch can resume from the revision at which the API server starts. The write to etcd rules that out, so the program must list again.
+        - run: ssh cp-1 'etcdctl put /trial restart; systemctl start kubelet'
           until: kubectl get --raw /readyz > /dev/null
           within: 90s
         - run: kubectl delete pod $(living <blog> | head -n 1)

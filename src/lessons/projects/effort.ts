@@ -12,7 +12,10 @@ export function effortText(
   if (!effort) return undefined;
   const real = programs[0]?.replaces;
   return said((words) => {
-    const own = words.effort(effort.requests, effort.seconds);
-    return reference && real ? `${own} ${words.reference(real, reference.requests, reference.seconds)}` : own;
+    const requests = words.requests(effort.requests);
+    const own = `${requests}, ${words.delay(effort.seconds)}`;
+    if (reference && real) return `${own} ${words.reference(real, reference.requests, reference.seconds)}`;
+    // Only `until` and `expect` measure a delay, and a trial may have neither.
+    return effort.seconds === 0 ? requests : own;
   });
 }

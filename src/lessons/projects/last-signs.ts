@@ -53,8 +53,18 @@ function stateOf(log: readonly ScriptLogEntry[], requests: RequestLog, nowUs: nu
   if (request === undefined || !isSilent) return undefined;
   const { sender, status = 0 } = request;
   const hasFailed = request.kind === 'write' && status >= 400 && !OFTEN_HARMLESS.includes(status);
+  const seen = hasFailed ? undefined : lineAfterRequests(log, requests);
+  if (seen !== undefined) return { program: sender, sentence: (words) => words.onlyPrints(sender, seconds, seen) };
   const what = hasFailed ? 'silentAfterFailure' : requests.isWatching ? 'onlyWatches' : 'silent';
   return { program: sender, sentence: (words) => words[what](sender, seconds) };
+}
+
+/** What a watching program has printed after its last read or write. A line that follows a write at once only reports that write. */
+function lineAfterRequests(log: readonly ScriptLogEntry[], requests: RequestLog): string | undefined {
+  const line = log.findLast((entry) => entry.kind === 'line');
+  if (!requests.isWatching || line === undefined || line.isError) return undefined;
+  const isAfter = line.atUs > Math.max(requests.lastReadUs, requests.lastWriteUs + SECOND);
+  return isAfter ? excerpt(line.text, MAX_QUOTED) : undefined;
 }
 
 function leaseWaitOf({ leaseWait }: RequestLog, nowUs: number): Sign | undefined {

@@ -89,6 +89,8 @@ const english = {
     `${file} has sent no request for ${seconds} s and has no open watch: look for the line where it hangs or sleeps.`,
   onlyWatches: (file: string, seconds: number) =>
     `${file} has an open watch, but has sent no request for ${seconds} s: see whether it hangs or has missed a change.`,
+  onlyPrints: (file: string, seconds: number, line: string) =>
+    `${file} has an open watch and printed "${line}", but has sent no request for ${seconds} s: it sees changes, so find out why it writes nothing.`,
   silentAfterFailure: (file: string, seconds: number) =>
     `The last request of ${file} failed, and it has sent none in the ${seconds} s since: read that answer below.`,
   waitedForLease: (file: string, seconds: number, lease: string) =>
@@ -108,8 +110,8 @@ const english = {
   lastRequests: 'Last requests:',
   stillOpen: 'still open',
   unanswered: 'no answer',
-  effort: (requests: number, seconds: number) =>
-    `${requests} ${requests === 1 ? 'request' : 'requests'}, ${seconds.toFixed(1)} s total delay`,
+  requests: (count: number) => `${count} ${count === 1 ? 'request' : 'requests'}`,
+  delay: (seconds: number) => `${seconds.toFixed(1)} s total delay`,
   reference: (component: string, requests: number, seconds: number) =>
     `(${component}: ${requests}, ${seconds.toFixed(1)} s)`,
   lastError: (file: string, line: string) => `Last error of ${file}: ${line}`,
@@ -198,6 +200,8 @@ const spanish: typeof english = {
     `${file} lleva ${seconds} s sin enviar peticiones y no tiene ningún watch abierto: busca la línea en la que se queda colgado o dormido.`,
   onlyWatches: (file, seconds) =>
     `${file} tiene un watch abierto, pero lleva ${seconds} s sin enviar peticiones: mira si se colgó o pasó por alto un cambio.`,
+  onlyPrints: (file, seconds, line) =>
+    `${file} tiene un watch abierto e imprimió «${line}», pero lleva ${seconds} s sin enviar peticiones: ve los cambios, así que averigua por qué no escribe nada.`,
   silentAfterFailure: (file, seconds) =>
     `La última petición de ${file} falló, y lleva ${seconds} s sin enviar otra: lee esa respuesta más abajo.`,
   waitedForLease: (file, seconds, lease) =>
@@ -217,8 +221,8 @@ const spanish: typeof english = {
   lastRequests: 'Últimas peticiones:',
   stillOpen: 'sigue abierta',
   unanswered: 'sin respuesta',
-  effort: (requests, seconds) =>
-    `${requests} ${requests === 1 ? 'petición' : 'peticiones'}, ${seconds.toFixed(1).replace('.', ',')} s de demora total`,
+  requests: (count) => `${count} ${count === 1 ? 'petición' : 'peticiones'}`,
+  delay: (seconds) => `${seconds.toFixed(1).replace('.', ',')} s de demora total`,
   reference: (component, requests, seconds) =>
     `(${component}: ${requests} y ${seconds.toFixed(1).replace('.', ',')} s)`,
   lastError: (file, line) => `Último error de ${file}: ${line}`,

@@ -120,7 +120,9 @@ test('a pass counts the requests, and the time until the write that it waited fo
 });
 
 test.each([
-  ['kubectl get nodes --watch', /has an open watch, but has sent no request for 19 s/],
+  ['kubectl get nodes --watch > /dev/null', /has an open watch, but has sent no request for 19 s/],
+  ['kubectl get nodes --watch -o name', /open watch and printed "node.node-\d", but .* why it writes nothing/],
+  ['kubectl get nodes --watch > /dev/null & sleep 1; kubectl create configmap a; wait', /hangs or has missed a change/],
   ['kubectl create configmap Bad; sleep 99', /last request of \S+ failed, .* read that answer below.*→ 422 /s],
   ['kubectl create namespace default; sleep 99', /has sent no request for \d+ s and has no open watch/],
   [
