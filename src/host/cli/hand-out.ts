@@ -2,7 +2,6 @@
 import { folderInMemory } from '../../lessons/demo/demo-folder.ts';
 import { packDemo } from '../../lessons/demo/pack-demo.ts';
 import type { WrittenLesson } from '../../lessons/lesson.ts';
-import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import { fileList, nameList } from '../../shell/laptop/home/name-list.ts';
 import { HOME, isFolderCopy, usesPrivateFile } from '../../shell/laptop/home/real-files.ts';
 import { sessionFromJson } from '../../shell/laptop/sessions/session-text.ts';
@@ -72,7 +71,6 @@ function withoutNotesOfDemo(lesson: WrittenLesson): WrittenLesson {
 /** A room gets the whole history of the speaker's cluster. One that was saved without a room may hold the rest of the demo's folder. */
 export async function mayRoomSee(session: string, { demo }: WrittenLesson): Promise<boolean> {
   if (!demo) return true;
-  await loadLazyFiles();
   const read = sessionFromJson(session);
   // The tutor does not open a damaged one, and says so.
   if (!read.ok) return true;

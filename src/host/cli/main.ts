@@ -2,7 +2,7 @@
 
 import { isatty } from 'node:tty';
 import { InputError } from '../../platform/input-error.ts';
-import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
+import { makeLazyFilesUsable } from '../../platform/lazy-files.ts';
 import { explainSaveProblem, saveProblem } from '../../platform/save-problem.ts';
 import type { FolderProblem } from '../../platform/shared-folder.ts';
 import { VERSION } from '../../platform/version.ts';
@@ -34,7 +34,7 @@ export async function run(words: readonly string[]): Promise<void> {
     stderr: { write: (text) => process.stderr.write(text) },
   };
   removeOldCache(process.env);
-  await loadLazyFilesOnOldNode();
+  await makeLazyFilesUsable();
   describeWith(() => platform.files.asset('descriptions') ?? '');
   const command = commands.find(({ name }) => name === words[0]) ?? tutorCommand;
   process.stdout.on('error', (error) => {

@@ -6,7 +6,7 @@ import { setPathVariable } from './user-system.ts';
 
 export const attachOwnKubectl: Attach = async (gateway, directory, isShown) => {
   if (isBun()) return undefined;
-  // Few learners need the HTTPS server. The tutor takes this command only when the lazy files are loaded.
+  // Few learners need the HTTPS server.
   const { attach } = await import('../serve/attach.ts');
   const served = await attach(gateway, directory, isShown);
   if (typeof served === 'string') return served;

@@ -4,7 +4,7 @@ import { parentPort } from 'node:worker_threads';
 import { type IncidentRecipe, makeIncidentSnapshot } from '../../lessons/incidents/ahead/snapshot.ts';
 import { makeSnapshot } from '../../lessons/start/make-snapshot.ts';
 import type { Recipe } from '../../lessons/start/recipe.ts';
-import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
+import { makeLazyFilesUsable } from '../../platform/lazy-files.ts';
 import { snapshotName } from '../../platform/snapshot-name.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
 import { nodeFiles } from '../nodejs/files.ts';
@@ -12,7 +12,7 @@ import { cacheSnapshot } from '../nodejs/snapshots/snapshot-places.ts';
 
 describeWith(() => nodeFiles.asset('descriptions') ?? '');
 parentPort?.on('message', async (recipe: string) => {
-  await loadLazyFilesOnOldNode();
+  await makeLazyFilesUsable();
   const read: IncidentRecipe | Recipe = JSON.parse(recipe);
   const text = await ('plan' in read ? makeIncidentSnapshot(read, nodeFiles) : makeSnapshot(recipe, nodeFiles));
   parentPort?.postMessage(cacheSnapshot(snapshotName(recipe), text));

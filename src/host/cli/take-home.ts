@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import type { WrittenLesson } from '../../lessons/lesson.ts';
-import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
+import { makeLazyFilesUsable } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
 import type { Language } from '../../ui/tutor/text/language.ts';
 import { nodeFiles } from '../nodejs/files.ts';
@@ -29,7 +29,7 @@ export async function takeHomePage(talk: TakeHome): Promise<string> {
 }
 
 async function played({ lessons, language, site }: TakeHome): Promise<string> {
-  await loadLazyFilesOnOldNode();
+  await makeLazyFilesUsable();
   const { exportLessons } = await import('./export/export.ts');
   return (await exportLessons(lessons, language, 'html', site)).text;
 }

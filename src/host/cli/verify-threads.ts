@@ -13,7 +13,7 @@ import {
 import { type ExerciseTrial, runExerciseTrial } from '../../lessons/skills/prove.ts';
 import { type Rehearsal, type RehearsalTrial, rehearse } from '../../lessons/verify/rehearsal/rehearse.ts';
 import { runTrial, type Trial } from '../../lessons/verify/verify.ts';
-import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
+import { makeLazyFilesUsable } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
 import { nodeFiles } from '../nodejs/files.ts';
 import { createJobQueue } from '../nodejs/job-queue.ts';
@@ -50,7 +50,7 @@ export function openVerifiers(count: number): Verifiers {
 }
 
 async function verifyHere(trial: AnyTrial): Promise<TrialResult> {
-  await loadLazyFilesOnOldNode();
+  await makeLazyFilesUsable();
   if ('rehearsed' in trial) return rehearse(trial, nodeFiles);
   if ('plan' in trial) return runIncidentTrial(trial, nodeFiles);
   if ('system' in trial) return runSystemTrial(trial, nodeFiles);

@@ -1,5 +1,5 @@
 /** The entry point of the package. It loads the simulation only when the first cluster is created, so that importing it is fast. */
-import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
+import { makeLazyFilesUsable } from '../../platform/lazy-files.ts';
 import type * as api from './api.ts';
 import { createCluster as cluster, createIncident as incident } from './create-cluster.lazy.ts';
 
@@ -12,7 +12,7 @@ async function prepare(): Promise<void> {
   // The cache applies to the whole process, and V8 reports less exact coverage for cached code.
   if (!process.env['NODE_V8_COVERAGE'])
     (process.getBuiltinModule('node:module') as CompileCache).enableCompileCache?.();
-  await loadLazyFilesOnOldNode();
+  await makeLazyFilesUsable();
 }
 
 export const createCluster: typeof api.createCluster = (options) => prepare().then(() => cluster(options));

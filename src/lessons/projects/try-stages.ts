@@ -1,7 +1,6 @@
 /** Runs the trials of a project's stages. Each starts a fresh cluster, gives it the files, and plays its story. */
 
 import type { Files } from '../../platform/files.ts';
-import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { randomStream } from '../../sim/kernel/random.ts';
 import type { Lesson } from '../lesson.ts';
@@ -50,7 +49,6 @@ export async function* tryStages(
 ): AsyncGenerator<TryNews, void> {
   const { project } = lesson;
   if (project === undefined) return;
-  await loadLazyFiles();
   for (const stage of stages.flatMap((wanted) => project.stages.filter(({ id }) => id === wanted))) {
     const { id } = stage;
     if (signal?.aborted) return;

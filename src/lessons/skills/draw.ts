@@ -1,7 +1,6 @@
 /** Gives an exercise its values, and proves it. Values that fail the proof are replaced by those of the next seed. */
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
-import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import { TIME_TRAVEL, without } from '../incidents/aids.ts';
@@ -44,7 +43,6 @@ export async function drawExercise(
   seed: number,
   depth: Depth = 'proved',
 ): Promise<DrawnExercise> {
-  await loadLazyFiles();
   const cause = causeOfExercise(id);
   const draws =
     cause === undefined ? writtenDraws(files, skill, id, seed, depth) : incidentDraws(files, cause, seed, depth);

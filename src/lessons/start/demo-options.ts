@@ -1,6 +1,5 @@
 /** The shell of a demo shows the demo's folder, as the sandbox shows that of `--files`. */
 import type { Files } from '../../platform/files.ts';
-import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { DemoSetting } from '../demo/demo-folder.ts';
@@ -15,8 +14,6 @@ export async function demoOptionsOf(
   start?: World,
 ): Promise<ShellOptions> {
   if (!lesson.demo) return {};
-  // The images are compared with the whole catalogue.
-  await loadLazyFiles();
   const { copyFolderInto, folderOfDemo, scriptOfDemo } = await import('../demo/demo-folder.ts');
   const [sharedFolder, demoScript] = [await folderOfDemo(lesson, files), scriptOfDemo(lesson)];
   if (start) copyFolderInto(start, sharedFolder, demoScript);

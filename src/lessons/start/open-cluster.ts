@@ -1,7 +1,6 @@
 /** Opens a lesson's cluster for the learner. With a snapshot, that needs neither the shell nor a single event. */
 
 import type { Files } from '../../platform/files.ts';
-import { loadLazyFiles, withLazyFilesIfNeeded } from '../../platform/lazy-files.ts';
 import { readSnapshot } from '../../shell/boot/read-snapshot.ts';
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import { laptopPrompt } from '../../shell/laptop/machine/laptop-prompt.ts';
@@ -40,13 +39,12 @@ export function enterOnDemand(world: World, options: ShellOptions): Prepared {
 
 async function openedWorld(lesson: Pick<Lesson, 'id' | 'world'>, seed: number, files?: Files): Promise<World> {
   const recipe = lessonRecipe(lesson, seed);
-  const parsed = await withLazyFilesIfNeeded(() => parseClusterSpec(lesson.world.cluster));
+  const parsed = parseClusterSpec(lesson.world.cluster);
   const opened = last?.recipe === recipe ? last.opened : await readSnapshot(recipe, files?.snapshots);
   if (opened !== undefined && parsed.ok) {
     last = { recipe, opened };
     return worldAfterBoot(parsed.spec, seed, opened);
   }
-  await loadLazyFiles();
   const { world } = await prepare(lesson, seed, {}, files);
   // A copy would not report the crashes.
   if (world.crashes.length > 0) return world;

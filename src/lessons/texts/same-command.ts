@@ -1,5 +1,4 @@
 /** Compares a line of the learner with the commands of a lesson: by what it does, not by how it is spelled. */
-import { areLazyFilesLoaded } from '../../platform/lazy-files.ts';
 import { equalLines, kubectlSpellings } from '../../shell/laptop/shell.lazy.ts';
 import type { KernelState } from '../../sim/cluster/world.ts';
 
@@ -11,10 +10,7 @@ const spellings = new Map<string, readonly string[]>();
  * @returns      those of the commands that the line is equal to
  */
 export function commandsEqualTo(line: string, commands: readonly string[], state?: KernelState): string[] {
-  // The tables come with the shell, which may still be loading when the first line is entered.
-  if (areLazyFilesLoaded()) return equalLines(line, commands, state);
-  const compact = (text: string) => text.trim().replace(/\s+/g, ' ');
-  return commands.filter((command) => compact(command) === compact(line));
+  return equalLines(line, commands, state);
 }
 
 /** Whether the line, in any spelling, matches a pattern such as `delete … kube-scheduler`: these texts in this order, with anything in between. */
@@ -24,7 +20,6 @@ export function matchesCommand(line: string, pattern: string): boolean {
 
 /** Cached, because the conditions of hints read every line of a lesson at each check. */
 function spellingsOf(line: string): readonly string[] {
-  if (!areLazyFilesLoaded()) return [line];
   const known = spellings.get(line) ?? [line, ...kubectlSpellings(line)];
   if (spellings.size >= MAX_CACHED) spellings.clear();
   spellings.set(line, known);

@@ -1,6 +1,6 @@
 /** The tutor on a full-screen terminal: connects it to the keys, the mouse and the frame rate. */
 
-import { areLazyFilesLoaded, loadLazyFiles } from '../../platform/lazy-files.ts';
+import { loadLazyFilesAhead } from '../../platform/lazy-files.ts';
 import type { Device } from '../../platform/terminal.ts';
 import { autoplay } from '../tutor/autoplay.ts';
 import { stillDemo } from '../tutor/demo/still-demo.ts';
@@ -9,12 +9,12 @@ import type { TutorSnapshot } from '../tutor/machine.ts';
 import { openFirstScreen, startClock, startTalk } from '../tutor/main-loop.ts';
 import { createFrameGate } from '../tutor/medium/frame-gate.ts';
 import type { Remote } from '../tutor/medium/remote.ts';
+import { until } from '../tutor/medium/remote.ts';
 import { remoteOf } from '../tutor/medium/remote-of.ts';
 import type { TutorOptions } from '../tutor/options.ts';
 import { Tutor } from '../tutor/tutor.ts';
 import type { ViewModel } from '../tutor/view-model.ts';
 import { copyInSight } from './input/copy.ts';
-import { createEarlyInput } from './input/early-input.ts';
 import { TerminalInput } from './input/input.ts';
 import { listenForKeys } from './input/key-input.ts';
 import type { Input } from './input/keys.ts';
@@ -70,10 +70,9 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     onLoaded: () => input(typedAhead.release()),
   });
   const typedAhead = createTypedAhead(model);
-  const early = createEarlyInput(model, (inputs) => input(inputs), options.onBug);
   const terminalInput = new TerminalInput(tutor, model, () => device);
   const input = (inputs: readonly Input[]) => {
-    for (const item of inputs) if (!typedAhead.holds(item) && !early.holds(item)) terminalInput.handle(item);
+    for (const item of inputs) if (!typedAhead.holds(item)) terminalInput.handle(item);
     draw(true);
   };
   const pasteTarget = (): PasteTarget => {
@@ -100,16 +99,16 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
       terminal.onResize(resize);
       terminal.onResume(resize);
       if (options.talk) startTalk(tutor, options.talk).catch(options.onBug);
-      else if (options.isAuto)
-        loadLazyFiles()
-          .then(() => autoplay(tutor))
-          .catch(options.onBug);
+      else if (options.isAuto) autoplay(tutor);
+      until(() => !model().isLoading)
+        .then(loadLazyFilesAhead)
+        .catch(options.onBug);
       return startClock(tutor);
     },
   };
 }
 
-/** The demo opens after everything else is loaded, so that it delays neither the first keys nor a lesson or a talk. */
+/** The demo opens only when it is seen, so that it delays neither a lesson nor a talk. */
 function showsDemo({ isLoading, screen, state }: ViewModel): boolean {
-  return screen === 'welcome' && !isLoading && state.stage.cover === undefined && areLazyFilesLoaded();
+  return screen === 'welcome' && !isLoading && state.stage.cover === undefined;
 }

@@ -3,7 +3,6 @@
  * what the screen shows, but only appends lines and never redraws them.
  */
 
-import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { Conversation } from '../../platform/terminal.ts';
 import { shellPrompt } from '../tutor/coach/place.ts';
 import { wayOutOf } from '../tutor/coach/way-out.ts';
@@ -88,7 +87,6 @@ class PlainTutor {
 
   takeLine(line: string): void {
     if (!this.#isWorking) this.#isInLine = false;
-    this.#work = this.#work.then(() => loadLazyFiles());
     void this.inTurn(() => handleLine(line, this.tutor, this));
   }
 

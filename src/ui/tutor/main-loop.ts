@@ -1,6 +1,5 @@
 /** Starts the tutor: opens its first screen, lets real time pass in the cluster on screen, and checks the goals. */
 
-import { areLazyFilesLoaded, loadLazyFiles } from '../../platform/lazy-files.ts';
 import { prepareAhead } from './lessons/lessons-ahead.ts';
 import type { Talk } from './present/talk.ts';
 import { describeNotice } from './saving/progress-notices.ts';
@@ -27,11 +26,6 @@ export function startClock(tutor: Tutor): () => void {
     tutor.exam.saveIfDue();
     if (!isLoading) sayNews(tutor);
     tutor.workspaces.replaceIfRefused();
-    // The first screen is shown before most programs are loaded. Time begins when they are.
-    if (!areLazyFilesLoaded()) {
-      if (!isLoading) loadLazyFiles().catch(tutor.options.onBug);
-      return;
-    }
     // While a lesson is being opened, the cluster on the screen stands still, so that the new one boots as fast as possible.
     // After a suspend (Ctrl-Z, a sleeping laptop), do not catch up.
     const running = policy.clock === 'countdown' ? tutor.exam : tutor.cluster;
@@ -76,6 +70,6 @@ export function openFirstScreen(tutor: Tutor): void {
 
 /** Loads the code of a talk, and starts the talk. */
 export async function startTalk(tutor: Tutor, talk: Talk): Promise<void> {
-  const [{ present }] = await Promise.all([import('./present/presenter.ts'), loadLazyFiles()]);
+  const { present } = await import('./present/presenter.ts');
   present(tutor, talk);
 }

@@ -11,14 +11,13 @@ import { enter } from '../../lessons/start/prepare.ts';
 import { stageVersionOf } from '../../lessons/texts/stage-version.ts';
 import type { Edit } from '../../platform/edit.ts';
 import type { Files } from '../../platform/files.ts';
-import { loadLazyFiles, withLazyFilesIfNeeded } from '../../platform/lazy-files.ts';
 import type { OutsideEditor } from '../../platform/outside-editor.ts';
 import type { TutorPlatform } from '../../platform/platform.ts';
 import { fileList } from '../../shell/laptop/home/name-list.ts';
 import type { OpenedSession } from '../../shell/laptop/sessions/open-session.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
-import { allHostsOf, createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../../sim/cluster/world.ts';
+import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../../sim/cluster/world.ts';
 import { type Attach, WorldProvider } from './cluster/provider.ts';
 import { Coach } from './coach/coach.ts';
 import { openDemo, openWebsite } from './demo/demo.ts';
@@ -167,7 +166,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     lessons,
     openDemo: () => openDemo(files),
     async openWebsite() {
-      const [{ world }] = await Promise.all([openWebsite(files), loadLazyFiles()]);
+      const { world } = await openWebsite(files);
       const cluster = openSandboxCluster(shared, world, true, [], world.now);
       cluster.setPaused(false);
       return cluster;
@@ -175,7 +174,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     openCluster: (world, isOld, lost) => openSandboxCluster(shared, world, isOld, lost),
     exams,
     async loadExam() {
-      const [{ openExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
+      const { openExamRun } = await import('./exam/exam-run.ts');
       return (plan) =>
         exams && openExamRun(plan, { exams, files, lessons: library, shellOptions: examShellOptions, speed });
     },
@@ -282,8 +281,6 @@ async function lessonProviderOf(
       const prepared = before
         ? enter(before, { ...shellOptions, ...(await demoOptionsOf(lesson, files)), earlier })
         : await openCluster(lesson, seed, shellOptions, files);
-      // The machines of some clusters follow from their add-ons.
-      await withLazyFilesIfNeeded(() => allHostsOf(prepared.world.spec));
       return createRun(lesson, prepared, undefined, left?.lesson.run);
     },
     async incidents() {

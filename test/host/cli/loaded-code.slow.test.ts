@@ -37,6 +37,14 @@ test('a lazy file exports only functions, because the build wraps each export in
   }
 });
 
+test('no import() of the bundle can be under way on Node when a lazy file is needed', () => {
+  const codeOf = (name: string) => readFileSync(join(dist, name), 'utf8');
+  // The page's main thread and the renderer of its static pages are bundles of their own, without lazy files.
+  const names = readdirSync(dist).filter((name) => name.endsWith('.js') && !/^(page|render)\./.test(name));
+  expect(names).toEqual(expect.arrayContaining(['main.js', ...lazyNames]));
+  expect(names.filter((name) => /\bimport\(["'`]\.\//.test(codeOf(name)))).toEqual([]);
+});
+
 test('the version and the first frame are written without loading the simulation', () => {
   // By content, because one import too many moves the simulation into a file of another name.
   const loadsKubelet = (...args: string[]) =>

@@ -12,7 +12,6 @@ import { proveHarmlessForms } from '../../../src/lessons/incidents/drawing/prove
 import { chanceOf, ranked } from '../../../src/lessons/incidents/drawing/ranking.ts';
 import type { Catalogue, Cause, Draft } from '../../../src/lessons/incidents/incident.ts';
 import { AREAS, type Area } from '../../../src/lessons/incidents/plan.ts';
-import { loadLazyFiles } from '../../../src/platform/lazy-files.ts';
 
 const all = openCatalogue(nodeFiles);
 const causeOf = (id: string) => all.causes.find((cause) => cause.id === id)!;
@@ -68,7 +67,6 @@ test('the default harmless form is the change and its cure, without restarts and
 });
 
 test('verify fails a harmless form that does harm, and only warns of one from a pack', async () => {
-  await loadLazyFiles();
   const cause = causeOf('service-selector');
   const harmful = draftOfCause(all, { ...cause, harmless: cause.breaks }, 1)!;
   expect(await proveHarmlessForms(draftOfCause(all, cause, 1)!, true)).toMatchObject([{ ok: true }]);

@@ -7,7 +7,6 @@ import { IncidentRun, savedIncident } from '../../../src/lessons/incidents/play.
 import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
-import { loadLazyFiles } from '../../../src/platform/lazy-files.ts';
 import { drawScene } from '../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { focusOf } from '../../../src/ui/tutor/lessons/lesson-frame.ts';
@@ -16,7 +15,6 @@ import { sceneOf } from '../../../src/ui/tutor/scene/scene-of.ts';
 import { fixedCatalogue } from './fixed-catalogue.ts';
 
 async function play(catalogue: Catalogue) {
-  await loadLazyFiles();
   const plan = { seed: 1, level: catalogue.causes.length };
   const draft = draftOf(catalogue, plan, 0)!;
   const { world, changeLog } = await setUp(taskOfDraft(draft, nodeFiles), nodeFiles);

@@ -12,10 +12,8 @@ import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
 import { proveHarmfulRepairs } from '../../../src/lessons/incidents/wrong-repairs/harmful.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { letPass, runIn } from '../../../src/lessons/start/unseen.ts';
-import { loadLazyFiles } from '../../../src/platform/lazy-files.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
 
-await loadLazyFiles();
 const all = openCatalogue(nodeFiles);
 
 async function cured(id: string, change: Partial<Cause> = {}, system = 'shop') {

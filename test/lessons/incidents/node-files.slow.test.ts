@@ -7,10 +7,8 @@ import { judgeShortCuts, rememberCure } from '../../../src/lessons/incidents/no-
 import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { runIn } from '../../../src/lessons/start/unseen.ts';
-import { loadLazyFiles } from '../../../src/platform/lazy-files.ts';
 import { fixedCatalogue } from './fixed-catalogue.ts';
 
-await loadLazyFiles();
 const catalogue = fixedCatalogue('shop', 'host-path');
 const draft = draftOfCause(catalogue, catalogue.causes[0]!, 1)!;
 const { world } = await setUp(taskOfDraft(draft, nodeFiles), nodeFiles);

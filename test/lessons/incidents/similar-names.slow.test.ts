@@ -9,7 +9,6 @@ import { startOf } from '../../../src/lessons/incidents/system-world.ts';
 import { afterCommand, linkNumber } from '../../../src/lessons/incidents/trail.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { runIn } from '../../../src/lessons/start/unseen.ts';
-import { loadLazyFiles } from '../../../src/platform/lazy-files.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
 import { fixedCatalogue } from './fixed-catalogue.ts';
 
@@ -17,7 +16,6 @@ const draft = draftOf(fixedCatalogue('shop', 'store-selector'), { seed: 1, level
 let world: World;
 
 beforeAll(async () => {
-  await loadLazyFiles();
   ({ world } = await setUp(startOf(draft.system), nodeFiles));
   const { stderr } = await runIn(
     world,

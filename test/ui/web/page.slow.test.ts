@@ -213,7 +213,7 @@ inBrowser('a command that is typed while the programs are still arriving runs wh
   });
   await learner.page.context().route(/apps\.apps\.js/, (route) => held.then(() => route.continue()));
   await learner.page.goto(`${address}#lesson=first-look`);
-  await learner.isInLesson();
+  await learner.sees('Preparing the cluster');
   await learner.enters('kubectl get nodes');
   await learner.enters('echo $((6 * 7))');
   expect(await learner.screen()).not.toContain('control-plane');
@@ -227,7 +227,7 @@ inBrowser('a command that is typed while the programs are still arriving runs wh
 const course = CHAPTERS.flatMap(({ lessons }) => lessons);
 
 for (const lesson of sweep(course, (id) => OPENERS.includes(id)))
-  inBrowser(`a link to ${lesson} draws the first step, although the programs arrive later`, async () => {
+  inBrowser(`a link to ${lesson} draws the first step, and runs a command`, async () => {
     const learner = await visit(`${await serveWeb()}#lesson=${lesson}`);
     await learner.sees('step 1 of');
     await learner.page.getByPlaceholder('type a command').waitFor();
@@ -243,29 +243,25 @@ inBrowser('if the programs cannot be loaded, the page says so', async () => {
   await learner.sees('Check your connection');
 });
 
-inBrowser(
-  'a lesson opens from its image before the shell has arrived, and is set up if the image is damaged',
-  async () => {
-    const address = await serveWeb();
-    const learner = await visit('about:blank');
-    const context = learner.page.context();
-    const images: string[] = [];
-    context.on('request', (request) => request.url().endsWith('.image') && images.push(request.url()));
-    await context.route(/terminal\.shell\.js/, () => {});
-    await learner.page.goto(`${address}#lesson=first-look`);
-    await learner.isInLesson();
-    expect(images).toHaveLength(1);
+inBrowser('a lesson opens from its image, and is set up if the image is damaged', async () => {
+  const address = await serveWeb();
+  const learner = await visit('about:blank');
+  const context = learner.page.context();
+  const images: string[] = [];
+  context.on('request', (request) => request.url().endsWith('.image') && images.push(request.url()));
+  await learner.page.goto(`${address}#lesson=first-look`);
+  await learner.isInLesson();
+  expect(images).toHaveLength(1);
 
-    const other = await visit('about:blank');
-    await other.page.context().route(/\.image$/, (route) => route.fulfill({ body: '<!doctype html>' }));
-    await other.page.goto(`${address}#lesson=first-look`);
-    await other.isInLesson();
-    await other.enters('kubectl get deployment web');
-    await other.sees(/web +0\/0/);
-  },
-);
+  const other = await visit('about:blank');
+  await other.page.context().route(/\.image$/, (route) => route.fulfill({ body: '<!doctype html>' }));
+  await other.page.goto(`${address}#lesson=first-look`);
+  await other.isInLesson();
+  await other.enters('kubectl get deployment web');
+  await other.sees(/web +0\/0/);
+});
 
-inBrowser('a lesson whose first screen needs the add-ons waits for them', async () => {
+inBrowser('a lesson whose first screen needs the add-ons opens from its image', async () => {
   vi.stubEnv('K8SD_NO_CACHE', '');
   const address = await serveWeb('--lesson', 'two-clusters').finally(vi.unstubAllEnvs);
   const learner = await visit('about:blank');

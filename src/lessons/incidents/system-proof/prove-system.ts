@@ -2,7 +2,6 @@
 
 import type { Files } from '../../../platform/files.ts';
 import { InputError } from '../../../platform/input-error.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
@@ -48,7 +47,6 @@ export async function proveSystem(
     const place = source?.[field] ?? { file: `systems/${system.id}.yaml`, line: 0, field, isBlock: false };
     return formatSchemaError({ ...place, line: place.line + (place.isBlock ? (line ?? 0) : 0), message });
   };
-  await loadLazyFiles();
   const world = await boot(system.cluster, healthyWorld(system).seed, files).catch((error) => {
     if (error instanceof InputError) return error.message.replace(/^world\.cluster: /, '');
     throw error;

@@ -6,7 +6,6 @@
 import type { FirstSession } from '../../../../frozen/simulator-0.1.0.js';
 import { deflateBest, inflateUpTo } from '../../../platform/deflate.ts';
 import { decodeDelta, encodeDelta } from '../../../platform/delta.ts';
-import { withLazyFilesIfNeeded } from '../../../platform/lazy-files.ts';
 import type { Brotli } from '../../../platform/platform.ts';
 import { kubeadmFiles } from '../../../sim/cluster/bootstrap/files.ts';
 import type { ClusterSpec, Session } from '../../../sim/cluster/world.ts';
@@ -113,7 +112,7 @@ const withoutBreaks = (text: string) => text.replace(/[^\w.-]/g, '');
  */
 export async function sessionFromText(text: string, brotli: Pick<Brotli, 'unpack'> | undefined): Promise<ReadSession> {
   try {
-    const read = await (text.trimStart().startsWith('{') ? parseWhenLoaded(text) : unpackText(text, brotli));
+    const read = text.trimStart().startsWith('{') ? parse(text) : await unpackText(text, brotli);
     if (!read.ok) return read;
     const { session } = read;
     return isShared(session) ? await withWholeStates(session) : { ok: true, session };
@@ -135,7 +134,7 @@ async function unpackText(text: string, brotli: Pick<Brotli, 'unpack'> | undefin
     const bytes = unpack?.(base64ToBytes(packed) ?? new Uint8Array(), LARGEST_BYTES) ?? new Uint8Array();
     return textOfUtf8(known === undefined ? bytes : decodeDelta(known, bytes, LARGEST_BYTES));
   });
-  const read = await parseWhenLoaded(json ?? '');
+  const read = parse(json ?? '');
   // In sessions of the first format, placeholders refer to credentials of the first simulator; `openSession` replaces them.
   if (known !== undefined || !read.ok || read.session.version === 1) return read;
   return { ok: true, session: withCredentials(read.session, credentialsOf(read.session.spec)) };
@@ -179,8 +178,6 @@ export function sessionFromJson(text: string): ReadSession {
     return ourBug(error);
   }
 }
-
-const parseWhenLoaded = (text: string) => withLazyFilesIfNeeded(() => parse(text));
 
 function parse(text: string): Parsed {
   const value = decoded((): unknown => JSON.parse(text));

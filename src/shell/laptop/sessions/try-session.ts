@@ -1,6 +1,5 @@
 /** Opens a session from a user's file or text, and tells damage in it from a bug of ours. */
 
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { DamagedSession } from './check/damage.ts';
 import { damageInObjects } from './check/objects.ts';
 import { type OpenedSession, type OpenOptions, openSession } from './open-session.ts';
@@ -8,12 +7,8 @@ import { type OpenFailure, ourBug, type ReadSession, type SavedSession } from '.
 
 export type OpenResult<Result> = ({ readonly ok: true } & Result) | OpenFailure;
 
-/** For the tutor, whose cluster may need any program. */
 export function tryToOpen(read: ReadSession, options?: OpenOptions): Promise<OpenResult<OpenedSession>> {
-  return trySession(read, async (session) => {
-    await loadLazyFiles();
-    return openSession(session, options);
-  });
+  return trySession(read, async (session) => openSession(session, options));
 }
 
 /** An exception in `use` counts as damage only if the damage is found. */

@@ -1,6 +1,5 @@
 /** Lets real time pass in a simulated world: at a speed, paused, in slow motion, during the boot, or up to the next mark of the timeline. */
 
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { isUp } from '../../../shell/boot/booted-world.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import { wordsFor } from '../../../sim/cluster/observe/trace.ts';
@@ -112,7 +111,6 @@ export class ClusterClock {
   }
 
   async finishBoot(signal: AbortSignal): Promise<void> {
-    await loadLazyFiles();
     while (this.mustWaitForBoot && !signal.aborted) await this.#parts.gateway.skip(bootStepMs, signal);
   }
 

@@ -28,7 +28,6 @@ import { enter } from '../../../lessons/start/prepare.ts';
 import { setUp } from '../../../lessons/start/set-up.ts';
 import type { OnPreview } from '../../../lessons/texts/preview.ts';
 import type { Files } from '../../../platform/files.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
 import { type OpenedLesson, savedRunOf } from '../saving/saved-lesson.ts';
 
@@ -176,7 +175,6 @@ export class Incidents {
         run,
       );
     }
-    if (!world) await loadLazyFiles();
     return new Play(
       incident,
       enterOnDemand(world?.() ?? (await setUp(taskOfDraft(incident, this.#files), this.#files)).world, options),

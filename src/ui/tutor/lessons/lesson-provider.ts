@@ -12,7 +12,6 @@ import { dayOf } from '../../../lessons/skills/memory.ts';
 import type { Skill } from '../../../lessons/skills/skill.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import type { Files } from '../../../platform/files.ts';
-import { withLazyFilesIfNeeded } from '../../../platform/lazy-files.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
 import { createMemo } from '../memo.ts';
 import { isSeries } from '../practice/ids.ts';
@@ -118,8 +117,6 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
       ...own,
     });
     const opened = open;
-    // The lesson is shown before the lazy files are loaded, unless its first screen needs one.
-    await withLazyFilesIfNeeded(() => [opened.view('en'), opened.cluster.cluster(), opened.cluster.controls('en')]);
     await keysRead();
     return opened;
   };

@@ -1,7 +1,6 @@
 /** Opens a lesson at the step that a link names. The result is like a saved lesson, whose learner has followed the script up to there. */
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { hashOfWorld } from '../saving/cluster-saver.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
@@ -14,7 +13,7 @@ export async function playedUpTo(
 ): Promise<OpenedLesson | undefined> {
   if (index === 0) return undefined;
   const { seed } = lesson.world;
-  const [run] = await Promise.all([begin(lesson, seed), loadLazyFiles()]);
+  const run = await begin(lesson, seed);
   const { world } = run.prepared;
   for (let step = 0; step < index; step++) run.next();
   const beginning = { beganAtUs: world.now, inputsBefore: world.inputCount, describedAs: hashOfWorld(lesson) };

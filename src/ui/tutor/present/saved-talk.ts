@@ -1,7 +1,6 @@
 /** Saves a presentation between beats, so that it can continue after a crash with its clock and cluster. */
 
 import type { Files } from '../../../platform/files.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { joinPath } from '../../../platform/path.ts';
 import {
   count,
@@ -158,7 +157,6 @@ export async function openTalk(
   if (resumed === undefined && readOwnFile(files, path) === undefined) return undefined;
   const saved = resumed ?? readJson(files, path);
   const { version, session } = isRecord(saved) ? { version: saved['version'], session: saved['session'] } : {};
-  await loadLazyFiles();
   const read = sessionFromJson(typeof session === 'string' ? session : '');
   const refuse = (why: OpenFailure, isWhole: boolean) => {
     const copy = { directory: sandboxDirectory(progressPath(directory)), name: 'talk', text: String(session) };

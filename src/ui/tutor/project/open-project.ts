@@ -10,7 +10,6 @@ import { ProjectRun } from '../../../lessons/projects/project-run.ts';
 import { WAITING } from '../../../lessons/projects/start-wait.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
 import { isYes } from '../../../shell/laptop/own-messages.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
@@ -123,7 +122,6 @@ export class OpenProject implements ProjectControls {
     if (isFirst && command) this.#tell(remark((words) => words.ownCommand.runsHere(literal(command.line))));
     const known = progressOf(progress, lesson.id);
     for (const id of passedIn(known)) this.#passed.add(id);
-    await loadLazyFiles();
     const prepared = await openCluster(lesson, lesson.world.seed, shellOptions, files);
     const own = new OwnCluster(prepared, command ? { ...project, programs: [] } : project, this.#files, (note) =>
       this.#tell(note),

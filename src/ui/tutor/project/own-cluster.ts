@@ -7,7 +7,6 @@ import type { LineMessage, ProgramCopy, Project, ProjectFiles } from '../../../l
 import { startProject } from '../../../lessons/projects/start-project.ts';
 import { watchRewinds } from '../../../lessons/rewinds.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { fileOfText } from '../../../platform/shared-folder.ts';
 import type { ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
@@ -67,7 +66,6 @@ export class OwnCluster {
     const before = this.#started;
     if (areSameFiles(files, before)) return undefined;
     this.#started = files;
-    await loadLazyFiles();
     let printed = '';
     const { shell } = this.#prepared;
     const runScript: Shell['runScript'] = async (...script) => {

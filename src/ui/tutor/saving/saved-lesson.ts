@@ -6,7 +6,6 @@
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { RunState, SavedRun } from '../../../lessons/run-state.ts';
 import type { Files } from '../../../platform/files.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { folderOf, joinPath } from '../../../platform/path.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
 import { keyFolderBeside, sessionWithState } from '../../../shell/laptop/sessions/exact-state.ts';
@@ -123,7 +122,6 @@ export async function openSavedLesson(
   const path = savedLessonPath(progressPath, id);
   const text = readOwnFile(files, path);
   if (text === undefined) return undefined;
-  await loadLazyFiles();
   const read = sessionFromJson(text);
   const lesson = lessonIn(read);
   const refuse = (why: OpenFailure) => {

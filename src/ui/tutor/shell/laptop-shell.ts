@@ -1,7 +1,6 @@
 /** The shell of the simulated laptop, loaded lazily but usable from the first key. */
 
 import { InputError } from '../../../platform/input-error.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import type { TutorShell } from '../view.ts';
 
@@ -14,12 +13,10 @@ export function laptopShell(load: () => Promise<Shell>): TutorShell {
   let shell: Shell | undefined;
   let loading: Promise<Shell> | undefined;
   const open = () => {
-    loading ??= loadLazyFiles()
-      .then(load)
-      .then((loaded) => {
-        shell = loaded;
-        return loaded;
-      });
+    loading ??= load().then((loaded) => {
+      shell = loaded;
+      return loaded;
+    });
     return loading;
   };
   // If loading fails, the first command reports it.

@@ -1,7 +1,6 @@
 /** The page's view of the tutor: it carries out the page's actions in their order, and answers with frames. */
 
 import { readBuildOutput } from '../../../lessons/start/build-output.ts';
-import { areLazyFilesLoaded, loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { openTabLines } from '../../plain/plain-tab.ts';
 import type { DemoViews } from '../../tutor/demo/demo.ts';
 import { DEMO_ASSET } from '../../tutor/demo/demo-world.ts';
@@ -99,7 +98,6 @@ class HtmlTutor implements Site {
     const isStale = !this.#isStarting && isLoading() && (action.kind === 'enter' || action.kind === 'command');
     this.#queue = this.#queue.then(async () => {
       await until(() => !isLoading());
-      await loadLazyFiles();
       // A step may hold the clock for its reader. A low embed has no text to read, and no button for the clock.
       if (this.#isGlance && action.kind === 'touch') this.tutor.cluster.setPaused(false);
       if (!isStale) await performOnPage(action, this);
@@ -191,7 +189,7 @@ class HtmlTutor implements Site {
     void demo?.open();
     const view =
       demo?.opened?.view(language) ?? (readBuildOutput(options.platform.files, DEMO_ASSET) as DemoViews)[language];
-    const cluster = areLazyFilesLoaded() ? demo?.opened?.cluster : undefined;
+    const cluster = demo?.opened?.cluster;
     // The narrow drawing is too high for a low embed.
     return homeOf(view, this.#model(), language, this.#size.isLow ? Infinity : this.#size.width, cluster);
   }

@@ -1,7 +1,6 @@
 /** The connection of a follower, or of a speaker who projects from the browser, to the room in `src/host/serve/page/room.ts`. */
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import type { Remote } from '../../tutor/medium/remote.ts';
 import { Follower } from '../../tutor/present/follow.ts';
 import {
@@ -34,23 +33,20 @@ export function followSpeaker(
   let speaker: SpeakerPosition | undefined;
   let isFull = false;
   let reported = '';
-  let loading: Promise<unknown> | undefined;
   const send = connect<SpeakerMessage>(
     `seat=${seat}`,
     (message) => {
       // The speaker may have come back to this step, or started again.
       if (message.step !== speaker?.step) reported = '';
       speaker = message;
-      // Each message builds on the one before it, so they wait for the same promise, which keeps their order.
-      loading ??= loadLazyFiles();
-      void loading.then(() => follower.hear(message));
+      void follower.hear(message);
     },
     (code) => {
       if (!speaker?.isOver) speaker = undefined;
       isFull = code === roomIsFull;
     },
   );
-  onMessage('catchUp', () => void loadLazyFiles().then(() => follower.catchUp()));
+  onMessage('catchUp', () => void follower.catchUp());
   setInterval(() => {
     const words = pageText[remote.language()];
     const report = speaker && follower.report();

@@ -5,7 +5,7 @@ import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { builtInLesson, builtInLessonHeads } from '../../../lessons/start/build-output.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import type { Files } from '../../../platform/files.ts';
-import { loadLazyFiles } from '../../../platform/lazy-files.ts';
+import { makeLazyFilesUsable } from '../../../platform/lazy-files.ts';
 import { describeWith } from '../../../sim/k8s/api/encoding/description-source.ts';
 import { demoLesson } from '../../tutor/demo/demo-world.ts';
 import { bugReporter } from '../../tutor/medium/bug-report.ts';
@@ -31,7 +31,7 @@ async function run(start: Start): Promise<void> {
   program.onBug(onBug);
   describeWith(() => files.asset('descriptions') ?? '');
   fetchAhead(start, files);
-  const { showNotes, startPageTutor } = await loading;
+  const [{ showNotes, startPageTutor }] = await Promise.all([loading, makeLazyFilesUsable()]);
   const settings = { platform, directory, language: start.language, lessonFolders: [] };
   if (start.link.view === 'notes') return showNotes(settings);
   const remote = await startPageTutor(settings, start, onBug);
@@ -39,10 +39,7 @@ async function run(start: Start): Promise<void> {
 }
 
 function fetchAhead({ isLow, isPlain, link }: Start, files: Files): void {
-  if (isFirstPage(link) && !isPlain) {
-    void files.snapshots?.read(lessonRecipe(demoLesson));
-    void loadLazyFiles();
-  }
+  if (isFirstPage(link) && !isPlain) void files.snapshots?.read(lessonRecipe(demoLesson));
   if (link.lesson === undefined) return;
   void import('../../../lessons/run.ts');
   const head = builtInLessonHeads(files)?.find(({ id }) => id === link.lesson);

@@ -1,6 +1,5 @@
 /** `less`, `more` and PgUp, with a real shell and cluster. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { loadLazyFiles } from '../../../../src/platform/lazy-files.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
@@ -21,7 +20,6 @@ const topAfter = (...keys: string[]) => {
 
 beforeAll(async () => {
   app = await openTutor(50);
-  await loadLazyFiles();
   app.tutor.begin(undefined);
   await app.settled();
 }, 120_000);
