@@ -70,6 +70,7 @@ function shellOnDemand(gateway: Gateway, options: ShellOptions): Shell {
     inputReader: () => shell?.inputReader(),
     kubectlFailure: () => shell?.kubectlFailure(),
     endedCommands: () => shell?.endedCommands() ?? [],
+    errors: () => shell?.errors() ?? '',
     whyOrigin: () => shell?.whyOrigin(),
     history: () => shell?.history() ?? [],
     forgetHistory: () => open().forgetHistory(),

@@ -80,6 +80,8 @@ export interface Shell {
   kubectlFailure(): KubectlFailure | undefined;
   /** The calls of kubectl, ssh and the other asynchronous commands in the latest typed line. */
   endedCommands(): readonly EndedCommand[];
+  /** The end of what the latest typed line has written to standard error. A terminal in a pod has only one stream, which is not in it. */
+  errors(): string;
   /** The first origin that `why` has named in the latest typed line. */
   whyOrigin(): string | undefined;
   /**
@@ -151,6 +153,7 @@ export function createSessionMemory(
 
 /** Of what background jobs print between two lines, at least this much of the end is shown. */
 const UNSEEN_CHARACTERS = 1_000_000;
+const ERROR_CHARACTERS = 20_000;
 
 export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell {
   /** Prints the output of jobs while a line runs; between lines it is collected in `unseen`. */
@@ -180,6 +183,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
   /** Whether typed text is a command line for a machine's shell, not input for a running program. */
   const isAtPrompt = () => last().pod === undefined && last().question === undefined;
   let unfinished = '';
+  let errors = '';
   // Scripts run unseen, such as those of a lesson, must not use up the notices of the prompt.
   const notices = { prompt: new LimitNotices(gateway, memory), scripts: new LimitNotices(gateway, memory) };
 
@@ -268,8 +272,12 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     const controller = new AbortController();
     const relay = { write };
     const show = (piece: string) => writeClean(piece, relay.write);
+    const err = (piece: string) => {
+      errors = (errors + piece).slice(-ERROR_CHARACTERS);
+      show(piece);
+    };
     const afterCommand = () => notices.prompt.tell(relay.write, text);
-    const result = machine.runLine(text, { out: show, err: show, canPage: true, afterCommand }, controller.signal);
+    const result = machine.runLine(text, { out: show, err, canPage: true, afterCommand }, controller.signal);
     const running: Running = Object.assign(relay, { result, controller });
     return follow(running, write, signal);
   }
@@ -289,11 +297,13 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     inputReader: () => last().question?.kind ?? last().pod?.kind,
     kubectlFailure: () => memory.kubectlFailure,
     endedCommands: () => memory.ended,
+    errors: () => cleanText(errors),
     whyOrigin: () => memory.whyOrigin,
     async run(typed, toScreen, signal) {
       memory.kubectlFailure = undefined;
       memory.whyOrigin = undefined;
       memory.ended = [];
+      errors = '';
       const write: Write = (piece, ...rest) => {
         notices.prompt.printed(piece);
         toScreen(piece, ...rest);

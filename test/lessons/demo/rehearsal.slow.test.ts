@@ -72,6 +72,29 @@ kubectl get pods
   );
 });
 
+test('a warning quotes the error of a command, and never its output', async () => {
+  const commands = [
+    'cat missing.txt .env',
+    'cat .env; false',
+    'cat .env missing.txt 2>&1',
+    'cat .env',
+    'tail -f .env',
+    '(set -x; . ./set.env; false)',
+    'nosuch 2>&1 | cat',
+  ];
+  const talk = ['---', 'cluster: single', '---', '```sh', ...commands.map((line) => `$ ${line}`), '```'].join('\n');
+  const files = { 'a.md': talk, '.env': 'error: SECRET\nsh: SECRET: not found.\n', 'set.env': 'TOKEN=SECRET\n' };
+  expect(await rehearsalOf(files, 'a.md')).toEqual([
+    'a.md:5: `cat missing.txt .env` fails with status 1: cat: missing.txt: No such file or directory',
+    'a.md:6: `cat .env; false` fails with status 1, and writes nothing to standard error',
+    'a.md:7: `cat .env missing.txt 2>&1` fails with status 1, and writes nothing to standard error',
+    'a.md:9: `tail -f .env` never ends by itself',
+    'a.md:10: `(set -x; . ./set.env; false)` fails with status 1, and writes nothing to standard error',
+    expect.stringMatching(/^a.md:11: a part of `nosuch 2>&1 \| cat` fails.*: command not found$/),
+    'a.md: 7 commands ran, 6 warnings',
+  ]);
+});
+
 test('only a demo without warnings is ok', async () => {
   const head = '---\ncluster: single\n---\n## Step\n';
   expect(await rehearsalOf({ 'a.md': `${head}\`\`\`sh\nkubectl get nodes\n\`\`\`\n` }, 'a.md')).toEqual([

@@ -1,6 +1,7 @@
-/** Says what has gone wrong with one command of a rehearsal. */
+/** Says what has gone wrong with one command of a rehearsal. It quotes only errors, because output may be the text of a private file. */
 import { INTERRUPTED } from '../../../shell/laptop/command.ts';
 import type { EndedCommand } from '../../../shell/laptop/session-memory.ts';
+import type { Shell } from '../../../shell/laptop/shell.ts';
 import { limitIn } from '../../../sim/lib/limit.ts';
 import { opensEditor } from '../../demonstration.ts';
 import type { Typed } from '../../type-line.ts';
@@ -13,7 +14,9 @@ const MAX_ERROR_LENGTH = 240;
 const EXPECTS_FAILURE = /\|\||(?:^|[\s;(])(?:if|until|while|!)\s/;
 /** The shell keeps no status of a program that it has not found inside a pipe, a `$(…)` or a container. */
 const SHELL_ERROR = /^(?:\/bin\/)?(?:ba)?sh: .*(?:not found|No such file or directory)$/m;
-/** Output and errors share the terminal, so the telling line is found by its words: the first pattern that matches any line. */
+/** With these, errors arrive among the output. */
+const JOINS_STREAMS = /2>&1|\|&|\s(?:-it|-ti|-t|--tty)\s/;
+/** Programs also write progress and advice to standard error, so the telling line is found by its words: the first pattern that matches any line. */
 const ERROR_LINES = [
   SHELL_ERROR,
   /^(?:error\b|fatal\b|The .* is invalid|[\w.-]+: \(\d+\) ).*/im,
@@ -23,34 +26,38 @@ const ERROR_LINES = [
 type Problem = Pick<Warning, 'kind' | 'message'>;
 
 /**
- * @param parts    its calls of kubectl and the other programs that are not built into the shell
+ * @param shell    has just run the command
  * @param isKnown  whether the cluster has met this limit, which then has a warning of its own
  */
 export function problemOf(
   { exitCode, line, output, stopped }: Typed,
-  parts: readonly EndedCommand[],
+  shell: Pick<Shell, 'endedCommands' | 'errors' | 'inputReader'>,
   isKnown: (limit: string) => boolean,
 ): Problem | undefined {
   const name = nameOf(line);
+  const isJoined = shell.inputReader() === 'pod' || JOINS_STREAMS.test(line);
+  // `set -x` writes each command there, with the values of its variables.
+  const errors = `${shell.errors().replace(/^\++ .*/gm, '')}\n${(isJoined && SHELL_ERROR.exec(output)?.[0]) || ''}`;
   if (opensEditor(line)) {
     const advice = 'the rehearsal goes on without your change. Use a here-document or kubectl patch';
     return { kind: 'endless', message: `${name} waits for you in an editor; ${advice}` };
   }
   if (stopped === 'input') return { kind: 'endless', message: `${name} asks a question, and waits for an answer` };
   if (stopped === 'endless') {
-    const error = errorIn(output);
+    const error = errorIn(errors);
     const message = `${name} never ends by itself${error === undefined ? '' : `: ${error}`}`;
     return { kind: 'endless', message };
   }
-  const failedPart = EXPECTS_FAILURE.test(line) ? undefined : parts.find(hasFailed);
+  const failedPart = EXPECTS_FAILURE.test(line) ? undefined : shell.endedCommands().find(hasFailed);
   const status = exitCode || (failedPart?.exitCode ?? 0);
   const limits = output.split('\n').flatMap((each) => limitIn(each) ?? []);
   const limit = limits.find((text) => !line.includes(text) && (status === NOT_SIMULATED || !isKnown(text)));
   if (limit !== undefined) return { kind: 'limit', message: `${name} meets a simulator limit: ${limit}` };
-  if (status === 0 && !SHELL_ERROR.test(output)) return undefined;
-  const error = errorIn(output) ?? shortened(output.trim().split('\n').at(-1) ?? '');
+  if (status === 0 && !SHELL_ERROR.test(errors)) return undefined;
+  const error = errorIn(errors) ?? shortened(errors.trim().split('\n').at(-1) ?? '');
   const fails = `${exitCode === 0 ? 'a part of ' : ''}${name} fails${status === 0 ? '' : ` with status ${status}`}`;
-  return { kind: 'fails', message: error === '' ? `${fails}, and prints nothing` : `${fails}: ${error}` };
+  const silence = output === '' ? 'prints nothing' : 'writes nothing to standard error';
+  return { kind: 'fails', message: error === '' ? `${fails}, and ${silence}` : `${fails}: ${error}` };
 }
 
 /** A part whose reader has ended, as in `kubectl get pods | head -1`, gets a signal. */
@@ -58,8 +65,8 @@ function hasFailed({ exitCode }: EndedCommand): boolean {
   return exitCode > 0 && exitCode < INTERRUPTED;
 }
 
-export function errorIn(output: string): string | undefined {
-  const [line] = ERROR_LINES.flatMap((pattern) => pattern.exec(output)?.[0] ?? []);
+export function errorIn(errors: string): string | undefined {
+  const [line] = ERROR_LINES.flatMap((pattern) => pattern.exec(errors)?.[0] ?? []);
   return line && shortened(line.trim());
 }
 

@@ -95,7 +95,7 @@ async function playOnce(lesson: WrittenLesson, language: LessonLanguage, files: 
       // In a pack, an editor is the learner's work.
       if (!place || (!lesson.demo && opensEditor(command.line))) return;
       if (command.stopped === 'input' && ANSWER.test(lines[typed.length] ?? '?')) return;
-      const problem = problemOf(command, shell.endedCommands(), (text) => pods.hasMet(text));
+      const problem = problemOf(command, shell, (text) => pods.hasMet(text));
       if (problem) warnings.push({ ...place, ...problem });
     });
     look();
