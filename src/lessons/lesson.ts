@@ -86,6 +86,8 @@ export interface DemoSource {
   readonly warnings: readonly SchemaError[];
   /** In a demo that is handed out: the files that its commands read, each with its path. They take the place of its folder. */
   readonly files?: readonly (readonly [string, SharedFile])[];
+  /** The folder in which a handout prints the demo and its files, if another demo's have the same names. */
+  readonly subfolder?: string;
 }
 
 /** A lesson that an author has written in a folder. Unlike an exercise or an incident, it has a place in the course. */

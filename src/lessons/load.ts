@@ -7,7 +7,7 @@ import { fileNameOf, joinPath } from '../platform/path.ts';
 import { isHidden, MAX_FILE_BYTES } from '../platform/shared-folder.ts';
 import { plainText } from '../sim/lib/schema/plain-text.ts';
 import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
-import { loadDemo } from './demo/load-demo.ts';
+import { loadDemo, otherIdOf } from './demo/load-demo.ts';
 import { type LessonLanguage, TRACKS, type WrittenLesson, type WrittenText } from './lesson.ts';
 import { minutesOf } from './minutes.ts';
 import { loadProject, withEmptyHome } from './projects/load-project.ts';
@@ -55,6 +55,9 @@ export function loadLessons(
       if (lesson === undefined) continue;
       const twin = lessons.find(({ id }) => id === lesson.id);
       if (twin === undefined) lessons.push(lesson);
+      // Its key in saved files has its path, and stays the same.
+      else if (lesson.demo)
+        lessons.push({ ...lesson, id: otherIdOf(lesson, files, (id) => lessons.some((each) => each.id === id)) });
       // A pack may have used an id before a built-in lesson got it.
       else if (known.includes(twin) && releasedStepIds(twin) === undefined) lessons[lessons.indexOf(twin)] = lesson;
       else

@@ -12,7 +12,7 @@ const settleMs = 120;
 /** @param onRead  receives the lesson, or the first error */
 export function watchLesson(
   files: Files,
-  { demo, folder, isFromPack }: Pick<Lesson, 'demo' | 'folder' | 'isFromPack'>,
+  { demo, folder, id, isFromPack }: Pick<Lesson, 'demo' | 'folder' | 'id' | 'isFromPack'>,
   onRead: (read: WrittenLesson | string) => void,
   others: readonly Start[] = [],
 ): void {
@@ -26,7 +26,7 @@ export function watchLesson(
     known = text;
     const complaints: SchemaError[] = [];
     const lesson = demo ? loadDemo(files, demo.file, complaints) : loadLesson(files, folder, complaints, others);
-    if (lesson) onRead({ ...lesson, ...(isFromPack && { isFromPack }) });
+    if (lesson) onRead({ ...lesson, ...(demo && { id }), ...(isFromPack && { isFromPack }) });
     else onRead(complaints[0] ? formatSchemaError(complaints[0]) : folder);
   };
   files.watch?.(folder, () => {

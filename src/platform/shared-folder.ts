@@ -17,6 +17,8 @@ export interface SharedFile {
   readonly mode: number;
   /** It is hidden, or git ignores it. It may hold a secret, so it stays out of everything that is shared. */
   readonly isPrivate?: boolean | undefined;
+  /** It is private because it holds a speaker's notes. */
+  readonly hasNotes?: boolean | undefined;
   /** It is a symbolic link on the real disk. The laptop shows it as a file. */
   readonly isLink?: boolean | undefined;
 }

@@ -24,7 +24,7 @@ const OUTPUTS = ['', 'text', 'txt', 'plain', 'plaintext', 'output', 'none', ...S
 
 /** Its groups are the indentation with the signs of quotes and lists, the fence, and the language. */
 const OPENING = /^([\s>]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?!.*`)|~{3,})\s*\{?\.?([\w-]*)/;
-const CLOSING = /^[\s>]*(`{3,}|~{3,})\s*(?:\{\{[^{}]*\}\})?$/;
+const CLOSING = /^[\s>]*(`{3,}|~{3,})\s*(?:\{\{[^{}]*\}\})?\s*(?:<!--.*)?$/;
 const EXEC = /\{\{exec(?:ute)?\b[^{}]*\}\}/;
 
 /** @returns undefined if no block begins at the line with this index */

@@ -7,6 +7,7 @@ import { LaptopHome } from '../../shell/laptop/home/laptop-home.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { DemoSource, Lesson } from '../lesson.ts';
 import { commandsIn } from '../texts/commands-in.ts';
+import { withPrivateNotes } from './notes/files-with-notes.ts';
 
 export type DemoSetting = Partial<Pick<Lesson, 'demo' | 'folder' | 'texts'>>;
 
@@ -15,7 +16,7 @@ export async function folderOfDemo(lesson: DemoSetting, files: Files | undefined
   if (!demo || demo.files || !files?.openDemoFolder) return folderInMemory(demo?.files);
   const opened = await files.openDemoFolder(folder, demo.file);
   opened.expect?.(scriptOfDemo(lesson));
-  return opened;
+  return withPrivateNotes(opened, files.read(demo.file));
 }
 
 export function folderInMemory(files: DemoSource['files']): ReadOnlyFolder {

@@ -3,7 +3,6 @@ import type { Files } from '../../platform/files.ts';
 import { fileNameOf, folderOf } from '../../platform/path.ts';
 import { hashText } from '../../sim/kernel/hash.ts';
 import { isBinary } from '../../sim/lib/bytes.ts';
-import { plainText } from '../../sim/lib/schema/plain-text.ts';
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { WrittenLesson, WrittenText } from '../lesson.ts';
 import { minutesOf } from '../minutes.ts';
@@ -11,6 +10,8 @@ import { DEMO_SEED } from '../seeds.ts';
 import { emptyWorld } from '../task/task.ts';
 import { isMarkdownName, isScriptName } from './file-names.ts';
 import { readFrontMatter } from './front-matter.ts';
+import { linesOfDemo } from './markdown-lines.ts';
+import { withoutComments } from './notes/comments.ts';
 import type { Piece, Warn } from './pieces.ts';
 import { readMarkdown } from './read-markdown.ts';
 import { readScript } from './read-script.ts';
@@ -32,6 +33,15 @@ function idOfDemo(file: string): string {
   return /^[a-z].*-/.test(id) ? id : `demo-${id}`;
 }
 
+/** @returns the id of a demo whose own id is taken: it begins with the name of its folder, and may end with a number */
+export function otherIdOf({ id, folder }: WrittenLesson, files: Files, isTaken: (id: string) => boolean): string {
+  const name = idOf(fileNameOf(files.absolutePath?.(folder) ?? folder));
+  const wanted = name === '' || id.startsWith(`${name}-`) ? id : `${/^[a-z]/.test(name) ? '' : 'demo-'}${name}-${id}`;
+  let free = wanted;
+  for (let number = 2; isTaken(free); number++) free = `${wanted}-${number}`;
+  return free;
+}
+
 export function loadDemo(files: Files, file: string, complaints: SchemaError[]): WrittenLesson | undefined {
   const fail = (message: string) => void complaints.push({ file, line: 0, field: '', message });
   if ((files.stat(file)?.bytes ?? 0) > MAX_BYTES) return fail('is larger than 256 kB; split it into several demos');
@@ -45,8 +55,7 @@ export function loadDemo(files: Files, file: string, complaints: SchemaError[]):
 }
 
 export function readDemo(file: string, text: string, complaints: SchemaError[]): WrittenLesson | undefined {
-  // Spaces at the end of a line would break a `\` or the end of a here-document. Text from a web page has no-break spaces.
-  const lines = text.split(/\r\n?|\n/).map((line) => plainText(line).replaceAll('\u00a0', ' ').trimEnd());
+  const lines = linesOfDemo(text);
   const fail = (line: number, message: string) => void complaints.push({ file, line, field: '', message });
   if (lines.length > MAX_LINES) return fail(0, `has more than ${MAX_LINES} lines; split it into several demos`);
   const long = lines.findIndex(({ length }) => length > MAX_LINE_LENGTH);
@@ -59,7 +68,7 @@ export function readDemo(file: string, text: string, complaints: SchemaError[]):
   const pieces = isScript(file, text) ? readScript(lines, warn) : readMarkdown(lines, matter.lineCount, warn);
   if (pieces.every(({ kind }) => !SHOWN.includes(kind)))
     return fail(warnings[0]?.line ?? 0, warnings[0]?.message ?? 'is empty; write a heading and a shell block');
-  const { title, summary, body } = splitTitle(pieces, matter.title);
+  const { title, summary, body } = splitTitle(pieces, matter.title && withoutComments(matter.title).text);
   const { steps, texts, checkpoints, commandLines } = stepsOf(body, title ?? '');
   const named = { title: title ?? body.find((piece) => piece.kind === 'heading')?.text ?? fileNameOf(file), summary };
   const words: WrittenText = { ...named, subject: '', success: '', hints: {}, goals: {}, weak: {}, ...texts };
@@ -69,7 +78,7 @@ export function readDemo(file: string, text: string, complaints: SchemaError[]):
     level: 1,
     mode: 'learn',
     folder: folderOf(file),
-    demo: { file, commandLines, warnings },
+    demo: { file, commandLines, warnings: warnings.sort((a, b) => a.line - b.line) },
     world: emptyWorld(matter.cluster, DEMO_SEED),
     picture: ['stage'],
     steps,

@@ -2,17 +2,17 @@
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
 import { fileOfText, type ReadOnlyFolder, type RefusedPath, type SharedFiles } from '../../platform/shared-folder.ts';
-import { withoutByteOrderMark } from '../../sim/lib/bytes.ts';
 import { textCommandsAt } from '../demonstration.ts';
 import type { WrittenLesson } from '../lesson.ts';
 import { openCluster } from '../start/open-cluster.ts';
 import { typeLine } from '../type-line.ts';
 import { folderOfDemo } from './demo-folder.ts';
+import { decodedTextOf } from './notes/files-with-notes.ts';
 
 /** A file that a command needs, and that other people do not get. */
 interface WithheldFile {
   readonly path: string;
-  /** `notes`: it is the demo itself, with the speaker's notes. */
+  /** `notes`: it holds a speaker's notes, as the demo itself may. */
   readonly cause: RefusedPath['cause'] | 'private' | 'notes';
 }
 
@@ -38,24 +38,21 @@ const NOT_NEEDED = '.helmignore';
 
 /** @returns any other lesson as it is @throws InputError if the demo's cluster does not come up */
 export async function packDemo(lesson: WrittenLesson, files: Files): Promise<PackedDemo> {
-  const { demo, presenter } = lesson;
+  const { demo } = lesson;
   if (!demo) return { lesson, withheld: [] };
   const folder = await folderOfDemo(lesson, files);
-  const all = filesOf(folder);
   const ownText = files.read(demo.file);
-  const isOwnFile = (path: string) => withoutByteOrderMark(all.get(path)?.text ?? '') === ownText;
-  const { entered, read, readPrivate } = [...all.keys()].every(isOwnFile)
-    ? UNUSED
-    : await usesOf(lesson, files, folder);
+  const [only, other] = filesOf(folder).values();
+  const isAlone = !other && (!only || decodedTextOf(only) === ownText);
+  const { entered, read, readPrivate } = isAlone ? UNUSED : await usesOf(lesson, files, folder);
+  const now = filesOf(folder);
   const withheld: WithheldFile[] = [
     ...readPrivate
       .filter((path) => fileNameOf(path) !== NOT_NEEDED)
-      .map((path) => ({ path, cause: 'private' as const })),
-    ...read.filter((path) => presenter.notes && isOwnFile(path)).map((path) => ({ path, cause: 'notes' as const })),
+      .map((path): WithheldFile => ({ path, cause: now.get(path)?.hasNotes ? 'notes' : 'private' })),
     ...(folder.refused?.() ?? []),
   ];
   const isPacked = (path: string) => !withheld.some((each) => each.path === path);
-  const now = filesOf(folder);
   const packed = read.toSorted().flatMap((path) => {
     const file = now.get(path);
     return file && !file.isPrivate && isPacked(path) ? [[path, { text: file.text, mode: file.mode }] as const] : [];

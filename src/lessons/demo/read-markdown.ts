@@ -1,22 +1,26 @@
 /**
  * Reads a Markdown file as a demo. It goes line by line, because each command needs its line number, and because Killercoda's
- * ```{{exec}} closes no block for a Markdown parser.
+ * ```{{exec}} closes no block for a Markdown parser. The notes are taken out first, so the reader cannot show one.
  */
 import { commandsIn } from '../texts/commands-in.ts';
 import { blockAt, type CodeBlock } from './code-blocks.ts';
+import { BOX, HEADING, INLINE_EXEC, RULE } from './markdown-lines.ts';
+import { linesWithoutComments, type PublicLine, withNotesApart } from './notes/comments.ts';
+import { warnOfDirectivesInCode } from './notes/directives.ts';
+import { withoutSlideNotes } from './notes/slide-notes.ts';
 import type { Piece, Warn } from './pieces.ts';
 import { looksLikeCommands, mayBeCommands, piecesOfBlock } from './shell-text.ts';
 
 const NOT_PLAYED = 'this block looks like commands, but is not played; to play it, put it between ```sh and ```';
 const ONLY_OUTPUT = 'this block is taken for output, and is not played; to play a line, put $ before it';
+const ABOVE_HEADING = 'this directive hides the first commands of the next step; put it directly above their block';
+const HIDES_NOTHING = 'this directive hides no command; put it directly above a block of commands';
+const ONLY_HIDDEN =
+  'the block below this directive has no commands, so it is left out; put the directive above commands';
 
-const HEADING = /^ {0,3}(#{1,6})\s+(.*)$/;
 /** Closing signs, or an anchor. */
 const HEADING_END = / (?:#+|\{#[\w-]+\})$/;
 const UNDERLINE = /^ {0,3}(?:={3,}|-{3,})$/;
-const RULE = /^ {0,3}(?:-{3,}|\*{3,}|_{3,})$/;
-const BOX = /^\s*(?:[-*+]|\d+[.)]) +\[([ xX])\] +(.+)$/;
-const INLINE_EXEC = /`([^`]+)`\{\{exec(?:ute)?\b[^{}]*\}\}/g;
 /** Killercoda's marks behind code, and the tags that only fold, break or anchor text. Other HTML stays as text. */
 const MARKUP = /(?<=`)\{\{[^{}]*\}\}|(?<!`)<\/?(?:details|summary|br|p)(?: open| ?\/)?>|<a (?:id|name)="[\w-]+"><\/a>/g;
 /** A line that a terminal cannot show, and that has no words: a picture without a description, or the target of a link. */
@@ -25,31 +29,49 @@ const MAX_OPTIONS = 9;
 
 /** @param from  the index of the first line below the front matter */
 export function readMarkdown(lines: readonly string[], from: number, warn: Warn): Piece[] {
-  return new MarkdownReader(lines, from, warn).read();
+  return new MarkdownReader(withoutSlideNotes([...linesWithoutComments(lines, from, warn)], warn), warn).read();
 }
 
 class MarkdownReader {
-  readonly #lines: string[];
+  readonly #source: readonly PublicLine[];
+  readonly #lines: readonly string[];
   readonly #warn: Warn;
   readonly #pieces: Piece[] = [];
   /** The index of the line that is read next. */
-  #at: number;
+  #at = 0;
   /** The lines of prose since the last piece. */
   #prose: string[] = [];
-  /** A comment has said that the next commands run unseen. */
-  #isOffstage = false;
+  /** The notes and directives inside that prose. They follow it, so that they split no list or table. */
+  #inProse: Piece[] = [];
+  /** A comment has said that the next commands run unseen. It counts below a heading only if it stands directly above that. */
+  #offstage: { readonly line: number; passed: 'nothing' | 'text' | 'block' } | undefined;
 
-  constructor(lines: readonly string[], from: number, warn: Warn) {
-    this.#lines = [...lines];
-    this.#at = from;
+  constructor(source: readonly PublicLine[], warn: Warn) {
+    this.#source = source;
+    this.#lines = source.map(({ text }) => text);
     this.#warn = warn;
   }
 
   read(): Piece[] {
-    while (this.#at < this.#lines.length)
-      if (!(this.#block() || this.#comment() || this.#heading() || this.#vote())) this.#proseLine();
+    while (this.#at < this.#lines.length) {
+      const first = this.#at;
+      const isHeading = this.#heading();
+      if (isHeading) this.#offstageAtHeading();
+      this.#takeOffstage(first, first + 1);
+      if (!(isHeading || this.#block() || this.#vote())) this.#proseLine();
+      this.#takeOffstage(first + 1, this.#at);
+      const marks = this.#source.slice(first, this.#at).flatMap((line) => line.marks);
+      this.#inProse.push(...marks.filter((mark) => mark.kind !== 'offstage'));
+      if (this.#prose.length === 0 || (this.#lines[first] === '' && this.#inProse.length > 0)) this.#endProse();
+    }
     this.#endProse();
+    this.#endOffstage();
     return this.#pieces;
+  }
+
+  /** The number in the file of the line that is read next. */
+  get #number(): number {
+    return this.#source[this.#at]?.number ?? 0;
   }
 
   get #line(): string {
@@ -62,10 +84,25 @@ class MarkdownReader {
   }
 
   #addCommands(pieces: readonly Piece[]): void {
-    const isOffstage = this.#isOffstage;
-    this.#isOffstage = false;
+    const isOffstage = this.#offstage !== undefined;
+    this.#offstage = undefined;
     if (isOffstage) this.#add(...pieces.flatMap((piece) => (piece.kind === 'command' ? { ...piece, isOffstage } : [])));
-    else this.#add(...pieces);
+    else this.#add(...withNotesApart(pieces));
+  }
+
+  #takeOffstage(from: number, to: number): void {
+    for (const mark of this.#source.slice(from, to).flatMap(({ marks }) => marks))
+      if (mark.kind === 'offstage') this.#offstage = { line: mark.line, passed: 'nothing' };
+  }
+
+  #offstageAtHeading(): void {
+    if (this.#offstage?.passed === 'nothing') this.#warn(this.#offstage.line, ABOVE_HEADING);
+    else this.#endOffstage();
+  }
+
+  #endOffstage(): void {
+    if (this.#offstage && this.#offstage.passed !== 'block') this.#warn(this.#offstage.line, HIDES_NOTHING);
+    this.#offstage = undefined;
   }
 
   #endProse(): void {
@@ -73,6 +110,7 @@ class MarkdownReader {
     const indent = /^ */.exec(this.#prose.find((line) => line !== '') ?? '')?.[0] ?? '';
     const markdown = this.#prose.map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line)).join('\n');
     if (/[^\s>]/.test(markdown)) this.#pieces.push({ kind: 'text', markdown: markdown.trim() });
+    this.#pieces.push(...this.#inProse.splice(0));
     this.#prose = [];
   }
 
@@ -80,12 +118,17 @@ class MarkdownReader {
     const block = blockAt(this.#lines, this.#at);
     if (!block) return false;
     const { end, fence, isSession, isShell, lines, mayBeOutput, start } = block;
-    const line = start + 1;
+    const line = this.#number;
+    const firstLine = this.#source[start + 1]?.number ?? line + 1;
     if (end === this.#lines.length) this.#warn(line, `this block has no end; close it with ${fence}`);
     this.#at = end + 1;
-    const pieces = isShell ? piecesOfBlock({ lines, firstLine: line + 1 }, isSession, this.#warn) : [];
+    if (isShell) warnOfDirectivesInCode(lines, firstLine, this.#warn);
+    const pieces = isShell ? piecesOfBlock({ lines, firstLine }, isSession, this.#warn) : [];
     if (pieces.some(({ kind }) => kind === 'command')) this.#addCommands(pieces);
-    else {
+    else if (this.#offstage) {
+      if (this.#offstage.passed !== 'block') this.#warn(this.#offstage.line, ONLY_HIDDEN);
+      this.#offstage.passed = 'block';
+    } else {
       const isLeftOut = mayBeOutput ? mayBeCommands(lines) : looksLikeCommands(lines);
       if (isLeftOut) this.#warn(line, isShell ? ONLY_OUTPUT : NOT_PLAYED);
       this.#addCode(block);
@@ -100,38 +143,6 @@ class MarkdownReader {
     // The player would find the commands of a block that this one only quotes.
     const quoted = commandsIn(lines.join('\n')).length > 0 ? lines.map((line) => `    ${line}`) : lines;
     this.#add({ kind: 'text', markdown: [fence + (isShell ? '' : language), ...quoted, fence].join('\n') });
-  }
-
-  #comment(): boolean {
-    const start = this.#line.replace(/`[^`]*`/g, (code) => ' '.repeat(code.length)).indexOf('<!--');
-    if (start < 0) return false;
-    const last = this.#lines.findIndex(
-      (line, at) => at >= this.#at && line.includes('-->', at === this.#at ? start : 0),
-    );
-    if (last < 0) {
-      this.#warn(this.#at + 1, 'this comment has no end, so the room sees it; close it with -->');
-      return false;
-    }
-    const whole = this.#lines.slice(this.#at, last + 1).join('\n');
-    const end = whole.indexOf('-->', start);
-    const rest = (whole.slice(0, start) + whole.slice(end + '-->'.length)).trimEnd();
-    const piece = this.#pieceOfComment(whole.slice(start + '<!--'.length, end).trim());
-    this.#at = last;
-    this.#lines[last] = rest;
-    // A comment behind a heading belongs to that heading's step.
-    if (rest === '') this.#at++;
-    else this.#heading();
-    if (piece) this.#add(piece);
-    return true;
-  }
-
-  #pieceOfComment(text: string): Piece | undefined {
-    const picture = /^picture: *\[?([^\]\n]+)\]?$/.exec(text)?.[1];
-    if (picture !== undefined) return { kind: 'picture', entries: picture.trim().split(/[\s,]+/) };
-    if (text === 'slowly') return { kind: 'slowly' };
-    if (text === 'offstage') this.#isOffstage = true;
-    else if (text !== '') return { kind: 'note', text };
-    return undefined;
   }
 
   #heading(): boolean {
@@ -155,32 +166,40 @@ class MarkdownReader {
 
   #vote(): boolean {
     if (!BOX.test(this.#line)) return false;
-    const first = this.#at;
+    const [first, line] = [this.#at, this.#number];
     const items: { isTicked: boolean; text: string }[] = [];
     for (; this.#at < this.#lines.length; this.#at++) {
       const [, box, text = ''] = BOX.exec(this.#line) ?? [];
       const item = items.at(-1);
+      if (this.#separatesVotes(items)) break;
       if (box !== undefined) items.push({ isTicked: box !== ' ', text });
       else if (item && /^\s+[^\s`~<]/.test(this.#line)) item.text += ` ${this.#line.trim()}`;
       else if (this.#line !== '') break;
     }
     const ticked = items.filter(({ isTicked }) => isTicked).length;
     if (ticked === 1 && items.length > 1 && items.length <= MAX_OPTIONS) {
-      const options = items.map(({ text }) => text.replace(/<!--.*-->/, '').trim());
+      const options = items.map(({ text }) => text.trim());
       this.#add({ kind: 'vote', options, answer: items.findIndex(({ isTicked }) => isTicked) });
     } else {
-      this.#warn(
-        first + 1,
-        `this list is shown as text; a vote has 2 to ${MAX_OPTIONS} boxes, and exactly one is ticked`,
-      );
+      this.#warn(line, `this list is shown as text; a vote has 2 to ${MAX_OPTIONS} boxes, and exactly one is ticked`);
       this.#prose.push(...this.#lines.slice(first, this.#at));
     }
     return true;
   }
 
+  /** A comment between two lists keeps them apart, unless the second has no answer of its own. */
+  #separatesVotes(items: readonly { readonly isTicked: boolean }[]): boolean {
+    if (this.#line !== '' || !this.#source[this.#at]?.marks.length) return false;
+    const below = this.#lines.slice(this.#at);
+    const end = below.findIndex((text) => text !== '' && !BOX.test(text));
+    const boxes = (end < 0 ? below : below.slice(0, end)).flatMap((text) => BOX.exec(text)?.[1] ?? []);
+    return boxes.length === 0 || (items.some(({ isTicked }) => isTicked) && boxes.some((box) => box !== ' '));
+  }
+
   #proseLine(): void {
-    const written = this.#line;
-    const line = ++this.#at;
+    const [written, line] = [this.#line, this.#number];
+    this.#at++;
+    if (written !== '' && this.#offstage?.passed === 'nothing') this.#offstage.passed = 'text';
     if (WORDLESS.test(written)) return;
     const isIndentedCode = /^(?: {4}|\t)/.test(written) && !this.#prose.at(-1);
     if (isIndentedCode && looksLikeCommands([written])) this.#warn(line, NOT_PLAYED);

@@ -1,5 +1,8 @@
 /** Reads a shell script as a demo: its comments are the text. It also knows the functions of demo-magic. */
 import { parse } from 'unbash';
+import { withNotesApart } from './notes/comments.ts';
+import { warnOfDirectivesInCode } from './notes/directives.ts';
+import { splitShellComments } from './notes/shell-comments.ts';
 import type { Command, Piece, Prose, Warn } from './pieces.ts';
 import { piecesOfScript, textOfComment } from './shell-text.ts';
 
@@ -18,11 +21,22 @@ const DEFINITION = /^(?:function +([\w-]+)|([\w-]+) *\(\))/;
 
 export function readScript(lines: readonly string[], warn: Warn): Piece[] {
   const all = piecesOfScript({ lines, firstLine: 1 }, warn);
-  const pieces = all.filter((piece) => piece.kind === 'text' || !isNeedless(piece.text));
+  warnOfDirectivesInCode(lines, 1, warn);
   const isMagic = all.some(
     (piece) => piece.kind === 'command' && (LOADS_MAGIC.test(piece.text) || MAGIC_CALL.test(piece.text)),
   );
-  return isMagic ? piecesOfMagic(pieces) : pieces;
+  const pieces = (isMagic ? all.flatMap(withCommentsApart) : all).filter(
+    (piece) => piece.kind === 'text' || !isNeedless(piece.text),
+  );
+  return withNotesApart(isMagic ? piecesOfMagic(pieces) : pieces);
+}
+
+/** The comments behind a command and inside it follow it as text. */
+function withCommentsApart(piece: Command | Prose): (Command | Prose)[] {
+  if (piece.kind === 'text') return [piece];
+  const { comments, text } = splitShellComments(piece.text);
+  const prose = comments.map((comment): Prose => ({ kind: 'text', markdown: comment.trim() }));
+  return [...(text === '' ? [] : [{ ...piece, text }]), ...prose.filter(({ markdown }) => markdown !== '')];
 }
 
 function isNeedless(command: string): boolean {

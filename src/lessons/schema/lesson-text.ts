@@ -20,6 +20,7 @@
  */
 
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
+import { withoutComments } from '../demo/notes/comments.ts';
 import type { Step, WrittenText } from '../lesson.ts';
 import { commandsIn } from '../texts/commands-in.ts';
 import { partStepsOf } from '../texts/parts.ts';
@@ -201,5 +202,10 @@ function sectionsOf(markdown: string): Section[] {
     if (!fenced && line.startsWith('## ')) sections.push({ heading: line.slice(3).trim(), line: index + 1, lines: [] });
     else sections.at(-1)!.lines.push(line);
   });
-  return sections.map(({ heading, line, lines }) => ({ heading, line, text: lines.join('\n').trim() }));
+  return sections.map(({ heading, line, lines }) => ({ heading, line, text: publicTextOf(lines.join('\n').trim()) }));
+}
+
+/** A section with nothing but a comment still counts as written. */
+function publicTextOf(markdown: string): string {
+  return /<!--|\]:\s*(?:#|<>)/.test(markdown) ? withoutComments(markdown).text || '<!-- -->' : markdown;
 }

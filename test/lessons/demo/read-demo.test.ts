@@ -12,6 +12,7 @@ import { loadLibrary } from '../../../src/lessons/library.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
 import { optionOrder } from '../../../src/lessons/option-order.ts';
 import { commandsIn } from '../../../src/lessons/texts/commands-in.ts';
+import { hashText } from '../../../src/sim/kernel/hash.ts';
 import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 
 /** In these texts, ´ is a backtick. */
@@ -212,7 +213,15 @@ describe('a path as an operand', () => {
     const [first, second] = [write('one/talk.md', '## A'), write('two/talk.md', '## B')];
     const twice = named(first, `${root}/one/./talk.md`, 'examples/lessons', './examples/lessons/');
     expect(twice).toMatchObject({ operands: ['talk-md', 'talk-md', 'my-page', 'my-page'], complaints: [] });
-    expect(() => named(first, second)).toThrow(`'talk-md' is also the id of ${first}`);
+    const others = [second, write('old/two/talk.md', '## C'), write('2/talk.md', '## D')];
+    expect(named(first, ...others).operands).toEqual(['talk-md', 'two-talk-md', 'two-talk-md-2', 'demo-2-talk-md']);
+  });
+
+  test('has the same key in saved files, alone and beside another file of its name', () => {
+    const [first, second] = [write('one/talk.md', '## A'), write('two/talk.md', '## B')];
+    const keysOf = (...paths: string[]) => loadLessons(nodeFiles, paths).lessons.map(({ savedName }) => savedName);
+    expect(keysOf(first, second)).toEqual([...keysOf(first), ...keysOf(second)]);
+    expect(keysOf(second)).toEqual([`talk-md-${hashText(second).toString(16)}`]);
   });
 
   test.each([
