@@ -1,16 +1,21 @@
-/** Packs the demos of a handout, an export, a room or a site, and tells their author which files other people get. */
+/** Packs the demos of a handout, an export, a room or a site, and tells their author what other people get. */
 import { folderInMemory } from '../../lessons/demo/demo-folder.ts';
 import { packDemo } from '../../lessons/demo/pack-demo.ts';
 import type { WrittenLesson } from '../../lessons/lesson.ts';
+import { hasOwnNotes } from '../../lessons/texts/speaker-notes.ts';
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
+import { fileNameOf } from '../../platform/path.ts';
 import { fileList, nameList } from '../../shell/laptop/home/name-list.ts';
 import { HOME, isFolderCopy, usesPrivateFile } from '../../shell/laptop/home/real-files.ts';
 import { sessionFromJson } from '../../shell/laptop/sessions/session-text.ts';
+import { formatSchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';
 import { type CommandContext, complain, exitStatus } from './command.ts';
 import { withDemoFolderOpener } from './demo-folders.ts';
+import { printedFilesOf } from './export/way-back.ts';
 
 const MAX_ON_SCREEN = 5;
+const MAX_PLACES = 8;
 
 interface HandedOut {
   readonly lessons: readonly WrittenLesson[];
@@ -18,55 +23,96 @@ interface HandedOut {
   readonly notice: string | undefined;
 }
 
+/** @param hasAudience  false if only the speaker's own browser gets the lessons */
 export async function handOut(
   lessons: readonly WrittenLesson[],
   language: Language,
   context: CommandContext,
+  hasAudience = true,
 ): Promise<HandedOut> {
   const words = textFor(language).learning.demoFiles;
   const listOf = (paths: readonly string[]) => nameList(paths, language, paths.length);
   const tell = (sentence: string) => complain(context, sentence, exitStatus.good);
+  for (const warning of lessons.flatMap(({ demo }) => demo?.warnings ?? []))
+    context.stderr.write(`${formatSchemaError(warning)}\n`);
   const packed: WrittenLesson[] = [];
   const warnings: string[] = [];
   for (const each of lessons) {
     const { lesson, withheld } = await packDemo(each, context.platform.files);
     packed.push(lesson);
-    const { file = '', files = [] } = lesson.demo ?? {};
-    if (files.length > 0) tell(words.handedOut(file, listOf(files.map(([path]) => path))));
+    const name = nameAmong(each, lessons);
+    const files = lesson.demo?.files ?? [];
+    if (files.length > 0) tell(words.handedOut(name, listOf(files.map(([path]) => path))));
     for (const [cause, advice] of Object.entries(words.withheld)) {
       const paths = withheld.flatMap((one) => (one.cause === cause ? one.path : []));
-      if (paths.length > 0) warnings.push(`${words.needs(file, listOf(paths))} ${advice}`);
+      if (paths.length > 0) warnings.push(`${words.needs(name, listOf(paths))} ${advice}`);
     }
   }
+  if (hasAudience) warnings.push(...lessons.flatMap((each) => aboutOffstage(each, nameAmong(each, lessons), language)));
   for (const warning of warnings) tell(warning);
   const paths = packed.flatMap(({ demo }) => demo?.files ?? []).map(([path]) => path);
   const brought = paths.length > 0 ? words.brought(fileList(paths, language, MAX_ON_SCREEN)) : undefined;
-  return { lessons: packed, notice: warnings[0] ?? brought };
+  return { lessons: inOwnFolders(packed), notice: warnings[0] ?? brought };
+}
+
+/** A site keeps the notes for its notes window, and has no secret with which it could tell the speaker from a visitor. */
+export async function handOutSite(
+  lessons: readonly WrittenLesson[],
+  language: Language,
+  context: CommandContext,
+): Promise<readonly WrittenLesson[]> {
+  const handed = await handOut(lessons, language, context);
+  const { notesInSite } = textFor(language).learning.demoFiles;
+  for (const lesson of lessons.filter(hasOwnNotes))
+    complain(context, notesInSite(nameAmong(lesson, lessons)), exitStatus.good);
+  return handed.lessons;
 }
 
 /**
  * A room gets every input of the speaker's cluster, so the speaker has only the packed files too.
- * @param isInTerminal  the speaker reads the notes there, so the page needs none
  * @returns also the context for the speaker's tutor
  */
 export async function handOutTalk(
   lessons: readonly WrittenLesson[],
-  isInTerminal: boolean,
+  hasRoom: boolean,
   language: Language,
   context: CommandContext,
 ): Promise<HandedOut & { readonly context: CommandContext }> {
-  const handed = await handOut(lessons, language, context);
+  const handed = await handOut(lessons, language, context, hasRoom);
   const filesOf = (file: string) => handed.lessons[lessons.findIndex(({ demo }) => demo?.file === file)]?.demo?.files;
   return {
     ...handed,
-    lessons: isInTerminal ? handed.lessons.map(withoutNotesOfDemo) : handed.lessons,
     context: withDemoFolderOpener(context, async (_path, file) => folderInMemory(filesOf(file))),
   };
 }
 
-function withoutNotesOfDemo(lesson: WrittenLesson): WrittenLesson {
-  const { en, es } = lesson.texts;
-  return lesson.demo ? { ...lesson, texts: { en: { ...en, notes: {} }, es: { ...es, notes: {} } } } : lesson;
+/** A demo has the name of its file, or its path if another one has that name too. */
+function nameAmong(lesson: WrittenLesson, all: readonly WrittenLesson[]): string {
+  if (!lesson.demo) return lesson.id;
+  const name = fileNameOf(lesson.demo.file);
+  return all.some(({ demo, id }) => id !== lesson.id && demo && fileNameOf(demo.file) === name)
+    ? lesson.demo.file
+    : name;
+}
+
+function aboutOffstage({ demo, isFromPack, steps }: WrittenLesson, name: string, language: Language): string[] {
+  const hidden = demo || isFromPack ? steps.filter(({ offstage }) => offstage) : [];
+  const lines = new Set(hidden.flatMap(({ id }) => demo?.commandLines[id] ?? []));
+  const places = demo ? [...lines].map(String) : hidden.map(({ id }) => id);
+  const words = textFor(language).learning.demoFiles;
+  const where = (demo ? words.atLines : words.atSteps)(nameList(places, language, MAX_PLACES), places.length);
+  return places.length > 0 ? [words.offstage(name, where)] : [];
+}
+
+/** If the reader would save two different files under one name, each demo gets a folder. */
+function inOwnFolders(lessons: readonly WrittenLesson[]): readonly WrittenLesson[] {
+  const printed = lessons.flatMap((lesson) => (lesson.demo ? printedFilesOf(lesson) : []));
+  // Windows and macOS take names that differ only in case for the same.
+  const texts = new Map(printed.map(({ path, text }) => [path.toLowerCase(), text]));
+  if (printed.every(({ path, text }) => texts.get(path.toLowerCase()) === text)) return lessons;
+  return lessons.map((lesson) =>
+    lesson.demo ? { ...lesson, demo: { ...lesson.demo, subfolder: lesson.id } } : lesson,
+  );
 }
 
 /** A room gets the whole history of the speaker's cluster. One that was saved without a room may hold the rest of the demo's folder. */

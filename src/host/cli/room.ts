@@ -1,10 +1,13 @@
 /** Serves the page for a talk: to the audience with `--room`, with the lessons to take home, and to the speaker with `--browser`. */
 import type { WrittenLesson } from '../../lessons/lesson.ts';
+import { bodyName, lessonAssets } from '../../lessons/start/build-output.ts';
+import { hasOwnNotes, withoutOwnNotes } from '../../lessons/texts/speaker-notes.ts';
 import { composeLastSlide } from '../../ui/ink/parts/last-slide.ts';
 import { invitationTo } from '../../ui/tutor/present/room-stage.ts';
 import type { LinkSlide } from '../../ui/tutor/state.ts';
 import { type Language, textFor } from '../../ui/tutor/text/language.ts';
 import { addressOf, type Link } from '../../ui/web/link.ts';
+import { speakerFilesPath } from '../../ui/web/speaker-files.ts';
 import { type Listening, type PageServer, servePage } from '../serve/page/page-server.ts';
 import { openRoom, type ServedRoom } from '../serve/page/room.ts';
 import { createSite } from '../serve/page/site.ts';
@@ -41,13 +44,22 @@ async function serveTalk(
   hasRoom: boolean,
   { platform }: CommandContext,
 ) {
-  const site = new Map(await createSite(platform.files, { language, lesson: presented[0]?.id, lessons, hasRoom }));
+  const shown = hasRoom ? lessons?.map(withoutOwnNotes) : lessons;
+  const site = new Map(
+    await createSite(platform.files, { language, lesson: presented[0]?.id, lessons: shown, hasRoom }),
+  );
   // Only those of the talk, so that the audience cannot keep the speaker's machine busy.
   const snapshots = createSiteSnapshots(presented, 1);
   const served = await servePage(site, listening, snapshots);
   if (typeof served === 'string') return served;
   for (const lesson of presented) void snapshots.get(snapshotPath(lesson));
   return { site, served };
+}
+
+function filesWithNotes(lessons: readonly WrittenLesson[]): Record<string, string | undefined> {
+  const noted = lessons.filter(hasOwnNotes);
+  const assets = lessonAssets(noted);
+  return Object.fromEntries(noted.map(({ id }) => [bodyName(id), assets[bodyName(id)]]));
 }
 
 /** @returns whole lines; empty if the server has one address */
@@ -84,6 +96,7 @@ export async function startRoom(options: RoomOptions, context: CommandContext): 
   if (typeof opened === 'string') return opened;
   const { served, site } = opened;
   const room = openRoom(served);
+  site.set(speakerFilesPath(room.key), JSON.stringify(filesWithNotes(options.lessons ?? [])));
   const { present } = textFor(language);
   stdout.write(
     `${served.address}\n${otherAddressesOf(served, language)}${served.isPublic ? present.roomIsPublic : present.roomIsLocal}\n`,

@@ -146,6 +146,21 @@ test("the speaker of a room has the followers' cluster, and resumes no talk that
   expect(await Promise.all(answers)).toEqual([true, false]);
 });
 
+test('two demos with one file name are printed into two folders, and what is offstage is named first', async () => {
+  const talk = (day: string) =>
+    `---\ncluster: single\n---\n## ${day}\n<!-- Offstage -->\n\`\`\`sh\nwc app.txt\n\`\`\`\n`;
+  const root = folderWith({ 'a/talk.md': talk('A'), 'a/app.txt': 'a', 'b/talk.md': talk('B'), 'b/app.txt': 'b' });
+  const [first = '', second = ''] = ['a', 'b'].map((day) => join(root, day, 'talk.md'));
+  const output = { stdout: '', stderr: '' };
+  expect(await runWords(['handout', first, second], contextWith(output))).toBe(0);
+  expect(output.stdout.match(/(?<=<h3><code>)[^<]+/g)).toEqual(
+    ['talk-md', 'b-talk-md'].flatMap((id) => [`${id}/talk.md`, `${id}/app.txt`]),
+  );
+  expect(output.stdout).toContain('learn b-talk-md/talk.md');
+  expect(output.stderr).toContain(`${second}:5: this comment is taken for <!-- offstage -->`);
+  expect(output.stderr).toContain(`The audience of ${second} can read its offstage commands (line 7)`);
+});
+
 test('--files takes the place of the folder of a demo', async () => {
   const talk = join(folderWith({ 'talk.md': '```sh\ncat moved.txt\n```\n', 'moved.txt': 'own\n' }), 'talk.md');
   const output = { stdout: '', stderr: '' };

@@ -34,7 +34,7 @@ export const runHandout = withPlainOutput(async (parsed, context) => {
     chosen.push(lesson);
   }
   const withFolder = withGivenDemoFolder(context, chosen);
-  const handed = chosen.some(({ demo }) => demo)
+  const handed = chosen.some(({ isFromPack }) => isFromPack)
     ? await (await import('../hand-out.ts')).handOut(chosen, language, withFolder)
     : undefined;
   stdout.write(handoutPage(handed?.lessons ?? chosen, language, site));

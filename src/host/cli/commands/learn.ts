@@ -57,8 +57,9 @@ export const runLearn = withPlainOutput(async (typed, givenContext) => {
   const demos = named.flatMap(({ demo }) => demo ?? []);
   const notForDemo = Object.entries(notForDemos).find(([flag]) => demos.length > 0 && parsed.values.has(flag));
   if (notForDemo) return complain(context, `${notForDemo[1]}: leave out --${notForDemo[0]}.`, exitStatus.usage);
-  // The tutor says it on its screen.
-  if (!settled.hasTerminal || parsed.values.has('export') || parsed.switches.has('browser'))
+  const isServed = parsed.switches.has('browser') || (parsed.switches.has('room') && settled.hasTerminal);
+  // The tutor says it on its screen, and `handOut` prints it.
+  if (!(settled.hasTerminal || isServed || parsed.values.has('export')))
     for (const warning of demos.flatMap(({ warnings }) => warnings))
       context.stderr.write(`${formatSchemaError(warning)}\n`);
   const request = { parsed, library, language: settled.language, context };
@@ -126,11 +127,10 @@ export const runLearn = withPlainOutput(async (typed, givenContext) => {
     return complain(context, 'several lessons can only be presented: add --present.', exitStatus.usage);
   const speaker = parsed.values.get('speaker');
   const { language, lessonFolders } = settled;
-  const isServed = parsed.switches.has('browser') || (parsed.switches.has('room') && settled.hasTerminal);
   const all = lessonFolders.length > 0 ? lessons() : undefined;
   const handed =
-    isServed && all?.some(({ demo }) => demo)
-      ? await (await import('../hand-out.ts')).handOutTalk(all, !parsed.switches.has('browser'), language, context)
+    isServed && all?.some(({ isFromPack }) => isFromPack)
+      ? await (await import('../hand-out.ts')).handOutTalk(all, parsed.switches.has('room'), language, context)
       : undefined;
   const handedOf = (id: string) => handed?.lessons.find((each) => each.id === id);
   const presented = chosen.map((lesson) => handedOf(lesson.id) ?? lesson);
@@ -275,7 +275,8 @@ async function talkToResume(
   const directory = progressDirectory(environment);
   const { forgetTalk, readTalk } = await import('../../../ui/tutor/present/saved-talk.ts');
   const kept = readTalk(platform.files, directory, savedNamesOf(ids, lessonOf), Date.now());
-  const lesson = kept && lessonOf(kept.lesson);
+  // With other `--lessons`, the saved id may be that of another demo with the same file name.
+  const lesson = kept && ids.includes(kept.lesson) ? lessonOf(kept.lesson) : undefined;
   if (!kept || !lesson) return undefined;
   if (lesson.demo?.files && !(await (await import('../hand-out.ts')).mayRoomSee(kept.session, lesson))) {
     stderr.write(`${textFor(language).learning.demoFiles.notResumed}\n`);

@@ -6,7 +6,7 @@ import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons, runOnlyText } from '../../../lessons/open-lessons.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
-import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
+import { decideLanguage } from '../../../ui/tutor/text/language.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
 import { activeCache } from '../../nodejs/snapshots/snapshot-places.ts';
@@ -105,13 +105,9 @@ async function withPackedDemos(
   asked: string | undefined,
   context: CommandContext,
 ): Promise<readonly WrittenLesson[]> {
-  if (!lessons.some(({ demo }) => demo)) return lessons;
+  if (!lessons.some(({ isFromPack }) => isFromPack)) return lessons;
   const language = decideLanguage(asked, context.environment) ?? 'en';
-  const handed = await (await import('../hand-out.ts')).handOut(lessons, language, context);
-  for (const { demo, presenter } of handed.lessons)
-    if (demo && presenter.notes)
-      complain(context, textFor(language).learning.demoFiles.notesInSite(demo.file), exitStatus.good);
-  return handed.lessons;
+  return (await import('../hand-out.ts')).handOutSite(lessons, language, context);
 }
 
 const threadCount = () => Math.min(MAX_THREADS, availableParallelism());

@@ -1,7 +1,7 @@
 /** How the reader of a printed lesson opens it. */
 import { textOfDemo } from '../../../lessons/demo/demo-text.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { quotePath } from '../../../platform/path.ts';
+import { joinPath, quotePath } from '../../../platform/path.ts';
 import { bytesOf, isBinary, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import { learnCommandOf, repeatedFileOf } from '../../../ui/tutor/present/learn-command.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
@@ -23,7 +23,7 @@ export function wayBack(lesson: WrittenLesson, language: Language, site: string 
   const { demo, id, isFromPack } = lesson;
   const { inBrowser, needsFiles, needsFolder } = textFor(language).learning.wayBack;
   const link = site && `${site.replace(/#.*/, '').replace(/[<>]/g, encodeURIComponent)}#lesson=${id}&lang=${language}`;
-  const files = demo ? filesOf(lesson) : [];
+  const files = demo ? printedFilesOf(lesson) : [];
   const needs = demo
     ? [needsFiles(files.map(({ path }) => codeSpan(path)).join(', '))]
     : isFromPack
@@ -36,9 +36,9 @@ export function wayBack(lesson: WrittenLesson, language: Language, site: string 
   };
 }
 
-function filesOf(lesson: WrittenLesson): PrintedFile[] {
+export function printedFilesOf(lesson: WrittenLesson): PrintedFile[] {
   const own = repeatedFileOf(lesson);
-  const others = (lesson.demo?.files ?? []).filter(([path]) => path !== own);
+  const others = packedFilesOf(lesson).filter(([path]) => path !== own);
   return [
     { path: own, text: textOfDemo(lesson) },
     ...others.map(([path, { text }]) =>
@@ -49,9 +49,13 @@ function filesOf(lesson: WrittenLesson): PrintedFile[] {
   ];
 }
 
+function packedFilesOf({ demo }: WrittenLesson) {
+  return (demo?.files ?? []).map(([path, file]) => [joinPath(demo?.subfolder ?? '', path), file] as const);
+}
+
 /** A printed file has lost its permissions, and a binary one is encoded. */
-function preparationsOf({ demo }: WrittenLesson): string[] {
-  const files = demo?.files ?? [];
+function preparationsOf(lesson: WrittenLesson): string[] {
+  const files = packedFilesOf(lesson);
   const word = (path: string) => quotePath(`./${path}`);
   const binary = files.filter(([, { text }]) => isBinary(text)).map(([path]) => path);
   // On some disks, every file is executable.

@@ -1,6 +1,6 @@
 /** The command with which the audience of a talk opens its lesson. */
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { fileNameOf, quotePath } from '../../../platform/path.ts';
+import { fileNameOf, joinPath, quotePath } from '../../../platform/path.ts';
 
 export function learnCommandOf(lesson: WrittenLesson): string {
   const { demo, folder, id, isFromPack } = lesson;
@@ -8,8 +8,8 @@ export function learnCommandOf(lesson: WrittenLesson): string {
   return `npx k8s-descompuesto learn ${demo ? quotePath(repeatedFileOf(lesson)) : id + pack}`;
 }
 
-/** The name under which a handout prints a demo, which is always Markdown there. */
+/** The path under which a handout prints a demo, which is always Markdown there. */
 export function repeatedFileOf({ demo }: WrittenLesson): string {
   const name = fileNameOf(demo?.file ?? '').replace(/^-+/, '');
-  return /\.md$/i.test(name) ? name : `${name}.md`;
+  return joinPath(demo?.subfolder ?? '', /\.md$/i.test(name) ? name : `${name}.md`);
 }

@@ -82,6 +82,10 @@ export const learningEnglish = {
       leftOut: 'Folders such as .git and node_modules are never read; use a copy without secrets in another folder.',
       notes: 'That file has your notes; let the command read other files.',
     },
+    offstage: (demo: string, where: string) =>
+      `The audience of ${demo} can read its offstage commands (${where}); keep real secrets out of them.`,
+    atLines: (list: string, count: number) => `${count === 1 ? 'line' : 'lines'} ${list}`,
+    atSteps: (list: string, count: number) => `${count === 1 ? 'step' : 'steps'} ${list}`,
     notesInSite: (demo: string) =>
       `The site has the speaker notes of ${demo}, for its notes window; every visitor can read them.`,
     notResumed: 'The interrupted talk holds files that the room must not get, so this one starts at its beginning.',

@@ -77,6 +77,10 @@ export const learningSpanish: typeof learningEnglish = {
       leftOut: 'Nunca se leen carpetas como .git y node_modules; usa una copia sin secretos en otra carpeta.',
       notes: 'Ese archivo tiene tus notas; haz que el comando lea otros archivos.',
     },
+    offstage: (demo, where) =>
+      `El público de ${demo} puede leer sus comandos offstage (${where}); no pongas en ellos secretos reales.`,
+    atLines: (list, count) => `${count === 1 ? 'línea' : 'líneas'} ${list}`,
+    atSteps: (list, count) => `${count === 1 ? 'paso' : 'pasos'} ${list}`,
     notesInSite: (demo) =>
       `El sitio tiene las notas de ${demo}, para su ventana de notas; cualquier visitante puede leerlas.`,
     notResumed:

@@ -1,5 +1,6 @@
 /** The tutor's files in a browser. They are in memory, because the tutor reads them synchronously; each change is stored afterwards. */
 import type { Files } from '../../../platform/files.ts';
+import { speakerFilesPath } from '../speaker-files.ts';
 import { createBrowserSnapshots } from './snapshots.ts';
 import type { StoredFile } from './storage.ts';
 
@@ -8,13 +9,17 @@ export interface BrowserFiles extends Files {
   take(path: string, file: StoredFile | undefined): void;
 }
 
-/** @param onChange  gets undefined for a removed file */
+/**
+ * @param onChange     gets undefined for a removed file
+ * @param knownAssets  are not downloaded
+ */
 export function createBrowserFiles(
   stored: ReadonlyMap<string, StoredFile>,
   onChange: (path: string, file: StoredFile | undefined) => void,
+  knownAssets: ReadonlyMap<string, string> = new Map(),
 ): BrowserFiles {
   const files = new Map(stored);
-  const assets = new Map<string, string>();
+  const assets = new Map(knownAssets);
   const take = (path: string, file: StoredFile | undefined) => {
     if (file) files.set(path, file);
     else files.delete(path);
@@ -54,6 +59,15 @@ export function createBrowserFiles(
     snapshots: createBrowserSnapshots(),
     lessonSources: undefined,
   };
+}
+
+/** @returns the lessons with their notes, by the names of their files; none if this is not the key of the room that serves the page */
+export async function speakerFilesOf(key: string | undefined): Promise<ReadonlyMap<string, string>> {
+  if (key === undefined) return new Map();
+  const files: Record<string, string> = await fetch(`../${speakerFilesPath(key)}`)
+    .then((response) => response.json())
+    .catch(() => ({}));
+  return new Map(Object.entries(files));
 }
 
 /** A Web Worker may wait for a response. @param name  of a file beside the worker's script */

@@ -5,12 +5,13 @@ import { createBrowserFiles } from './files.ts';
 import { beforeLeaving, onMessage, onUncaught, send } from './scope.ts';
 import { openStorage } from './storage.ts';
 
-export async function openWorkerPlatform(): Promise<TutorPlatform> {
+/** @param assets  take the place of the site's files of the same names */
+export async function openWorkerPlatform(assets: ReadonlyMap<string, string>): Promise<TutorPlatform> {
   const storage = await openStorage({
     onOtherTab: (path, file) => files.take(path, file),
     onFailure: () => send({ type: 'notStored' }),
   });
-  const files = createBrowserFiles(storage.files, storage.store);
+  const files = createBrowserFiles(storage.files, storage.store, assets);
   beforeLeaving(storage.flush);
   return {
     files: { ...files, flush: () => void storage.flush() },

@@ -12,6 +12,7 @@ import { bugReporter } from '../../tutor/medium/bug-report.ts';
 import { readProgress } from '../../tutor/saving/progress-store.ts';
 import { isFirstPage } from '../link.ts';
 import type { Start } from '../messages.ts';
+import { speakerFilesOf } from './files.ts';
 import { openWorkerPlatform } from './platform.ts';
 import { onMessage } from './scope.ts';
 
@@ -24,7 +25,7 @@ onMessage('start', (start) => void run(start));
 
 async function run(start: Start): Promise<void> {
   const loading = import('./page-tutor.ts');
-  const platform = await openWorkerPlatform();
+  const platform = await openWorkerPlatform(await speakerFilesOf(start.link.key));
   const { files, program } = platform;
   let repro: (() => string) | undefined;
   const onBug = bugReporter(program, () => repro?.());
