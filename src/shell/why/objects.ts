@@ -14,6 +14,7 @@ import { whyIgnoredManifest, whyTwoManifests } from './control-plane/static-pods
 import { whyWebhook } from './control-plane/webhooks.ts';
 import { deepest } from './deepest.ts';
 import { type Finding, finding, type Investigation, machineOfNode } from './finding.ts';
+import { whyNodeKills, whyNodeSuffers } from './memory/nodes.ts';
 import { whyPodsFromUrl } from './network/open-ports.ts';
 import { whyNoLookups, whyPolicy } from './network/policies.ts';
 import { whyGateway } from './network/route-controllers.ts';
@@ -52,7 +53,7 @@ export function whyNamedObject(context: Investigation, object: KubeObject): Find
 /** The faults without a status that concern one object. */
 function whyHiddenIn(context: Investigation, object: KubeObject): Finding | undefined {
   if (object.kind === 'Service') return whyUnreachable(context, object as Service);
-  if (object.kind === 'Node') return whyKubeletFails(context, object);
+  if (object.kind === 'Node') return whyKubeletFails(context, object) ?? whyNodeKills(context, object.metadata.name);
   const webhooks = objects(object, 'webhooks').map((each) => text(each, 'name'));
   if (webhooks.length > 0) return whyWritesFail(context, webhooks)[0];
   const own = withoutFloods(podsOf(context, object));
@@ -60,7 +61,8 @@ function whyHiddenIn(context: Investigation, object: KubeObject): Finding | unde
     deepest(...whyCallsFail(context, own), ...own.map((pod) => whyHiddenInPod(context, pod))) ??
     deepest(...own.slice(0, MAX_PODS).map((pod) => whyLostFrom(context, pod))) ??
     (object.kind === 'Pod' ? whyStillThere(context, object as Pod) : whyNotReady(context, object)) ??
-    deepest(...own.map((pod) => whyRestarted(context, pod)))
+    deepest(...own.map((pod) => whyRestarted(context, pod))) ??
+    whyNodeSuffers(context, own)
   );
 }
 

@@ -93,6 +93,7 @@ const CONFINED = new Set<Kind>([
   'denied',
   'nodeCordoned',
   'notDrained',
+  'outOfMemory',
   'pulls',
   'pullWaits',
   'releaseStuck',

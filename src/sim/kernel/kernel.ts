@@ -18,6 +18,7 @@ import { mountsOf } from './files/mounts.ts';
 import { hashText, mix } from './hash.ts';
 import { EXTERNAL, hostnameOf, hostOf, linuxData, wallMs } from './hosts.ts';
 import type { ClientTls, Io, MachineChange, ProcessPart, Protocol, ServerTls, SpawnOptions } from './io.ts';
+import { KERNEL_LOG } from './kernel-log.ts';
 import { endLimits, meetLimit } from './limits.ts';
 import { createNetwork } from './network/network.ts';
 import { standsForOf } from './network/samples.ts';
@@ -398,7 +399,7 @@ export function createKernel(
     logForUser: (line, marks) => kernel.files.log(running().host, running().log, line, marks),
     meetLimit: (text, details) => meetLimit(state, running(), text, details),
     endLimits: (uid) => endLimits(state, running(), uid),
-    kernelLog: (text) => kernel.files.log(running().host, 'dmesg', text),
+    kernelLog: (text) => kernel.files.log(running().host, KERNEL_LOG, text),
     note: (text) => {
       if (notes === undefined) notes = [text];
       else notes.push(text);

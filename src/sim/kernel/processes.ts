@@ -6,6 +6,7 @@ import { mountedPath, sourceOf } from './files/resolve-path.ts';
 import { EXTERNAL, hostOf } from './hosts.ts';
 import type { ProcessInfo, SpawnOptions } from './io.ts';
 import type { Kernel, Program } from './kernel.ts';
+import { BOOT_LOG } from './kernel-log.ts';
 import type { KernelEvent } from './queue.ts';
 import { randomStream } from './random.ts';
 import { chartOf, start } from './run-machine.ts';
@@ -220,7 +221,9 @@ export function createProcesses(kernel: Kernel): Processes {
     },
 
     powerOn(hostName) {
-      hostOf(state, hostName).powered = true;
+      const host = hostOf(state, hostName);
+      if (!host.powered) kernel.files.log(hostName, BOOT_LOG, '');
+      host.powered = true;
     },
   };
   return processes;

@@ -146,7 +146,7 @@ interface Processes extends Pick<Io, 'kill'> {
   otherProcesses(run: TaskContext): readonly ProcessRow[];
   /** @returns an error message if the process cannot get the signal */
   signalOther(run: TaskContext, process: ProcessRow, signal: string): string | undefined;
-  /** In bytes; 0 or absent: no limit. */
+  /** In bytes: the container's limit, or the size of its node. */
   memoryLimit?(run: TaskContext): number;
   /** A task has exceeded the memory limit. @returns the error that ends its script, unless the host kills it */
   outOfMemory(run: ShellRun): ShellError | undefined;

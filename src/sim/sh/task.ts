@@ -59,8 +59,13 @@ export interface Pipe {
 export type Wait =
   /** `isEndless`: a pause of a command that repeats until it is stopped, like `watch`. */
   | { readonly k: 'sleep'; readonly until: number; readonly isEndless?: true }
-  /** `spins`: keeps a CPU core busy. `stopped`: by SIGSTOP, with the wait to which SIGCONT returns. */
-  | { readonly k: 'forever'; readonly spins?: true; readonly stopped?: { readonly wait: Wait | undefined } }
+  /** `spins`: keeps a CPU core busy. `heldBytes`: its memory. `stopped`: by SIGSTOP, with the wait to which SIGCONT returns. */
+  | {
+      readonly k: 'forever';
+      readonly spins?: true;
+      readonly heldBytes?: number;
+      readonly stopped?: { readonly wait: Wait | undefined };
+    }
   | { readonly k: 'input'; readonly fd: number; readonly until?: number }
   /** Until the output has room, or until the other tasks have had their turn. */
   | { readonly k: 'turn' }

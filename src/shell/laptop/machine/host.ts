@@ -6,7 +6,7 @@ import { hashText, mix } from '../../../sim/kernel/hash.ts';
 import { hostnameOf, hostOf } from '../../../sim/kernel/hosts.ts';
 import { limitExceeded } from '../../../sim/lib/limit.ts';
 import { isCgroupPath, refuseCgroupChange } from '../../../sim/linux/cgroups/files.ts';
-import { MEMINFO, meminfoText } from '../../../sim/linux/cgroups/usage.ts';
+import { MEMINFO, meminfoText, memoryOfHost } from '../../../sim/linux/cgroups/usage.ts';
 import { endedWithPause } from '../../../sim/linux/containerd/process-namespaces.ts';
 import { printError } from '../../../sim/sh/errors.ts';
 import type { Host } from '../../../sim/sh/host.ts';
@@ -79,7 +79,7 @@ function machineHost(options: HostOptions): Host {
     ...disk,
     readFile: (path) =>
       path === MEMINFO
-        ? meminfoText({ ...cgroupMachine(gateway, host), readFile: disk.readFile })
+        ? meminfoText(memoryOfHost(gateway.world.kernel.state.hosts.get(host)), disk.readFile)
         : disk.readFile(path),
     machineCpuTime: () => machineCpuTime(state(), host),
     ...machineSystem(options),

@@ -2,6 +2,7 @@
 
 import { allHostsOf } from '../../../sim/cluster/world.ts';
 import { hostOf } from '../../../sim/kernel/hosts.ts';
+import { ringBuffer } from '../../../sim/kernel/kernel-log.ts';
 import { parameterPath } from '../../../sim/lib/linux/kernel-parameters.ts';
 import { processUsage } from '../../../sim/linux/cgroups/usage.ts';
 import { containerConfigOf } from '../../../sim/linux/container/container-process.ts';
@@ -27,7 +28,7 @@ export function machineSystem(
     account: () => ({ uid, gid: uid, name: user }),
     bootedAt: () => processesOf(place)[0]?.startedAt ?? 0,
     processUsage: () => ({ byId: processUsage(cgroupMachine(gateway, host)) }),
-    kernelMessages: () => machine().logs.get('dmesg') ?? [],
+    kernelMessages: () => ringBuffer((name) => machine().logs.get(name)),
     sysctlNames: () => parameterNames(machine()),
     sysctl: (_run, name) => parameterOf(machine(), name),
     setSysctl: (_run, name, value) => disk.writeFile(parameterPath(name), value),

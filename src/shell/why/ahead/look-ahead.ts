@@ -226,7 +226,16 @@ function remarkOn(context: Investigation, symptom: Finding, seconds: number, isS
   ];
   return {
     ...remark(outlook),
-    because: [...new Set(defined(details))].map((each) => ({ ...each, because: [], isRemark: true })),
+    because: [...new Set(defined(details))].map(asDetail),
+  };
+}
+
+/** Of the causes of what passes, only the pods that took a node's memory are worth telling. */
+function asDetail(found: Finding): Finding {
+  return {
+    ...found,
+    because: found.because.filter(({ kind }) => kind === 'takesMemory').map(asDetail),
+    isRemark: true,
   };
 }
 

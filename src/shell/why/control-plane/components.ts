@@ -31,6 +31,7 @@ import {
   withRetired,
 } from '../finding.ts';
 import { errorIn, lastLine, lastWordsOf } from '../log-lines.ts';
+import { whoTakesMemory } from '../memory/memory.ts';
 import { whyNoPlugin } from '../network/pod-network.ts';
 import {
   inputOfKind,
@@ -139,6 +140,7 @@ function whyPressure(context: Investigation, name: string, node: Node | undefine
   const isLarge = (path: string) => (files?.get(path)?.size ?? 0) >= LARGE_FILE_BYTES;
   return finding(
     { kind: 'nodePressure', subject: machineRef(name), error: pressure.message ?? pressure.type },
+    ...(pressure.type === 'MemoryPressure' ? whoTakesMemory(context, name) : []),
     latest(
       lastMachineFault(context, name),
       lastChangeToFile(context, name, (path) => isLarge(path) || isKubeletConfigFile(path)),

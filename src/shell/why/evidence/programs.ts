@@ -2,6 +2,7 @@
 
 import { runsIn } from '../../../sim/addons/diagnosis.ts';
 import { filesOfImage } from '../../../sim/cluster/observe/images.ts';
+import { wasKilledForNode } from '../../../sim/cluster/observe/memory-shortages.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { type Finding, type Investigation, machineOfNode, processesOf } from '../finding.ts';
 import { portsOf } from '../network/services.ts';
@@ -46,11 +47,13 @@ export function aboutProgram(context: Investigation, failure: Failure): readonly
 function aboutEnd(context: Investigation, failure: Failure): readonly Finding[] {
   const { pod, container, errors } = failure;
   const { state, lastState } = statusOf(pod, container) ?? {};
-  const { reason, exitCode } = state?.terminated ?? lastState?.terminated ?? {};
+  const { reason, exitCode, containerID } = state?.terminated ?? lastState?.terminated ?? {};
   const describe = kubectl('describe', pod);
   const limit = container.resources?.limits?.['memory'];
   if (reason === 'OOMKilled' || /OOM-killed/.test(errors.join()))
-    return limit === undefined ? [] : aboutMemoryLimit(context, pod, container.name, String(limit));
+    return limit === undefined || wasKilledForNode(context.state.hosts.values(), containerID)
+      ? []
+      : aboutMemoryLimit(context, pod, container.name, String(limit));
   const hook = container.lifecycle?.postStart;
   if (hook !== undefined && context.lastEvent(pod, 'FailedPostStartHook') !== '')
     return [

@@ -16,6 +16,8 @@ import { goneEnglish } from '../gone/words-en.ts';
 import { goneSpanish } from '../gone/words-es.ts';
 import { limitsEnglish } from '../limits/words-en.ts';
 import { limitsSpanish } from '../limits/words-es.ts';
+import { memoryEnglish } from '../memory/words-en.ts';
+import { memorySpanish } from '../memory/words-es.ts';
 import { networkEnglish } from '../network/words-en.ts';
 import { networkSpanish } from '../network/words-es.ts';
 import { originsEnglish } from '../origins/words-en.ts';
@@ -44,6 +46,7 @@ export const DICTIONARIES: Readonly<Record<Language, readonly Partial<Sentences<
     networkEnglish,
     originsEnglish,
     overloadEnglish,
+    memoryEnglish,
     requestsEnglish,
     trialsEnglish,
     workloadsEnglish,
@@ -60,6 +63,7 @@ export const DICTIONARIES: Readonly<Record<Language, readonly Partial<Sentences<
     networkSpanish,
     originsSpanish,
     overloadSpanish,
+    memorySpanish,
     requestsSpanish,
     trialsSpanish,
     workloadsSpanish,

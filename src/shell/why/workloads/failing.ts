@@ -11,6 +11,7 @@ import { whyLostLog } from '../control-plane/etcd-data.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, machineOfNode, withRetired } from '../finding.ts';
 import { errorIn } from '../log-lines.ts';
+import { whyKilledForNode } from '../memory/memory.ts';
 import { whyNoRange, whySharedAddress } from '../network/pod-addresses.ts';
 import { refTo } from '../object-refs.ts';
 import { whyOverloaded } from '../overload/overload.ts';
@@ -94,7 +95,8 @@ export function whyEnded(context: Investigation, pod: Pod, ended: EndCause, run 
   return withRetired(
     finding(
       { kind, subject, how: reason, error: startError ?? log, hasRun: startError === undefined },
-      mechanismOf(context, pod, log, cause, whyRefused(context, pod, name, mistake)) ??
+      whyKilledForNode(context, pod, container.status) ??
+        mechanismOf(context, pod, log, cause, whyRefused(context, pod, name, mistake)) ??
         lastChangeToDependencies(context, pod),
       ...((/forbidden/i.test(log) ? whyPodIsDenied(context, pod)?.because : undefined) ?? []),
     ),

@@ -6,6 +6,7 @@ import type { ContainerStatus, Pod } from '../../../sim/k8s/api/types.ts';
 import { wallMs } from '../../../sim/kernel/kernel.ts';
 import { parseTime } from '../../../sim/lib/time/time.ts';
 import { type Finding, finding, type Investigation, machineOfNode } from '../finding.ts';
+import { hasFilledNode, whoTookMemory } from '../memory/memory.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeUs } from '../past-inputs.ts';
 import { whyEnded } from './failing.ts';
@@ -69,13 +70,15 @@ function whyFlaps(context: Investigation, pod: Pod, nowMs: number): Finding | un
     : { ...finding({ kind: 'flaps', subject: refTo(context, pod), error: probe }), mustRecur: true };
 }
 
-/** A pod that has outgrown a limit of its own. Its replacement has the same limit, unless the workload has changed since. */
+/** A pod that has outgrown a limit of its own, or its node. Its replacement will do the same, unless the workload has changed since. */
 export function whyOutgrown(context: Investigation, pod: Pod): Finding | undefined {
   const { reason, message = '', startTime } = pod.status ?? {};
-  if (reason !== 'Evicted' || !/exceed(s|ed) (the|its) .*limit/.test(message)) return undefined;
+  if (reason !== 'Evicted' || !(/exceed(s|ed) (the|its) .*limit/.test(message) || hasFilledNode(context, pod)))
+    return undefined;
   const input = lastChangeToOwner(context, pod);
   const ageMs = wallMs(context.state, machineOfNode(context, pod.spec.nodeName)) - (parseTime(startTime) ?? Number.NaN);
   // Timestamps are cut to whole seconds.
   if ((input?.atUs ?? 0) > context.state.now - (ageMs - 1_000) * 1_000) return undefined;
-  return finding({ kind: 'podWaits', subject: refTo(context, pod), reason, error: message }, input);
+  const [taker = input] = whoTookMemory(context, pod);
+  return finding({ kind: 'podWaits', subject: refTo(context, pod), reason, error: message }, taker);
 }

@@ -9,6 +9,7 @@ import { unreadyCause } from '../../../sim/cluster/observe/unready/unready.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { whyComponent, whyNode } from '../control-plane/components.ts';
 import { type Finding, finding, type Investigation, machineOfNode, once } from '../finding.ts';
+import { whoTookMemory } from '../memory/memory.ts';
 import { refTo } from '../object-refs.ts';
 import { lastMachineFault } from '../past-inputs.ts';
 import { whyNoWorkers } from './confinement.ts';
@@ -88,10 +89,11 @@ function whyContainers(context: Investigation, pod: Pod, subject: Ref): Finding 
 
 function whyStopped(context: Investigation, pod: Pod, reason: string, error: string): Finding {
   const node = pod.spec.nodeName ?? '';
+  const takers = whoTookMemory(context, pod);
   const ofNode = reason === 'Evicted' ? (whyNode(context, node) ?? lastMachineFault(context, node)) : undefined;
   return finding(
     { kind: 'podWaits', subject: refTo(context, pod), reason, error },
-    ofNode ?? lastChangeToOwner(context, pod),
+    ...(takers.length > 0 ? takers : [ofNode ?? lastChangeToOwner(context, pod)]),
   );
 }
 

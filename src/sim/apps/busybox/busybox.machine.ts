@@ -8,7 +8,7 @@ import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
 import { baseName } from '../../lib/paths.ts';
 import { containerHost, runShell } from '../../linux/container/container-host.ts';
-import { containerConfigOf } from '../../linux/container/container-process.ts';
+import { containerConfigOf, freeMemoryOf } from '../../linux/container/container-process.ts';
 import type { ContainerShell } from '../../linux/container/container-run.ts';
 import { workingDirectory } from '../../linux/container/tools/container-image.ts';
 import { continueNodeCommand } from '../../linux/container/tools/node-commands.ts';
@@ -130,6 +130,7 @@ function defineMachine(commands: Commands) {
       REQUEST: accept,
       EXITED: ({ context, event }) => {
         context.me.exited.set(event.process, event.exitCode);
+        freeMemoryOf(context.io, context.me.config, event.process);
         resume(context);
       },
       SIGTERM: ({ context }) => signalTask(context, context.me.first, 'TERM'),

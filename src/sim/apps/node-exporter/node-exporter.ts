@@ -1,10 +1,10 @@
 /** node-exporter: the state of its machine as metrics. @source collector of prometheus/node_exporter */
 
+import { nodeMemory, usedBytes as usedMemory } from '../../k8s/api/protocols/node-memory.ts';
 import { counter, gauge, metricsText, plain } from '../../k8s/api/protocols/prometheus.ts';
 import { formatMilliTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
-import { usedMemoryBytes } from '../../linux/cgroups/usage.ts';
-import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
+import { totalMemoryBytes } from '../../linux/cgroups/usage.ts';
 import { serveRoutes } from '../shared/go-http.ts';
 import { end, print, type Server, type ServerRun } from '../shared/server.ts';
 
@@ -35,8 +35,8 @@ export const nodeExporter: Server = {
 
 function machineMetrics({ io }: ServerRun): string {
   const cores = io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
-  const totalBytes = Number(/MemTotal:\s+(\d+)/.exec(io.readFile('/proc/meminfo') ?? '')?.[1] ?? 0) * 1_024;
-  const availableBytes = totalBytes - usedMemoryBytes(io.machineDisk<ContainerdDisk>(CONTAINERD_DISK));
+  const totalBytes = totalMemoryBytes(io.readFile);
+  const availableBytes = totalBytes - usedMemory(nodeMemory(io), totalBytes);
   const { sizeBytes, usedBytes } = io.diskSpace('/');
   const disk = { device: '/dev/vda1', fstype: 'ext4', mountpoint: '/' };
   const [upSeconds, busySeconds] = [io.now / SECOND, io.machineCpuTime() / SECOND];

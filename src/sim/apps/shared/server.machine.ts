@@ -6,6 +6,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { plainServer } from '../../kernel/statechart.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
+import { freeMemoryOf } from '../../linux/container/container-process.ts';
 import { memoryOf, type Server, type ServerMemory, type ServerRun } from './server.ts';
 
 type ServerEvent =
@@ -35,7 +36,10 @@ function defineMachine(servers: ReadonlyMap<string, Server>) {
       CONNECTED: ({ context, event }) => serverOf(context)?.onConnected?.(runOf(context), event),
       TIMER: ({ context, event }) => serverOf(context)?.onTimer?.(runOf(context), event.name),
       LATE_REPLY: ({ context, event }) => context.io.reply(event.call, event.response),
-      EXITED: ({ context, event }) => serverOf(context)?.onChildExit?.(runOf(context), event.process, event.exitCode),
+      EXITED: ({ context, event }) => {
+        freeMemoryOf(context.io, context.me.config, event.process);
+        serverOf(context)?.onChildExit?.(runOf(context), event.process, event.exitCode);
+      },
       SIGHUP: ({ context }) => serverOf(context)?.reload?.(runOf(context)),
       SIGTERM: ({ context }) => {
         const server = serverOf(context);

@@ -2,7 +2,6 @@
 
 import type { MemoryGrowth } from '../../k8s/api/protocols/own-image.ts';
 import { BYTES, settingValue } from '../../k8s/api/protocols/own-setting.ts';
-import { podCgroups } from '../../k8s/api/protocols/pod-cgroups.ts';
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContainerProcessConfig, takeMemory } from '../../linux/container/container-process.ts';
@@ -39,6 +38,5 @@ function grow(me: Growing, io: Io, growth: MemoryGrowth, wantedBytes: number): v
   const bytes = Math.min(wantedBytes, roomOf(me, growth));
   if (bytes <= 0) return;
   me.grownBytes = (me.grownBytes ?? 0) + bytes;
-  podCgroups(io).hasGrowingMemory = true;
   takeMemory(io, me.config, me.grownBytes);
 }

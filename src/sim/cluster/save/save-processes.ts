@@ -7,9 +7,9 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import { unreadPieces } from '../../kernel/pipe.ts';
 import type { QueueRow } from '../../kernel/queue.ts';
 import type { Call, KernelState, Process } from '../../kernel/state.ts';
-import { containerConfigOf } from '../../linux/container/container-process.ts';
+import { memoryOfHost } from '../../linux/cgroups/usage.ts';
+import { containerConfigOf, takenBytes } from '../../linux/container/container-process.ts';
 import { terminalOn } from '../../linux/container/terminal.ts';
-import { memoryOf } from '../observe/processes.ts';
 import { type Checkpoint, writeCheckpoint } from './checkpoint.ts';
 import { savedExec } from './execs.ts';
 import type { SavedProcess } from './saved-state.ts';
@@ -103,7 +103,7 @@ function checkpointOf(state: KernelState, process: Process, own: ProcessResource
     watches: host.fileWatches.filter((watch) => watch.process === id).map(({ path }) => path),
     children: own.children.map((child) => optionsOf(child, process)),
     cpu: { usedUs: Math.round(ownTime(state, process)), wants: cpu.wants, busyUntil: cpu.busyUntil },
-    memoryBytes: extraMemory(state, process),
+    memoryBytes: takenBytes(memoryOfHost(host), container, id),
     unread: container?.output === undefined ? [] : unreadPieces(host, container.output.name),
     terminal: terminalOn(host, container?.terminal),
   };
@@ -111,10 +111,4 @@ function checkpointOf(state: KernelState, process: Process, own: ProcessResource
 
 function optionsOf({ name, program, args, env, log, tag, config, mounts }: Process, parent: Process): SpawnOptions {
   return { name, program, args, env, log, tag, config, isInside: true, ...(mounts !== parent.mounts && { mounts }) };
-}
-
-function extraMemory({ processes }: KernelState, { parent, tag }: Process): number {
-  const shim = processes.get(parent);
-  const task = memoryOf(shim, 'containerd-shim')?.tasks.get(String(tag));
-  return task === undefined ? 0 : task.memoryBytes - task.spec.memoryBytes;
 }

@@ -9,7 +9,6 @@ import { commandError } from './containers/hooks.ts';
 import { handleImageStatusReply, handlePullReply } from './containers/image-results.ts';
 import { handleExecProbeReply } from './containers/probes.ts';
 import { stopLater } from './containers/termination.ts';
-import { memoryMeasured } from './eviction.ts';
 import type { KubeletMemory } from './memory.ts';
 import { handleRuntimeDown, runtimeStatus } from './node-runtime.ts';
 import { armRelist, checkSandbox, sandboxReady } from './pods/pod-actions.ts';
@@ -56,7 +55,6 @@ function handleNodeWideReply(me: KubeletMemory, io: Io, tag: CriTag, event: Kern
   else if (tag.cri === 'ListContainerStats') {
     const result = criResult<'ListContainerStats'>(event);
     if (tag.detail === 'storage') storageMeasured(me, io, tag.uid, result);
-    else if (tag.detail === 'memory') memoryMeasured(me, io, result);
     else if (tag.detail === 'resize') usageMeasured(me, io, tag.uid, result);
     else handleStatsReply(me, io, Number(tag.detail), result);
   } else if (purpose === 'serve' && isOwnEvent<StreamEvent<CriTag, ExecOutput>>(event, 'STREAM'))

@@ -7,7 +7,16 @@
 import type { Io } from '../../kernel/io.ts';
 import { MILLISECOND, type Us } from '../../lib/units.ts';
 import { podRequests } from '../api/pods/pod-resources.ts';
-import { type CriResult, SYSTEM_BYTES } from '../api/protocols/cri.ts';
+import {
+  containerBytes,
+  type NodeMemory,
+  nodeMemory,
+  noteShortage,
+  pagedBytes,
+  type SystemOom,
+  usageByPod,
+  usedBytes,
+} from '../api/protocols/node-memory.ts';
 import { podCgroups } from '../api/protocols/pod-cgroups.ts';
 import { canonicalQuantity, formatBytes, quantityValue } from '../api/quantity.ts';
 import type { Container } from '../api/types.ts';
@@ -61,13 +70,8 @@ interface Shortage {
 }
 
 function diskShortages(me: KubeletMemory, io: Io): Shortage[] {
-  const { sizeBytes, usedBytes } = io.diskSpace('/');
-  return shortages(me, io, STORAGE, sizeBytes, sizeBytes - usedBytes);
-}
-
-/** Measuring memory costs a node a request in each round, so its default threshold is watched only where memory grows. */
-function isWatched({ resource, isDefault }: Threshold, wanted: Resource, io: Io): boolean {
-  return resource === wanted && (resource !== 'memory' || !isDefault || podCgroups(io).hasGrowingMemory === true);
+  const disk = io.diskSpace('/');
+  return shortages(me, io, STORAGE, disk.sizeBytes, () => disk.sizeBytes - disk.usedBytes);
 }
 
 /** Also notes since when each threshold has been met. */
@@ -76,10 +80,11 @@ function shortages(
   io: Io,
   resource: Resource,
   capacityBytes: number,
-  availableBytes: number,
+  available: (threshold: Threshold) => number,
 ): Shortage[] {
   return (me.config?.thresholds ?? []).flatMap((threshold, index) => {
-    if (!isWatched(threshold, resource, io)) return [];
+    if (threshold.resource !== resource) return [];
+    const availableBytes = available(threshold);
     const since = me.thresholdsMet.get(index);
     const wantedBytes = amountOf(threshold.value, capacityBytes);
     const reclaimBytes = since === undefined ? 0 : amountOf(threshold.minimumReclaim, capacityBytes);
@@ -93,24 +98,39 @@ function shortages(
   });
 }
 
-export function measureMemory({ config }: KubeletMemory, io: Io): void {
-  if (config?.thresholds.some((threshold) => isWatched(threshold, 'memory', io)))
-    criRequest<'ListContainerStats'>(io, { method: 'ListContainerStats' }, { detail: 'memory' }, 10_000);
+/** Evicts one pod if memory is low. It reads the kernel's counters, so a round costs no request. */
+export function measureMemory(me: KubeletMemory, io: Io): void {
+  // The real kubelet has no statistics without its runtime.
+  if (!me.runtimeUp) return;
+  const memory = nodeMemory(io);
+  const capacityBytes = me.machine?.memoryBytes ?? 0;
+  const ofNode = capacityBytes - usedBytes(memory, capacityBytes);
+  // Hard thresholds also apply to the cgroup of all pods, which lacks what is reserved.
+  const ofPods = (podCgroups(io).allocatable?.memoryLimitBytes ?? capacityBytes) - memory.podsBytes;
+  const available = ({ graceMs }: Threshold) => (graceMs === undefined ? Math.min(ofNode, ofPods) : ofNode);
+  const met = shortages(me, io, 'memory', capacityBytes, available);
+  if (met.length === 0) return;
+  // The condition is computed in the next round at the latest.
+  me.memoryPressureUntil = Math.max(endOfTransition(me, io), io.now + NEXT_ROUND_US);
+  const victim = reclaim(me, io, met, (pod) => memoryUse(memory, pod));
+  if (victim !== undefined) noteShortage(memory, { podUid: victim.uid, usage: usageByPod(memory) });
 }
 
-/** Evicts one pod if memory is low. */
-export function memoryMeasured(me: KubeletMemory, io: Io, result: CriResult<'ListContainerStats'>): void {
-  if (!result.ok) return;
-  const bytesById = new Map(result.stats.map(({ id, memoryBytes }) => [id, memoryBytes]));
-  const capacityBytes = me.machine?.memoryBytes ?? 0;
-  const usedBytes = result.stats.reduce((sum, { memoryBytes }) => sum + memoryBytes, SYSTEM_BYTES);
-  const met = shortages(me, io, 'memory', capacityBytes, capacityBytes - usedBytes);
-  // The condition is computed in the next round at the latest.
-  if (met.length > 0) me.memoryPressureUntil = Math.max(endOfTransition(me, io), io.now + NEXT_ROUND_US);
-  reclaim(me, io, met, ({ containers }) => ({
-    containers: new Map(containers.map(({ name, current }) => [name, bytesById.get(current?.id ?? '') ?? 0])),
-    volumes: 0,
-  }));
+function memoryUse(memory: NodeMemory, { uid, containers }: PodWorker): StorageUse {
+  const sandboxes = [...memory.pods.values()].filter((pod) => pod.uid === uid);
+  const bytesOf = (id = '') => {
+    const charged = sandboxes.map((pod) => pod.containers.get(id)).find((each) => each !== undefined);
+    return charged === undefined ? 0 : pagedBytes(containerBytes(charged));
+  };
+  return {
+    containers: new Map(containers.map(({ name, current }) => [name, bytesOf(current?.id)])),
+    volumes: sandboxes.reduce((sum, { leftBytes }) => sum + leftBytes, 0),
+  };
+}
+
+/** @source pkg/kubelet/oom/oom_watcher_linux.go */
+export function recordSystemOom(me: KubeletMemory, io: Io, { victim, pid }: SystemOom): void {
+  recordNodeEvent(me, io, 'Warning', 'SystemOOM', `System OOM encountered, victim process: ${victim}, pid: ${pid}`);
 }
 
 const NEXT_ROUND_US = 11_000 * MILLISECOND;
@@ -120,18 +140,24 @@ export function reclaimStorage(me: KubeletMemory, io: Io, usageOf: (pod: PodWork
   reclaim(me, io, diskShortages(me, io), usageOf);
 }
 
-function reclaim(me: KubeletMemory, io: Io, met: readonly Shortage[], usageOf: (pod: PodWorker) => StorageUse): void {
+/** @returns the evicted pod */
+function reclaim(
+  me: KubeletMemory,
+  io: Io,
+  met: readonly Shortage[],
+  usageOf: (pod: PodWorker) => StorageUse,
+): PodWorker | undefined {
   const shortage = met.find(({ isDue }) => isDue);
-  if (shortage === undefined) return;
+  if (shortage === undefined || [...me.pods.values()].some(isBeingEvicted)) return undefined;
   const { resource, graceMs } = shortage.threshold;
   klog(io, 'W', 'eviction_manager.go:383', `"Eviction manager: attempting to reclaim" resourceName="${resource}"`);
   recordNodeEvent(me, io, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${resource}`);
-  if (resource === STORAGE && removeDeadContainers(me, io)) return;
+  if (resource === STORAGE && removeDeadContainers(me, io)) return undefined;
   const candidates = [...me.pods.values()].filter((pod) => !isCritical(pod) && !isEnding(pod));
   const [victim] = candidates.map((pod) => ranked(pod, resource, usageOf(pod))).sort(byRank);
   if (victim === undefined) {
     klog(io, 'E', 'eviction_manager.go:434', '"Eviction manager: no pods are active to evict"');
-    return;
+    return undefined;
   }
   const { pod, use } = victim;
   const message = `${shortageText(shortage)}${largestConsumers(pod, resource, use)}`;
@@ -139,6 +165,12 @@ function reclaim(me: KubeletMemory, io: Io, met: readonly Shortage[], usageOf: (
   markDisrupted(pod, io, message);
   const softSeconds = Math.min(me.config?.softEvictionGraceSeconds ?? 0, specifiedGrace(pod));
   failPod(me, io, pod, 'Evicted', message, graceMs === undefined ? 1 : Math.max(1, softSeconds));
+  return pod;
+}
+
+/** The kubelet waits until an evicted pod has stopped, because that may free enough. */
+function isBeingEvicted({ verdict, containers }: PodWorker): boolean {
+  return verdict?.reason === 'Evicted' && containers.some(({ current }) => current?.state === 'CONTAINER_RUNNING');
 }
 
 /** Removing finished pods may free enough space to avoid an eviction. @source pkg/kubelet/eviction/eviction_manager.go reclaimNodeLevelResources */

@@ -13,6 +13,7 @@ import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { strictDecodingError } from '../api/encoding/decode.ts';
 import type { HttpRequest } from '../api/http.ts';
+import { nodeMemory, type SystemOom } from '../api/protocols/node-memory.ts';
 import { podCgroups } from '../api/protocols/pod-cgroups.ts';
 import { handleApiClientEvent } from '../client/api-client.ts';
 import { eventRecorderEvent } from '../client/event-recorder.ts';
@@ -28,7 +29,7 @@ import type { PodResponse } from './containers/http-get.ts';
 import { collectImages } from './containers/image-collection.ts';
 import { requestSync, syncPod } from './containers/probe-timers.ts';
 import { probeDue } from './containers/probes.ts';
-import { measureMemory } from './eviction.ts';
+import { measureMemory, recordSystemOom } from './eviction.ts';
 import { informers, type KubeletMemory, newKubelet } from './memory.ts';
 import { withOwnAddresses } from './node-ip.ts';
 import { requestRuntimeStatus } from './node-runtime.ts';
@@ -65,7 +66,11 @@ import { findVolumesInUse } from './volumes/remote-unmount.ts';
 import { measureStorage } from './volumes/storage-limits.ts';
 import { volumeTaskEvent } from './volumes/volume-tasks.ts';
 
-type KubeletEvent = SystemEvent<KubeletTag, HttpRequest, PodResponse> | KubeletTimer | { readonly type: 'SERVING' };
+type KubeletEvent =
+  | SystemEvent<KubeletTag, HttpRequest, PodResponse>
+  | KubeletTimer
+  | SystemOom
+  | { readonly type: 'SERVING' };
 type Args = ActionArgs<KubeletMemory, KubeletEvent>;
 
 /** Static pods run and the server answers in every state that has this, with or without an API server. */
@@ -273,6 +278,7 @@ function initialize(me: KubeletMemory, io: Io): void {
   requestRuntimeStatus(io);
   watchManifests(me, io);
   watchPlugins(me, io);
+  nodeMemory(io).oomWatcher = io.self;
   findVolumesInUse(me, io);
   io.raise({ type: 'SERVING' } satisfies KubeletEvent);
 }
@@ -314,6 +320,9 @@ function syncLoopIteration({ context: { me, io }, event }: Args): void {
       return;
     case 'CANCELLED':
       clientDisconnected(me, io, event.call);
+      return;
+    case 'SYSTEM_OOM':
+      recordSystemOom(me, io, event);
       return;
     case 'FILE_CHANGED': {
       const { path } = event;

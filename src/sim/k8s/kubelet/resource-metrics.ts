@@ -5,7 +5,8 @@
 
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
-import { type ContainerStats, type CriResult, SYSTEM_BYTES } from '../api/protocols/cri.ts';
+import type { ContainerStats, CriResult } from '../api/protocols/cri.ts';
+import { nodeMemory, usedBytes as usedMemory } from '../api/protocols/node-memory.ts';
 import { type MetricFamily, metricsText, type Sample } from '../api/protocols/prometheus.ts';
 import type { KubeletMemory } from './memory.ts';
 import { finish } from './server-streams.ts';
@@ -24,7 +25,8 @@ export function handleStatsReply(me: KubeletMemory, io: Io, id: number, result: 
     return;
   }
   const failed = result.ok ? 0 : 1;
-  const families = result.ok ? usage(result.stats, io.machineCpuTime() / SECOND, io.wallMs()) : [];
+  const nodeBytes = usedMemory(nodeMemory(io), me.machine?.memoryBytes ?? 0);
+  const families = result.ok ? usage(result.stats, io.machineCpuTime() / SECOND, nodeBytes, io.wallMs()) : [];
   const error: MetricFamily = {
     name: 'resource_scrape_error',
     type: 'gauge',
@@ -34,7 +36,12 @@ export function handleStatsReply(me: KubeletMemory, io: Io, id: number, result: 
   finish(me, io, served, { status: 200, body: metricsText([...families, error]) });
 }
 
-function usage(stats: readonly ContainerStats[], nodeCpuSeconds: number, atMs: number): MetricFamily[] {
+function usage(
+  stats: readonly ContainerStats[],
+  nodeCpuSeconds: number,
+  nodeBytes: number,
+  atMs: number,
+): MetricFamily[] {
   const pods = new Map<string, { readonly labels: Sample['labels']; cpu: number; memory: number }>();
   for (const { labels, cpuSeconds, memoryBytes } of stats) {
     const { container: _container, ...pod } = namesIn(labels);
@@ -58,7 +65,6 @@ function usage(stats: readonly ContainerStats[], nodeCpuSeconds: number, atMs: n
   };
   const each = (value: (one: ContainerStats) => number): Sample[] =>
     stats.map((one) => ({ labels: namesIn(one.labels), value: value(one), atMs }));
-  const inUse = stats.reduce((sum, { memoryBytes }) => sum + memoryBytes, SYSTEM_BYTES);
   return [
     counter(
       'container',
@@ -75,7 +81,7 @@ function usage(stats: readonly ContainerStats[], nodeCpuSeconds: number, atMs: n
       samples: stats.map(({ labels, startedAtMs }) => ({ labels: namesIn(labels), value: startedAtMs / 1_000 })),
     },
     counter('node', [{ labels: {}, value: nodeCpuSeconds, atMs }]),
-    gauge('node', [{ labels: {}, value: inUse, atMs }]),
+    gauge('node', [{ labels: {}, value: nodeBytes, atMs }]),
     counter(
       'pod',
       [...pods.values()].map((pod) => ({ labels: pod.labels, value: pod.cpu, atMs })),

@@ -8,7 +8,8 @@ import { parseCertificates } from '../../lib/certificates/certificate.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { podQosClass } from '../api/pods/pod-resources.ts';
-import { type ContainerStats, SYSTEM_BYTES } from '../api/protocols/cri.ts';
+import type { ContainerStats } from '../api/protocols/cri.ts';
+import { nodeMemory, usedBytes as usedMemory } from '../api/protocols/node-memory.ts';
 import { containerScope } from '../api/protocols/pod-cgroups.ts';
 import { counter, type MetricFamily, metricsText, OTHER_METRICS, type Sample } from '../api/protocols/prometheus.ts';
 import { featureMetric } from '../client/settings/feature-metric.ts';
@@ -42,7 +43,7 @@ export function summaryOf(me: KubeletMemory, io: Io, stats: readonly ContainerSt
       },
     ];
   });
-  const inUse = stats.reduce((total, { memoryBytes }) => total + memoryBytes, SYSTEM_BYTES);
+  const inUse = usedMemory(nodeMemory(io), me.machine?.memoryBytes ?? 0);
   const { sizeBytes, usedBytes } = io.diskSpace('/');
   const own = usage(io.machineCpuTime() / SECOND, inUse);
   const availableBytes = (me.machine?.memoryBytes ?? 0) - inUse;

@@ -5,9 +5,9 @@ import {
   FEW_METRICS,
   LOG_FLAGS,
   LOG_IS_FIXED,
-  NO_NODE_OOM_KILLS,
   NO_PROFILING,
   NO_SOCKETS,
+  ONLY_CONTAINERS_ARE_KILLED,
   ONLY_TUNING,
   PRINTS_VERSION,
 } from '../client/settings/common-flags.ts';
@@ -27,7 +27,7 @@ export const PROXY_FLAGS: Support = {
     [FEW_METRICS]: `--show-hidden-metrics-for-version`,
     [NO_SOCKETS]: `--kube-api-content-type`,
     [ONLY_TUNING]: `--config-sync-period:duration=15m`,
-    [NO_NODE_OOM_KILLS]: `--oom-score-adj:int=-999`,
+    [ONLY_CONTAINERS_ARE_KILLED]: `--oom-score-adj:int=-999`,
     [IPVS]: `--ipvs-sync-period:duration=30s --ipvs-min-sync-period:duration=1s --ipvs-scheduler --ipvs-exclude-cidrs:strings --ipvs-strict-arp:bool
       --ipvs-tcp-timeout:duration --ipvs-tcpfin-timeout:duration --ipvs-udp-timeout:duration`,
     'the real program ignores them': `--boot-id-file --machine-id-file --healthz-port:int=10256 --metrics-port:int=10249`,
@@ -55,7 +55,7 @@ export const PROXY_FIELDS: Support = {
     [FEW_METRICS]: 'showHiddenMetricsForVersion',
     [NO_SOCKETS]: 'clientConnection.acceptContentTypes clientConnection.contentType',
     [ONLY_TUNING]: 'configSyncPeriod:duration',
-    [NO_NODE_OOM_KILLS]: 'oomScoreAdj:int',
+    [ONLY_CONTAINERS_ARE_KILLED]: 'oomScoreAdj:int',
     [IPVS]: 'ipvs:any',
     'the real program ignores them on Linux': 'portRange winkernel:any windowsRunAsService:bool',
   },

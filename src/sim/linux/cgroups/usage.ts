@@ -1,11 +1,11 @@
 /** Memory and CPU time of a machine and its processes, from the counters that the kubelet reports to `kubectl top`. */
 
-import { SYSTEM_BYTES } from '../../k8s/api/protocols/cri.ts';
+import { NODE_MEMORY, type NodeMemory, usedBytes } from '../../k8s/api/protocols/node-memory.ts';
 import { SWAPS } from '../../kernel/files/swap.ts';
 import type { ProcessInfo } from '../../kernel/io.ts';
+import type { Host } from '../../kernel/state.ts';
 import type { ProcessUsage } from '../../sh/host.ts';
 import { containerConfigOf } from '../container/container-process.ts';
-import type { ContainerdDisk, StoredContainer } from '../containerd/containerd-state.ts';
 import type { CgroupMachine } from './tree.ts';
 
 export const MEMINFO = '/proc/meminfo';
@@ -21,20 +21,23 @@ const USUAL_TOTAL_KB = 4_030_000;
 /** Rounds up to whole pages, as containerd's statistics do. */
 const kilobytes = (bytes: number) => Math.ceil(bytes / 4_096) * 4;
 
-function runningOn(disk: ContainerdDisk | undefined): StoredContainer[] {
-  return [...(disk?.containers.values() ?? [])].filter(({ state }) => state === 'CONTAINER_RUNNING');
+/** `nodeMemory` for code that runs outside of a process. */
+export function memoryOfHost(host: Host | undefined): NodeMemory | undefined {
+  return host?.linux.get(NODE_MEMORY) as NodeMemory | undefined;
 }
 
-/** The memory that a machine's system and its running containers use. */
-export function usedMemoryBytes(disk: ContainerdDisk | undefined): number {
-  return runningOn(disk).reduce((sum, { memoryBytes }) => sum + kilobytes(memoryBytes) * 1_024, SYSTEM_BYTES);
+/** The stored /proc/meminfo has only the machine's size. */
+export function totalMemoryBytes(readFile: CgroupMachine['readFile']): number {
+  return 1_024 * Number(/MemTotal:\s+(\d+)/.exec(readFile(MEMINFO) ?? '')?.[1] ?? USUAL_TOTAL_KB);
 }
 
-/** The stored file has only the machine's size. Files on a tmpfs count as cache, but are not available. @source linux:fs/proc/meminfo.c */
-export function meminfoText({ containerd, readFile }: Pick<CgroupMachine, 'containerd' | 'readFile'>): string {
-  const total = Number(/MemTotal:\s+(\d+)/.exec(readFile(MEMINFO) ?? '')?.[1] ?? USUAL_TOTAL_KB);
-  const used = Math.min(total, kilobytes(usedMemoryBytes(containerd)));
-  const files = runningOn(containerd).reduce((sum, { tmpfsBytes = 0 }) => sum + kilobytes(tmpfsBytes), RUN_KB);
+/** Files on a tmpfs count as cache, but are not available. @source linux:fs/proc/meminfo.c */
+export function meminfoText(memory: NodeMemory | undefined, readFile: CgroupMachine['readFile']): string {
+  const total = totalMemoryBytes(readFile) / 1_024;
+  const used = Math.min(total, kilobytes(usedBytes(memory, total * 1_024)));
+  const files = [...(memory?.pods.values() ?? [])]
+    .flatMap(({ leftBytes, containers }) => [leftBytes, ...[...containers.values()].map(({ fileBytes }) => fileBytes)])
+    .reduce((sum, bytes) => sum + kilobytes(bytes), RUN_KB);
   const shared = Math.min(used, files);
   const reclaimable = Math.round((total - used) / 3);
   const swap = (readFile(SWAPS) ?? '').split('\n').reduce((sum, row) => sum + (Number(row.split(/\s+/)[2]) || 0), 0);

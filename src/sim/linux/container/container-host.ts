@@ -1,6 +1,7 @@
 /** A container as the host of a shell. */
 
 import { inGoOrder } from '../../k8s/api/encoding/encode.ts';
+import { nodeMemory } from '../../k8s/api/protocols/node-memory.ts';
 import { ipv6OfPod } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
 import { isPipeFull, writePipeForUser } from '../../kernel/pipe.ts';
@@ -14,10 +15,9 @@ import type { Host } from '../../sh/host.ts';
 import { exitShell } from '../../sh/interpreter/processes.ts';
 import { isThrottled, runTasks } from '../../sh/interpreter/scheduler.ts';
 import type { Commands } from '../../sh/tool.ts';
-import { MEMINFO, meminfoText } from '../cgroups/usage.ts';
-import { CONTAINERD_DISK } from '../containerd/containerd-state.ts';
+import { MEMINFO, meminfoText, totalMemoryBytes } from '../cgroups/usage.ts';
 import { callProblem, fileProblem } from './confinement.ts';
-import { runOutOfMemory } from './container-process.ts';
+import { runOutOfMemory, takeMemory, takenBytes } from './container-process.ts';
 import { otherProcesses, signalOther } from './container-processes.ts';
 import { findProgram, whereIs } from './container-programs.ts';
 import type { ContainerContext, ContainerHost, ContainerRun, ContainerShell } from './container-run.ts';
@@ -52,9 +52,7 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' 
     ...containerSystem(io),
     readFile(path) {
       const isMeminfo = path.endsWith('/meminfo') && (path === MEMINFO || io.sourceOf(path) === MEMINFO);
-      return isMeminfo
-        ? meminfoText({ containerd: io.machineDisk(CONTAINERD_DISK), readFile: io.readFile })
-        : io.readFile(path);
+      return isMeminfo ? meminfoText(nodeMemory(io), io.readFile) : io.readFile(path);
     },
     appendFile(path, text) {
       const before = io.readFile(path) ?? '';
@@ -88,7 +86,8 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' 
     hasIpv6: () => ipv6OfPod(io) !== undefined,
     otherProcesses: ({ me }: ContainerContext) => otherProcesses(io, me),
     signalOther: ({ me }: ContainerContext, process, signal) => signalOther(io, process, signal, me),
-    memoryLimit: (run: ContainerContext) => containerOf(run)?.config.memoryLimitBytes ?? 0,
+    memoryLimit: (run: ContainerContext) =>
+      Math.min(containerOf(run)?.config.memoryLimitBytes || Infinity, totalMemoryBytes(io.readFile)),
     outOfMemory({ me, task }: ContainerRun) {
       runOutOfMemory(io, me.config);
       task.wait = { k: 'forever' };
@@ -142,10 +141,12 @@ function rest(me: ContainerShell, io: Io): void {
 
 function setTimers(me: ContainerShell, io: Io): void {
   let cores = 0;
+  let heldBytes = 0;
   let wakesAt = Number.POSITIVE_INFINITY;
   let isBlocked = false;
   for (const { wait, files } of me.tasks.values()) {
     if (wait?.k === 'forever' && wait.spins === true) cores++;
+    if (wait?.k === 'forever') heldBytes += wait.heldBytes ?? 0;
     if (wait?.k === 'sleep' || wait?.k === 'input' || wait?.k === 'children')
       wakesAt = Math.min(wakesAt, wait.until ?? wakesAt);
     isBlocked ||= wait?.k === 'turn' && files[1]?.k === 'console';
@@ -153,6 +154,7 @@ function setTimers(me: ContainerShell, io: Io): void {
   // The shim empties the output pipe at once, so try again soon. A pipe between two tasks needs no timer: its writer continues when its reader has run.
   if (isBlocked) io.setTimer('output', READER_US, { type: 'WOKEN' });
   io.spin(cores);
+  if (heldBytes !== takenBytes(nodeMemory(io), me.config, io.self)) takeMemory(io, me.config, heldBytes);
   if (wakesAt === me.wakesAt || wakesAt === Number.POSITIVE_INFINITY) return;
   me.wakesAt = wakesAt;
   io.setTimer('wait', wakesAt - io.now, { type: 'WOKEN' });

@@ -1,9 +1,11 @@
 /** Configuration that a shim passes to a program in a container, beside its arguments. */
 
 import type { ContainerUser, Expected } from '../../k8s/api/protocols/cri.ts';
+import { type NodeMemory, nodeMemory } from '../../k8s/api/protocols/node-memory.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Pipe } from '../../kernel/pipe.ts';
 import type { ProcessConfig } from '../../lib/linux/process-config.ts';
+import { isWithin } from '../../lib/paths.ts';
 import type { Confinement } from './confinement.ts';
 
 export interface ContainerProcessConfig extends ProcessConfig {
@@ -39,14 +41,40 @@ export function containerConfigOf(config: unknown): ContainerProcessConfig | und
     : undefined;
 }
 
-/** Reports memory used beyond the image's idle usage. The shim kills the container if that exceeds its limit. */
+/** Reports all the memory that this process holds beyond the image's idle usage. The kernel kills a container if that exceeds a limit. */
 export function takeMemory(io: Io, config: ContainerProcessConfig | undefined, bytes: number): void {
-  if (config !== undefined) io.send(config.shim, { type: 'MEMORY', container: config.container, bytes });
+  if (config === undefined) return;
+  io.send(config.shim, {
+    type: 'MEMORY',
+    container: config.container,
+    process: io.self,
+    bytes: Math.min(bytes, ALL_BYTES),
+  });
 }
 
-/** For a process that allocates without end: it is killed at its limit, or by the node's kernel if it has none. */
+/** More than any node has, and small enough for exact sums. */
+const ALL_BYTES = 2 ** 50;
+
+/** For a process that allocates without end: it is killed at its limit, or when its node is full. */
 export function runOutOfMemory(io: Io, config: ContainerProcessConfig | undefined): void {
-  if (config !== undefined) io.send(config.shim, { type: 'OUT_OF_MEMORY', container: config.container });
+  takeMemory(io, config, ALL_BYTES);
+}
+
+/** What a process of this container has taken. */
+export function takenBytes(
+  memory: NodeMemory | undefined,
+  config: ContainerProcessConfig | undefined,
+  process: string,
+): number {
+  return (config && memory?.pods.get(config.shim)?.containers.get(config.container)?.allocated.get(process)) ?? 0;
+}
+
+/** Frees the memory of a child that has ended, because only its parent hears of that. */
+export function freeMemoryOf(io: Io, config: ContainerProcessConfig | undefined, process: string): void {
+  if (config === undefined) return;
+  const holders = nodeMemory(io).pods.get(config.shim)?.containers.get(config.container)?.allocated.keys() ?? [];
+  if ([...holders].some((holder) => isWithin(holder, process)))
+    io.send(config.shim, { type: 'MEMORY_FREED', container: config.container, process });
 }
 
 /** The id of the container's main process, also when the caller runs in an exec. */

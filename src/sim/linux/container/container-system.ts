@@ -1,6 +1,7 @@
 /** The user, kernel and ports that a container's tools see. */
 
 import type { Io, ProcessInfo } from '../../kernel/io.ts';
+import { ringBuffer } from '../../kernel/kernel-log.ts';
 import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { ListeningPort, System } from '../../sh/host.ts';
 import { processUsage } from '../cgroups/usage.ts';
@@ -24,7 +25,7 @@ export function containerSystem(io: Io): System {
           { at: 0, wallMs: io.wallMs(), text: 'Starting gVisor...' },
           { at: 581_270, wallMs: io.wallMs(), text: 'Ready!' },
         ];
-      return hasCapability(run.me.config, 'SYSLOG') ? io.readLog('dmesg') : undefined;
+      return hasCapability(run.me.config, 'SYSLOG') ? ringBuffer(io.readLog) : undefined;
     },
     sysctlNames: () => [...USUAL_SYSCTLS.keys()].sort(),
     sysctl: sysctlValue,

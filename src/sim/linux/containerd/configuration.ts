@@ -3,7 +3,12 @@
  * @source containerd:docs/cri/config.md, containerd:docs/man/containerd-config.toml.5.md
  */
 
-import { LOG_IS_FIXED, NO_NODE_OOM_KILLS, NO_SOCKETS, ONLY_TUNING } from '../../k8s/client/settings/common-flags.ts';
+import {
+  LOG_IS_FIXED,
+  NO_SOCKETS,
+  ONLY_CONTAINERS_ARE_KILLED,
+  ONLY_TUNING,
+} from '../../k8s/client/settings/common-flags.ts';
 import { findEntry, type Support } from '../../lib/flags/support.ts';
 
 export const CONFIG_FILE = '/etc/containerd/config.toml';
@@ -19,7 +24,7 @@ export const CONTAINERD_FIELDS: Support = {
     [ONLY_TUNING]: `cri.snapshotter cri.containerd.snapshotter cri.discard_unpacked_layers cri.containerd.discard_unpacked_layers
       cri.disable_snapshot_annotations cri.containerd.disable_snapshot_annotations cri.max_concurrent_downloads cri.stats_collect_period
       cri.image_pull_with_sync_fs`,
-    [NO_NODE_OOM_KILLS]: 'oom_score cri.restrict_oom_score_adj',
+    [ONLY_CONTAINERS_ARE_KILLED]: 'oom_score cri.restrict_oom_score_adj',
     'both versions of the file are read alike': 'version',
     'the kubelet takes the cgroup driver from containerd': 'cri.containerd.runtimes.*.options.SystemdCgroup',
     'no machine has devices, huge pages or SELinux': `cri.enable_cdi cri.cdi_spec_dirs cri.device_ownership_from_security_context

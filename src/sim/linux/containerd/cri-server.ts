@@ -2,6 +2,7 @@
 
 import { formatImageReference, parseImageReference } from '../../k8s/api/pods/image-reference.ts';
 import type { ContainerStats, CriRequest, CriRequestOf, RuntimeCondition } from '../../k8s/api/protocols/cri.ts';
+import { pagedBytes } from '../../k8s/api/protocols/node-memory.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { ContainerdMemory } from './containerd.machine.ts';
@@ -118,8 +119,6 @@ export function answerCri(me: ContainerdMemory, io: Io, call: CallId, request: C
   }
 }
 
-const PAGE_BYTES = 4_096;
-
 function statsOf(
   io: Io,
   disk: ContainerdDisk,
@@ -133,7 +132,7 @@ function statsOf(
       id,
       labels,
       startedAtMs,
-      memoryBytes: Math.ceil(memoryBytes / PAGE_BYTES) * PAGE_BYTES,
+      memoryBytes: pagedBytes(memoryBytes),
       cpuSeconds: io.cpuTime(process) / SECOND,
       ...(withLayers === true ? { writableLayerBytes: layerBytes(io, id) } : {}),
     };

@@ -1,6 +1,8 @@
 /** Ends a sandbox when all of its containers have exited. */
 
+import { nodeMemory } from '../../k8s/api/protocols/node-memory.ts';
 import type { Io } from '../../kernel/io.ts';
+import { endPod } from '../cgroups/oom-killer.ts';
 import { removeFromNetwork } from '../cni/chain.ts';
 import { mapPorts } from '../cni/portmap.ts';
 import type { ContainerdMemory } from './containerd.machine.ts';
@@ -24,8 +26,9 @@ export function stopSandboxIfEmpty(me: ContainerdMemory, io: Io, id: string): vo
   notify(me, io, { type: 'SANDBOX_STOPPED', podUid: sandbox.config.uid, id });
 }
 
-/** Releases the sandbox's IP address. */
+/** Releases the sandbox's memory and its IP address. */
 export function release(io: Io, sandbox: StoredSandbox): void {
+  endPod(nodeMemory(io), sandbox.shim);
   if (sandbox.ip === '') return;
   removeFromNetwork(io, sandbox.ip);
   sandbox.ip = '';

@@ -1,10 +1,10 @@
 /**
  * The shim of one pod (containerd-shim-runc-v2): parent of the pod's processes, so that they survive a restart of containerd.
- * It holds the pod's network and cgroups, replaces the pause container, keeps the exit status of tasks, and applies memory limits as the kernel's OOM
- * killer does.
+ * It holds the pod's network and cgroups, replaces the pause container, and keeps the exit status of tasks.
  */
 
 import type { ContainerUser, Expected, StreamInput } from '../../k8s/api/protocols/cri.ts';
+import { nodeMemory } from '../../k8s/api/protocols/node-memory.ts';
 import type { CpuShare } from '../../kernel/cpu.ts';
 import type { Io, Mount } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
@@ -12,7 +12,7 @@ import { drainPipe, type Piece } from '../../kernel/pipe.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { typeKeys } from '../../lib/linux/line-discipline.ts';
-import { isWithin } from '../../lib/paths.ts';
+import { endPod } from '../cgroups/oom-killer.ts';
 import type { Confinement } from '../container/confinement.ts';
 import type { ContainerProcessConfig } from '../container/container-process.ts';
 import { HOST_PIDS } from '../container/container-processes.ts';
@@ -20,6 +20,7 @@ import { auditLine, STARTING, verdictOn } from '../container/seccomp.ts';
 import { takesScript } from '../container/takes-script.ts';
 import { closeTerminal, openTerminal, terminalOf } from '../container/terminal.ts';
 import type { ContainerdEvent } from './containerd.machine.ts';
+import { chargeFiles, chargeProcess, chargeTask, limitTask, unchargeProcess, unchargeTask } from './task-memory.ts';
 
 export interface TaskLimits {
   readonly memoryLimitBytes: number;
@@ -40,7 +41,9 @@ export interface TaskSpec extends TaskLimits {
   readonly env: Readonly<Record<string, string>>;
   readonly mounts: readonly Mount[];
   readonly log: string;
+  readonly podUid: string;
   readonly memoryBytes: number;
+  readonly oomScoreAdjust: number;
   readonly stdin: boolean;
   readonly tty?: true;
   readonly user?: ContainerUser;
@@ -55,10 +58,6 @@ export interface Task {
   spec: TaskSpec;
   readonly process: string;
   readonly pid: number;
-  /** Memory of its processes. */
-  memoryBytes: number;
-  /** Bytes it has written to tmpfs. */
-  fileBytes: number;
   oomKilled: boolean;
   running: boolean;
   exitCode: number;
@@ -129,8 +128,8 @@ export type ShimEvent =
   | { type: 'EXEC_DETACHED'; process: string; exitCode: number }
   | { type: 'OUTPUT'; pipe: string }
   | { type: 'FILE_CHANGED'; path: string }
-  | { type: 'MEMORY'; container: string; bytes: number }
-  | { type: 'OUT_OF_MEMORY'; container: string }
+  | { type: 'MEMORY'; container: string; process: string; bytes: number }
+  | { type: 'MEMORY_FREED'; container: string; process: string }
   | { type: 'EXITED'; process: string; tag: unknown; exitCode: number; signal?: string }
   | { type: 'SHUTDOWN' }
   | { type: 'SIGTERM' };
@@ -157,8 +156,8 @@ export const shimMachine = plainServer<ShimMemory, ShimEvent>({
       forwardOutput(context.me, context.io, event.path);
       chargeFiles(context.me, context.io, event.path);
     },
-    MEMORY: memoryUsed,
-    OUT_OF_MEMORY: memoryExhausted,
+    MEMORY: ({ context, event }) => chargeProcess(context.me, context.io, event.container, event.process, event.bytes),
+    MEMORY_FREED: ({ context, event }) => unchargeProcess(context.me, context.io, event.container, event.process),
     EXITED: exited,
     SHUTDOWN: shutDown,
     // Its pod must outlive a stop of containerd.
@@ -240,18 +239,15 @@ function startTask({ context: { me, io }, event: { spec } }: Args<'START_TASK'>)
         spec,
         process: result.process,
         pid,
-        memoryBytes: spec.memoryBytes,
-        fileBytes: 0,
         oomKilled: false,
         running: true,
         exitCode: 0,
         finishedAtMs: 0,
       };
       me.tasks.set(spec.container, task);
-      watchMemoryFiles(me, io, spec);
       auditStart(io, spec, pid);
       notifyContainerd(me, io, { type: 'TASK_STARTED', container: spec.container, process: result.process });
-      checkMemory(me, io, task);
+      chargeTask(me, io, task);
       return;
     }
     error = result.error;
@@ -371,7 +367,7 @@ function updateTask({ context: { me, io }, event }: Args<'UPDATE_TASK'>): void {
   if (task === undefined || !task.running) return;
   task.spec = Object.freeze({ ...task.spec, ...event.limits });
   io.limitCpu(task.process, event.limits.cpu);
-  checkMemory(me, io, task);
+  limitTask(io, task.spec);
 }
 
 function exec(me: ShimMemory, io: Io, container: string, spec: ExecSpec): void {
@@ -439,71 +435,6 @@ function forwardOutput(me: ShimMemory, io: Io, pipe: string): void {
   }
 }
 
-function memoryUsed({ context: { me, io }, event }: Args<'MEMORY'>): void {
-  const task = me.tasks.get(event.container);
-  if (task === undefined || !task.running) return;
-  task.memoryBytes = event.bytes + task.spec.memoryBytes;
-  reportMemory(me, io, task);
-}
-
-function memoryExhausted({ context: { me, io }, event }: Args<'OUT_OF_MEMORY'>): void {
-  const task = me.tasks.get(event.container);
-  if (task?.running === true) killForMemory(io, task, 'allocates without end');
-}
-
-function reportMemory(me: ShimMemory, io: Io, task: Task): void {
-  const bytes = task.memoryBytes + task.fileBytes;
-  notifyContainerd(me, io, { type: 'TASK_MEMORY', container: task.container, bytes, tmpfsBytes: task.fileBytes });
-  checkMemory(me, io, task);
-}
-
-/** Files written to tmpfs count against the container's memory limit, except those written before it started. */
-function watchMemoryFiles(me: ShimMemory, io: Io, spec: TaskSpec): void {
-  for (const { source, readOnly } of spec.mounts) {
-    const bytes = source === undefined || readOnly === true ? undefined : io.tmpfsBytes(source);
-    if (source === undefined || bytes === undefined) continue;
-    if (!me.memoryFiles.has(source)) io.watchFiles(source);
-    me.memoryFiles.set(source, bytes);
-  }
-}
-
-/** Linux charges the container that writes. The writer is not known here, so the first container that may write is charged. */
-function chargeFiles(me: ShimMemory, io: Io, path: string): void {
-  for (const [directory, before] of me.memoryFiles) {
-    if (!isWithin(path, directory)) continue;
-    const now = io.tmpfsBytes(directory) ?? 0;
-    me.memoryFiles.set(directory, now);
-    const mayWrite = ({ running, spec }: Task) =>
-      running && spec.mounts.some(({ source, readOnly }) => source === directory && readOnly !== true);
-    const task = [...me.tasks.values()].find(mayWrite);
-    if (task === undefined || now === before) continue;
-    task.fileBytes = Math.max(0, task.fileBytes + now - before);
-    reportMemory(me, io, task);
-  }
-}
-
-/** OOM killer: kills a container that exceeds its memory limit, and the largest one of a pod that exceeds its own. */
-function checkMemory(me: ShimMemory, io: Io, task: Task): void {
-  const bytesOf = ({ memoryBytes, fileBytes }: Task) => memoryBytes + fileBytes;
-  const { memoryLimitBytes: limit, podMemoryLimitBytes: podLimit = 0 } = task.spec;
-  if (limit !== 0 && bytesOf(task) > limit) killForMemory(io, task, `uses ${bytesOf(task)} bytes of ${limit}`);
-  if (podLimit === 0) return;
-  const alive = [...me.tasks.values()].filter(({ running, oomKilled }) => running && !oomKilled);
-  let total = alive.reduce((sum, each) => sum + bytesOf(each), 0);
-  for (const largest of alive.sort((a, b) => bytesOf(b) - bytesOf(a))) {
-    if (total <= podLimit) return;
-    killForMemory(io, largest, `is in a pod that uses ${total} bytes of ${podLimit}`);
-    total -= bytesOf(largest);
-  }
-}
-
-function killForMemory(io: Io, task: Task, reason: string): void {
-  if (task.oomKilled) return;
-  task.oomKilled = true;
-  io.note(`out of memory: ${task.process} ${reason}`);
-  io.kill(task.process, 'SIGKILL');
-}
-
 function finishExec(me: ShimMemory, io: Io, process: string, exitCode: number): void {
   const command = me.execs.get(process);
   if (command === undefined) return;
@@ -520,6 +451,7 @@ function exited({ context: { me, io }, event }: Args<'EXITED'>): void {
     finishExec(me, io, event.process, event.exitCode);
     io.unwatchFiles(command.pipe);
     me.execs.delete(event.process);
+    unchargeProcess(me, io, command.container, event.process);
     return;
   }
   const task = typeof event.tag === 'string' ? me.tasks.get(event.tag) : undefined;
@@ -529,6 +461,7 @@ function exited({ context: { me, io }, event }: Args<'EXITED'>): void {
     closeTerminal(io, task.container);
   }
   task.running = false;
+  task.oomKilled = unchargeTask(io, task.container);
   task.exitCode = event.exitCode;
   task.finishedAtMs = io.wallMs();
   const { container, exitCode, oomKilled, finishedAtMs } = task;
@@ -540,5 +473,6 @@ function exited({ context: { me, io }, event }: Args<'EXITED'>): void {
 function shutDown({ context: { me, io } }: Args<'SHUTDOWN'>): void {
   for (const task of me.tasks.values()) if (task.running) io.kill(task.process, 'SIGKILL');
   for (const process of me.execs.keys()) io.kill(process, 'SIGKILL');
+  endPod(nodeMemory(io), io.self);
   io.exit(0);
 }

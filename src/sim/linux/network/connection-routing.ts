@@ -4,6 +4,7 @@ import { NETWORK } from '../../k8s/client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces, type PodInterface } from '../../k8s/client/pod-interfaces.ts';
 import type { Io, Protocol } from '../../kernel/io.ts';
 import { EXTERNAL, hostOf, type Kernel, linuxData, type RouteResult, wallMs } from '../../kernel/kernel.ts';
+import { KERNEL_LOG } from '../../kernel/kernel-log.ts';
 import { IDLE_CONNECTION_US } from '../../kernel/network/dial.ts';
 import { isCut, isNodePort } from '../../kernel/network/network.ts';
 import { nextLot } from '../../kernel/network/samples.ts';
@@ -256,10 +257,10 @@ export function vethOf(state: KernelState, host: string, ip: string): PodInterfa
 function kernelLog(state: KernelState, host: string, text: string): void {
   const logs = state.hosts.get(host)?.logs;
   if (logs === undefined) return;
-  let lines = logs.get('dmesg');
+  let lines = logs.get(KERNEL_LOG);
   if (lines === undefined) {
     lines = [];
-    logs.set('dmesg', lines);
+    logs.set(KERNEL_LOG, lines);
   }
   if (lines.at(-1)?.text === text) return;
   lines.push({ at: state.now, wallMs: wallMs(state, host), text });

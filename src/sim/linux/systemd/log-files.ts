@@ -1,6 +1,7 @@
 /** The files below /var/log of a node. They are not stored, but written from its logs when they are read. */
 
 import { criLogLine } from '../../k8s/api/protocols/cri.ts';
+import { kernelLines } from '../../kernel/kernel-log.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import type { ContainerdDisk } from '../containerd/containerd-state.ts';
 import type { JournalLine, Logs } from './systemd-units.ts';
@@ -36,7 +37,7 @@ export function containerLogText(logs: Logs, containerd: ContainerdDisk | undefi
 
 /** @param writtenMs  when somebody changed the file; what was logged before is no longer in it */
 export function syslogText(host: string, logs: Logs, journal: readonly JournalLine[], writtenMs = 0): string {
-  const messages = (logs.get('dmesg') ?? []).map(({ at, wallMs, text }) => ({
+  const messages = kernelLines((name) => logs.get(name)).map(({ at, wallMs, text }) => ({
     wallMs,
     identifier: 'kernel',
     text: `[${(at / 1e6).toFixed(6).padStart(12)}] ${text}`,

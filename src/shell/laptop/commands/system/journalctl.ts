@@ -1,7 +1,9 @@
 /** `journalctl`: the log of a machine's services. */
 
+import { kernelLines, ringBuffer } from '../../../../sim/kernel/kernel-log.ts';
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import type { Support } from '../../../../sim/lib/flags/support.ts';
+import { kernelLevel } from '../../../../sim/lib/linux/log-levels.ts';
 import { matchesGlob } from '../../../../sim/lib/regex/glob.ts';
 import { validSteadyRegex } from '../../../../sim/lib/regex/steady-regex.ts';
 import { formatDate } from '../../../../sim/lib/time/strftime.ts';
@@ -59,7 +61,8 @@ const PRIORITIES = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info'
 
 /** Services' output has priority 6 (info). systemd logs a failed unit as 4 (warning) and an exited main process as 5 (notice). */
 function priorityOf({ identifier, text }: JournalLine): number {
-  if (identifier === 'kernel' || text.includes(': Failed with result')) return 4;
+  if (identifier === 'kernel') return kernelLevel(text);
+  if (text.includes(': Failed with result')) return 4;
   return text.includes(': Main process exited') ? 5 : 6;
 }
 
@@ -122,11 +125,18 @@ export function journalLines(io: CommandIo, units: readonly string[]): JournalLi
   return units.flatMap((unit) => journal(kernel, io.host, unit)).sort((a, b) => a.wallMs - b.wallMs);
 }
 
+/** `-k` shows only the current boot. Without a unit, the journal has the kernel's lines too. */
+function linesOf({ kernel, units }: Query, io: CommandIo): JournalLine[] {
+  if (!kernel && units.length > 0) return journalLines(io, units);
+  const logged = (kernel ? ringBuffer : kernelLines)((name) => machineOf(io).logs.get(name));
+  const lines = logged.map(({ wallMs, text }) => ({ wallMs, identifier: 'kernel', text }));
+  if (kernel) return lines;
+  const services = journalLines(io, units);
+  return lines.length === 0 ? services : [...services, ...lines].sort((a, b) => a.wallMs - b.wallMs);
+}
+
 function select(query: Query, io: CommandIo): JournalLine[] {
-  const lines = query.kernel
-    ? (machineOf(io).logs.get('dmesg') ?? []).map(({ wallMs, text }) => ({ wallMs, identifier: 'kernel', text }))
-    : journalLines(io, query.units);
-  return lines.filter(
+  return linesOf(query, io).filter(
     (line) =>
       line.wallMs >= query.since &&
       line.wallMs <= query.until &&

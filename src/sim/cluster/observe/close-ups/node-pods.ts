@@ -1,4 +1,5 @@
 /** The pods of one machine as the API, the kubelet and the runtime each know them. The three differ when one of them has stopped. */
+
 import type { Container, Pod } from '../../../k8s/api/types.ts';
 import type { PlannedEvictions } from '../../../k8s/controllers/nodes/taint-eviction.ts';
 import type { KubeletMemory } from '../../../k8s/kubelet/memory.ts';
@@ -11,6 +12,7 @@ import {
   type StoredContainer,
   type StoredSandbox,
 } from '../../../linux/containerd/containerd-state.ts';
+import { wasKilledForNode } from '../memory-shortages.ts';
 import { type Memories, memoryOf } from '../processes.ts';
 
 export interface NodePod {
@@ -43,6 +45,8 @@ export interface ContainerInstance
   /** Undefined if nobody has recorded an exit, as after a power cut. */
   readonly exitCode: number | undefined;
   readonly isOomKilled: boolean;
+  /** The node had too little memory, whatever the container's limit. */
+  readonly isKilledForNode?: boolean;
 }
 
 export function uidOnNode({ metadata }: Pod): string {
@@ -95,11 +99,14 @@ function sandboxesOf(disk: ContainerdDisk | undefined, uid: string): StoredSandb
 }
 
 /** containerd's disk is out of date while containerd is stopped, so the shim is asked too. */
-function instanceOf({ processes }: KernelState, shim: string, stored: StoredContainer): ContainerInstance {
+function instanceOf({ processes, hosts }: KernelState, shim: string, stored: StoredContainer): ContainerInstance {
   const { id, config, startedAtMs, finishedAtMs } = stored;
   const known = { id, config, startedAtMs, finishedAtMs, exitCode: undefined, isOomKilled: false };
-  if (stored.state === 'CONTAINER_EXITED')
-    return { ...known, state: 'exited', exitCode: stored.exitCode, isOomKilled: stored.reason === 'OOMKilled' };
+  if (stored.reason === 'OOMKilled') {
+    const isKilledForNode = wasKilledForNode(hosts.values(), id);
+    return { ...known, state: 'exited', exitCode: stored.exitCode, isOomKilled: true, isKilledForNode };
+  }
+  if (stored.state === 'CONTAINER_EXITED') return { ...known, state: 'exited', exitCode: stored.exitCode };
   const task = memoryOf(processes.get(shim), 'containerd-shim')?.tasks.get(id);
   if (task?.running === false)
     return {

@@ -55,9 +55,10 @@ export function endCause(subject: Examined, container: PlacedContainer): EndCaus
     return { kind: 'ended', ...ending, message, warning: hook, mistake };
   }
   const warning = message === '' ? undefined : lastWarningOf(subject, container, ({ reason }) => reason === 'Failed');
+  const ownLimit = () => (cluster.wasKilledForNode?.(end.containerID) ? undefined : memoryMistake(container));
   const mistake =
     end.reason === 'OOMKilled'
-      ? memoryMistake(container)
+      ? ownLimit()
       : ((end.reason === 'StartError' ? startMistake(pod, container, message) : undefined) ??
         refusalMistake(pod, container, `${log.at(-1) ?? ''} ${message}`) ??
         commandMistake(container, end, log.slice(-LAST_LINES)));

@@ -3,6 +3,7 @@
 import type { KubeObject, Pod } from '../../../k8s/api/types.ts';
 import type { KernelState } from '../../../kernel/state.ts';
 import { compareText, text } from '../../../lib/fields.ts';
+import { wasKilledForNode } from '../memory-shortages.ts';
 import { objectsOf } from '../objects.ts';
 import { portsOfPod } from '../processes.ts';
 import type { PlacedContainer, Warning } from './cause.ts';
@@ -15,6 +16,8 @@ export interface Surroundings {
   logOf?(pod: Pod, container: string, run: number): readonly string[];
   /** @param container  without it, of the whole pod */
   portsOf?(pod: Pod, container?: string): readonly number[];
+  /** Whether a container was killed because its node had too little memory. */
+  wasKilledForNode?(containerId: string | null | undefined): boolean;
 }
 
 export function surroundingsOf(state: KernelState): Surroundings {
@@ -22,6 +25,7 @@ export function surroundingsOf(state: KernelState): Surroundings {
     all: (kind, namespace) => objectsOf(state, kind, namespace),
     logOf: (pod, container, run) => logOf(state, pod, `/${container}/${run}.log`),
     portsOf: (pod, container) => portsOfPod(state, pod, container),
+    wasKilledForNode: (containerId) => wasKilledForNode(state.hosts.values(), containerId),
   };
 }
 

@@ -207,9 +207,6 @@ export interface RuntimeCondition {
 }
 
 /** Resource usage of a container. */
-/** Memory that the node's kernel, systemd, containerd and the kubelet use. */
-export const SYSTEM_BYTES = 311_427_072;
-
 export interface ContainerStats {
   readonly id: string;
   readonly labels: Readonly<Record<string, string>>;

@@ -18,8 +18,6 @@ export interface PodCgroups {
   readonly pods: Map<string, PodCgroup>;
   /** Includes the pods that are gone. */
   readonly oomKills: Record<QosClass, number>;
-  /** Set once the memory of an own image has grown on this node. */
-  hasGrowingMemory?: true;
 }
 
 /** Their name in the state of the kernel. */

@@ -10,7 +10,8 @@ export const FEW_METRICS = 'they hide metrics or labels, of which only a few exi
 export const NO_SOCKETS = 'requests travel as messages, without sockets or encoding';
 export const ONLY_TUNING = 'they tune caches, batches and background work, which cost nothing here';
 export const PRINTS_VERSION = 'it is meant for a prompt, where it prints the version';
-export const NO_NODE_OOM_KILLS = 'only containers with a memory limit are killed for lack of memory';
+export const ONLY_CONTAINERS_ARE_KILLED =
+  'the OOM killer chooses only among containers, by the score that the kubelet gives them';
 
 export const LOG_FLAGS = `--v:int --vmodule --logging-format=text --log-flush-frequency:duration=5s --log-text-info-buffer-size=0
   --log-text-split-stream:bool --log-json-info-buffer-size=0 --log-json-split-stream:bool`;

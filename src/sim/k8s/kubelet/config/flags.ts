@@ -8,9 +8,9 @@ import {
   FEW_METRICS,
   LOG_FLAGS,
   LOG_IS_FIXED,
-  NO_NODE_OOM_KILLS,
   NO_PROFILING,
   NO_SOCKETS,
+  ONLY_CONTAINERS_ARE_KILLED,
   ONLY_TUNING,
   PRINTS_VERSION,
 } from '../../client/settings/common-flags.ts';
@@ -52,7 +52,7 @@ export const KUBELET_SETTINGS: Support = {
     [ONLY_TUNING]: `--event-qps|eventRecordQPS:int=50 --event-burst|eventBurst:int=100 --volume-stats-agg-period|volumeStatsAggPeriod:duration=1m0s
       --cpu-manager-reconcile-period|cpuManagerReconcilePeriod:duration=10s containerLogMaxWorkers:int=1 containerLogMonitorInterval:duration=10s
       --kernel-memcg-notification|kernelMemcgNotification:bool --housekeeping-interval:duration`,
-    [NO_NODE_OOM_KILLS]: '--oom-score-adj|oomScoreAdj:int=-999',
+    [ONLY_CONTAINERS_ARE_KILLED]: '--oom-score-adj|oomScoreAdj:int=-999',
     'the kubelet takes the cgroup driver from containerd': '--cgroup-driver|cgroupDriver=cgroupfs',
     'every machine has cgroup v2': '--fail-cgroupv1|failCgroupV1:bool=true',
     'deprecated, and without a use in the real kubelet': `--streaming-connection-idle-timeout|streamingConnectionIdleTimeout:duration=4h0m0s

@@ -13,7 +13,6 @@ export interface Threshold {
   readonly minimumReclaim: string;
   /** How long a soft threshold must be met before pods are evicted; undefined for a hard one. */
   readonly graceMs: number | undefined;
-  readonly isDefault: boolean;
 }
 
 /** Images and pods are on one disk. */
@@ -46,7 +45,7 @@ export function readThresholds(fields: JsonObject): { thresholds: Threshold[]; u
       const graceMs = field === 'evictionSoft' ? graceOf(fields, signal) : undefined;
       if (typeof graceMs === 'string') return graceMs;
       const isDefault = value === record(defaultFields(), field)[signal];
-      if (resource !== undefined) thresholds.push({ resource, value, minimumReclaim, graceMs, isDefault });
+      if (resource !== undefined) thresholds.push({ resource, value, minimumReclaim, graceMs });
       else if (!isDefault) unsimulated.push(`eviction signal ${signal}`);
     }
   for (const [signal, written] of Object.entries(record(fields, 'evictionMinimumReclaim'))) {

@@ -126,13 +126,13 @@ function copy(run: ShellRun, state: DdState): Wait | string | undefined {
   const { input, output, letters } = state;
   // A whole block is held in memory, which is a common way to provoke an OOM kill.
   const isEndless = input.k === 'device' && input.name !== 'null';
-  if (isEndless && state.left > 0 && state.block >= (run.io.memoryLimit?.(run) || Infinity)) {
+  if (isEndless && state.left > 0 && state.block >= (run.io.memoryLimit?.(run) ?? Infinity)) {
     run.io.outOfMemory(run);
     return { k: 'forever' };
   }
   if (isEndless && output.k === 'device' && output.name !== 'full') {
     // Copying from an endless device to another device has no result, but keeps the CPU busy.
-    if (state.left > 1e12) return { k: 'forever', spins: true };
+    if (state.left > 1e12) return { k: 'forever', spins: true, heldBytes: state.block };
     state.done += state.left;
     return undefined;
   }

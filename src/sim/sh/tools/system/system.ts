@@ -1,4 +1,5 @@
 import { hasCapability } from '../../../lib/linux/capabilities.ts';
+import { kernelLevel, LOG_LEVELS } from '../../../lib/linux/log-levels.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { readText } from '../../files.ts';
 import { hasTerminal, write } from '../../streams.ts';
@@ -104,8 +105,7 @@ const dmesg: SimpleTool = (run, args) => {
     return fail(run, `dmesg: ${isUtilLinux ? 'read kernel buffer failed' : 'klogctl'}: Operation not permitted`);
   const levels = options.get('l')?.split(',');
   for (const { at, wallMs, text } of lines) {
-    // The simulated kernel logs only audit records and warnings.
-    if (levels?.includes(text.startsWith('audit') ? 'notice' : 'warn') === false) continue;
+    if (levels?.includes(LOG_LEVELS[kernelLevel(text)] ?? '') === false) continue;
     const stamp =
       options.has('T') || options.has('H') ? formatDate(wallMs, '%a %b %e %T %Y') : (at / 1e6).toFixed(6).padStart(12);
     write(run, `${options.has('t') ? '' : `[${stamp}] `}${text}\n`);

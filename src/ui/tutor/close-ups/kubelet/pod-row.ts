@@ -101,7 +101,7 @@ export function termsOf(node: NodeReading, { pod, situation }: PlacedPod, words:
   } = situation;
   const instance = ['preStop', 'stopping', 'sigterm'].includes(kind) ? container?.newest : container?.lastExit;
   const killer = container && instance && killingProbe(node, pod, container, instance);
-  const limit = container?.spec?.resources?.limits?.['memory'];
+  const limit = instance?.isKilledForNode ? '' : container?.spec?.resources?.limits?.['memory'];
   return {
     pod: shortPodName(pod.name, longestName),
     host: node.host,
