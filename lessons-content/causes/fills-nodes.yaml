@@ -63,7 +63,7 @@ causes:
     source: { title: "Blue Matador: Post Mortem: Kubernetes Node OOM", url: "https://www.bluematador.com/blog/post-mortem-kubernetes-node-oom" }
     subject: Deployment/logging/forwarder
     marks: { en: forwarder buffers 7 GiB and has no limit, es: forwarder acumula 7 GiB sin límite }
-    # The kubelet watches memory only with a threshold of its own.
+    # The full buffer leaves about 700Mi free, which is above the kubelet's default threshold.
     breaks: |
       ssh <storeNode> 'echo "evictionHard: { memory.available: 1Gi, nodefs.available: 10% }" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
       kubectl create namespace logging

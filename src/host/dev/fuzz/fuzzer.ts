@@ -192,6 +192,7 @@ function begin(seed: number, { log, only }: FuzzOptions): FuzzRun {
       ...(enforcesPolicies(spec) ? POLICY_KINDS : []),
       ...(seed % CALLERS_EVERY === CALLERS_EVERY - 1 ? CALLER_KINDS : []),
       ...(seed % POD_CHANGES_EVERY === POD_CHANGES_EVERY - 1 ? [...POD_CHANGE_KINDS, ...POD_CHANGE_KINDS] : []),
+      ...(seed % HOGS_EVERY === HOGS_AT ? HOG_KINDS : []),
     ],
     pauseUs: only === undefined ? nextInt(random, 1, 9) * SECOND : SECOND,
     log: (line) => {
@@ -207,6 +208,10 @@ const CALLERS_EVERY = 5;
 const CALLER_KINDS = ['create caller', 'create service'] as const;
 /** Likewise for changes to running pods. They are listed twice, because each needs a pod that runs. */
 const POD_CHANGES_EVERY = 10;
+/** Likewise for pods that take much memory. It takes several to fill a node. */
+const HOGS_EVERY = 20;
+const HOGS_AT = 14;
+const HOG_KINDS = ['create hog', 'create hog', 'create hog'] as const;
 
 function randomSpec(random: RandomStream, seed: number): ClusterSpec {
   const controlPlanes = [1, 1, 3, 3, 3][nextInt(random, 0, 5)]!;

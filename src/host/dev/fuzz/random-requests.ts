@@ -7,6 +7,7 @@ import { configFromKubeconfig } from '../../../sim/k8s/client/api-client.ts';
 import type { CallId, ClientTls } from '../../../sim/kernel/io.ts';
 import { nextInt, type RandomStream } from '../../../sim/kernel/random.ts';
 import { callerRequest } from './callers.ts';
+import { hogRequest } from './memory-hogs.ts';
 import { type PolicyKind, policyRequest } from './network-policies.ts';
 import { type PodChangeKind, podChangeRequest } from './pod-changes.ts';
 import { UNUSUAL_KINDS, unusualRequest } from './unusual-requests.ts';
@@ -35,7 +36,7 @@ export const WORK_KINDS = [
   'namespace',
   ...UNUSUAL_KINDS,
 ] as const;
-export type WorkKind = (typeof WORK_KINDS)[number] | PolicyKind | PodChangeKind | 'create caller';
+export type WorkKind = (typeof WORK_KINDS)[number] | PolicyKind | PodChangeKind | 'create caller' | 'create hog';
 
 const NAMES = ['web', 'api', 'db'] as const;
 const NAMESPACES = ['default', 'default', 'default', 'other'] as const;
@@ -150,6 +151,8 @@ function requestFor(
       const spec = { selector: labels, ports: [{ port: 80, targetPort: 80 }], type };
       return { method: 'POST', path: services, body: { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec } };
     }
+    case 'create hog':
+      return hogRequest(random, name, namespace);
     case 'create caller':
       return callerRequest(random, name, namespace);
     case 'create pod':

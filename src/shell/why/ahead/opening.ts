@@ -28,8 +28,11 @@ export function afterOpening(opening: Finding | undefined, unfinished: readonly 
   return unfinished.map((outlook) => {
     const [symptom, ...details] = outlook.because;
     if (outlook.subject === undefined && symptom !== undefined && !isOpening(opening, symptom))
-      return { ...symptom, because: [...details, { ...outlook, because: [] }] };
-    return { ...outlook, because: outlook.because.filter((detail) => !isOpening(opening, detail)) };
+      return { ...symptom, because: [...symptom.because, ...details, { ...outlook, because: [] }] };
+    return {
+      ...outlook,
+      because: outlook.because.flatMap((detail) => (isOpening(opening, detail) ? detail.because : detail)),
+    };
   });
 }
 

@@ -12,6 +12,7 @@ import { isRecord } from '../../lib/is-record.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { isOver, isTrue, objectsOf } from '../observe/objects.ts';
 import { checkCaches } from './caches.ts';
+import { checkMemoryFreed } from './memory.ts';
 import { checkNetfilter } from './netfilter.ts';
 import { requestedBy } from './requested.ts';
 import type { Violation } from './violation.ts';
@@ -26,6 +27,7 @@ export function checkQuiet({ state }: Kernel): Violation[] {
     ...nodes.flatMap((node) => checkAllocated(node, pods)),
     ...checkStaticPods(state, pods),
     ...checkSandboxes(state, pods),
+    ...checkMemoryFreed(state),
     ...checkLeaders(state),
     ...checkCaches(state),
     ...checkWorkloads(state, pods),

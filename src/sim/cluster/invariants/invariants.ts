@@ -27,6 +27,7 @@ import { memoryOf } from '../observe/processes.ts';
 import { type Rights, ROLES_AND_BINDINGS } from './authorization.ts';
 import { checkRemoval } from './deletion.ts';
 import { checkInformer, type SeenInformers } from './informers.ts';
+import { checkMemoryFits } from './memory.ts';
 import { createObjectHistory, type ObjectHistory, takeChanges } from './object-history.ts';
 import { requestedBy } from './requested.ts';
 import { checkAnswer, type OpenRequests, recordRequest } from './requests.ts';
@@ -183,6 +184,7 @@ const MOMENT_CHECKS: readonly ((state: KernelState) => Violation[])[] = [
   checkIdentities,
   checkCapacity,
   checkVolumes,
+  checkMemoryFits,
 ];
 
 /** Checks that read the whole state; call them now and then. */

@@ -4,6 +4,7 @@
  */
 
 import {
+  type Charged,
   type ContainerMemory,
   containerBytes,
   type NodeMemory,
@@ -17,20 +18,8 @@ import {
 } from '../../k8s/api/protocols/node-memory.ts';
 import { podCgroups } from '../../k8s/api/protocols/pod-cgroups.ts';
 import type { Io } from '../../kernel/io.ts';
-import { reportKill } from './oom-report.ts';
+import { type MemoryLimit, reportKill } from './oom-report.ts';
 import { totalMemoryBytes } from './usage.ts';
-
-export interface Charged {
-  readonly pod: PodMemory;
-  readonly container: ContainerMemory;
-}
-
-/** A limit that applies to a container. `pods` is the cgroup of all pods: the node without what is reserved. */
-export interface MemoryLimit {
-  readonly of: 'container' | 'pod' | 'pods' | 'node';
-  readonly bytes: number;
-  readonly excessBytes: number;
-}
 
 /** Every change to a pod's memory goes through this, which keeps the node's sum. */
 export function changeCharge(memory: NodeMemory, pod: PodMemory, change: () => void): void {

@@ -1,13 +1,19 @@
 /** What Linux logs about an OOM kill, without its stack trace and its tables. @source linux:mm/oom_kill.c dump_header, oom_kill_process */
 
-import { nodeMemory, type SystemOom } from '../../k8s/api/protocols/node-memory.ts';
+import { type Charged, nodeMemory, type SystemOom } from '../../k8s/api/protocols/node-memory.ts';
 import { containerScope, KUBEPODS, podCgroups, podSlice } from '../../k8s/api/protocols/pod-cgroups.ts';
 import type { Io, ProcessInfo } from '../../kernel/io.ts';
 import { baseName } from '../../lib/paths.ts';
 import { hostRow } from '../container/container-processes.ts';
-import type { Charged, MemoryLimit } from './oom-killer.ts';
 
-export interface OomKill {
+/** A limit that applies to a container. `pods` is the cgroup of all pods: the node without what is reserved. */
+export interface MemoryLimit {
+  readonly of: 'container' | 'pod' | 'pods' | 'node';
+  readonly bytes: number;
+  readonly excessBytes: number;
+}
+
+interface OomKill {
   readonly limit: MemoryLimit;
   /** The container whose allocation has failed. */
   readonly taker: Charged;

@@ -40,6 +40,7 @@ import { pulled, registryAnswered } from './pulls.ts';
 import type { RegistryReply } from './registry-connection.ts';
 import { sandboxStarted, shimDied } from './sandboxes.ts';
 import type { ShimEvent } from './shim.machine.ts';
+import type { TaskMemoryEvent } from './task-memory.ts';
 
 export interface ContainerdMemory {
   /** Shims that have answered since containerd started. */
@@ -95,7 +96,7 @@ export type ContainerdEvent =
   | { type: 'PULLED'; image: string }
   | { type: 'STAND_IN'; container: string; message: string }
   | { type: 'STOP_TIMEOUT'; container: string }
-  | { type: 'TASK_MEMORY'; container: string; bytes: number; tmpfsBytes: number }
+  | TaskMemoryEvent
   | { type: 'EXITED'; process: string }
   | { type: 'FILE_CHANGED'; path: string }
   | { type: 'SIGTERM' };

@@ -20,7 +20,15 @@ import { auditLine, STARTING, verdictOn } from '../container/seccomp.ts';
 import { takesScript } from '../container/takes-script.ts';
 import { closeTerminal, openTerminal, terminalOf } from '../container/terminal.ts';
 import type { ContainerdEvent } from './containerd.machine.ts';
-import { chargeFiles, chargeProcess, chargeTask, limitTask, unchargeProcess, unchargeTask } from './task-memory.ts';
+import {
+  chargeFiles,
+  chargeProcess,
+  chargeTask,
+  limitTask,
+  type MemorySpec,
+  unchargeProcess,
+  unchargeTask,
+} from './task-memory.ts';
 
 export interface TaskLimits {
   readonly memoryLimitBytes: number;
@@ -30,8 +38,7 @@ export interface TaskLimits {
 }
 
 /** A container's main process, as containerd asks the shim to start it. */
-export interface TaskSpec extends TaskLimits {
-  readonly container: string;
+export interface TaskSpec extends TaskLimits, MemorySpec {
   /** Tag of the image. */
   readonly tag: string;
   /** Candidates for the process name; the first free one is used. */
@@ -39,11 +46,7 @@ export interface TaskSpec extends TaskLimits {
   readonly program: string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  readonly mounts: readonly Mount[];
   readonly log: string;
-  readonly podUid: string;
-  readonly memoryBytes: number;
-  readonly oomScoreAdjust: number;
   readonly stdin: boolean;
   readonly tty?: true;
   readonly user?: ContainerUser;

@@ -1,12 +1,41 @@
 /** How a shim charges the memory of its tasks to their cgroups. The kernel may then kill any container of the node. */
 
-import { containerBytes, nodeMemory, type PodMemory, usedBytes } from '../../k8s/api/protocols/node-memory.ts';
-import type { Io } from '../../kernel/io.ts';
+import {
+  type Charged,
+  containerBytes,
+  nodeMemory,
+  type PodMemory,
+  usedBytes,
+} from '../../k8s/api/protocols/node-memory.ts';
+import type { Io, Mount } from '../../kernel/io.ts';
 import { isWithin } from '../../lib/paths.ts';
-import { type Charged, changeCharge, endContainer, enforceLimits } from '../cgroups/oom-killer.ts';
+import { changeCharge, endContainer, enforceLimits } from '../cgroups/oom-killer.ts';
 import { totalMemoryBytes } from '../cgroups/usage.ts';
-import type { ContainerdEvent } from './containerd.machine.ts';
-import type { ShimMemory, Task, TaskSpec } from './shim.machine.ts';
+
+/** What a task's cgroup is made from. */
+export interface MemorySpec {
+  readonly container: string;
+  readonly podUid: string;
+  readonly mounts: readonly Mount[];
+  /** What its program uses when idle. */
+  readonly memoryBytes: number;
+  readonly memoryLimitBytes: number;
+  readonly podMemoryLimitBytes?: number;
+  readonly oomScoreAdjust: number;
+}
+
+interface Task {
+  readonly spec: MemorySpec;
+  readonly process: string;
+}
+
+interface Shim {
+  readonly containerd: string;
+  readonly tasks: ReadonlyMap<string, Task>;
+  readonly memoryFiles: Map<string, number>;
+}
+
+export type TaskMemoryEvent = { type: 'TASK_MEMORY'; container: string; bytes: number; tmpfsBytes: number };
 
 /** @returns undefined if the container has ended */
 function chargeOf(io: Io, id: string): Charged | undefined {
@@ -15,7 +44,7 @@ function chargeOf(io: Io, id: string): Charged | undefined {
   return pod && container && { pod, container };
 }
 
-export function chargeTask(me: ShimMemory, io: Io, { spec, process }: Task): void {
+export function chargeTask(me: Shim, io: Io, { spec, process }: Task): void {
   const memory = nodeMemory(io);
   const pod: PodMemory = memory.pods.get(io.self) ?? {
     uid: spec.podUid,
@@ -32,7 +61,7 @@ export function chargeTask(me: ShimMemory, io: Io, { spec, process }: Task): voi
   limitTask(io, spec);
 }
 
-export function limitTask(io: Io, { container, memoryLimitBytes, podMemoryLimitBytes = 0 }: TaskSpec): void {
+export function limitTask(io: Io, { container, memoryLimitBytes, podMemoryLimitBytes = 0 }: MemorySpec): void {
   const charged = chargeOf(io, container);
   if (charged === undefined) return;
   charged.container.limitBytes = memoryLimitBytes;
@@ -48,14 +77,14 @@ export function unchargeTask(io: Io, id: string): boolean {
 }
 
 /** @param bytes  all that the process now holds */
-export function chargeProcess(me: ShimMemory, io: Io, container: string, process: string, bytes: number): void {
+export function chargeProcess(me: Shim, io: Io, container: string, process: string, bytes: number): void {
   const charged = chargeOf(io, container);
   if (charged !== undefined)
     recharge(me, io, charged, 'processes', () => charged.container.allocated.set(process, bytes));
 }
 
 /** Frees the memory of a process that has ended, and that of the processes that it has started. */
-export function unchargeProcess(me: ShimMemory, io: Io, container: string, process: string): void {
+export function unchargeProcess(me: Shim, io: Io, container: string, process: string): void {
   const charged = chargeOf(io, container);
   const ended = [...(charged?.container.allocated.keys() ?? [])].filter((holder) => isWithin(holder, process));
   if (charged === undefined || ended.length === 0) return;
@@ -65,17 +94,17 @@ export function unchargeProcess(me: ShimMemory, io: Io, container: string, proce
 }
 
 /** Tells containerd the new usage, if the container survives it. */
-function recharge(me: ShimMemory, io: Io, charged: Charged, grown: 'processes' | 'files', change: () => void): void {
+function recharge(me: Shim, io: Io, charged: Charged, grown: 'processes' | 'files', change: () => void): void {
   const { pod, container } = charged;
   changeCharge(nodeMemory(io), pod, change);
   enforceLimits(io, charged, grown);
   if (!pod.containers.has(container.id)) return;
   const usage = { container: container.id, bytes: containerBytes(container), tmpfsBytes: container.fileBytes };
-  io.send(me.containerd, { type: 'TASK_MEMORY', ...usage } satisfies ContainerdEvent);
+  io.send(me.containerd, { type: 'TASK_MEMORY', ...usage } satisfies TaskMemoryEvent);
 }
 
 /** Files that are on a tmpfs before a container starts count for the node, but not against that container's limit. */
-function watchMemoryFiles(me: ShimMemory, io: Io, pod: PodMemory, { mounts }: TaskSpec): void {
+function watchMemoryFiles(me: Shim, io: Io, pod: PodMemory, { mounts }: MemorySpec): void {
   for (const { source, readOnly } of mounts) {
     const bytes = source === undefined || readOnly === true ? undefined : io.tmpfsBytes(source);
     if (source === undefined || bytes === undefined || me.memoryFiles.has(source)) continue;
@@ -95,16 +124,16 @@ function chargeLeftFiles(io: Io, pod: PodMemory, addedBytes: number): void {
 }
 
 /** Linux charges the container that writes. The writer is not known here, so the first container that may write is charged. */
-export function chargeFiles(me: ShimMemory, io: Io, path: string): void {
+export function chargeFiles(me: Shim, io: Io, path: string): void {
   for (const [directory, before] of me.memoryFiles) {
     const pod = isWithin(path, directory) ? nodeMemory(io).pods.get(io.self) : undefined;
     const added = pod === undefined ? 0 : (io.tmpfsBytes(directory) ?? 0) - before;
     if (pod === undefined || added === 0) continue;
     me.memoryFiles.set(directory, before + added);
-    const mayWrite = ({ container, spec }: Task) =>
-      pod.containers.has(container) &&
+    const mayWrite = ({ spec }: Task) =>
+      pod.containers.has(spec.container) &&
       spec.mounts.some(({ source, readOnly }) => source === directory && readOnly !== true);
-    const writer = chargeOf(io, [...me.tasks.values()].find(mayWrite)?.container ?? '');
+    const writer = chargeOf(io, [...me.tasks.values()].find(mayWrite)?.spec.container ?? '');
     const own = writer === undefined ? 0 : Math.max(added, -writer.container.fileBytes);
     chargeLeftFiles(io, pod, added - own);
     if (writer === undefined) continue;

@@ -3,7 +3,7 @@ import { checkQuiet } from '../../../../src/sim/cluster/invariants/idle.ts';
 import { checkMoment } from '../../../../src/sim/cluster/invariants/invariants.ts';
 import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import { testCluster } from '../../../sim/k8s/kubelet/cluster.ts';
-import { allocatesTooMuch, type Bug, neverUnmounts } from './planted-bugs.ts';
+import { allocatesTooMuch, type Bug, neverUnmounts, overcommits } from './planted-bugs.ts';
 
 it('K7 detects two running pods of one StatefulSet ordinal after a forced deletion on a disconnected node', () => {
   const cluster = testCluster({ ...NAMED_CLUSTERS.single, workers: 2 });
@@ -89,7 +89,7 @@ it('K18 detects a volume that is mounted on two nodes', () => {
   expect(moveVolume(neverUnmounts).violated).toEqual(['K18']);
 });
 
-it('K21 detects a kubelet that allocates more than its node has', () => {
+it('K21 and K23 detect a kubelet and a kernel that allocate more than their node has', () => {
   const cluster = testCluster({ ...NAMED_CLUSTERS.single, workers: 1 });
   const violated = () => checkQuiet(cluster.world.kernel).map(({ invariant }) => invariant);
   const run = (name: string) => {
@@ -102,6 +102,15 @@ it('K21 detects a kubelet that allocates more than its node has', () => {
   allocatesTooMuch(cluster.world);
   run('second');
   expect(violated()).toContain('K21');
+  const hog = (name: string) => {
+    const containers = [{ name, image: 'polinux/stress', command: ['stress', '--vm', '1', '--vm-bytes', '12G'] }];
+    cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { restartPolicy: 'Never', containers } });
+    cluster.run(10);
+    return checkMoment(cluster.world.kernel.state).map(({ invariant }) => invariant);
+  };
+  expect(hog('killed')).toEqual([]);
+  overcommits(cluster.world);
+  expect(hog('spared')).toEqual(['K23']);
 });
 
 it("L4 counts Calico's bird as part of the container that started it", () => {

@@ -5,6 +5,7 @@ import type { HttpRequest, WatchBatch } from '../../../../src/sim/k8s/api/http.t
 import { CLOUD_FILE } from '../../../../src/sim/k8s/api/protocols/cloud.ts';
 import type { EtcdRequest, PutRequest, TxnOp } from '../../../../src/sim/k8s/api/protocols/etcd.ts';
 import type { NetfilterChange } from '../../../../src/sim/k8s/api/protocols/netfilter.ts';
+import { POD_CGROUPS } from '../../../../src/sim/k8s/api/protocols/pod-cgroups.ts';
 import type { EndpointSlice, Pod } from '../../../../src/sim/k8s/api/types.ts';
 import type { RaftMessage } from '../../../../src/sim/k8s/etcd/raft/message.ts';
 import type { Io } from '../../../../src/sim/kernel/io.ts';
@@ -60,6 +61,13 @@ export const reportsBadAddress: Bug = inTextOf('kubelet', '"10.244.', '"10.244.0
 
 /** Reports a hundred times the CPU that it has allocated. */
 export const allocatesTooMuch: Bug = inTextOf('kubelet', '"cpu":"500m"', '"cpu":"50"');
+
+/** An OOM killer that takes its node for larger than it is. */
+export const overcommits: Bug = ({ kernel: { io, state } }) => {
+  for (const { linux } of state.hosts.values()) linux.delete(POD_CGROUPS);
+  const { readFile } = io;
+  io.readFile = (path) => (path === '/proc/meminfo' ? 'MemTotal: 99000000 kB' : readFile(path));
+};
 
 /** Sends all watch events except deletions. */
 export const hidesDeletions: Bug = ({ kernel: { io, state } }) => {

@@ -1,4 +1,5 @@
 /** A container runtime that runs no programs. A container with the command `exit N` exits at once; others run until the test or the kubelet ends them. */
+
 import type {
   ContainerEvent,
   CriContainer,
@@ -7,6 +8,7 @@ import type {
   Sandbox,
   SandboxConfig,
 } from '../../../../src/sim/k8s/api/protocols/cri.ts';
+import { nodeMemory, podBytes } from '../../../../src/sim/k8s/api/protocols/node-memory.ts';
 import type { CallId, Io } from '../../../../src/sim/kernel/io.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 
@@ -70,7 +72,29 @@ export class FakeRuntime {
   change(io: Io, id: string, fields: Partial<CriContainer>): void {
     const container = { ...this.containers.get(id)!, ...fields };
     this.containers.set(id, container);
+    this.chargeMemory(io);
     this.announce(io, { type: 'CONTAINER_CHANGED', podUid: container.podUid, id });
+  }
+
+  /** Writes `memoryBytes` into the kernel's counters, as the shims do. */
+  chargeMemory(io: Io): void {
+    const memory = nodeMemory(io);
+    memory.pods.clear();
+    for (const { id, podUid, state, config } of this.containers.values()) {
+      const idleBytes = state === 'CONTAINER_RUNNING' ? (this.memoryBytes.get(config.name) ?? 0) : 0;
+      const charge = {
+        id,
+        process: '',
+        oomScoreAdjust: 0,
+        limitBytes: 0,
+        idleBytes,
+        allocated: new Map(),
+        fileBytes: 0,
+      };
+      const containers = new Map([[id, charge]]);
+      memory.pods.set(id, { uid: podUid, limitBytes: 0, containers, leftBytes: 0, killed: new Set() });
+    }
+    memory.podsBytes = [...memory.pods.values()].reduce((sum, pod) => sum + podBytes(pod), 0);
   }
 
   runSandbox(io: Io, config: SandboxConfig): Sandbox {

@@ -108,6 +108,7 @@ export class LoneKubelet {
   }
 
   run(seconds: number): this {
+    this.act((io) => this.runtime.chargeMemory(io));
     this.kernel.runUntil(this.kernel.state.now + Math.round(seconds * SECOND));
     return this;
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SYSTEM_BYTES } from '../../../../src/sim/k8s/api/protocols/cri.ts';
+import { SYSTEM_BYTES } from '../../../../src/sim/k8s/api/protocols/node-memory.ts';
 import { podWith } from './claims.ts';
 import { containerOf, GI, LoneKubelet, MI, podOf } from './lone-kubelet.ts';
 
@@ -19,7 +19,7 @@ describe('low memory', () => {
     const node = new LoneKubelet({ config: hard }).start(requesting({ memory: '1Gi' }));
     node.runtime.memoryBytes.set('web', ROOM);
     expect([hasPressure(node.run(20), 'MemoryPressure'), evicted(node)]).toEqual([false, []]);
-    node.runtime.memoryBytes.set('web', ROOM + 1_024);
+    node.runtime.memoryBytes.set('web', ROOM + 4_096);
     expect([20, 10, 20].map((seconds) => hasPressure(node.run(seconds), 'MemoryPressure'))).toEqual([
       true,
       true,
@@ -27,9 +27,32 @@ describe('low memory', () => {
     ]);
     expect(node.status()).toMatchObject({ phase: 'Failed', reason: 'Evicted' });
     expect(node.status().message).toMatch(
-      /^The node was low on resource: memory. Threshold quantity: 1Gi, available: 1048575Ki. Container web was using \d+Ki, request is 1Gi,/,
+      /^The node was low on resource: memory. Threshold quantity: 1Gi, available: 1048572Ki. Container web was using \d+Ki, request is 1Gi,/,
     );
     expect(node.condition('DisruptionTarget')?.reason).toBe('TerminationByKubelet');
+  });
+
+  it('is watched with the default threshold, and without a request to the runtime', () => {
+    const node = new LoneKubelet().start();
+    node.runtime.memoryBytes.set('web', 4 * GI - SYSTEM_BYTES - 100 * MI);
+    expect([evicted(node.run(20)), node.calls('ListContainerStats')]).toEqual([[], []]);
+    node.runtime.memoryBytes.set('web', 4 * GI - SYSTEM_BYTES - 99 * MI);
+    expect(node.run(20).status().message).toContain('Threshold quantity: 100Mi, available: 101376Ki.');
+  });
+
+  it('begins when the pods leave too little of what is not reserved', () => {
+    const node = new LoneKubelet({ config: { systemReserved: { memory: '2Gi' } } }).start();
+    node.runtime.memoryBytes.set('web', 2 * GI - 99 * MI);
+    expect(evicted(node.run(20))).toEqual(['web']);
+  });
+
+  it('evicts no other pod while the first one stops', () => {
+    const soft = { evictionSoft: { 'memory.available': '1Gi' }, evictionSoftGracePeriod: { 'memory.available': '1s' } };
+    const node = new LoneKubelet({ config: { ...soft, evictionMaxPodGracePeriod: 30 } });
+    node.put(podOf('small')).start({}, { terminationGracePeriodSeconds: 30 });
+    node.runtime.stopSeconds.set('web', 25);
+    node.runtime.memoryBytes.set('web', 3 * GI);
+    expect([evicted(node.run(90)), node.running()]).toEqual([['web'], ['small']]);
   });
 
   it('evicts pods above their requests first, then by priority, then by excess, and never critical ones', () => {

@@ -30,7 +30,13 @@ export interface PodMemory {
   readonly killed: Set<string>;
 }
 
-/** A pod has been evicted, or has lost a container, because the node was short of memory. Only `why` and the tutor read this. */
+/** A running container with its pod. */
+export interface Charged {
+  readonly pod: PodMemory;
+  readonly container: ContainerMemory;
+}
+
+/** A pod has been evicted, or has lost a container, because the node was short of memory. Only `why` reads this. */
 export interface MemoryShortage {
   readonly podUid: string;
   /** The id of the container that the kernel has killed; absent for an eviction. */
