@@ -56,7 +56,10 @@ export function enforceLimits(io: Io, taker: Charged, grown: 'processes' | 'file
     const held = ({ container }: Charged) =>
       Math.max(0, residentBytes(container) - (grown === 'processes' ? lacking(container) : 0));
     const score = (each: Charged) => oomScore(held(each), each.container.oomScoreAdjust, limit.bytes);
-    const victim = membersOf(memory, taker, limit).reduce((worst, each) => (score(each) > score(worst) ? each : worst));
+    // Of equals, Linux takes the last.
+    const victim = membersOf(memory, taker, limit).reduce((worst, each) =>
+      score(each) >= score(worst) ? each : worst,
+    );
     if (limit.of === 'pods' || limit.of === 'node') {
       const usage = usageByPod(memory);
       usage.set(taker.pod.uid, Math.max(0, (usage.get(taker.pod.uid) ?? 0) - limit.excessBytes));
