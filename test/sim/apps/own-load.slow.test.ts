@@ -136,13 +136,15 @@ describe('growing memory', () => {
     }
   });
 
-  it('ends at the memory limit, or with an eviction', async () => {
+  it('ends at the memory limit, on a full node, or with an eviction if it is slow', async () => {
     const limited = { ...env('LEAK', '1Mi'), resources: { limits: { memory: '40Mi' } } };
     const world = await worldAfter(pod('one', 'cache', limited), 'sleep 25');
     expect(await run(world, 'kubectl describe pod one')).not.toContain('OOMKilled');
     expect(await run(world, 'sleep 15; kubectl describe pod one')).toContain('OOMKilled');
     await run(world, `${pod('two', 'cache', env('LEAK', '300Mi'))}; sleep 50`);
-    expect(await run(world, 'kubectl describe pod two')).toContain('The node was low on resource: memory');
+    expect(await run(world, 'kubectl get events')).toContain('SystemOOM');
+    await run(world, `kubectl delete pod two; ${pod('three', 'cache', env('LEAK', '8Mi'))}; sleep 1020`);
+    expect(await run(world, 'kubectl describe pod three')).toContain('The node was low on resource: memory');
   });
 });
 

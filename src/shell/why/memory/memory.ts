@@ -33,8 +33,7 @@ export function whyKilledForNode(context: Investigation, pod: Pod, status?: Cont
 
 /** The causes of MemoryPressure, which outlasts the shortage by some minutes. Past takers are only remarks. */
 export function whoTakesMemory(context: Investigation, host: string): readonly Finding[] {
-  const isLow = (processOf(context, host, 'kubelet')?.memory.thresholdsMet.size ?? 0) > 0;
-  if (isLow) return takersNow(context, host).map((taker) => aboutTaker(context, host, taker));
+  if (isLow(context, host)) return takersNow(context, host).map((taker) => aboutTaker(context, host, taker));
   const takers = takersOf(context, host, shortagesOn(context, host).at(-1)?.usage ?? new Map());
   return takers.map((taker) => ({ ...aboutTaker(context, host, taker), because: [], isRemark: true }));
 }
@@ -58,6 +57,15 @@ export function hasFilledNode(context: Investigation, pod: Pod): boolean {
 }
 
 const MOST = 0.85;
+
+/** Whether a machine is short of memory, or has been since its boot. */
+export function wasShort(context: Investigation, host: string): boolean {
+  return shortagesOn(context, host).length > 0 || isLow(context, host);
+}
+
+function isLow(context: Investigation, host: string): boolean {
+  return (processOf(context, host, 'kubelet')?.memory.thresholdsMet.size ?? 0) > 0;
+}
 
 function shortagesOn({ state }: Investigation, host: string): readonly MemoryShortage[] {
   return memoryOfHost(state.hosts.get(host))?.shortages ?? [];

@@ -4,11 +4,12 @@ import { refersTo } from '../../../sim/addons/refs.ts';
 import { isOver, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { whyNode } from '../control-plane/components.ts';
-import { causesOf, defined, type Finding, type Investigation, once, problemsOf } from '../finding.ts';
+import { causesOf, defined, type Finding, type Investigation, machineOfNode, once, problemsOf } from '../finding.ts';
 import { allStatuses } from '../workloads/containers.ts';
 import { topOwnerOf } from '../workloads/owners.ts';
 import { whyRestarted } from '../workloads/past-failures.ts';
 import { whyPod } from '../workloads/pods.ts';
+import { wasShort } from './memory.ts';
 
 /** A node whose kernel keeps killing a container. One that runs again counts only if it is killed again. */
 export function whyNodeKills(context: Investigation, node: string): Finding | undefined {
@@ -35,7 +36,9 @@ export function whyNodeSuffers(context: Investigation, pods: readonly Pod[]): Fi
   const isOwn = ({ kind, subject }: Finding) =>
     kind === 'takesMemory' &&
     running.some((pod) => refersTo(subject, pod) || refersTo(subject, topOwnerOf(context, pod)));
-  const nodes = [...new Set(running.flatMap(({ spec }) => spec.nodeName ?? []))];
+  const nodes = [...new Set(running.flatMap(({ spec }) => spec.nodeName ?? []))].filter((node) =>
+    wasShort(context, machineOfNode(context, node)),
+  );
   const found = defined(nodes.flatMap((node) => [whyNodeKills(context, node), whyNode(context, node)]));
   return found.find((each) => causesOf(each).some(isOwn));
 }

@@ -105,7 +105,8 @@ it('K21 and K23 detect a kubelet and a kernel that allocate more than their node
   const hog = (name: string) => {
     const containers = [{ name, image: 'polinux/stress', command: ['stress', '--vm', '1', '--vm-bytes', '12G'] }];
     cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { restartPolicy: 'Never', containers } });
-    cluster.run(10);
+    // The kubelet's next round would evict it.
+    cluster.run(3);
     return checkMoment(cluster.world.kernel.state).map(({ invariant }) => invariant);
   };
   expect(hog('killed')).toEqual([]);
