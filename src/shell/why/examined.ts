@@ -9,7 +9,7 @@ import { fewOf } from './evidence/evidence.ts';
 import { oddsOf } from './evidence/holdings.ts';
 import { danglingIn } from './evidence/references.ts';
 import { missesOf } from './evidence/selectors.ts';
-import { type Finding, finding, type Investigation, isTooLargeToFork, machinesOf, remark } from './finding.ts';
+import { defined, type Finding, finding, type Investigation, isTooLargeToFork, machinesOf, remark } from './finding.ts';
 import { refTo } from './object-refs.ts';
 import { lastChangeUs } from './past-inputs.ts';
 import { isComponentError } from './repeated-errors.ts';
@@ -34,10 +34,17 @@ export function examinedIn(context: Investigation): readonly Finding[] {
     list,
     ...fillingDisksIn(context),
     ...leftoversIn(context, context.objects<Pod>('pods')),
+    ...untriedTemplatesIn(context),
     ...(isLarge
       ? [remark({ kind: 'tooLarge' })]
       : [...errorsOf(context, context.objects<Pod>('pods')), ...oddsIn(context)]),
   ];
+}
+
+/** Only the next run shows whether the change of a CronJob has cured it. */
+function untriedTemplatesIn(context: Investigation): readonly Finding[] {
+  const answers = defined(context.objects('cronjobs').map((each) => context.examine(context, each)));
+  return fewOf(answers.filter(({ kind }) => kind === 'failedBeforeChange'));
 }
 
 const FILLING_PERCENT = 70;

@@ -35,6 +35,9 @@ export interface GeneralKinds {
   jobsRefused: { subject: Ref; error: string };
   noJobs: { subject: Ref };
   lastJobFails: { subject: Ref };
+  failedBeforeChange: { subject: Ref; job: Ref };
+  oldJob: { subject: Ref };
+  blocksRuns: { subject: Ref };
   notAvailable: { subject: Ref; error: string };
   noBinary: { subject: Ref; path: string };
   notExecutable: { subject: Ref; path: string };

@@ -2,14 +2,13 @@
 
 import { latest } from '../../sim/addons/finding.ts';
 import { componentRef, machineRef, type Ref } from '../../sim/addons/refs.ts';
-import { currentNamespace } from '../../sim/cluster/observe/machines.ts';
-import { customObjects, objectsOf } from '../../sim/cluster/observe/objects.ts';
+import { objectNamed } from '../../sim/cluster/observe/objects.ts';
 import { hostsOf } from '../../sim/cluster/spec/hosts.ts';
-import { allKinds, findKind } from '../../sim/k8s/api/kinds.ts';
 import type { KubeObject, Pod, Service } from '../../sim/k8s/api/types.ts';
 import { unreadSettings } from './beliefs/beliefs.ts';
 import { whyOldCaches } from './beliefs/caches.ts';
 import { belongsTo, type Holder } from './beliefs/holders.ts';
+import { objectCalled, objectNameIn } from './called-object.ts';
 import { retiredInUse, whyComponent, whyNode } from './control-plane/components.ts';
 import { whyControlPlanesDiffer } from './control-plane/differences.ts';
 import { whyUndecryptable } from './control-plane/encryption.ts';
@@ -21,7 +20,6 @@ import { holdingsOf, lastLineOf, oddsOf } from './evidence/holdings.ts';
 import { danglingIn } from './evidence/references.ts';
 import { errorsOf } from './examined.ts';
 import { type Finding, finding, hasLeft, type Investigation, machineOfNode, nodeOfMachine } from './finding.ts';
-import { whyGone } from './gone/gone.ts';
 import { limitsOf } from './network/policies.ts';
 import { limitsOfService } from './network/services.ts';
 import { objectOf, objectsLike, refTo } from './object-refs.ts';
@@ -42,7 +40,10 @@ export interface Subject {
   readonly parts?: Question['parts'];
 }
 
-export function subjectCalled(context: Investigation, name: string): Subject | undefined {
+/** @param namespace  the value of `-n`, with which the name can only be that of an object */
+export function subjectCalled(context: Investigation, name: string, namespace?: string): Subject | undefined {
+  const object = () => objectSubject(context, objectCalled(context, objectNameIn(context, name, namespace)));
+  if (namespace !== undefined) return object();
   const components = componentsOf(context).filter(
     ([host, program]) => name === program || name === `${host}/${program}`,
   );
@@ -51,7 +52,7 @@ export function subjectCalled(context: Investigation, name: string): Subject | u
     componentSubject(context, components) ??
     (hasLeft(context, host) ? machineSubject(context, host) : undefined) ??
     machineSubject(context, name.replace(/^nodes?[ /]/, '')) ??
-    objectSubject(context, objectCalled(context, name))
+    object()
   );
 }
 
@@ -93,7 +94,7 @@ function componentSubject(context: Investigation, components: NonNullable<Questi
 function machineSubject(context: Investigation, host: string): Subject | undefined {
   if (!hostsOf(context.spec).some((each) => isNode(each) && each.name === host)) return undefined;
   return (
-    objectSubject(context, objectCalled(context, `node/${nodeOfMachine(context, host)}`)) ?? {
+    objectSubject(context, objectNamed(context.state, `node/${nodeOfMachine(context, host)}`)) ?? {
       inquiry: (each) => [whyNode(each, host)],
       healthy: () => finding({ kind: 'well', subject: machineRef(host) }),
       retired: [],
@@ -157,53 +158,4 @@ function healthyFinding(context: Investigation, object: KubeObject): Finding {
 /** No status tells whether a program that should end makes progress. */
 function isAtWork({ spec, status }: Pod): boolean {
   return spec.restartPolicy !== 'Always' && status?.phase === 'Running';
-}
-
-/** For a name without a kind: the kinds that users ask about most. */
-const KINDS_SEARCHED_FIRST = ['nodes', 'namespaces', 'deployments', 'services', 'statefulsets', 'daemonsets', 'pods'];
-
-/** The object that the user means has gone, although a pod whose name begins alike, or a namesake in another namespace, may exist. */
-export function goneCalled(context: Investigation, query: string, found: Subject | undefined): Finding | undefined {
-  const words = query.trim().split(/[\s/]+/);
-  const name = words.at(-1) ?? '';
-  const namespace = words.length > 2 ? words.at(-2) : undefined;
-  const kind = words.length > 1 ? words[0] : undefined;
-  const { object } = found ?? {};
-  if (found === undefined || (object?.kind === 'Pod' && object.metadata.name !== name)) {
-    // Of two words, the first may also be a namespace.
-    const inside = words.length === 2 ? whyGone(context, { kind: undefined, namespace: kind, name }) : undefined;
-    const isInside = inside?.subject?.type === 'object' && inside.subject.namespace === kind;
-    return whyGone(context, { kind, namespace, name }) ?? (isInside ? inside : undefined);
-  }
-  const meant = namespace ?? currentNamespace(context.state);
-  const isElsewhere = kind !== undefined && (object?.metadata.namespace ?? meant) !== meant;
-  return isElsewhere ? whyGone(context, { kind, namespace: meant, name }) : undefined;
-}
-
-export function objectCalled(context: Investigation, query: string): KubeObject | undefined {
-  const words = query.trim().split(/[\s/]+/);
-  const name = words.at(-1) ?? '';
-  const kind = words.length > 1 ? findKind(words[0] ?? '') : undefined;
-  const namespace = words.length - (kind === undefined ? 0 : 1) > 1 ? words.at(-2) : undefined;
-  const kinds = kind === undefined ? [...KINDS_SEARCHED_FIRST, ...allKinds.map(({ plural }) => plural)] : [kind.plural];
-  for (const isExactName of [true, false]) {
-    const namesakes = kinds.flatMap((each) =>
-      objectsOf(context.state, each, namespace).filter(({ metadata }) =>
-        isExactName ? metadata.name === name : each === 'pods' && metadata.name.startsWith(`${name}-`),
-      ),
-    );
-    if (namesakes.length > 0) return nearestOf(context, namesakes);
-  }
-  const custom = customObjects(context.state, words.length > 1 ? (words[0] ?? '') : '').filter(
-    ({ metadata }) => metadata.name === name && (words.length < 3 || metadata.namespace === words.at(-2)),
-  );
-  return nearestOf(context, custom);
-}
-
-/** Of several namesakes, the one that kubectl would mean. */
-function nearestOf({ state }: Investigation, namesakes: readonly KubeObject[]): KubeObject | undefined {
-  const [first] = namesakes;
-  if (namesakes.length < 2 || first?.metadata.namespace === undefined) return first;
-  const current = currentNamespace(state);
-  return namesakes.find(({ metadata }) => metadata.namespace === current) ?? first;
 }

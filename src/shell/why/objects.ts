@@ -14,17 +14,19 @@ import { whyIgnoredManifest, whyTwoManifests } from './control-plane/static-pods
 import { whyWebhook } from './control-plane/webhooks.ts';
 import { deepest } from './deepest.ts';
 import { type Finding, finding, type Investigation, machineOfNode } from './finding.ts';
+import { whyOldNameServer } from './network/names.ts';
 import { whyPodsFromUrl } from './network/open-ports.ts';
 import { whyNoLookups, whyPolicy } from './network/policies.ts';
 import { whyGateway } from './network/route-controllers.ts';
 import { whyRoute } from './network/routes.ts';
 import { whyKubeletFails, whyWritesFail } from './network/test-requests.ts';
 import { refTo } from './object-refs.ts';
-import { whyApiService, whyAutoscaler, whyCronJob, whyJob, whyNotIssued, whyNotReady } from './other-objects.ts';
+import { whyApiService, whyAutoscaler, whyJob, whyNotIssued, whyNotReady } from './other-objects.ts';
 import { whyOverloaded } from './overload/overload.ts';
 import { whyCallsFail } from './requests/requests.ts';
 import { whyBudget, whyNotDrained } from './workloads/budgets.ts';
 import { whyClaim, whyNotGrown, whyNotReclaimed } from './workloads/claims.ts';
+import { whyCronJob } from './workloads/cron-jobs.ts';
 import { whyFinalizers, whyTerminating } from './workloads/deletions.ts';
 import { withoutFloods } from './workloads/floods.ts';
 import { odditiesOf } from './workloads/oddities.ts';
@@ -76,7 +78,7 @@ export function whyHiddenInPod(context: Investigation, pod: Pod): Finding | unde
     return whyPodsFromUrl(context, machineOfNode(context, pod.spec.nodeName));
   const symptom = deepest(whyOverloaded(context, pod), whyOutgrown(context, pod), whyCrashed(context, pod));
   if (symptom !== undefined || isOver(pod)) return symptom;
-  return deepest(...odditiesOf(context, pod), whyOldSettings(context, pod));
+  return deepest(...odditiesOf(context, pod), whyOldSettings(context, pod), whyOldNameServer(context, pod));
 }
 
 /** A symptom comes before a mistake that has none, because that mistake may have nothing to do with it. */

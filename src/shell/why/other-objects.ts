@@ -1,11 +1,10 @@
-/** Explains Jobs and CronJobs that fail, autoscalers without metrics, and APIServices that are not available. */
+/** Explains Jobs that fail, autoscalers without metrics, and APIServices that are not available. */
 
 import { latest } from '../../sim/addons/finding.ts';
 import { isTrue, objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
-import type { CronJob, KubeEvent, KubeObject, Pod } from '../../sim/k8s/api/types.ts';
+import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
 import { wallMs } from '../../sim/kernel/kernel.ts';
 import { has, text } from '../../sim/lib/fields.ts';
-import { nextCronTime, parseCron } from '../../sim/lib/time/cron-schedule.ts';
 import { parseTime } from '../../sim/lib/time/time.ts';
 import { whyNoInstance } from './control-plane/components.ts';
 import { whySwitchedOff } from './control-plane/controllers.ts';
@@ -82,52 +81,6 @@ function hasOutlivedFailures({ state }: Investigation, pods: readonly Pod[]): bo
 }
 
 const SETTLED_MS = 5_000;
-
-/** A CronJob is well again once a later Job has completed. */
-export function whyCronJob(context: Investigation, object: ObjectWithConditions): Finding | undefined {
-  const subject = refTo(context, object);
-  if (object.spec?.suspend === true) return finding({ kind: 'suspended', subject }, lastChangeToOwner(context, object));
-  const manager = whyNoInstance(context, 'kube-controller-manager');
-  if (manager !== undefined) return finding({ kind: 'noJobs', subject }, manager);
-  const refused = failedCreation(context, object);
-  if (refused !== undefined)
-    return finding({ kind: 'jobsRefused', subject, error: refused }, ...inputsOnRefusal(context, object, refused));
-  // Their names end with the scheduled time, so the newest is the last.
-  const jobs = objectsOf(context.state, 'jobs', object.metadata.namespace).filter(({ metadata }) =>
-    metadata.ownerReferences?.some(({ uid }) => uid === object.metadata.uid),
-  );
-  const last = jobs.findLast((job) => isTrue(job, 'Complete') || whyJob(context, job) !== undefined);
-  const cause = last && whyJob(context, last);
-  return cause === undefined
-    ? (whySkipped(context, object as CronJob) ?? whyReplaced(context, object as CronJob))
-    : finding({ kind: 'lastJobFails', subject }, cause);
-}
-
-/** A long Job may outlast a run or two. */
-const MAX_SKIPPED = 2;
-
-function whySkipped(context: Investigation, cronJob: CronJob): Finding | undefined {
-  const { spec, status } = cronJob;
-  const parsed = parseCron(spec.schedule, spec.timeZone ?? undefined);
-  const job = status?.active?.[0]?.name;
-  if (spec.concurrencyPolicy !== 'Forbid' || job === undefined || !parsed.ok) return undefined;
-  let dueMs = parseTime(status?.lastScheduleTime) ?? Number.NaN;
-  for (let i = 0; i <= MAX_SKIPPED && dueMs > 0; i++) dueMs = nextCronTime(parsed.schedule, dueMs) ?? Number.NaN;
-  if (!(dueMs < wallMs(context.state, 'laptop'))) return undefined;
-  return finding({ kind: 'skipsRuns', subject: refTo(context, cronJob), job }, lastChangeToOwner(context, cronJob));
-}
-
-/** Only Events tell of a Job that was deleted to make way for the next. Its name ends with the minute for which it was scheduled. */
-function whyReplaced(context: Investigation, cronJob: CronJob): Finding | undefined {
-  const { spec, status } = cronJob;
-  if (spec.concurrencyPolicy !== 'Replace' || status?.active?.[0] === undefined) return undefined;
-  const deleted = lastEvent(context, cronJob, ({ reason }) => reason === 'SuccessfulDelete');
-  const [, job, minute] = /Deleted job (\S+-(\d+))$/.exec(deleted) ?? [];
-  if (job === undefined || (parseTime(status.lastSuccessfulTime) ?? 0) >= Number(minute) * 60_000) return undefined;
-  const tellsItsEnd = ({ reason, message = '' }: KubeEvent) => reason === 'SawCompletedJob' && message.includes(job);
-  if (lastEvent(context, cronJob, tellsItsEnd) !== '') return undefined;
-  return finding({ kind: 'replacesRuns', subject: refTo(context, cronJob), job }, lastChangeToOwner(context, cronJob));
-}
 
 /** Helm keeps each revision of a release in a Secret. One that stays pending blocks all upgrades. */
 export function whyReleases(context: Investigation): readonly Finding[] {

@@ -4,12 +4,14 @@
  */
 
 import type { Findings } from '../../sim/addons/finding.ts';
-import { areAlike } from '../../sim/addons/refs.ts';
+import { areAlike, refersTo } from '../../sim/addons/refs.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { lookAhead } from './ahead/look-ahead.ts';
 import { afterOpening, isOpening, openingOf } from './ahead/opening.ts';
 import { isCuredByRestart, restartTests, unreadSettings } from './beliefs/beliefs.ts';
 import type { Budget } from './budget.ts';
+import { goneCalled, isElsewhere, objectCalled, objectNameIn } from './called-object.ts';
 import { machinesOutside } from './control-plane/bare-machines.ts';
 import { harmlessRefusals } from './control-plane/denied.ts';
 import { deepestFirst } from './deepest.ts';
@@ -31,7 +33,7 @@ import { withDeleters } from './gone/gone.ts';
 import { investigationOf } from './investigation.ts';
 import { MAX_FINDINGS } from './layers.ts';
 import { limitsMet } from './limits/limits.ts';
-import { goneCalled, objectCalled, subjectCalled } from './named-subject.ts';
+import { subjectCalled } from './named-subject.ts';
 import { podsOf, whyObject } from './objects.ts';
 import { beforeTests, originTests } from './origins/proof.ts';
 import { topicOf } from './origins/topics.ts';
@@ -55,20 +57,26 @@ export function allLines(answer: Answer): readonly WhyLine[] {
   return [...answer].filter((line) => line !== undefined);
 }
 
-/** @param name `pod web-x`, `deployment/web`, `shop/robot`, `node-1`, `cp-1/etcd`, `etcd`; pod names may be abbreviated */
-export function why(world: World, name: string, words: WhyWords): Answer {
+/**
+ * @param name `pod web-x`, `deployment/web`, `shop/robot`, `node-1`, `cp-1/etcd`, `etcd`; pod names may be abbreviated
+ * @param namespace  the value of `-n`
+ */
+export function why(world: World, name: string, words: WhyWords, namespace?: string): Answer {
   const copy = ownCopy(world);
-  return delivered(copy, aboutSubject(copy, name, words));
+  return delivered(copy, aboutSubject(copy, name, words, namespace));
 }
 
-function* aboutSubject(world: World, name: string, words: WhyWords): Answer {
+function* aboutSubject(world: World, name: string, words: WhyWords, namespace?: string): Answer {
   const context = investigationOf(world, whyObject);
-  const subject = subjectCalled(context, name);
-  const gone = goneCalled(context, name, subject);
+  const subject = subjectCalled(context, name, namespace);
+  const named = objectNameIn(context, name, namespace);
+  const isComponentOrMachine = subject !== undefined && subject.object === undefined;
+  const gone = isComponentOrMachine ? undefined : goneCalled(context, named, subject?.object);
   if (gone !== undefined) return yield* told([gone], words);
   if (subject === undefined) {
     const stories = retiredCalled(name).map((story) => finding({ kind: 'retired', story }));
-    return yield* told(stories.length > 0 ? stories : [finding({ kind: 'unknown', name })], words);
+    const unknown = finding({ kind: 'unknown', name: inNamespace(name, namespace) });
+    return yield* told(stories.length > 0 ? stories : [unknown], words);
   }
   const { inquiry, object } = subject;
   const question = { world, context, inquiry, object };
@@ -79,7 +87,8 @@ function* aboutSubject(world: World, name: string, words: WhyWords): Answer {
       ? lastFailedRequest(context, (way) => passes(context, way, object, podsOf(context, object)))
       : undefined;
   if (request !== undefined) return yield* answerTo(world, context, request, words);
-  const print = (found: Finding) => linesOf(found, words, 0);
+  const hasNamesake = isElsewhere(context, named, object);
+  const print = (found: Finding) => linesOf(hasNamesake ? withNamespace(found, object) : found, words, 0);
   const opening = openingOf(context, answers);
   yield* defined([opening]).flatMap(print);
   const { faults, unfinished, doubt } = yield* lookAhead(question, answers);
@@ -90,6 +99,11 @@ function* aboutSubject(world: World, name: string, words: WhyWords): Answer {
   const shown = faults.slice(0, 1).map((fault) => withRetired(fault, subject.retired));
   const passing = opening === undefined || isOpening(opening, shown[0]) ? [] : unfinished.slice(0, 1);
   yield* judged(question, opening, { faults: shown, unfinished: passing, doubt }, print);
+}
+
+/** The user may have meant another object of that name. */
+function withNamespace(found: Finding, object: KubeObject | undefined): Finding {
+  return object !== undefined && refersTo(found.subject, object) ? { ...found, hasNamesake: true } : found;
 }
 
 /** @returns the first of these subjects in which the rules find a problem */
@@ -113,9 +127,9 @@ export function whyRequest(
   const world = ownCopy(real);
   const context = investigationOf(world, whyObject);
   const machine = machineOfNode(context, client.replace(/^nodes?[ /]/, ''));
-  const query = inNamespace(client, namespace);
+  const named = objectNameIn(context, client, namespace);
   // A name without a kind may also be that of a Service.
-  const names = context.state.hosts.has(machine) ? [] : [query, `pod/${query}`];
+  const names = context.state.hosts.has(machine) ? [] : [named, { ...named, kind: named.kind ?? 'pod' }];
   const pods = names.flatMap((each) => objectCalled(context, each) ?? []).flatMap((object) => podsOf(context, object));
   const pod = (pods.find(({ status }) => status?.phase === 'Running') ?? pods[0])?.metadata;
   const from = pod === undefined ? machine : { namespace: pod.namespace ?? '', name: pod.name };
@@ -130,7 +144,7 @@ function* requestAndProblems(world: World, context: Investigation, asked: AskedR
 }
 
 /** `pod/web` in the namespace `shop` is `pod shop/web`. */
-export function inNamespace(name: string, namespace: string | undefined): string {
+function inNamespace(name: string, namespace: string | undefined): string {
   if (namespace === undefined) return name;
   const parts = name.split(/[ /]/);
   return [...parts.slice(0, -1), `${namespace}/${parts.at(-1)}`].join(' ');

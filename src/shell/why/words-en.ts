@@ -47,6 +47,10 @@ export const generalEnglish: Sentences<GeneralKinds> = {
   jobsRefused: ({ subject, error }) => `${subject} cannot create its Jobs: ${error}`,
   noJobs: ({ subject }) => `No controller starts the Jobs of ${subject}.`,
   lastJobFails: ({ subject }) => `The latest run of ${subject} has not succeeded.`,
+  failedBeforeChange: ({ subject, job }) =>
+    `${subject} has a new template since ${job} failed. Wait for the next run, or start one now.`,
+  oldJob: ({ subject }) => `${subject} has an earlier template, and a Job never gets the new one. Delete the Job.`,
+  blocksRuns: ({ subject }) => `While ${subject} is active, it blocks the next runs (concurrencyPolicy: Forbid).`,
   notAvailable: ({ subject, error }) => `${subject} is not available: ${error}`,
   noBinary: ({ subject, path }) =>
     `systemd cannot start ${subject}: its ExecStart names ${path}, which does not exist.`,

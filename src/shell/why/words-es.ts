@@ -47,6 +47,11 @@ export const generalSpanish: Sentences<GeneralKinds> = {
   jobsRefused: ({ subject, error }) => `${subject} no puede crear sus Jobs: ${error}`,
   noJobs: ({ subject }) => `Ningún controlador arranca los Jobs de ${subject}.`,
   lastJobFails: ({ subject }) => `La última ejecución de ${subject} no ha terminado bien.`,
+  failedBeforeChange: ({ subject, job }) =>
+    `${subject} tiene una plantilla nueva desde que ${job} falló. Espera a la próxima ejecución o lanza una ahora.`,
+  oldJob: ({ subject }) => `${subject} tiene una plantilla anterior, y un Job nunca recibe la nueva. Borra el Job.`,
+  blocksRuns: ({ subject }) =>
+    `Mientras ${subject} siga activo, bloquea las próximas ejecuciones (concurrencyPolicy: Forbid).`,
   notAvailable: ({ subject, error }) => `${subject} no está disponible: ${error}`,
   noBinary: ({ subject, path }) => `systemd no puede arrancar ${subject}: su ExecStart nombra ${path}, que no existe.`,
   notExecutable: ({ subject, path }) => `systemd no puede arrancar ${subject}: ${path} no es ejecutable.`,

@@ -8,7 +8,7 @@ import { linesOf, type WhyLine } from '../../why/print/lines.ts';
 import { type WhyWords, whyEnglish } from '../../why/print/words-en.ts';
 import { whySpanish } from '../../why/print/words-es.ts';
 import { looksLikeUrl, requestOfUrl } from '../../why/requests/url.ts';
-import { type Answer, inNamespace, why, whyAnything, whyRequest } from '../../why/why.ts';
+import { type Answer, why, whyAnything, whyRequest } from '../../why/why.ts';
 import { type CommandIo, INTERRUPTED } from '../command.ts';
 import { splitNamespace } from './namespace-flag.ts';
 import { moment } from './trace.ts';
@@ -87,7 +87,7 @@ async function answer(
   if (from === undefined && Object.keys(headers).length === 0 && !(given.length === 1 && looksLikeUrl(url)))
     return given.length === 0
       ? aboutCluster(world, (await findUnmet?.()) ?? [], words)
-      : why(world, inNamespace(given.join(' '), namespace), words);
+      : why(world, given.join(' '), words, namespace);
   const request = requestOfUrl(url, headers);
   if (request === undefined) return url === '' ? words.needsUrl : words.badUrl(url);
   return whyRequest(world, { client: from ?? host, namespace }, request, words) ?? words.noClient(from ?? host);

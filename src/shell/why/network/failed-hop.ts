@@ -5,7 +5,7 @@ import type { RoundTrip } from '../../../sim/kernel/network/round-trip.ts';
 import { type Failure, failureOf } from '../../../sim/linux/network/failure.ts';
 import { causeText } from '../../../sim/linux/network/hop-text.ts';
 import { SYSCTLS } from '../../../sim/linux/network/host.ts';
-import type { LostAt } from './kinds.ts';
+import type { LostAt, Tunnel } from './kinds.ts';
 
 export interface FailedHop {
   readonly lost: LostAt;
@@ -30,6 +30,13 @@ export function failedHopOf(trip: RoundTrip, service?: Ref): FailedHop | undefin
   const { cause, direction } = failure;
   const lost = { host: failure.host, isAnswer: direction === 'back', reason: reasonOf(cause) };
   return { lost, cause, look: lookAt(cause, trip[direction]?.destination.ip ?? '') };
+}
+
+/** The tunnel whose outer packet was lost. A firewall sees only that packet, and not the port of the pod. */
+export function tunnelOf({ there, back }: RoundTrip): Tunnel | undefined {
+  const hop = (back ?? there).hops.findLast(({ kind }) => kind === 'wrapped' || kind === 'unwrapped');
+  if (hop?.kind !== 'wrapped') return undefined;
+  return hop.tunnel === 'vxlan' ? { kind: 'vxlanTunnel', port: hop.destination.port } : { kind: 'ipipTunnel' };
 }
 
 /** Whether the fault is in what the CNI plugin has set up for one pod. */

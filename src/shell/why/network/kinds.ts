@@ -8,6 +8,8 @@ export interface LostAt {
   reason: Statement<'lostNoRule' | 'lostNoRoute' | 'lostNoVeth' | 'lostHairpin' | 'lostTooBig'> | string;
 }
 
+export type Tunnel = Statement<'vxlanTunnel' | 'ipipTunnel'>;
+
 /** The kinds of finding of this folder, each with its evidence. */
 export interface NetworkKinds {
   routeToNowhere: { subject: Ref; target: Ref | string; port: string | undefined };
@@ -31,6 +33,8 @@ export interface NetworkKinds {
   lostNoVeth: { ip: string };
   lostHairpin: { device: string };
   lostTooBig: { device: string; mtu: number; bytes: number };
+  vxlanTunnel: { port: number };
+  ipipTunnel: NoEvidence;
   noPlugin: { subject: Ref };
   notEnforced: { subject: Ref; nodes: string };
   forbidden: { subject: Ref; service: Ref; port: string; policies: readonly Ref[] };
@@ -38,7 +42,11 @@ export interface NetworkKinds {
   limitedBy: { policies: readonly Ref[] };
   noLookups: { subject: Ref };
   usesOwnDns: { subject: Ref; addresses: string };
-  noNameServer: { subject: Ref; address: string };
+  noNameServer: { subject: Ref; address: string; service: Ref | undefined };
+  oldNameServer: { subject: Ref; address: string; current: string };
+  onlyOwnNamespace: { subject: Ref; listener: string; own: string; namespace: string };
+  namespaceNotSelected: { subject: Ref; listener: string; selector: string; namespace: string };
+  onlyOtherKinds: { subject: Ref; listener: string; kinds: string };
   strayPods: { subject: Ref; pods: string };
   oldBridge: { subject: Ref; bridge: string };
   wrongCniRange: { subject: Ref; range: string };

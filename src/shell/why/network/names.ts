@@ -2,28 +2,77 @@
 
 import { latest } from '../../../sim/addons/finding.ts';
 import { machineRef } from '../../../sim/addons/refs.ts';
+import { fileOfPod } from '../../../sim/cluster/observe/machines.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
+import { type Resolver, readResolver } from '../../../sim/lib/network/resolver.ts';
 import { askAddons } from '../addon-rules.ts';
-import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, machineOfNode, processesOf, processOf } from '../finding.ts';
 import { refTo } from '../object-refs.ts';
 import { isKubeletConfigFile, lastChangeToFile, lastChangeToObject } from '../past-inputs.ts';
+import { inPod, shownBy } from '../requests/places.ts';
 import { lastChangeToOwner } from '../workloads/owners.ts';
 
 /** Compares what the kubelets write into the pods' resolv.conf with what exists. A cluster that was created without DNS is not broken. */
 export function whyNoNames(context: Investigation): readonly Finding[] {
-  const addresses = new Set(context.objects<Service>('services').map(({ spec }) => spec.clusterIP));
-  const exists = (ip: string) => addresses.has(ip) || context.state.listeners.has(`${ip}:53`);
-  const onService = lastChangeToObject(context, { resource: 'services', namespace: 'kube-system', name: 'kube-dns' });
   return processesOf(context, 'kubelet').flatMap(({ host, memory }) => {
-    const { clusterDns = [], clusterDomain: domain = '' } = memory.config ?? {};
+    const wrong = whyWrongClusterDns(context, host);
+    const domain = memory.config?.clusterDomain ?? '';
+    if (wrong !== undefined || domain === '') return wrong ?? [];
     const change = lastChangeToFile(context, host, isKubeletConfigFile);
-    const input = latest(change, onService);
-    if (input !== undefined && clusterDns.length > 0 && !clusterDns.some(exists))
-      return finding({ kind: 'noNameServer', subject: machineRef(host), address: clusterDns.join(', ') }, input);
-    if (domain === '') return [];
     return askAddons(({ whyUnknownDomain }) => whyUnknownDomain?.(context, { host, domain, change })) ?? [];
   });
+}
+
+function whyWrongClusterDns(context: Investigation, host: string): Finding | undefined {
+  const addresses = clusterDnsOf(context, host);
+  if (addresses.length === 0 || addresses.some((ip) => isNameServer(context, ip))) return undefined;
+  const input = latest(
+    lastChangeToFile(context, host, isKubeletConfigFile),
+    lastChangeToObject(context, { resource: 'services', namespace: 'kube-system', name: 'kube-dns' }),
+  );
+  const [owner] = addresses.flatMap((ip) => serviceAt(context, ip) ?? []);
+  const service = owner && refTo(context, owner);
+  return (
+    input && finding({ kind: 'noNameServer', subject: machineRef(host), address: addresses.join(', '), service }, input)
+  );
+}
+
+/** The kubelet writes a pod's resolv.conf only when it starts the pod. */
+export function whyOldNameServer(context: Investigation, pod: Pod): Finding | undefined {
+  if (!usesClusterDns(pod)) return undefined;
+  const { nameserver: address, spares } = resolverOf(context, pod);
+  const current = clusterDnsOf(context, machineOfNode(context, pod.spec.nodeName));
+  if (address === '' || current.includes(address)) return undefined;
+  const works = (ip: string) => isNameServer(context, ip);
+  if ([address, ...spares].some(works) || !current.some(works)) return undefined;
+  return shownBy(
+    inPod(pod, 'cat /etc/resolv.conf'),
+    finding({ kind: 'oldNameServer', subject: refTo(context, pod), address, current: current.join(', ') }),
+  );
+}
+
+export function resolverOf({ state }: Investigation, pod: Pod): Resolver {
+  return readResolver((path) => fileOfPod(state, pod, path));
+}
+
+function usesClusterDns({ spec: { dnsPolicy, hostNetwork } }: Pod): boolean {
+  return dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && hostNetwork !== true);
+}
+
+function clusterDnsOf(context: Investigation, host: string): readonly string[] {
+  return processOf(context, host, 'kubelet')?.memory.config?.clusterDns ?? [];
+}
+
+/** If kube-dns lacks the port 53, the mistake is in that Service. */
+function isNameServer(context: Investigation, ip: string): boolean {
+  const service = serviceAt(context, ip);
+  if (service === undefined) return context.state.listeners.has(`${ip}:53`);
+  return service.metadata.name === 'kube-dns' || service.spec.ports?.some(({ port }) => port === 53) === true;
+}
+
+function serviceAt(context: Investigation, ip: string): Service | undefined {
+  return context.objects<Service>('services').find(({ spec }) => spec.clusterIP === ip);
 }
 
 /** @param isOfCluster  whether the name that the pod asks for is that of a Service */
@@ -39,5 +88,10 @@ export function whyNoDns(context: Investigation, pod: Pod, isOfCluster: boolean)
       { kind: 'usesOwnDns', subject: refTo(context, pod), addresses: own.join(', ') },
       lastChangeToOwner(context, pod),
     );
-  return service && context.examine(context, service);
+  const host = machineOfNode(context, pod.spec.nodeName);
+  const isOfKubelet = usesClusterDns(pod) && clusterDnsOf(context, host).includes(resolverOf(context, pod).nameserver);
+  return (
+    (isOfKubelet ? whyWrongClusterDns(context, host) : whyOldNameServer(context, pod)) ??
+    (service && context.examine(context, service))
+  );
 }

@@ -2,6 +2,7 @@
 
 import { latest } from '../../../sim/addons/finding.ts';
 import { objectRef } from '../../../sim/addons/refs.ts';
+import type { Gateway, ParentReference } from '../../../sim/addons/traefik/gateway-api.ts';
 import { customObjects, isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { Ingress, KubeObject, Pod, Secret } from '../../../sim/k8s/api/types.ts';
 import { wallMs } from '../../../sim/kernel/kernel.ts';
@@ -14,6 +15,7 @@ import { type Finding, finding, type Investigation } from '../finding.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeToObject } from '../past-inputs.ts';
 import { lastChangeToOwner } from '../workloads/owners.ts';
+import { whyNotAllowed } from './listeners.ts';
 
 /** The running controllers that take this route as their own. */
 function controllersOf(context: Investigation, route: KubeObject): readonly Process[] {
@@ -86,7 +88,7 @@ interface Conditions {
 }
 
 /** The first condition of the Gateway API that is not true. Those of listeners and parents say more than the object's own. */
-function whyNotAccepted(context: Investigation, object: KubeObject): Finding | undefined {
+function whyNotAccepted(context: Investigation, object: KubeObject, cause?: Finding): Finding | undefined {
   const status = (object['status'] ?? {}) as Conditions &
     Partial<Record<'listeners' | 'parents', readonly Conditions[]>>;
   const failed = [...(status.listeners ?? []), ...(status.parents ?? []), status]
@@ -95,7 +97,7 @@ function whyNotAccepted(context: Investigation, object: KubeObject): Finding | u
   if (failed === undefined) return undefined;
   const subject = refTo(context, object);
   const text = [`${failed.type}=${failed.status} (${failed.reason})`, failed.message].filter(Boolean).join(': ');
-  return finding({ kind: 'says', subject, error: text }, lastChangeToOwner(context, object));
+  return finding({ kind: 'says', subject, error: text }, cause ?? lastChangeToOwner(context, object));
 }
 
 export function whyGateway(context: Investigation, gateway: KubeObject): Finding | undefined {
@@ -121,17 +123,12 @@ export function whyGateway(context: Investigation, gateway: KubeObject): Finding
 
 export const GATEWAYS = 'gateways.gateway.networking.k8s.io';
 
-interface Parent {
-  readonly name: string;
-  readonly namespace?: string;
-  readonly kind?: string;
-}
-
 export function whyNotAttached(context: Investigation, route: KubeObject): Finding | undefined {
-  const { parentRefs = [] } = route['spec'] as { readonly parentRefs?: readonly Parent[] };
-  for (const { name, namespace = route.metadata.namespace ?? '', kind = 'Gateway' } of parentRefs) {
+  const { parentRefs = [] } = route['spec'] as { readonly parentRefs?: readonly ParentReference[] };
+  for (const parent of parentRefs) {
+    const { name, namespace = route.metadata.namespace ?? '', kind = 'Gateway' } = parent;
     if (kind !== 'Gateway') continue;
-    const gateway = objectNamed(context.state, `${GATEWAYS}/${namespace}/${name}`);
+    const gateway = objectNamed(context.state, `${GATEWAYS}/${namespace}/${name}`) as Gateway | undefined;
     if (gateway === undefined)
       return finding(
         {
@@ -147,6 +144,8 @@ export function whyNotAttached(context: Investigation, route: KubeObject): Findi
       );
     const cause = whyGateway(context, gateway);
     if (cause !== undefined) return cause;
+    const refusal = whyNotAllowed(context, route, parent, gateway);
+    if (refusal !== undefined) return whyNotAccepted(context, route, refusal) ?? refusal;
   }
   return whyNotAccepted(context, route);
 }

@@ -35,6 +35,8 @@ export const networkEnglish: Sentences<NetworkKinds> = {
   lostNoVeth: ({ ip }) => `no veth connects a pod with the address ${ip}`,
   lostHairpin: ({ device }) => `the bridge port ${device} has hairpin mode off`,
   lostTooBig: ({ device, mtu, bytes }) => `packets of ${bytes} bytes do not fit in the MTU ${mtu} of ${device}`,
+  vxlanTunnel: ({ port }) => `VXLAN, UDP port ${port}`,
+  ipipTunnel: 'IP-in-IP, IP protocol 4',
   noPlugin: ({ subject }) =>
     `${subject} has no network plugin: /etc/cni/net.d is empty. Install one, such as flannel or Calico.`,
   notEnforced: ({ subject, nodes }) =>
@@ -47,8 +49,16 @@ export const networkEnglish: Sentences<NetworkKinds> = {
   noLookups: ({ subject }) => `${subject} cannot resolve names.`,
   usesOwnDns: ({ subject, addresses }) =>
     `${subject} asks the name server ${addresses} of its dnsConfig, not that of the cluster.`,
-  noNameServer: ({ subject, address }) =>
-    `The kubelet of ${subject} gives its pods the name server ${address}, but no Service has that address.`,
+  noNameServer: ({ subject, address, service }) =>
+    `The kubelet of ${subject} gives its pods the name server ${address} (clusterDNS), but ${service === undefined ? 'no Service has that address' : `that is ${service}, which has no port 53`}.`,
+  oldNameServer: ({ subject, address, current }) =>
+    `${subject} keeps its resolv.conf with the name server ${address}, although the kubelet's clusterDNS is ${current} now. Replace the pod.`,
+  onlyOwnNamespace: ({ subject, listener, own, namespace }) =>
+    `The listener ${listener} of ${subject} allows only routes of the namespace ${own}. For those of ${namespace}, set its allowedRoutes.namespaces.from to Selector or All.`,
+  namespaceNotSelected: ({ subject, listener, selector, namespace }) =>
+    `The listener ${listener} of ${subject} allows only routes of namespaces with ${selector} (allowedRoutes). The labels of ${namespace} do not match.`,
+  onlyOtherKinds: ({ subject, listener, kinds }) =>
+    `The listener ${listener} of ${subject} allows only routes of the kind ${kinds} (allowedRoutes.kinds).`,
   strayPods: ({ subject, pods }) =>
     `Nobody reaches ${pods} on ${subject}: their addresses belong to another node now. Delete these pods, and they get new ones.`,
   oldBridge: ({ subject, bridge }) =>

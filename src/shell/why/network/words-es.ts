@@ -36,6 +36,8 @@ export const networkSpanish: Sentences<NetworkKinds> = {
   lostNoVeth: ({ ip }) => `ningún veth conecta un pod con la dirección ${ip}`,
   lostHairpin: ({ device }) => `el puerto ${device} del bridge tiene desactivado el modo hairpin`,
   lostTooBig: ({ device, mtu, bytes }) => `los paquetes de ${bytes} bytes no caben en la MTU ${mtu} de ${device}`,
+  vxlanTunnel: ({ port }) => `VXLAN, puerto UDP ${port}`,
+  ipipTunnel: 'IP-in-IP, protocolo IP 4',
   noPlugin: ({ subject }) =>
     `${subject} no tiene plugin de red: /etc/cni/net.d está vacío. Instala uno, como flannel o Calico.`,
   notEnforced: ({ subject, nodes }) =>
@@ -48,8 +50,16 @@ export const networkSpanish: Sentences<NetworkKinds> = {
   noLookups: ({ subject }) => `${subject} no puede resolver nombres.`,
   usesOwnDns: ({ subject, addresses }) =>
     `${subject} pregunta al servidor de nombres ${addresses} de su dnsConfig, no al del clúster.`,
-  noNameServer: ({ subject, address }) =>
-    `El kubelet de ${subject} da a sus pods el servidor de nombres ${address}, pero ningún Service tiene esa dirección.`,
+  noNameServer: ({ subject, address, service }) =>
+    `El kubelet de ${subject} da a sus pods el servidor de nombres ${address} (clusterDNS), pero ${service === undefined ? 'ningún Service tiene esa dirección' : `ese es ${service}, que no tiene el puerto 53`}.`,
+  oldNameServer: ({ subject, address, current }) =>
+    `${subject} conserva su resolv.conf con el servidor de nombres ${address}, aunque el clusterDNS del kubelet ya es ${current}. Sustituye el pod.`,
+  onlyOwnNamespace: ({ subject, listener, own, namespace }) =>
+    `El listener ${listener} de ${subject} solo admite rutas del namespace ${own}. Para las de ${namespace}, pon Selector o All en su allowedRoutes.namespaces.from.`,
+  namespaceNotSelected: ({ subject, listener, selector, namespace }) =>
+    `El listener ${listener} de ${subject} solo admite rutas de namespaces con ${selector} (allowedRoutes). Las etiquetas de ${namespace} no coinciden.`,
+  onlyOtherKinds: ({ subject, listener, kinds }) =>
+    `El listener ${listener} de ${subject} solo admite rutas de tipo ${kinds} (allowedRoutes.kinds).`,
   strayPods: ({ subject, pods }) =>
     `Nadie llega a ${pods} en ${subject}: sus direcciones son ahora de otro nodo. Borra estos pods y recibirán otras nuevas.`,
   oldBridge: ({ subject, bridge }) =>

@@ -5,6 +5,7 @@ import type { Way } from '../../../sim/cluster/observe/requests/ways.ts';
 import type { Service } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation } from '../finding.ts';
+import { tunnelOf } from '../network/failed-hop.ts';
 import { admitsAddress, whyForbidden } from '../network/policies.ts';
 import { destinationsOf, whyMasqueraded } from '../network/services.ts';
 import { refTo } from '../object-refs.ts';
@@ -25,9 +26,10 @@ export function whyStopped(context: Investigation, way: Way, service: Service | 
   const target = service ?? pod;
   const subject: Ref = target === undefined ? { type: 'address', name: way.ip } : refTo(context, target);
   const caller = placeRef(context, way.from);
+  const tunnel = way.packet && tunnelOf(way.packet.trip);
   if (!isPolicyChain(stop.chain))
     return finding(
-      { kind: 'firewall', subject: machineRef(stop.host), from: caller, to: subject, port, rule: stop.text },
+      { kind: 'firewall', subject: machineRef(stop.host), from: caller, to: subject, port, tunnel, rule: stop.text },
       lastChangeToNetwork(context, stop.host),
     );
   const from = podOf(context, way.from);

@@ -4,7 +4,8 @@ import { machineRef, type Ref } from '../../../sim/addons/refs.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import { isBroken, type Way, waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
-import { hostsEntry } from '../../../sim/lib/network/resolver.ts';
+import { isDnsQuestion } from '../../../sim/lib/network/dns.ts';
+import { hostsEntry, searchNames } from '../../../sim/lib/network/resolver.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import {
   causesOf,
@@ -16,7 +17,8 @@ import {
   type Kind,
 } from '../finding.ts';
 import { isOfPodsPort } from '../network/failed-hop.ts';
-import { apiRequestOf, isRealChange } from '../origins/changes.ts';
+import { resolverOf } from '../network/names.ts';
+import { apiRequestOf } from '../origins/changes.ts';
 import { whyWaited } from '../overload/overload.ts';
 import { lastChangeUs } from '../past-inputs.ts';
 import type { Inquiry } from '../question.ts';
@@ -24,6 +26,7 @@ import { causeOf, failingCalls, lastCallOf } from './causes.ts';
 import { hopsOf, resultOf } from './hops.ts';
 import { isLimitError, isLoginError } from './logins.ts';
 import { addressOf, describeRequest, PORT_FORWARD, placeRef, podOf, podRef, routeOf, serviceOf } from './places.ts';
+import { isStillTrue } from './records.ts';
 import { type Followed, follow, type TestRequest } from './send.ts';
 import { visitorsRequest, whyWrongText, withExpectedText } from './wrong-text.ts';
 
@@ -111,7 +114,7 @@ export function lastFailedRequest(
     const isOutdated = isMisaddressed(again) && lastChangeUs(context) > way.at;
     return again.answer.isRemark === true || isOutdated ? undefined : again;
   }
-  if (!isStillTrue(context, way)) return undefined;
+  if (!isStillTrue(context, way, own)) return undefined;
   // Another history repeats the user's commands, and so has a record of its own.
   const inquiry: Inquiry = (other) => {
     const same = waysOf(other.state).findLast(
@@ -138,8 +141,9 @@ function failedVisit(context: Investigation, ways: readonly Way[]): AskedRequest
   return asked?.answer.isRemark === true ? undefined : asked;
 }
 
-/** `kubectl port-forward` ends when the pod refuses a connection. */
-function canRepeat({ state }: Investigation, { server }: Way): boolean {
+/** `kubectl port-forward` ends when the pod refuses a connection. A test look-up asks only for addresses. */
+function canRepeat({ state }: Investigation, { server, sent }: Way): boolean {
+  if (isDnsQuestion(sent.body) && sent.body.type !== 'A') return false;
   return !isTooLargeToFork(state) && (server?.program !== PORT_FORWARD || state.processes.has(server.process));
 }
 
@@ -197,13 +201,6 @@ function isOfUser({ inputs }: Investigation, way: Way): boolean {
   });
 }
 
-/** For a request that cannot be sent again, such as that of `kubectl run --rm`. */
-function isStillTrue({ inputs }: Investigation, { at }: Way): boolean {
-  return !inputs.some(
-    (logged) => logged.at > at && isRealChange(logged) && apiRequestOf(logged.input)?.resource !== 'pods',
-  );
-}
-
 function requestFor(context: Investigation, way: Way): TestRequest {
   const { from, name, ip, port, asked, sent } = way;
   const read = (path: string) => context.state.hosts.get(from.host)?.files.get(path)?.content;
@@ -213,10 +210,26 @@ function requestFor(context: Investigation, way: Way): TestRequest {
   const lookup = { body: undefined, tls: undefined, protocol: 'tcp', stopsAfter: 'lookup' } as const;
   return {
     from: from.pod ?? from.host,
-    host: skipsSearchDomains(context, way) ? `${host}.` : host,
+    host: skipsSearchDomains(context, way) ? `${host}.` : typedName(context, way),
     port,
     sent: lookup,
   };
+}
+
+/** A resolver that gets no answer stops at its first search domain, so the record has the name only with that domain. */
+function typedName(context: Investigation, { from, name: lookup }: Way): string {
+  const { name = '', failure } = lookup ?? {};
+  const pod = podOf(context, from);
+  if (pod === undefined || failure?.code) return name;
+  const resolver = resolverOf(context, pod);
+  const explainsQueries = (typed: string) =>
+    failure?.tried.every((each) => searchNames(typed, resolver).includes(each)) === true;
+  const shorter = resolver.search.flatMap((domain) =>
+    name.endsWith(`.${domain}`) ? name.slice(0, -domain.length - 1) : [],
+  );
+  return (
+    shorter.find((typed) => searchNames(typed, resolver)[0] === failure?.tried[0] && explainsQueries(typed)) ?? name
+  );
 }
 
 /** As `dig` does, although its pod has them. */

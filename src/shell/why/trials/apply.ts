@@ -11,13 +11,15 @@ import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { configFromKubeconfig, readReply } from '../../../sim/k8s/client/api-client.ts';
 import { has, record, text, withField } from '../../../sim/lib/fields.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
-import { type Investigation, nameOf } from '../finding.ts';
+import type { Investigation } from '../finding.ts';
 import { adminOf } from '../network/test-requests.ts';
 import { podsOf } from '../objects.ts';
 import { apiRequestOf } from '../origins/changes.ts';
 import { runInPieces } from '../origins/pieces.ts';
+import { whyJob } from '../other-objects.ts';
 import type { Work } from '../question.ts';
 import { kubectl } from '../requests/places.ts';
+import { isBlocking, jobsOf, runNow, testJobOf } from '../workloads/cron-jobs.ts';
 import { type Edit, edited, fieldsOf, patchOf } from './edit.ts';
 
 export interface Plan {
@@ -37,24 +39,43 @@ export function planOf(context: Investigation, edit: Edit): Plan | undefined {
   const [before, result] = [object, edited(edit)].map(asStored);
   if (before === undefined || result === undefined) return undefined;
   if ((changes.length > 0 && semanticEqual(result, before)) || kind?.validate(result).length) return undefined;
-  const isRestart = changes.length === 0;
   const hasEnded = isTrue(object, 'Failed') || /Failed|Succeeded/.test(text(object, 'status', 'phase'));
-  if ((/^(Pod|Job)$/.test(object.kind) && (isRestart || hasEnded)) || kind?.validateUpdate(result, before).length) {
-    const ownsClaims = text(object, 'spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted') === 'Delete';
-    if (ownsClaims || text(object, 'status', 'phase') === 'Bound') return undefined;
-    return { edit, requests: [deletion(object), creation(asManifest(context, result))], command: undefined };
-  }
-  const body = patchOf(isRestart ? { ...edit, changes: [{ path: RESTARTED, value: 'now' }] } : edit);
-  const steps: readonly Step[] = [
-    [
-      patch(object, body),
-      isRestart
-        ? kubectl('rollout restart', object)
-        : kubectl('patch', object, `--type=json -p '${JSON.stringify(body).replaceAll("'", '\\u0027')}'`),
-    ],
-    ...stepsAfter(context, result),
-  ];
+  const isPodOrJob = /^(Pod|Job)$/.test(object.kind);
+  if ((isPodOrJob && (changes.length === 0 || hasEnded)) || kind?.validateUpdate(result, before).length)
+    return replacement(context, edit, result);
+  const steps = [...firstStep(edit), ...stepsAfter(context, result)];
+  if (steps.length === 0) return undefined;
   return { edit, requests: steps.map(([request]) => request), command: steps.map(([, line]) => line).join(' && ') };
+}
+
+/**
+ * All that a plan does besides its edit: it restarts pods, starts a Job, or creates the object again.
+ * @returns undefined if it only edits
+ */
+export function controlOf(context: Investigation, { edit: { object, changes }, command }: Plan): Plan | undefined {
+  if (changes.length === 0) return undefined;
+  const edit = { object, changes: [], likelihood: 0 };
+  return command === undefined ? replacement(context, edit, object) : planOf(context, edit);
+}
+
+function replacement(context: Investigation, edit: Edit, result: KubeObject): Plan | undefined {
+  const { object } = edit;
+  const ownsClaims = text(object, 'spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted') === 'Delete';
+  if (ownsClaims || text(object, 'status', 'phase') === 'Bound') return undefined;
+  return { edit, requests: [deletion(object), creation(asManifest(context, result))], command: undefined };
+}
+
+/** The patch; without changes, the restart of a kind that has rollouts. */
+function firstStep(edit: Edit): readonly Step[] {
+  const { object, changes } = edit;
+  if (changes.length > 0) {
+    const body = patchOf(edit);
+    const flags = `--type=json -p '${JSON.stringify(body).replaceAll("'", '\\u0027')}'`;
+    return [[patch(object, body), kubectl('patch', object, flags)]];
+  }
+  if (!/^(Deployment|(Stateful|Daemon)Set)$/.test(object.kind)) return [];
+  const body = patchOf({ ...edit, changes: [{ path: RESTARTED, value: 'now' }] });
+  return [[patch(object, body), kubectl('rollout restart', object)]];
 }
 
 /** A change that nothing reads. */
@@ -80,12 +101,11 @@ function stepsAfter(context: Investigation, object: KubeObject): readonly Step[]
       .filter((pod) => !isTrue(pod, 'Ready'))
       .map((pod) => [deletion(pod), kubectl('delete', pod)]);
   if (object.kind !== 'CronJob') return [];
-  const { apiVersion, kind } = object;
-  const { name, namespace = '', uid } = object.metadata;
-  const ownerReferences = [{ apiVersion, kind, name, uid: uid ?? '', controller: true }];
-  const metadata = { name: `${name}-test`, namespace, ownerReferences };
-  const job = { apiVersion, kind: 'Job', metadata, spec: record(object, 'spec', 'jobTemplate', 'spec') };
-  return [[creation(job), kubectl('create', job, `--from=${nameOf(object)}`).replace('job/', 'job ')]];
+  const blocking = jobsOf(context, object).filter((job) => isBlocking(object, job) && whyJob(context, job));
+  return [
+    ...blocking.map((job): Step => [deletion(job), kubectl('delete', job)]),
+    [creation(testJobOf(object)), runNow(object)],
+  ];
 }
 
 function pathOf({ apiVersion, kind, metadata: { namespace } }: KubeObject, name?: string): string {

@@ -14,6 +14,7 @@ import { podsOf } from '../objects.ts';
 import { hasWorkingRequest } from '../origins/topics.ts';
 import type { Question, Work } from '../question.ts';
 import { allStatuses } from '../workloads/containers.ts';
+import { testJobOf } from '../workloads/cron-jobs.ts';
 import { logOf } from '../workloads/logs.ts';
 import { carryOut, counterpartOf, type Plan, placeboFor } from './apply.ts';
 import { podSpecPath } from './edit.ts';
@@ -83,7 +84,9 @@ function* watch(trial: Trial, copy: World, edited: KubeObject): Work<number | un
   const { scope, fault } = trial;
   // A Job that has given up is only a witness, unless it is the subject.
   const isWitness = (each: KubeObject) => hasGivenUp(each) && !refersTo(fault.subject, each);
-  const workloads = [...new Set([...scope.named.filter((each) => !isWitness(each)), edited])].filter(podSpecPath);
+  const involved = [...new Set([...scope.named.filter((each) => !isWitness(each)), edited])].filter(podSpecPath);
+  // A success of a CronJob may be older than the edit.
+  const workloads = edited.kind === 'CronJob' ? [...involved, testJobOf(edited)] : involved;
   if (!(yield* comeToWork(scope, copy, workloads))) return undefined;
   const goneUs = yield* whenGone(trial, copy, workloads);
   if (goneUs === undefined || !(yield* keepWorking(scope, copy, workloads)) || !isGone(trial, copy)) return undefined;

@@ -11,6 +11,7 @@ export interface TrialsKinds {
   editBoth: { one: Statement; other: Statement };
   editIn: { edit: Statement; object: Ref };
   editRestart: { subject: Ref };
+  editNewRun: NoEvidence;
   curedReady: { subject: Ref };
   curedComplete: { subject: Ref };
   curedWorks: { subject: Ref };

@@ -23,7 +23,7 @@ import { refTo } from '../object-refs.ts';
 import { isOnlyStatus } from '../origins/topics.ts';
 import type { Question, Work } from '../question.ts';
 import { shownBy } from '../requests/places.ts';
-import { type Plan, planOf } from './apply.ts';
+import { controlOf, type Plan, planOf } from './apply.ts';
 import { commandEdits } from './commands.ts';
 import { endsWithPlacebo, isRequest, subjectOfFault, type Trial, tryPlan, works } from './cure.ts';
 import { type Change, type Edit, labelOf, podSpecPath, valueAt } from './edit.ts';
@@ -36,7 +36,6 @@ import { usualEdits } from './usual.ts';
 const MAX_TRIALS = 20;
 /** Edits at which nothing in the error points. */
 const MAX_GUESSES = 6;
-const RESTARTABLE = /^(Deployment|StatefulSet|DaemonSet|Pod|Job)$/;
 
 interface Cure {
   readonly plan: Plan;
@@ -79,7 +78,7 @@ export function endsInStatus(found: Finding): boolean {
   return causes.length === 0 ? isOnlyStatus(found) : causes.some(endsInStatus);
 }
 
-/** It has a proven origin, or comes from a machine, a component, an overload or a limit of the simulator. */
+/** It has a proven origin, or comes from a machine, a component, an outdated Job, an overload or a limit of the simulator. */
 function isBeyondEdits(found: Finding): boolean {
   if (found.atUs !== undefined) return found.isProven === true;
   const { subject, because } = found;
@@ -89,6 +88,7 @@ function isBeyondEdits(found: Finding): boolean {
     subject?.type === 'machine' ||
     subject?.type === 'component' ||
     kindOf(subject) === 'Node' ||
+    found.kind === 'oldJob' ||
     showsAny(cluesOf([found]), ['queuesUp', 'settingsNotSimulated', /not simulated/]) ||
     causesOf(found).some((cause) => !(hasTrigger && cause.atUs !== undefined) && isBeyondEdits(cause))
   );
@@ -132,8 +132,8 @@ function keyOf({ requests }: Plan): string {
 function restartOf({ pods, kinds }: Scope, fault: Finding, object: KubeObject): readonly Edit[] {
   const isOutdated = kinds.has('notReplaced');
   const hasStarted = pods.some(({ status }) => status?.phase === 'Running' || status?.phase === 'Failed');
-  const canBeJudged = isOutdated || isRequest(fault) || !works(object);
-  return hasStarted && canBeJudged && RESTARTABLE.test(object.kind)
+  const canBeJudged = isOutdated || isRequest(fault) || !works(object) || fault.kind === 'lastJobFails';
+  return hasStarted && canBeJudged && podSpecPath(object) !== undefined
     ? [{ object, changes: [], likelihood: isOutdated ? 6 : 1 }]
     : [];
 }
@@ -162,15 +162,14 @@ function* cureFrom(trial: Trial, plan: Plan, reserved: number): Work<Cure | unde
   return next && (yield* cureFrom(trial, next, reserved));
 }
 
-/** An edit of a workload also restarts it, and that alone may be what has helped. */
+/** A cure counts only if the copy fails without the edit. If the other steps of its plan are enough, they are the cure. */
 function* confirmed(trial: Trial, cure: Cure): Work<Cure | undefined> {
   const { scope, fault } = trial;
-  const { object, changes } = cure.plan.edit;
+  const { object } = cure.plan.edit;
   if (yield* endsWithPlacebo(trial, object, cure.seconds)) return undefined;
-  const isRestarted = changes.length > 0 && RESTARTABLE.test(object.kind);
-  const plan = isRestarted ? planOf(scope.context, { object, changes: [], likelihood: 0 }) : undefined;
-  const seconds = plan && (yield* tryPlan(trial, plan)).seconds;
+  const plan = controlOf(scope.context, cure.plan);
   if (plan === undefined) return cure;
+  const { seconds } = yield* tryPlan(trial, plan);
   if (seconds === undefined) return canAfford(trial.budget) ? cure : undefined;
   return restartOf(scope, fault, object).length > 0 ? { plan, seconds } : undefined;
 }
@@ -180,7 +179,8 @@ function report({ scope, fault }: Trial, { plan, seconds }: Cure): Finding {
   const { object, changes } = plan.edit;
   const subject = refTo(context, object);
   const cured = named.find((each) => refersTo(fault.subject, each));
-  let edit: Statement = changes.length === 0 ? { kind: 'editRestart', subject } : changesIn(object, changes);
+  const restart: Statement = object.kind === 'CronJob' ? { kind: 'editNewRun' } : { kind: 'editRestart', subject };
+  let edit = changes.length === 0 ? restart : changesIn(object, changes);
   if (changes.length > 0 && object !== cured) edit = { kind: 'editIn', edit, object: subject };
   const cure = remark({ kind: 'cures', subject, edit, result: resultOf(context, fault, cured), seconds });
   const how = plan.command === undefined ? [remark({ kind: 'mustBeReplaced', subject })] : [];

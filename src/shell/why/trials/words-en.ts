@@ -11,6 +11,7 @@ export const trialsEnglish: Sentences<TrialsKinds> = {
   editBoth: ({ one, other }) => `${one} and ${other}`,
   editIn: ({ edit, object }) => `${edit} in ${object}`,
   editRestart: ({ subject }) => `with a restart of ${subject}`,
+  editNewRun: 'with a new run and no edit',
   curedReady: ({ subject }) => `${subject} is ready`,
   curedComplete: ({ subject }) => `${subject} completes`,
   curedWorks: ({ subject }) => `${subject} works`,

@@ -11,6 +11,7 @@ export const trialsSpanish: Sentences<TrialsKinds> = {
   editBoth: ({ one, other }) => `${one} y ${other}`,
   editIn: ({ edit, object }) => `${edit} en ${object}`,
   editRestart: ({ subject }) => `con un reinicio de ${subject}`,
+  editNewRun: 'con una nueva ejecución y sin cambios',
   curedReady: ({ subject }) => `${subject} está listo`,
   curedComplete: ({ subject }) => `${subject} termina bien`,
   curedWorks: ({ subject }) => `${subject} funciona`,

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../sim/addons/finding.ts';
 import type { Ref } from '../../../sim/addons/refs.ts';
-import type { LostAt } from '../network/kinds.ts';
+import type { LostAt, Tunnel } from '../network/kinds.ts';
 
 /** The kinds of finding of this folder, each with its evidence. */
 export interface WorkloadsKinds {
@@ -76,7 +76,7 @@ export interface WorkloadsKinds {
   noEviction: { subject: Ref; needed: number; healthy: number };
   notDrained: { subject: Ref; pod: Ref };
   notReclaimed: { subject: Ref; error: string };
-  firewall: { subject: Ref; from: Ref; to: Ref; port: number; rule: string };
+  firewall: { subject: Ref; from: Ref; to: Ref; port: number; tunnel: Tunnel | undefined; rule: string };
   unreachable: LostAt & { subject: Ref; to: Ref; port: number };
   configIgnored: { subject: Ref; error: string };
   deadEndpoints: { subject: Ref; addresses: string };

@@ -28,9 +28,9 @@ export function whyNotStarted(context: Investigation, pod: Pod, cause: Waiting):
       ? { kind: 'podStarts', subject, status: reason }
       : { kind: 'podWaits', subject, reason, error: message };
   if (message.includes('failed to setup network')) return finding(waits, whyNoAddress(context, pod, message));
-  // The kubelet pulls images and creates containers only after it has mounted the volumes.
-  const isMounted = /Image|^CreateContainer/.test(reason);
-  const ofVolumes = isMounted ? '' : lastWarning(context, pod, (text) => VOLUME_ERROR.test(text));
+  // After any other warning, an earlier one about volumes is out of date.
+  const awaitsVolumes = /Mount|Volume/.test(cause.warning?.reason ?? '');
+  const ofVolumes = awaitsVolumes ? lastWarning(context, pod, (text) => VOLUME_ERROR.test(text)) : '';
   return finding(
     waits,
     deepest(

@@ -44,10 +44,10 @@ export function lastEvent(
   matches = (_event: KubeEvent) => true,
 ): string {
   const events = objectsOf(state, 'events', metadata.namespace) as (KubeEvent & KubeObject)[];
-  // The pod of a StatefulSet has the name of its predecessor; events about a static pod have the kubelet's own uid.
-  const isRecreated = kind === 'Pod' && metadata.annotations?.['kubernetes.io/config.mirror'] === undefined;
+  // An object may have the name of a deleted one. Events about a Node or a static pod have a uid of the kubelet's own.
+  const hasOwnUid = kind !== 'Node' && metadata.annotations?.['kubernetes.io/config.mirror'] === undefined;
   const isAbout = ({ involvedObject: { name, kind: of, uid = metadata.uid } }: KubeEvent) =>
-    name === metadata.name && of === kind && (!isRecreated || uid === metadata.uid);
+    name === metadata.name && of === kind && (!hasOwnUid || uid === metadata.uid);
   const about = events.filter((event) => isAbout(event) && matches(event));
   return about.at(-1)?.message ?? '';
 }

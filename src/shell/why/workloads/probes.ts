@@ -24,7 +24,7 @@ import {
   nameOf,
   processesOf,
 } from '../finding.ts';
-import { failedHopOf } from '../network/failed-hop.ts';
+import { failedHopOf, tunnelOf } from '../network/failed-hop.ts';
 import { lastChangeToCni } from '../network/pod-network.ts';
 import { destinationsOf } from '../network/services.ts';
 import { refTo } from '../object-refs.ts';
@@ -165,7 +165,15 @@ function whyDropped(context: Investigation, { from, to, port }: Probe, lost: Los
   if (hop === undefined || rule === undefined || isPolicyChain(rule.chain)) return undefined;
   if (/^KUBE-|kube-proxy/.test(`${rule.chain} ${rule.table}`)) return undefined;
   return finding(
-    { kind: 'firewall', subject: machineRef(hop.host), from: from.ref, to: to.ref, port, rule: ruleText(rule) },
+    {
+      kind: 'firewall',
+      subject: machineRef(hop.host),
+      from: from.ref,
+      to: to.ref,
+      port,
+      tunnel: tunnelOf(lost.trip),
+      rule: ruleText(rule),
+    },
     lastChangeToNetwork(context, hop.host, wordOf(rule)) ?? lastChangeToNetwork(context, hop.host),
   );
 }

@@ -111,8 +111,10 @@ export const workloadsEnglish: Sentences<WorkloadsKinds> = {
   notDrained: ({ subject, pod }) => `${subject} is cordoned, but not drained: ${pod} may not be evicted.`,
   notReclaimed: ({ subject, error }) =>
     `${subject} has lost its claim, but has not been deleted${error === '' ? '.' : `: ${error}`}`,
-  firewall: ({ subject, from, to, port, rule }) =>
-    `The firewall of ${subject} drops packets from ${from} to ${to} (port ${port}): ${rule}`,
+  firewall: ({ subject, from, to, port, tunnel, rule }) =>
+    tunnel !== undefined
+      ? `The firewall of ${subject} blocks the tunnel between the nodes (${tunnel}), which carries the packets from ${from} to ${to}: ${rule}`
+      : `The firewall of ${subject} drops packets from ${from} to ${to} (port ${port}): ${rule}`,
   unreachable: ({ subject, to, port, host, isAnswer, reason }) =>
     `${isAnswer ? 'The answers to packets' : 'Packets'} from ${subject} to ${to} (port ${port}) get lost on ${host}: ${reason}`,
   configIgnored: ({ subject, error }) =>

@@ -113,8 +113,10 @@ export const workloadsSpanish: Sentences<WorkloadsKinds> = {
   notDrained: ({ subject, pod }) => `${subject} está cerrado con cordon, pero no vacío: no se puede desalojar ${pod}.`,
   notReclaimed: ({ subject, error }) =>
     `${subject} se ha quedado sin claim, pero no se ha borrado${error === '' ? '.' : `: ${error}`}`,
-  firewall: ({ subject, from, to, port, rule }) =>
-    `El firewall de ${subject} tira los paquetes de ${from} a ${to} (puerto ${port}): ${rule}`,
+  firewall: ({ subject, from, to, port, tunnel, rule }) =>
+    tunnel !== undefined
+      ? `El firewall de ${subject} bloquea el túnel entre los nodos (${tunnel}), que lleva los paquetes de ${from} a ${to}: ${rule}`
+      : `El firewall de ${subject} tira los paquetes de ${from} a ${to} (puerto ${port}): ${rule}`,
   unreachable: ({ subject, to, port, host, isAnswer, reason }) =>
     `${isAnswer ? 'Las respuestas a los' : 'Los'} paquetes de ${subject} a ${to} (puerto ${port}) se pierden en ${host}: ${reason}`,
   configIgnored: ({ subject, error }) =>

@@ -45,17 +45,29 @@ function objectsBelow(store: EtcdStore, prefix: string): KubeObject[] {
 interface Definition extends KubeObject {
   readonly spec: {
     readonly group: string;
-    readonly names: { readonly plural: string; readonly kind: string; readonly singular?: string };
+    readonly names: {
+      readonly plural: string;
+      readonly kind: string;
+      readonly singular?: string;
+      readonly shortNames?: readonly string[];
+    };
   };
+}
+
+/** The CustomResourceDefinition of a kind, by any of its names, with or without its group. */
+export function definitionCalled(state: KernelState, kindName: string): Definition | undefined {
+  const [resource = '', ...rest] = kindName.toLowerCase().split('.');
+  return (objectsOf(state, 'customresourcedefinitions') as Definition[]).find(
+    ({ spec: { group, names } }) =>
+      (rest.length === 0 || rest.join('.') === group) &&
+      [names.plural, names.singular, names.kind.toLowerCase(), ...(names.shortNames ?? [])].includes(resource),
+  );
 }
 
 /** Custom resources of a kind (`ingressroute`, `ingressroutes.traefik.io`) in one namespace or in all. */
 export function customObjects(state: KernelState, kindName: string, namespace?: string): KubeObject[] {
   const store = clusterStore(state);
-  const wanted = kindName.toLowerCase();
-  const found = (objectsOf(state, 'customresourcedefinitions') as Definition[]).find(({ spec: { names }, metadata }) =>
-    [names.plural, names.singular, names.kind.toLowerCase(), metadata.name].includes(wanted),
-  );
+  const found = definitionCalled(state, kindName);
   if (store === undefined || found === undefined) return [];
   const prefix = `/registry/${found.spec.group}/${found.spec.names.plural}/`;
   return objectsBelow(store, namespace === undefined ? prefix : `${prefix}${namespace}/`);

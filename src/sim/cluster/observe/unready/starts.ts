@@ -3,6 +3,7 @@
 import { summarizePod } from '../../../k8s/api/pods/pod-row.ts';
 import type { ContainerState, Pod } from '../../../k8s/api/types.ts';
 import { isWithin } from '../../../lib/paths.ts';
+import { isTrue } from '../objects.ts';
 import {
   type ContainerCause,
   fieldOf,
@@ -13,7 +14,7 @@ import {
 } from './cause.ts';
 import { variableMistake, volumeMistake } from './references.ts';
 import { settingMistake } from './security.ts';
-import { type Examined, lastWarningOf } from './surroundings.ts';
+import { type Examined, lastWarningOf, type PodEvent } from './surroundings.ts';
 
 const IMAGE_REASON = /Image/;
 const UNKNOWN_IMAGE = /: not found$|repository does not exist/;
@@ -22,13 +23,26 @@ const DENIED = /403 Forbidden|401 UNAUTHORIZED/i;
 /** Other errors of a pull may come from the node or the network. */
 const WRONG_NAME = /invalid reference format|no such host|not simulated/;
 
-export function startingCause({ events, pod }: Examined, waiting: ContainerState['waiting']): PodCause {
-  const warning = events.findLast(({ isWarning, reason }) => isWarning && reason !== 'FailedScheduling');
+export function startingCause(subject: Examined, waiting: ContainerState['waiting']): PodCause {
+  const { events, pod } = subject;
+  const warning = openWarningOf(subject);
   const message = waiting?.message || warning?.message || '';
   // The kubelet turns to the containers only after it has mounted the volumes.
   const isMounted = events.some(({ container }) => container !== undefined);
   const mistake = isMounted ? undefined : volumeMistake(pod, message);
   return { kind: 'starting', reason: waiting?.reason ?? summarizePod(pod).status, message, warning, mistake };
+}
+
+/** The newest warning about a step that the pod has not passed since. */
+function openWarningOf({ cluster, events, pod }: Examined): PodEvent | undefined {
+  const progress = events.findLastIndex(({ isWarning, reason }) => !isWarning && /^Pull(ing|ed)$/.test(reason));
+  const warning = events
+    .slice(progress + 1)
+    .findLast((event) => event.isWarning && event.reason !== 'FailedScheduling');
+  if (warning?.reason !== 'NetworkNotReady') return warning;
+  // This warning repeats so often that the kubelet drops the pod's later Events for minutes.
+  const node = cluster.all('nodes').find(({ metadata }) => metadata.name === pod.spec.nodeName);
+  return node !== undefined && isTrue(node, 'Ready') ? undefined : warning;
 }
 
 /** @param reason  of the waiting container, with its message */
