@@ -14,7 +14,7 @@ import { whyIgnoredManifest, whyTwoManifests } from './control-plane/static-pods
 import { whyWebhook } from './control-plane/webhooks.ts';
 import { deepest } from './deepest.ts';
 import { type Finding, finding, type Investigation, machineOfNode } from './finding.ts';
-import { whyOldNameServer } from './network/names.ts';
+import { whyWrongNameServer } from './network/names.ts';
 import { whyPodsFromUrl } from './network/open-ports.ts';
 import { whyNoLookups, whyPolicy } from './network/policies.ts';
 import { whyGateway } from './network/route-controllers.ts';
@@ -78,7 +78,7 @@ export function whyHiddenInPod(context: Investigation, pod: Pod): Finding | unde
     return whyPodsFromUrl(context, machineOfNode(context, pod.spec.nodeName));
   const symptom = deepest(whyOverloaded(context, pod), whyOutgrown(context, pod), whyCrashed(context, pod));
   if (symptom !== undefined || isOver(pod)) return symptom;
-  return deepest(...odditiesOf(context, pod), whyOldSettings(context, pod), whyOldNameServer(context, pod));
+  return deepest(...odditiesOf(context, pod), whyOldSettings(context, pod), whyWrongNameServer(context, pod));
 }
 
 /** A symptom comes before a mistake that has none, because that mistake may have nothing to do with it. */

@@ -43,7 +43,7 @@ export interface NetworkKinds {
   noLookups: { subject: Ref };
   usesOwnDns: { subject: Ref; addresses: string };
   noNameServer: { subject: Ref; address: string; service: Ref | undefined };
-  oldNameServer: { subject: Ref; address: string; current: string };
+  wrongNameServer: { subject: Ref; address: string; corrected: string | undefined };
   onlyOwnNamespace: { subject: Ref; listener: string; own: string; namespace: string };
   namespaceNotSelected: { subject: Ref; listener: string; selector: string; namespace: string };
   onlyOtherKinds: { subject: Ref; listener: string; kinds: string };

@@ -38,17 +38,20 @@ function whyWrongClusterDns(context: Investigation, host: string): Finding | und
   );
 }
 
-/** The kubelet writes a pod's resolv.conf only when it starts the pod. */
-export function whyOldNameServer(context: Investigation, pod: Pod): Finding | undefined {
+/** The kubelet writes a pod's resolv.conf only when it starts the pod, so a wrong clusterDNS outlasts its correction. */
+export function whyWrongNameServer(context: Investigation, pod: Pod): Finding | undefined {
   if (!usesClusterDns(pod)) return undefined;
   const { nameserver: address, spares } = resolverOf(context, pod);
-  const current = clusterDnsOf(context, machineOfNode(context, pod.spec.nodeName));
-  if (address === '' || current.includes(address)) return undefined;
+  const host = machineOfNode(context, pod.spec.nodeName);
+  const setting = clusterDnsOf(context, host);
   const works = (ip: string) => isNameServer(context, ip);
-  if ([address, ...spares].some(works) || !current.some(works)) return undefined;
+  if (address === '' || [address, ...spares].some(works)) return undefined;
+  const corrected = setting.some(works) ? setting.join(', ') : undefined;
+  const cause = corrected === undefined ? whyWrongClusterDns(context, host) : undefined;
+  if (corrected === undefined && cause === undefined) return undefined;
   return shownBy(
     inPod(pod, 'cat /etc/resolv.conf'),
-    finding({ kind: 'oldNameServer', subject: refTo(context, pod), address, current: current.join(', ') }),
+    finding({ kind: 'wrongNameServer', subject: refTo(context, pod), address, corrected }, cause),
   );
 }
 
@@ -88,10 +91,5 @@ export function whyNoDns(context: Investigation, pod: Pod, isOfCluster: boolean)
       { kind: 'usesOwnDns', subject: refTo(context, pod), addresses: own.join(', ') },
       lastChangeToOwner(context, pod),
     );
-  const host = machineOfNode(context, pod.spec.nodeName);
-  const isOfKubelet = usesClusterDns(pod) && clusterDnsOf(context, host).includes(resolverOf(context, pod).nameserver);
-  return (
-    (isOfKubelet ? whyWrongClusterDns(context, host) : whyOldNameServer(context, pod)) ??
-    (service && context.examine(context, service))
-  );
+  return whyWrongNameServer(context, pod) ?? (service && context.examine(context, service));
 }

@@ -51,8 +51,10 @@ export const networkEnglish: Sentences<NetworkKinds> = {
     `${subject} asks the name server ${addresses} of its dnsConfig, not that of the cluster.`,
   noNameServer: ({ subject, address, service }) =>
     `The kubelet of ${subject} gives its pods the name server ${address} (clusterDNS), but ${service === undefined ? 'no Service has that address' : `that is ${service}, which has no port 53`}.`,
-  oldNameServer: ({ subject, address, current }) =>
-    `${subject} keeps its resolv.conf with the name server ${address}, although the kubelet's clusterDNS is ${current} now. Replace the pod.`,
+  wrongNameServer: ({ subject, address, corrected }) =>
+    corrected === undefined
+      ? `${subject} asks ${address} for names, where no name server answers.`
+      : `${subject} keeps its resolv.conf with the name server ${address}, although the kubelet's clusterDNS is ${corrected} now. Replace the pod.`,
   onlyOwnNamespace: ({ subject, listener, own, namespace }) =>
     `The listener ${listener} of ${subject} allows only routes of the namespace ${own}. For those of ${namespace}, set its allowedRoutes.namespaces.from to Selector or All.`,
   namespaceNotSelected: ({ subject, listener, selector, namespace }) =>

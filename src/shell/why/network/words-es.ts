@@ -52,8 +52,10 @@ export const networkSpanish: Sentences<NetworkKinds> = {
     `${subject} pregunta al servidor de nombres ${addresses} de su dnsConfig, no al del clúster.`,
   noNameServer: ({ subject, address, service }) =>
     `El kubelet de ${subject} da a sus pods el servidor de nombres ${address} (clusterDNS), pero ${service === undefined ? 'ningún Service tiene esa dirección' : `ese es ${service}, que no tiene el puerto 53`}.`,
-  oldNameServer: ({ subject, address, current }) =>
-    `${subject} conserva su resolv.conf con el servidor de nombres ${address}, aunque el clusterDNS del kubelet ya es ${current}. Sustituye el pod.`,
+  wrongNameServer: ({ subject, address, corrected }) =>
+    corrected === undefined
+      ? `${subject} consulta los nombres a ${address}, donde no responde ningún servidor de nombres.`
+      : `${subject} conserva su resolv.conf con el servidor de nombres ${address}, aunque el clusterDNS del kubelet ya es ${corrected}. Sustituye el pod.`,
   onlyOwnNamespace: ({ subject, listener, own, namespace }) =>
     `El listener ${listener} de ${subject} solo admite rutas del namespace ${own}. Para las de ${namespace}, pon Selector o All en su allowedRoutes.namespaces.from.`,
   namespaceNotSelected: ({ subject, listener, selector, namespace }) =>

@@ -1,6 +1,7 @@
 /** Decides by experiments whether one change is the origin of a problem, only its trigger, or neither. */
 
 import { areAlike, kindOf } from '../../../sim/addons/refs.ts';
+import { deepEqual } from '../../../sim/k8s/api/equal.ts';
 import { type Finding, type Investigation, proven } from '../finding.ts';
 import { objectsLike } from '../object-refs.ts';
 import { inputAt } from '../past-inputs.ts';
@@ -126,8 +127,20 @@ function plainWordsOf(error = ''): readonly string[] {
 
 /** Without the object that fails there is no symptom, whatever has broken it. So its creation is no origin. */
 export function isBirth(context: Investigation, symptom: Finding, effect: Finding, index: number): boolean {
-  if (createsSubject(context, index, symptom)) return true;
+  if (createsSubject(context, index, symptom) || deletesPredecessor(context, index, symptom)) return true;
   return isOnlyStatus(effect) && createsSubject(context, index, effect);
+}
+
+/** An earlier object of the same name is another object. Only a command that both deletes and creates it has changed it. */
+function deletesPredecessor(context: Investigation, index: number, symptom: Finding): boolean {
+  const { inputs } = context;
+  const own = inputs[index]!;
+  if (apiRequestOf(own.input)?.request.method !== 'DELETE') return false;
+  const next = inputs.findIndex(
+    (_, each) => each > index && haveOneTarget(inputs, index, each) && isCreation(inputs, each),
+  );
+  const isOneCommand = own.command !== undefined && deepEqual(own.command, inputs[next]?.command);
+  return next >= 0 && !isOneCommand && createsSubject(context, next, symptom);
 }
 
 /** A problem that is gone together with an object that nobody has deleted proves nothing. Nor does a missing object that turns it into another problem. */

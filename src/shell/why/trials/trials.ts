@@ -130,9 +130,11 @@ function keyOf({ requests }: Plan): string {
  * which is sent again, or for a rule that compares what a program has read with what there is now.
  */
 function restartOf({ pods, kinds }: Scope, fault: Finding, object: KubeObject): readonly Edit[] {
+  // The pods of the failed run may be gone.
+  if (object.kind === 'CronJob') return fault.kind === 'lastJobFails' ? [{ object, changes: [], likelihood: 1 }] : [];
   const isOutdated = kinds.has('notReplaced');
   const hasStarted = pods.some(({ status }) => status?.phase === 'Running' || status?.phase === 'Failed');
-  const canBeJudged = isOutdated || isRequest(fault) || !works(object) || fault.kind === 'lastJobFails';
+  const canBeJudged = isOutdated || isRequest(fault) || !works(object);
   return hasStarted && canBeJudged && podSpecPath(object) !== undefined
     ? [{ object, changes: [], likelihood: isOutdated ? 6 : 1 }]
     : [];
