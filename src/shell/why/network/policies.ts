@@ -8,6 +8,7 @@ import { formatSelector, matchesSelector, selectorOf } from '../../../sim/k8s/ap
 import type { NetworkPolicy, Pod } from '../../../sim/k8s/api/types.ts';
 import { type Finding, finding, type Investigation, remark } from '../finding.ts';
 import { refTo } from '../object-refs.ts';
+import { wasReached } from '../requests/records.ts';
 import { lastChangeToOwner } from '../workloads/owners.ts';
 import {
   type Comparison,
@@ -180,6 +181,9 @@ export function whyShutOut(
     );
   const isRefused = (client: Pod) => destinations.every((to) => refusingPolicies(context, client, to).length > 0);
   if (destinations.some(isForOutside) || !clientsOf(context, destinations).every(isRefused)) return undefined;
+  // The allowed clients may be pods that run only for a moment.
+  const pods = destinations.map(({ pod }) => pod);
+  if (wasReached(context, pods)) return undefined;
   // Among equally near rules, the one for a client of the same namespace is the most likely.
   const isFar = ({ metadata }: Pod) => Number(metadata.namespace !== first.pod.metadata.namespace);
   const clients = clientsOf(context, destinations).toSorted((a, b) => isFar(a) - isFar(b));

@@ -26,7 +26,7 @@ import { causeOf, failingCalls, lastCallOf } from './causes.ts';
 import { hopsOf, resultOf } from './hops.ts';
 import { isLimitError, isLoginError } from './logins.ts';
 import { addressOf, describeRequest, PORT_FORWARD, placeRef, podOf, podRef, routeOf, serviceOf } from './places.ts';
-import { isStillTrue } from './records.ts';
+import { isCorrected, isStillTrue } from './records.ts';
 import { type Followed, follow, type TestRequest } from './send.ts';
 import { visitorsRequest, whyWrongText, withExpectedText } from './wrong-text.ts';
 
@@ -111,7 +111,8 @@ export function lastFailedRequest(
   const request = requestFor(context, way);
   const again = canRepeat(context, way) ? askAbout(context, request) : undefined;
   if (again !== undefined) {
-    const isOutdated = isMisaddressed(again) && lastChangeUs(context) > way.at;
+    const isOutdated =
+      (isMisaddressed(again) && lastChangeUs(context) > way.at) || isCorrected(context, way, again.answer, own);
     return again.answer.isRemark === true || isOutdated ? undefined : again;
   }
   if (!isStillTrue(context, way, own)) return undefined;

@@ -75,6 +75,13 @@ export function wayOf(state: KernelState, id: CallId): Way | undefined {
   return call && requestWay(call);
 }
 
+/** The names for which the caller of a way has got an address since. Such a look-up is no way of its own. */
+export function namesFoundAfter(state: KernelState, { at, from }: Way): readonly string[] {
+  return namesIn(
+    state.recording.roots.filter((call) => call.at > at && call.caller.ip === from.ip && hasAddress(call)),
+  );
+}
+
 /** Whether the request got no answer or an error. */
 export function hasFailed({ answer, name, packet }: Way): boolean {
   return answer === undefined ? name?.failure !== undefined || packet?.outcome === 'dropped' : answer.isFailure;
