@@ -94,11 +94,11 @@ test('a wrong clusterDNS is named, and outlasts its correction in an old pod', {
 });
 
 describe('a CronJob', { timeout: SLOW }, () => {
-  const cronJob = (image: string, command: string, spec: object) =>
-    `kubectl create cronjob tick --image=${image} --schedule='2 9 * * *' -- ${command}
+  const cronJob = (image: string, command: string, spec: object, schedule = '2 9 * * *') =>
+    `kubectl create cronjob tick --image=${image} --schedule='${schedule}' -- ${command}
     kubectl patch cronjob tick -p '${JSON.stringify({ spec })}'; sleep 130`;
   const daily = { timeZone: 'Etc/UTC', jobTemplate: { spec: { backoffLimit: 0 } } };
-  const stuck = cronJob('busybox:1.366', 'date', { schedule: '* * * * *', concurrencyPolicy: 'Forbid' });
+  const stuck = cronJob('busybox:1.366', 'date', { concurrencyPolicy: 'Forbid' }, '* * * * *');
 
   test('whose template is mended gets no fix', async () => {
     const path = '/spec/jobTemplate/spec/template/spec/containers/0/command';

@@ -131,11 +131,11 @@ export function isBirth(context: Investigation, symptom: Finding, effect: Findin
   return isOnlyStatus(effect) && createsSubject(context, index, effect);
 }
 
-/** An earlier object of the same name is another object. Only a command that both deletes and creates it has changed it. */
+/** An earlier workload of the same name leaves nothing behind, unlike a claim. A command that also creates the new one has changed it. */
 function deletesPredecessor(context: Investigation, index: number, symptom: Finding): boolean {
   const { inputs } = context;
   const own = inputs[index]!;
-  if (apiRequestOf(own.input)?.request.method !== 'DELETE') return false;
+  if (!isOnWorkload(own.input) || apiRequestOf(own.input)?.request.method !== 'DELETE') return false;
   const next = inputs.findIndex(
     (_, each) => each > index && haveOneTarget(inputs, index, each) && isCreation(inputs, each),
   );
