@@ -1,15 +1,35 @@
 /** Explains why the listeners of a Gateway do not allow a route. */
 
 import { latest } from '../../../sim/addons/finding.ts';
-import type { Gateway, Listener, ParentReference } from '../../../sim/addons/traefik/gateway-api.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { formatSelector, matchesSelector, selectorOf } from '../../../sim/k8s/api/selector.ts';
-import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import type { KubeObject, LabelSelector } from '../../../sim/k8s/api/types.ts';
 import { type Finding, finding, type Investigation, type Statement } from '../finding.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeToObject } from '../past-inputs.ts';
 import { kubectl, shownBy } from '../requests/places.ts';
 import { lastChangeToOwner } from '../workloads/owners.ts';
+
+export interface Gateway extends KubeObject {
+  readonly spec: { readonly listeners: readonly Listener[] };
+}
+
+interface Listener {
+  readonly name: string;
+  readonly port: number;
+  readonly allowedRoutes?: {
+    readonly namespaces?: { readonly from?: string; readonly selector?: LabelSelector };
+    readonly kinds?: readonly { readonly kind: string }[];
+  };
+}
+
+export interface ParentReference {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly kind?: string;
+  readonly sectionName?: string;
+  readonly port?: number;
+}
 
 /** @returns undefined if one of the listeners that the route names allows it */
 export function whyNotAllowed(

@@ -2,7 +2,6 @@
 
 import { latest } from '../../../sim/addons/finding.ts';
 import { objectRef } from '../../../sim/addons/refs.ts';
-import type { Gateway, ParentReference } from '../../../sim/addons/traefik/gateway-api.ts';
 import { customObjects, isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { Ingress, KubeObject, Pod, Secret } from '../../../sim/k8s/api/types.ts';
 import { wallMs } from '../../../sim/kernel/kernel.ts';
@@ -15,7 +14,7 @@ import { type Finding, finding, type Investigation } from '../finding.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeToObject } from '../past-inputs.ts';
 import { lastChangeToOwner } from '../workloads/owners.ts';
-import { whyNotAllowed } from './listeners.ts';
+import { type Gateway, type ParentReference, whyNotAllowed } from './listeners.ts';
 
 /** The running controllers that take this route as their own. */
 function controllersOf(context: Investigation, route: KubeObject): readonly Process[] {

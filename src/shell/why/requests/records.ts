@@ -3,13 +3,13 @@
 import { deletionsOf } from '../../../sim/cluster/observe/deletions.ts';
 import { isOver } from '../../../sim/cluster/observe/objects.ts';
 import { isBroken, namesFoundAfter, type Way, waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
+import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { wallMs } from '../../../sim/kernel/kernel.ts';
 import { editDistance } from '../../../sim/lib/edit-distance.ts';
 import { parseTime } from '../../../sim/lib/time/time.ts';
 import { MILLISECOND } from '../../../sim/lib/units.ts';
 import { causesOf, type Finding, type Investigation, type Kind } from '../finding.ts';
-import { destinationsOf } from '../network/services.ts';
 import { apiRequestOf, isRealChange } from '../origins/changes.ts';
 import { describeRequest, podOf, serviceOf } from './places.ts';
 
@@ -100,8 +100,11 @@ function hasNewServer(context: Investigation, way: Way): boolean {
   const { code, query } = way.name?.failure ?? {};
   const service = serviceOf(context, code === '' && query !== undefined ? query : way)?.service;
   const sentMs = wallMs(state, 'laptop') - (state.now - way.at) / MILLISECOND;
-  return (service === undefined ? [] : destinationsOf(context, service)).some(({ pod }) => {
-    const ready = pod.status?.conditions?.find(({ type }) => type === 'Ready');
-    return (parseTime(ready?.lastTransitionTime) ?? 0) > sentMs;
+  if (service?.spec.selector === undefined) return false;
+  const selector = selectorOfMap(service.spec.selector);
+  return context.objects<Pod>('pods').some(({ metadata, status }) => {
+    const ready = status?.conditions?.find((each) => each.type === 'Ready' && each.status === 'True');
+    const isOwn = metadata.namespace === service.metadata.namespace && matchesSelector(selector, metadata.labels);
+    return isOwn && (parseTime(ready?.lastTransitionTime) ?? 0) > sentMs;
   });
 }
