@@ -158,7 +158,8 @@ export type Input =
       /** Of an earlier packet that this one repeats. */
       readonly sourcePort?: number | undefined;
     }
-  | { readonly type: 'fault'; readonly fault: Fault; readonly heal: boolean }
+  /** `number`: what the user was told. It is logged because a long history forgets the inputs from which it follows. */
+  | { readonly type: 'fault'; readonly fault: Fault; readonly heal: boolean; readonly number?: number }
   /** Suspends all machines: afterwards their clocks are `ms` ahead, and nothing else has happened. */
   | { readonly type: 'sleep'; readonly ms: number };
 

@@ -38,7 +38,7 @@ function faultRows({ state, text, cluster }: ViewModel): readonly MenuRow[] {
     choice: { kind: 'command', line: `fault heal ${which}`, isWhole: true },
   });
   return [
-    ...broken.map((fault, index) => heal(String(index + 1), fault)),
+    ...broken.map(({ number, name }) => heal(String(number), name)),
     ...(broken.length > 1 ? [heal('all', text.sandbox.everything)] : []),
     ...(asks === 'KIND' ? words : []).map(
       (word): MenuRow => ({

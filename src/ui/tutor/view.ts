@@ -305,8 +305,8 @@ export interface HistoryProvider {
 
 /** Available and active faults. */
 export interface FaultProvider {
-  /** Active faults injected by the user, in the order used by the shell's `fault heal`. */
-  broken(): readonly string[];
+  /** Active faults injected by the user, with the numbers that the shell's `fault heal` takes. */
+  broken(): readonly { readonly number: number; readonly name: string }[];
   /** Possible next words of a fault command: `cut`, `node-1`, … `asks` is empty if the command is complete; `words` is empty if the user must type. */
   next(words: readonly string[]): { readonly asks: string; readonly words: readonly string[] };
   /** @returns the description of a kind of fault */

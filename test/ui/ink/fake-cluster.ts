@@ -295,7 +295,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     scene: staticCluster((): ClusterView => provider.view).scene,
     panorama: staticCluster((): ClusterView => provider.view).panorama,
     faults: {
-      broken: () => ['power node-2'],
+      broken: () => [{ number: 1, name: 'power node-2' }],
       next: () => ({ asks: 'KIND', words: ['kill', 'power', 'cut'] }),
       about: (kind: string, language: Language) =>
         FAULTS.find((fault) => fault.kind === kind)?.words[language].what ?? '',

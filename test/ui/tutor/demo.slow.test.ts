@@ -50,7 +50,7 @@ test('requests fail until the cluster notices a lost machine, and each switch po
   await Promise.all([demo.flip('node-1'), demo.flip('node-2')]);
   expect([after(30, demo).fails, after(90, demo).fails]).toEqual([true, false]);
   await demo.flip('node-2');
-  expect(demo.cluster.faults.broken()).toEqual(['power node-1']);
+  expect(demo.cluster.faults.broken()).toEqual([{ number: 1, name: 'power node-1' }]);
   demo.cluster.rewind(10_000_000);
   const off = demo.view('en').switches.flatMap(({ at, isOn }) => (isOn ? [] : at));
   expect([off, demo.lastFlip()]).toEqual([['node-1', 'node-2'], undefined]);

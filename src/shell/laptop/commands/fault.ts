@@ -1,5 +1,6 @@
 /** `fault list|inject|heal`: injects faults and repairs them. */
 
+import { numberOf } from '../../../sim/cluster/faults/active-faults.ts';
 import { nextFaultWord } from '../../../sim/cluster/faults/choices.ts';
 import type { FaultField } from '../../../sim/cluster/faults/define.ts';
 import { describeFault, FAULTS, type Fault, isLasting, usageOf } from '../../../sim/cluster/faults/faults.ts';
@@ -31,7 +32,7 @@ export const fault: ShellCommand = {
       words.length <= 2
         ? ['list', 'inject', 'heal']
         : words[1] === 'heal'
-          ? ['all', ...brokenByHand(io.memory, io.gateway.world).map((_, i) => String(i + 1))]
+          ? ['all', ...brokenByHand(io.memory, io.gateway.world).map(({ number }) => String(number))]
           : nextFaultWord(stateOf(io), words.slice(2, -1)).words;
     return candidates.filter((candidate) => candidate.startsWith(word));
   },
@@ -52,8 +53,8 @@ function list(io: CommandIo): number {
   const broken = brokenByHand(io.memory, io.gateway.world);
   if (broken.length === 0) io.stdout(`${words.nothingBroken}\n`);
   else {
-    const rows = broken.map(({ fault: each, atUs }, i) => [
-      String(i + 1),
+    const rows = broken.map(({ fault: each, atUs, number }) => [
+      String(number),
       describeFault(each),
       `${((io.gateway.world.now - atUs) / 1e6).toFixed(0)}s`,
     ]);
@@ -65,11 +66,11 @@ function list(io: CommandIo): number {
 function inject(args: readonly string[], io: CommandIo): number {
   const read = readFault(args, io);
   if (typeof read === 'string') return fail(io, `fault: ${read}`, 2);
-  const result = io.gateway.inject({ type: 'fault', fault: read, heal: false });
+  const number = numberOf(read, brokenByHand(io.memory, io.gateway.world));
+  const result = io.gateway.inject({ type: 'fault', fault: read, heal: false, ...(isLasting(read) && { number }) });
   if (!result.ok) return fail(io, `fault: ${result.error}`);
   const { heals } = ownWords(io.memory.language());
-  const number = isLasting(read) ? ` (${heals(brokenByHand(io.memory, io.gateway.world).length)})` : '';
-  io.stdout(`${describeFault(read)}${number}\n`);
+  io.stdout(`${describeFault(read)}${isLasting(read) ? ` (${heals(number)})` : ''}\n`);
   return 0;
 }
 
@@ -135,11 +136,11 @@ function heal(args: readonly string[], io: CommandIo): number {
   const words = ownWords(io.memory.language());
   const [which = 'all'] = args;
   if (args.length > 1 && !/^\d+$/.test(which) && which !== 'all') return healByWords(args, io);
-  const faults = brokenByHand(io.memory, io.gateway.world).map((each) => each.fault);
-  const index = Number(which) - 1;
-  if (which !== 'all' && faults.length > 0 && faults[index] === undefined)
+  const broken = brokenByHand(io.memory, io.gateway.world);
+  const faults = broken.filter(({ number }) => which === 'all' || number === Number(which)).map(({ fault }) => fault);
+  if (broken.length > 0 && faults.length === 0)
     return fail(io, `fault: there is no fault number ${which}; fault list shows them`, 2);
-  const chosen = which === 'all' ? [...faults, ...powerCuts(io, faults)] : faults.slice(index, index + 1);
+  const chosen = which === 'all' ? [...faults, ...powerCuts(io, faults)] : faults;
   if (chosen.length === 0) io.stdout(`${words.nothingBroken}\n`);
   for (const each of chosen) {
     const result = io.gateway.inject({ type: 'fault', fault: each, heal: true });

@@ -13,7 +13,7 @@ import type { PodInterface } from '../../k8s/client/pod-interfaces.ts';
 import type { AutoscalerHistory } from '../../k8s/controllers/workloads/autoscaler-limits.ts';
 import type { HostMount } from '../../kernel/files/mounts.ts';
 import type { MetLimit } from '../../kernel/met-limit.ts';
-import type { Fault } from '../faults/faults.ts';
+import type { RecordedFault } from '../faults/active-faults.ts';
 
 export interface SavedState {
   /** Virtual time since the cluster was created, microseconds. */
@@ -25,7 +25,7 @@ export interface SavedState {
   /** Impaired links: `cp-1>node-1`. */
   readonly links: Readonly<Record<string, SavedLink>>;
   /** Persistent faults that were injected and not healed, oldest first. */
-  readonly faults: readonly { readonly fault: Fault; readonly atUs: number }[];
+  readonly faults: readonly RecordedFault[];
   /** `kubeadm init` was still running. */
   readonly isInitializing?: true;
   /** Id of the next call. Absent in saved states of version 0.1.0 and of commit 91dc6d9f, which have neither `processes` nor `managedFields`. */

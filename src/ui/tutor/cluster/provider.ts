@@ -356,7 +356,7 @@ export class WorldProvider implements ClusterProvider {
 
 function faultsOf(world: World): FaultProvider {
   return {
-    broken: () => world.broken().map(({ fault }) => describeFault(fault)),
+    broken: () => world.broken().map(({ fault, number }) => ({ number, name: describeFault(fault) })),
     next: (words) => nextFaultWord(world.kernel.state, words),
     about: (kind, language) => FAULTS.find((fault) => fault.kind === kind)?.words[language].what ?? '',
   };

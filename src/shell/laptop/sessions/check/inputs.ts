@@ -87,7 +87,7 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
   'end-input': fields({ process: text }),
   signal: fields({ process: text, signal: text }),
   packet: fields({ ...sender, to: text, port: typedNumber, protocol: text, sourcePort: optional(count) }),
-  fault: fields({ fault, heal: flag }),
+  fault: fields({ fault, heal: flag, number: optional(count) }),
   sleep: fields({ ms: number }),
 };
 

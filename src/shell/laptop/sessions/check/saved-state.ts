@@ -135,16 +135,19 @@ const tunnel = variants('kind', {
   vxlan: fields({ id: number, port: number, local: text, mac: text, neighbours: textMap, fdb: textMap }),
 });
 
+const route = fields({ to: text, via: optional(text), dev: text, src: optional(text), protocol: optional(text) });
+
 const network = fields<SavedNetwork>({
   iptables: text,
   nftables: optional(text),
-  routes: listOf(fields({ to: text, via: optional(text), dev: text, src: optional(text), protocol: optional(text) })),
+  routes: listOf(route),
   interfaces: textMap,
   numbers: optional(
     fields({
       devices: mapOf(
         fields({
           index: count,
+          down: optional(fields({ routes: listOf(route) })),
           peer: optional(
             fields({ index: count, netnsId: count, subnets: listOf(fields({ subnet: text, gateway: text })) }),
           ),
@@ -278,7 +281,7 @@ export const image = fields<SavedState>({
   startMs: optional(date),
   hosts: mapOf(host),
   links: mapOf(fields({ cut: mark, extraUs: optional(time), loss: optional(between(0, 1)) })),
-  faults: listOf(fields({ fault, atUs: time })),
+  faults: listOf(fields({ fault, atUs: time, number: optional(count) })),
   isInitializing: mark,
   nextCall: optional(count),
   backOffs: optional(mapOf(fields({ restart: tuple(number, number), pull: tuple(number, number, text) }))),
