@@ -40,6 +40,8 @@ export interface NetworkKinds {
   usesOwnDns: { subject: Ref; addresses: string };
   noNameServer: { subject: Ref; address: string };
   strayPods: { subject: Ref; pods: string };
+  podsOfOldRange: { subject: Ref; pods: string; range: string };
+  unroutedPods: { subject: Ref; pods: string };
   oldBridge: { subject: Ref; bridge: string };
   wrongCniRange: { subject: Ref; range: string };
   noRange: NoEvidence;

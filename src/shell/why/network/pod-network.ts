@@ -4,7 +4,7 @@ import { latest } from '../../../sim/addons/finding.ts';
 import { machineRef, type Ref } from '../../../sim/addons/refs.ts';
 import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { Node, Pod } from '../../../sim/k8s/api/types.ts';
-import { mtuOf } from '../../../sim/k8s/client/netlink.ts';
+import { BRIDGE_CONFIG, mtuOf } from '../../../sim/k8s/client/netlink.ts';
 import { contains, parseCidr, parseIp } from '../../../sim/lib/address.ts';
 import { sysctlFiles, sysctlSettings } from '../../../sim/lib/linux/sysctl-files.ts';
 import { isWithin } from '../../../sim/lib/paths.ts';
@@ -103,18 +103,50 @@ export function agentsOf(context: Investigation, node: string): readonly Pod[] {
   );
 }
 
-/** After a node got another range, its old pods keep addresses that lead to another node now. */
+/** Old pods lose their route when their bridge is deleted or down. After the node got another range, their addresses may lead to another node. */
 function whyStrayPods(context: Investigation, host: string): readonly Finding[] {
   const { routes } = networkOf(context.state, host);
-  const strays = (objectsOf(context.state, 'pods') as Pod[]).flatMap(({ metadata, spec, status }) => {
-    const ip = status?.phase === 'Running' && spec.hostNetwork !== true ? status.podIP : undefined;
-    const isStray = spec.nodeName === host && ip && findRoute(routes, ip)?.via !== undefined;
-    return isStray ? [metadata.name] : [];
+  const strays = addressedPods(context, host).flatMap(({ name, ip }) => {
+    const route = findRoute(routes, ip);
+    return route?.via === undefined ? [] : [{ name, leadsToNode: !route.to.endsWith('/0') }];
   });
+  if (strays.length === 0) return whyOldRange(context, host);
   const input = latest(lastChangeToNetwork(context, host), lastChangeToPodRange(context, host));
-  return strays.length === 0
+  const kind = strays.every(({ leadsToNode }) => leadsToNode) ? 'strayPods' : 'unroutedPods';
+  return [finding({ kind, subject: machineRef(host), pods: strays.map(({ name }) => name).join(', ') }, input)];
+}
+
+/** After a node got another range, the other machines route only that one to it, unless their routes are fixed. */
+function whyOldRange(context: Investigation, host: string): readonly Finding[] {
+  const { state } = context;
+  const name = nodeOfMachine(context, host);
+  const deletion = lastChangeToPodRange(context, name);
+  const nodes = deletion === undefined ? [] : (objectsOf(state, 'nodes') as Node[]);
+  const range = nodes.find(({ metadata }) => metadata.name === name)?.spec?.podCIDR ?? '';
+  const cidr = parseCidr(range);
+  if (cidr === undefined || usesOwnPools(context, host)) return [];
+  const others = nodes
+    .map(({ metadata }) => machineOfNode(context, metadata.name))
+    .filter((other) => other !== host && state.hosts.get(other)?.powered === true);
+  const isUnrouted = (ip: string) =>
+    others.some((other) => findRoute(networkOf(state, other).routes, ip)?.to.endsWith('/0'));
+  const pods = addressedPods(context, host).filter(({ ip }) => {
+    const address = parseIp(ip);
+    return address !== undefined && !contains(cidr, address) && isUnrouted(ip);
+  });
+  const names = pods.map((pod) => pod.name).join(', ');
+  return names === ''
     ? []
-    : [finding({ kind: 'strayPods', subject: machineRef(host), pods: strays.join(', ') }, input)];
+    : [finding({ kind: 'podsOfOldRange', subject: machineRef(host), pods: names, range }, deletion)];
+}
+
+/** The running pods of a node that have an address of their own. */
+function addressedPods({ state }: Investigation, host: string): readonly { name: string; ip: string }[] {
+  return (objectsOf(state, 'pods') as Pod[]).flatMap(({ metadata, spec, status }) =>
+    spec.nodeName === host && spec.hostNetwork !== true && status?.phase === 'Running' && status.podIP
+      ? [{ name: metadata.name, ip: status.podIP }]
+      : [],
+  );
 }
 
 /** A node that was deleted and came back may have another range. */
@@ -155,7 +187,10 @@ function isInUse(context: Investigation, { metadata, spec, status }: Node, isOwn
     const ip = pod.spec.hostNetwork === true ? undefined : parseIp(pod.status?.podIP ?? '');
     return pod.spec.nodeName === metadata.name && ip !== undefined ? [ip] : [];
   });
-  return own.length === 0 ? !isOwn : own.some((ip) => contains(range, ip));
+  if (own.length > 0) return own.some((ip) => contains(range, ip));
+  // A machine that was created with a pod network keeps its range when its Node gets another.
+  const fixed = context.state.hosts.get(machineOfNode(context, metadata.name))?.files.get(BRIDGE_CONFIG)?.content;
+  return !isOwn && (fixed === undefined || fixed.includes(`"${spec?.podCIDR}"`));
 }
 
 /** Whether the machine's network plugin takes pods' addresses from pools of its own. */

@@ -49,6 +49,10 @@ export const networkEnglish: Sentences<NetworkKinds> = {
     `${subject} asks the name server ${addresses} of its dnsConfig, not that of the cluster.`,
   noNameServer: ({ subject, address }) =>
     `The kubelet of ${subject} gives its pods the name server ${address}, but no Service has that address.`,
+  unroutedPods: ({ subject, pods }) =>
+    `Nobody reaches ${pods} on ${subject}: that machine has no route to them. Delete these pods, and the new ones are connected.`,
+  podsOfOldRange: ({ subject, pods, range }) =>
+    `Other nodes do not reach ${pods} on ${subject}: their addresses are outside its new range, ${range}. Restart the node's network plugin if it still uses the old one, then delete these pods.`,
   strayPods: ({ subject, pods }) =>
     `Nobody reaches ${pods} on ${subject}: their addresses belong to another node now. Delete these pods, and they get new ones.`,
   oldBridge: ({ subject, bridge }) =>

@@ -50,6 +50,10 @@ export const networkSpanish: Sentences<NetworkKinds> = {
     `${subject} pregunta al servidor de nombres ${addresses} de su dnsConfig, no al del clúster.`,
   noNameServer: ({ subject, address }) =>
     `El kubelet de ${subject} da a sus pods el servidor de nombres ${address}, pero ningún Service tiene esa dirección.`,
+  unroutedPods: ({ subject, pods }) =>
+    `Nadie llega a ${pods} en ${subject}: esa máquina no tiene ruta hacia ellos. Borra estos pods y los nuevos quedarán conectados.`,
+  podsOfOldRange: ({ subject, pods, range }) =>
+    `Los demás nodos no llegan a ${pods} en ${subject}: sus direcciones están fuera de su nuevo rango, ${range}. Reinicia el plugin de red del nodo si aún usa el anterior y luego borra estos pods.`,
   strayPods: ({ subject, pods }) =>
     `Nadie llega a ${pods} en ${subject}: sus direcciones son ahora de otro nodo. Borra estos pods y recibirán otras nuevas.`,
   oldBridge: ({ subject, bridge }) =>

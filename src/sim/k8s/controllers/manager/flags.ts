@@ -36,7 +36,7 @@ export const CONTROLLER_MANAGER_FLAGS: Support = {
     --concurrent-endpoint-syncs:int=5 --concurrent-gc-syncs:int=20 --concurrent-horizontal-pod-autoscaler-syncs:int=5
     --concurrent-job-syncs:int=5 --concurrent-namespace-syncs:int=10 --concurrent-rc-syncs:int=5 --concurrent-replicaset-syncs:int=5
     --concurrent-service-endpoint-syncs:int=5 --concurrent-serviceaccount-token-syncs:int=5 --concurrent-statefulset-syncs:int=5
-    --concurrent-ttl-after-finished-syncs:int=5`,
+    --concurrent-ttl-after-finished-syncs:int=5 --service-cluster-ip-range`,
   harmless: {
     [PRINTS_VERSION]: `--version:bool`,
     [LOG_IS_FIXED]: LOG_FLAGS,
@@ -49,7 +49,6 @@ export const CONTROLLER_MANAGER_FLAGS: Support = {
       --min-resync-period:duration=12h0m0s --namespace-sync-period:duration=5m0s --attach-detach-reconcile-sync-period:duration=1m0s
       --disable-attach-detach-reconcile-sync:bool --controller-shutdown-timeout:duration=10s`,
     'only the controllers of a cloud use them, which the real program no longer has': `--cloud-config --cluster-name=kubernetes --external-cloud-volume-plugin --node-sync-period:duration --route-reconciliation-period:duration=10s`,
-    "it keeps the nodes' ranges out of the Services' range, which matters only if the two overlap": `--service-cluster-ip-range`,
   },
   notSimulated: `${DELEGATION.notSimulated} ${VERSION_FLAGS} --authentication-tolerate-lookup-failure:bool --cidr-allocator-type=RangeAllocator
     --controller-start-interval:duration --enable-dynamic-provisioning:bool=true --enable-hostpath-provisioner:bool

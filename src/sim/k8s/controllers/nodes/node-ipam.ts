@@ -2,14 +2,18 @@
  * Node IPAM controller: assigns each node a podCIDR from --cluster-cidr, when --allocate-node-cidrs is set. Models pkg/controller/nodeipam
  * (range allocator).
  */
-import { contains, formatCidr, isIpv6, parseCidr, subnetAt } from '../../../lib/address.ts';
+import { type Cidr, contains, formatCidr, isIpv6, parseCidr, subnetAt } from '../../../lib/address.ts';
 import { flagBool, flagText, type ParsedFlags } from '../../../lib/flags/flag-table.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 
-/** podCIDRs assigned by node, because the cache may not show them yet. */
-type Own = Map<string, readonly string[]>;
+interface Own {
+  /** podCIDRs assigned by node, because the cache may not show them yet. */
+  readonly assigned: Map<string, readonly string[]>;
+  /** For each range in --cluster-cidr, the index of the subnet after the last one assigned. After a restart the search begins at 0. */
+  readonly nextCandidates: Map<string, number>;
+}
 
 const EXHAUSTED =
   'failed to allocate cidr from cluster cidr at idx:0: CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range';
@@ -20,9 +24,13 @@ export const nodeIpamController = defineController({
   eventSource: 'node-controller',
   watches: ['nodes'],
   workers: 1,
-  createOwn: (): Own => new Map(),
+  createOwn: (): Own => ({ assigned: new Map(), nextCandidates: new Map() }),
   flagProblem,
-  keysOf: (change) => [change.key],
+  keysOf({ type, key }, { own }: View<Own>) {
+    // The node may be back before its key is reconciled, and must then get a new range.
+    if (type === 'deleted') own.assigned.delete(key);
+    return [key];
+  },
   reconcile,
 });
 
@@ -64,19 +72,15 @@ function maskSizeOf(flag: (name: string) => string, range: string): number {
 }
 
 function reconcile(name: string, view: View<Own>): ReconcileResult {
-  const own = view.own;
+  const { assigned } = view.own;
   const node = view.get('nodes', name);
-  if (node === undefined) {
-    own.delete(name);
-    return NOTHING_TO_DO;
-  }
-  if (view.flag('allocate-node-cidrs') !== 'true') return NOTHING_TO_DO;
+  if (node === undefined || view.flag('allocate-node-cidrs') !== 'true') return NOTHING_TO_DO;
   const held = node.spec?.podCIDR;
   if (held !== undefined && held !== '') {
-    own.set(name, node.spec?.podCIDRs ?? [held]);
+    assigned.set(name, node.spec?.podCIDRs ?? [held]);
     return NOTHING_TO_DO;
   }
-  const podCIDRs = own.get(name) ?? freeCidrs(own, view);
+  const podCIDRs = assigned.get(name) ?? allocateCidrs(view);
   if (podCIDRs === undefined) {
     const message = `Node ${name} status is now: CIDRNotAvailable`;
     return {
@@ -89,7 +93,7 @@ function reconcile(name: string, view: View<Own>): ReconcileResult {
       requeueAfterMs: 10_000,
     };
   }
-  own.set(name, podCIDRs);
+  assigned.set(name, podCIDRs);
   const body = { spec: { podCIDR: podCIDRs[0], podCIDRs } };
   return {
     writes: [
@@ -105,33 +109,36 @@ function reconcile(name: string, view: View<Own>): ReconcileResult {
   };
 }
 
-/** The lowest free subnet of each range in --cluster-cidr; undefined when one of them is exhausted. */
-function freeCidrs(own: Own, view: View): readonly string[] | undefined {
-  const taken = new Set([...own.values()].flat());
+/** The next free subnet of each range in --cluster-cidr; undefined when one of them is exhausted. */
+function allocateCidrs(view: View<Own>): readonly string[] | undefined {
+  const { assigned, nextCandidates } = view.own;
+  const taken = new Set([...view.flag('service-cluster-ip-range').split(','), ...[...assigned.values()].flat()]);
   for (const object of view.list('nodes')) for (const cidr of object.spec?.podCIDRs ?? []) taken.add(cidr);
   const found: string[] = [];
-  for (const range of view.flag('cluster-cidr').split(',')) {
-    const cidr = freeCidr(
-      range,
-      maskSizeOf((name) => view.flag(name), range),
-      taken,
-    );
-    if (cidr === undefined) return undefined;
-    found.push(cidr);
+  for (const text of view.flag('cluster-cidr').split(',')) {
+    const range = parseCidr(text);
+    const maskSize = maskSizeOf((name) => view.flag(name), text);
+    const index = range && freeIndex(range, maskSize, taken, nextCandidates.get(text) ?? 0);
+    if (range === undefined || index === undefined) return undefined;
+    nextCandidates.set(text, index + 1);
+    found.push(formatCidr(subnetAt(range, maskSize, index)));
   }
   return found;
 }
 
-function freeCidr(range: string, maskSize: number, taken: ReadonlySet<string>): string | undefined {
-  const parsed = parseCidr(range);
-  if (parsed === undefined) return undefined;
-  const count = 2 ** (maskSize - parsed.prefix);
-  // After --node-cidr-mask-size has changed, older nodes have ranges of another size.
+/**
+ * Searches from `start` and wraps round, so the subnet of a deleted node is not reused at once.
+ * @source pkg/controller/nodeipam/ipam/cidrset/cidr_set.go AllocateNext
+ */
+function freeIndex(range: Cidr, maskSize: number, taken: ReadonlySet<string>, start: number): number | undefined {
+  const count = 2 ** (maskSize - range.prefix);
+  // The range of Services has another size, and so have those of older nodes after --node-cidr-mask-size has changed.
   const others = [...taken].flatMap((text) => (text.endsWith(`/${maskSize}`) ? [] : (parseCidr(text) ?? [])));
-  for (let i = 0; i < count; i++) {
-    const subnet = subnetAt(parsed, maskSize, i);
-    const cidr = formatCidr(subnet);
-    if (!taken.has(cidr) && !others.some((other) => contains(other, subnet) || contains(subnet, other))) return cidr;
+  for (let step = 0; step < count; step++) {
+    const index = (start + step) % count;
+    const subnet = subnetAt(range, maskSize, index);
+    const overlaps = others.some((other) => contains(other, subnet) || contains(subnet, other));
+    if (!overlaps && !taken.has(formatCidr(subnet))) return index;
   }
   return undefined;
 }

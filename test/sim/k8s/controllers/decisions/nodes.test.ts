@@ -32,18 +32,42 @@ describe('the pod ranges of nodes', () => {
   const holding = (name: string, podCIDR: string) => node(name, spec({ podCIDR, podCIDRs: [podCIDR] }));
   it.each<[string, string[], KubeObject[], string[] | undefined]>([
     ['are not assigned without the flag', ['--cluster-cidr=10.0.0.0/16'], [], undefined],
-    ['are the lowest free ones', allocating('10.0.0.0/16'), [holding('b', '10.0.0.0/24')], ['10.0.1.0/24']],
+    [
+      'are the lowest free ones after a start',
+      allocating('10.0.0.0/16'),
+      [holding('b', '10.0.0.0/24')],
+      ['10.0.1.0/24'],
+    ],
     [
       'avoid larger and smaller ranges',
       allocating('10.0.0.0/16'),
       [holding('b', '10.0.0.0/23'), holding('c', '10.0.2.128/25')],
       ['10.0.3.0/24'],
     ],
+    [
+      'avoid the range of Services',
+      allocating('10.0.0.0/16', '--service-cluster-ip-range=10.0.0.0/22'),
+      [],
+      ['10.0.4.0/24'],
+    ],
     ['are one for each family', allocating(DUAL), [], ['10.0.0.0/24', 'fd00::/64']],
     ['are assigned only once', allocating('10.0.0.0/16'), [holding('a', '10.9.0.0/24')], undefined],
   ])('%s', (_, flags, others, podCIDRs) => {
     expect(sync('node-ipam', [node('a'), ...others], { flags }).body).toEqual(
       podCIDRs && spec({ podCIDR: podCIDRs[0], podCIDRs }),
+    );
+  });
+
+  it('follow the last one that was assigned, and wrap round', () => {
+    const controller = bench('node-ipam', [node('a'), node('b')], { flags: allocating('10.0.0.0/22') });
+    const assign = (name: string) => controller.sync(name).body?.['spec'];
+    const registerAgain = () => {
+      controller.remove(node('b'));
+      controller.put(node('b'));
+      return assign('b');
+    };
+    expect([assign('a'), assign('b'), registerAgain(), registerAgain(), registerAgain()]).toMatchObject(
+      [0, 1, 2, 3, 1].map((third) => ({ podCIDR: `10.0.${third}.0/24` })),
     );
   });
 
