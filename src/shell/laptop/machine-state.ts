@@ -2,8 +2,11 @@
 
 import { memoryOf } from '../../sim/cluster/observe/processes.ts';
 import { EXTERNAL } from '../../sim/kernel/kernel.ts';
+import { openPortsAt } from '../../sim/kernel/network/ports.ts';
 import { pidOfLife } from '../../sim/kernel/processes.ts';
 import type { Process } from '../../sim/kernel/state.ts';
+import { networkOf } from '../../sim/linux/network/connection-routing.ts';
+import { tunnelPorts } from '../../sim/linux/network/encapsulation.ts';
 import type { SystemdMemory } from '../../sim/linux/systemd/systemd.machine.ts';
 import type { ListeningPort } from '../../sim/sh/host.ts';
 import type { CommandIo } from './command.ts';
@@ -44,24 +47,8 @@ export function binaryOf(program: string): string {
 
 /** Listening ports in the machine's network namespace. */
 export function openPorts(io: OnMachine): ListeningPort[] {
-  const { ip } = machineOf(io);
-  const found: ListeningPort[] = [];
-  for (const process of processesOf(io)) {
-    if (process.ownNetwork) continue;
-    const byPort = new Map<number, string[]>();
-    for (const key of process.ports) {
-      const colon = key.lastIndexOf(':');
-      const port = Number(key.slice(colon + 1));
-      const address = key.slice(0, colon).replace(/^.*@/, '');
-      byPort.set(port, [...(byPort.get(port) ?? []), address]);
-    }
-    for (const [port, addresses] of byPort) {
-      if (addresses.includes(ip) && addresses.includes('127.0.0.1'))
-        found.push({ address: '*', port, process: process.id });
-      else for (const address of addresses) found.push({ address, port, process: process.id });
-    }
-  }
-  return found.sort((a, b) => a.port - b.port || (a.address < b.address ? -1 : 1));
+  const state = stateOf(io);
+  return [...openPortsAt(state, io.host, machineOf(io).ip), ...tunnelPorts(networkOf(state, io.host))];
 }
 
 /** Age as systemctl prints it: `5s`, `1min 2s`, `3h 4min`. */

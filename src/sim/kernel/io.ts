@@ -136,6 +136,15 @@ export interface ProcessInfo {
   readonly parts: readonly ProcessPart[] | undefined;
 }
 
+export interface OpenPort {
+  readonly protocol: 'tcp' | 'udp';
+  /** `*` stands for all addresses of IPv4 and IPv6. */
+  readonly address: string;
+  readonly port: number;
+  /** Empty for a socket of Linux itself. */
+  readonly process: string;
+}
+
 /** A process that its program simulates itself, such as a shell's `sleep`. */
 export interface ProcessPart {
   /** In the PID namespace of its container. */
@@ -173,6 +182,8 @@ export interface Io {
   log(line: string, marks?: Pick<LogLine, 'isPartial' | 'isError'>): void;
   /** Like `log`, for the output of a user's script: what it says is no limit of the simulator. */
   logForUser(line: string, marks?: Pick<LogLine, 'isPartial' | 'isError'>): void;
+  /** Like `logForUser`, but to the log of another process of this host, if that still runs. */
+  logAs(process: string, line: string, marks?: Pick<LogLine, 'isPartial' | 'isError'>): void;
   /** Records the sentence `not simulated: …`, if the text has one. Log lines, errors in a pipe and refusals of requests need no such call. */
   meetLimit(text: string, details?: LimitDetails): void;
   /** The limits of this process, or those about an object, no longer apply: its configuration has been replaced. */
@@ -337,6 +348,8 @@ export interface Io {
   published<T>(): T | undefined;
   /** All processes of this host, in the order of their start. */
   processes(): readonly ProcessInfo[];
+  /** The ports on which processes listen in this process's network namespace. */
+  openPorts(): readonly OpenPort[];
   /** CPU time used by all processes of this host, including those that have ended. */
   machineCpuTime(): number;
   /** This host's load over 1, 5 and 15 minutes, with two decimals. */

@@ -20,6 +20,7 @@ import { EXTERNAL, hostnameOf, hostOf, linuxData, wallMs } from './hosts.ts';
 import type { ClientTls, Io, MachineChange, ProcessPart, Protocol, ServerTls, SpawnOptions } from './io.ts';
 import { endLimits, meetLimit } from './limits.ts';
 import { createNetwork } from './network/network.ts';
+import { openPortsAt } from './network/ports.ts';
 import { standsForOf } from './network/samples.ts';
 import type { OutsideCall } from './outside-calls.ts';
 import { begin, belongsToStream, createProcesses, type Processes } from './processes.ts';
@@ -396,6 +397,10 @@ export function createKernel(
       io.meetLimit(line);
     },
     logForUser: (line, marks) => kernel.files.log(running().host, running().log, line, marks),
+    logAs: (process, line, marks) => {
+      const other = state.processes.get(process);
+      if (other?.host === running().host) kernel.files.log(other.host, other.log, line, marks);
+    },
     meetLimit: (text, details) => meetLimit(state, running(), text, details),
     endLimits: (uid) => endLimits(state, running(), uid),
     kernelLog: (text) => kernel.files.log(running().host, 'dmesg', text),
@@ -459,6 +464,7 @@ export function createKernel(
     spawn: (options: SpawnOptions) => kernel.processes.spawn(running().host, options, running()),
     kill: (process, signal) => kernel.processes.signal(process, signal),
     processes: () => kernel.processes.list(running().host),
+    openPorts: () => openPortsAt(state, running().host, running().ip),
     exit: (code) => {
       running().exitCode = code;
     },

@@ -6,7 +6,7 @@ import { checkLimit } from '../lib/limit.ts';
 import { hasCapability } from '../lib/linux/capabilities.ts';
 import { normalPath, parentOf } from '../lib/paths.ts';
 import { wholeText } from './interpreter/pipes.ts';
-import type { Stream, TaskContext } from './task.ts';
+import { ShellError, type Stream, type TaskContext } from './task.ts';
 
 export interface FileInfo {
   readonly kind: 'file' | 'directory' | 'link' | 'device' | 'fifo';
@@ -52,19 +52,25 @@ export function realPath(run: TaskContext, given: string): string | undefined {
   let rest = absolute(run, given).split('/').slice(1);
   for (let links = 0; rest.length > 0 && rest[0] !== ''; ) {
     const [name = '', ...others] = rest;
-    const node = run.io.readNode(`${done}/${name}`);
-    if (node?.kind !== 'link') {
+    const target = targetOf(run, `${done}/${name}`, run.io.readNode(`${done}/${name}`));
+    if (target === undefined) {
       done += `/${name}`;
       rest = others;
       continue;
     }
     if (++links > MAX_LINKS) return undefined;
-    rest = normalPath(`${node.target.startsWith('/') ? '' : done}/${node.target}/${others.join('/')}`)
+    rest = normalPath(`${target.startsWith('/') ? '' : done}/${target}/${others.join('/')}`)
       .split('/')
       .slice(1);
     done = '';
   }
   return done === '' ? '/' : done;
+}
+
+/** @returns undefined unless the path is a symbolic link, on the disk or among the base files */
+function targetOf(run: TaskContext, path: string, node: FileNode | undefined): string | undefined {
+  if (node === undefined) return run.io.baseLink?.(run, path);
+  return node.kind === 'link' ? node.target : undefined;
 }
 
 export function stat(run: TaskContext, given: string, follows = true): FileInfo | undefined {
@@ -78,10 +84,10 @@ function statPlain(run: TaskContext, given: string, follows: boolean): FileInfo 
   const path = absolute(run, given);
   if (path === '') return undefined;
   const node = io.readNode(path);
-  if (node?.kind === 'link') {
-    if (!follows) return info(node, 'link', '', node.modifiedMs, 0o777);
+  if (node?.kind === 'link' && !follows) return info(node, 'link', '', node.modifiedMs, 0o777);
+  if (follows && targetOf(run, path, node) !== undefined) {
     const real = realPath(run, path);
-    return real === undefined ? undefined : stat(run, real, false);
+    return real === undefined ? undefined : stat(run, real);
   }
   if (DEVICES.has(path)) return info(node, 'device', '', 0, 0o666);
   if (node?.kind === 'fifo') return info(node, 'fifo', '', node.modifiedMs, 0o644);
@@ -166,6 +172,8 @@ export function readText(run: TaskContext, given: string): string | undefined {
   if (open?.k === 'pipe') return wholeText(run, open);
   if (open?.k === 'text') return open.text;
   if (open?.k === 'file') return readText(run, open.path);
+  const other = otherStreamAt(run, path, true);
+  if (typeof other === 'object' && other.k === 'file') return readText(run, other.path);
   run.io.noteRead?.(path);
   const written = run.io.readFile(path);
   if (written !== undefined) return written;
@@ -467,6 +475,14 @@ export function changeTime(run: TaskContext, given: string, modifiedMs: number):
 export function streamAt({ task }: Pick<TaskContext, 'task'>, path: string): Stream | undefined {
   const fd = descriptorOf(path);
   return fd === undefined ? undefined : task.files[fd];
+}
+
+/** The open file of any process, behind a path such as `/proc/1/fd/1`. @returns an error message if it cannot be opened */
+export function otherStreamAt(run: TaskContext, path: string, isForReading: boolean): Stream | string | undefined {
+  const stream = path.startsWith('/proc/') ? run.io.openDescriptor?.(run, path) : undefined;
+  if (isForReading && typeof stream === 'object' && stream.k === 'log')
+    throw new ShellError(`not simulated: reading ${path}; use kubectl logs`, 64);
+  return stream;
 }
 
 export function descriptorOf(path: string): number | undefined {

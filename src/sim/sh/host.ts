@@ -3,14 +3,14 @@
  * nodes implement it outside, where every change of the world is a logged input (`src/shell/laptop/machine/host.ts`).
  */
 
-import type { CallId, ClientTls, Io, ProcessInfo, Timeouts } from '../kernel/io.ts';
+import type { CallId, ClientTls, Io, OpenPort, ProcessInfo, Timeouts } from '../kernel/io.ts';
 import type { LogLine } from '../kernel/state.ts';
 import type { Terminal } from '../lib/linux/line-discipline.ts';
 import type { Namespaces } from '../lib/linux/namespaces.ts';
 import type { AppRequest } from '../lib/network/http.ts';
 import type { Us } from '../lib/units.ts';
 import type { ProcessRow } from './interpreter/process-list.ts';
-import type { ShellError, ShellMemory, ShellRun, TaskContext } from './task.ts';
+import type { ShellError, ShellMemory, ShellRun, Stream, TaskContext } from './task.ts';
 import type { Tool } from './tool.ts';
 import type { HttpAnswer } from './tools/network/http-messages.ts';
 import type { PackageDatabase } from './tools/system/package-database.ts';
@@ -28,11 +28,8 @@ export interface Account {
   readonly name?: string;
 }
 
-export interface ListeningPort {
-  /** `*` stands for all addresses of IPv4 and IPv6. */
-  readonly address: string;
-  readonly port: number;
-  /** Id of the kernel's process; undefined for the shell's own. */
+export interface ListeningPort extends Omit<OpenPort, 'process'> {
+  /** Id of the kernel's process; undefined for the shell's own, and empty for a socket of Linux itself. */
   readonly process: string | undefined;
 }
 
@@ -104,6 +101,10 @@ export interface BaseFile {
 export interface BaseFiles {
   /** @throws ShellError if real Linux has this file and it is not simulated */
   baseFile(run: TaskContext, path: string): BaseFile | undefined;
+  /** The target of a symbolic link among the base files. Every path is resolved with it, so it must be fast. */
+  baseLink?(run: TaskContext, path: string): string | undefined;
+  /** Whether real Linux has more files in this directory than are simulated. */
+  lacksNames(run: TaskContext, directory: string): boolean;
   baseNames(run: TaskContext, directory: string): readonly string[];
   isBaseDirectory(run: TaskContext, path: string): boolean;
   /** Mode and owner of a base directory, where they are not the usual ones. */
@@ -131,6 +132,8 @@ export interface Programs {
 /** Where the first task reads and prints. */
 interface Console extends Pick<Io, 'meetLimit'> {
   print(me: ShellMemory, text: string, to: 'stdout' | 'stderr'): void;
+  /** Writes to a stream of the kind `log`. Only in containers. */
+  printAs?(me: ShellMemory, text: string, stream: Extract<Stream, { k: 'log' }>): void;
   /** Called before each command that stands at the top level of a script. */
   betweenCommands?(run: TaskContext): void;
   /** Whether the reader of the output is behind, so that a writer has to wait. */
@@ -146,6 +149,8 @@ interface Processes extends Pick<Io, 'kill'> {
   otherProcesses(run: TaskContext): readonly ProcessRow[];
   /** @returns an error message if the process cannot get the signal */
   signalOther(run: TaskContext, process: ProcessRow, signal: string): string | undefined;
+  /** The open file behind a path such as `/proc/1/fd/1`, or an error message. Only in containers. */
+  openDescriptor?(run: TaskContext, path: string): Stream | string | undefined;
   /** In bytes; 0 or absent: no limit. */
   memoryLimit?(run: TaskContext): number;
   /** A task has exceeded the memory limit. @returns the error that ends its script, unless the host kills it */

@@ -1,7 +1,17 @@
 /** Open files of a process: console, files, pipes, devices. */
 
 import { pieceOf, textOf } from '../lib/bytes.ts';
-import { absolute, allows, descriptorOf, readText, realPath, stat, streamAt, writeFile } from './files.ts';
+import {
+  absolute,
+  allows,
+  descriptorOf,
+  otherStreamAt,
+  readText,
+  realPath,
+  stat,
+  streamAt,
+  writeFile,
+} from './files.ts';
 import type { Host } from './host.ts';
 import { endOf, hasEnd } from './interpreter/pipes.ts';
 import { checkAllocation } from './memory.ts';
@@ -16,7 +26,7 @@ export const MAX_BUFFERED = 128 * 1_048_576;
 export function openFile(run: TaskContext, given: string, how: 'read' | 'write' | 'append' | 'both'): Stream | string {
   // A link can lead to an open file: `ln -s /proc/self/fd/1 access.log`.
   const path = given === '' ? '' : (realPath(run, given) ?? absolute(run, given));
-  const known = special(run.task, path);
+  const known = special(run.task, path) ?? otherStreamAt(run, path, how === 'read');
   if (known !== undefined) return known;
   const info = stat(run, path);
   if (info?.kind === 'fifo')
@@ -89,12 +99,9 @@ function special(task: Task, path: string): Stream | undefined {
       return task.files[1] ?? { k: 'device', name: 'null' };
     case '/dev/stderr':
       return task.files[2] ?? { k: 'device', name: 'null' };
-    case '/proc/1/fd/1':
     case '/dev/tty':
     case '/dev/console':
       return { k: 'console', to: 'stdout' };
-    case '/proc/1/fd/2':
-      return { k: 'console', to: 'stderr' };
   }
   return undefined;
 }
@@ -185,18 +192,23 @@ export function isFull({ me, io }: Pick<TaskContext, 'me' | 'io'>, given: Stream
 }
 
 export function write(run: TaskContext, text: string, fd = 1): void {
-  const { me, io, task } = run;
+  const { io, task } = run;
   const stream = endOf(task.files[fd], 'write');
   if (text === '') return;
   // Only tools and the shell write to 2, wherever it leads. A user's `echo >&2` writes to 1.
   if (fd === 2) io.meetLimit(text);
-  if (stream === undefined) {
-    if (fd === 1) task.writeError = 'Bad file descriptor';
-    return;
-  }
+  if (stream !== undefined) writeTo(run, stream, text);
+  else if (fd === 1) task.writeError = 'Bad file descriptor';
+}
+
+function writeTo(run: TaskContext, stream: Stream, text: string): void {
+  const { me, io, task } = run;
   switch (stream.k) {
     case 'console':
       io.print(me, text, stream.to);
+      return;
+    case 'log':
+      io.printAs?.(me, text, stream);
       return;
     case 'capture':
       stream.text = checkAllocation(stream.text + text);
@@ -250,8 +262,13 @@ export function breakPipe({ signals }: Task): void {
 export function writeText(run: TaskContext, path: string, text: string, size?: number): string | undefined {
   const real = realPath(run, path) ?? '';
   const fd = real === '/dev/stdout' ? 1 : real === '/dev/stderr' ? 2 : descriptorOf(real);
-  if (fd === undefined || run.task.files[fd] === undefined) return writeFile(run, path, text, size);
-  write(run, text, fd);
+  if (fd !== undefined && run.task.files[fd] !== undefined) {
+    write(run, text, fd);
+    return undefined;
+  }
+  const other = otherStreamAt(run, real, false);
+  if (typeof other !== 'object') return other ?? writeFile(run, path, text, size);
+  writeTo(run, other, text);
   return undefined;
 }
 

@@ -32,6 +32,8 @@ import type { Fetch } from './tools/network/http-client.ts';
 /** An open file. Processes that inherited it share its position. */
 export type Stream =
   | { readonly k: 'console'; readonly to: 'stdout' | 'stderr' }
+  /** The output of another process in a container, opened through /proc/PID/fd. */
+  | { readonly k: 'log'; readonly process: string; readonly to: 'stdout' | 'stderr' }
   | { readonly k: 'device'; readonly name: 'null' | 'zero' | 'random' | 'full' }
   | { readonly k: 'file'; readonly path: string; at: number; readonly appends: boolean }
   /** A here-document, or input that was piped into `kubectl exec`. */

@@ -13,7 +13,7 @@ import { containerdOf } from './directories.ts';
 
 export function withCgroups<Files extends BaseFiles>(files: Files, gateway: Gateway, host: string): Files {
   const view = () => nodeCgroups(cgroupMachine(gateway, host));
-  const overrides: BaseFiles = {
+  const overrides: Partial<BaseFiles> = {
     baseFile(run, path) {
       const pid = /^\/proc\/(\d+)\/cgroup$/.exec(path)?.[1];
       const scope = pid && scopeOfProcess(cgroupMachine(gateway, host), Number(pid));

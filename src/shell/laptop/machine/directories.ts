@@ -1,7 +1,8 @@
 /** The directories of a machine. Most exist only through what they contain: files, logs and etcd's data. */
 
 import { etcdFoldersIn } from '../../../sim/cluster/observe/etcd-files.ts';
-import { ALWAYS, ON_NODES } from '../../../sim/kernel/files/base-directories.ts';
+import { NETNS_DISK } from '../../../sim/k8s/client/pod-interfaces.ts';
+import { ALWAYS, CREATED_BY, ON_NODES } from '../../../sim/kernel/files/base-directories.ts';
 import { entriesOf } from '../../../sim/kernel/files/disk-files.ts';
 import type { Host } from '../../../sim/kernel/state.ts';
 import { parameterPath } from '../../../sim/lib/linux/kernel-parameters.ts';
@@ -20,12 +21,23 @@ const isNode = ({ files }: Host) => files.has('/usr/lib/systemd/system/kubelet.s
 export const containerdOf = ({ disks }: Host) => disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
 
 function permanentDirectories(host: Host): string[] {
-  return (isNode(host) ? ON_NODES : ALWAYS).filter((path) => host.nodes.get(path)?.kind !== 'removed');
+  return (isNode(host) ? [...ON_NODES, ...programDirectories(host)] : ALWAYS).filter(
+    (path) => host.nodes.get(path)?.kind !== 'removed',
+  );
 }
 
 function* emptyDirectories(host: Host): Generator<string> {
   yield* permanentDirectories(host);
   for (const disk of host.disks.keys()) yield* [disk, ...etcdFoldersIn(host, disk)];
+}
+
+/** The sign that a program has run lies outside the parent of its directories, so they do not vanish in the middle of `rm -r`. */
+function* programDirectories(host: Host): Generator<string> {
+  yield* CREATED_BY.debian;
+  if (containerdOf(host) !== undefined) yield* CREATED_BY.containerd;
+  if (host.files.has('/etc/kubernetes/kubelet.conf')) yield* CREATED_BY.kubelet;
+  if (host.disks.has(NETNS_DISK)) yield* CREATED_BY.cni;
+  if (host.files.has('/run/flannel/subnet.env')) yield '/var/lib/cni/flannel';
 }
 
 /** Paths that are not among the files of the disk. */

@@ -1,8 +1,9 @@
 /** The pods' network namespaces as a node's shell meets them: as files in /run/netns, and from inside after `nsenter --net`. */
 
+import { openPortsAt } from '../../../sim/kernel/network/ports.ts';
 import { SYSCTL } from '../../../sim/lib/linux/kernel-parameters.ts';
 import { isWithin } from '../../../sim/lib/paths.ts';
-import { portsAt } from '../../../sim/linux/container/container-system.ts';
+import { podPorts } from '../../../sim/linux/container/container-system.ts';
 import { sandboxRecords } from '../../../sim/linux/containerd/sandbox-record.ts';
 import type { Host } from '../../../sim/sh/host.ts';
 import { ShellError } from '../../../sim/sh/task.ts';
@@ -50,7 +51,7 @@ export function inPodNetwork(io: Host, { world }: Gateway, podIp: string): Host 
   return extended(io, {
     ip: podIp,
     hasIpv6: () => [podIp, ...(record()?.sandbox.additionalIps ?? [])].some((ip) => ip.includes(':')),
-    listeningPorts: () => portsAt(world.kernel.processes.list(io.host), podIp),
+    listeningPorts: () => podPorts(openPortsAt(world.kernel.state, io.host, podIp)),
     namespacesOf(run, row) {
       const found = io.namespacesOf(run, row);
       const net = row.process === undefined ? record()?.namespaces.net : undefined;

@@ -1,6 +1,6 @@
 /** The programs of a machine: every tool is a file in /usr/bin, and the user's scripts are found through $PATH. */
 
-import { isMachinePath } from '../../../sim/lib/linux/absent-files.ts';
+import { isMachinePath, lacksNames } from '../../../sim/lib/linux/absent-files.ts';
 import { baseName, parentOf } from '../../../sim/lib/paths.ts';
 import { installedName, programFile } from '../../../sim/linux/container/installed-program.ts';
 import { absolute, readText, stat } from '../../../sim/sh/files.ts';
@@ -39,6 +39,7 @@ export function machinePrograms(
       if (isMachinePath(path) && !isOfEndedProcess(run, path)) throw new ShellError(`not simulated: ${path}`, 64);
       return undefined;
     },
+    lacksNames: (_run, directory) => lacksNames(directory),
     baseNames: (run, directory) =>
       directory === '/usr/bin' || directory === '/bin'
         ? [...names]

@@ -1,8 +1,8 @@
-/** IP pools as an Installation asks for them. @source tigera/operator pkg/controller/ippool */
+/** IP pools as an Installation asks for them, and its fields that have no effect. @source tigera/operator pkg/controller/ippool */
 
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { contains, parseCidr } from '../../lib/address.ts';
-import type { JsonObject } from '../../lib/is-record.ts';
+import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { GROUP } from './pools.ts';
 
 /** If neither the Installation nor kubeadm has a range. */
@@ -27,6 +27,34 @@ export function poolsOfInstallation({ spec }: KubeObject, range: string): readon
     }
   }
   return configured.map(poolOf);
+}
+
+/** The fields that work. */
+const SIMULATED = /^calicoNetwork\.ipPools\.(name|cidr|blockSize|encapsulation|natOutgoing)$/;
+/** Values that ask for what is installed anyway. */
+const USUAL: Readonly<Record<string, unknown>> = {
+  variant: 'Calico',
+  'cni.type': 'Calico',
+  'cni.ipam.type': 'Calico',
+  'calicoNetwork.bgp': 'Enabled',
+  'calicoNetwork.hostPorts': 'Enabled',
+  'calicoNetwork.linuxDataplane': 'Iptables',
+  'calicoNetwork.nodeAddressAutodetectionV4.firstFound': true,
+  'calicoNetwork.ipPools.disableBGPExport': false,
+  'calicoNetwork.ipPools.nodeSelector': 'all()',
+};
+
+/** The paths of the fields that are set and have no effect, such as `spec.calicoNetwork.mtu`. */
+export function ignoredFields({ spec }: KubeObject): readonly string[] {
+  const ignored = leavesOf(spec, []).filter(([path, value]) => !SIMULATED.test(path) && USUAL[path] !== value);
+  return [...new Set(ignored.map(([path]) => `spec.${path}`))];
+}
+
+/** The items of a list have the path of the list. */
+function leavesOf(value: unknown, path: readonly string[]): (readonly [path: string, value: unknown])[] {
+  if (Array.isArray(value)) return value.flatMap((item) => leavesOf(item, path));
+  if (isRecord(value)) return Object.entries(value).flatMap(([name, inner]) => leavesOf(inner, [...path, name]));
+  return value === undefined || value === null || value === '' ? [] : [[path.join('.'), value]];
 }
 
 function poolOf(configured: JsonObject, index: number): KubeObject {

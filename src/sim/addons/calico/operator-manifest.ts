@@ -12,6 +12,8 @@ const GROUP = 'operator.tigera.io';
 const SYSTEM_NAMESPACE = 'calico-system';
 /** The version of Calico that the operator installs. */
 const CALICO_VERSION = 'v3.31.3';
+/** Each asks the real operator for one more component. */
+const IDLE_KINDS = ['APIServer', 'Goldmane', 'Whisker'];
 const ALL_VERBS = ['create', 'get', 'list', 'patch', 'update', 'delete', 'watch'];
 
 /** Until v3.29 the manifest contains the definitions. */
@@ -41,7 +43,7 @@ export function operatorObjects(version: string): KubeObject[] {
 }
 
 export function operatorDefinitions(): KubeObject[] {
-  const kinds = ['APIServer', 'Goldmane', 'Installation', 'TigeraStatus', 'Whisker'];
+  const kinds = [...IDLE_KINDS, 'Installation', 'TigeraStatus'].sort();
   return [...kinds.map(definition), ...calicoDefinitions()];
 }
 
@@ -56,7 +58,7 @@ export function operatorCustomResources(): KubeObject[] {
     nodeSelector: 'all()',
   };
   const metadata = { name: 'default' };
-  const others = ['APIServer', 'Goldmane', 'Whisker'].map((kind) => ({ apiVersion: `${GROUP}/v1`, kind, metadata }));
+  const others = IDLE_KINDS.map((kind) => ({ apiVersion: `${GROUP}/v1`, kind, metadata }));
   const spec = { calicoNetwork: { ipPools: [pool] } };
   return [{ apiVersion: `${GROUP}/v1`, kind: 'Installation', metadata, spec }, ...others];
 }
@@ -100,6 +102,11 @@ function definition(kind: string): KubeObject {
           name: 'v1',
           served: true,
           storage: true,
+          // The only way in which a definition can make the API server warn its clients.
+          ...(IDLE_KINDS.includes(kind) && {
+            deprecated: true,
+            deprecationWarning: `not simulated: Calico's ${kind}; it gets no pods, and tigerastatus has no row ${singular}`,
+          }),
           schema: { openAPIV3Schema: { type: 'object', properties: { spec: any, status: any } } },
           subresources: { status: {} },
           ...(kind === 'TigeraStatus' && { additionalPrinterColumns: [...columns, since, message] }),

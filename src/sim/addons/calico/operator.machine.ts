@@ -25,7 +25,7 @@ import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.t
 import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContextArgs, clientEvent, exitCleanly } from '../shared/program.ts';
-import { poolsOfInstallation } from './installation.ts';
+import { ignoredFields, poolsOfInstallation } from './installation.ts';
 import { GET_KUBEADM_CONFIG, podSubnetIn } from './pod-subnet.ts';
 import { GROUP } from './pools.ts';
 
@@ -49,6 +49,8 @@ interface Operator {
   hasStarted: boolean;
   /** Why it cannot install Calico. */
   problem: string;
+  /** The fields of the Installation that it has last logged as not simulated. */
+  ignored: string;
 }
 
 type Ctx = Context<Operator, Io>;
@@ -114,6 +116,7 @@ export function defineTigeraOperator(manifests: Manifests): Program {
       found: [],
       hasStarted: false,
       problem: '',
+      ignored: '',
     }),
   };
 }
@@ -157,6 +160,7 @@ function converge(me: Operator, io: Io, manifests: Manifests): void {
   const { caches, range } = me;
   const installation = caches.installations.objects.get('default');
   if (range === undefined || !informers.synced(caches) || installation === undefined) return;
+  logIgnoredFields(me, io, installation);
   const pools = poolsOfInstallation(installation, range);
   const problem = typeof pools === 'string' ? pools : '';
   if (problem !== me.problem && problem !== '') log(io, 'error', 'controller_ippool', problem);
@@ -176,6 +180,14 @@ function converge(me: Operator, io: Io, manifests: Manifests): void {
   const awaited = desiredNumberScheduled - numberReady;
   const progress = `DaemonSet "calico-system/calico-node" is not available (awaiting ${awaited} nodes)`;
   report(me, io, 'calico', '', desiredNumberScheduled > 0 && awaited === 0 ? '' : progress);
+}
+
+function logIgnoredFields(me: Operator, io: Io, installation: KubeObject): void {
+  const ignored = ignoredFields(installation).join(', ');
+  if (ignored === me.ignored) return;
+  me.ignored = ignored;
+  io.endLimits();
+  if (ignored !== '') log(io, 'info', 'controller_installation', `not simulated: ${ignored} of the Installation`);
 }
 
 /** The garbage collector removes Calico when its Installation is deleted. The IP pools stay. */

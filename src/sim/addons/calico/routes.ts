@@ -7,6 +7,7 @@ import {
   mtuOf,
   type Route,
   setRoute,
+  setUp,
   type VxlanTunnel,
   withdrawRoutes,
 } from '../../k8s/client/netlink.ts';
@@ -17,6 +18,7 @@ import { type Block, type Pool, poolOf, tunnelOf } from './pools.ts';
 
 export const DEVICES = { ipip: 'tunl0', vxlan: 'vxlan.calico' } as const;
 export const UPLINK = 'eth0';
+const KINDS = ['ipip', 'vxlan'] as const;
 const OVERHEAD = { ipip: 20, vxlan: 50 } as const;
 const VXLAN = { id: 4_096, port: 4_789 } as const;
 
@@ -34,14 +36,19 @@ export interface Topology {
 
 /** MTU of the node's pods. */
 export function podMtu(links: HostLinks, { pools, mtu }: Pick<Topology, 'pools' | 'mtu'>): number {
-  const headers = pools.map(tunnelOf).map((tunnel) => (tunnel === undefined ? 0 : OVERHEAD[tunnel]));
-  return mtu === 0 ? mtuOf(links, UPLINK) - Math.max(0, ...headers) : mtu;
+  const headers = KINDS.map((kind) => (isEnabled(pools, kind) ? OVERHEAD[kind] : 0));
+  return mtu === 0 ? mtuOf(links, UPLINK) - Math.max(...headers) : mtu;
+}
+
+/** Also with `CrossSubnet`, because a node of another subnet may join at any time. @source felix/calc/encapsulation_resolver.go */
+function isEnabled(pools: readonly Pool[], kind: 'ipip' | 'vxlan'): boolean {
+  return pools.some((pool) => pool[kind] !== 'Never');
 }
 
 export function connectBlocks(io: Io, links: HostLinks, around: Topology): void {
   const { node, pools, blocks } = around;
-  for (const kind of ['ipip', 'vxlan'] as const)
-    if (pools.some((pool) => tunnelOf(pool) === kind)) createTunnel(links, kind, around);
+  for (const kind of KINDS)
+    if (isEnabled(pools, kind)) createTunnel(links, kind, around);
     else if (links.tunnels.has(DEVICES[kind])) deleteInterface(links, DEVICES[kind]);
   const routes = blocks.flatMap((block): Route[] => {
     // Blackhole routes keep unused addresses of the node's blocks from taking the default route.
@@ -81,6 +88,7 @@ function createTunnel(links: HostLinks, kind: 'ipip' | 'vxlan', around: Topology
     addDevice(links, name);
     links.tunnels.set(name, kind === 'ipip' ? { kind } : { kind, ...vxlan });
   }
+  setUp(links, name);
   links.mtus.set(name, around.mtu === 0 ? mtuOf(links, UPLINK) - OVERHEAD[kind] : around.mtu);
   if (own !== undefined) links.interfaces.set(name, firstOf(own));
 }

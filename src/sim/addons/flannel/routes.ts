@@ -6,6 +6,7 @@ import {
   interfacesLike,
   mtuOf,
   setRoute,
+  setUp,
   type VxlanTunnel,
   withdrawRoutes,
 } from '../../k8s/client/netlink.ts';
@@ -49,6 +50,7 @@ export function ensureVxlan(links: HostLinks, backend: Vxlan, uplink: Uplink, ma
 /** Gives the VXLAN interface the first address of the node's range, from which the node's own packets to pods are sent. */
 export function addressVxlan(links: HostLinks, backend: Vxlan, subnet: string): void {
   interfacesLike(links, subnet).set(deviceOf(backend, subnet), networkAddress(subnet));
+  setUp(links, deviceOf(backend, subnet));
 }
 
 export function hasVxlan({ tunnels }: HostLinks, backend: Vxlan, { ip }: Uplink): boolean {

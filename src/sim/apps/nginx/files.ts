@@ -2,6 +2,8 @@
 import type { ImageFile } from '../../linux/containerd/images.ts';
 
 export const NGINX_FILES: Readonly<Record<string, ImageFile>> = {
+  '/var/log/nginx/access.log': { text: '', mode: 0o777, target: '/dev/stdout' },
+  '/var/log/nginx/error.log': { text: '', mode: 0o777, target: '/dev/stderr' },
   '/etc/nginx/nginx.conf': `
 user  nginx;
 worker_processes  auto;

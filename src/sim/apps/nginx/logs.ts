@@ -23,7 +23,7 @@ function destinationOf(me: NginxMemory, io: Io, given: string): string {
   const node = given.startsWith('/') ? io.readNode(given) : undefined;
   const path = node?.kind === 'link' ? node.target : given;
   const isImageLink = (path === DEFAULT_ACCESS_LOG || path === DEFAULT_ERROR_LOG) && !isOnVolume(me, path);
-  if (isImageLink || OUTPUT.test(path)) return 'output';
+  if ((isImageLink && node === undefined) || OUTPUT.test(path)) return 'output';
   if (NOWHERE.test(path)) return 'nowhere';
   return path.startsWith('/') ? path : `${me.home}/${path}`;
 }

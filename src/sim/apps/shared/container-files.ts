@@ -17,8 +17,8 @@ import {
   readText,
   remove,
   stat,
-  writeFile,
 } from '../../sh/files.ts';
+import { writeText } from '../../sh/streams.ts';
 import { newShellMemory, newTask } from '../../sh/task.ts';
 import type { ServerRun } from './server.ts';
 
@@ -51,7 +51,7 @@ export function containerFiles(
   return {
     read: (path) => readText(own, path),
     isForbidden: (path) => isForbidden(own, path),
-    write: (path, text) => writeFile(own, path, text),
+    write: (path, text) => writeText(own, path, text),
     chmod: (path, mode) => changeNode(own, path, { mode }),
     chown: (path, uid) => changeNode(own, path, { uid }),
     makeDirectory: (path, mode) => makeDirectory(own, path, mode),

@@ -39,9 +39,11 @@ export interface VxlanTunnel {
   readonly fdb: Map<string, string>;
 }
 
-/** The numbers that the kernel gives an interface when it creates it. */
+/** The numbers that the kernel gives an interface when it creates it, and whether it is switched off. */
 export interface Device {
   readonly index: number;
+  /** Set while it is down. `routes` are those of its addresses, which the kernel creates again when it comes up. */
+  readonly down?: { readonly routes: readonly Route[] };
   /** The other end of a veth. */
   readonly peer?: {
     /** In the pod's network namespace. */
@@ -103,8 +105,9 @@ export function interfacesLike(
   return isIpv6(ip) ? ipv6Interfaces : interfaces;
 }
 
-/** `ip route replace` */
+/** `ip route replace`. The kernel refuses a route through an interface that is down. */
 export function setRoute(links: HostLinks, route: Route): void {
+  if (isDown(links, route.dev)) return;
   const old = links.routes.findIndex(({ to }) => to === route.to);
   if (old < 0) links.routes = Object.freeze([...links.routes, Object.freeze(route)]);
   else if (!isSameRoute(links.routes[old]!, route))
@@ -136,6 +139,28 @@ export function addVeth(links: HostLinks, name: string, subnets: readonly Subnet
   while (taken[netnsId]) netnsId++;
   const peer = Object.freeze({ index: links.tunnels.has('tunl0') ? 3 : 2, netnsId, subnets });
   links.devices.set(name, Object.freeze({ index: ++links.lastIndex, peer }));
+}
+
+export function isDown({ devices }: Pick<HostLinks, 'devices'>, name: string): boolean {
+  return devices.get(name)?.down !== undefined;
+}
+
+/** `ip link set NAME down`, which deletes all routes through the interface. */
+export function setDown(links: HostLinks, name: string): void {
+  const device = links.devices.get(name);
+  if (device === undefined || device.down !== undefined) return;
+  const routes = links.routes.filter(({ dev, protocol }) => dev === name && protocol === 'kernel');
+  links.devices.set(name, Object.freeze({ ...device, down: { routes } }));
+  deleteRoutes(links, ({ dev }) => dev === name);
+}
+
+/** `ip link set NAME up` */
+export function setUp(links: HostLinks, name: string): void {
+  const known = links.devices.get(name);
+  if (known?.down === undefined) return;
+  const { down, ...device } = known;
+  links.devices.set(name, Object.freeze(device));
+  for (const route of down.routes) setRoute(links, route);
 }
 
 export function deleteInterface(links: HostLinks, name: string): void {

@@ -1,5 +1,5 @@
 /** The ports and Unix sockets on which processes listen. */
-import type { Address, ListenOptions } from '../io.ts';
+import type { Address, ListenOptions, OpenPort } from '../io.ts';
 import type { Forward, KernelState, Process } from '../state.ts';
 import { networkSpace, socketKey } from './dial.ts';
 
@@ -73,6 +73,30 @@ export function createPorts(kernel: PortKernel): Ports {
       }
     },
   };
+}
+
+/** The TCP and UDP ports of a network namespace, in the order of their numbers. @param ip  of the host, or of one of its pods */
+export function openPortsAt(state: KernelState, host: string, ip: string): OpenPort[] {
+  return [...state.processes.values()]
+    .filter((process) => process.host === host && process.ip === ip)
+    .flatMap((process) => portsOf(state, process))
+    .sort((a, b) => a.port - b.port || (a.address < b.address ? -1 : 1));
+}
+
+function portsOf({ listeners }: KernelState, { id, host, ip, ports }: Process): OpenPort[] {
+  const bound = [...ports]
+    .filter((key) => !key.startsWith(socketKey(host, '')))
+    .map((key) => {
+      const [, address = '', port] = /([^@/]*):(\d+)$/.exec(key) ?? [];
+      return { address, port: Number(port), only: listeners.get(key)?.only };
+    });
+  return bound.flatMap(({ address, port, only }) => {
+    const isOn = (wanted: string) => bound.some((other) => other.port === port && other.address === wanted);
+    const isOnAll = isOn(ip) && isOn('127.0.0.1');
+    if (isOnAll && address !== ip) return [];
+    const protocols = only === undefined ? (['tcp', 'udp'] as const) : [only];
+    return protocols.map((protocol) => ({ protocol, address: isOnAll ? '*' : address, port, process: id }));
+  });
 }
 
 export function closePorts(state: KernelState, process: Process): void {

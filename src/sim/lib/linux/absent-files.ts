@@ -14,6 +14,7 @@ const OF_KERNEL = `
 /sys/fs bpf ext4 fuse pstore
 ${CGROUP_ROOT} cgroup.* cpu.* cpuset.* hugetlb.* io.* memory.* pids.*`;
 
+/** A row without names only says that the directory's list is incomplete. */
 const OF_MACHINE = `
 /proc/PID fd root
 /boot config-* grub initrd.img-* vmlinuz-*
@@ -26,12 +27,23 @@ const OF_MACHINE = `
 /etc/ssh moduli ssh_config ssh_config.d ssh_host_* sshd_config.d
 /etc/ssl openssl.cnf
 /etc/systemd *.conf network
+/run
 /run/containerd containerd.sock io.containerd.* runc
+/run/systemd journal
+/run/systemd/system
 /run/systemd/resolve stub-resolv.conf
 /usr/lib modules os-release sysctl.d x86_64-linux-gnu
 /usr/share doc man zoneinfo
+/var/lib
+/var/lib/apt
+/var/lib/cni/flannel
+/var/lib/cni/results
 /var/lib/containerd io.containerd.*
+/var/lib/dpkg
 /var/lib/kubelet cpu_manager_state memory_manager_state pod-resources
+/var/lib/kubelet/device-plugins kubelet.sock
+/var/run
+/var/run/containerd containerd.sock io.containerd.* runc
 /var/log apt auth.log btmp cloud-init*.log dpkg.log journal kern.log lastlog wtmp`;
 
 /** Directory → names. */
@@ -57,6 +69,12 @@ function fits(pattern: string, name: string): boolean {
 export function isKernelPath(path: string): boolean {
   if (path.startsWith(SYSCTL)) return isRealParameter(parameterAt(path));
   return (path.startsWith('/proc/') || path.startsWith('/sys/')) && isListed(KERNEL, path);
+}
+
+/** Whether a real machine has files in this directory that are not simulated. */
+export function lacksNames(directory: string): boolean {
+  const general = directory.replace(/^\/proc\/(\d+|self)$/, '/proc/PID');
+  return KERNEL.has(general) || MACHINE.has(general);
 }
 
 export function isMachinePath(path: string): boolean {

@@ -11,6 +11,7 @@ import {
   interfacesLike,
   type Subnet,
   setRoute,
+  setUp,
 } from '../../k8s/client/netlink.ts';
 import { type PodInterface, podInterfaces } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
@@ -38,6 +39,7 @@ export function attachToBridge(io: Io, network: string, config: PluginConfig, sa
   const reserved = reserveAddresses(io, network, ipam, sandbox);
   if (!reserved.ok) return reserved;
   const bridge = textOf(config['bridge']) ?? 'cni0';
+  setUp(hostLinks(io), bridge);
   const mtu = typeof config['mtu'] === 'number' && config['mtu'] > 0 ? config['mtu'] : ETHERNET_MTU;
   const isGateway = config['isGateway'] === true || config['isDefaultGateway'] === true;
   const ips = reserved.addresses.map(({ ip }) => ip);

@@ -13,11 +13,12 @@ import { readText } from '../../sh/files.ts';
 import type { Host } from '../../sh/host.ts';
 import { exitShell } from '../../sh/interpreter/processes.ts';
 import { isThrottled, runTasks } from '../../sh/interpreter/scheduler.ts';
+import type { Stream } from '../../sh/task.ts';
 import type { Commands } from '../../sh/tool.ts';
 import { MEMINFO, meminfoText } from '../cgroups/usage.ts';
 import { CONTAINERD_DISK } from '../containerd/containerd-state.ts';
 import { callProblem, fileProblem } from './confinement.ts';
-import { runOutOfMemory } from './container-process.ts';
+import { containerConfigOf, runOutOfMemory } from './container-process.ts';
 import { otherProcesses, signalOther } from './container-processes.ts';
 import { findProgram, whereIs } from './container-programs.ts';
 import type { ContainerContext, ContainerHost, ContainerRun, ContainerShell } from './container-run.ts';
@@ -27,8 +28,9 @@ import { PROGRAM_DIRECTORIES } from './scripts.ts';
 import { terminalOf } from './terminal.ts';
 import { cgroupChangeProblem } from './tools/container-cgroups.ts';
 import { containerOf, imageOf } from './tools/container-image.ts';
-import { imageDirectoryAccess, imageFile, imageNames, isImageDirectory } from './tools/image-files.ts';
-import { isNodeFile } from './tools/node-files.ts';
+import { lacksDescriptors, openDescriptor } from './tools/descriptor-files.ts';
+import { imageDirectoryAccess, imageFile, imageLink, imageNames, isImageDirectory } from './tools/image-files.ts';
+import { isNodeFile, lacksNodeNames } from './tools/node-files.ts';
 import { sysctlFileProblem } from './tools/sysctl-values.ts';
 
 /** A pause of this length restores the full number of steps. */
@@ -68,7 +70,9 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' 
     isDirectory: (path) => io.isDirectory(path) && !isNodeFile(io, path),
     listedSize: io.fileSize,
     baseFile: imageFile,
+    baseLink: imageLink,
     baseNames: imageNames,
+    lacksNames: (run: ContainerContext, path) => lacksDescriptors(run, path) || lacksNodeNames(run, path),
     isBaseDirectory: isImageDirectory,
     baseDirectoryAccess: imageDirectoryAccess,
     callProblem: (run: ContainerContext, call) => callProblem(run, call),
@@ -81,6 +85,8 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' 
     programNames: (run: ContainerRun) => Object.keys(imageOf(run).binaries),
     loadProgram: (me, name, kind) => loadProgram(me, io, name, kind),
     print: (me: ContainerShell, text, to) => print(me, io, text, to),
+    printAs: (me: ContainerShell, text, stream) => printAs(me, io, text, stream),
+    openDescriptor,
     isOutputFull: ({ config }: ContainerShell) => config?.output !== undefined && isPipeFull(io, config.output),
     hasTerminal: ({ config }: ContainerShell) => config?.terminal !== undefined,
     terminal: ({ config }: ContainerShell) => terminalOf(io, config?.terminal),
@@ -187,9 +193,24 @@ function print(me: ContainerShell, io: Io, text: string, stream: 'stdout' | 'std
   writeLog(me, io, me.config?.screen === undefined ? text : withoutPaging(text), stream);
 }
 
-function writeLog(me: ContainerShell, io: Io, text: string, stream: 'stdout' | 'stderr'): void {
-  // Each line of the log is work for the simulator, so a process that floods it must rest.
+function printAs(me: ContainerShell, io: Io, text: string, { process, to }: Extract<Stream, { k: 'log' }>): void {
+  const screen = containerConfigOf(io.processes().find(({ id }) => id === process)?.config)?.screen;
+  if (screen !== undefined) writePipeForUser(io, screen, { stream: to, text });
+  countLogWork(me, text);
+  const marks = to === 'stderr' && screen === undefined ? ({ isError: true } as const) : undefined;
+  const lines = text.split('\n');
+  const rest = lines.pop();
+  for (const line of lines) io.logAs(process, line, marks);
+  if (rest) io.logAs(process, rest, { ...marks, isPartial: true });
+}
+
+/** Each line of the log is work for the simulator, so a process that floods it must rest. */
+function countLogWork(me: ContainerShell, text: string): void {
   if (text.length > 1_024) me.burst += text.length >> 3;
+}
+
+function writeLog(me: ContainerShell, io: Io, text: string, stream: 'stdout' | 'stderr'): void {
+  countLogWork(me, text);
   // A terminal has only one stream.
   const marks = stream === 'stderr' && me.config?.screen === undefined ? ({ isError: true } as const) : undefined;
   let from = 0;

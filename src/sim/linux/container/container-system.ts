@@ -1,10 +1,13 @@
 /** The user, kernel and ports that a container's tools see. */
 
-import type { Io, ProcessInfo } from '../../kernel/io.ts';
+import type { Io, OpenPort } from '../../kernel/io.ts';
 import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { ListeningPort, System } from '../../sh/host.ts';
 import { processUsage } from '../cgroups/usage.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd/containerd-state.ts';
+import { networkOfProcess } from '../network/connection-routing.ts';
+import { tunnelPorts } from '../network/encapsulation.ts';
+import { UPLINK } from '../network/host.ts';
 import { visibleNamespaces } from './container-processes.ts';
 import type { ContainerContext } from './container-run.ts';
 import { containerOf } from './tools/container-image.ts';
@@ -29,24 +32,24 @@ export function containerSystem(io: Io): System {
     sysctlNames: () => [...USUAL_SYSCTLS.keys()].sort(),
     sysctl: sysctlValue,
     setSysctl: setSysctlValue,
-    listeningPorts: () => portsAt(io.processes(), io.ip, io.self),
+    listeningPorts: () => containerPorts(io),
     namespacesOf: ({ me }: ContainerContext, row) => visibleNamespaces(io, me, row),
     namedNetwork: () => undefined,
     packages: CONTAINER_PACKAGES,
   };
 }
 
-/** The ports of all processes that share a pod's network. @param self  the shell that asks, if it is one of them */
-export function portsAt(processes: readonly ProcessInfo[], podIp: string, self?: string): ListeningPort[] {
-  return processes
-    .filter(({ ip }) => ip === podIp)
-    .flatMap(({ id, ports }) => {
-      const numbers = [...ports].map((key) => Number(key.slice(key.lastIndexOf(':') + 1)));
-      return [...new Set(numbers)]
-        .sort((a, b) => a - b)
-        .map((port) => {
-          const isLocal = [...ports].every((key) => !key.endsWith(`:${port}`) || key.endsWith(`@127.0.0.1:${port}`));
-          return { address: isLocal ? '127.0.0.1' : '0.0.0.0', port, process: id === self ? undefined : id };
-        });
-    });
+function containerPorts(io: Io): ListeningPort[] {
+  const network = networkOfProcess(io);
+  const ofTunnels = io.ip === network.interfaces.get(UPLINK) ? tunnelPorts(network) : [];
+  return [...podPorts(io.openPorts(), io.self), ...ofTunnels];
+}
+
+/** In a pod, a server on all addresses is listed for IPv4. @param self  the shell that asks, if it runs in the pod */
+export function podPorts(ports: readonly OpenPort[], self?: string): ListeningPort[] {
+  return ports.map((open) => ({
+    ...open,
+    address: open.address === '*' ? '0.0.0.0' : open.address,
+    process: open.process === self ? undefined : open.process,
+  }));
 }

@@ -4,7 +4,8 @@ import type { Io } from '../../kernel/io.ts';
 import { isWithin } from '../../lib/paths.ts';
 
 /** Content, or content with a file mode for executables and secrets. */
-export type ImageFile = string | { readonly text: string; readonly mode: number };
+/** With a `target`, it is a symbolic link. */
+export type ImageFile = string | { readonly text: string; readonly mode: number; readonly target?: string };
 
 export interface ImageConfig {
   /** `docker.io/library/nginx:1.27` */

@@ -1,6 +1,6 @@
 /** Implements `KernelHooks.route`: finds the listener of a connection by sending a packet through the simulated network. */
 
-import { NETWORK } from '../../k8s/client/netlink.ts';
+import { isDown, NETWORK } from '../../k8s/client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces, type PodInterface } from '../../k8s/client/pod-interfaces.ts';
 import type { Io, Protocol } from '../../kernel/io.ts';
 import { EXTERNAL, hostOf, type Kernel, linuxData, type RouteResult, wallMs } from '../../kernel/kernel.ts';
@@ -51,7 +51,8 @@ export function viewOf(state: KernelState): NetView {
     random: () => nextFloat(state.random),
     pod(host, ip) {
       const found = podsOf(state, host)?.get(ip);
-      return found?.isDetached === true ? undefined : found;
+      const isCutOff = found?.bridge !== undefined && isDown(networkOf(state, host), found.bridge);
+      return isCutOff || found?.isDetached === true ? undefined : found;
     },
     hasVeth: (host, ip) => vethOf(state, host, ip) !== undefined,
     link: (from, to) => {

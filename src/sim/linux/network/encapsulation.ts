@@ -1,5 +1,6 @@
 /** Packets inside packets, as VXLAN and IP-in-IP tunnels send them from one host to another. */
-import type { Tunnel } from '../../k8s/client/netlink.ts';
+import { isDown, type Tunnel } from '../../k8s/client/netlink.ts';
+import type { OpenPort } from '../../kernel/io.ts';
 import type { Loss } from '../../kernel/network/round-trip.ts';
 import { type HostNetwork, UPLINK } from './host.ts';
 import { newPacket, type Packet } from './packet.ts';
@@ -26,9 +27,18 @@ export function wrap(host: HostNetwork, tunnel: Tunnel, packet: Packet, nextHop:
   return newPacket('udp', { ip: tunnel.local, port }, { ip, port: tunnel.port });
 }
 
+/** Linux itself listens on the port of each VXLAN interface that is up. */
+export function tunnelPorts(host: HostNetwork): OpenPort[] {
+  const ports = [...host.tunnels].flatMap(([name, one]) =>
+    one.kind === 'vxlan' && !isDown(host, name) ? one.port : [],
+  );
+  return [...new Set(ports)].map((port) => ({ protocol: 'udp', address: '0.0.0.0', port, process: '' }));
+}
+
 /** The interface of the receiving host that takes the packet out again; undefined if there is none. */
-export function unwrappedBy({ tunnels }: HostNetwork, sender: Tunnel, nextHop: string): string | undefined {
-  for (const [name, tunnel] of tunnels) {
+export function unwrappedBy(host: HostNetwork, sender: Tunnel, nextHop: string): string | undefined {
+  for (const [name, tunnel] of host.tunnels) {
+    if (isDown(host, name)) continue;
     if (tunnel.kind === 'ipip' || sender.kind === 'ipip') {
       if (tunnel.kind === sender.kind) return name;
     } else if (tunnel.id === sender.id && tunnel.port === sender.port && tunnel.mac === sender.neighbours.get(nextHop))

@@ -1,6 +1,6 @@
 /** `ip` and `bridge`: show and change a host's interfaces, addresses and routes. */
 
-import { deleteInterface, type Route } from '../../k8s/client/netlink.ts';
+import { deleteInterface, isDown, type Route, setDown, setUp, type VxlanTunnel } from '../../k8s/client/netlink.ts';
 import { podInterfaces } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
 import { canonicalIp, isIpv6, parseCidr } from '../../lib/address.ts';
@@ -52,11 +52,12 @@ export function ipCommand(network: HostNetwork, args: readonly string[], io: Io,
   if (/^r(o(u(te?)?)?)?$/.test(object)) return ipRoute(network, namespace, verb, rest, format);
   if (/^a(d(d(r(ess)?)?)?)?$/.test(object) && SHOWS.test(verb)) return show(addressText, rest, format, line);
   // The neighbours that a pod has learnt by ARP are not kept.
-  if (/^n(e(i(gh(bou?r)?)?)?)?$/.test(object) && SHOWS.test(verb) && more.length === 0 && !namespace.isOfPod)
-    return neighbours(network, device);
+  const isOfDevice = rest.length === 0 || (rest[0] === 'dev' && more.length === 0);
+  if (/^n(e(i(gh(bou?r)?)?)?)?$/.test(object) && SHOWS.test(verb) && isOfDevice && !namespace.isOfPod)
+    return neighbours(network, device, family);
   if (/^l(i(nk?)?)?$/.test(object)) {
     if (SHOWS.test(verb)) return show(linkText, rest, format, line);
-    if (verb === 'set') return setLink(network, namespace, rest);
+    if (verb === 'set') return setLink(network, namespace, rest, io);
     if (/^del(ete)?$/.test(verb) && more.length === 0) return deleteLink(network, device, io);
   }
   return notSimulated(line);
@@ -99,17 +100,33 @@ function unknown(what: string, help: string, exitCode: number): CommandResult {
 }
 
 /** `bridge fdb`, with the entries of VXLAN interfaces. */
-export function bridgeCommand({ tunnels }: HostNetwork, args: readonly string[]): CommandResult {
+export function bridgeCommand(network: HostNetwork, args: readonly string[]): CommandResult {
   const [object, verb = 'show', ...rest] = args;
   if (object !== 'fdb' || !SHOWS.test(verb) || !/^(dev \S+)?$/.test(rest.join(' ')))
     return notSimulated(`bridge ${args.join(' ')}`);
   const wanted = rest.findLast((word) => word !== 'dev');
-  const lines = [...tunnels].flatMap(([device, tunnel]) =>
-    tunnel.kind === 'vxlan' && (wanted ?? device) === device
-      ? [...tunnel.fdb].map(([mac, ip]) => `${mac} dev ${device} dst ${ip} self permanent\n`)
-      : [],
+  return vxlanTable(network, wanted, 'the MAC addresses that a bridge learns', (device, { fdb }) =>
+    [...fdb].map(([mac, ip]) => `${mac} dev ${device} dst ${ip} self permanent\n`),
   );
-  return success(lines.join(''));
+}
+
+/**
+ * Lists the permanent entries of the VXLAN interfaces.
+ * @param learnt  the entries of other interfaces, which are not kept
+ */
+function vxlanTable(
+  { devices, tunnels }: HostNetwork,
+  wanted: string | undefined,
+  learnt: string,
+  linesOf: (device: string, tunnel: VxlanTunnel) => readonly string[],
+): CommandResult {
+  if (wanted !== undefined && !devices.has(wanted)) return noDevice(wanted);
+  const lines = [...tunnels].flatMap(([device, tunnel]) =>
+    tunnel.kind === 'vxlan' && (wanted ?? device) === device ? linesOf(device, tunnel) : [],
+  );
+  const isWhole = wanted !== undefined && tunnels.has(wanted);
+  const stderr = isWhole ? '' : `not simulated: ${learnt}; only permanent entries are listed\n`;
+  return { ...success(lines.join('')), stderr };
 }
 
 function ipRoute(
@@ -157,6 +174,7 @@ function ipRoute(
         isBusybox ? 'ip: RTNETLINK answers: Network is unreachable' : 'Error: Nexthop has invalid gateway.',
         2,
       );
+    if (device !== undefined && isDown(network, device)) return failure('Error: Device for nexthop is not up.', 2);
     if (known && verb === 'add') return { stdout: '', stderr: 'RTNETLINK answers: File exists\n', exitCode: 2 };
     const route = { to: cidr, via, dev: option('dev') ?? UPLINK, ...(isOnLink && { isOnLink }) };
     network.routes = Object.freeze([...network.routes.filter((other) => other.to !== cidr), route]);
@@ -202,21 +220,31 @@ function routeTo({ links, routes }: Namespace, text: string, { isBusybox, isOneL
   return success(`${start} src ${source} uid 0 ${isOneLine ? '\\' : '\n'}    cache \n`);
 }
 
-function neighbours({ tunnels }: HostNetwork, wanted: string | undefined): CommandResult {
-  const lines = [...tunnels].flatMap(([device, tunnel]) =>
-    tunnel.kind === 'vxlan' && (wanted ?? device) === device
-      ? [...tunnel.neighbours].map(([ip, mac]) => `${ip} dev ${device} lladdr ${mac} PERMANENT \n`)
-      : [],
+function neighbours(network: HostNetwork, wanted: string | undefined, family: 4 | 6 | undefined): CommandResult {
+  return vxlanTable(network, wanted, 'the neighbours that a machine learns by ARP', (device, tunnel) =>
+    [...tunnel.neighbours]
+      .filter(([ip]) => family === undefined || isIpv6(ip) === (family === 6))
+      .map(([ip, mac]) => `${ip} dev ${device} lladdr ${mac} PERMANENT \n`),
   );
-  return success(lines.join(''));
 }
 
-/** `ip link set [dev] NAME mtu BYTES` */
-function setLink(network: HostNetwork, { links }: Namespace, words: readonly string[]): CommandResult {
-  const [name = '', setting, value = '', ...rest] = words[0] === 'dev' ? words.slice(1) : words;
-  if (setting !== 'mtu' || rest.length > 0) return notSimulated(`ip link set ${words.join(' ')}`);
+/** `ip link set [dev] NAME` with `mtu BYTES`, `up` or `down` */
+function setLink(network: HostNetwork, { links }: Namespace, words: readonly string[], io: Io): CommandResult {
+  const [name = '', setting, value, ...rest] = words[0] === 'dev' ? words.slice(1) : words;
+  const refusal = notSimulated(`ip link set ${words.join(' ')}`);
+  const isSwitch = (setting === 'up' || setting === 'down') && value === undefined;
+  if (!isSwitch && (setting !== 'mtu' || rest.length > 0)) return refusal;
   const link = links.find((each) => each.name === name);
   if (link === undefined) return noDevice(name);
+  if (setting === 'mtu') return link.peer === undefined ? setMtu(network, name, value ?? '') : refusal;
+  if (setting === 'up') setUp(network, name);
+  else if (link.kind === 'bridge' || link.tunnel !== undefined) setDown(network, name);
+  else return refusal;
+  io.networkChanged();
+  return success('');
+}
+
+function setMtu(network: HostNetwork, name: string, value: string): CommandResult {
   if (!/^\d+$/.test(value))
     return { stdout: '', stderr: `Error: argument "${value}" is wrong: Invalid "mtu" value\n\n`, exitCode: 255 };
   const mtu = Number(value);
@@ -226,8 +254,7 @@ function setLink(network: HostNetwork, { links }: Namespace, words: readonly str
       stderr: `Error: mtu ${mtu < 68 ? 'less than device minimum' : 'greater than device maximum'}.\n`,
       exitCode: 2,
     };
-  if (link.peer === undefined) network.mtus.set(name, mtu);
-  else return notSimulated(`ip link set ${words.join(' ')}`);
+  network.mtus.set(name, mtu);
   return success('');
 }
 

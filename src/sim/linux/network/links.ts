@@ -55,7 +55,7 @@ export function namespaceOf(io: Io): Namespace {
 function hostLinksOf(network: HostNetwork, pods: readonly PodInterface[]): Link[] {
   const byDevice = new Map(pods.map((pod) => [pod.device, pod]));
   const bridges = new Set(pods.flatMap(({ device, bridge }) => (network.devices.has(device) ? (bridge ?? []) : [])));
-  const links = [...network.devices].map(([name, { index, peer }]): Link => {
+  const links = [...network.devices].map(([name, { index, peer, down }]): Link => {
     const pod = byDevice.get(name);
     const mac = macOf(`${network.name} ${name}`);
     if (pod !== undefined && peer !== undefined)
@@ -70,9 +70,9 @@ function hostLinksOf(network: HostNetwork, pods: readonly PodInterface[]): Link[
     const ips = [network.interfaces.get(name) ?? [], network.ipv6Interfaces.get(name) ?? []].flat();
     return {
       ...{ index, name, kind, tunnel, mtu: mtuOf(network, name) },
-      state: kind === 'bridge' && !bridges.has(name) ? 'noCarrier' : 'up',
+      state: down !== undefined ? 'down' : kind === 'bridge' && !bridges.has(name) ? 'noCarrier' : 'up',
       mac: tunnel?.kind === 'vxlan' ? tunnel.mac : kind === 'loopback' || kind === 'ipip' ? NO_MAC : mac,
-      addresses: ips.map((ip) => addressOf(ip, kind, network.routes)),
+      addresses: ips.map((ip) => addressOf(ip, kind, down?.routes ?? network.routes)),
     };
   });
   return links.sort((one, other) => one.index - other.index);

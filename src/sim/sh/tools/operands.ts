@@ -34,6 +34,13 @@ export function pathsIn(run: ShellRun, directory: string): string[] {
   return listNames(run, directory).map((name) => inside(directory, name));
 }
 
+/** For a tool that lists a directory. The user gets a notice after the command, so its output and status stay as they are. */
+export function noteMissingNames(run: ShellRun, given: string): void {
+  const directory = realPath(run, given) ?? given;
+  if (run.io.lacksNames(run, directory))
+    run.io.meetLimit(`not simulated: some files in ${directory}, so its list is incomplete`);
+}
+
 /** The path without its last element, as `dirname` prints it. */
 export function directoryOf(path: string): string {
   const parts = path.split('/');

@@ -157,7 +157,7 @@ async function etcdChecks(io: CommandIo, cluster: ClusterConfiguration): Promise
 }
 
 function isFree(io: CommandIo, port: number): Check {
-  const isUsed = openPorts(io).some((open) => open.port === port);
+  const isUsed = openPorts(io).some((open) => open.protocol === 'tcp' && open.port === port);
   return { name: `Port-${port}`, error: isUsed ? `Port ${port} is in use` : undefined };
 }
 

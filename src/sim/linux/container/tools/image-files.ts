@@ -8,6 +8,7 @@ import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { cgroupsAt } from './container-cgroups.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
+import { descriptorLink } from './descriptor-files.ts';
 import { isKernelDirectory, kernelFile, kernelNames, refuseAbsentFile } from './kernel-files.ts';
 import { isNodeDirectory, nodeFile, nodeNames, refuseAbsentNodeFile } from './node-files.ts';
 
@@ -80,7 +81,7 @@ export function imageFile(run: ContainerContext, path: string): BaseFile | undef
   if (cgroups !== undefined) return undefined;
   const place = placeOf(run, path);
   if (place.root === '') {
-    const link = namespaceLink(run, path);
+    const link = namespaceLink(run, path) ?? descriptorLink(run, path);
     if (link !== undefined) return link;
     if (path === '/etc/hostname') return { text: `${run.task.vars.get('HOSTNAME') ?? run.io.host}\n`, mode: 0o644 };
   }
@@ -94,6 +95,14 @@ export function imageFile(run: ContainerContext, path: string): BaseFile | undef
   if (place.root !== '' || !path.startsWith('/proc/')) refuseAbsentNodeFile(run, path);
   const isBinary = holdsPrograms(files, parentOf(place.path)) && Object.hasOwn(binaries, baseName(place.path));
   return isBinary ? { text: '', mode: 0o755 } : undefined;
+}
+
+/** Only logs are links in the simulated images. */
+export function imageLink(run: ContainerContext, path: string): string | undefined {
+  if (!path.startsWith('/var/log/')) return undefined;
+  const place = placeOf(run, path);
+  const file = place.image?.files[place.path];
+  return typeof file === 'object' && !isCovered(run, place) ? file.target : undefined;
 }
 
 /** In a distribution, an image's programs are also in /usr/bin. */

@@ -18,6 +18,7 @@ import { appArmorLabel } from '../confinement.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { cgroupOfProcess } from './container-cgroups.ts';
 import { containerOf } from './container-image.ts';
+import { descriptorNames, isDescriptorDirectory } from './descriptor-files.ts';
 import { sysctlValue } from './sysctl-values.ts';
 
 export function kernelFile(run: ContainerContext, path: string): string | undefined {
@@ -58,13 +59,14 @@ export function kernelNames(run: ContainerContext, directory: string): readonly 
     ];
   const [, owner] = /^\/proc\/(\d+|self)$/.exec(directory) ?? [];
   return owner === undefined
-    ? namespaceNames(run, directory)
-    : [...Object.keys(processFiles).filter((name) => !name.includes('/')), 'ns'];
+    ? [...namespaceNames(run, directory), ...descriptorNames(run, directory)]
+    : [...Object.keys(processFiles).filter((name) => !name.includes('/')), 'fd', 'ns'];
 }
 
 export function isKernelDirectory(run: ContainerContext, path: string): boolean {
   const pid = /^\/proc\/(\d+)$/.exec(path)?.[1];
-  return pid === undefined ? isNamespaceDirectory(run, path) : pidsOf(run).includes(pid);
+  if (pid !== undefined) return pidsOf(run).includes(pid);
+  return isNamespaceDirectory(run, path) || isDescriptorDirectory(run, path);
 }
 
 function pidsOf(run: ContainerContext): string[] {

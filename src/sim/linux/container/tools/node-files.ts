@@ -1,10 +1,10 @@
 /** What a container sees through a hostPath volume besides the node's stored files: its logs, the files that it does not store and its empty directories. */
 
-import { ON_NODES } from '../../../kernel/files/base-directories.ts';
+import { CREATED_BY, ON_NODES } from '../../../kernel/files/base-directories.ts';
 import { sharedMemoryAt } from '../../../kernel/files/disks.ts';
 import { SWAPS, SWAPS_HEADER } from '../../../kernel/files/swap.ts';
 import type { Io } from '../../../kernel/io.ts';
-import { isMachinePath } from '../../../lib/linux/absent-files.ts';
+import { isMachinePath, lacksNames } from '../../../lib/linux/absent-files.ts';
 import { BOOT_MODULES, MODULES } from '../../../lib/linux/kernel-modules.ts';
 import { SPECIAL_FILES, SYSTEM_FILES } from '../../../lib/linux/system-files.ts';
 import { isWithin } from '../../../lib/paths.ts';
@@ -28,6 +28,9 @@ const UNSTORED: ReadonlyMap<string, string> = new Map([
   [SWAPS, SWAPS_HEADER],
 ]);
 const UNSTORED_PATHS = [...UNSTORED.keys(), ...SHARED_NAMES.map((name) => `/proc/${name}`)];
+
+/** A node that runs a container has all of these. */
+const DIRECTORIES = [...ON_NODES, ...Object.values(CREATED_BY).flat()];
 
 export function nodeFile(run: ContainerContext, path: string): string | undefined {
   const { io } = run;
@@ -55,6 +58,10 @@ export function refuseAbsentNodeFile(run: ContainerContext, path: string): void 
     throw new ShellError(`not simulated: ${source} of the node`, 64);
 }
 
+export function lacksNodeNames(run: ContainerContext, directory: string): boolean {
+  return isInContainer(run) && lacksNames(run.io.sourceOf(directory));
+}
+
 /** A mount point is a directory, unless the node has another kind of file there. */
 export function isNodeFile(io: Node, path: string): boolean {
   const source = io.sourceOf(path);
@@ -78,7 +85,7 @@ export function nodeNames(io: Node, directory: string): string[] {
   if (source.startsWith('/var/lib/kubelet/') || isWithin(source, CONTAINERD_DISK)) return [];
   const logs = isWithin(source, '/var/log') ? [SYSLOG, ...containerLogPaths(logsOf(io), containerdOf(io))] : [];
   const above = source === '/' ? '/' : `${source}/`;
-  return [...ON_NODES, ...UNSTORED_PATHS, '/dev/null', ...logs]
+  return [...DIRECTORIES, ...UNSTORED_PATHS, '/dev/null', ...logs]
     .filter((path) => path.startsWith(above))
     .map((path) => path.slice(above.length).split('/')[0] ?? '');
 }
@@ -86,5 +93,5 @@ export function nodeNames(io: Node, directory: string): string[] {
 export function isNodeDirectory(io: Node, path: string): boolean {
   const source = io.sourceOf(path);
   if (source.endsWith('/member') && isEtcdData(io, source)) return true;
-  return ON_NODES.includes(source) || nodeNames(io, path).length > 0;
+  return DIRECTORIES.includes(source) || nodeNames(io, path).length > 0;
 }

@@ -5,7 +5,7 @@ import { absolute, allows, fileSize, listNames, stat } from '../../files.ts';
 import { write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
-import { inside, statOperand, whyMissing } from '../operands.ts';
+import { inside, noteMissingNames, statOperand, whyMissing } from '../operands.ts';
 import { inDialect, readOptions, type ToolOptions } from '../options.ts';
 import { report } from './file-messages.ts';
 import { type Entry, type Layout, layoutOf, listed, totalLine } from './list-layout.ts';
@@ -108,6 +108,7 @@ function listDirectory(listing: Listing, { path, info }: Entry, hasTitle: boolea
 }
 
 function entriesOf(run: ShellRun, options: ToolOptions, directory: string): Entry[] {
+  noteMissingNames(run, directory);
   const showsAll = options.has('a') || options.has('f');
   const showsHidden = showsAll || options.has('A');
   const ignored = [

@@ -1,4 +1,4 @@
-/** `netstat` and `ss`: the listening TCP ports. Open connections are not listed. */
+/** `netstat` and `ss`: the listening TCP and UDP ports. They say so if they are asked for connections or Unix sockets. */
 import { columns } from '../../../lib/text-columns.ts';
 import type { ListeningPort } from '../../host.ts';
 import { nameOfProcess, type ProcessRow, processes, programOf } from '../../interpreter/process-list.ts';
@@ -18,22 +18,19 @@ export const netstat: SimpleTool = (run, args) => {
     inDialect(run, { letters: 'tulnpaW', others: 'CFMZcegirsxw' }, gnu),
   );
   if (typeof options === 'number') return options;
-  if (options.has('u') && !options.has('t')) return notSimulated(run, 'the list of UDP sockets');
-  const title = options.has('a') ? 'servers and established' : options.has('l') ? 'only servers' : 'w/o servers';
+  if (!options.has('a') && !options.has('l')) return notSimulated(run, 'netstat without -l');
+  const title = options.has('a') ? 'servers and established' : 'only servers';
   write(
     run,
     `Active Internet connections (${title})\nProto Recv-Q Send-Q Local Address           Foreign Address         State       ${options.has('p') ? 'PID/Program name' : ''}\n`,
   );
-  if (!options.has('a') && !options.has('l')) return 0;
-  for (const { address, port, owner } of portsWithOwners(run, options)) {
-    const [protocol, local, any] = address === '*' ? ['tcp6', '::', '::'] : ['tcp', address, '0.0.0.0'];
+  for (const { protocol, address, port, owner } of portsWithOwners(run, options, ['tcp', 'udp'])) {
+    const [name, local, any] = address === '*' ? [`${protocol}6`, '::', '::'] : [protocol, address, '0.0.0.0'];
     const addresses = [`${local}:${port}`, `${any}:*`].map((text) => text.padEnd(23)).join(' ');
-    write(
-      run,
-      `${protocol.padEnd(5)}      0      0 ${addresses} LISTEN      ${options.has('p') ? ownerText(owner) : ''}\n`,
-    );
+    const state = (protocol === 'tcp' ? 'LISTEN' : '').padEnd(11);
+    write(run, `${name.padEnd(5)}      0      0 ${addresses} ${state} ${options.has('p') ? ownerText(owner) : ''}\n`);
   }
-  return 0;
+  return sayWhatIsMissing(run, options);
 };
 
 /** A program that sets its own title, such as `nginx: master process`, is shown with that. */
@@ -47,29 +44,40 @@ export const ss: SimpleTool = (run, args) => {
   const options = readOptions(run, 'ss', args, { letters: 'tulnpa46H', long, others: '0ADEFKMNSdeimorfswx' });
   if (typeof options === 'number') return options;
   if (!options.has('l')) return notSimulated(run, 'ss without -l');
-  if (options.has('u') && !options.has('t')) return notSimulated(run, 'the list of UDP sockets');
   if (options.rest.length > 0) return notSimulated(run, 'filters of ss; use grep');
-  const rows = portsWithOwners(run, options).map(({ address, port, owner }) => [
-    'LISTEN',
-    '0',
-    '4096',
+  const rows = portsWithOwners(run, options, ['udp', 'tcp']).map(({ protocol, address, port, owner }) => [
+    protocol,
+    ...(protocol === 'tcp' ? ['LISTEN', '0', '4096'] : ['UNCONN', '0', '0']),
     `${address}:${port}`,
     `${address === '*' ? '*' : '0.0.0.0'}:*`,
     options.has('p') && owner !== undefined ? `users:(("${nameOfProcess(owner)}",pid=${owner.pid},fd=7))` : '',
   ]);
-  const header = ['State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process'];
-  write(run, columns(options.has('H') ? rows : [header, ...rows], 1));
-  return 0;
+  const header = ['Netid', 'State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process'];
+  const isOneProtocol = options.has('t') !== options.has('u');
+  const table = (options.has('H') ? rows : [header, ...rows]).map((row) => (isOneProtocol ? row.slice(1) : row));
+  write(run, columns(table, 1));
+  return sayWhatIsMissing(run, options);
 };
 
-/** The owner is undefined if its process is not visible. */
+/** The listed ports are right, and scripts search them, so the command still succeeds. */
+function sayWhatIsMissing(run: ShellRun, options: ToolOptions): number {
+  const isOfInternet = ['t', 'u', '4', '6'].some((letter) => options.has(letter));
+  const missing = [...(options.has('a') ? ['connections'] : []), ...(isOfInternet ? [] : ['Unix sockets'])];
+  if (missing.length > 0) write(run, `not simulated: ${missing.join(' and ')}; only listening ports are listed\n`, 2);
+  return 0;
+}
+
+/** The owner is undefined if its process is not visible. @param order  of the protocols in the list */
 function portsWithOwners(
   run: ShellRun,
   options: ToolOptions,
+  order: readonly ListeningPort['protocol'][],
 ): (ListeningPort & { readonly owner: ProcessRow | undefined })[] {
   const visible = processes(run);
-  return run.io
-    .listeningPorts()
+  const ports = run.io.listeningPorts();
+  return order
+    .filter((protocol) => options.has('t') === options.has('u') || options.has('t') === (protocol === 'tcp'))
+    .flatMap((wanted) => ports.filter(({ protocol }) => protocol === wanted))
     .filter(({ address }) => options.has('4') === options.has('6') || options.has('6') === /[*:]/.test(address))
     .map((port) => ({ ...port, owner: visible.find(({ process }) => process === port.process) }));
 }

@@ -10,7 +10,7 @@ import { hasCoreutils } from '../coreutils.ts';
 import { mustPause } from '../files/file-jobs.ts';
 import { localeQuoted, report } from '../files/file-messages.ts';
 import { isMountPoint } from '../files/file-systems.ts';
-import { directoryOf, isLoop, pathsIn, statOperand, whyMissing } from '../operands.ts';
+import { directoryOf, isLoop, noteMissingNames, pathsIn, statOperand, whyMissing } from '../operands.ts';
 import { notSimulated, readOptions } from '../options.ts';
 import { ACTIONS, type FindTest, parseExpression, Unsimulated } from './find-expression.ts';
 import { type FoundFile, holds, LONG_FORMAT, printed } from './find-tests.ts';
@@ -129,6 +129,7 @@ function open(run: ShellRun, state: FindState): Visit | undefined {
 
 function descend(run: ShellRun, state: FindState, { path, depth }: Visit, info: FileInfo): void {
   if (depth >= state.mostDepth || (state.staysOnDevice === true && depth > 0 && isMountPoint(run, path))) return;
+  if (depth === 0) noteMissingNames(run, path);
   if (!allows(run, info, 4)) reportError(run, state, path, 'Permission denied');
   else for (const entry of pathsIn(run, path).reverse()) state.todo.push({ path: entry, depth: depth + 1 });
 }
