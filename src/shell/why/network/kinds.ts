@@ -48,6 +48,8 @@ export interface NetworkKinds {
   namespaceNotSelected: { subject: Ref; listener: string; selector: string; namespace: string };
   onlyOtherKinds: { subject: Ref; listener: string; kinds: string };
   strayPods: { subject: Ref; pods: string };
+  podsOfOldRange: { subject: Ref; pods: string; range: string };
+  unroutedPods: { subject: Ref; pods: string };
   oldBridge: { subject: Ref; bridge: string };
   wrongCniRange: { subject: Ref; range: string };
   noRange: NoEvidence;

@@ -61,6 +61,10 @@ export const networkEnglish: Sentences<NetworkKinds> = {
     `The listener ${listener} of ${subject} allows only routes of namespaces with ${selector} (allowedRoutes). The labels of ${namespace} do not match.`,
   onlyOtherKinds: ({ subject, listener, kinds }) =>
     `The listener ${listener} of ${subject} allows only routes of the kind ${kinds} (allowedRoutes.kinds).`,
+  unroutedPods: ({ subject, pods }) =>
+    `Nobody reaches ${pods} on ${subject}: that machine has no route to them. Delete these pods, and the new ones are connected.`,
+  podsOfOldRange: ({ subject, pods, range }) =>
+    `Other nodes do not reach ${pods} on ${subject}: their addresses are outside its new range, ${range}. Restart the node's network plugin if it still uses the old one, then delete these pods.`,
   strayPods: ({ subject, pods }) =>
     `Nobody reaches ${pods} on ${subject}: their addresses belong to another node now. Delete these pods, and they get new ones.`,
   oldBridge: ({ subject, bridge }) =>

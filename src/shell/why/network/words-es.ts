@@ -62,6 +62,10 @@ export const networkSpanish: Sentences<NetworkKinds> = {
     `El listener ${listener} de ${subject} solo admite rutas de namespaces con ${selector} (allowedRoutes). Las etiquetas de ${namespace} no coinciden.`,
   onlyOtherKinds: ({ subject, listener, kinds }) =>
     `El listener ${listener} de ${subject} solo admite rutas de tipo ${kinds} (allowedRoutes.kinds).`,
+  unroutedPods: ({ subject, pods }) =>
+    `Nadie llega a ${pods} en ${subject}: esa máquina no tiene ruta hacia ellos. Borra estos pods y los nuevos quedarán conectados.`,
+  podsOfOldRange: ({ subject, pods, range }) =>
+    `Los demás nodos no llegan a ${pods} en ${subject}: sus direcciones están fuera de su nuevo rango, ${range}. Reinicia el plugin de red del nodo si aún usa el anterior y luego borra estos pods.`,
   strayPods: ({ subject, pods }) =>
     `Nadie llega a ${pods} en ${subject}: sus direcciones son ahora de otro nodo. Borra estos pods y recibirán otras nuevas.`,
   oldBridge: ({ subject, bridge }) =>
