@@ -153,6 +153,13 @@ describe('a route with the name of a Deployment', { timeout: SLOW }, () => {
     expect(second).toContain(`The listener http of gateway/gw allows only routes ${words}`);
   });
 
+  test('comes first in the answer if its Gateway has the fault', async () => {
+    const script = routed({ namespaces: { from: 'All' } }).replace('"traefik"', '"absent"');
+    const [first, second] = (await told('lab', script, 'why httproute/web -n app')).split('\n');
+    expect(first).toBe('httproute/web depends on gateway/gw, which has a fault.');
+    expect(second).toMatch(/gateway\/gw .*absent/);
+  });
+
   test('is told apart from it, and from kinds and namespaces without that name', async () => {
     const questions = ['httproute/web -n app', 'deploy/web', 'gtw/web -n app', 'widget/app', 'web -n default'];
     const script = questions.map((question) => `why ${question} | head -1`).join('\n');

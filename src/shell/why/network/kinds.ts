@@ -12,6 +12,7 @@ export type Tunnel = Statement<'vxlanTunnel' | 'ipipTunnel'>;
 
 /** The kinds of finding of this folder, each with its evidence. */
 export interface NetworkKinds {
+  behindGateway: { subject: Ref; gateway: Ref };
   routeToNowhere: { subject: Ref; target: Ref | string; port: string | undefined };
   usesNodeDns: { subject: Ref };
   gatewayIdle: { subject: Ref; name: string; controller: string };

@@ -142,7 +142,11 @@ export function whyNotAttached(context: Investigation, route: KubeObject): Findi
         ),
       );
     const cause = whyGateway(context, gateway);
-    if (cause !== undefined) return cause;
+    if (cause !== undefined)
+      return finding(
+        { kind: 'behindGateway', subject: refTo(context, route), gateway: refTo(context, gateway) },
+        cause,
+      );
     const refusal = whyNotAllowed(context, route, parent, gateway);
     if (refusal !== undefined) return whyNotAccepted(context, route, refusal) ?? refusal;
   }

@@ -4,6 +4,7 @@ import type { NetworkKinds } from './kinds.ts';
 export const firstThree = (names: readonly string[]) => names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '');
 
 export const networkEnglish: Sentences<NetworkKinds> = {
+  behindGateway: ({ subject, gateway }) => `${subject} depends on ${gateway}, which has a fault.`,
   routeToNowhere: ({ subject, target, port }) =>
     `${subject} names ${target}, which ${port === undefined ? 'does not exist' : `has no port ${port}`}.`,
   usesNodeDns: ({ subject }) =>

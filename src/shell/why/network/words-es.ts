@@ -3,6 +3,7 @@ import type { NetworkKinds } from './kinds.ts';
 import { firstThree } from './words-en.ts';
 
 export const networkSpanish: Sentences<NetworkKinds> = {
+  behindGateway: ({ subject, gateway }) => `${subject} depende de ${gateway}, que tiene un fallo.`,
   routeToNowhere: ({ subject, target, port }) =>
     `${subject} nombra ${target}, que no ${port === undefined ? 'existe' : `tiene el puerto ${port}`}.`,
   usesNodeDns: ({ subject }) =>
