@@ -32,7 +32,9 @@ async function run(start: Start): Promise<void> {
   program.onBug(onBug);
   describeWith(() => files.asset('descriptions') ?? '');
   fetchAhead(start, files);
-  const [{ showNotes, startPageTutor }] = await Promise.all([loading, makeLazyFilesUsable()]);
+  const loaded = await Promise.all([loading, makeLazyFilesUsable()]).catch(onBug);
+  if (!loaded) return;
+  const [{ showNotes, startPageTutor }] = loaded;
   const settings = { platform, directory, language: start.language, lessonFolders: [] };
   if (start.link.view === 'notes') return showNotes(settings);
   const remote = await startPageTutor(settings, start, onBug);
