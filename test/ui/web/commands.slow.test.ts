@@ -48,6 +48,7 @@ test("--out writes a page with the chosen lesson, keeps a host's own 404.html, a
   writeFileSync(join(out, '404.html'), 'mine');
   expect(built('web', '--out', out, '--lesson', 'first-look').status).toBe(0);
   expect(readdirSync(out).sort()).toEqual([
+    '.k8s-descompuesto.json',
     '404.html',
     expect.stringMatching(/^app-/),
     'docs',
