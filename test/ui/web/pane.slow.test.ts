@@ -96,6 +96,9 @@ inBrowser(
   async () => {
     const learner = await visit(`${await serveWeb()}#view=sandbox`);
     await learner.isInLesson();
+    // The scene changes while the cluster boots, and a command waits for the end of that.
+    await learner.enters('echo $((5 * 5))');
+    await learner.sees(/^25$/m);
     const scene = await boxOf(learner, '.figure');
     await learner.enters('seq 1001 1100');
     await learner.sees(/^1100$/m);
