@@ -5,6 +5,13 @@ import { dirname, join, relative } from 'node:path';
 import { parseSync } from 'rolldown/utils';
 
 const WRAPPER = '\0wrapper:';
+/** Later files import these large ones. In this order, the tutor loads only one of them between two keys. */
+const LOADED_FIRST = [
+  'sim.k8s.kubectl.grammar.js',
+  'sim.apps.apps.js',
+  'sim.addons.addons.js',
+  'shell.laptop.shell.js',
+];
 
 /**
  * Node cannot load a file synchronously while an `import()` is reading that file or one of its imports, and a lazy file shares many with the rest.
@@ -35,7 +42,7 @@ export function lazyFiles(root) {
   const nameOf = (path) => relative(src, path).replace(/[\\/]/g, '.').replace('.lazy.ts', '');
   const files = paths.map((path) => `${nameOf(path)}.js`);
   const library = files.filter((name) => name.startsWith('host.library.'));
-  const shared = files.filter((name) => !library.includes(name));
+  const shared = [...new Set([...LOADED_FIRST, ...files])].filter((name) => !library.includes(name));
   const wrapperOf = (path) => [
     `import { lazyFile } from ${JSON.stringify(join(src, 'platform/lazy-files.ts'))};`,
     ...exportsOf(path).map(

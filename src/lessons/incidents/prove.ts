@@ -1,6 +1,8 @@
 /** Draws an incident, sets up its cluster and proves it. A draft that fails is replaced by the next one of the same seed. */
+
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
+import { loadLazyFilesAhead } from '../../platform/lazy-files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { enter } from '../start/prepare.ts';
 import { setUp } from '../start/set-up.ts';
@@ -104,6 +106,8 @@ export async function setUpDraft(
   onProgress?: OnSetUpProgress,
 ): Promise<BrokenCluster> {
   onProgress?.(draft, 0);
+  // Otherwise one step would load several large files, and keys would wait for it.
+  await loadLazyFilesAhead();
   const { world, changeLog } = await setUp(taskOfDraft(draft, files), files, (share) => onProgress?.(draft, share));
   if (judgeChanges(world, draft)) throw refuse('a cause undoes a harmless change');
   const visited = world.fork();

@@ -1,6 +1,8 @@
 /** Gives an exercise its values, and proves it. Values that fail the proof are replaced by those of the next seed. */
+
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
+import { loadLazyFilesAhead } from '../../platform/lazy-files.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import { TIME_TRAVEL, without } from '../incidents/aids.ts';
@@ -43,6 +45,8 @@ export async function drawExercise(
   seed: number,
   depth: Depth = 'proved',
 ): Promise<DrawnExercise> {
+  // Otherwise one step would load several large files, and keys would wait for it.
+  await loadLazyFilesAhead();
   const cause = causeOfExercise(id);
   const draws =
     cause === undefined ? writtenDraws(files, skill, id, seed, depth) : incidentDraws(files, cause, seed, depth);
