@@ -12,3 +12,6 @@ export function sweep<Case>(cases: readonly Case[], isInSample: (each: Case, ind
 
 /** A sample of every nth case, from the first on. */
 export const oneIn = (count: number) => (_each: unknown, index: number) => index % count === 0;
+
+/** The options of a test or a `describe` that is outside the sample, because another test of its file shows the feature. */
+export const VARIATION = isSampling ? { skip: true } : {};
