@@ -2,10 +2,12 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { build } from 'esbuild';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { againstPeer, atMost, withoutGoal } from '../../../src/host/dev/bench/benchmark.ts';
 import { benchmarksFor } from '../../../src/host/dev/bench/benchmarks.ts';
 import { comparisonResult, inTurns } from '../../../src/host/dev/bench/comparison.ts';
+import { inOwnProcess } from '../../../src/host/dev/bench/own-process.ts';
 import { inTemporaryFolder, runNode } from '../../../src/host/dev/bench/processes.ts';
 import { startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
 
@@ -104,6 +106,34 @@ it('gives no figure for a process that fails or never shows the text', async () 
   await expect(runNode(['-e', 'throw new Error("broken")'])).rejects.toThrow('status 1: Error: broken');
   await expect(runNode(['-p', '"other"'], { until: 'ready' })).rejects.toThrow('other');
 });
+
+/** Its first benchmark leaves a busy thread and a timer behind, as the proof of an incident does. */
+const BENCH = `
+import { Worker } from 'node:worker_threads';
+import { ownBenchmark, reportAndExit } from './host/dev/bench/own-process.ts';
+import { InputError } from './platform/input-error.ts';
+const benchmarks = {
+  async untidy() {
+    new Worker('for (;;);', { eval: true });
+    setInterval(() => {}, 1);
+    return { name: process.argv[2], value: process.pid };
+  },
+  async refused() { throw new InputError('it needs a quieter machine.'); },
+  async killed() { process.kill(process.pid, 'SIGKILL'); },
+};
+await reportAndExit(benchmarks[ownBenchmark()]());`;
+
+it('ends what a benchmark has started before it gives the result, or says why there is none', () =>
+  inTemporaryFolder(async (folder) => {
+    const outfile = join(folder, 'bench.mjs');
+    const stdin = { contents: BENCH, resolveDir: join(import.meta.dirname, '../../../src') };
+    await build({ stdin, outfile, bundle: true, format: 'esm', platform: 'node' });
+    const { name, value: pid } = await inOwnProcess('untidy', [outfile, 'operand']);
+    expect(name).toBe('operand');
+    expect(() => process.kill(pid, 0)).toThrow('ESRCH');
+    await expect(inOwnProcess('refused', [outfile])).rejects.toThrow('it needs a quieter machine.');
+    await expect(inOwnProcess('killed', [outfile])).rejects.toThrow('its process ended with SIGKILL.');
+  }));
 
 it('writes each verdict and each missed limit into PERFORMANCE.md, and keeps no figure of an earlier run', () =>
   inTemporaryFolder(async (folder) => {

@@ -5,6 +5,7 @@ import { InputError } from '../../../platform/input-error.ts';
 import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { BenchResult } from '../../dev/bench/benchmark.ts';
 import { benchmarks, benchmarksFor } from '../../dev/bench/benchmarks.ts';
+import { inOwnProcess, ownBenchmark, reportAndExit } from '../../dev/bench/own-process.ts';
 import { isBuilt } from '../../dev/bench/processes.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
 
@@ -30,6 +31,8 @@ export const runBench: CommandRun = async (parsed, context) => {
   process.env['K8SD_NO_CACHE'] = '1';
   // A clone would compare dist/ with its sources at each start, which the package does not.
   process.env['K8SD_TRUST_DIST'] = '1';
+  const own = benchmarks.find(({ name }) => name === ownBenchmark());
+  if (own) return reportAndExit(own.run(base));
   const json = parsed.switches.has('json');
   const results: BenchResult[] = [];
   let hasFailed = false;
@@ -40,7 +43,7 @@ export const runBench: CommandRun = async (parsed, context) => {
       continue;
     }
     try {
-      const result = await benchmark.run(base);
+      const result = await inOwnProcess(benchmark.name);
       results.push(result);
       if (!json) context.stdout.write(lineOf(result));
     } catch (error) {

@@ -32,7 +32,7 @@ export const tutorBenchmarks: readonly Benchmark[] = [
   },
   longestTask(
     'lesson',
-    'CPU time of the longest task of the main thread while a lesson opens; a key waits that long. Run each `longest-task-…` alone, because later ones find the code compiled.',
+    'CPU time of the longest task of the main thread while a lesson opens; a key waits that long.',
     (app) => whileOpening(app, 'service-selector'),
   ),
   longestTask('practice', 'The same while the hardening drills open.', (app) => whileOpening(app, HARDENING)),

@@ -28,15 +28,10 @@ const again = (args: readonly string[], screen?: { until: string }) => async (ve
 
 const opening = (lesson: string) => again(['learn', lesson], { until: 'laptop:~$' });
 
-/** By version. One run takes so long that it gives both figures. */
-const dumpRuns = new Map<string, Promise<Usage>>();
-
 const dump = (figure: (usage: Usage) => number) => async (version: string, folder: string) => async () => {
   const file = join(folder, 'dump.json');
   writeFileSync(file, largeDump());
-  const run = dumpRuns.get(version) ?? runProgram(version, ['shell', '--cluster', file, ...GET_NODES]);
-  dumpRuns.set(version, run);
-  return figure(await run);
+  return figure(await runProgram(version, ['shell', '--cluster', file, ...GET_NODES]));
 };
 
 export const commandBenchmarks: readonly Benchmark[] = [
