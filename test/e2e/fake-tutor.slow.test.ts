@@ -7,6 +7,7 @@ import { afterEach, beforeAll, expect, test } from 'vitest';
 import { bundleProgram } from '../../scripts/bundle.mjs';
 import { root } from '../../scripts/changes.cjs';
 import { WHERE_TO_REPORT } from '../../src/sim/lib/project-address.ts';
+import { VARIATION } from '../support/sweep.ts';
 import { openTerminal, type TerminalUser } from './terminal.ts';
 
 const place = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
@@ -76,7 +77,7 @@ test('the mouse clicks until the word mouse leaves it to the terminal', async ()
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 });
 
-test('each signal restores the terminal and gives its exit status', async () => {
+test('each signal restores the terminal and gives its exit status', VARIATION, async () => {
   for (const [signal, status] of [
     ['SIGTERM', 143],
     ['SIGHUP', 129],
@@ -123,7 +124,7 @@ test('Ctrl-Z restores the terminal while suspended; SIGCONT redraws everything',
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 });
 
-test('on Windows, which cannot stop a process, Ctrl-Z does nothing', async () => {
+test('on Windows, which cannot stop a process, Ctrl-Z does nothing', VARIATION, async () => {
   const windows = 'data:text/javascript,Object.defineProperty(process,%22platform%22,{value:%22win32%22})';
   // Without Windows' TEMP, Node would write its cache into the working directory.
   const app = open({}, { NODE_OPTIONS: `--import=${windows}`, NODE_DISABLE_COMPILE_CACHE: '1' });
@@ -148,7 +149,7 @@ test('the screen adapts to every terminal size, even too small ones', async () =
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 });
 
-test('a paste of 3 MB is refused with a message, and typing still works', async () => {
+test('a paste of 3 MB is refused with a message, and typing still works', VARIATION, async () => {
   const app = open();
   await app.sees(welcome);
   app.press('s');
@@ -160,7 +161,7 @@ test('a paste of 3 MB is refused with a message, and typing still works', async 
   await app.sees('you said still here');
 });
 
-test('only changed rows are written', async () => {
+test('only changed rows are written', VARIATION, async () => {
   const app = open({ width: 120, height: 40 });
   await app.sees(welcome);
   app.press('down', 'enter');

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 import { bin } from '../support/built-program.ts';
+import { VARIATION } from '../support/sweep.ts';
 import { digitOf, openTerminal, type TerminalUser } from './terminal.ts';
 
 /** Long timeout for a busy machine. */
@@ -39,22 +40,25 @@ test('a new user can type the shown command, answer with a digit and go on with 
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 }, 180_000);
 
-test('Enter offers each command of a step once, even while one is running', async () => {
+test('Enter offers each command of a step once, even while one is running', {
+  ...VARIATION,
+  timeout: 180_000,
+}, async () => {
   const app = await openLesson('service-selector', 'es');
   app.press('enter', 'enter', 'enter', 'enter');
   await app.sees(/Connection refused[\s\S]*Enter ▸ cambios recientes/, timeoutMs);
   app.press('f7');
   await app.sees(textFor('es').lesson.noCommand);
-}, 180_000);
+});
 
-test('a wide table is not wrapped, and the pager shows the rest', async () => {
+test('a wide table is not wrapped, and the pager shows the rest', { ...VARIATION, timeout: 180_000 }, async () => {
   const app = await openLesson('etcd-farewell', 'en');
   app.type('ssh cp-1 etcdctl endpoint status -w table\r');
   await app.sees(/more columns.*\| +ENDPOINT +\| +ID +\|/s, timeoutMs);
   for (let press = 0; press < 9; press++) app.type('\x1b[1;2C');
   await app.sees('DOWNGRADE ENABLED');
   expect(app.screen()).not.toContain('ENDPOINT');
-}, 180_000);
+});
 
 test('less takes the whole screen, finds a word, and gives the screen back', async () => {
   const app = await openLesson('first-look', 'en');
@@ -67,7 +71,7 @@ test('less takes the whole screen, finds a word, and gives the screen back', asy
   expect(app.screen()).not.toContain('Allocatable');
 }, 180_000);
 
-test('the shell explains how to leave vi before it opens', async () => {
+test('the shell explains how to leave vi before it opens', { ...VARIATION, timeout: 180_000 }, async () => {
   const programs = mkdtempSync(join(tmpdir(), 'k8sd-editor-'));
   writeFileSync(join(programs, 'vi'), '#!/bin/sh\n', { mode: 0o755 });
   const PATH = `${programs}:${process.env['PATH']}`;
@@ -75,7 +79,7 @@ test('the shell explains how to leave vi before it opens', async () => {
   app.enters('vi web.yaml');
   await app.sees('Esc, then :q! and Enter', timeoutMs);
   expect(app.hasMouse).toBe(false);
-}, 180_000);
+});
 
 test("the user's own editor gets the terminal without mouse reports, and gives it back", async () => {
   const editor = join(mkdtempSync(join(tmpdir(), 'k8sd-editor-')), 'editor');

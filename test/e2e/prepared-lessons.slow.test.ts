@@ -32,6 +32,7 @@ import { readBootSnapshot } from '../../src/sim/cluster/world.ts';
 import { demoLesson } from '../../src/ui/tutor/demo/demo-world.ts';
 import { lessons } from '../lessons/all-lessons.ts';
 import { bin, dist } from '../support/built-program.ts';
+import { VARIATION } from '../support/sweep.ts';
 import { openTerminal } from './terminal.ts';
 
 const patienceMs = 120_000;
@@ -94,7 +95,7 @@ test('the next lesson is prepared while the learner works, and opens from its sn
   expect(statSync(path).mtimeMs).toBeGreaterThan(1_000);
 });
 
-test('web makes a snapshot when it is asked for, and knows no other', async () => {
+test('web makes a snapshot when it is asked for, and knows no other', VARIATION, async () => {
   const { env, prepared } = newHome();
   const server = spawn(process.execPath, [bin, 'web', '--port', '0'], { env: { ...process.env, ...env } });
   onTestFinished(() => void server.kill());
@@ -110,23 +111,27 @@ test('web makes a snapshot when it is asked for, and knows no other', async () =
   expect(await once(server, 'exit')).toEqual([0, null]);
 });
 
-test('web --out takes snapshots from the cache, makes the others, and names a lesson that cannot be set up', async () => {
-  const { home, cache, run, brokenPack } = newHome();
-  const missing = lessonOf('first-labels');
-  const cached = gzipSync('from the cache');
-  mkdirSync(cache, { recursive: true });
-  for (const lesson of lessons) if (lesson !== missing) writeFileSync(join(cache, nameOf(lesson)), cached);
-  const { folder } = await brokenPack();
-  const { stdout } = await run('web', '--out', 'site', '--lessons', folder);
-  expect(stdout).toContain(`${lessons.length + 1} of ${lessons.length + 1}\nNot prepared: broken.`);
-  const written = (lesson: Pick<WrittenLesson, 'world'>) => readFileSync(join(home, 'site/images', nameOf(lesson)));
-  expect(readdirSync(join(home, 'site/images')).sort()).toEqual(
-    [
-      ...new Set([demoLesson, ...systems, ...trials, ...lessons].map(nameOf)),
-      ...PACKAGED_CLUSTERS.map(builtName),
-    ].sort(),
-  );
-  expect(written(lessonOf('first-job'))).toEqual(cached);
-  for (const lesson of [missing, ...systems, trials[0]!])
-    expect(readBootSnapshot(gunzipSync(written(lesson)).toString()).state.hosts.has('cp-1')).toBe(true);
-});
+test(
+  'web --out takes snapshots from the cache, makes the others, and names a lesson that cannot be set up',
+  VARIATION,
+  async () => {
+    const { home, cache, run, brokenPack } = newHome();
+    const missing = lessonOf('first-labels');
+    const cached = gzipSync('from the cache');
+    mkdirSync(cache, { recursive: true });
+    for (const lesson of lessons) if (lesson !== missing) writeFileSync(join(cache, nameOf(lesson)), cached);
+    const { folder } = await brokenPack();
+    const { stdout } = await run('web', '--out', 'site', '--lessons', folder);
+    expect(stdout).toContain(`${lessons.length + 1} of ${lessons.length + 1}\nNot prepared: broken.`);
+    const written = (lesson: Pick<WrittenLesson, 'world'>) => readFileSync(join(home, 'site/images', nameOf(lesson)));
+    expect(readdirSync(join(home, 'site/images')).sort()).toEqual(
+      [
+        ...new Set([demoLesson, ...systems, ...trials, ...lessons].map(nameOf)),
+        ...PACKAGED_CLUSTERS.map(builtName),
+      ].sort(),
+    );
+    expect(written(lessonOf('first-job'))).toEqual(cached);
+    for (const lesson of [missing, ...systems, trials[0]!])
+      expect(readBootSnapshot(gunzipSync(written(lesson)).toString()).state.hosts.has('cp-1')).toBe(true);
+  },
+);

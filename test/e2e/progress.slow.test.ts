@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { bin } from '../support/built-program.ts';
+import { VARIATION } from '../support/sweep.ts';
 import { openTerminal, type TerminalUser } from './terminal.ts';
 
 /** Long timeout for a busy machine. */
@@ -28,7 +29,10 @@ function open(...args: readonly string[]): TerminalUser {
 const progressOf = (id: string) =>
   JSON.parse(readFileSync(join(home, 'k8s-descompuesto/progress.json'), 'utf8')).lessons[id];
 
-test('a lesson is solved even if the learner continues before the goal has held long enough', async () => {
+test('a lesson is solved even if the learner continues before the goal has held long enough', {
+  ...VARIATION,
+  timeout: 180_000,
+}, async () => {
   const app = open('learn', 'service-selector');
   await app.sees('1/5 · ', timeoutMs);
   app.press('f6');
@@ -50,7 +54,7 @@ test('a lesson is solved even if the learner continues before the goal has held 
   await app.sees('5/5 · ');
   await app.sees('Lesson complete', timeoutMs);
   expect(progressOf('service-selector')).toMatchObject({ done: true });
-}, 180_000);
+});
 
 test('the cluster is restored after quitting and after the program was killed', async () => {
   const app = open('learn', 'first-look', '--lang', 'es');
@@ -79,7 +83,7 @@ test('the cluster is restored after quitting and after the program was killed', 
   await again.sees(/mine +Active[\s\S]*yours +Active/, timeoutMs);
 }, 240_000);
 
-test('a step that needs a skipped command names it', async () => {
+test('a step that needs a skipped command names it', { ...VARIATION, timeout: 180_000 }, async () => {
   const app = open('learn', 'press-enter');
   await app.sees('1/6 · ', timeoutMs);
   app.press('f6');
@@ -92,9 +96,12 @@ test('a step that needs a skipped command names it', async () => {
   app.press('enter');
   await app.sees('deployment.apps/web created', timeoutMs);
   expect(app.screen()).not.toContain('This page needs');
-}, 180_000);
+});
 
-test('a single wrong word or key neither restarts the lesson, reveals the answer nor quits', async () => {
+test('a single wrong word or key neither restarts the lesson, reveals the answer nor quits', {
+  ...VARIATION,
+  timeout: 180_000,
+}, async () => {
   const app = open('learn', 'first-look');
   await app.sees('1/6 · ', timeoutMs);
   app.enters('restart');
@@ -111,4 +118,4 @@ test('a single wrong word or key neither restarts the lesson, reveals the answer
   expect(app.hasEnded).toBe(false);
   app.type('q');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
-}, 180_000);
+});

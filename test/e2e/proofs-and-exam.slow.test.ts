@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 import { inHome } from '../released/fixtures/folder.ts';
 import { use } from '../released/fixtures/user.ts';
 import { bin } from '../support/built-program.ts';
+import { VARIATION } from '../support/sweep.ts';
 
 function run(line: string, input = '') {
   const env = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-')), K8SD_NO_CACHE: '1' };
@@ -15,11 +16,11 @@ function run(line: string, input = '') {
   return { ...result, state: join(env.XDG_STATE_HOME, 'k8s-descompuesto') };
 }
 
-test('verify prints the same with one thread and with two', () => {
+test('verify prints the same with one thread and with two', { ...VARIATION, timeout: 600_000 }, () => {
   const [one, two] = [1, 2].map((jobs) => run(`verify first-look --seeds 2 --json --jobs ${jobs}`));
   expect(JSON.parse(one!.stdout)).toMatchObject({ ok: true, lessons: [{ id: 'first-look' }] });
   expect([two!.status, two!.stdout]).toEqual([0, one!.stdout]);
-}, 600_000);
+});
 
 test('exam reads commands from a pipe, and prints only the result to stdout', () => {
   const { state, status, stderr, stdout } = run(
@@ -42,6 +43,7 @@ test('exam reads commands from a pipe, and prints only the result to stdout', ()
 
 test(
   'the plain exam continues after its terminal was closed, and its review opens the cluster again',
+  { ...VARIATION, timeout: 600_000 },
   () =>
     inHome(undefined, async (home) => {
       const tutor = 'exam ckad --tasks 1 --seed 1 --screen-reader';
@@ -61,5 +63,4 @@ test(
         ],
       });
     }),
-  600_000,
 );

@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { VARIATION } from '../support/sweep.ts';
 import { openProgram, type TerminalUser } from './terminal.ts';
 
 const open = (args: readonly string[], home: string) => openProgram(home, { width: 100, height: 30 }, ...args);
@@ -63,7 +64,10 @@ test('a fault can be injected from the menu, explained, rewound, forked and shar
   expect(await again.ended()).toMatchObject({ status: 0, restored: true });
 }, 240_000);
 
-test('after quitting, the cluster is offered in the menu at the next start', async () => {
+test('after quitting, the cluster is offered in the menu at the next start', {
+  ...VARIATION,
+  timeout: 120_000,
+}, async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   const app = open(['--cluster', 'single'], home);
   await boot(app);
@@ -83,4 +87,4 @@ test('after quitting, the cluster is offered in the menu at the next start', asy
   await again.sees('This is the moment that was saved', 60_000);
   again.type('kubectl get configmap mine\r');
   await again.sees(/mine +1 /, 20_000);
-}, 120_000);
+});

@@ -7,6 +7,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { type Language, textFor } from '../../src/ui/tutor/text/language.ts';
 import { nameOf } from '../../src/ui/tutor/words.ts';
 import { bin } from '../support/built-program.ts';
+import { sweep } from '../support/sweep.ts';
 import { openTerminal, type TerminalUser } from './terminal.ts';
 
 const sizes: readonly { width: number; height: number; languages: readonly Language[] }[] = [
@@ -19,7 +20,7 @@ let person: TerminalUser | undefined;
 
 afterEach(() => person?.stop());
 
-describe.each(sizes)('$width×$height', ({ width, height, languages }) => {
+describe.each(sweep(sizes, ({ width }) => width === 60))('$width×$height', ({ width, height, languages }) => {
   test.each(languages)(
     'a lesson can be opened, used and left, in %s',
     async (language) => {

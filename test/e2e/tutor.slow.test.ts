@@ -7,6 +7,7 @@ import { kubeadmFiles } from '../../src/sim/cluster/bootstrap/files.ts';
 import { NAMED_CLUSTERS, readBootSnapshot } from '../../src/sim/cluster/world.ts';
 import { hashPlain } from '../../src/sim/kernel/hash.ts';
 import { bin, dist } from '../support/built-program.ts';
+import { VARIATION } from '../support/sweep.ts';
 import { digitOf, openTerminal, type TerminalUser } from './terminal.ts';
 
 let person: TerminalUser | undefined;
@@ -74,7 +75,10 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   expect(lessons['first-look']).toMatchObject({ done: true, unaided: [] });
 }, 120_000);
 
-test('in the sandbox, a component can be inspected, and time paused, stepped and rewound', async () => {
+test('in the sandbox, a component can be inspected, and time paused, stepped and rewound', {
+  ...VARIATION,
+  timeout: 90_000,
+}, async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   mkdirSync(join(home, 'k8s-descompuesto'));
   writeFileSync(join(home, 'k8s-descompuesto/progress.json'), '{"version":');
@@ -99,9 +103,9 @@ test('in the sandbox, a component can be inspected, and time paused, stepped and
   await app.sees('Retrocediste');
   app.press('ctrl+q');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
-}, 90_000);
+});
 
-test('a talk in plain lines opens as a lesson, which Enter can turn', async () => {
+test('a talk in plain lines opens as a lesson, which Enter can turn', { ...VARIATION, timeout: 60_000 }, async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   const app = open(['learn', 'descomponiendo', '--present', '--screen-reader'], home, { width: 100, height: 40 });
   await app.sees('opens as an ordinary lesson');
@@ -110,7 +114,7 @@ test('a talk in plain lines opens as a lesson, which Enter can turn', async () =
   await app.sees('step 2 of');
   app.enters(':quit');
   expect(await app.ended()).toMatchObject({ status: 0 });
-}, 60_000);
+});
 
 test('a lesson works in plain lines, for a screen reader', async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { bin, dist } from '../../support/built-program.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 const script = 'kubectl create deployment web --image=nginx; sleep 20; kubectl get pods -A -o yaml';
 // The package has no snapshot of this cluster.
@@ -55,23 +56,28 @@ test('a cluster is cached once, read by commands and the library, and made again
   expect(readFileSync(cache.image()).equals(whole)).toBe(true);
 });
 
-test('the library caches a cluster without waiting for the exit, which a killed worker never reaches', async () => {
-  const cache = newCache();
-  const library = `require(${JSON.stringify(join(dist, 'library.cjs'))}).createCluster({ cluster: 'ha' })`;
-  // Turns of the event loop, because on a busy machine any time can pass within one.
-  const kill = '(function wait(turns) { turns > 0 ? setTimeout(wait, 1, turns - 1) : process.kill(process.pid); })(20)';
-  await expect(cache.run('-e', `${library}.then(() => ${kill})`)).rejects.toThrow();
-  expect(statSync(cache.image()).mode & 0o777).toBe(0o600);
-});
+test(
+  'the library caches a cluster without waiting for the exit, which a killed worker never reaches',
+  VARIATION,
+  async () => {
+    const cache = newCache();
+    const library = `require(${JSON.stringify(join(dist, 'library.cjs'))}).createCluster({ cluster: 'ha' })`;
+    // Turns of the event loop, because on a busy machine any time can pass within one.
+    const kill =
+      '(function wait(turns) { turns > 0 ? setTimeout(wait, 1, turns - 1) : process.kill(process.pid); })(20)';
+    await expect(cache.run('-e', `${library}.then(() => ${kill})`)).rejects.toThrow();
+    expect(statSync(cache.image()).mode & 0o777).toBe(0o600);
+  },
+);
 
-test('with K8SD_NO_CACHE nothing is written', async () => {
+test('with K8SD_NO_CACHE nothing is written', VARIATION, async () => {
   const cache = newCache({ K8SD_NO_CACHE: '1' });
   await cache.run(...shell);
   expect(readdirSync(cache.home)).toEqual([]);
   expect(JSON.parse(await cache.run(bin, 'doctor', '--json'))).toMatchObject({ ok: true, cache: null });
 });
 
-test('the copy of a real cluster is not cached', async () => {
+test('the copy of a real cluster is not cached', VARIATION, async () => {
   const cache = newCache();
   const dump = join(cache.home, 'dump.json');
   writeFileSync(dump, await cache.run(bin, 'shell', '-c', 'kubectl get nodes,namespaces -o json'));

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { quote } from '../../../src/shell/laptop/bash-text.ts';
 import { removeTemporaryFolder, run } from '../../released/run-line.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { findPython, hasJava } from '../../support/tools.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -51,7 +52,7 @@ describe('the examples', () => {
     expect(ended).toMatchObject({ status: 0, out: expect.stringContaining('3 passed') });
   });
 
-  it.runIf(hasJava())("Java passes with the JDK's HTTP client", async () => {
+  it.runIf(hasJava())("Java passes with the JDK's HTTP client", VARIATION, async () => {
     expect(await inFolder('java', 'java DeadNodeTest.java')).toMatchObject({ status: 0, out: 'passed\n' });
   });
 });

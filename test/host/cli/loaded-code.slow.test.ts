@@ -8,6 +8,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { firstFrameVariable } from '../../../src/host/dev/bench/first-frame-variable.ts';
 import { bin, dist } from '../../support/built-program.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' }).filter((path) =>
@@ -96,7 +97,7 @@ test('the library loads neither the shell nor a server until they are used', () 
   expect(urls.filter((url) => /dist\/(sh|shell|sessions|apps|addons|tutor)-/.test(url))).toEqual([]);
 });
 
-test('a run is the same whether code is loaded at its start or in the middle of a step', () => {
+test('a run is the same whether code is loaded at its start or in the middle of a step', VARIATION, () => {
   const folder = mkdtempSync(join(tmpdir(), 'k8sd-loaded-'));
   const script = `kubectl run db --image=redis
     kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.3/config/manifests/metallb-native.yaml

@@ -10,6 +10,7 @@ import type { Platform } from '../../../src/platform/platform.ts';
 import type { ConversationOptions } from '../../../src/platform/terminal.ts';
 import { startPlainTutor } from '../../../src/ui/plain/plain.ts';
 import type { Language } from '../../../src/ui/tutor/text/language.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 /** On a busy machine, the tutor says this about any command. */
 const stillRunning = /^(The command is still running|El comando sigue en marcha)\..*\n/m;
@@ -73,7 +74,7 @@ function expectClean(said: string): void {
 
 const countOf = (said: string, text: string) => said.split(text).length - 1;
 
-test('an open quote is announced, and Ctrl-C cancels it without ending the tutor', async () => {
+test('an open quote is announced, and Ctrl-C cancels it without ending the tutor', VARIATION, async () => {
   const { enters, hears, interrupts, isOver } = await listen('first-look');
   expect(await enters('hnit')).toMatch(/Tutor: Did you mean .?hint/);
   expect(await enters("I don't understand")).toContain('Ctrl-C cancels.');
@@ -110,7 +111,7 @@ test('Enter and digits lead through a lesson, and everything on its screens is s
   expectClean(said());
 });
 
-test('a fix that leaves the lamp dark keeps the goal open, says why, and undo takes that back', async () => {
+test('a fix that leaves the lamp dark keeps the goal open, says why, and undo takes that back', VARIATION, async () => {
   const { enters, hears, said } = await listen('quiet-crash');
   const lamp = '{"spec":{"template":{"spec":{"containers":[{"name":"lamp","command":["sleep","infinity"]}]}}}}';
   await enters(':quiet', ':next', ':next', ':next', ':next', `kubectl patch deployment lighthouse -p '${lamp}'`);
@@ -123,7 +124,7 @@ test('a fix that leaves the lamp dark keeps the goal open, says why, and undo ta
   expectClean(said());
 });
 
-test('a countdown is said once', async () => {
+test('a countdown is said once', VARIATION, async () => {
   const { enters, hears, said } = await listen('quiet-crash', 'es', 5);
   await enters(':next', ':next', ':next', ':next', 'kubectl rollout undo deployment lighthouse');
   await hears('Resuelto.');
@@ -200,7 +201,7 @@ test('the commands after a colon do what they did in the releases', async () => 
   expect(other.isOver()).toBe(true);
 });
 
-test('on a terminal, a replay says one hop for each Enter, and Esc skips the rest', async () => {
+test('on a terminal, a replay says one hop for each Enter, and Esc skips the rest', VARIATION, async () => {
   const { enters, escapes, hears } = await listen('etcd', 'en', 1, true);
   const keys = /Enter: next hop\. Esc: skip the replay\./;
   const first = await enters('kubectl create configmap hello');
@@ -211,7 +212,7 @@ test('on a terminal, a replay says one hop for each Enter, and Esc skips the res
   await hears('Enter: next step');
 });
 
-test('without a terminal, a replay says all its hops at once', async () => {
+test('without a terminal, a replay says all its hops at once', VARIATION, async () => {
   const { enters } = await listen('etcd');
   expect(await enters('kubectl create configmap hello')).toMatch(/^1\/.*^2\/.*^3\//ms);
 });

@@ -11,6 +11,7 @@ import { at, objects, text } from '../../../src/sim/lib/fields.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { createCluster } from '../../sim/k8s/controllers/cluster.ts';
 import { ControlPlane } from '../../sim/k8s/scheduler/small-api-server.ts';
+import { sweep } from '../../support/sweep.ts';
 import { namespace, type Step } from '../admission/requests.ts';
 import { ask } from '../serve/https-client.ts';
 import { hasRealControlPlane, startRealControlPlane } from '../serve/real-control-plane.ts';
@@ -30,6 +31,8 @@ const MANAGER_FLAGS = [
   '--horizontal-pod-autoscaler-sync-period=1s',
 ];
 const OUR_KUBECONFIG = '/etc/kubernetes/scheduler.conf';
+/** The real programs take most of the file's time for these cases, so the sample leaves them out. */
+const LONG = ['a class allows only another zone', 'an autoscaler has no metrics or no target'];
 const PATIENCE_MS = 50_000;
 
 /** UIDs, and the hashes of templates, which change with the version. */
@@ -111,29 +114,33 @@ describe.each([
   ['scheduler', SCHEDULER_CASES],
   ['controllers', CONTROLLER_CASES],
 ])('%s', (_part, cases) => {
-  it.each(Object.entries(cases))('%s', { timeout: 120_000 }, async (name, stepsIn) => {
-    const cluster = createCluster({ nodes: 0, flags: MANAGER_FLAGS });
-    cluster.silence(NODE);
-    const ours: Send = async (step) => {
-      if (step.says !== undefined) cluster.run(3);
-      return cluster.ask(step.method, step.path, step.body, contentTypeOf(step));
-    };
-    for (const step of SETUP) await perform(ours, step);
-    const inside = name.toLowerCase().replace(/\W+/g, '-').slice(0, 40).replace(/-$/, '');
-    // The cases share the real node.
-    const freeNode: Step = { method: 'DELETE', path: `/api/v1/namespaces/${inside}/pods?gracePeriodSeconds=0` };
-    try {
-      for (const step of [...namespace(inside), ...stepsIn(inside)]) {
-        const answer = await perform(ours, step);
-        const theirs = real ? await realAnswer(sendTo(real), step, answer) : answer;
-        if (step.says === undefined) continue;
-        expect(answer).toBe(theirs);
-        expect(answer).toContain(step.says);
+  it.each(sweep(Object.entries(cases), ([name]) => !LONG.includes(name)))(
+    '%s',
+    { timeout: 120_000 },
+    async (name, stepsIn) => {
+      const cluster = createCluster({ nodes: 0, flags: MANAGER_FLAGS });
+      cluster.silence(NODE);
+      const ours: Send = async (step) => {
+        if (step.says !== undefined) cluster.run(3);
+        return cluster.ask(step.method, step.path, step.body, contentTypeOf(step));
+      };
+      for (const step of SETUP) await perform(ours, step);
+      const inside = name.toLowerCase().replace(/\W+/g, '-').slice(0, 40).replace(/-$/, '');
+      // The cases share the real node.
+      const freeNode: Step = { method: 'DELETE', path: `/api/v1/namespaces/${inside}/pods?gracePeriodSeconds=0` };
+      try {
+        for (const step of [...namespace(inside), ...stepsIn(inside)]) {
+          const answer = await perform(ours, step);
+          const theirs = real ? await realAnswer(sendTo(real), step, answer) : answer;
+          if (step.says === undefined) continue;
+          expect(answer).toBe(theirs);
+          expect(answer).toContain(step.says);
+        }
+      } finally {
+        if (real) await sendTo(real)(freeNode);
       }
-    } finally {
-      if (real) await sendTo(real)(freeNode);
-    }
-  });
+    },
+  );
 });
 
 /** The error in the log of a program that has refused to start. */

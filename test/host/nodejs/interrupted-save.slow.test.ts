@@ -11,6 +11,7 @@ import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import { saveFile } from '../../../src/host/nodejs/save-file.ts';
 import { bin } from '../../support/built-program.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { canMount, unshare } from '../../support/tools.ts';
 import { isWhole } from './numbered-content.ts';
 
@@ -25,7 +26,7 @@ const program = buildSync({
 }).outputFiles[0]!.text;
 
 const title = `after kill -9 at any moment the old or the new file is there, whole (${kills} times)`;
-test(title, { timeout: 60_000 + kills * 2_000 }, async () => {
+test(title, { ...VARIATION, timeout: 60_000 + kills * 2_000 }, async () => {
   const folder = newFolder();
   const script = join(newFolder(), 'saving.cjs');
   writeFileSync(script, program);

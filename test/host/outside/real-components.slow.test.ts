@@ -8,6 +8,7 @@ import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { outsideCommand } from '../../../src/host/outside/outside-command.ts';
 import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
+import { sweep } from '../../support/sweep.ts';
 import { ownEnvironment } from './children.ts';
 
 const FLAGS = '--kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port=0';
@@ -24,7 +25,7 @@ describe.concurrent.each([
     environment: ownEnvironment(),
   });
 
-  test.skipIf(!findProgram(program)).for(lesson.project!.stages)(
+  test.skipIf(!findProgram(program)).for(sweep(lesson.project!.stages, (_stage, index) => index === 0))(
     'passes $id with about the recorded requests',
     { timeout: 600_000 },
     async (stage, { expect }) => {

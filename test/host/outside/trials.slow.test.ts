@@ -6,6 +6,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { outsideCommand } from '../../../src/host/outside/outside-command.ts';
 import { START_SECONDS, type WaitNews } from '../../../src/lessons/projects/start-wait.ts';
 import { FAIL, played, printedIn, timesOf } from '../../lessons/projects/made-up-trial.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { ownEnvironment } from './children.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'k8sd-trials-'));
@@ -46,7 +47,7 @@ describe.concurrent('a real process', () => {
     expect(detail.en).toMatch(/^"sleep 999" sent no request in 2 s.* may have used another cluster/);
   });
 
-  test('may take long for its first start, while the trial says so, but not for a later one', async () => {
+  test('may take long for its first start, while the trial says so, but not for a later one', VARIATION, async () => {
     const seconds = { shown: 1, explained: 2, first: 100, again: 2 };
     const slow = program("await get('nodes?watch=true');", 'echo compiling; sleep 3; node p.mjs', seconds);
     const told: WaitNews[] = [];
@@ -64,14 +65,14 @@ describe.concurrent('a real process', () => {
     expect(result.detail.en).toContain('sent no request in 2 s');
   });
 
-  test('is stopped when it floods the API server', async () => {
+  test('is stopped when it floods the API server', VARIATION, async () => {
     const flood = program("for (;;) await Promise.all(Array.from({ length: 99 }, () => get('secrets')));");
     expect((await played(flood, { until: 'false' })).detail.en).toMatch(
       /^node p.mjs was stopped, because it sent over 1000/,
     );
   });
 
-  test('is told that it hangs, and does not live through a long wait', async () => {
+  test('is told that it hangs, and does not live through a long wait', VARIATION, async () => {
     const { detail } = await played(
       program("await get('nodes'); for (;;) await sleep(9e4);"),
       { waitSeconds: 300 },
@@ -100,14 +101,14 @@ describe.concurrent('a real process', () => {
     ]);
   });
 
-  test('is killed for its write, also if another kill comes in the same moment', async () => {
+  test('is killed for its write, also if another kill comes in the same moment', VARIATION, async () => {
     const run = 'until kubectl get configmap a; do sleep 0.02; done';
     const part = { killAfterWrites: 1, run, program: { action: 'kill' }, waitSeconds: 1 } as const;
     const { log } = await played(program("await create('a');"), part);
     expect(log?.at(-1)).toMatchObject({ kind: 'killed', after: expect.stringContaining('(a)') });
   });
 
-  test('is held before a request, in both of its copies', async () => {
+  test('is held before a request, in both of its copies', VARIATION, async () => {
     const result = await played(
       program("await get('nodes'); console.log(await create('late')); await sleep(9e4);"),
       { program: { action: 'start' } },
@@ -117,20 +118,20 @@ describe.concurrent('a real process', () => {
     expect([result.ok, ...printedIn(result).sort()]).toEqual([true, '201', '409']);
   });
 
-  test('gets 503 once for each of its reads', async () => {
+  test('gets 503 once for each of its reads', VARIATION, async () => {
     const reader = program(`for (;; await sleep(500))
       for (const name of ['nodes', 'secrets']) if ((await get(name)) === 503) console.log(name);`);
     expect(printedIn(await played(reader, { waitSeconds: 2 }, { failReads: 9 })).sort()).toEqual(['nodes', 'secrets']);
   });
 
-  test('gets 503 for a watch that begins with all objects, and not for one that continues', async () => {
+  test('gets 503 for a watch that begins with all objects, and not for one that continues', VARIATION, async () => {
     const watcher = program(`for (;; await sleep(300))
       for (const from of ['', '1'])
         if ((await get('nodes?watch=true&timeoutSeconds=1&resourceVersion=' + from)) === 503) console.log('from', from);`);
     expect(printedIn(await played(watcher, { failReads: 9 }))).toEqual(['from ']);
   });
 
-  test('gets a late watch late, and its other answers at once', async () => {
+  test('gets a late watch late, and its other answers at once', VARIATION, async () => {
     const watcher = program(`await get('nodes'); await sleep(1000);
       for (const name of ['configmaps', 'secrets'])
         get(name + '?watch=true&timeoutSeconds=1').then(() => console.log(name));
@@ -141,7 +142,7 @@ describe.concurrent('a real process', () => {
     expect((configmaps! - secrets!) / 1e6).toBeGreaterThan(2);
   });
 
-  test('leaves no Lease behind when it is killed, unless somebody else has taken that since', async () => {
+  test('leaves no Lease behind when it is killed, unless somebody else has taken that since', VARIATION, async () => {
     const leader = program(`for (const name of ['own', 'taken'])
       await send('POST', '/apis/coordination.k8s.io/v1/namespaces/default/leases', { metadata: { name }, spec: { holderIdentity: 'me' } });
       await sleep(9e4);`);
@@ -169,7 +170,7 @@ describe.concurrent('a real process', () => {
     ]);
   });
 
-  test('loses its watch with the API server', async () => {
+  test('loses its watch with the API server', VARIATION, async () => {
     const result = await played(
       program("await get('nodes?watch=true'); console.log(await get('nodes')); await sleep(9e4);"),
       { waitSeconds: 1 },
@@ -179,7 +180,7 @@ describe.concurrent('a real process', () => {
   });
 });
 
-test('a process finds its port open, also if the tutor is busy just after its start', async () => {
+test('a process finds its port open, also if the tutor is busy just after its start', VARIATION, async () => {
   const { command } = program("console.log(await get('nodes')); await sleep(9e4);");
   const join: typeof command.join = (...given) => {
     const clock = command.join(...given);

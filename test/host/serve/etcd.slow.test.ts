@@ -4,6 +4,7 @@ import { credentials, Client as GrpcClient, Metadata, type ServiceError } from '
 import { Etcd3 } from 'etcd3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { replaySession } from '../../../src/sim/cluster/world.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { ask } from './https-client.ts';
 import { type ServedCluster, serveCluster } from './served-cluster.ts';
 
@@ -186,7 +187,7 @@ describe('bad input', () => {
   });
 });
 
-it('closes the port of a member that loses power, while the other members keep serving', async () => {
+it('closes the port of a member that loses power, while the other members keep serving', VARIATION, async () => {
   const last = cluster.etcd?.endpoints[2]?.server;
   expect((await curl('/health', undefined, last)).status).toBe(200);
   cluster.world.inject({ type: 'fault', fault: { kind: 'power', host: 'cp-3' }, heal: false });
@@ -196,7 +197,7 @@ it('closes the port of a member that loses power, while the other members keep s
   await expect.poll(put, { timeout: 30_000 }).toBe(200);
 });
 
-it('ends watches that require a leader when there is none', async () => {
+it('ends watches that require a leader when there is none', VARIATION, async () => {
   const client = new GrpcClient(url.replace('https://', ''), credentials.createSsl(tls.ca, tls.key, tls.cert));
   const insisting = new Metadata();
   insisting.set('hasleader', 'true');

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findProgram } from '../../../src/host/nodejs/find-program.ts';
 import { replaySession } from '../../../src/sim/cluster/world.ts';
 import type { HttpRequest } from '../../../src/sim/k8s/api/http.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { ask } from './https-client.ts';
 import { runReal } from './real-tools.ts';
 import { type ServedCluster, serveCluster, wordsOf } from './served-cluster.ts';
@@ -44,6 +45,7 @@ it('lets the real kubectl deploy an application and delete it', async () => {
 const old = findProgram('old-kubectl') as `/${string}` | undefined;
 it.skipIf(old === undefined)(
   'lets kubectl 1.20 explain, validate and dry-run with OpenAPI v2 (skipped if .ci/run has not installed it)',
+  VARIATION,
   async () => {
     const run = (line: string, stdin = '') => runReal(old ?? '/', wordsOf(line), cluster.kubeconfig, { stdin });
     const explained = await run('explain deployment.spec.strategy.rollingUpdate.maxSurge');
@@ -79,7 +81,7 @@ it('rejects anonymous and unauthorized users', async () => {
   });
 });
 
-it('lets the real kubectl copy files into a pod and back', async () => {
+it('lets the real kubectl copy files into a pod and back', VARIATION, async () => {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-cp-'));
   const long = `${'long'.repeat(30)}.txt`;
   mkdirSync(join(home, 'site/css'), { recursive: true });

@@ -8,6 +8,7 @@ import { createCluster } from '../../../src/host/library/create-cluster.lazy.ts'
 import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
 import type { Pod } from '../../../src/sim/k8s/api/types.ts';
 import { bin } from '../../support/built-program.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { hasRealControlPlane, startRealControlPlane } from './real-control-plane.ts';
 import { environmentFor, runReal, unpacked } from './real-tools.ts';
 import { type ServedCluster, serveCluster, wordsOf } from './served-cluster.ts';
@@ -87,7 +88,7 @@ describe('learn --on, against serve', () => {
     expect(readFileSync(kubeconfig, 'utf8')).toBe(config);
   });
 
-  it('cleans up after Ctrl-C, and speaks Spanish', async () => {
+  it('cleans up after Ctrl-C, and speaks Spanish', VARIATION, async () => {
     const { output, status } = await learn(kubeconfig, `service-selector --on ${CONTEXT} --lang es`, ['s'], {
       signal: 'SIGINT',
     });
@@ -112,7 +113,7 @@ describe('learn --on, against serve', () => {
     ['has no kubectl', 'PATH=/nowhere', "kubectl does not find the lesson's context"],
     ['changes the namespace', 'kubectl config set-context --current --namespace=shop', 'instead of the lesson'],
     ['is missing', undefined, 'in bash, and there is none in PATH'],
-  ])('creates nothing and runs no line if bash %s', async (_what, start, sentence) => {
+  ])('creates nothing and runs no line if bash %s', VARIATION, async (_what, start, sentence) => {
     const home = mkdtempSync(join(directory, 'home-'));
     mkdirSync(join(home, '.kube'));
     copyFileSync(cluster.kubeconfig, join(home, '.kube/config'));
@@ -125,7 +126,7 @@ describe('learn --on, against serve', () => {
     expect([status, names('namespaces')]).toEqual([2, before]);
   });
 
-  it('cleans up when the cluster refuses an object of the lesson', async () => {
+  it('cleans up when the cluster refuses an object of the lesson', VARIATION, async () => {
     const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] };
     const head = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'no-secrets' } };
     const items = [
@@ -148,7 +149,7 @@ describe('learn --on, against serve', () => {
   });
 });
 
-describe.skipIf(!hasRealControlPlane)('with the real control plane in PATH', () => {
+describe.skipIf(!hasRealControlPlane)('with the real control plane in PATH', VARIATION, () => {
   const kubeconfig = join(directory, 'real');
   const kubectl = async (line: string, stdin = '') =>
     (await runReal('kubectl', wordsOf(line), kubeconfig, { stdin })).stdout;

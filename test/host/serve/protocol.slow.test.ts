@@ -4,6 +4,7 @@ import { request } from 'node:https';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { VARIATION } from '../../support/sweep.ts';
 import { ask, type HttpsRequest } from './https-client.ts';
 import { type ServedCluster, serveCluster } from './served-cluster.ts';
 
@@ -254,33 +255,37 @@ it('parses boolean query parameters in any case', async () => {
   expect(await say(`${MAPS}?watch=False`)).toMatch(/^200 \{"kind":"ConfigMapList"/);
 });
 
-it('sends large responses completely, while other requests on the same connection are answered', async () => {
-  const data = { a: 'x'.repeat(900_000) };
-  for (let i = 0; i < 20; i++)
-    expect(await post(JSON.stringify({ metadata: { name: `large-${i}` }, data }))).toMatch(/^201/);
-  const session = connectHttp2(server, { rejectUnauthorized: false, ...client });
-  const errors: unknown[] = [];
-  session.on('error', (error) => errors.push(error));
-  const read = (path: string, isSlow = false) => {
-    const stream = session.request({ ':path': path });
-    stream.on('error', (error) => errors.push(error));
-    let length = 0;
-    const take = () => stream.on('data', (piece: Buffer) => (length += piece.length));
-    if (isSlow) setTimeout(take, 1_500);
-    else take();
-    return new Promise<number>((resolve) => stream.on('close', () => resolve(length)));
-  };
-  const watch = read(`${MAPS}?watch=1&resourceVersion=0&timeoutSeconds=3`, true);
-  const list = read(MAPS, true);
-  await new Promise((resolve) => setTimeout(resolve, 800));
-  const small = await Promise.all(Array.from({ length: 5 }, () => read('/version')));
-  expect(small.every((length) => length > 100)).toBe(true);
-  expect(await list).toBeGreaterThan(18_000_000);
-  expect(await watch).toBeGreaterThan(18_000_000);
-  expect(errors).toEqual([]);
-  session.destroy();
-  for (let i = 0; i < 20; i++) await say(`${MAPS}/large-${i}`, { method: 'DELETE' });
-});
+it(
+  'sends large responses completely, while other requests on the same connection are answered',
+  VARIATION,
+  async () => {
+    const data = { a: 'x'.repeat(900_000) };
+    for (let i = 0; i < 20; i++)
+      expect(await post(JSON.stringify({ metadata: { name: `large-${i}` }, data }))).toMatch(/^201/);
+    const session = connectHttp2(server, { rejectUnauthorized: false, ...client });
+    const errors: unknown[] = [];
+    session.on('error', (error) => errors.push(error));
+    const read = (path: string, isSlow = false) => {
+      const stream = session.request({ ':path': path });
+      stream.on('error', (error) => errors.push(error));
+      let length = 0;
+      const take = () => stream.on('data', (piece: Buffer) => (length += piece.length));
+      if (isSlow) setTimeout(take, 1_500);
+      else take();
+      return new Promise<number>((resolve) => stream.on('close', () => resolve(length)));
+    };
+    const watch = read(`${MAPS}?watch=1&resourceVersion=0&timeoutSeconds=3`, true);
+    const list = read(MAPS, true);
+    await new Promise((resolve) => setTimeout(resolve, 800));
+    const small = await Promise.all(Array.from({ length: 5 }, () => read('/version')));
+    expect(small.every((length) => length > 100)).toBe(true);
+    expect(await list).toBeGreaterThan(18_000_000);
+    expect(await watch).toBeGreaterThan(18_000_000);
+    expect(errors).toEqual([]);
+    session.destroy();
+    for (let i = 0; i < 20; i++) await say(`${MAPS}/large-${i}`, { method: 'DELETE' });
+  },
+);
 
 it('survives half-open connections, and sends events to 500 watches at once', async () => {
   const port = Number(new URL(server).port);

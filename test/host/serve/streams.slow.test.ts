@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { spawn as spawnTerminal } from '@lydell/node-pty';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
+import { VARIATION } from '../../support/sweep.ts';
 import { ask } from './https-client.ts';
 import { environmentFor, unpacked } from './real-tools.ts';
 import { type ServedCluster, serveCluster, wordsOf } from './served-cluster.ts';
@@ -34,21 +35,21 @@ describe.each(Object.entries(carriers))('over %s', (_name, env) => {
     expect(piped).toEqual({ stdout: 'one\ntwo\n', stderr: '', exitCode: 0 });
   });
 
-  it('sends input and its end to a new container', async () => {
+  it('sends input and its end to a new container', VARIATION, async () => {
     const run = (command: string, input: string) =>
       cluster.kubectl(`run typed -i --rm --quiet --image=busybox:1.36 --restart=Never -- ${command}`, input, env);
     expect((await run('cat', 'hola\n')).stdout).toContain('hola\n');
     expect((await run('sh', 'echo $((20 + 3))\n')).stdout).toContain('23\n');
   });
 
-  it('detaches at the end of the input if the container keeps its own open', async () => {
+  it('detaches at the end of the input if the container keeps its own open', VARIATION, async () => {
     const name = `open-${Object.keys(env).length}`;
     const line = `run ${name} -iq --leave-stdin-open --image=busybox:1.36 -- sh -c 'read a; echo $a; echo bad >&2; cat; echo closed'`;
     expect(await cluster.kubectl(line, 'hola\n', env)).toEqual({ stdout: 'hola\n', stderr: 'bad\n', exitCode: 0 });
     expect((await cluster.kubectl(`logs ${name}`)).stdout).toBe('hola\nbad\n');
   });
 
-  it('sends output as soon as it is written, and stderr separately', async () => {
+  it('sends output as soon as it is written, and stderr separately', VARIATION, async () => {
     const args = ['exec', 'box', '--', 'sh', '-c', 'echo one; echo wrong >&2; sleep 2; echo two'];
     const child = spawn(unpacked('kubectl'), args, { env: { ...environmentFor(cluster.kubeconfig), ...env } });
     const received: [text: string, ms: number][] = [];
@@ -74,44 +75,52 @@ describe.each(Object.entries(carriers))('over %s', (_name, env) => {
   });
 });
 
-it('answers a half-closed connection from inside the pod, and does not reach a new pod of the same name', async () => {
-  const run = async () => {
-    await cluster.kubectl('run inner --image=python:3.12 -- python -m http.server 8000 --bind 127.0.0.1');
-    await cluster.kubectl('wait --for=condition=Ready pod/inner --timeout=60s');
-  };
-  await run();
-  const forwarding = forward('port-forward pod/inner :8000', {});
-  const [port = 0] = await forwarding.ports(1);
-  const halfClosed = async () => (await connect(port, '127.0.0.1').end('GET / HTTP/1.0\r\n\r\n').toArray()).join('');
-  expect(await halfClosed()).toContain('200 OK');
-  expect((await cluster.kubectl('logs inner')).stdout).toContain('127.0.0.1 - - ');
-  await cluster.kubectl('delete pod inner --now');
-  await run();
-  expect(await halfClosed()).toBe('');
-  await expect.poll(() => forwarding.errors()).toContain('failed to find sandbox');
-  forwarding.end();
-});
+it(
+  'answers a half-closed connection from inside the pod, and does not reach a new pod of the same name',
+  VARIATION,
+  async () => {
+    const run = async () => {
+      await cluster.kubectl('run inner --image=python:3.12 -- python -m http.server 8000 --bind 127.0.0.1');
+      await cluster.kubectl('wait --for=condition=Ready pod/inner --timeout=60s');
+    };
+    await run();
+    const forwarding = forward('port-forward pod/inner :8000', {});
+    const [port = 0] = await forwarding.ports(1);
+    const halfClosed = async () => (await connect(port, '127.0.0.1').end('GET / HTTP/1.0\r\n\r\n').toArray()).join('');
+    expect(await halfClosed()).toContain('200 OK');
+    expect((await cluster.kubectl('logs inner')).stdout).toContain('127.0.0.1 - - ');
+    await cluster.kubectl('delete pod inner --now');
+    await run();
+    expect(await halfClosed()).toBe('');
+    await expect.poll(() => forwarding.errors()).toContain('failed to find sandbox');
+    forwarding.end();
+  },
+);
 
 it.each([
   ['queue', 'nats:2.10'],
   ['listener', 'busybox:1.36 -- nc -l -p 4222'],
   ['named', 'registry.k8s.io/e2e-test-images/agnhost:2.53 -- serve-hostname --tcp --http=false --port=4222'],
-])('ends a forwarded connection whose client waits for the greeting of the %s server', async (name, image) => {
-  await cluster.kubectl(`run ${name} --image=${image}`);
-  await cluster.kubectl(`wait --for=condition=Ready pod/${name} --timeout=60s`);
-  const errorOfConnection = async () => {
-    const forwarding = forward(`port-forward pod/${name} :4222`, {});
-    const [port = 0] = await forwarding.ports(1);
-    await connect(port, '127.0.0.1').toArray();
-    await vi.waitUntil(() => forwarding.errors().includes('\n'), 10_000);
-    forwarding.end();
-    return forwarding.errors();
-  };
-  // A pod without a probe is ready before its server listens.
-  await expect
-    .poll(errorOfConnection, { timeout: 30_000 })
-    .toContain('not simulated: anything but HTTP through port 4222');
-});
+])(
+  'ends a forwarded connection whose client waits for the greeting of the %s server',
+  VARIATION,
+  async (name, image) => {
+    await cluster.kubectl(`run ${name} --image=${image}`);
+    await cluster.kubectl(`wait --for=condition=Ready pod/${name} --timeout=60s`);
+    const errorOfConnection = async () => {
+      const forwarding = forward(`port-forward pod/${name} :4222`, {});
+      const [port = 0] = await forwarding.ports(1);
+      await connect(port, '127.0.0.1').toArray();
+      await vi.waitUntil(() => forwarding.errors().includes('\n'), 10_000);
+      forwarding.end();
+      return forwarding.errors();
+    };
+    // A pod without a probe is ready before its server listens.
+    await expect
+      .poll(errorOfConnection, { timeout: 30_000 })
+      .toContain('not simulated: anything but HTTP through port 4222');
+  },
+);
 
 it('checks the query of a websocket, and closes it when its forwarded ports have failed', async () => {
   const pod = `${cluster.endpoints[0]?.server.replace('https', 'wss')}/api/v1/namespaces/default/pods/web`;
@@ -166,7 +175,7 @@ it('sends a log over a websocket, as bytes or in base64', async () => {
   expect(await read('base64.binary.k8s.io')).toEqual(['text ', `text ${btoa('hola\n')}`]);
 });
 
-it('passes any method and body through the proxy subresource, and keeps links inside it', async () => {
+it('passes any method and body through the proxy subresource, and keeps links inside it', VARIATION, async () => {
   const page = '<a href="/next">a</a><img src="near.png"><a href="https://example.com/far">b</a>';
   const image = '--image=registry.k8s.io/e2e-test-images/agnhost:2.55';
   await cluster.kubectl(`run page ${image} '--env=SERVE_PORT_80=${page}' -- porter`);
@@ -191,7 +200,7 @@ async function administrator() {
   return { authorization: `Bearer ${(await cluster.kubectl('create token chief')).stdout.trim()}` };
 }
 
-it('speaks the older and the base64 protocols of exec, and takes a token as a subprotocol', async () => {
+it('speaks the older and the base64 protocols of exec, and takes a token as a subprotocol', VARIATION, async () => {
   await cluster.kubectl('create serviceaccount browser');
   await cluster.kubectl('create clusterrolebinding browser --clusterrole=admin --serviceaccount=default:browser');
   const token = Buffer.from((await cluster.kubectl('create token browser')).stdout.trim()).toString('base64url');
@@ -232,7 +241,7 @@ it('speaks the older and the base64 protocols of exec, and takes a token as a su
   ]);
 });
 
-it('passes requests on to any port of a node', async () => {
+it('passes requests on to any port of a node', VARIATION, async () => {
   const raw = async (port: string, path = '') => {
     const { stdout, stderr } = await cluster.kubectl(`get --raw /api/v1/nodes/cp-1:${port}/proxy/${path}`);
     return stdout + stderr;
@@ -282,7 +291,7 @@ it('opens an interactive terminal in a pod', async () => {
   expect(await left).toBe(7);
 });
 
-it('does not exit with the status of a shell that it was attached to', async () => {
+it('does not exit with the status of a shell that it was attached to', VARIATION, async () => {
   const { terminal, screen, left } = openTerminal('run -it --rm typist --image=busybox:1.36 --restart=Never -- sh');
   await expect.poll(screen, { timeout: 20_000 }).toContain('/ # ');
   terminal.write('false\rexit\r');

@@ -4,6 +4,7 @@ import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
 import { type OutsideCall, replaySession } from '../../../src/sim/cluster/world.ts';
 import { addingData, configurationOf, reviewedMap, startWebhook } from '../../support/own-webhook.ts';
 import { hasOpenssl, realCertificates } from '../../support/real-certificates.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { serveCluster } from './served-cluster.ts';
 
 async function served(speed: number) {
@@ -13,7 +14,7 @@ async function served(speed: number) {
 }
 
 describe.skipIf(!hasOpenssl)('webhooks of a served cluster', () => {
-  it('a slow one on this machine gets its time at any speed, and a replay does without it', async () => {
+  it('a slow one on this machine gets its time at any speed, and a replay does without it', VARIATION, async () => {
     const { world, live, create } = await served(20);
     let calls = 0;
     const hook = await startWebhook(() => sleep(700, addingData({ call: `${++calls}` })));

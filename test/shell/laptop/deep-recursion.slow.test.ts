@@ -3,6 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 let shell: ReturnType<typeof enter>['shell'];
 
@@ -70,7 +71,7 @@ test.each([
     helm('{{ define "a" }}{{ template "a" }}{{ end }}{{ template "a" }}'),
     'exceeded maximum template depth (100000)',
   ],
-])('helm has its real limit for %s', async (_, script, message) => {
+])('helm has its real limit for %s', VARIATION, async (_, script, message) => {
   expect(await shell.runScript(script)).toMatchObject({ exitCode: 1, stderr: expect.stringContaining(message) });
 });
 
@@ -81,7 +82,7 @@ test.each([
   ['the text of a script for node', node(nested('(', '1', ')'))],
   ['sort in node', node('const f = () => [1, 2].sort(f); f()')],
   ['a manifest', `echo 'a: ${nested('[', '', ']')}' | kubectl apply -f -`],
-])('our limit for %s is not blamed on the script', async (_, script) => {
+])('our limit for %s is not blamed on the script', VARIATION, async (_, script) => {
   expect(await shell.runScript(script)).toMatchObject({
     exitCode: 64,
     stderr: expect.stringMatching(/^not simulated: /),

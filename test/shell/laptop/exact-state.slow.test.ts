@@ -14,6 +14,7 @@ import {
 } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
 import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 function newKeyFolder(): KeyFolder {
   const texts = new Map<string, string>();
@@ -77,7 +78,7 @@ test('a rewind to before the saved moment gives what it gives after a replay', a
   expect(again.events).toBe(world.kernel.state.steps);
 });
 
-test('the past is rebuilt once, for any number of forks', async () => {
+test('the past is rebuilt once, for any number of forks', VARIATION, async () => {
   const { world } = await open(saved);
   const expected = original.fork(70 * SECOND).hashState();
   expect(world.fork(70 * SECOND).hashState()).toBe(expected);
@@ -85,7 +86,7 @@ test('the past is rebuilt once, for any number of forks', async () => {
   expect(world.hashChain()).toBe(original.hashChain());
 });
 
-test('Ctrl-C ends a rewind that has to rebuild the past, and the cluster stays as it is', async () => {
+test('Ctrl-C ends a rewind that has to rebuild the past, and the cluster stays as it is', VARIATION, async () => {
   const { world } = await open(saved);
   const abort = new AbortController();
   const screen = { out: () => void setTimeout(() => abort.abort()), err: () => {} };
@@ -93,7 +94,7 @@ test('Ctrl-C ends a rewind that has to rebuild the past, and the cluster stays a
   expect(world.hashChain()).toBe(original.hashChain());
 });
 
-test('the tutor rebuilds the past while its clock is paused, so that going back need not', async () => {
+test('the tutor rebuilds the past while its clock is paused, so that going back need not', VARIATION, async () => {
   const { world } = await open(saved);
   const openShell = () => expect.unreachable();
   const tutor = new WorldProvider({ world, speed: 1, earliestUs: 0, hasBooted: true, openShell });
@@ -103,17 +104,21 @@ test('the tutor rebuilds the past while its clock is paused, so that going back 
   expect(world.hashChain()).toBe(original.hashChain());
 });
 
-test('after a short command the state is kept, and only that command is replayed; after a long one it is renewed', async () => {
-  const { world } = await open(saved);
-  await run(world, 'kubectl delete pod failing');
-  const short = await open(save(world));
-  expect(short.events).toBe(world.kernel.state.steps - original.kernel.state.steps);
-  expect(short.world.hashChain()).toBe(world.hashChain());
-  await run(short.world, 'sleep 600');
-  expect((await open(save(short.world))).events).toBe(0);
-});
+test(
+  'after a short command the state is kept, and only that command is replayed; after a long one it is renewed',
+  VARIATION,
+  async () => {
+    const { world } = await open(saved);
+    await run(world, 'kubectl delete pod failing');
+    const short = await open(save(world));
+    expect(short.events).toBe(world.kernel.state.steps - original.kernel.state.steps);
+    expect(short.world.hashChain()).toBe(world.hashChain());
+    await run(short.world, 'sleep 600');
+    expect((await open(save(short.world))).events).toBe(0);
+  },
+);
 
-test('a session that began with the image of another version resumes and rewinds too', async () => {
+test('a session that began with the image of another version resumes and rewinds too', VARIATION, async () => {
   const { world: continued } = worldFromSavedState(original.spec, original.seed, JSON.parse(saved).image);
   await run(continued, 'kubectl scale deployment web --replicas=3; sleep 20');
   const { world, events } = await open(save(continued));
@@ -122,7 +127,7 @@ test('a session that began with the image of another version resumes and rewinds
   expect(world.hashState()).toBe(continued.hashState());
 });
 
-describe('the session is replayed', () => {
+describe('the session is replayed', VARIATION, () => {
   const changed = (change: object) => JSON.stringify({ ...JSON.parse(saved), ...change });
   const withState = (change: object) => changed({ exactState: { ...JSON.parse(saved).exactState, ...change } });
 

@@ -7,6 +7,7 @@ import dictionary from '../../../src/shell/released/dictionary.generated.json' w
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { hashText } from '../../../src/sim/kernel/hash.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 const { brotli } = createNodePlatform({});
 
@@ -60,7 +61,7 @@ test.each([
   ['small', 3, 25_000],
   // It also has the etcd manifests of an earlier release, in which every member listed all three.
   ['ha', 3, 31_000],
-] as const)('the text of a fresh cluster (%s, seed %i) is short', async (name, seed, limit) => {
+] as const)('the text of a fresh cluster (%s, seed %i) is short', VARIATION, async (name, seed, limit) => {
   const world = createWorld(NAMED_CLUSTERS[name], seed);
   world.advance(49_000_000);
   expect((await sessionToText(world.save(), brotli)).length).toBeLessThan(limit);
@@ -76,15 +77,19 @@ test('a text contains the whole session, so opening it needs no simulator of ano
 test.each([
   ['file', { files: { '/note': 'other' } }],
   ['log', { logs: { app: ['1 other'] } }],
-])('a session continues from its saved state if a replay by the same simulator gives another %s', async (_, change) => {
-  const saved = createWorld(NAMED_CLUSTERS.single, 2).save();
-  const host = saved.image.hosts['laptop']!;
-  const image = { ...saved.image, hosts: { ...saved.image.hosts, laptop: { ...host, ...change } } };
-  expect((await openSession(saved)).continued).toBeUndefined();
-  const { world, continued } = await openSession({ ...saved, image });
-  expect(continued).toBeDefined();
-  expect(world.save().image.hosts['laptop']).toMatchObject(change);
-});
+])(
+  'a session continues from its saved state if a replay by the same simulator gives another %s',
+  VARIATION,
+  async (_, change) => {
+    const saved = createWorld(NAMED_CLUSTERS.single, 2).save();
+    const host = saved.image.hosts['laptop']!;
+    const image = { ...saved.image, hosts: { ...saved.image.hosts, laptop: { ...host, ...change } } };
+    expect((await openSession(saved)).continued).toBeUndefined();
+    const { world, continued } = await openSession({ ...saved, image });
+    expect(continued).toBeDefined();
+    expect(world.save().image.hosts['laptop']).toMatchObject(change);
+  },
+);
 
 test('the dictionary never changes, because shared texts copy from it', () => {
   expect(hashText(dictionary)).toBe(4111242993);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { replaySession } from '../../../src/sim/cluster/world.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { openLaptop, say } from './story.ts';
 
 const laptop = () => openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
@@ -22,7 +23,7 @@ async function interruptAt(shell: ReturnType<typeof laptop>['shell'], line: stri
 }
 
 describe('a terminal', () => {
-  it('prints output immediately, until Ctrl-C', async () => {
+  it('prints output immediately, until Ctrl-C', VARIATION, async () => {
     const { shell } = laptop();
     await say(shell, 'kubectl create deployment web --image=nginx');
     const { status, pieces } = await interruptAt(shell, 'kubectl get pods -w', 'Running');
@@ -256,7 +257,7 @@ describe('a script', () => {
   });
 });
 
-describe('everything the shell does', () => {
+describe('everything the shell does', VARIATION, () => {
   it('is logged as inputs, so that a replay gives the same world', async () => {
     const { world, shell } = laptop();
     for (const line of [

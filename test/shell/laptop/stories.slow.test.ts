@@ -10,33 +10,47 @@ const directory = fileURLToPath(new URL('stories', import.meta.url));
 const stories = readdirSync(directory)
   .filter((file) => file.endsWith('.txt'))
   .map((file) => file.replace('.txt', ''));
-/** These take two thirds of the time, so the sample leaves them out. */
+/** These take most of the time, so the sample leaves them out. */
 const LONG = [
   'apiserver-count',
   'apiserver-settings',
   'autoscaling',
   'calico',
+  'cloud',
   'cloud-causes',
   'cloud-disks',
   'cluster-autoscaler',
   'confinement',
   'csi',
   'csi-host-path',
+  'csi-lost-node',
+  'dual-stack',
+  'editing',
+  'encryption',
+  'etcd-files',
   'etcd-lost-data',
+  'etcd-replaced-member',
+  'etcd-restored-member',
   'flannel',
   'helm-cloud',
+  'helm-pod-networks',
+  'helm-storage',
   'kube-prometheus-stack',
   'kube-router',
+  'kubeadm-ha',
   'kubeadm-install',
   'kubeadm-skew',
   'lab',
   'limits',
+  'load-balancers',
   'load-generators',
   'nfs',
   'patterns',
   'pod-addresses',
   'prometheus',
+  'prometheus-adapter',
   'rejoining',
+  'restore',
   'storage-addons',
 ];
 

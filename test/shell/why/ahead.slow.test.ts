@@ -1,5 +1,6 @@
 /** `why` tells work in progress from faults by letting a copy of the world run ahead. */
 import { describe, expect, test } from 'vitest';
+import { VARIATION } from '../../support/sweep.ts';
 import { originsIn, SLOW, told } from './told.ts';
 
 const web = 'kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80';
@@ -59,7 +60,7 @@ describe('what ends by itself has no origin', { timeout: SLOW }, () => {
   });
 });
 
-describe('a fault is not promised to end', { timeout: SLOW }, () => {
+describe('a fault is not promised to end', { ...VARIATION, timeout: SLOW }, () => {
   test.each<Case>([
     ['a pod that will crash', shell('late', 'sleep 100; exit 1'), 'why', /In about \d+ s: pod\/late: .*exit code 1/],
     ['a crash every minute', `${shell('late', 'sleep 60; exit 1')}; sleep 130`, 'why', /^pod\/late: .*keeps exiting/],
@@ -89,7 +90,7 @@ describe('a fault is not promised to end', { timeout: SLOW }, () => {
   });
 });
 
-describe('two things at once', { timeout: SLOW }, () => {
+describe('two things at once', { ...VARIATION, timeout: SLOW }, () => {
   test('a broken pod hides no fault of the network, and the search says where it stops', async () => {
     const said = await told('small', `${shell('bad', 'exit 1')}; ssh node-1 ip route del 10.244.2.0/24; sleep 30`);
     expect(said).toContain('pod/bad');
@@ -106,7 +107,7 @@ describe('two things at once', { timeout: SLOW }, () => {
   });
 });
 
-describe('a flood of failed pods', { timeout: SLOW }, () => {
+describe('a flood of failed pods', { ...VARIATION, timeout: SLOW }, () => {
   const flood = `kubectl create deployment web --image=nginx:1.27; sleep 20
     kubectl patch deployment web -p '{"spec":{"template":{"spec":{"nodeName":"cp-1","nodeSelector":{"a":"b"}}}}}'; sleep 3`;
 

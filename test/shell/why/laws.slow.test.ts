@@ -21,7 +21,7 @@ import { componentRef } from '../../../src/sim/addons/refs.ts';
 import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
-import { oneIn, sweep } from '../../support/sweep.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { SLOW } from './told.ts';
 
 const logged = (error: string) => finding({ kind: 'keepsSaying', subject: componentRef('kubelet'), error });
@@ -64,7 +64,7 @@ describe('the laws of why', { timeout: SLOW }, () => {
     return Object.fromEntries(results.map(({ law, problem }) => [law, problem ?? 'holds']));
   }
 
-  test.each(sweep([...HEALTHY_CHANGES.keys()], oneIn(5)))('apply and hold in turn %d', async (turn) => {
+  test.each([...HEALTHY_CHANGES.keys()])('apply and hold in turn %d', VARIATION, async (turn) => {
     expect(await problems({ turn })).toEqual({ Y1: 'holds', Y2: 'holds', Y3: 'holds' });
   });
 
@@ -76,22 +76,22 @@ describe('the laws of why', { timeout: SLOW }, () => {
     expect((await problems({}, believesOldEvents))['Y2']).toMatch(/^it says: kubelet .*: warns /);
   });
 
-  test('Y3 catches a why that blames the kubelet once an image cannot be pulled', async () => {
+  test('Y3 catches a why that blames the kubelet once an image cannot be pulled', VARIATION, async () => {
     expect((await problems({}, blamesTheKubelet))['Y3']).toMatch(
       /why deployment\/default\/web says: .* kubelet does not work; without it/,
     );
   });
 
-  test.each(sweep([...AWKWARD_NAMES.keys()], oneIn(11)))('Y4 holds in turn %d', async (turn) => {
+  test.each([...AWKWARD_NAMES.keys()])('Y4 holds in turn %d', VARIATION, async (turn) => {
     expect(await ignoresNames(cured, renamingOf(turn))).toEqual({ law: 'Y4', problem: undefined });
   });
 
-  test('Y4 catches a why that takes namesakes for one object', async () => {
+  test('Y4 catches a why that takes namesakes for one object', VARIATION, async () => {
     const { problem } = await ignoresNames(cured, renamingOf(2), ignoresNamespaces);
     expect(problem).toMatch(/^with a wrong selector in dev\/web and .* in prod\/web, why .*omits: /);
   });
 
-  test('staysBroken allows exactly the faults that it names', async () => {
+  test('staysBroken allows exactly the faults that it names', VARIATION, async () => {
     const onlyY2 = { turn: 1, period: 3 };
     expect((await problems({ ...onlyY2, cured: start }))['Y2']).toMatch(/^it says: deployment\/web /);
     expect((await problems({ ...onlyY2, cured: start, staysBroken: ['deployment/web'] }))['Y2']).toBe('holds');
@@ -107,7 +107,7 @@ describe('the laws of why', { timeout: SLOW }, () => {
     expect(fuzzSeed(4, options)).toMatchObject({ violations: [], history, events });
   });
 
-  test('verify reports a broken law with the first seed of a lesson', async () => {
+  test('verify reports a broken law with the first seed of a lesson', VARIATION, async () => {
     const lesson = lessons.find(({ id }) => id === 'drain-hangs')!;
     const [first, second] = trialsOf({ ...lesson, staysBroken: undefined, weak: [], decoys: [] }, 2, true);
     const checks = await runTrial({ ...first!, withTexts: false });
@@ -115,7 +115,7 @@ describe('the laws of why', { timeout: SLOW }, () => {
     expect(second?.withLaws).toBe(false);
   });
 
-  test('verify checks them for no cause or system that a pack has changed', () => {
+  test('verify checks them for no cause or system that a pack has changed', VARIATION, () => {
     const builtIn = openCatalogue(nodeFiles);
     const { causes, systems } = builtIn;
     const withLaws = (catalogue: typeof builtIn) =>

@@ -1,6 +1,6 @@
 /** `why` names an origin only if the problem is gone without it, and otherwise says what it has examined. */
 import { describe, expect, test } from 'vitest';
-import { oneIn, sweep } from '../../support/sweep.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { apply, deployment } from './mistakes.ts';
 import { originsIn, SLOW, told } from './told.ts';
 
@@ -10,7 +10,7 @@ const edit = (host: string, program: string, sed: string) =>
 const addFlag = (host: string, program: string, flag: string) =>
   edit(host, program, `s/- ${program}$/&\\n    - ${flag}/`);
 
-describe('the origin is not', { timeout: SLOW }, () => {
+describe('the origin is not', { ...VARIATION, timeout: SLOW }, () => {
   const cases: readonly (readonly [name: string, script: string, origin: string])[] = [
     [
       'a later change of the same object',
@@ -52,11 +52,11 @@ describe('the origin is not', { timeout: SLOW }, () => {
       'readinessProbe.tcpSocket.port=81',
     ],
   ];
-  for (const [name, script, origin] of sweep(cases, oneIn(3)))
+  for (const [name, script, origin] of cases)
     test(name, async () => expect(originsIn(await told('single', script))).toEqual([expect.stringContaining(origin)]));
 });
 
-describe('only the trigger is', { timeout: SLOW }, () => {
+describe('only the trigger is', { ...VARIATION, timeout: SLOW }, () => {
   const maxUnavailable = (count: number) =>
     `kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":${count}}}}}';`;
   const cases: readonly (readonly [name: string, script: string, answer: RegExp])[] = [
@@ -82,7 +82,7 @@ describe('only the trigger is', { timeout: SLOW }, () => {
       /--nope” +←.*\n.*Only the trigger.*reboot/,
     ],
   ];
-  for (const [name, script, answer] of sweep(cases, oneIn(2)))
+  for (const [name, script, answer] of cases)
     test(name, async () => expect(await told('single', script)).toMatch(answer));
 });
 
@@ -93,12 +93,12 @@ test('namesakes in two namespaces each get their origin', { timeout: SLOW }, asy
   expect(originsIn(await told('single', script))).toEqual([`ran “${change('dev')}”`, `ran “${change('prod')}”`]);
 });
 
-test('a taint is no origin if the pod would not fit the node anyway', { timeout: SLOW }, async () => {
+test('a taint is no origin if the pod would not fit the node anyway', { ...VARIATION, timeout: SLOW }, async () => {
   const script = `kubectl taint node node-1 a=b:NoSchedule; kubectl run p --image=nginx --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'; sleep 5`;
   expect(originsIn(await told('single', script, 'why pod/p'))).toEqual([]);
 });
 
-test('a change that is too old for an experiment is not proven', { timeout: SLOW }, async () => {
+test('a change that is too old for an experiment is not proven', { ...VARIATION, timeout: SLOW }, async () => {
   const script = `${web} kubectl expose deployment web --port=80; kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'; sleep 4000`;
   const said = await told('single', script, 'why service/web');
   expect(said).toContain('Perhaps related, but not proven: somebody ran “kubectl patch service web');
@@ -115,7 +115,7 @@ test('a healthy cluster gets the list of what was examined, and the errors in lo
   );
 });
 
-test('control planes are compared by their flags and files', { timeout: SLOW }, async () => {
+test('control planes are compared by their flags and files', { ...VARIATION, timeout: SLOW }, async () => {
   const script = `${addFlag('cp-2', 'kube-controller-manager', '--node-monitor-grace-period=600s')} ${addFlag('cp-3', 'kube-scheduler', '--v=4')}
     ssh cp-3 'cd /etc/kubernetes/pki; openssl req -x509 -newkey rsa:2048 -nodes -keyout front-proxy-ca.key -out front-proxy-ca.crt -subj /CN=other'`;
   const said = await told('ha', script);
@@ -124,7 +124,7 @@ test('control planes are compared by their flags and files', { timeout: SLOW }, 
   expect(said).not.toContain('--v=4');
 });
 
-describe('a change is not blamed', { timeout: SLOW }, () => {
+describe('a change is not blamed', { ...VARIATION, timeout: SLOW }, () => {
   test('for an older fault of another object that it has only brought to light', async () => {
     const script = `kubectl -n kube-system delete deploy metrics-server; kubectl create ns test; sleep 40
       kubectl delete ns test --wait=false; sleep 30`;

@@ -1,7 +1,7 @@
 /** `why` follows a request from the visitor to the database. */
 import { describe, expect, test } from 'vitest';
 import { waysOf } from '../../../src/sim/cluster/observe/requests/ways.ts';
-import { oneIn, sweep } from '../../support/sweep.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { create, inShop, webConfig } from './shop.ts';
 import { originsIn } from './told.ts';
 
@@ -38,8 +38,8 @@ describe('why URL', () => {
     ['a path that nobody has', 'true', /pod\/api\S+ does not have \/order, which pod\/web\S+ asks for/, undefined, 'http://shop.example/order'],
   ]; // biome-ignore format: a table
 
-  for (const [name, script, cause, origin, url = ORDERS] of sweep(cases, oneIn(3)))
-    test(name, async () => {
+  for (const [name, script, cause, origin, url = ORDERS] of cases)
+    test(name, VARIATION, async () => {
       const { run, world } = await inShop(script);
       const before = world.hashState();
       const said = await run(`why ${url}`);
@@ -60,7 +60,7 @@ describe('why URL', () => {
       expect(await run(`${command} > /dev/null 2>&1; echo $?`), String(command)).toBe('0');
   });
 
-  test('sends from a pod, with its search domains', async () => {
+  test('sends from a pod, with its search domains', VARIATION, async () => {
     const { run } = await inShop(
       'kubectl create namespace far; kubectl -n far run x --image=busybox -- sleep 999; sleep 10',
     );
@@ -70,7 +70,7 @@ describe('why URL', () => {
     );
   });
 
-  test('sends from a machine, whatever the namespace', async () => {
+  test('sends from a machine, whatever the namespace', VARIATION, async () => {
     const { run } = await inShop();
     for (const node of ['node/node-1', 'node-1'])
       expect(await run(`why --from ${node} -n default http://api`)).toContain("node-1 does not ask the cluster's DNS");
@@ -102,24 +102,24 @@ describe('why alone', () => {
     ).toContain('No fault found');
   });
 
-  test('uses the record of a pod that is gone', async () => {
+  test('uses the record of a pod that is gone', VARIATION, async () => {
     const { run } = await inShop('kubectl run t --rm -i --restart=Never --image=busybox -- wget -T 3 api:8080');
     expect(await run('why')).toContain('pod/t calls service/api on 8080; the Service has only 80.');
   });
 
-  test('follows kubectl port-forward, also after it has ended', async () => {
+  test('follows kubectl port-forward, also after it has ended', VARIATION, async () => {
     const { run } = await inShop(
       'kubectl port-forward deployment/web 8081:81 > /dev/null 2>&1 & sleep 2; curl -s localhost:8081',
     );
     expect(await run('why')).toMatch(/pass it on to port 81 of the pod.*that pod listens only on 80/s);
   });
 
-  test('finds the failing call of a pod that is ready', async () => {
+  test('finds the failing call of a pod that is ready', VARIATION, async () => {
     const polls = `kubectl run p --image=postgres:17 --env=PGHOST=localhost -- sh -c 'while sleep 3; do psql -l; done'; sleep 30`;
     expect(await (await inShop(polls)).run('why')).toMatch(/^pod\/p calls localhost on 5432 \(PGHOST in pod\/p\)/);
   });
 
-  test('finds data outside of their volume', async () => {
+  test('finds data outside of their volume', VARIATION, async () => {
     const { run } = await inShop(patch('deployment redis', `${CONTAINER}/volumeMounts/0/mountPath`, '/var/lib/redis'));
     expect(await run('why')).toContain(
       'writes its data to /data, but persistentvolumeclaim/redis is mounted at /var/lib/redis',
@@ -135,7 +135,7 @@ test('why ingress tells the 404 of its pod', async () => {
   );
 });
 
-test('the record is bounded, and stays as it is while nobody asks', async () => {
+test('the record is bounded, and stays as it is while nobody asks', VARIATION, async () => {
   const { run, world } = await inShop(`for i in $(seq 30); do curl -s ${ORDERS}; done`);
   const ways = () => waysOf(world.kernel.state).filter(({ from }) => from.host === 'laptop');
   expect(ways()).toHaveLength(10);
@@ -148,7 +148,7 @@ test('the record is bounded, and stays as it is while nobody asks', async () => 
   expect(waysOf(world.kernel.state)).toEqual(before);
 });
 
-test("busy clients do not displace the user's request from the record", async () => {
+test("busy clients do not displace the user's request from the record", VARIATION, async () => {
   const busy = `kubectl create deployment busy --replicas=8 --image=busybox -- sh -c 'while sleep 1; do wget -qO- web/orders; done'`;
   const { run } = await inShop(`${busy}; sleep 20; curl -s shop.example/nothing; sleep 20`);
   expect(await run('why')).toMatch(/^GET http:\/\/shop.example\/nothing from laptop fails: 404/);

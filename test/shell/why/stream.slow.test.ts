@@ -5,6 +5,7 @@ import { enter } from '../../../src/lessons/start/prepare.ts';
 import { whyEnglish } from '../../../src/shell/why/print/words-en.ts';
 import { allLines, firstTroubled, why, whyAnything } from '../../../src/shell/why/why.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { SLOW } from './told.ts';
 
 let broken: World;
@@ -52,21 +53,17 @@ test('Ctrl-C after the first line ends it with 130, and no time has passed', asy
   expect(world.now).toBe(broken.now);
 });
 
-test(
-  'it works before a reader that ends early, in a fork, and as JSON',
-  async () => {
-    const world = broken.fork();
-    const { shell } = enter(world);
-    const { stdout } = await shell.runScript('why deployment/web');
-    const head = await shell.runScript('set -o pipefail; why deployment/web | head -1');
-    expect(head).toEqual({ stdout: `${stdout.split('\n')[0]}\n`, stderr: '', exitCode: 0 });
-    expect((await shell.runScript("fork 'why deployment/web'")).stdout).toBe(stdout);
-    const { lines } = JSON.parse((await shell.runScript('why deployment/web --json')).stdout);
-    expect(lines).toContainEqual(expect.objectContaining({ origin: true, text: expect.stringContaining('cpu=64') }));
-    expect(world.now).toBe(broken.now);
-  },
-  SLOW,
-);
+test('it works before a reader that ends early, in a fork, and as JSON', { ...VARIATION, timeout: SLOW }, async () => {
+  const world = broken.fork();
+  const { shell } = enter(world);
+  const { stdout } = await shell.runScript('why deployment/web');
+  const head = await shell.runScript('set -o pipefail; why deployment/web | head -1');
+  expect(head).toEqual({ stdout: `${stdout.split('\n')[0]}\n`, stderr: '', exitCode: 0 });
+  expect((await shell.runScript("fork 'why deployment/web'")).stdout).toBe(stdout);
+  const { lines } = JSON.parse((await shell.runScript('why deployment/web --json')).stdout);
+  expect(lines).toContainEqual(expect.objectContaining({ origin: true, text: expect.stringContaining('cpu=64') }));
+  expect(world.now).toBe(broken.now);
+});
 
 test('--json keeps its released fields, and has the kind, the reference and the whole error', async () => {
   const { shell } = enter(broken.fork());

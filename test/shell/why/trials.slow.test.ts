@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { oneIn, sweep } from '../../support/sweep.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { apply, core, deployment, podSpec, service } from './mistakes.ts';
 import { SLOW, told } from './told.ts';
 
@@ -86,13 +86,13 @@ test('creates a bare pod again, and never prints the value of a Secret', { timeo
   expect(said).not.toContain('hunter2');
 });
 
-test('cures the probe of a bare pod', { timeout: SLOW }, async () => {
+test('cures the probe of a bare pod', { ...VARIATION, timeout: SLOW }, async () => {
   const spec = podSpec({ readinessProbe: { httpGet: { host: 'localhost', port: 80 } } });
   const said = await told('small', `${apply(core('Pod', 'web', { spec }))}sleep 30`);
   expect(said).toContain('without readinessProbe.httpGet.host, pod/web is ready');
 });
 
-test('tries edits for a request', { timeout: SLOW }, async () => {
+test('tries edits for a request', { ...VARIATION, timeout: SLOW }, async () => {
   const mistake = `${apply(deployment({}), service({ app: 'web' }, 8080))}kubectl run client --image=busybox -- sleep 9999`;
   const said = await told('small', `${mistake}; sleep 20`, 'why --from client http://web');
   expect(said).toContain('with ports[0].targetPort: 80 instead of 8080 in service/web, the request works');
@@ -111,25 +111,25 @@ test.each([
   ['a volume', apply(deployment(mounted('/data'), volume))],
   ['the count of restarts', `${apply(deployment(script('sleep 100; exit 1')))}sleep 185;`],
   ['a Service from its application', `${api}${apply(service({ app: 'shop' }, 80, 'shop'))}`],
-])('it is no cure to remove %s', { timeout: SLOW }, async (_, mistake) => {
+])('it is no cure to remove %s', { ...VARIATION, timeout: SLOW }, async (_, mistake) => {
   const said = await told('small', `${mistake}sleep 30`);
   expect(said).not.toContain('No fault found');
   expect(said).not.toContain('Tried in a copy:');
 });
 
-test('a restart that only erases the record of a failed call is no cure', { timeout: SLOW }, async () => {
+test('a restart that only erases the record of a failed call is no cure', { ...VARIATION, timeout: SLOW }, async () => {
   const mistake = `${api}sleep 20; kubectl run client --image=busybox -- sh -c 'until test -e /tmp/go; do sleep 1; done; sleep 8; wget -qT1 api:8080; sleep 999'`;
   const said = await told('small', `${mistake}; sleep 10; kubectl exec client -- touch /tmp/go; sleep 15`);
   expect(said).toContain('8080');
   expect(said).not.toContain('Tried in a copy:');
 });
 
-test('says how many edits have not helped', { timeout: SLOW }, async () => {
+test('says how many edits have not helped', { ...VARIATION, timeout: SLOW }, async () => {
   const said = await told('small', `${apply(deployment({ ...script('exit 1'), workingDir: '/tmp' }))}sleep 30`);
   expect(triedIn(said)).toEqual(['Tried 2 small edits in copies; none helped.']);
 });
 
-test('tries nothing where the origin is proven', { timeout: SLOW }, async () => {
+test('tries nothing where the origin is proven', { ...VARIATION, timeout: SLOW }, async () => {
   const said = await told('small', `${api}sleep 20; kubectl set image deployment/api main=ngnix; sleep 30`);
   expect(said).toContain('this is where it began');
   expect(triedIn(said)).toEqual([]);

@@ -3,7 +3,7 @@ import { enter } from '../../../src/lessons/start/prepare.ts';
 import { whyEnglish } from '../../../src/shell/why/print/words-en.ts';
 import { whySpanish } from '../../../src/shell/why/print/words-es.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
-import { oneIn, sweep } from '../../support/sweep.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { why, whyAll } from './answers.ts';
 
 const SECOND = 1_000_000;
@@ -86,7 +86,7 @@ const dropIn = '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf';
 const kubeletFlags = '/var/lib/kubelet/kubeadm-flags.env';
 const manifests = '/etc/kubernetes/manifests';
 
-describe('why, without an object, finds the cause of', () => {
+describe('why, without an object, finds the cause of', VARIATION, () => {
   const breaks: readonly (readonly [name: string, script: string, root: string])[] = [
     [
       'a kube-proxy with an outdated address',
@@ -209,7 +209,7 @@ kubectl scale deployment web --replicas=6; sleep 20`,
       'deployment web …”: containers.0.envFrom.0.configMapRef.name="none"',
     ],
   ];
-  for (const [name, script, root] of sweep(breaks, oneIn(3)))
+  for (const [name, script, root] of breaks)
     test(name, async () => {
       const lines = whyAll(await after(script), whyEnglish);
       const origin = lines.find(({ isRoot }) => isRoot)?.text;
@@ -249,7 +249,7 @@ describe('why, without an object, finds each injected fault', () => {
     'edit-file cp-1 /etc/kubernetes/manifests/kube-apiserver.yaml 2379 2378',
     'edit-object service/web {"spec":{"selector":{"app":"wbe"}}}',
   ];
-  for (const fault of sweep(faults, oneIn(3)))
+  for (const fault of sweep(faults, oneIn(9)))
     test(fault, async () => {
       const words = fault.replace(/\{.*\}/, (patch) => `'${patch}'`);
       const world = await after(`fault inject ${words}; sleep 60`);
@@ -260,7 +260,7 @@ describe('why, without an object, finds each injected fault', () => {
     });
 });
 
-test('a Service with externalTrafficPolicy Local reports the nodes without pods', async () => {
+test('a Service with externalTrafficPolicy Local reports the nodes without pods', VARIATION, async () => {
   const patch = `kubectl patch service web -p '{"spec":{"type":"NodePort","externalTrafficPolicy":"Local"}}'`;
   const everywhere = await after(`${patch}; sleep 5`);
   expect(why(everywhere, 'service web', whyEnglish)[0]?.text).toBe('No fault found in service/web.');
@@ -275,7 +275,7 @@ test('a Service with externalTrafficPolicy Local reports the nodes without pods'
   expect(root?.text).toContain('externalTrafficPolicy="Local"');
 });
 
-test('healthy objects are not listed, and each cause is reported once', async () => {
+test('healthy objects are not listed, and each cause is reported once', VARIATION, async () => {
   expect(whyAll(healthy, whyEnglish)).toEqual([]);
   expect(why(healthy, 'web', whyEnglish)[0]?.text).toBe('No fault found in deployment/web.');
   expect(why(healthy, 'nobody', whySpanish)[0]?.text).toContain('No hay ningún nobody');

@@ -7,6 +7,7 @@ import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createWorld, NAMED_CLUSTERS, replaySession } from '../../../src/sim/cluster/world.ts';
 import type { KubeObject } from '../../../src/sim/k8s/api/types.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { testCluster } from '../k8s/kubelet/cluster.ts';
 import { type Hashes, hashesOfRun } from './stormy-run.ts';
 
@@ -52,7 +53,7 @@ describe('a world', () => {
     expect(here.replayed).toBe(here.state);
   });
 
-  it('replay gives the same run if requests were sent directly from a reply', () => {
+  it('replay gives the same run if requests were sent directly from a reply', VARIATION, () => {
     const world = createWorld(NAMED_CLUSTERS.single, 1);
     world.advance(20_000_000);
     const ask = () =>
@@ -73,7 +74,7 @@ describe('a world', () => {
     expect(replaySession(world.save()).hashChain()).toBe(world.hashChain());
   });
 
-  it('replay gives the same run if a client sent back parts of a reply', () => {
+  it('replay gives the same run if a client sent back parts of a reply', VARIATION, () => {
     const { world, ask } = testCluster();
     ask('POST', '/api/v1/namespaces/default/configmaps', { metadata: { name: 'notes' }, data: { first: 'one' } });
     const path = '/api/v1/namespaces/default/configmaps/notes';

@@ -12,6 +12,7 @@ import { rotateLog } from '../../../src/sim/kernel/files/rotate-log.ts';
 import type { LogLine } from '../../../src/sim/kernel/state.ts';
 import { createTrace } from '../../../src/sim/kernel/trace.ts';
 import { MINUTE, SECOND } from '../../../src/sim/lib/units.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 async function run(world: World, script: string): Promise<string> {
   const { stdout, stderr } = await enter(world).shell.runScript(script);
@@ -155,7 +156,10 @@ function countEntries(value: unknown, path: string, counts: Map<string, number>,
   else for (const [name, item] of Object.entries(value)) countEntries(item, `${path}.${name}`, counts, seen);
 }
 
-it('Jobs and restarts leave nothing behind in any component or on any machine', { timeout: 300_000 }, async () => {
+it('Jobs and restarts leave nothing behind in any component or on any machine', {
+  ...VARIATION,
+  timeout: 300_000,
+}, async () => {
   const world = booted();
   world.stopKeyframes();
   await run(

@@ -10,6 +10,7 @@ import {
   worldFromSavedState,
 } from '../../../src/sim/cluster/world.ts';
 import type { Node } from '../../../src/sim/k8s/api/types.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 const SECOND = 1_000_000;
 
@@ -94,7 +95,7 @@ test('a large file keeps its size', async () => {
   expect(await run(reopened(world), "ssh cp-1 'cat /var/logs; du -h /var/logs'")).toBe('old\n3.0G\t/var/logs\n');
 });
 
-test.each(['calico', 'flannel'])('pods stay connected by %s', async (plugin) => {
+test.each(['calico', 'flannel'])('pods stay connected by %s', VARIATION, async (plugin) => {
   const { addons, ...rest } = NAMED_CLUSTERS.single;
   const world = createWorld({ ...rest, network: 'none', addons: { ...addons, [plugin]: true } }, 4);
   world.advance(60 * SECOND);
@@ -111,7 +112,7 @@ test.each(['calico', 'flannel'])('pods stay connected by %s', async (plugin) => 
   ).toMatch(/next +1\/1 .*\n.*site +1\/1 +Running +0 /);
 });
 
-test('the first request reaches a Service through its load balancer', async () => {
+test('the first request reaches a Service through its load balancer', VARIATION, async () => {
   const world = createWorld(NAMED_CLUSTERS.cloud, 4);
   world.advance(49 * SECOND);
   await run(
@@ -123,7 +124,7 @@ test('the first request reaches a Service through its load balancer', async () =
     expect(await run(again, `curl -s -m 2 ${address}`)).toContain('nginx');
 });
 
-test('the first requests avoid a control plane that is switched off', async () => {
+test('the first requests avoid a control plane that is switched off', VARIATION, async () => {
   const world = createWorld(NAMED_CLUSTERS.ha, 4);
   world.advance(49 * SECOND);
   await run(world, 'fault inject power cp-3; sleep 30');

@@ -1,5 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are scripts of a shell
 import { describe, expect, it } from 'vitest';
+import { VARIATION } from '../../support/sweep.ts';
 import { runInContainer } from '../apps/container-shell.ts';
 
 const sh = (script: string, options?: Parameters<typeof runInContainer>[1]) =>
@@ -42,7 +43,7 @@ describe("a container's shell", () => {
     expect(sh(`${caught}sleep 10 & wait $!`)).toMatchObject({ stdout: 'caught\n', status: 7, seconds: 1 });
   });
 
-  it('limits processes, recursion, memory and file sizes', () => {
+  it('limits processes, recursion, memory and file sizes', VARIATION, () => {
     expect(sh('f() { f | f & }; f; sleep 1; echo alive', { seconds: 30 }).stderr).toContain("can't fork");
     expect(sh('f() { f; }; f').status).toBe(64);
     expect(sh('dd if=/dev/zero of=/big bs=100M; echo $?; ls -l /big', { seconds: 200 }).stdout).toMatch(
@@ -62,7 +63,7 @@ describe("a container's shell", () => {
     expect(sh(`${script}; echo two >> /tmp/three; cp /tmp/f /tmp/three; cat /tmp/f`).stdout).toBe('one\ntwo\ntwo\n');
   });
 
-  it('reports the size of a file that is too large to store', () => {
+  it('reports the size of a file that is too large to store', VARIATION, () => {
     const script =
       'dd if=/dev/zero of=/big bs=1M count=600 2> /dev/null; echo end >> /big; cp /big /b2; wc -c /b2; du -m /b2';
     expect(sh(script, { seconds: 60 }).stdout).toBe('629145604 /b2\n601\t/b2\n');

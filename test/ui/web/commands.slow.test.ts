@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import { runWords } from '../../../src/host/cli/main.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { bin } from '../../support/built-program.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 const folder = () => mkdtempSync(join(tmpdir(), 'k8sd-web-'));
 const built = (...args: string[]) => spawnSync(process.execPath, [bin, ...args], { encoding: 'utf8' });
@@ -43,29 +44,33 @@ test.each([
   expect(await run(line)).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(sentence) });
 });
 
-test("--out writes a page with the chosen lesson, keeps a host's own 404.html, and does not overwrite another page", () => {
-  const [out, other] = [folder(), folder()];
-  writeFileSync(join(out, '404.html'), 'mine');
-  expect(built('web', '--out', out, '--lesson', 'first-look').status).toBe(0);
-  expect(readdirSync(out).sort()).toEqual([
-    '.k8s-descompuesto.json',
-    '404.html',
-    expect.stringMatching(/^app-/),
-    'docs',
-    'en',
-    'es',
-    'images',
-    'index.html',
-    'offline.js',
-  ]);
-  expect(readFileSync(join(out, 'index.html'), 'utf8')).toContain('data-lesson="first-look"');
-  expect(readFileSync(join(out, '404.html'), 'utf8')).toBe('mine');
-  writeFileSync(join(other, 'index.html'), 'my course');
-  expect(built('web', '--out', other)).toMatchObject({ status: 1, stderr: expect.stringContaining('another page') });
-  expect(readdirSync(other)).toEqual(['index.html']);
-});
+test(
+  "--out writes a page with the chosen lesson, keeps a host's own 404.html, and does not overwrite another page",
+  VARIATION,
+  () => {
+    const [out, other] = [folder(), folder()];
+    writeFileSync(join(out, '404.html'), 'mine');
+    expect(built('web', '--out', out, '--lesson', 'first-look').status).toBe(0);
+    expect(readdirSync(out).sort()).toEqual([
+      '.k8s-descompuesto.json',
+      '404.html',
+      expect.stringMatching(/^app-/),
+      'docs',
+      'en',
+      'es',
+      'images',
+      'index.html',
+      'offline.js',
+    ]);
+    expect(readFileSync(join(out, 'index.html'), 'utf8')).toContain('data-lesson="first-look"');
+    expect(readFileSync(join(out, '404.html'), 'utf8')).toBe('mine');
+    writeFileSync(join(other, 'index.html'), 'my course');
+    expect(built('web', '--out', other)).toMatchObject({ status: 1, stderr: expect.stringContaining('another page') });
+    expect(readdirSync(other)).toEqual(['index.html']);
+  },
+);
 
-test("--out with --link replaces its own sitemap, and keeps a host's", () => {
+test("--out with --link replaces its own sitemap, and keeps a host's", VARIATION, () => {
   const out = folder();
   const sitemap = join(out, 'sitemap.xml');
   const demo = fileURLToPath(new URL('../../../examples/demo/drain.md', import.meta.url));

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
+import { VARIATION } from '../../support/sweep.ts';
 import { inBrowser, inStorage, phone, serveWeb, sharedBrowser, type Visitor } from './browser.ts';
 
 const visit = sharedBrowser();
@@ -86,7 +87,7 @@ function coloursOf(spans: { computedStyleMap(): Map<string, object> }[]): string
   return spans.map((span) => String(span.computedStyleMap().get('color')));
 }
 
-inBrowser('closing asks first, and unsaved text survives a reload and a visit to the list', async () => {
+inBrowser('closing asks first, and unsaved text survives a reload and a visit to the list', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-look`);
   const { page } = learner;
   const isStored = (text: string) =>
@@ -134,7 +135,7 @@ inBrowser('closing asks first, and unsaved text survives a reload and a visit to
   await learner.sees(/^kept text$/m);
 });
 
-inBrowser('CodeMirror is loaded when first needed; without it, a file can still be written', async () => {
+inBrowser('CodeMirror is loaded when first needed; without it, a file can still be written', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-look`);
   const { page } = learner;
   await learner.isInLesson();
@@ -148,47 +149,51 @@ inBrowser('CodeMirror is loaded when first needed; without it, a file can still 
   await learner.sees(/^plain text$/m);
 });
 
-inBrowser('on a phone, a pattern starts the file, and the message of an event is on the screen', async () => {
-  const learner = await visit(`${await serveWeb()}#lesson=first-manifest`, phone);
-  const { page } = learner;
-  const isWithinScreen = async (selector: string) => {
-    for (const each of await page.locator(selector).all()) {
-      const box = await each.boundingBox();
-      expect((box?.x ?? 0) + (box?.width ?? 999)).toBeLessThanOrEqual(390);
-    }
-  };
-  await learner.isInLesson();
-  await learner.sees('a dash begins an item of a list');
-  await isWithinScreen('.code-comment');
-  await learner.taps('cache.yaml');
-  await expect.poll(() => linesOf(learner), patiently).toContain('kind: Pod');
-  await clicks(learner, 'Close');
-  await learner.taps('Next step');
-  await page.locator('.usable', { hasText: 'kubectl apply -f' }).tap();
-  await learner.sees(/\$ kubectl apply -f $/);
-  await page.locator('.prompt textarea').fill('next');
-  await learner.press('Enter');
-  await page.locator('.prompt textarea').blur();
+inBrowser(
+  'on a phone, a pattern starts the file, and the message of an event is on the screen',
+  VARIATION,
+  async () => {
+    const learner = await visit(`${await serveWeb()}#lesson=first-manifest`, phone);
+    const { page } = learner;
+    const isWithinScreen = async (selector: string) => {
+      for (const each of await page.locator(selector).all()) {
+        const box = await each.boundingBox();
+        expect((box?.x ?? 0) + (box?.width ?? 999)).toBeLessThanOrEqual(390);
+      }
+    };
+    await learner.isInLesson();
+    await learner.sees('a dash begins an item of a list');
+    await isWithinScreen('.code-comment');
+    await learner.taps('cache.yaml');
+    await expect.poll(() => linesOf(learner), patiently).toContain('kind: Pod');
+    await clicks(learner, 'Close');
+    await learner.taps('Next step');
+    await page.locator('.usable', { hasText: 'kubectl apply -f' }).tap();
+    await learner.sees(/\$ kubectl apply -f $/);
+    await page.locator('.prompt textarea').fill('next');
+    await learner.press('Enter');
+    await page.locator('.prompt textarea').blur();
 
-  await learner.taps('Start from this');
-  await expect.poll(() => linesOf(learner), patiently).toContain('    image: redis:7');
-  await learner.taps('Remove indentation');
-  expect(await linesOf(learner)).toContain('  image: redis:7');
-  await learner.taps('Start from this');
-  await learner.sees('The file already has text');
-  await learner.taps('Replace the text');
-  await page.keyboard.type('.none');
-  await learner.taps('Save and apply');
-  await learner.sees('pod/cache created');
-  await isClosed(learner);
+    await learner.taps('Start from this');
+    await expect.poll(() => linesOf(learner), patiently).toContain('    image: redis:7');
+    await learner.taps('Remove indentation');
+    expect(await linesOf(learner)).toContain('  image: redis:7');
+    await learner.taps('Start from this');
+    await learner.sees('The file already has text');
+    await learner.taps('Replace the text');
+    await page.keyboard.type('.none');
+    await learner.taps('Save and apply');
+    await learner.sees('pod/cache created');
+    await isClosed(learner);
 
-  await page.locator('.prompt textarea').fill('sleep 10; kubectl describe pod cache');
-  await learner.press('Enter');
-  await learner.sees('Failed to pull image');
-  await isWithinScreen('.event-row > span');
-});
+    await page.locator('.prompt textarea').fill('sleep 10; kubectl describe pod cache');
+    await learner.press('Enter');
+    await learner.sees('Failed to pull image');
+    await isWithinScreen('.event-row > span');
+  },
+);
 
-inBrowser('a deleted final newline is a change, and is saved', async () => {
+inBrowser('a deleted final newline is a change, and is saved', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-manifest`);
   await learner.isInLesson();
   await opens(learner, "printf 'pw\\n' > pw.txt; nano pw.txt");
@@ -200,40 +205,46 @@ inBrowser('a deleted final newline is a change, and is saved', async () => {
   await learner.sees('2 pw.txt');
 });
 
-inBrowser('a project tries what is in the editor, keeps it across a reload, and takes and gives files', async () => {
-  const learner = await visit(`${await serveWeb()}#lesson=my-cafe`);
-  const { page } = learner;
-  await learner.isInLesson();
-  await clicks(learner, 'Next step');
-  await clicks(learner, 'Edit');
-  await page.locator('.cm-content:focus').waitFor();
-  await learner.press('Control+a');
-  await page.keyboard.insertText(
-    '{apiVersion: v1, kind: Service, metadata: {name: cafe}, spec: {ports: [{port: 80}]}}',
-  );
-  await clicks(learner, 'Try');
-  await isClosed(learner);
-  await learner.sees('The Service cafe has no selector');
-  await clicks(learner, 'Look');
-  await learner.sees('paused just after it went wrong');
-  await expect.poll(async () => JSON.stringify(await inStorage(learner, 'getAll()')), patiently).toContain('port: 80');
+inBrowser(
+  'a project tries what is in the editor, keeps it across a reload, and takes and gives files',
+  VARIATION,
+  async () => {
+    const learner = await visit(`${await serveWeb()}#lesson=my-cafe`);
+    const { page } = learner;
+    await learner.isInLesson();
+    await clicks(learner, 'Next step');
+    await clicks(learner, 'Edit');
+    await page.locator('.cm-content:focus').waitFor();
+    await learner.press('Control+a');
+    await page.keyboard.insertText(
+      '{apiVersion: v1, kind: Service, metadata: {name: cafe}, spec: {ports: [{port: 80}]}}',
+    );
+    await clicks(learner, 'Try');
+    await isClosed(learner);
+    await learner.sees('The Service cafe has no selector');
+    await clicks(learner, 'Look');
+    await learner.sees('paused just after it went wrong');
+    await expect
+      .poll(async () => JSON.stringify(await inStorage(learner, 'getAll()')), patiently)
+      .toContain('port: 80');
 
-  await page.reload();
-  await learner.sees('service/cafe created');
-  await page.evaluate(`{
+    await page.reload();
+    await learner.sees('service/cafe created');
+    await page.evaluate(`{
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File(['dropped text'], 'notes.txt'));
     dataTransfer.items.add(new File(['*.key'], '.gitignore'));
     dataTransfer.items.add(new File(['DUMMY'], 'tls.key'));
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }`);
-  await learner.sees(/1 text file is now in your project.*tls\.key/);
-  await clicks(learner, 'Close');
-  const [download] = await Promise.all([page.waitForEvent('download'), learner.chooses('Download your files')]);
-  const archive = readFileSync(await download.path(), 'utf8');
-  expect(archive).toMatch(/my-cafe\/cafe.yaml\0.*port: 80/s);
-  expect(archive).toMatch(/my-cafe\/notes.txt\0.*dropped text/s);
-  expect(archive).not.toContain('DUMMY');
-  await learner.chooses('Export progress');
-  await expect.poll(() => page.locator('dialog[open]').innerText(), patiently).toContain('cafe.yaml');
-});
+    await learner.sees(/1 text file is now in your project.*tls\.key/);
+    await clicks(learner, 'Close');
+    const [download] = await Promise.all([page.waitForEvent('download'), learner.chooses('Download your files')]);
+    const archive = readFileSync(await download.path(), 'utf8');
+    expect(archive).toMatch(/my-cafe\/cafe.yaml\0.*port: 80/s);
+    expect(archive).toMatch(/my-cafe\/notes.txt\0.*dropped text/s);
+    expect(archive).not.toContain('DUMMY');
+    await learner.chooses('Export progress');
+    await expect.poll(() => page.locator('dialog[open]').innerText(), patiently).toContain('cafe.yaml');
+  },
+);

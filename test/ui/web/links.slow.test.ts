@@ -97,10 +97,7 @@ test('each link of the page has a check, and each check a link', () => {
   expect(links.toSorted()).toEqual(Object.keys(OPENS).sort());
 });
 
-/** One link for each way in which the page gets a cluster. Other tests open lessons and the first page. */
-const SAMPLE = ['#view=sandbox&path=website', '#practice=services', '#moment=k8sd…', '#present=etcd&step=3'];
-
-for (const link of sweep(links, (each) => SAMPLE.includes(each)))
+for (const link of sweep(links, (each) => each === '#moment=k8sd…'))
   inBrowser(`${link} opens, also after a reload`, async () => {
     const address = (await serveWeb()) + filled(link);
     const visitor = await visit('about:blank');

@@ -5,11 +5,11 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
-import { CHAPTERS, OPENERS } from '../../../src/lessons/course.ts';
+import { CHAPTERS } from '../../../src/lessons/course.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { pageText } from '../../../src/ui/tutor/text/page.ts';
 import { bin } from '../../support/built-program.ts';
-import { sweep } from '../../support/sweep.ts';
+import { sweep, VARIATION } from '../../support/sweep.ts';
 import {
   inBrowser,
   inStorage,
@@ -109,6 +109,7 @@ inBrowser('a lesson is solved with taps alone, and cause and effect share the sc
 
 inBrowser(
   'on a phone, a wide table scrolls sideways, and the prompt stays above the keyboard with its keys',
+  VARIATION,
   async () => {
     const learner = await visit(`${await serveWeb()}#lesson=first-look`, phone);
     const { page } = learner;
@@ -148,6 +149,7 @@ inBrowser(
 
 inBrowser(
   'the prompt keeps what is typed behind a completion or a running command, and searches its history',
+  VARIATION,
   async () => {
     const learner = await visit(`${await serveWeb()}en/learn/first-look.html`);
     const { keyboard } = learner.page;
@@ -197,36 +199,40 @@ inBrowser('the sandbox breaks a machine from its menu, goes back in time, and sa
   await learner.sees('Time goes on from 0:00:00');
 });
 
-inBrowser('a link shows the first step while its cluster starts', async () => {
+inBrowser('a link shows the first step while its cluster starts', VARIATION, async () => {
   const learner = await visit(await serveWeb(), phone);
   await learner.page.context().route(/page-tutor.*\.js/, () => {});
   await learner.page.goto(`${learner.page.url().split('#')[0]}?again#lesson=first-look`);
   expect(await learner.sees('Preparing the cluster')).toContain('broken on purpose');
 });
 
-inBrowser('a command that is typed while the programs are still arriving runs when they are there', async () => {
-  const address = await serveWeb();
-  const learner = await visit('about:blank');
-  let letThrough = () => {};
-  const held = new Promise<void>((resolve) => {
-    letThrough = resolve;
-  });
-  await learner.page.context().route(/apps\.apps\.js/, (route) => held.then(() => route.continue()));
-  await learner.page.goto(`${address}#lesson=first-look`);
-  await learner.sees('Preparing the cluster');
-  await learner.enters('kubectl get nodes');
-  await learner.enters('echo $((6 * 7))');
-  expect(await learner.screen()).not.toContain('control-plane');
-  await learner.page.getByPlaceholder('runs next: echo $((6 * 7))').waitFor();
-  letThrough();
-  await learner.sees('control-plane');
-  await learner.sees(/^\s*42\b/m);
-  await learner.page.getByPlaceholder('type a command').waitFor();
-});
+inBrowser(
+  'a command that is typed while the programs are still arriving runs when they are there',
+  VARIATION,
+  async () => {
+    const address = await serveWeb();
+    const learner = await visit('about:blank');
+    let letThrough = () => {};
+    const held = new Promise<void>((resolve) => {
+      letThrough = resolve;
+    });
+    await learner.page.context().route(/apps\.apps\.js/, (route) => held.then(() => route.continue()));
+    await learner.page.goto(`${address}#lesson=first-look`);
+    await learner.sees('Preparing the cluster');
+    await learner.enters('kubectl get nodes');
+    await learner.enters('echo $((6 * 7))');
+    expect(await learner.screen()).not.toContain('control-plane');
+    await learner.page.getByPlaceholder('runs next: echo $((6 * 7))').waitFor();
+    letThrough();
+    await learner.sees('control-plane');
+    await learner.sees(/^\s*42\b/m);
+    await learner.page.getByPlaceholder('type a command').waitFor();
+  },
+);
 
 const course = CHAPTERS.flatMap(({ lessons }) => lessons);
 
-for (const lesson of sweep(course, (id) => OPENERS.includes(id)))
+for (const lesson of sweep(course, (id) => id === 'etcd'))
   inBrowser(`a link to ${lesson} draws the first step, and runs a command`, async () => {
     const learner = await visit(`${await serveWeb()}#lesson=${lesson}`);
     await learner.sees('step 1 of');
@@ -235,7 +241,7 @@ for (const lesson of sweep(course, (id) => OPENERS.includes(id)))
     await learner.sees(/^\s*42\b/m);
   });
 
-inBrowser('if the programs cannot be loaded, the page says so', async () => {
+inBrowser('if the programs cannot be loaded, the page says so', VARIATION, async () => {
   const address = await serveWeb();
   const learner = await visit('about:blank');
   await learner.page.context().route(/apps\.apps\.js/, (route) => route.abort());
@@ -243,7 +249,7 @@ inBrowser('if the programs cannot be loaded, the page says so', async () => {
   await learner.sees('Check your connection');
 });
 
-inBrowser('a lesson opens from its image, and is set up if the image is damaged', async () => {
+inBrowser('a lesson opens from its image, and is set up if the image is damaged', VARIATION, async () => {
   const address = await serveWeb();
   const learner = await visit('about:blank');
   const context = learner.page.context();
@@ -261,7 +267,7 @@ inBrowser('a lesson opens from its image, and is set up if the image is damaged'
   await other.sees(/web +0\/0/);
 });
 
-inBrowser('a lesson whose first screen needs the add-ons opens from its image', async () => {
+inBrowser('a lesson whose first screen needs the add-ons opens from its image', VARIATION, async () => {
   vi.stubEnv('K8SD_NO_CACHE', '');
   const address = await serveWeb('--lesson', 'two-clusters').finally(vi.unstubAllEnvs);
   const learner = await visit('about:blank');
@@ -278,30 +284,34 @@ inBrowser('a lesson whose first screen needs the add-ons opens from its image', 
   expect(images).toEqual([200]);
 });
 
-inBrowser('the files of --out work in a folder of any static server, and offline after the first visit', async () => {
-  const out = folder();
-  run(['web', '--out', join(out, 'course')]);
-  const { address, server, stop } = await serveFiles((path) => readFileSync(join(out, path)));
-  const learner = await visit(`${address}course/`, { serviceWorkers: 'allow' });
-  await learner.sees(welcome);
-  await learner.page.evaluate('navigator.serviceWorker.ready.then(() => {})');
-  // A server that fails, and one that hangs.
-  for (const status of [503, undefined]) {
-    server
-      .removeAllListeners('request')
-      .on('request', (_request, response) => status && response.writeHead(status).end());
-    await learner.page.reload();
+inBrowser(
+  'the files of --out work in a folder of any static server, and offline after the first visit',
+  VARIATION,
+  async () => {
+    const out = folder();
+    run(['web', '--out', join(out, 'course')]);
+    const { address, server, stop } = await serveFiles((path) => readFileSync(join(out, path)));
+    const learner = await visit(`${address}course/`, { serviceWorkers: 'allow' });
     await learner.sees(welcome);
-  }
-  stop();
-  await learner.page.goto('about:blank');
-  await learner.page.goto(`${address}course/en/learn/first-look.html`);
-  await learner.isInLesson();
-  await learner.enters('kubectl explain pod.spec.hostname | awk "/Specifies/ { print toupper(\\$1) }"');
-  await learner.sees('SPECIFIES');
-});
+    await learner.page.evaluate('navigator.serviceWorker.ready.then(() => {})');
+    // A server that fails, and one that hangs.
+    for (const status of [503, undefined]) {
+      server
+        .removeAllListeners('request')
+        .on('request', (_request, response) => status && response.writeHead(status).end());
+      await learner.page.reload();
+      await learner.sees(welcome);
+    }
+    stop();
+    await learner.page.goto('about:blank');
+    await learner.page.goto(`${address}course/en/learn/first-look.html`);
+    await learner.isInLesson();
+    await learner.enters('kubectl explain pod.spec.hostname | awk "/Specifies/ { print toupper(\\$1) }"');
+    await learner.sees('SPECIFIES');
+  },
+);
 
-inBrowser('the page can be installed from a folder, also after it has changed its address', async () => {
+inBrowser('the page can be installed from a folder, also after it has changed its address', VARIATION, async () => {
   const address = await serveWeb();
   const learner = await visit('about:blank');
   await learner.page.context().route(/\/course\//, async (route) => {
@@ -324,66 +334,74 @@ inBrowser('the page can be installed from a folder, also after it has changed it
   await learner.page.context().unrouteAll({ behavior: 'ignoreErrors' });
 });
 
-inBrowser('a solved lesson asks for persistent storage, and the first refusal says how to export', async () => {
-  const address = await serveWeb();
-  const learner = await visit('about:blank');
-  await learner.page.addInitScript(`navigator.storage.persist = async () => {
+inBrowser(
+  'a solved lesson asks for persistent storage, and the first refusal says how to export',
+  VARIATION,
+  async () => {
+    const address = await serveWeb();
+    const learner = await visit('about:blank');
+    await learner.page.addInitScript(`navigator.storage.persist = async () => {
     window.hasAsked = true;
     return sessionStorage.isGranted === 'yes';
   }`);
-  const hasAsked = () => learner.page.evaluate('window.hasAsked === true');
-  const adviceAfterReload = async () => {
-    await learner.page.reload();
+    const hasAsked = () => learner.page.evaluate('window.hasAsked === true');
+    const adviceAfterReload = async () => {
+      await learner.page.reload();
+      await expect.poll(hasAsked, { timeout: 60_000 }).toBe(true);
+      await learner.enters('echo $((6 * 7 + 1000))');
+      const screen = await learner.sees('1042');
+      await learner.enters('clear');
+      await expect.poll(learner.screen).not.toContain('1042');
+      return screen.includes('choose “Export progress” in the menu');
+    };
+    await learner.page.goto(`${address}#lesson=first-look`);
+    await learner.isInLesson();
+    await learner.page.evaluate("sessionStorage.isGranted = 'yes'");
+    await toTask(learner);
+    expect(await hasAsked()).toBe(false);
+    await learner.enters('kubectl scale deployment web --replicas=3');
     await expect.poll(hasAsked, { timeout: 60_000 }).toBe(true);
-    await learner.enters('echo $((6 * 7 + 1000))');
-    const screen = await learner.sees('1042');
-    await learner.enters('clear');
-    await expect.poll(learner.screen).not.toContain('1042');
-    return screen.includes('choose “Export progress” in the menu');
-  };
-  await learner.page.goto(`${address}#lesson=first-look`);
-  await learner.isInLesson();
-  await learner.page.evaluate("sessionStorage.isGranted = 'yes'");
-  await toTask(learner);
-  expect(await hasAsked()).toBe(false);
-  await learner.enters('kubectl scale deployment web --replicas=3');
-  await expect.poll(hasAsked, { timeout: 60_000 }).toBe(true);
-  const saved = async () => JSON.stringify(await inStorage(learner, "get('/browser/lessons/first-look.json')"));
-  await expect.poll(saved, { timeout: 120_000, interval: 1_000 }).toMatch(/solved\W+\[\\"\w/);
-  expect(await learner.screen()).not.toContain('may delete');
-  await learner.page.evaluate('sessionStorage.clear()');
-  expect([await adviceAfterReload(), await adviceAfterReload()]).toEqual([true, false]);
-});
+    const saved = async () => JSON.stringify(await inStorage(learner, "get('/browser/lessons/first-look.json')"));
+    await expect.poll(saved, { timeout: 120_000, interval: 1_000 }).toMatch(/solved\W+\[\\"\w/);
+    expect(await learner.screen()).not.toContain('may delete');
+    await learner.page.evaluate('sessionStorage.clear()');
+    expect([await adviceAfterReload(), await adviceAfterReload()]).toEqual([true, false]);
+  },
+);
 
-inBrowser('two tabs in the sandbox run their first command when it is up, and each keeps its cluster', async () => {
-  const address = await serveWeb();
-  const first = await visit(`${address}#view=sandbox`);
-  const create = async (tab: Visitor, name: string) => {
-    await tab.page.getByRole('heading', { name: 'Sandbox' }).waitFor();
-    await tab.enters(`kubectl create configmap ${name}`);
-    await tab.sees(`configmap/${name} created`);
-    await expect.poll(() => tab.page.url(), { timeout: 60_000 }).toMatch(/#saved=last-cluster$/);
-  };
-  await create(first, 'from-a');
-  const second = visitorOf(await first.page.context().newPage());
-  await second.page.goto(`${address}#view=sandbox`);
-  await create(second, 'from-b');
-  await first.sees("is in the sandbox's menu as last-cluster-2.");
-  await expect.poll(() => first.page.url(), { timeout: 60_000 }).toContain('#saved=last-cluster-2');
-  for (const [tab, own, other] of [
-    [first, 'from-a', 'from-b'],
-    [second, 'from-b', 'from-a'],
-  ] as const) {
-    await tab.page.reload();
-    await tab.sees(`configmap/${own} created`);
-    await tab.enters('kubectl get configmaps');
-    const screen = await tab.sees('kube-root-ca.crt');
-    expect(screen).toMatch(new RegExp(`^${own} +0`, 'm'));
-    expect(screen).not.toContain(other);
-  }
-});
+inBrowser(
+  'two tabs in the sandbox run their first command when it is up, and each keeps its cluster',
+  VARIATION,
+  async () => {
+    const address = await serveWeb();
+    const first = await visit(`${address}#view=sandbox`);
+    const create = async (tab: Visitor, name: string) => {
+      await tab.page.getByRole('heading', { name: 'Sandbox' }).waitFor();
+      await tab.enters(`kubectl create configmap ${name}`);
+      await tab.sees(`configmap/${name} created`);
+      await expect.poll(() => tab.page.url(), { timeout: 60_000 }).toMatch(/#saved=last-cluster$/);
+    };
+    await create(first, 'from-a');
+    const second = visitorOf(await first.page.context().newPage());
+    await second.page.goto(`${address}#view=sandbox`);
+    await create(second, 'from-b');
+    await first.sees("is in the sandbox's menu as last-cluster-2.");
+    await expect.poll(() => first.page.url(), { timeout: 60_000 }).toContain('#saved=last-cluster-2');
+    for (const [tab, own, other] of [
+      [first, 'from-a', 'from-b'],
+      [second, 'from-b', 'from-a'],
+    ] as const) {
+      await tab.page.reload();
+      await tab.sees(`configmap/${own} created`);
+      await tab.enters('kubectl get configmaps');
+      const screen = await tab.sees('kube-root-ca.crt');
+      expect(screen).toMatch(new RegExp(`^${own} +0`, 'm'));
+      expect(screen).not.toContain(other);
+    }
+  },
+);
 
-inBrowser('a shared moment goes from the terminal to the page and back', async () => {
+inBrowser('a shared moment goes from the terminal to the page and back', VARIATION, async () => {
   const text = run(['shell', '-c', 'kubectl create configmap from-terminal >/dev/null; share']).trim();
   const address = await serveWeb();
   const reader = await visit(`${address}#moment=${text}`);
@@ -402,7 +420,7 @@ inBrowser('a shared moment goes from the terminal to the page and back', async (
   await reader.sees(/^from-page +0/m);
 });
 
-inBrowser('a bad link or import gets one sentence, and the tutor goes on', async () => {
+inBrowser('a bad link or import gets one sentence, and the tutor goes on', VARIATION, async () => {
   const address = await serveWeb();
   const learner = await visit(`${address}#lesson=first-lok`);
   const close = () => learner.page.getByRole('button', { name: 'Close' }).click();
@@ -422,7 +440,7 @@ inBrowser('a bad link or import gets one sentence, and the tutor goes on', async
   await learner.sees('This moment is damaged');
 });
 
-inBrowser('a last cluster that is damaged is set aside, not overwritten', async () => {
+inBrowser('a last cluster that is damaged is set aside, not overwritten', VARIATION, async () => {
   const address = await serveWeb();
   const learner = await visit(address);
   await isMoving(learner);
@@ -463,7 +481,7 @@ inBrowser('an embedded lesson tells its course page when it is opened and solved
   await learner.sees('This page has only this lesson.');
 });
 
-inBrowser('a low embed loads when it comes into sight, opens at its step, and stores nothing', async () => {
+inBrowser('a low embed loads when it comes into sight, opens at its step, and stores nothing', VARIATION, async () => {
   const tutor = await serveWeb();
   const post = await serveFiles(
     () => `<input autofocus><p style="height: 200vh"></p>
@@ -536,9 +554,10 @@ const played = [
   ['quiet-crash', 'en'],
 ] as const;
 
-for (const [lesson, language] of sweep(played, ([id]) => id === 'service-selector'))
+for (const [lesson, language] of played)
   inBrowser(
     `${lesson} can be finished on a phone with only its buttons`,
+    { ...VARIATION, timeout: 400_000 },
     async () => {
       const learner = await visit(`${await serveWeb()}#lesson=${lesson}&lang=${language}`, phone);
       const { page, screen, isInLesson } = learner;
@@ -563,10 +582,9 @@ for (const [lesson, language] of sweep(played, ([id]) => id === 'service-selecto
       const stored = async () => JSON.stringify(await inStorage(learner, "get('/browser/progress.json')"));
       await expect.poll(stored, { timeout: 30_000 }).toMatch(new RegExp(`${lesson}[^}]*done\\W+true`));
     },
-    400_000,
   );
 
-inBrowser('the page asks before a reload only if the running exam cannot be stored', async () => {
+inBrowser('the page asks before a reload only if the running exam cannot be stored', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#view=exam&path=CKAD`);
   const asks = () => learner.page.evaluate("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
   await learner.sees('Practice for CKAD');
@@ -581,7 +599,7 @@ inBrowser('the page asks before a reload only if the running exam cannot be stor
   expect(await asks()).toBe(true);
 });
 
-inBrowser('progress that could not be stored is stored when the page is hidden', async () => {
+inBrowser('progress that could not be stored is stored when the page is hidden', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-look`);
   const { page } = learner;
   await learner.isInLesson();

@@ -1,6 +1,7 @@
 /** The lists of lessons, the exam's pages and the menu, in a real Chromium. */
 
 import { expect } from 'vitest';
+import { VARIATION } from '../../support/sweep.ts';
 import { inBrowser, isMoving, serveWeb, sharedBrowser, welcome } from './browser.ts';
 
 const visit = sharedBrowser();
@@ -32,7 +33,7 @@ inBrowser('Back and Forward go through the first page, the lists and a lesson, w
   await learner.sees(/^Curso\s+0 de \d+/m);
 });
 
-inBrowser('arrows, Enter and Esc go through the entries and the course, and / searches', async () => {
+inBrowser('arrows, Enter and Esc go through the entries and the course, and / searches', VARIATION, async () => {
   const learner = await visit(await serveWeb());
   const presses = async (...keys: string[]) => {
     for (const key of keys) await learner.press(key);
@@ -82,7 +83,7 @@ inBrowser('released links open their lists, and rows lead to the right exam and 
   await sees('The short talk');
 });
 
-inBrowser('the map of skills opens from its link, and a skill leads to its lesson', async () => {
+inBrowser('the map of skills opens from its link, and a skill leads to its lesson', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#skills`);
   await learner.sees(/What to do next[\s\S]*Control plane/);
   await learner.page.locator('.skill summary', { hasText: 'Give a pod a Secret' }).click();
@@ -92,55 +93,59 @@ inBrowser('the map of skills opens from its link, and a skill leads to its lesso
   await learner.sees('What to do next');
 });
 
-inBrowser('a practice exam loads its tasks, survives a reload, and shows a solution at the end', async () => {
-  const learner = await visit(await serveWeb());
-  await isMoving(learner);
-  await learner.press('E');
-  await learner.sees('Practice for CKA: 16 tasks');
-  const button = (name: string) => learner.page.getByRole('button', { name, exact: true });
-  await button('CKAD').click();
-  await button('CKAD').and(learner.page.locator('[aria-pressed=true]')).click();
-  await button('Fewer tasks').click();
-  await learner.sees(/Practice for CKAD: 15 tasks[\s\S]*1:53:00/);
-  await learner.press('Enter');
-  await learner.sees(/Cluster 1 · context[\s\S]*1:5\d:\d\d[\s\S]*Weight \d+ % · on host/);
-  await button('Flag').click();
-  await button('Task 3: not begun').click();
-  await learner.sees('Cluster 3 · context');
-  expect(await button('Task 1: flagged').count()).toBe(1);
-  await learner.page.goBack();
-  await learner.sees('An exam is running');
-  await learner.enters('echo kept > a; echo wrote $?');
-  await learner.sees('wrote 0');
-  await learner.page.waitForTimeout(1_000);
-  await learner.page.reload();
-  await learner.sees('Cluster 3 · context');
-  await learner.enters('tr a-z A-Z < a');
-  await learner.sees('KEPT');
-  expect(await button('Task 1: flagged').count()).toBe(1);
-  await learner.enters('exam end');
-  await learner.sees('again ends the exam');
-  await learner.enters('exam end');
-  await learner.sees(/^0 %\s+▲ 66 points below the pass mark/m);
-  expect(await learner.page.locator('.graded li').count()).toBe(15);
-  await learner.press('ArrowRight');
-  await learner.sees(/Task 1: [\s\S]*One solution/);
-  await button('Open its cluster').click();
-  await learner.sees(/Review of task 1[\s\S]*as you left it/);
-  await button('Back to the result').click();
-  await learner.sees(/Task 1: [\s\S]*One solution/);
-  await button('‹ Result').click();
-  await learner.page.locator('.graded a').first().click();
-  await learner.sees('step 1 of');
-  await learner.page.goBack();
-  await learner.sees('pass mark 66 %');
-  await learner.page.reload();
-  await learner.sees(/Earlier scores[\s\S]*CKAD, 15 tasks · 0 % · interrupted/);
-  await button('Open its result').click();
-  await learner.sees('was interrupted once');
-});
+inBrowser(
+  'a practice exam loads its tasks, survives a reload, and shows a solution at the end',
+  VARIATION,
+  async () => {
+    const learner = await visit(await serveWeb());
+    await isMoving(learner);
+    await learner.press('E');
+    await learner.sees('Practice for CKA: 16 tasks');
+    const button = (name: string) => learner.page.getByRole('button', { name, exact: true });
+    await button('CKAD').click();
+    await button('CKAD').and(learner.page.locator('[aria-pressed=true]')).click();
+    await button('Fewer tasks').click();
+    await learner.sees(/Practice for CKAD: 15 tasks[\s\S]*1:53:00/);
+    await learner.press('Enter');
+    await learner.sees(/Cluster 1 · context[\s\S]*1:5\d:\d\d[\s\S]*Weight \d+ % · on host/);
+    await button('Flag').click();
+    await button('Task 3: not begun').click();
+    await learner.sees('Cluster 3 · context');
+    expect(await button('Task 1: flagged').count()).toBe(1);
+    await learner.page.goBack();
+    await learner.sees('An exam is running');
+    await learner.enters('echo kept > a; echo wrote $?');
+    await learner.sees('wrote 0');
+    await learner.page.waitForTimeout(1_000);
+    await learner.page.reload();
+    await learner.sees('Cluster 3 · context');
+    await learner.enters('tr a-z A-Z < a');
+    await learner.sees('KEPT');
+    expect(await button('Task 1: flagged').count()).toBe(1);
+    await learner.enters('exam end');
+    await learner.sees('again ends the exam');
+    await learner.enters('exam end');
+    await learner.sees(/^0 %\s+▲ 66 points below the pass mark/m);
+    expect(await learner.page.locator('.graded li').count()).toBe(15);
+    await learner.press('ArrowRight');
+    await learner.sees(/Task 1: [\s\S]*One solution/);
+    await button('Open its cluster').click();
+    await learner.sees(/Review of task 1[\s\S]*as you left it/);
+    await button('Back to the result').click();
+    await learner.sees(/Task 1: [\s\S]*One solution/);
+    await button('‹ Result').click();
+    await learner.page.locator('.graded a').first().click();
+    await learner.sees('step 1 of');
+    await learner.page.goBack();
+    await learner.sees('pass mark 66 %');
+    await learner.page.reload();
+    await learner.sees(/Earlier scores[\s\S]*CKAD, 15 tasks · 0 % · interrupted/);
+    await button('Open its result').click();
+    await learner.sees('was interrupted once');
+  },
+);
 
-inBrowser('a button that asks does not confirm, however often it is pressed', async () => {
+inBrowser('a button that asks does not confirm, however often it is pressed', VARIATION, async () => {
   const address = await serveWeb();
   const learner = await visit(address);
   const button = (name: string) => learner.page.getByRole('button', { name, exact: true });
@@ -177,7 +182,7 @@ inBrowser('a button that asks does not confirm, however often it is pressed', as
   await learner.sees('Cluster 1 · context');
 });
 
-inBrowser('the menu names its groups, and folds away what throws work away', async () => {
+inBrowser('the menu names its groups, and folds away what throws work away', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}en/learn/first-look.html`);
   await learner.isInLesson();
   await learner.press('F10');
@@ -186,7 +191,7 @@ inBrowser('the menu names its groups, and folds away what throws work away', asy
   await learner.sees('Restart');
 });
 
-inBrowser('the button that confirms a restart does not get the focus of the main button', async () => {
+inBrowser('the button that confirms a restart does not get the focus of the main button', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}en/learn/first-look.html`);
   const button = (name: string) => learner.page.getByRole('button', { name, exact: true });
   await learner.isInLesson();

@@ -1,6 +1,7 @@
 /** The pane beside the shell, in a real Chromium. */
 
 import { expect } from 'vitest';
+import { VARIATION } from '../../support/sweep.ts';
 import { inBrowser, phone, serveWeb, sharedBrowser, type Visitor } from './browser.ts';
 
 const visit = sharedBrowser();
@@ -16,6 +17,7 @@ const labels = `[...document.querySelectorAll(':is(header, .pane-bar) :is(a, but
 
 inBrowser(
   'on a phone in Spanish, the first lesson has two controls above its scene, and all of the sandbox fit',
+  VARIATION,
   async () => {
     const learner = await visit(`${await serveWeb()}#lesson=first-look&lang=es`, phone);
     await learner.isInLesson();
@@ -29,7 +31,7 @@ inBrowser(
   },
 );
 
-inBrowser('words select the tabs, and a command changes the view that is shown beside it', async () => {
+inBrowser('words select the tabs, and a command changes the view that is shown beside it', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-look`);
   const { page } = learner;
   await learner.isInLesson();
@@ -80,7 +82,7 @@ inBrowser('the timeline marks a command and a fault as they happen, and a pin le
   await button(/^Pause$/).waitFor();
 });
 
-inBrowser('the tab for why asks before it gives the answer of a lesson away', async () => {
+inBrowser('the tab for why asks before it gives the answer of a lesson away', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#lesson=service-selector`);
   const tab = learner.page.getByRole('tab', { name: 'Why?' });
   await learner.isInLesson();
@@ -93,6 +95,7 @@ inBrowser('the tab for why asks before it gives the answer of a lesson away', as
 
 inBrowser(
   'the scene keeps its height, the shell has the rest of the window, and a hidden tab draws nothing',
+  VARIATION,
   async () => {
     const learner = await visit(`${await serveWeb()}#view=sandbox`);
     await learner.isInLesson();
@@ -117,44 +120,48 @@ inBrowser(
   },
 );
 
-inBrowser('a phone composes a command by tapping, sees its replay, and then all options of a question', async () => {
-  const learner = await visit(`${await serveWeb()}#lesson=scheduler`, {
-    ...phone,
-    viewport: { width: 390, height: 664 },
-  });
-  const { page } = learner;
-  await learner.isInLesson();
-  await page.locator('.usable', { hasText: 'kubectl scale' }).tap();
-  for (const name of ['deployment', 'batch', '--replicas=', '1'])
-    await page.locator('.choices').getByRole('button', { name, exact: true }).tap();
-  await learner.sees('$ kubectl scale deployment batch --replicas=1');
-  await page.getByRole('textbox').tap();
-  await learner.press('Enter');
-  await page.locator('.sc-replay').waitFor();
-  await page.locator('.keys').waitFor({ state: 'hidden' });
-  expect((await boxOf(learner, '.pane')).height).toBeGreaterThan(250);
-  await learner.taps('Skip the replay');
-  await learner.taps('Next step');
-  await page.locator('.question').waitFor();
-  for (const viewport of [
-    { width: 390, height: 664 },
-    { width: 680, height: 420 },
-  ]) {
-    await page.setViewportSize(viewport);
-    const hiddenPixels = async () => {
-      const [text, question] = [await boxOf(learner, '.reading'), await boxOf(learner, '.question')];
-      return Math.max(text.y - question.y, question.y + question.height - text.y - text.height);
-    };
-    await expect.poll(hiddenPixels).toBeLessThanOrEqual(0);
-    expect((await boxOf(learner, '.cu-drawing')).height).toBeGreaterThan(80);
-  }
-  expect((await boxOf(learner, '.prompt')).height).toBe(0);
-  await learner.taps('type a command');
-  await learner.enters('echo $((6 * 7))');
-  await learner.sees(/^42$/m);
-});
+inBrowser(
+  'a phone composes a command by tapping, sees its replay, and then all options of a question',
+  VARIATION,
+  async () => {
+    const learner = await visit(`${await serveWeb()}#lesson=scheduler`, {
+      ...phone,
+      viewport: { width: 390, height: 664 },
+    });
+    const { page } = learner;
+    await learner.isInLesson();
+    await page.locator('.usable', { hasText: 'kubectl scale' }).tap();
+    for (const name of ['deployment', 'batch', '--replicas=', '1'])
+      await page.locator('.choices').getByRole('button', { name, exact: true }).tap();
+    await learner.sees('$ kubectl scale deployment batch --replicas=1');
+    await page.getByRole('textbox').tap();
+    await learner.press('Enter');
+    await page.locator('.sc-replay').waitFor();
+    await page.locator('.keys').waitFor({ state: 'hidden' });
+    expect((await boxOf(learner, '.pane')).height).toBeGreaterThan(250);
+    await learner.taps('Skip the replay');
+    await learner.taps('Next step');
+    await page.locator('.question').waitFor();
+    for (const viewport of [
+      { width: 390, height: 664 },
+      { width: 680, height: 420 },
+    ]) {
+      await page.setViewportSize(viewport);
+      const hiddenPixels = async () => {
+        const [text, question] = [await boxOf(learner, '.reading'), await boxOf(learner, '.question')];
+        return Math.max(text.y - question.y, question.y + question.height - text.y - text.height);
+      };
+      await expect.poll(hiddenPixels).toBeLessThanOrEqual(0);
+      expect((await boxOf(learner, '.cu-drawing')).height).toBeGreaterThan(80);
+    }
+    expect((await boxOf(learner, '.prompt')).height).toBe(0);
+    await learner.taps('type a command');
+    await learner.enters('echo $((6 * 7))');
+    await learner.sees(/^42$/m);
+  },
+);
 
-inBrowser('the editor stands below the task on a phone, and keeps its text behind another tab', async () => {
+inBrowser('the editor stands below the task on a phone, and keeps its text behind another tab', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-look`, phone);
   const { page } = learner;
   await learner.isInLesson();
@@ -170,15 +177,19 @@ inBrowser('the editor stands below the task on a phone, and keeps its text behin
   expect(await page.locator('.cm-content').innerText()).toBe('not saved');
 });
 
-inBrowser("a speaker's keys work while a view stands in the scene's place, and choose what is there", async () => {
-  const speaker = await visit(`${await serveWeb()}#present=first-look`);
-  const title = speaker.page.locator('.scenery .view h2').first();
-  await speaker.isInLesson();
-  await speaker.chooses('X-ray');
-  await expect.poll(() => title.textContent()).toContain('X-ray');
-  await speaker.press('Alt+3');
-  await expect.poll(() => title.textContent()).toContain('Trace');
-  await speaker.press('Alt+2');
-  await title.waitFor({ state: 'detached' });
-  await speaker.isInLesson();
-});
+inBrowser(
+  "a speaker's keys work while a view stands in the scene's place, and choose what is there",
+  VARIATION,
+  async () => {
+    const speaker = await visit(`${await serveWeb()}#present=first-look`);
+    const title = speaker.page.locator('.scenery .view h2').first();
+    await speaker.isInLesson();
+    await speaker.chooses('X-ray');
+    await expect.poll(() => title.textContent()).toContain('X-ray');
+    await speaker.press('Alt+3');
+    await expect.poll(() => title.textContent()).toContain('Trace');
+    await speaker.press('Alt+2');
+    await title.waitFor({ state: 'detached' });
+    await speaker.isInLesson();
+  },
+);

@@ -1,6 +1,7 @@
 /** The panorama, on the first page and as the machines of the sandbox, in a real Chromium. */
 
 import { expect } from 'vitest';
+import { VARIATION } from '../../support/sweep.ts';
 import { inBrowser, isMoving, serveWeb, sharedBrowser } from './browser.ts';
 
 const visit = sharedBrowser();
@@ -38,7 +39,7 @@ inBrowser('a switch of the first page stops its component, whose close-up opens 
   expect(await depth()).toBe(0);
 });
 
-inBrowser('a pod that is gone keeps its wire, on which a request is lost', async () => {
+inBrowser('a pod that is gone keeps its wire, on which a request is lost', VARIATION, async () => {
   const visitor = await visit(await serveWeb());
   const { page } = visitor;
   await isMoving(visitor);
@@ -50,25 +51,29 @@ inBrowser('a pod that is gone keeps its wire, on which a request is lost', async
   expect(await page.locator('.wire.request.good').count()).toBe(2);
 });
 
-inBrowser('a new pod travels from the scheduler to its node, unless the visitor prefers reduced motion', async () => {
-  const visitor = await visit(`${await serveWeb()}#view=sandbox`);
-  const { page } = visitor;
-  await visitor.isInLesson();
-  await visitor.enters('kubectl run zero --image=nginx:1.27');
-  await page.getByRole('button', { name: 'Show the machines' }).click();
-  await page.locator('.drawing .owner', { hasText: 'zero' }).waitFor();
-  // A pod that a frame has shown at the scheduler glides by a transition. Any other is animated from there.
-  await page.evaluate(`const { animate } = Element.prototype;
+inBrowser(
+  'a new pod travels from the scheduler to its node, unless the visitor prefers reduced motion',
+  VARIATION,
+  async () => {
+    const visitor = await visit(`${await serveWeb()}#view=sandbox`);
+    const { page } = visitor;
+    await visitor.isInLesson();
+    await visitor.enters('kubectl run zero --image=nginx:1.27');
+    await page.getByRole('button', { name: 'Show the machines' }).click();
+    await page.locator('.drawing .owner', { hasText: 'zero' }).waitFor();
+    // A pod that a frame has shown at the scheduler glides by a transition. Any other is animated from there.
+    await page.evaluate(`const { animate } = Element.prototype;
     window.arrivals = new Set();
     const note = (shape) => shape.matches('.pod.starting') && arrivals.add(shape.querySelector('title').textContent.split(' ')[1]);
     document.addEventListener('transitionrun', ({ propertyName, target }) => propertyName === 'transform' && note(target));
     Element.prototype.animate = function (...given) { note(this); return animate.apply(this, given); };`);
-  // Its image does not exist, so it stays at the start however late the next frame is drawn.
-  await visitor.enters('kubectl run first --image=no-such-image');
-  await page.getByRole('button', { name: /^pod first (Err|Image)/ }).waitFor();
-  await expect.poll(() => page.evaluate('arrivals.has("first")')).toBe(true);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await visitor.enters('kubectl run second --image=no-such-image');
-  await page.getByRole('button', { name: /^pod second (Err|Image)/ }).waitFor();
-  expect(await page.evaluate('arrivals.has("second")')).toBe(false);
-});
+    // Its image does not exist, so it stays at the start however late the next frame is drawn.
+    await visitor.enters('kubectl run first --image=no-such-image');
+    await page.getByRole('button', { name: /^pod first (Err|Image)/ }).waitFor();
+    await expect.poll(() => page.evaluate('arrivals.has("first")')).toBe(true);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await visitor.enters('kubectl run second --image=no-such-image');
+    await page.getByRole('button', { name: /^pod second (Err|Image)/ }).waitFor();
+    expect(await page.evaluate('arrivals.has("second")')).toBe(false);
+  },
+);

@@ -9,6 +9,7 @@ import { WebSocket } from 'ws';
 import { openProgram } from '../../e2e/terminal.ts';
 import { bin } from '../../support/built-program.ts';
 import { folderWith, textsIn } from '../../support/folders.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { inBrowser, serveWith, sharedBrowser } from './browser.ts';
 
 const visit = sharedBrowser();
@@ -90,7 +91,7 @@ test.each([['handout'], ['learn', '--export', 'md']])('%s has no note, and names
   expect(stderr).toMatch(/needs .*copy\.txt.* your notes/);
 });
 
-test("a site has the notes only in the demo's own lesson, and the command says so", async () => {
+test("a site has the notes only in the demo's own lesson, and the command says so", VARIATION, async () => {
   const out = folderWith();
   const { stderr } = await run('web', '--lessons', talk, '--out', out);
   const noted = Object.entries(textsIn(out)).filter(([, text]) => SECRET.test(text));
@@ -115,7 +116,7 @@ test('the followers of a terminal get no note', async () => {
   expect(messages() + (await downloadsFrom(address))).not.toMatch(SECRET);
 });
 
-inBrowser('the followers of a browser get no note, and its speaker reads them', async () => {
+inBrowser('the followers of a browser get no note, and its speaker reads them', VARIATION, async () => {
   const [address = '', link = '', notesLink = ''] = await serveWith(
     'learn',
     talk,

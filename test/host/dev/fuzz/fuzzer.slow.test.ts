@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { seedReport } from '../../../../src/host/cli/commands/fuzz.ts';
 import { fuzzSeed } from '../../../../src/host/dev/fuzz/fuzzer.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import {
   type Bug,
   bindsTwice,
@@ -36,13 +37,13 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect(found([8, 4])).toEqual([]);
   });
 
-  it('allows two CNI networks of a node to give out the same address, until the node is rebooted', () => {
+  it('allows two CNI networks of a node to give out the same address, until the node is rebooted', VARIATION, () => {
     const { violations, notConverged, history } = fuzzSeed(910_042);
     expect(history).toContainEqual(expect.stringMatching(/ remove-file node-2 .*10-bridge\.conflist$/));
     expect([...violations, ...notConverged]).toEqual([]);
   });
 
-  it('sees a restart count survive reboots that come before the container has started again', () => {
+  it('sees a restart count survive reboots that come before the container has started again', VARIATION, () => {
     const works = [
       'create deployment',
       'create daemonset',
@@ -56,27 +57,31 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect([...violations, ...notConverged]).toEqual([]);
   });
 
-  it('restarts an API server after renewing its certificate for the kubelets, which it reads only at its start', () => {
-    const worlds: World[] = [];
-    const only = { works: ['scale'], faults: ['expire-certificate'] } as const;
-    const { violations } = fuzzSeed(12, { only, stormSeconds: 60, onStart: (world) => worlds.push(world) });
-    const inputs = worlds.flatMap((world) => world.inputs.map(({ input }) => JSON.stringify(input)));
-    const renewal = inputs.findLastIndex((input) => input.includes('apiserver-kubelet-client.crt'));
-    expect(inputs[renewal + 1]).toMatch(/kube-apiserver.*SIGKILL/);
-    expect(violations).toEqual([]);
-  });
+  it(
+    'restarts an API server after renewing its certificate for the kubelets, which it reads only at its start',
+    VARIATION,
+    () => {
+      const worlds: World[] = [];
+      const only = { works: ['scale'], faults: ['expire-certificate'] } as const;
+      const { violations } = fuzzSeed(12, { only, stormSeconds: 60, onStart: (world) => worlds.push(world) });
+      const inputs = worlds.flatMap((world) => world.inputs.map(({ input }) => JSON.stringify(input)));
+      const renewal = inputs.findLastIndex((input) => input.includes('apiserver-kubelet-client.crt'));
+      expect(inputs[renewal + 1]).toMatch(/kube-apiserver.*SIGKILL/);
+      expect(violations).toEqual([]);
+    },
+  );
 
-  it("sees the kubelet replace a pod's address in its status, instead of adding the new one", () => {
+  it("sees the kubelet replace a pod's address in its status, instead of adding the new one", VARIATION, () => {
     const creates = ['create pod', 'create deployment', 'create service', 'create job'] as const;
     const works = [...creates, 'resize', 'resize', 'resize', 'change image', 'change image', 'delete pod'] as const;
     expect(fuzzSeed(106, { only: { works, faults: ['kill'] }, stormSeconds: 100 }).violations).toEqual([]);
   });
 
-  it('boots a cloud whose nodes register in another order than that of their names', () => {
+  it('boots a cloud whose nodes register in another order than that of their names', VARIATION, () => {
     expect(fuzzSeed(930_023, { stormSeconds: 0 }).notConverged).toEqual([]);
   });
 
-  it('sees a volume move to another node after its pod was deleted before the mount', () => {
+  it('sees a volume move to another node after its pod was deleted before the mount', VARIATION, () => {
     expect(fuzzSeed(940_033, { patienceSeconds: 400 }).notConverged).toEqual([]);
   });
 
@@ -88,7 +93,7 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     ['an API server that omits deletions from watches', hidesDeletions, /^K3: .* still sees .*, which is gone/],
     ['a kubelet that never confirms a deletion', neverRemovesPods, /^L8: .* is still being deleted/],
     ['a kube-proxy that writes no rules for a Service', forgetsRules, /K15: /],
-  ])('finds %s', (_, bug, invariant) => {
+  ])('finds %s', VARIATION, (_, bug, invariant) => {
     expect(found(SEEDS, bug)).toContainEqual(expect.stringMatching(invariant));
   });
 
@@ -103,7 +108,7 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     ]);
   });
 
-  it('finds a network plugin that does not enforce policies', () => {
+  it('finds a network plugin that does not enforce policies', VARIATION, () => {
     const only = { works: ['create deployment', 'create policy'], faults: [] } as const;
     const { notConverged } = fuzzSeed(26, { onStart: forgetsPolicies, only, stormSeconds: 20, patienceSeconds: 60 });
     expect(notConverged).toContainEqual(
@@ -114,13 +119,13 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
   it.each([
     ['field ownership', '"managedFields"', /^only before saving: GET .* has owners \[\[/],
     ['the memory of programs', '"processes"', /cache\/exec.*value/],
-  ])('finds a saved cluster that has lost %s', (_, field, detail) => {
+  ])('finds a saved cluster that has lost %s', VARIATION, (_, field, detail) => {
     const changeSavedState = (json: string) => json.replaceAll(field, '"forgotten"');
     const { violations } = fuzzSeed(6, { changeSavedState, stormSeconds: 5 });
     expect(violations).toMatchObject([{ invariant: 'S', detail: expect.stringMatching(detail) }]);
   });
 
-  it('detects randomness that does not come from the seed', () => {
+  it('detects randomness that does not come from the seed', VARIATION, () => {
     const { violations } = fuzzSeed(10, { onStart: usesUnseededRandomness, stormSeconds: 5 });
     expect(violations.map(({ detail }) => detail)).toContain('replaying the session gave a different run');
   });

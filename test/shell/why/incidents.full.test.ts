@@ -1,6 +1,5 @@
 /** Incidents that people have reported: the symptom, and the mechanism that `why` names. */
 import { describe, expect, test } from 'vitest';
-import { oneIn, sweep } from '../../support/sweep.ts';
 import { SLOW, told } from './told.ts';
 
 const create = (yaml: string) => `kubectl create -f - <<'END'\n${yaml}\nEND\n`;
@@ -87,7 +86,7 @@ describe('why explains', { timeout: SLOW }, () => {
       /calls service\/web on 8080 \(the command of job\/j\); the Service has only 80/,
     ],
   ];
-  for (const [name, script, said] of sweep(incidents, oneIn(3)))
+  for (const [name, script, said] of incidents)
     test(name, async () => expect(await told('single', script)).toMatch(said));
 
   test('a database on a new disk of the cloud', async () => {

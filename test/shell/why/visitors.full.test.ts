@@ -4,7 +4,6 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { setUpIncident } from '../../../src/lessons/incidents/prove.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { oneIn, sweep } from '../../support/sweep.ts';
 
 const all = openCatalogue(nodeFiles);
 
@@ -14,7 +13,7 @@ const causes = [
   ['host-alias', /from its \/etc\/hosts \(hostAliases in deployment\/.*←/s],
 ] as const;
 
-test.each(sweep(causes, oneIn(3)))('why explains the cause %s, and finds no fault after its cure', async (id, said) => {
+test.each(causes)('why explains the cause %s, and finds no fault after its cure', async (id, said) => {
   const only = <T extends { id: string }>(list: readonly T[], wanted: string) =>
     list.filter((each) => each.id === wanted);
   const catalogue = { ...all, systems: only(all.systems, 'tickets'), causes: only(all.causes, id) };

@@ -4,7 +4,6 @@ import { commands, GLOBAL_FLAGS } from '../../../src/shell/laptop/commands/helm/
 import { flagsOf } from '../../../src/sim/k8s/kubectl/commands.ts';
 import { type FlagSpec, globalFlags, parseSpecs } from '../../../src/sim/k8s/kubectl/flags.ts';
 import { kubectlPaths } from '../../rules/support/tool-commands.ts';
-import { oneIn, sweep } from '../../support/sweep.ts';
 import { runReal } from './real-tools.ts';
 
 async function differences(tool: 'kubectl' | 'helm', words: string, specs: readonly FlagSpec[]): Promise<string[]> {
@@ -22,8 +21,7 @@ async function differences(tool: 'kubectl' | 'helm', words: string, specs: reado
 test('kubectl', { timeout: 180_000 }, async () => {
   const found = await differences('kubectl', 'options', parseSpecs(globalFlags));
   const paths = kubectlPaths().filter((each) => each !== 'options');
-  for (const path of sweep(paths, oneIn(4)))
-    found.push(...(await differences('kubectl', `${path} --help`, flagsOf(path))));
+  for (const path of paths) found.push(...(await differences('kubectl', `${path} --help`, flagsOf(path))));
   expect(found).toEqual([]);
 });
 
