@@ -2,13 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { bundledSource } from './test/support/bundled-source.ts';
+import { earlyFailures } from './test/support/early-failures.ts';
 import { canRunKubectl, KUBECTL_PLATFORM, reportSkipped } from './test/support/tools.ts';
 
 /** `npm test` leaves them to `npm run test:slow`, because each takes more than about three seconds. */
 const slow = ['test/**/*.slow.test.{ts,tsx}'];
 /** `.ci/run full` adds them. */
 const full = ['test/**/*.full.test.ts'];
-/** It takes ten minutes, and has a stage of its own in `.ci/run`. */
+/** It takes minutes, and has a stage of its own in `.ci/run`. */
 const solvable = ['test/lessons/all-solvable.test.ts'];
 /** Replaces modules of `src`, so it must load them one by one. */
 const alone = ['test/host/dev/fuzz/etcd-fuzzer.slow.test.ts'];
@@ -63,6 +64,7 @@ const INCLUDED: Readonly<Record<string, string[]>> = {
   generate: generators,
   slow,
   full,
+  changed: [...slow, ...full],
   go,
   sweeps,
   solvable,
@@ -83,13 +85,12 @@ export default defineConfig(({ mode }) => {
       projects: [
         // Loading the simulation anew for each file would take minutes.
         {
-          plugins: [bundledSource()],
+          // Without a mode, people mostly run single files, whose errors come at once anyway.
+          plugins: [bundledSource(), ...(mode === 'test' ? [] : [earlyFailures()])],
           oxc: { jsx: { development: false } },
           test: {
             ...common,
             ...(isSystems && { execArgv: [...common.execArgv, '--throw-deprecation'], testTimeout: 600_000 }),
-            // CI runs it at the lowest priority, so it may wait minutes for a core.
-            ...(mode === 'solvable' && { testTimeout: 3_600_000, hookTimeout: 3_600_000 }),
             // As in the package. React's development build draws a frame half as fast.
             env: {
               NODE_ENV: 'production',
@@ -108,7 +109,7 @@ export default defineConfig(({ mode }) => {
                   systems,
                   ...unrunnable,
                   ...(isQuick ? [...slow, ...full, ...solvable] : alone),
-                  ...(mode === 'full' ? go : []),
+                  ...(mode === 'full' || mode === 'changed' ? go : []),
                 ],
           },
         },
@@ -116,7 +117,7 @@ export default defineConfig(({ mode }) => {
           test: {
             ...common,
             name: 'alone',
-            include: mode === 'slow' || mode === 'test' ? alone : [],
+            include: ['slow', 'changed', 'test'].includes(mode) ? alone : [],
           },
         },
       ],

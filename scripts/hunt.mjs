@@ -9,6 +9,8 @@ import { isDistOutdated, root } from './changes.cjs';
 
 const SEEDS_FILE = join(root, '.ci/seeds');
 const OPEN = 'open: ';
+/** The part of `.ci/run full` that runs the seeds which once failed. */
+const FIXED = 'seeds: ';
 const MAX_SEED = 100_000_000;
 
 /** Each gives a batch that takes about a quarter of a minute: its arguments, and the lines for .ci/seeds from its report. */
@@ -112,8 +114,8 @@ async function retryOpenSeeds() {
     if (!line.startsWith(OPEN)) continue;
     const args = line.slice(OPEN.length);
     const { ok } = await run(args);
-    console.log(ok ? `ok  ${args}: it passes now, so CI runs it` : `BAD ${args}: still open`);
-    if (ok) lines[index] = args;
+    console.log(ok ? `ok  ${args}: it passes now, so .ci/run full runs it` : `BAD ${args}: still open`);
+    if (ok) lines[index] = `${FIXED}${args}`;
   }
   writeFileSync(SEEDS_FILE, lines.join('\n'));
 }

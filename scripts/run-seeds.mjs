@@ -1,4 +1,4 @@
-// `node scripts/run-seeds.mjs WORD` runs the lines of .ci/seeds that begin with this command or mark, such as `fuzz` or `causes:`, and prints what fails, and a count each minute.
+// `node scripts/run-seeds.mjs WORD` runs the lines of .ci/seeds that begin with this command or mark, such as `fuzz` or `causes:`, and prints each failure at once, and a count each minute.
 // They share one process, because the simulator is slow until V8 has optimized it.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,30 +18,34 @@ if (lines.length === 0) throw new Error(`.ci/seeds has no line for ${process.arg
 for (const stream of [process.stdout, process.stderr]) stream.setMaxListeners(0);
 
 let failures = 0;
-// The first lines are the long ones. They run last, because they can use the cores that the other stages have left by then.
-for (const line of lines.reverse()) {
+for (const line of lines) {
   const began = Date.now();
-  const printed = await outputOf(line);
-  if (process.exitCode === 0) {
-    console.log(`${line}: ${printed.length} hold (${Math.round((Date.now() - began) / 1_000)} s)`);
-    continue;
+  const holding = await countHolding(line);
+  if (process.exitCode === 0) console.log(`${line}: ${holding} hold (${Math.round((Date.now() - began) / 1_000)} s)`);
+  else {
+    failures++;
+    console.log(`FAILED. To repeat it: npm run dev -- ${line}`);
   }
-  failures++;
-  console.log([...printed.filter((each) => !HOLDS.test(each)), `To repeat it: npm run dev -- ${line}`].join('\n'));
 }
 process.exitCode = failures === 0 ? 0 : 1;
 
-/** Runs the line, which sets `process.exitCode`. @returns the lines of its stdout */
-async function outputOf(line) {
+/** Runs the line, which sets `process.exitCode`. It counts the lines of stdout that report a pass, and lets the others through. */
+async function countHolding(line) {
   const { write } = process.stdout;
-  let output = '';
+  const print = (text) => write.call(process.stdout, `${text}\n`);
+  let holding = 0;
+  let unfinished = '';
   let reportedAt = Date.now();
   process.stdout.write = (text) => {
-    output += text;
+    const printed = (unfinished + text).split('\n');
+    unfinished = printed.pop();
+    for (const each of printed) {
+      if (HOLDS.test(each)) holding++;
+      else print(each);
+    }
     if (Date.now() - reportedAt >= PROGRESS_EVERY_MS) {
       reportedAt = Date.now();
-      const holding = output.split('\n').filter((each) => HOLDS.test(each));
-      write.call(process.stdout, `${line}: ${holding.length} hold so far\n`);
+      print(`${line}: ${holding} hold so far`);
     }
     return true;
   };
@@ -50,5 +54,5 @@ async function outputOf(line) {
   } finally {
     process.stdout.write = write;
   }
-  return output.trimEnd().split('\n');
+  return holding;
 }

@@ -25,10 +25,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [quick, static, package, slow, old-node, systems, solvable, verify, fuzz]
-        include: ${{ fromJSON(inputs.full && '[{"stage":"full tests"},{"stage":"full go"},{"stage":"full sweeps"},{"stage":"full lessons"},{"stage":"full causes"},{"stage":"full seeds"}]' || '[]') }}
+        stage: [static, quick, package, old-node, fuzz, verify, solvable, slow]
+        include: ${{ fromJSON(inputs.full && '[{"stage":"full systems"},{"stage":"full causes"},{"stage":"full seeds"},{"stage":"full tests"},{"stage":"full sweeps"},{"stage":"full go"},{"stage":"full lessons"}]' || '[]') }}
     runs-on: ubuntu-24.04
-    # Twice what `slow` or the longest part takes on two slow cores; docs/CI.md has the times.
+    # Twice what the longest part takes on two slow cores.
     timeout-minutes: 150
     container:
       # The tests compare with the etcd and kubectl of Debian 12. The image also has the oldest Node that the package supports.

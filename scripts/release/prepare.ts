@@ -84,7 +84,9 @@ function check(root: string, version: string): void {
     throw new Refusal('CHANGELOG.md lists no change under the heading "## Unreleased": write there what is new.');
   const [, open] = /^open: *(.*)/m.exec(readFileSync(join(root, '.ci/seeds'), 'utf8')) ?? [];
   if (open !== undefined)
-    throw new Refusal(`.ci/seeds marks "${open}" as open, so CI skips it: fix that failure and remove the mark.`);
+    throw new Refusal(
+      `.ci/seeds marks "${open}" as open, so CI skips it: fix that failure and change the mark to "seeds:".`,
+    );
   readAddress(root);
 }
 

@@ -1,6 +1,6 @@
 /** `npm run release -- VERSION [--dry-run]` prepares a release. It never commits, tags, pushes or publishes; see docs/RELEASING.md. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, realpathSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../changes.cjs';
 import { readAddress } from './address.ts';
@@ -52,7 +52,13 @@ function produce(copy: string): string {
 function reportOf({ version, isDryRun }: Request, { changed, tarball, tarballBytes }: Prepared): string {
   const files = [...changed, `${tarball} (${tarballBytes} bytes)`, `${OUTPUT}/site/`].map((path) => `  ${path}`);
   if (isDryRun)
-    return ['', `The dry run succeeded, and changed nothing. Release ${version} would write:`, ...files].join('\n');
+    return [
+      '',
+      `The dry run succeeded, and changed nothing. Release ${version} would write:`,
+      ...files,
+      '',
+      aboutCi(),
+    ].join('\n');
   const noAddress = [
     'The project has no public address, and cannot be published without one. Before you commit:',
     '  npm run set-address -- https://github.com/OWNER/NAME',
@@ -65,6 +71,7 @@ function reportOf({ version, isDryRun }: Request, { changed, tarball, tarballByt
     ...files,
     '',
     ...(readAddress(root) ? [] : noAddress),
+    aboutCi(),
     'These steps are left to you. Pushing the tag publishes the package and the site.',
     'The first publication needs a few more steps: see docs/RELEASING.md.',
     '  .ci/run full',
@@ -73,5 +80,13 @@ function reportOf({ version, isDryRun }: Request, { changed, tarball, tarballByt
     `  git push origin HEAD v${version}`,
     '',
     `To go back instead: ${UNDO}`,
+  ].join('\n');
+}
+
+function aboutCi(): string {
+  const [, parts = ''] = /^PARTS=\((.+)\)$/m.exec(readFileSync(join(root, '.ci/run'), 'utf8')) ?? [];
+  return [
+    'A green .ci/run is not enough for a release, because it tests only a sample. Before you push the tag,',
+    `all parts of .ci/run full must have passed on the prepared files: ${parts.replaceAll(' ', ', ')}.`,
   ].join('\n');
 }

@@ -12,7 +12,7 @@ const run = (program: string, ...words: string[]) =>
 export async function setup(): Promise<void> {
   if (!existsSync(newestNode) || realpathSync(newestNode) !== process.execPath)
     throw new Error(
-      'These tests need the programs and the Node of .ci/install-systems. Run them with: .ci/run systems',
+      'These tests need the programs and the Node of .ci/install-systems. Run them with: .ci/run full systems',
     );
   console.log(versions().join('\n'));
   await import('../support/built-program.ts');
