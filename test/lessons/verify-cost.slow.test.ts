@@ -9,6 +9,7 @@ import { runScripts } from '../../src/lessons/verify/proving.ts';
 import { tutorGrader } from '../../src/lessons/verify/tutor-grader.ts';
 import { typistsFor } from '../../src/lessons/verify/typist.ts';
 import { wallMs } from '../../src/sim/cluster/world.ts';
+import { sweep } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 
 let start: Prepared;
@@ -81,7 +82,10 @@ test('a decoy that never passes costs one copy for each time that it could have'
   expect(await proveDecoy(0, 0)).toEqual({ isRefused: true, copies: 120 / 8 });
 });
 
-test.each([10, 12, 14, 16])('a decoy passes if the goal holds just long enough, from second %d on', async (from) => {
-  expect((await proveDecoy(from, 8)).isRefused).toBe(false);
-  expect((await proveDecoy(from, 6)).isRefused).toBe(true);
-});
+test.each(sweep([10, 12, 14, 16], (from) => from === 16))(
+  'a decoy passes if the goal holds just long enough, from second %d on',
+  async (from) => {
+    expect((await proveDecoy(from, 8)).isRefused).toBe(false);
+    expect((await proveDecoy(from, 6)).isRefused).toBe(true);
+  },
+);

@@ -17,6 +17,7 @@ import { demoLesson, visitFromLaptop } from '../../../src/ui/tutor/demo/demo-wor
 import { saveDemo } from '../../../src/ui/tutor/saving/sandbox-files.ts';
 import { sandboxEnglish } from '../../../src/ui/tutor/text/sandbox-en.ts';
 import { folderWith, textsIn } from '../../support/folders.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 /** The user presses Ctrl-C after this time. */
 const PATIENCE_SECONDS = 20;
@@ -106,7 +107,7 @@ test('a drain that hangs, and then works, is the same in the demo', async () => 
   expect([last, typed.at(-1)?.output]).toEqual(['true true 3 1', 'true true 3 1']);
 });
 
-test('editors, random names, ssh and waits work without the person', async () => {
+test('editors, random names, ssh and waits work without the person', VARIATION, async () => {
   const edits = [
     () => 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  text: |\n    ```\n    one\n',
     (text: string) => text.replace('one', 'two'),
@@ -144,7 +145,7 @@ test('editors, random names, ssh and waits work without the person', async () =>
   expect(outputsOf('kubectl get deploy')).toEqual(['2']);
 });
 
-test('a mistyped kind is left out, a missing custom resource stays, and `exit` heads no step', async () => {
+test('a mistyped kind is left out, a missing custom resource stays, and `exit` heads no step', VARIATION, async () => {
   const { type, write } = sandbox(await boot('small', 1));
   const kept = ['kubectl get vpa', 'kubectl get routes', 'kubectl get pods nope'];
   await type('kubectl get pdos', 'k describe deploymnet/web', ...kept);
@@ -153,7 +154,7 @@ test('a mistyped kind is left out, a missing custom resource stays, and `exit` h
   expect(write()?.markdown.match(/^## .*/gm)).toEqual(['## kubectl get vpa', '## kubectl run probe']);
 });
 
-test('the website is set up offstage, and any other start is named', async () => {
+test('the website is set up offstage, and any other start is named', VARIATION, async () => {
   const { type, write } = sandbox((await openWebsite()).world);
   await type('kubeclt');
   expect(write()).toBeUndefined();

@@ -6,6 +6,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
 import { rehearse } from '../../../src/lessons/verify/rehearsal/rehearse.ts';
 import { folderWith } from '../../support/folders.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 async function rehearsalOf(files: Record<string, string>, name = '') {
   const folder = folderWith(files);
@@ -72,7 +73,7 @@ kubectl get pods
   );
 });
 
-test('a warning quotes the error of a command, and never its output', async () => {
+test('a warning quotes the error of a command, and never its output', VARIATION, async () => {
   const commands = [
     'cat missing.txt .env',
     'cat .env; false',
@@ -95,7 +96,7 @@ test('a warning quotes the error of a command, and never its output', async () =
   ]);
 });
 
-test('only a demo without warnings is ok', async () => {
+test('only a demo without warnings is ok', VARIATION, async () => {
   const head = '---\ncluster: single\n---\n## Step\n';
   expect(await rehearsalOf({ 'a.md': `${head}\`\`\`sh\nkubectl get nodes\n\`\`\`\n` }, 'a.md')).toEqual([
     'ok  a.md: 1 command ran, 0 warnings',
@@ -106,7 +107,7 @@ test('only a demo without warnings is ok', async () => {
   ]);
 });
 
-test('a pack gets the warnings for its texts, its backstory and its manifests', async () => {
+test('a pack gets the warnings for its texts, its backstory and its manifests', VARIATION, async () => {
   const report = await rehearsalOf({
     'lesson.yaml': `{id: mine, track: mine, level: 1, minutes: 5, mode: learn, steps: [{id: one}], solutions: [["true"]],
   world: {cluster: single, manifests: [shop.yaml],

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
-import { oneIn, sweep } from '../../support/sweep.ts';
+import { isSampling, oneIn, sweep } from '../../support/sweep.ts';
 import { clusterWith } from './saving.ts';
 
 const folder = fileURLToPath(new URL('../../../lessons-content/projects/01-my-cafe', import.meta.url));
@@ -38,16 +38,18 @@ function* mistakesIn(document: string) {
         };
 }
 
-test.each([
+const states: [string, boolean][] = [
   ['new', false],
   ['existing', true],
-])(
+];
+
+test.each(sweep(states, ([, exists]) => !exists))(
   'for %s objects, the message is within one line of the mistake, and has no structure of Go',
   async (name, exists) => {
     const refused = [];
     for (const document of documents) {
       const save = await clusterWith(exists ? document : '');
-      for (const mistake of sweep([...mistakesIn(document)], oneIn(11))) {
+      for (const mistake of sweep([...mistakesIn(document)], oneIn(23))) {
         const said = await save(mistake.text);
         if (said)
           refused.push({ ...mistake, said: said.en, isNear: Math.abs((said.place?.line ?? -9) - mistake.line) <= 1 });
@@ -55,7 +57,7 @@ test.each([
     }
     const near = refused.filter(({ isNear }) => isNear).length;
     console.log(`${name} objects: ${near} of ${refused.length} refused mistakes are found within one line`);
-    expect(refused.length).toBeGreaterThan(100);
+    expect(refused.length).toBeGreaterThan(isSampling ? 45 : 100);
     expect(near / refused.length).toBeGreaterThan(0.9);
     expect(
       refused.filter(({ said }) => /map\[|Go struct|Go value|unmarshal|\w\.[A-Z]\w+\{|\{"|\(nil\)|regex/.test(said)),

@@ -5,6 +5,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
 import type { PlacedText } from '../../../src/lessons/projects/project.ts';
 import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 
 const folder = fileURLToPath(new URL('../../../lessons-content/projects/01-my-cafe', import.meta.url));
 const lesson = loadLessons(nodeFiles, [folder]).lessons[0]!;
@@ -35,7 +36,7 @@ async function detailOf(manifest: string): Promise<PlacedText> {
   throw new Error('no result');
 }
 
-test.each<[string, string, RegExp]>([
+const faults: [string, string, RegExp][] = [
   ['the image of an init container', before(`name: wait, ${bad('image: busybx')}`), /no image busybx\./],
   ['an image that its registry denies', beside(`name: b, ${bad('image: ghcr.io/stefanprodan/podinf')}`), /403/],
   ['an image name that is invalid', beside(`name: web, ${bad('image: NGINX')}`), /InvalidImageName/],
@@ -181,7 +182,9 @@ test.each<[string, string, RegExp]>([
     /Insufficient cpu/,
   ],
   ['no line for pods that admission refuses', alone('', 'serviceAccountName: nobody'), /has no pods/],
-])('a trial names %s', async (_, manifest, said) => {
+];
+
+test.each(sweep(faults, oneIn(10)))('a trial names %s', async (_, manifest, said) => {
   const { en, place } = await detailOf(manifest);
   const marked = manifest.split('\n').findIndex((line) => line.endsWith('#!')) + 1;
   expect(place?.line ?? 0, en).toBe(marked);
