@@ -155,3 +155,34 @@ test('conditions, short cuts, changes and stages get their plain forms', () => {
     { programs: [{ hosts: ['laptop'] }, { hosts: ['cp-1'] }], success: { en: 'Bien', es: 'Bien' } },
   ]);
 });
+
+test.each(
+  Object.entries({
+    podsReady: { selector: 'a=b', count: 1 },
+    like: { target: 'pod/a' },
+    objects: { kind: 'pods', count: 0 },
+    endpoints: { target: 'service/a', of: ['pod/a'] },
+    manifest: { path: '/a', target: 'pod/a' },
+    experiment: { on: 'pod/a', run: 'hang' },
+    release: { name: 'a' },
+    etcdHealthy: 3,
+    etcdLeader: { machine: 'cp-1' },
+    etcdUnit: { unit: 'a', members: 1 },
+    etcdKey: { key: '/a' },
+    encrypted: { keys: '/a' },
+    reservations: 'node-1',
+    containers: { pods: 'a', count: 0 },
+    process: { process: 'cp-1/etcd' },
+    setting: { ...setting, sameAs: 'cp-2/etcd' },
+    log: { pods: 'a', has: 'b' },
+    room: { host: 'cp-1', path: '/', kilobytes: 1 },
+    share: { ...client, says: 'a', percent: 50 },
+    canI: access,
+    answers: '/healthz',
+  }),
+)('the field %s is a predicate of that kind', (kind, value) => {
+  expect(read(goal({ [kind]: value }))).toMatchObject({
+    complaints: [],
+    data: { goals: { web: { predicate: { kind } } } },
+  });
+});

@@ -170,6 +170,18 @@ describe('steps with solutions', () => {
 });
 
 describe('the texts', () => {
+  test.each([
+    [{ steps: [{ id: 'fix', goals: ['done'], solution: ['touch done'] }], solutions: [] }, true],
+    [{ steps: task.steps }, false],
+  ])('go on after a solution has taken effect only if they build on it (%#)', async (fields, hasWaited) => {
+    const steps = [...fields.steps, { id: 'look', ask: question({ evidence: ['waited'] }) }];
+    const world = { breaks: [{ run: 'date +%s > began' }] };
+    const look = `${OPTIONS}\n${block('[ $(($(date +%s) - $(cat began))) -ge 30 ] && echo waited')}`;
+    const goals = { done: { ...exists('done'), stableFor: '30s' } };
+    const checks = await checksOf(bareLesson({ ...task, ...fields, goals, steps, world }, { look }), false);
+    expect(checks.includes('evidence for look can be seen (en)')).toBe(hasWaited);
+  });
+
   test('have commands that exist and are well-formed, although they may fail', async () => {
     const one = block('false', 'nosuch', 'echo unknown flag', 'echo unknown flag; false', 'false');
     const lesson = bareLesson({ ...talk, steps: [{ id: 'one' }] }, { one });
@@ -289,6 +301,24 @@ describe('a reader', () => {
       `FAILS step d: ${works}: its goals are not met`,
     ]);
   });
+});
+
+test('a goal that is met only for a moment leaves its task open, and a premise may recover after a command', async () => {
+  const goals = { done: { succeeds: '[ -f done ] || [ $(date +%s) -lt $(cat limit) ]', stableFor: '5s' } };
+  const premises = { calm: { succeeds: '[ $(date +%s) -ge $(cat busy || echo 0) ]' } };
+  const steps = [
+    { id: 'fix', goals: ['done'] },
+    { id: 'a', premise: 'calm' },
+    { id: 'b', premise: 'calm' },
+  ];
+  const fields = { ...task, goals, premises, steps, world: { breaks: [{ run: 'echo $(($(date +%s) + 3)) > limit' }] } };
+  const lesson = bareLesson(fields, { a: block('echo $(($(date +%s) + 2)) > busy') });
+  expect((await checksOf(lesson, false)).filter((line) => line.includes('step '))).toEqual([
+    'step fix: its task waits for the learner',
+    'step fix: its solution works after the earlier steps',
+    'step a: its premise holds',
+    'step b: its premise holds',
+  ]);
 });
 
 describe('a presenter', () => {

@@ -6,7 +6,7 @@ import type { Arrival } from '../../../src/lessons/verify/grader.ts';
 import { tutorGrader } from '../../../src/lessons/verify/tutor-grader.ts';
 import { isBroken, metWithin, passingCluster, showsReason } from '../../../src/lessons/verify/watch-goals.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { worldWith } from './plain-world.ts';
+import { object, worldWith } from './plain-world.ts';
 
 type Times = (seconds: number) => boolean;
 
@@ -94,4 +94,15 @@ test.each([
   ['refuse', 'function'],
 ] as const)('with the ruling %s, the check after a restart is %s', (ruling, type) => {
   expect(typeof tutorGrader(taskOf(0), {} as Arrival, ruling).problemAfterRestart).toBe(type);
+});
+
+test.each([
+  ['refuse', false],
+  ['remark', true],
+])('a decoy that deletes the policies, with the ruling %s, passes: %s', async (noPolicies, isAccepted) => {
+  const start = worldWith([object('ResourceQuota', 'a')]);
+  const arrival = { start, copy: async () => cluster(always), type: async () => '' };
+  expect(await tutorGrader({ ...taskOf(0), shortCuts: { noPolicies } } as Work, arrival).acceptsDecoy([])).toBe(
+    isAccepted,
+  );
 });

@@ -191,3 +191,25 @@ test('a limit is named once, at the command of its pod or else at the last chang
     false,
   ]);
 });
+
+test('a warning of the kubelet gives the reason at once', () => {
+  const event = (reason: string, message: string, fieldPath?: string) => {
+    const involvedObject = { kind: 'Pod', name: 'a', fieldPath };
+    return object('Event', reason, { type: 'Warning', reason, message, involvedObject });
+  };
+  const killed = pod(
+    'a',
+    {},
+    { state: { terminated: { reason: 'Error', exitCode: 137 } } },
+    {
+      containers: [{ name: 'main', livenessProbe: { tcpSocket: { port: 80 } } }],
+    },
+  );
+  expect(watched([], [1, 0, [creating, event('FailedMount', 'no volume')]]).warnings).toEqual([
+    'talk:1 pod/a never starts (ContainerCreating): no volume',
+  ]);
+  expect(
+    watched([], [1, 0, [killed, event('Unhealthy', 'Liveness probe failed: refused', 'spec.containers{main}')]])
+      .warnings,
+  ).toEqual([expect.stringMatching(/^talk:1 pod\/a does not keep running: .*refused$/)]);
+});
