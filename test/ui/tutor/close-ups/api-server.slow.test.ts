@@ -7,6 +7,7 @@ import type { ApiServerCloseUp } from '../../../../src/ui/tutor/close-ups/api-se
 import { apiServerMechanism } from '../../../../src/ui/tutor/close-ups/api-server/mechanism.ts';
 import { apiServerEnglish } from '../../../../src/ui/tutor/close-ups/api-server/words.ts';
 import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
 
 const small = booted('small');
@@ -61,7 +62,7 @@ test('each request ends at the gate that refused it', async () => {
   `);
 });
 
-test('an old resourceVersion is refused by the storage, before validation', async () => {
+test('an old resourceVersion is refused by the storage, before validation', VARIATION, async () => {
   const cluster = await after(
     'kubectl create configmap menu -o yaml > old.yaml',
     'kubectl label configmap menu a=b',
@@ -78,7 +79,7 @@ test('an old resourceVersion is refused by the storage, before validation', asyn
   `);
 });
 
-test('the refusals of a controller share one row, and its success follows', async () => {
+test('the refusals of a controller share one row, and its success follows', VARIATION, async () => {
   const cluster = await after(
     'kubectl create quota share --hard=limits.memory=1Gi',
     'kubectl create deployment songs --image=nginx:1.27',
@@ -97,7 +98,7 @@ test('the refusals of a controller share one row, and its success follows', asyn
   expect(cluster.picture().rows.at(-1)).toMatchObject({ user: 'replicaset', end: { sign: '■' } });
 });
 
-test('a refused drain is explained by its eviction, not by the reads that follow', async () => {
+test('a refused drain is explained by its eviction, not by the reads that follow', VARIATION, async () => {
   const cluster = await after(
     `for name in a b; do kubectl run $name --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-1"}}'; done`,
     'kubectl create pdb keep --selector=run=a --min-available=1; sleep 15',
@@ -108,7 +109,7 @@ test('a refused drain is explained by its eviction, not by the reads that follow
   expect(cluster.picture().rows.find(({ rank }) => rank === 0)?.verb).toBe('list');
 });
 
-test('the 401 of a component goes when it restarts with a new certificate', async () => {
+test('the 401 of a component goes when it restarts with a new certificate', VARIATION, async () => {
   const cluster = await after(
     'fault inject expire-certificate cp-1 /etc/kubernetes/scheduler.conf',
     'fault inject kill cp-1/kube-scheduler; sleep 40',
@@ -118,18 +119,22 @@ test('the 401 of a component goes when it restarts with a new certificate', asyn
   expect(drawn(cluster.picture())).not.toContain('401 kube-scheduler');
 });
 
-test('the headline explains the last row, also when a read follows the refusals of a controller', async () => {
-  const { picture, type } = await after(
-    'kubectl create quota none --hard=pods=0',
-    'kubectl create deployment a --image=nginx',
-  );
-  await type('kubectl get pods');
-  expect(picture().rows.at(-1)).toMatchObject({ rank: 0, verb: 'list' });
-  expect(picture().headline.text).toMatch(/^A read/);
-  await type('true', 10);
-  expect(picture().rows.at(-1)).toMatchObject({ rank: 0, user: 'replicaset' });
-  expect(picture().headline.health).toBe('broken');
-});
+test(
+  'the headline explains the last row, also when a read follows the refusals of a controller',
+  VARIATION,
+  async () => {
+    const { picture, type } = await after(
+      'kubectl create quota none --hard=pods=0',
+      'kubectl create deployment a --image=nginx',
+    );
+    await type('kubectl get pods');
+    expect(picture().rows.at(-1)).toMatchObject({ rank: 0, verb: 'list' });
+    expect(picture().headline.text).toMatch(/^A read/);
+    await type('true', 10);
+    expect(picture().rows.at(-1)).toMatchObject({ rank: 0, user: 'replicaset' });
+    expect(picture().headline.health).toBe('broken');
+  },
+);
 
 test('the buttons end at different gates, also when pressed again, and the switch of etcd closes the last one', async () => {
   const { controls, picture, type } = await after();
@@ -149,12 +154,12 @@ test('the buttons end at different gates, also when pressed again, and the switc
   expect(await press('Write', 0)).toMatch(/✗$/);
 });
 
-test('NamespaceLifecycle refuses a deletion in the mutating phase', async () => {
+test('NamespaceLifecycle refuses a deletion in the mutating phase', VARIATION, async () => {
   const { picture } = await after('kubectl delete namespace default');
   expect(picture().rows.at(-1)?.marks).toHaveLength(GATES.indexOf('mutation'));
 });
 
-test('a stopped API server keeps its rows', async () => {
+test('a stopped API server keeps its rows', VARIATION, async () => {
   const cluster = await after(
     addWebhook,
     'kubectl run web --image=nginx:1.27',
@@ -217,7 +222,7 @@ test('a replay passes gate by gate, and ends with the watches', async () => {
   expect(cluster.stills()).toEqual([]);
 });
 
-test('the commands that have set up a lesson have no rows', async () => {
+test('the commands that have set up a lesson have no rows', VARIATION, async () => {
   const { world, type } = await after('kubectl create configmap early');
   const sinceUs = world.now;
   await type('kubectl create configmap late; kubectl get configmap early -o yaml');
@@ -257,21 +262,25 @@ const round = fc.record({
   ),
 });
 
-test.each([1, 2, 3])('the row agrees with kubectl, can-i and the resourceVersion (seed %i)', async (seed) => {
-  const cluster = await after(addStranger, 'kubectl get pods');
-  for (const { trouble, who, request } of fc.sample(round, { seed, numRuns: 10, unbiased: true })) {
-    const [verb, command] = request;
-    await cluster.type(trouble, 0.2);
-    const output = await cluster.type(`kubectl ${command} ${who} -o jsonpath={.metadata.resourceVersion}`, 0.2);
-    const picture = cluster.picture();
-    const { marks = [], end } = picture.rows.find(({ rank }) => rank === 0) ?? {};
-    const story = `${command} ${who}\n${output}\n${drawn(picture)}`;
-    const gate = gateByOutput.find(([pattern]) => pattern.test(output))?.[1];
-    expect([GATES[marks.length], end?.health], story).toEqual(gate ? [gate, 'broken'] : ['storage', 'good']);
-    if (!gate && verb === 'create') expect(end?.texts, story).toContain(output);
-    const answer = await cluster.type(`kubectl auth can-i ${verb} pods ${who}`, 0.2);
-    expect(marks.length > GATES.indexOf('authorization'), story).toBe(answer.trim() === 'yes');
-    expectToFit(cluster.picture('es'));
-    await cluster.type('fault heal all', 0.2);
-  }
-});
+test.each([1, 2, 3])(
+  'the row agrees with kubectl, can-i and the resourceVersion (seed %i)',
+  VARIATION,
+  async (seed) => {
+    const cluster = await after(addStranger, 'kubectl get pods');
+    for (const { trouble, who, request } of fc.sample(round, { seed, numRuns: 10, unbiased: true })) {
+      const [verb, command] = request;
+      await cluster.type(trouble, 0.2);
+      const output = await cluster.type(`kubectl ${command} ${who} -o jsonpath={.metadata.resourceVersion}`, 0.2);
+      const picture = cluster.picture();
+      const { marks = [], end } = picture.rows.find(({ rank }) => rank === 0) ?? {};
+      const story = `${command} ${who}\n${output}\n${drawn(picture)}`;
+      const gate = gateByOutput.find(([pattern]) => pattern.test(output))?.[1];
+      expect([GATES[marks.length], end?.health], story).toEqual(gate ? [gate, 'broken'] : ['storage', 'good']);
+      if (!gate && verb === 'create') expect(end?.texts, story).toContain(output);
+      const answer = await cluster.type(`kubectl auth can-i ${verb} pods ${who}`, 0.2);
+      expect(marks.length > GATES.indexOf('authorization'), story).toBe(answer.trim() === 'yes');
+      expectToFit(cluster.picture('es'));
+      await cluster.type('fault heal all', 0.2);
+    }
+  },
+);

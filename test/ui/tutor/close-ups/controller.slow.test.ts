@@ -4,6 +4,7 @@ import { processesRunning } from '../../../../src/sim/cluster/observe/processes.
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import type { ControllerCloseUp, Part } from '../../../../src/ui/tutor/close-ups/controller/data.ts';
 import { controllerMechanism } from '../../../../src/ui/tutor/close-ups/controller/mechanism.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
 
 const aPod = '$(kubectl get pods -l app=web -o name | head -1)';
@@ -70,7 +71,7 @@ test('the controls scale the workload, stop the manager and delete each pod', ()
   ]);
 });
 
-test('a pod is released with its label, and adopted with it', async () => {
+test('a pod is released with its label, and adopted with it', VARIATION, async () => {
   const cluster = open();
   expect(await story(cluster, `kubectl label ${aPod} app-`)).toMatch(/no longer matches.*1 more without owner/s);
   expect(await story(cluster, 'kubectl label pods --all app=web')).toMatch(/adopts 1 pod.*1 too many.*found {2}3/s);
@@ -120,7 +121,7 @@ test('a large room gets a ring of boxes', () => {
   `);
 });
 
-test('a frozen manager keeps its stale cache', async () => {
+test('a frozen manager keeps its stale cache', VARIATION, async () => {
   const cluster = open();
   await cluster.type(freeze);
   expect(await story(cluster, scale(5))).toMatchInlineSnapshot(`
@@ -136,13 +137,13 @@ test('a frozen manager keeps its stale cache', async () => {
   `);
 });
 
-test('a manager that returns sees only the last number', async () => {
+test('a manager that returns sees only the last number', VARIATION, async () => {
   const cluster = open();
   for (const line of [stop, scale(9), scale(1), scale(4)]) await cluster.type(line, 2);
   expect(await story(cluster, start, 25)).toMatch(/Lease.*latest number, 4.*from 3 to 4.*create 1 pod/s);
 });
 
-test('a rollout is told by the Deployment controller, and a deletion by the garbage collector', async () => {
+test('a rollout is told by the Deployment controller, and a deletion by the garbage collector', VARIATION, async () => {
   const cluster = open();
   expect(await story(cluster, 'kubectl set image deployment/web nginx=nginx:1.28', 20)).toMatchInlineSnapshot(`
     "
@@ -198,13 +199,13 @@ test.each([
     /create 1 ReplicaSet\./,
   ],
   ['a stopped etcd', 'true', 'fault inject pause cp-1/etcd', /etcd ✗ no leader/],
-])('without entries, the picture follows %s', async (_, before, line, expected) => {
+])('without entries, the picture follows %s', VARIATION, async (_, before, line, expected) => {
   const cluster = open([]);
   await cluster.type(before, 1);
   expect(await story(cluster, line)).toMatch(expected);
 });
 
-test('an orphaned ReplicaSet still replaces its pods', async () => {
+test('an orphaned ReplicaSet still replaces its pods', VARIATION, async () => {
   const cluster = open();
   await cluster.type('kubectl delete deployment web --cascade=orphan', 1);
   expect(await story(cluster, `kubectl delete ${aPod}`, 1)).toMatch(/create 1 pod.*no web, 3 pods left/s);
@@ -249,11 +250,15 @@ async function expectToAgreeWithKubectl(cluster: ReturnType<typeof open>): Promi
     expect([asked, found]).toEqual([Number(wanted), owned]);
 }
 
-test.each([1, 2, 3, 4])('the picture agrees with kubectl over random commands and faults, seed %i', async (seed) => {
-  const cluster = open();
-  for (const line of fc.sample(fc.constantFrom(...commands), { seed, numRuns: 7 })) {
-    await cluster.type(line, 4);
-    await expectToAgreeWithKubectl(cluster);
-    for (const language of ['en', 'es'] as const) expectToFit(cluster.picture(language));
-  }
-});
+test.each([1, 2, 3, 4])(
+  'the picture agrees with kubectl over random commands and faults, seed %i',
+  VARIATION,
+  async (seed) => {
+    const cluster = open();
+    for (const line of fc.sample(fc.constantFrom(...commands), { seed, numRuns: 7 })) {
+      await cluster.type(line, 4);
+      await expectToAgreeWithKubectl(cluster);
+      for (const language of ['en', 'es'] as const) expectToFit(cluster.picture(language));
+    }
+  },
+);

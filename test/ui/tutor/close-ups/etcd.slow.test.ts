@@ -4,6 +4,7 @@ import type { World } from '../../../../src/sim/cluster/world.ts';
 import { committedColumns } from '../../../../src/ui/tutor/close-ups/etcd/columns.ts';
 import { etcdMechanism } from '../../../../src/ui/tutor/close-ups/etcd/mechanism.ts';
 import type { Move } from '../../../../src/ui/tutor/close-ups/frame.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
 
 let healthy: World;
@@ -56,7 +57,7 @@ test('a write goes through the leader to a majority', async () => {
   `);
 });
 
-test("the controllers' reactions do not take the place of the user's entry", async () => {
+test("the controllers' reactions do not take the place of the user's entry", VARIATION, async () => {
   const { type, picture } = cluster();
   await type('kubectl create deployment web --image=nginx');
   const [entry] = picture().entries;
@@ -104,7 +105,7 @@ test('the leader loses power, then a second member, and one returns', async () =
   expect(story()).toContain(`The leader sends ${first} the entries that it has missed.`);
 });
 
-test('the timers run down without heartbeats, and the shortest one calls the election', async () => {
+test('the timers run down without heartbeats, and the shortest one calls the election', VARIATION, async () => {
   const { type, named, picture, stills, world } = cluster();
   const shares = () => picture().members.flatMap(({ timer }) => timer?.left ?? []);
   expect(shares()).toEqual([1, 1]);
@@ -135,7 +136,7 @@ test('the timers run down without heartbeats, and the shortest one calls the ele
   `);
 });
 
-test('each press of Write adds an entry of its own, and ends without a majority too', async () => {
+test('each press of Write adds an entry of its own, and ends without a majority too', VARIATION, async () => {
   const { type, picture, controls } = cluster();
   const press = (at: string) =>
     type(controls().flatMap((each) => (each.at === at && 'line' in each ? each.line : []))[0] ?? '', 4);
@@ -151,19 +152,19 @@ test('each press of Write adds an entry of its own, and ends without a majority 
   expect(await press('client')).toMatch(/^Error: .*\n$/);
 });
 
-test("a client's write is lost when no member is left to send anything", async () => {
+test("a client's write is lost when no member is left to send anything", VARIATION, async () => {
   const { type, stills } = cluster();
   await type('for n in 1 2 3; do fault inject power cp-$n; done', 2);
   expect(stills().at(-1)?.picture.move).toMatchObject({ from: { key: 'client' }, isLost: true });
 });
 
-test('a leader that is stopped cleanly hands over', async () => {
+test('a leader that is stopped cleanly hands over', VARIATION, async () => {
   const { type, named, story } = cluster();
   await type(`ssh ${named('leader')} mv /etc/kubernetes/manifests/etcd.yaml /root`);
   expect(story()).toMatch(/stopped cleanly.*\n.*waits for no timeout/);
 });
 
-test('the entry of a leader behind a firewall is replaced', async () => {
+test('the entry of a leader behind a firewall is replaced', VARIATION, async () => {
   const { type, named, story, picture } = cluster();
   const old = named('leader');
   await type(`${drop(old, 'INPUT')}; ${drop(old, 'OUTPUT')}; ssh ${old} etcdctl put año 1`);
@@ -180,7 +181,7 @@ test('the entry of a leader behind a firewall is replaced', async () => {
   expect(story()).toMatch(/drops \d+ uncommitted/);
 });
 
-test('a command that does not concern etcd has no steps', async () => {
+test('a command that does not concern etcd has no steps', VARIATION, async () => {
   const { type, stills } = cluster();
   await type('ssh cp-1 systemctl stop kubelet');
   expect(stills()).toEqual([]);
@@ -198,7 +199,7 @@ const actions: readonly ((host: string, other: string) => string)[] = [
   () => 'fault heal all; sleep 20',
 ];
 
-test.each([2, 3])('the picture agrees with etcdctl after random faults, seed %i', async (seed) => {
+test.each([2, 3])('the picture agrees with etcdctl after random faults, seed %i', VARIATION, async (seed) => {
   const { type, picture } = cluster();
   const choices = fc.tuple(fc.constantFrom(...actions), fc.shuffledSubarray(hosts, { minLength: 2 }));
   for (const [action, [host = '', other = '']] of fc.sample(choices, { seed, numRuns: 3, unbiased: true })) {
@@ -236,7 +237,7 @@ test.each([2, 3])('the picture agrees with etcdctl after random faults, seed %i'
   }
 });
 
-test('the revisions show a compaction, and the clients that a restore has left ahead', async () => {
+test('the revisions show a compaction, and the clients that a restore has left ahead', VARIATION, async () => {
   const { type, picture } = watch(etcdMechanism, booted('single'), ['revisions']);
   const kinds = () => picture().revisions.spans.map(({ kind }) => kind);
   await type("ssh cp-1 'etcdctl compaction 100; etcdctl snapshot save old.db'");

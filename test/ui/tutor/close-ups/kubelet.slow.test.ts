@@ -5,6 +5,7 @@ import { type World, wallMs } from '../../../../src/sim/cluster/world.ts';
 import type { KubeletCloseUp } from '../../../../src/ui/tutor/close-ups/kubelet/data.ts';
 import { kubeletMechanism } from '../../../../src/ui/tutor/close-ups/kubelet/mechanism.ts';
 import { buttonsOf } from '../../../../src/ui/tutor/controls/control.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
 
 let website: World;
@@ -76,7 +77,7 @@ describe('a pod', () => {
     expect(replay(cluster)).toBe('');
   });
 
-  test('gets a new container for one that was killed', async () => {
+  test('gets a new container for one that was killed', VARIATION, async () => {
     const cluster = fresh();
     await cluster.type(killNginx, 5);
     expect(replay(cluster)).toMatchInlineSnapshot(`
@@ -87,7 +88,7 @@ describe('a pod', () => {
     `);
   });
 
-  test('is killed for its liveness probe, and not for its readiness probe', async () => {
+  test('is killed for its liveness probe, and not for its readiness probe', VARIATION, async () => {
     const cluster = fresh();
     const probe = { httpGet: { path: '/health', port: 80 }, periodSeconds: 2 };
     await cluster.type(run('shy', { readinessProbe: probe }), 10);
@@ -102,7 +103,7 @@ describe('a pod', () => {
     `);
   });
 
-  test('is stopped with preStop, SIGTERM and SIGKILL', async () => {
+  test('is stopped with preStop, SIGTERM and SIGKILL', VARIATION, async () => {
     const cluster = fresh();
     await cluster.type(
       run('deaf', { command: ['sleep', '999'], lifecycle: { preStop: { sleep: { seconds: 2 } } } }),
@@ -119,21 +120,25 @@ describe('a pod', () => {
   });
 });
 
-test('a pod on a node that is cut off stops being shown as Ready when the control plane marks it', async () => {
-  const cluster = fresh('node/node-1');
-  await cluster.type('ssh node-1 iptables -I OUTPUT -p tcp --dport 6443 -j DROP', 30);
-  expect(look(cluster)).toMatch(/web-.*● Ready/);
-  await cluster.type('sleep 40');
-  expect(look(cluster)).toMatch(/web-.*● running/);
-  await cluster.type('ssh node-1 iptables -D OUTPUT 1');
-  for (let looks = 0; looks < 80; looks++) {
-    cluster.world.advance(250_000);
-    expect(drawn(cluster.picture())).not.toContain('still Ready');
-  }
-  expect(look(cluster)).toContain('node Ready');
-});
+test(
+  'a pod on a node that is cut off stops being shown as Ready when the control plane marks it',
+  VARIATION,
+  async () => {
+    const cluster = fresh('node/node-1');
+    await cluster.type('ssh node-1 iptables -I OUTPUT -p tcp --dport 6443 -j DROP', 30);
+    expect(look(cluster)).toMatch(/web-.*● Ready/);
+    await cluster.type('sleep 40');
+    expect(look(cluster)).toMatch(/web-.*● running/);
+    await cluster.type('ssh node-1 iptables -D OUTPUT 1');
+    for (let looks = 0; looks < 80; looks++) {
+      cluster.world.advance(250_000);
+      expect(drawn(cluster.picture())).not.toContain('still Ready');
+    }
+    expect(look(cluster)).toContain('node Ready');
+  },
+);
 
-test('a pod that is deleted by force runs on without being called Ready', async () => {
+test('a pod that is deleted by force runs on without being called Ready', VARIATION, async () => {
   const cluster = fresh('node/node-1');
   await cluster.type('fault inject cut node-1 cp-1', 1);
   await cluster.type('kubectl delete pod -l app=web --force', 1);
@@ -198,16 +203,20 @@ test('the controls stop the kubelet and a container, while the API still says Ru
   `);
 });
 
-test('a kubelet that starts replaces a dead container at once, whichever of its lists arrives first', async () => {
-  const cluster = fresh('node/node-1');
-  for (let restarts = 1; restarts <= 6; restarts++) {
-    await cluster.type(`ssh node-1 systemctl stop kubelet; ${killNginx}`, 5);
-    await cluster.type('ssh node-1 systemctl start kubelet', 3);
-    expect(cluster.picture().pods.items[0]?.briefFact).toBe(`↺ ${restarts}`);
-  }
-});
+test(
+  'a kubelet that starts replaces a dead container at once, whichever of its lists arrives first',
+  VARIATION,
+  async () => {
+    const cluster = fresh('node/node-1');
+    for (let restarts = 1; restarts <= 6; restarts++) {
+      await cluster.type(`ssh node-1 systemctl stop kubelet; ${killNginx}`, 5);
+      await cluster.type('ssh node-1 systemctl start kubelet', 3);
+      expect(cluster.picture().pods.items[0]?.briefFact).toBe(`↺ ${restarts}`);
+    }
+  },
+);
 
-test('without its kubelet, a pod runs on after its eviction, and stays dead once it is killed', async () => {
+test('without its kubelet, a pod runs on after its eviction, and stays dead once it is killed', VARIATION, async () => {
   const cluster = fresh();
   await cluster.type('ssh node-1 systemctl stop kubelet', 70);
   expect(replay(cluster)).toMatchInlineSnapshot(`
@@ -236,7 +245,7 @@ test('without its kubelet, a pod runs on after its eviction, and stays dead once
   `);
 });
 
-describe('after random faults, the picture agrees with crictl and the Lease', () => {
+describe('after random faults, the picture agrees with crictl and the Lease', VARIATION, () => {
   const commands = fc.constantFrom(
     killNginx,
     "ssh node-1 'crictl stopp $(crictl pods -q --name web | head -1)'",

@@ -4,6 +4,7 @@ import { runAllSteps, type World } from '../../../../src/sim/cluster/world.ts';
 import { hashText } from '../../../../src/sim/kernel/hash.ts';
 import { packetMechanism } from '../../../../src/ui/tutor/close-ups/packet/mechanism.ts';
 import { buttonsOf } from '../../../../src/ui/tutor/controls/control.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
 
 const seeds = Number(process.env['SEEDS'] ?? 3);
@@ -76,7 +77,7 @@ kube-proxy ● running                         by these odds, each pod gets 50 %
   expect(sentences()).toEqual([]);
 });
 
-test('a node port keeps its leftover rules while kube-proxy is stopped', async () => {
+test('a node port keeps its leftover rules while kube-proxy is stopped', VARIATION, async () => {
   const { look, sentences, type } = open();
   await type(stopProxy, 5);
   await type(deletePod, 8);
@@ -149,7 +150,7 @@ kube-proxy ● running                          policy Local, and no pod on cp-1
 `);
 });
 
-test('the switch of kube-proxy follows a typed patch, and takes it back', async () => {
+test('the switch of kube-proxy follows a typed patch, and takes it back', VARIATION, async () => {
   const { control, picture, press, sentences, type } = open('service/web', 'pod/visitor');
   await type(stopProxy, 5);
   expect(control('kube-proxy')).toMatchObject({ isOn: false });
@@ -189,7 +190,7 @@ test('the switch of kube-proxy follows a typed patch, and takes it back', async 
   expect(picture().proxy?.text).toBe('stopped');
 });
 
-test('a ping is drawn as lost, in the place of the request before it', async () => {
+test('a ping is drawn as lost, in the place of the request before it', VARIATION, async () => {
   const { look, picture, press, type } = open('service/web', 'pod/visitor');
   expect(await press('Send', 1)).toContain('200 OK');
   await type('ssh node-1 ping -c 1 -W 1 10.96.0.80');
@@ -206,7 +207,7 @@ test('a ping is drawn as lost, in the place of the request before it', async () 
   expect(picture().way?.request?.text).toBe('HTTP 200');
 });
 
-test("the user's success gives way to the failures of the pod that it has reached", async () => {
+test("the user's success gives way to the failures of the pod that it has reached", VARIATION, async () => {
   const { picture, press, type } = open('service/web', 'pod/visitor');
   await type(stopProxy, 5);
   expect(await press('Send', 1)).toContain('200 OK');
@@ -228,6 +229,7 @@ function waysIn(saved: string, chain: string, isNodePort: boolean): string[] {
 
 test.each(Array.from({ length: seeds }, (_, seed) => seed))(
   'the picture agrees with iptables-save and with the pod that answers, seed %i',
+  VARIATION,
   async (seed) => {
     const { look, picture, type, world } = open();
     let draws = 0;
@@ -265,7 +267,7 @@ test.each(Array.from({ length: seeds }, (_, seed) => seed))(
   },
 );
 
-test('the replay of a rollout ends with the number of requests that stale rules have lost', async () => {
+test('the replay of a rollout ends with the number of requests that stale rules have lost', VARIATION, async () => {
   const { sentences, type } = open('service/web', 'pod/eager');
   await type(
     `kubectl run eager --image=busybox:1.37 -- sh -c 'while sleep 0.1; do wget -qT1 -O- 10.96.0.80; done'`,
@@ -277,7 +279,7 @@ test('the replay of a rollout ends with the number of requests that stale rules 
   expect(sentences().at(-1)).toBe('The rules match the API. From here on, the kernel does the work.');
 });
 
-test('a pod without a rule keeps its reason when that fills the column', async () => {
+test('a pod without a rule keeps its reason when that fills the column', VARIATION, async () => {
   const { picture, type } = open('service/web', 'laptop', 'node/node-1');
   await type(patch({ externalTrafficPolicy: 'Local' }), 3);
   const spanish = picture('es');

@@ -5,6 +5,7 @@ import { podNetworkMechanism } from '../../../../src/ui/tutor/close-ups/pod-netw
 import { buttonsOf } from '../../../../src/ui/tutor/controls/control.ts';
 import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { drawn, expectToFit, watch } from './watched-cluster.ts';
 
 const worldOf = async (id: string) => (await prepare(lessons.find((each) => each.id === id)!)).world;
@@ -103,7 +104,7 @@ test('the node without a route back is blamed, and its switch restores the route
   expect(picture().headline.health).toBe('good');
 });
 
-test('a deleted veth comes back with a new sandbox', async () => {
+test('a deleted veth comes back with a new sandbox', VARIATION, async () => {
   const { look, picture, press, sentences } = open();
   await press('veth visitor');
   expect(look()).toMatchInlineSnapshot(`
@@ -127,7 +128,7 @@ test('a deleted veth comes back with a new sandbox', async () => {
   expect(picture().headline.health).toBe('good');
 });
 
-test('a caller without a veth keeps its target while its lookups are lost too', async () => {
+test('a caller without a veth keeps its target while its lookups are lost too', VARIATION, async () => {
   const { picture, press, type } = open();
   await press('veth visitor');
   for (let second = 0; second < 8; second++) {
@@ -136,7 +137,7 @@ test('a caller without a veth keeps its target while its lookups are lost too', 
   }
 });
 
-test("it follows the user's own calls, and returns to the lesson's after a change", async () => {
+test("it follows the user's own calls, and returns to the lesson's after a change", VARIATION, async () => {
   const { look, picture, type } = open();
   await type('kubectl exec web -c tools -- wget -qO- localhost');
   expect(look()).toMatchInlineSnapshot(`
@@ -178,10 +179,13 @@ test("a Node's X-ray has it, unless the cause is secret", () => {
   expect(inspect(opener, 'node/node-1', 'closeUp', true)?.view.kind).not.toBe('closeUp');
 });
 
-test('VXLAN wraps the packet, which then is too large, and a route into the tunnel can be restored', async () => {
-  const { look, picture, press } = open(await worldOf('big-answers-hang'), ['pod/ana', 'service/library']);
-  const before = look(66, 6);
-  expect(before.replace(/…\w{5}/, '…xxxxx')).toMatchInlineSnapshot(`
+test(
+  'VXLAN wraps the packet, which then is too large, and a route into the tunnel can be restored',
+  VARIATION,
+  async () => {
+    const { look, picture, press } = open(await worldOf('big-answers-hang'), ['pod/ana', 'service/library']);
+    const before = look(66, 6);
+    expect(before.replace(/…\w{5}/, '…xxxxx')).toMatchInlineSnapshot(`
     "
     Large packets do not fit the MTU of node-1
     ╭ node-1 ✗ ─────────╮    VXLAN     ╭ node-2 ─────────────────────╮
@@ -192,8 +196,9 @@ test('VXLAN wraps the packet, which then is too large, and a route into the tunn
     [node-2 ▸ node-1 UDP 8472 [10.244.2.4 ▸ 10.244.1.2]]
     "
   `);
-  await press('route there');
-  expect(picture().way?.there.state).toBe('lost');
-  await press('route there');
-  expect(look(66, 6)).toBe(before);
-});
+    await press('route there');
+    expect(picture().way?.there.state).toBe('lost');
+    await press('route there');
+    expect(look(66, 6)).toBe(before);
+  },
+);

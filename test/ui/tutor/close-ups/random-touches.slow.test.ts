@@ -101,7 +101,7 @@ function comparePicture(picture: CloseUp, state: KernelState): void {
 
 const cases = [1, 2, 3, 4].flatMap((seed) => OPENERS.map((id) => ({ id, seed })));
 
-for (const { id, seed } of sweep(cases, ({ seed }) => seed === 1))
+for (const { id, seed } of sweep(cases, ({ id, seed }) => id === 'controllers' && seed === 1))
   test(`the picture of ${id} follows random touches with seed ${seed}, and undo takes them back`, async () => {
     const lesson = lessons.find((each) => each.id === id)!;
     const { gateway, shell, world } = await prepare(lesson);

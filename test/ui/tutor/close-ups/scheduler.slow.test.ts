@@ -3,6 +3,7 @@ import { runAllSteps, type World } from '../../../../src/sim/cluster/world.ts';
 import { resourceBaseUnits } from '../../../../src/sim/k8s/api/quantity.ts';
 import { hashText } from '../../../../src/sim/kernel/hash.ts';
 import { schedulerMechanism } from '../../../../src/ui/tutor/close-ups/scheduler/mechanism.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
 
 let small: World;
@@ -61,7 +62,7 @@ test('a pod is filtered, scored and bound, and its decision stays beside the pre
   `);
 });
 
-test('a pod that fits nowhere waits, and one of higher priority preempts', async () => {
+test('a pod that fits nowhere waits, and one of higher priority preempts', VARIATION, async () => {
   const cluster = fresh();
   await cluster.type(`kubectl cordon node-2 node-3; kubectl create priorityclass high --value=9; ${run('a', 3)}`, 2);
   await cluster.type(run('b', 3), 1);
@@ -94,7 +95,7 @@ test('a pod that fits nowhere waits, and one of higher priority preempts', async
   `);
 });
 
-test('replicas wait for a stopped scheduler, and then one is told whole', async () => {
+test('replicas wait for a stopped scheduler, and then one is told whole', VARIATION, async () => {
   const cluster = fresh();
   await cluster.type(stop, 5);
   expect(sentences(cluster)).toBe('The scheduler stops. Bound pods stay, and new ones will wait.');
@@ -168,7 +169,7 @@ test('replicas are told in the order of their decisions, and fill the nodes one 
   ).toBe('replicas switch switch switch switch delete delete delete switch');
 });
 
-test('a pod that does not take the usual way says why', async () => {
+test('a pod that does not take the usual way says why', VARIATION, async () => {
   const cluster = fresh();
   const forbid = `kubectl get clusterrole system:kube-scheduler -o yaml | sed 's#pods/binding#none#' | kubectl replace -f -`;
   for (const [line, status] of [
@@ -207,34 +208,38 @@ async function expectToAgreeWithKubectl(cluster: Cluster): Promise<void> {
     }
 }
 
-test.each([1, 2, 3])('the picture agrees with kubectl after random commands and faults (seed %i)', async (seed) => {
-  const cluster = fresh();
-  let draws = 0;
-  const below = (limit: number) => (hashText(`${draws++} ${seed} scheduler`) >>> 8) % limit;
-  await cluster.type(`kubectl create priorityclass high --value=9; ${run('first', 3)}`, 1);
-  for (let turn = 0; turn < 10; turn++) {
-    const [name, earlier, node, cpu] = [`p${turn}`, `p${below(turn + 1)}`, `node-${1 + below(3)}`, 1.5 + below(4)];
-    const lines = [
-      run(name, cpu),
-      run(name, cpu, { priorityClassName: 'high' }),
-      run(name, cpu, { nodeSelector: { disk: 'ssd' } }),
-      run(name, 0.25, { nodeName: node }),
-      `kubectl create deployment ${name}-with-a-rather-long-name --image=nginx:1.27 --replicas=2`,
-      `kubectl delete pod ${earlier} --wait=false`,
-      `kubectl cordon ${node}`,
-      `kubectl label node ${node} disk=ssd`,
-      `ssh ${node} systemctl stop kubelet`,
-      bind(earlier, node),
-      `${start} || ${stop}`,
-    ];
-    await cluster.type(lines[below(lines.length)] ?? '', 4);
-    await expectToAgreeWithKubectl(cluster);
-    expectToFit(cluster.picture('en'));
-    expectToFit(cluster.picture('es'));
-  }
-});
+test.each([1, 2, 3])(
+  'the picture agrees with kubectl after random commands and faults (seed %i)',
+  VARIATION,
+  async (seed) => {
+    const cluster = fresh();
+    let draws = 0;
+    const below = (limit: number) => (hashText(`${draws++} ${seed} scheduler`) >>> 8) % limit;
+    await cluster.type(`kubectl create priorityclass high --value=9; ${run('first', 3)}`, 1);
+    for (let turn = 0; turn < 10; turn++) {
+      const [name, earlier, node, cpu] = [`p${turn}`, `p${below(turn + 1)}`, `node-${1 + below(3)}`, 1.5 + below(4)];
+      const lines = [
+        run(name, cpu),
+        run(name, cpu, { priorityClassName: 'high' }),
+        run(name, cpu, { nodeSelector: { disk: 'ssd' } }),
+        run(name, 0.25, { nodeName: node }),
+        `kubectl create deployment ${name}-with-a-rather-long-name --image=nginx:1.27 --replicas=2`,
+        `kubectl delete pod ${earlier} --wait=false`,
+        `kubectl cordon ${node}`,
+        `kubectl label node ${node} disk=ssd`,
+        `ssh ${node} systemctl stop kubelet`,
+        bind(earlier, node),
+        `${start} || ${stop}`,
+      ];
+      await cluster.type(lines[below(lines.length)] ?? '', 4);
+      await expectToAgreeWithKubectl(cluster);
+      expectToFit(cluster.picture('en'));
+      expectToFit(cluster.picture('es'));
+    }
+  },
+);
 
-test('a retry in vain is told too', async () => {
+test('a retry in vain is told too', VARIATION, async () => {
   const cluster = fresh();
   await cluster.type(`${run('small', 1)}; ${run('huge', 9)}`, 3);
   await cluster.type('kubectl delete pod small', 1);
