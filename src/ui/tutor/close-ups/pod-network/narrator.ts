@@ -30,6 +30,8 @@ interface Wiring {
   /** Undefined without a sandbox of its own. */
   readonly ip: string | undefined;
   readonly veth: string | undefined;
+  /** The machine of the other end, and the range of its pods. */
+  readonly peer: string | undefined;
   readonly range: string | undefined;
   /** To that range. */
   readonly route: string | undefined;
@@ -131,6 +133,7 @@ function wiringsOf(state: KernelState, crossing: Crossing | undefined): Wiring[]
       mtu: links?.mtu,
       ip,
       veth: cableOf(state, host, ip ?? '')?.device,
+      peer: needed?.peer,
       range: needed?.range,
       route: needed?.route && routeText(needed.route, links?.uplink),
     };
@@ -147,7 +150,8 @@ function stepsBetween(side: Side, was: Wiring, is: Wiring, { steps }: PodNetwork
   if (ip !== undefined && was.ip !== ip) found.push([node, veth, 'CNI ADD', steps.plugged(name, ip)]);
   if (ip === was.ip && was.veth !== undefined && is.veth === undefined)
     found.push([node, veth, 'link delete', steps.unplugged(was.veth, name)]);
-  if (range !== undefined && was.range !== undefined && was.route !== route)
+  // If the other end has moved to another machine, the route differs although none has changed.
+  if (range !== undefined && was.peer === is.peer && was.route !== route)
     found.push(
       route
         ? [node, 'wire', 'route add', steps.routeAdded(host, route)]
