@@ -610,6 +610,21 @@ cases('the spoken loop', (steps: Arrange[]) => pictureOf(arranged(...steps), WEB
     ['replicaset-controller, Deployment web.', 'It is not done yet, and goes on when the watch brings more news.'],
   ],
   [
+    'leaves out a round that is over while the cache is stale',
+    [ran(), stores(pod('c'))],
+    ['replicaset-controller, Deployment web.', words.story.stale],
+  ],
+  [
+    'leaves out the round of another workload',
+    [ran({ ...fails(), ...shop })],
+    ['replicaset-controller, Deployment web.', words.story.resumed],
+  ],
+  [
+    'says that a rollout is not done',
+    [has(deployment(3, '2'), ...rollout.slice(1))],
+    ['deployment-controller, Deployment web.', 'It is not done yet, and goes on when the watch brings more news.'],
+  ],
+  [
     'says that the cache is stale',
     [stores(pod('c'))],
     ['replicaset-controller, Deployment web.', 'The news has not reached its cache, so it sees nothing to do.'],
@@ -858,6 +873,16 @@ cases(
       ],
     ],
     [
+      'says that the API server only stores a change while no manager runs',
+      [[stops], [stores(deployment(3))]],
+      [
+        'api | The API server only stores it: 3 wanted, and 2 pods. | api/watch ✗ watch: news',
+        'No controller manager runs, so nobody compares or corrects. | api/watch ✗ watch: news',
+        'waits 1 s',
+      ],
+    ],
+    ['has no steps for a change that needs no round', [[], [has(deployment(3))]], ['waits 2 s']],
+    [
       'says that a cache has missed a change',
       [[], [stores(deployment(3))]],
       [
@@ -931,6 +956,16 @@ cases(
       'belong to the first round that is not routine',
       [[], [{ lineage: ['daemonset/kube-system/a'], ...triggered('added') }, scales(1, 2), shop]],
       'watch reconcile write',
+    ],
+    [
+      'include each write of a rollout',
+      [[], [scales(0, 1, 2), scales(1, 2, 2), {}, scales(2, 3, 1)]],
+      'watch reconcile write write write',
+    ],
+    [
+      'include a refusal only of a round that was told',
+      [[], [scales(1, 2), { ...shop, ...fails() }, {}]],
+      'watch reconcile write watch reconcile write',
     ],
     [
       'end after ten steps',
@@ -1095,3 +1130,17 @@ cases(
     ],
   ],
 );
+
+test('a refused write goes back with its status, and a long key is shortened on its way', () => {
+  const long = { name: 'web-7d4b9c6f5' };
+  const lines = replay(webCluster(), [WEB], [ran(long), ran({ ...long, ...fails(), number: 1 })]);
+  expect(lines.slice(-3, -1)).toEqual([
+    'api | The API server refuses the write with 403. | api/write ✗ write: 403',
+    'It never gives up, but waits twice as long after each failure. | write → queue: web-…9c6f5',
+  ]);
+});
+
+test('a single set has no age, and the pods that it lacks are counted once', () => {
+  const { sets } = pictureOf(arranged(has(deployment(3), replicaSet(3))), WEB);
+  expect(sets.map(({ about, pods }) => [about, pods.items.length])).toEqual([['nginx:1', 3]]);
+});

@@ -11,7 +11,7 @@ import { etcdControls } from '../../../../src/ui/tutor/close-ups/etcd/controls.t
 import { electionSteps } from '../../../../src/ui/tutor/close-ups/etcd/election-steps.ts';
 import { pictureOfCluster, type Step } from '../../../../src/ui/tutor/close-ups/etcd/etcd.ts';
 import { followMembers } from '../../../../src/ui/tutor/close-ups/etcd/member-steps.ts';
-import { moveOf } from '../../../../src/ui/tutor/close-ups/etcd/messages.ts';
+import { labelOfEntry, moveOf } from '../../../../src/ui/tutor/close-ups/etcd/messages.ts';
 import { createNarrator } from '../../../../src/ui/tutor/close-ups/etcd/narrator.ts';
 import { aboutRevisions } from '../../../../src/ui/tutor/close-ups/etcd/revisions.ts';
 import { etcdEnglish as words } from '../../../../src/ui/tutor/close-ups/etcd/words.ts';
@@ -293,6 +293,15 @@ cases(
         'good leader | leads | term 2 | good: sends its log | sends',
         'good follower | term 2 | good: copies the log | 1 of timer, 2.00 s | gets',
         'good follower | term 2 | broken: hears nobody | 0.25 of timer, 0.50 s | misses',
+      ],
+    ],
+    [
+      'hears one, and is heard by nobody',
+      etcd({}, only('a'), mute),
+      [
+        'good leader | leads | term 2 | good: sends its log | sends',
+        'good follower | term 2 | good: copies the log | 1 of timer, 2.00 s | gets',
+        'good follower | term 2 | broken: nobody hears it | 1 of timer, 2.00 s | gets',
       ],
     ],
     [
@@ -650,6 +659,15 @@ cases(
       [etcd(down, lost, { vote: 'b' }), etcd(down, { ...candidate, ...voted }, voted), to('c')],
       'c gives its one vote to b, whose log is up to date. | c → b: yes | c voted b | warning: 1 vote, 2 needed',
     ],
+    [
+      'a vote for another member does not count',
+      [
+        etcd({ ...voted, vote: 'a' }, voted, { ...voted, vote: '' }),
+        etcd({ ...voted, ...follower, vote: 'a' }, { ...candidate, ...voted }, voted),
+        to('c'),
+      ],
+      'c gives its one vote to b, whose log is up to date. | c → b: yes | c voted b | warning: 1 vote, 2 needed',
+    ],
     ['a vote is told once', [etcd(down, voted, voted), etcd(down, voted, voted), to('c')], ''],
     ['a vote beyond the majority is no step', [healthy, etcd({ ...follower, ...voted }, voted, voted), to('c')], ''],
     [
@@ -659,6 +677,11 @@ cases(
     ],
     ['a no with an equal log is no step', [leaderless, leaderless, refusal], ''],
     ['a no is no step while there is a leader', [healthy, etcd({}, {}, withK), refusal], ''],
+    [
+      'a rejected entry is no refusal',
+      [leaderless, etcd(down, lost, withK), to('b', 'MsgAppResp', { reject: true }, 'c')],
+      '',
+    ],
     ['a yes is no refusal', [leaderless, etcd(down, lost, withK), to('b', 'MsgPreVoteResp', {}, 'c')], ''],
     [
       'the winner opens its term',
@@ -743,6 +766,8 @@ cases(
         'The leader sends c the entries that it has missed. | a → c: 4–5 | c catches up',
       ],
     ],
+    ['one has not caught up yet', [etcd(long, mute), etcd(long, withK)], []],
+    ['conflicting entries are not all replaced yet', [etcd(long, { last: 5 }), etcd(long, { last: 5, agreed: 4 })], []],
     [
       'one lacks a single entry',
       [etcd(hasK, mute), etcd(hasK, { ...hasK, offset: 3 })],
@@ -848,6 +873,37 @@ cases(
         'The leader, a, adds the write to its log as entry 4. | client → a: write | a adds the entry | 4 | warning: 1 copy, 2 needed',
         'The leader knows that 2 of 3 have it, a majority, and commits it. | b → a: I have 4 | a commits the entry | 4 | good: 2 copies, 2 needed',
         'The client still has no answer. | a → b, c: heartbeat',
+      ],
+    ],
+    [
+      'ignores an answer, an earlier request and other processes before it arrives',
+      [
+        healthy,
+        [reply({ ok: true }), healthy],
+        [{ ...request('a'), row: { ...request('a').row, at: 0 } }, taken[1]],
+        [eventFor('node-1/kubelet'), taken[1]],
+        [to('a', 'TIMER', { body: put('k') }), taken[1]],
+      ],
+      ['The write reaches no running member, so no log has it. | client ✗ a: write'],
+    ],
+    [
+      'is not mistaken for an earlier write of its key',
+      [
+        etcd(hasK),
+        [request('a'), etcd({ ...logOf(...START, '2:k', '2:k'), committed: 4 })],
+        [to('a', 'STREAM', { call: 5 }), etcd(hasK)],
+      ],
+      [
+        'The leader, a, adds the write to its log as entry 5. | client → a: write | a adds the entry | 5 | warning: 1 copy, 1 needed',
+        'The client still has no answer. | client → a: write',
+      ],
+    ],
+    [
+      'is not passed on after an error',
+      [healthy, taken, [reply({ error: { message: 'timed out' } }), etcd(hasK, hasK, hasK)]],
+      [
+        'The leader, a, adds the write to its log as entry 4. | client → a: write | a adds the entry | 4 | warning: 1 copy, 2 needed',
+        'a answers with an error: timed out. | a ✗ client: error | a returns an error | 4',
       ],
     ],
     [
@@ -1067,3 +1123,25 @@ cases(
     ],
   ],
 );
+
+test('a change of the member list ends with the new majority', () => {
+  const writing = followWrite(writeOf('Member'), words);
+  const grown = etcd(
+    { entries: [...healthy.newest.entries, { index: 4, term: 2, type: 'ConfChange' }], last: 4 },
+    {},
+    {},
+    down,
+  );
+  writing.after(healthy, grown, to('a', 'REQUEST', { call: 5, body: { method: 'MemberAdd' } }));
+  writing.after(grown, grown, reply({ ok: true }));
+  expect(writing.end(grown)).toEqual([{ sentence: 'The member list has 4 voters now, so a majority is 3.' }]);
+});
+
+test('a single member that leads is sent a write, and a long key is shortened', () => {
+  expect(outline(moveOf({}, etcd({}), words))).toBe('client → a: write');
+  expect(outline(moveOf({}, leaderless, words))).toBe('client ✗ a: write');
+  expect(logOf('2:', '2:pods/default/a-very-long-name').entries.map((entry) => labelOfEntry(entry as never))).toEqual([
+    '1',
+    '2 a-very…-name',
+  ]);
+});

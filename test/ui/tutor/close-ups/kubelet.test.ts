@@ -541,6 +541,17 @@ cases(
       ],
       'ready at probes',
     ],
+    ['is mounting before any failure', [early('Pending', { mountFailures: 0 })], 'mounting at volumes'],
+    [
+      'finds Ready among other conditions',
+      [inState('Running', { status: { conditions: [{ type: 'Initialized' }, ...isReady().conditions] } })],
+      'ready at probes',
+    ],
+    [
+      'does not wait for the pull of another pod',
+      [stuck('Pulling'), { kubelet: { pulls: [{ waiting: [{ uid: 'other' }] }] } }],
+      'findingImage at image',
+    ],
     ['is started during a postStart hook', [stuck('PostStart', {})], 'started at start'],
     [
       'is started before a container without probes is ready',
@@ -673,6 +684,36 @@ cases(
         down,
       ],
       'broken: 0/1 Error | exit 1 | nobody restarts it',
+    ],
+    [
+      'leave out a deletion that the kubelet has heard of',
+      [{ ...terminating, ...stored(deleted) }],
+      'working: 1/1 Terminating | stopping',
+    ],
+    [
+      'still call a pod Ready before the API does',
+      [stored({ status: { ...isReady('False'), containerStatuses: [{ state: { running: {} } }] } })],
+      'working: 0/1 Running | Ready',
+    ],
+    [
+      'do not warn while one of two containers runs',
+      [{ containers: [container(), container(ended(1))] }, down],
+      'good: 1/1 Running | exit 1 | nobody restarts it',
+    ],
+    [
+      'explain the restart of one of two containers',
+      [{ containers: [container(), container(restarted())] }],
+      'good: 1/1 Running | Ready | restarted after exit 1',
+    ],
+    [
+      'leave out a restart while a probe fails',
+      [
+        stuck('Running', restarted(), {
+          ready: false,
+          probes: new Map([['readiness', { isActive: true, passing: false, streak: 1 }]]),
+        }),
+      ],
+      'good: 1/1 Running | unready | readiness probe fails: no traffic, but no restart',
     ],
     [
       'forget a restart after a minute',
@@ -925,6 +966,19 @@ cases(
       ],
     ],
     [
+      'says that a container dies without a kubelet',
+      [
+        [{}, down],
+        [stuck('', ended(1)), down],
+      ],
+      ['The container has ended, and nobody is there to restart it. [runtime → kubelet]', 'waits 3 s'],
+    ],
+    [
+      'tells a pull after the network',
+      [[early('ContainerCreating')], [pullFails('')]],
+      ['The pull fails. The kubelet waits 20 s before it tries again. [kubelet → containerd]', 'waits 0 s'],
+    ],
+    [
       'says that a kubelet takes a container over',
       [[{}, down], [{}]],
       ['It takes over the running container, without restarting it. [runtime → kubelet]', 'waits 12 s'],
@@ -1149,6 +1203,8 @@ cases(
       'node-2',
     ],
     ['has a pod that is deleted', [[], spread, has(podOf('a', 'node-2', deleted))], 'node-2'],
+    ['is the named one', [['node/cp-1'], spread], 'cp-1'],
+    ['has a named pod, whatever was done to others', [['pod/a'], spread, sends(toPod('b'))], 'node-2'],
     ['has a named pod', [['pod/a'], spread], 'node-2'],
     ['has an outage', [[], spread, stops('node-2/containerd')], 'node-2'],
     ['has not merely lost the API', [[], spread, kubeletWith({ leaseFailures: 2 })], 'node-3'],
@@ -1254,6 +1310,24 @@ cases(
       'turns to the node of a new pod',
       [[web], request('/x'), has(podOf('new')), has(podOf('new', 'node-2'))],
       ['node-2 | new is bound to node-2. Nothing of it runs yet. | API server → kubelet: pod spec', 'waits 3 s'],
+    ],
+    [
+      'follows a pod that waited for a node',
+      [[has(podOf('old'))], request('/x'), has(podOf('old', 'node-2'))],
+      ['node-2 | old is bound to node-2. Nothing of it runs yet. | API server → kubelet: pod spec', 'waits 3 s'],
+    ],
+    [
+      'waits for the Lease after a program has run',
+      [[], { ...unit, type: 'run', program: 'iptables-restore', args: [] } as typeof unit],
+      ['waits 15 s'],
+    ],
+    [
+      'waits for the verdict on a late Lease',
+      [[], unit, renewed(50)],
+      [
+        "node-1 | The Lease is the node's heartbeat, and it is no longer renewed. | kubelet ✗ api: Lease | Lease 50 s old",
+        'waits 50 s',
+      ],
     ],
     [
       'follows a deleted pod',

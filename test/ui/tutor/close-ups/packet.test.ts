@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { forwardingOf } from '../../../../src/sim/cluster/observe/packets/forwarding.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
+import { branchesOf } from '../../../../src/ui/tutor/close-ups/packet/branches.ts';
 import { hostOfRecentRequest } from '../../../../src/ui/tutor/close-ups/packet/choice.ts';
 import { hasReached, type PacketCloseUp, shownBranches } from '../../../../src/ui/tutor/close-ups/packet/data.ts';
 import { diagnose } from '../../../../src/ui/tutor/close-ups/packet/diagnosis.ts';
@@ -140,6 +142,41 @@ cases(
         '1/2 50 % 10.244.1.2:80 | good a | current',
         'rest 50 % 10.244.2.2:80 | broken no pod | stale | broken: stale rule | failed | lit | 3',
         '10.244.3.2:80 | unrevealed IP | missing | warning: no rule | 2',
+      ],
+    ],
+    [
+      'count only the visits of this node, address and port',
+      [
+        calls({ from: 'node-2', to: '1.2' }),
+        calls({ ip: '10.96.0.81', to: '1.2' }),
+        calls({ port: 81, to: '1.2' }),
+        calls({ to: '2.2' }),
+      ],
+      [
+        'good: node-1 spreads connections for web over 2 endpoints',
+        'by these odds, each pod gets 50 % | 2 ready in the API | HTTP 200',
+        '1/2 50 % 10.244.1.2:80 | good a | current',
+        'rest 50 % 10.244.2.2:80 | good b | current | ok | lit | 3',
+      ],
+    ],
+    [
+      'keep the way to a pod that is stale and still there',
+      [calls({ to: '2.2' }), lists('1.2')],
+      [
+        'broken: 1 of 2 rules for web on node-1 is out of date',
+        '1 rule that the API no longer asks for | 1 ready in the API | HTTP 200',
+        '1/2 50 % 10.244.1.2:80 | good a | current',
+        'rest 50 % 10.244.2.2:80 | good b | stale | broken: stale rule | ok | lit | 3',
+      ],
+    ],
+    [
+      'have no way for a request that met none',
+      [calls({ outcome: 'noRoute' })],
+      [
+        'good: node-1 spreads connections for web over 2 endpoints',
+        'by these odds, each pod gets 50 % | 2 ready in the API',
+        '1/2 50 % 10.244.1.2:80 | good a | current',
+        'rest 50 % 10.244.2.2:80 | good b | current',
       ],
     ],
     [
@@ -554,6 +591,21 @@ cases(
       'is not that of a pod that has fallen silent',
       [[], newClient, steady('new 2.9', 69), steady('a 1.2')],
       'a to 10.96.0.80:80 on node-1',
+    ],
+    [
+      'stays on the node of an old command',
+      [[], own('node-3', 10), steady('a 1.2')],
+      'node-3 to 10.96.0.80:80 on node-3',
+    ],
+    [
+      'is the last on the named node',
+      [['node/node-1'], shop(1), own('node-1', 90), own('node-2', 99, { ip: '10.96.0.81' })],
+      'node-1 to 10.96.0.80:80 on node-1',
+    ],
+    [
+      'is no call of another Service than the named one',
+      [['service/web'], shop(1), own('node-2', 99, { ip: '10.96.0.81' })],
+      'a client to 10.96.0.80:80 on node-1',
     ],
     ['is on the named node', [['node/node-1'], own('node-2', 99)], 'a client to 10.96.0.80:80 on node-1'],
     [
@@ -1110,6 +1162,56 @@ cases(
       ],
     ],
     [
+      'has no steps when the picture turns to another node',
+      [[writes(BOTH, { host: 'node-2' })], steady('b 2.2')],
+      ['waits 1.5 s'],
+    ],
+    [
+      'has no steps when the picture turns to a Service in order',
+      [[shop(50)], has(service({}, 'web', { creationTimestamp: timeAt(99) }))],
+      ['waits 1.5 s'],
+    ],
+    [
+      'counts no success, and no failure at a current rule',
+      [
+        [],
+        lists('1.2'),
+        steady('a 1.2', 100, { to: '2.2' }),
+        steady('a 1.2', 100, { outcome: 'refused' }),
+        rewrites(['1.2']),
+      ],
+      [
+        'The EndpointSlice no longer lists b as ready. | pod 10.244.2.2:80=b → api=API server: not Ready | api',
+        'kube-proxy rewrites the rules: one endpoint gets everything. | proxy=kube-proxy → rules=kernel: 1 DNAT rule | rules',
+        'The rules match the API. From here on, the kernel does the work. | caller → kernel: 10.96.0.80:80',
+        'waits 1.5 s',
+      ],
+    ],
+    [
+      'tells a Service that returns to its address',
+      [[calls({ to: '1.2' })], loses(service()), has(service())],
+      [
+        'The API no longer has a Service at this address and port. | api=API server → proxy=kube-proxy: Service | api',
+        'The Service has the address 10.96.0.80, so far only in the API. | api=API server → proxy=kube-proxy: Service | api',
+        'The rules match the API. From here on, the kernel does the work. | caller=node-1 → kernel: 10.96.0.80:80',
+        'waits 1.5 s',
+      ],
+    ],
+    [
+      'waits for a kube-proxy that starts',
+      [[proxyIs({ paused: true })], proxyIs({ paused: false, state: 'starting' })],
+      [
+        'kube-proxy runs again, and asks the API for the present state. | api=API server → proxy=kube-proxy: EndpointSlice | proxy',
+        'The rules match the API. From here on, the kernel does the work. | caller=a client → kernel: 10.96.0.80:80',
+        'waits 6.5 s',
+      ],
+    ],
+    [
+      'waits for no pod with only one of the labels',
+      [[has(service({ selector: { app: 'web', tier: 'front' } }))], starts({ app: 'web' })],
+      ['waits 1.5 s'],
+    ],
+    [
       'tells a change of the policy',
       [[], isLocal, has(service())],
       [
@@ -1170,3 +1272,26 @@ cases(
     ['after a write of a pod', { ...eventFor('x'), notes: ['put /registry/leases/a', 'put /registry/pods/a'] }, true],
   ],
 );
+
+test('affinity gives one endpoint all of the connections, and a long list is cut', () => {
+  const { state } = arranged(web);
+  const forwarding = forwardingOf(state, {
+    host: 'node-1',
+    fromHost: 'node-1',
+    fromPodIp: undefined,
+    ip: SERVICE_IP,
+    port: 80,
+    protocol: 'tcp',
+  });
+  const { branches } = branchesOf(
+    state,
+    { ...forwarding, stickyTarget: '10.244.2.2:80' },
+    undefined,
+    closeUpsEnglish.packet,
+  );
+  expect(
+    branches.items.map(({ share, remark, importance, node }) => outline([share, remark, importance, node])),
+  ).toEqual(['0 % | node-1', '100 % | off: affinity | 3 | node-2']);
+  const many = Array.from({ length: 12 }, (_, at) => `3.${at + 2}`);
+  expect(pictureOf(arranged(web, lists(...many), writes(many))).spoken).toContain('2 more DNAT rules.');
+});

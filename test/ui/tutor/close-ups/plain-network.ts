@@ -170,7 +170,7 @@ export function writes(
   };
 }
 
-export interface Call {
+interface Call {
   /** A machine, or a pod with the end of its address: `client 1.9`. */
   readonly from?: string;
   /** It does not come from a command. */

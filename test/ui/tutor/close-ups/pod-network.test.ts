@@ -212,6 +212,18 @@ cases(
       ],
     ],
     [
+      'begins with DNAT',
+      [['service/web', 'pod/ana'], hasService],
+      [
+        'good: ana reaches web, there and back',
+        'node-1 on 10.244.1.0/24 | caller:pod ana 10.244.1.2, callerVeth:veth veth veth-ana, callerBridge:bridge cni0 10.244.1.1 | used 10.244.2.0/24 via 192.168.56.22, used 10.244.1.0/24 dev cni0',
+        'node-2 on 10.244.2.0/24 | targetBridge:bridge cni0 10.244.2.1, targetVeth:veth veth veth-web, target:pod web 10.244.2.2 | used 10.244.1.0/24 via 192.168.56.21, used 10.244.2.0/24 dev cni0',
+        'good: node-1: DNAT, 10.244.2.0/24 via 192.168.56.22 · there · target · arrives',
+        'good: node-2: 10.244.1.0/24 via 192.168.56.21 · back · caller · arrives',
+        'eth0 | good · 10.244.1.2 ▸ 10.244.2.2',
+      ],
+    ],
+    [
       'ends at a Service without rules',
       [['pod/ana', 'service/shop'], has(service({}, 'shop'))],
       [
@@ -233,6 +245,30 @@ cases(
         'good: node-1: 192.168.56.0/24 dev eth0 · there · target · arrives',
         'good: node-3: 10.244.1.0/24 via 192.168.56.21 · back · caller · arrives',
         'eth0 | good · 10.244.1.2 ▸ 192.168.56.23',
+      ],
+    ],
+    [
+      "begins at a pod on a machine's own network",
+      [['pod/agent', 'pod/web'], has(onHost)],
+      [
+        'good: agent reaches web, there and back',
+        'node-3 on | caller:process agent hostNetwork | used 10.244.2.0/24 via 192.168.56.22',
+        'node-2 on 10.244.2.0/24 | targetBridge:bridge cni0 10.244.2.1, targetVeth:veth veth veth-web, target:pod web 10.244.2.2 | used 192.168.56.0/24 dev eth0, used 10.244.2.0/24 dev cni0',
+        'good: node-3: 10.244.2.0/24 via 192.168.56.22 · there · target · arrives',
+        'good: node-2: 192.168.56.0/24 dev eth0 · back · caller · arrives',
+        'eth0 | good · 192.168.56.23 ▸ 10.244.2.2',
+      ],
+    ],
+    [
+      'passes no bridge if the machine has a route to the pod',
+      [PAIR, ({ veths }) => veths('node-1').set('10.244.1.2', { device: 'veth-ana' })],
+      [
+        'good: ana reaches web, there and back',
+        'node-1 on 10.244.1.0/24 | caller:pod ana 10.244.1.2, callerVeth:veth veth veth-ana | used 10.244.2.0/24 via 192.168.56.22, used 10.244.1.0/24 dev cni0',
+        'node-2 on 10.244.2.0/24 | targetBridge:bridge cni0 10.244.2.1, targetVeth:veth veth veth-web, target:pod web 10.244.2.2 | used 10.244.1.0/24 via 192.168.56.21, used 10.244.2.0/24 dev cni0',
+        'good: node-1: 10.244.2.0/24 via 192.168.56.22 · there · target · arrives',
+        'good: node-2: 10.244.1.0/24 via 192.168.56.21 · back · caller · arrives',
+        'eth0 | good · 10.244.1.2 ▸ 10.244.2.2',
       ],
     ],
     [
@@ -341,6 +377,22 @@ cases(
       'ana reaches dns',
     ],
     ['is made by a pod of the named node', [['node/node-2', 'pod/ana']], 'web reaches ana'],
+    [
+      "prefers the user's pod to the system's on the same node",
+      [
+        ['pod/ana'],
+        loses(podOf('web')),
+        loses(podOf('db')),
+        runs('zoe', '1.3', { metadata: { namespace: 'shop' } }),
+        runs('dns', '1.4', ofSystem),
+      ],
+      'ana reaches zoe',
+    ],
+    [
+      'is made by the first by name',
+      [[], steady('db 3.2', WEB_IP), steady('web 2.2', DB_IP), steady('ana 1.2', WEB_IP), steady('web 2.2', DB_IP)],
+      'ana reaches web',
+    ],
     ['is made by the laptop', [['laptop', 'pod/web', 'pod-network']], 'The request to web is lost on laptop'],
     [
       'goes to a pod that stays',
@@ -922,4 +974,9 @@ test.each([
       .map((place) => hasReached({ [direction]: { reached } } as never, direction, place))
       .join(' '),
   ).toBe(expected);
+});
+
+test("a change is told for the lesson's caller, although the user has called from elsewhere before", () => {
+  const { changed } = replay([calls({ from: 'node-3', ip: WEB_IP })], [noRouteThere]);
+  expect(changed.map(({ sentence }) => sentence)).toEqual(['node-1 loses its route to 10.244.2.0/24.']);
 });

@@ -226,6 +226,24 @@ cases(
       ],
     ],
     [
+      'has the latest decision of all copies',
+      [
+        waits,
+        runs({ decisions: [] }, {}, 'cp-2/kube-scheduler'),
+        decides('a', nowhere),
+        ({ state, memory }) =>
+          Object.assign(state.processes.get('cp-2/kube-scheduler')!.memory as object, {
+            decisions: [{ ...memory.decisions[0], ...preempts, atUs: 0 }],
+          }),
+      ],
+      ['broken: a fits on none of 3 nodes', 'broken: Pending: no node fits'],
+    ],
+    [
+      'does not repeat the report of a refusal',
+      [has(pod('a', undefined, scheduled({ reason: 'Unschedulable', message: '0/3' }))), decides('a', nowhere)],
+      ['broken: a fits on none of 3 nodes', 'broken: Pending: no node fits'],
+    ],
+    [
       'has lost its binding',
       [waits, decides('a')],
       [
@@ -388,6 +406,11 @@ cases(
     ],
     ['preempts', [[pod('a', undefined, { status: { nominatedNodeName: 'node-1' } }), pod('b')]], 'a'],
     ['is a replica that waits', [[replica('a'), pod('other'), replica('b', 'node-1', bornAt(20))]], 'a'],
+    [
+      'is no replica of another workload',
+      [[pod('a', undefined, { metadata: ownedBy('Job', 'once') }), replica('b', 'node-1')]],
+      'b',
+    ],
     [
       'is no namesake in another namespace',
       [[replica('a', undefined, { metadata: { namespace: 'shop' } }), replica('b', 'node-1')]],
@@ -679,6 +702,22 @@ cases(
     ['go first to the nodes that fit', [three, 5], 'ab Taint, fg full, x fits 9, y fits 9, z fits 9 chosen'],
     ['keep the chosen node apart', [three, 4], 'ab Taint, fg full, xy fits 9, z fits 9 chosen'],
     [
+      'go to the nodes without room before others',
+      [[group(0, 'NodeResourcesFit', 'fg'), group(1, 'Taint', 'ab')], 3],
+      'ab Taint, f full, g full',
+    ],
+    ['give nodes that fit as many as are left', [[group(4, '', 'abcd')], 3], 'a fits 9, b fits 9, cd fits 9'],
+    [
+      'show joined refusals after the last of their filters',
+      [[group(0, 'Taint', 'a'), group(1, 'Ports', 'c'), group(4, '', 'z')], 2, { step: { at: 'filter', order: 1 } }],
+      'ac various lit, z',
+    ],
+    [
+      'try no pod on a row of several nodes',
+      [three, 4, { pod: { isBound: false, request: 1 } }],
+      'ab Taint, fg full, xy fits 9, z fits 9 chosen tried inside',
+    ],
+    [
       'join the refusals',
       [[group(0, 'Taint', 'a', 2), group(1, 'Ports', 'c', 1), group(4, '', 'zy')], 3],
       'y fits 9, z fits 9 chosen, ac +3 various',
@@ -897,6 +936,27 @@ cases(
       ],
     ],
     [
+      'sums up two pods if the one in focus was not told last',
+      [[], [arrives('a', 'b'), chooses('b', 'a'), binds('a', 'b')]],
+      [
+        'b has no node, so it enters the queue. | api=API server → queue: b | ba',
+        'Only node-2 passes every filter, so no score is needed. | scheduler → node/node-2: wins | ba',
+        'The binding writes node-2 into the pod. The scheduler is done. | queue → node/node-2: b | a',
+        'Next, a goes to node-2: the only one left. | queue → node/node-2: a',
+        'Each pod is placed on its own: 2 bound, 0 Pending. | scheduler → api=API server: 2 bound',
+        'waits 6 s',
+      ],
+    ],
+    [
+      'does not tell a further pod before its binding',
+      [[], [arrives('a', 'b'), decides('a', refuses({})), chooses('b')]],
+      [
+        'a has no node, so it enters the queue. | api=API server → queue: a | ab',
+        'The pod is refused before any node is examined. It stays Pending. | scheduler → queue: a | ab',
+        'waits 6 s',
+      ],
+    ],
+    [
       'needs no sum if each pod was told',
       [[], [arrives('a', 'b'), chooses('a'), binds('a'), decides('b', nowhere)]],
       [
@@ -936,4 +996,23 @@ test('the replay looks again after a write, after an attempt, and every 50 ms', 
   expect([waits, chooses('a'), binds('a'), freezes, passes(49_999), passes(1)].map(stepsAfter)).toEqual([
     0, 2, 1, 0, 0, 1,
   ]);
+});
+
+test('in a replay, a pod is drawn on its node only once its binding is told', () => {
+  const cluster = threeNodes();
+  const narrator = schedulerMechanism.narrate(cluster.subject(), changeOf());
+  together(arrives('a', 'b'), chooses('a', 'b'), binds('a', 'b'))(cluster);
+  const blocks = narrator
+    .after(undefined)
+    .map(({ picture }) => picture.groups.flatMap(({ nodes }) => nodes.items.flatMap((each) => each.blocks)).length);
+  expect(blocks).toEqual([0, 0, 1, 2]);
+});
+
+test('a node that loses power is marked at once', () => {
+  const cluster = arranged(isBound, decides('a', byPoints));
+  const marks = () =>
+    pictureOf(cluster).groups.flatMap(({ nodes }) => nodes.items.flatMap(({ mark }) => mark?.text ?? []));
+  expect(marks()).toEqual([]);
+  cluster.host('node-1').powered = false;
+  expect(marks()).toEqual(['no power']);
 });
