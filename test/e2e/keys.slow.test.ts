@@ -40,10 +40,7 @@ test('a new user can type the shown command, answer with a digit and go on with 
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 }, 180_000);
 
-test('Enter offers each command of a step once, even while one is running', {
-  ...VARIATION,
-  timeout: 180_000,
-}, async () => {
+test('Enter offers each command of a step once, even while one is running', VARIATION, async () => {
   const app = await openLesson('service-selector', 'es');
   app.press('enter', 'enter', 'enter', 'enter');
   await app.sees(/Connection refused[\s\S]*Enter ▸ cambios recientes/, timeoutMs);
@@ -51,7 +48,7 @@ test('Enter offers each command of a step once, even while one is running', {
   await app.sees(textFor('es').lesson.noCommand);
 });
 
-test('a wide table is not wrapped, and the pager shows the rest', { ...VARIATION, timeout: 180_000 }, async () => {
+test('a wide table is not wrapped, and the pager shows the rest', VARIATION, async () => {
   const app = await openLesson('etcd-farewell', 'en');
   app.type('ssh cp-1 etcdctl endpoint status -w table\r');
   await app.sees(/more columns.*\| +ENDPOINT +\| +ID +\|/s, timeoutMs);
@@ -71,7 +68,7 @@ test('less takes the whole screen, finds a word, and gives the screen back', asy
   expect(app.screen()).not.toContain('Allocatable');
 }, 180_000);
 
-test('the shell explains how to leave vi before it opens', { ...VARIATION, timeout: 180_000 }, async () => {
+test('the shell explains how to leave vi before it opens', VARIATION, async () => {
   const programs = mkdtempSync(join(tmpdir(), 'k8sd-editor-'));
   writeFileSync(join(programs, 'vi'), '#!/bin/sh\n', { mode: 0o755 });
   const PATH = `${programs}:${process.env['PATH']}`;

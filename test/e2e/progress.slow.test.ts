@@ -29,10 +29,7 @@ function open(...args: readonly string[]): TerminalUser {
 const progressOf = (id: string) =>
   JSON.parse(readFileSync(join(home, 'k8s-descompuesto/progress.json'), 'utf8')).lessons[id];
 
-test('a lesson is solved even if the learner continues before the goal has held long enough', {
-  ...VARIATION,
-  timeout: 180_000,
-}, async () => {
+test('a lesson is solved even if the learner continues before the goal has held long enough', VARIATION, async () => {
   const app = open('learn', 'service-selector');
   await app.sees('1/5 · ', timeoutMs);
   app.press('f6');
@@ -83,7 +80,7 @@ test('the cluster is restored after quitting and after the program was killed', 
   await again.sees(/mine +Active[\s\S]*yours +Active/, timeoutMs);
 }, 240_000);
 
-test('a step that needs a skipped command names it', { ...VARIATION, timeout: 180_000 }, async () => {
+test('a step that needs a skipped command names it', VARIATION, async () => {
   const app = open('learn', 'press-enter');
   await app.sees('1/6 · ', timeoutMs);
   app.press('f6');
@@ -98,10 +95,7 @@ test('a step that needs a skipped command names it', { ...VARIATION, timeout: 18
   expect(app.screen()).not.toContain('This page needs');
 });
 
-test('a single wrong word or key neither restarts the lesson, reveals the answer nor quits', {
-  ...VARIATION,
-  timeout: 180_000,
-}, async () => {
+test('a single wrong word or key neither restarts the lesson, reveals the answer nor quits', VARIATION, async () => {
   const app = open('learn', 'first-look');
   await app.sees('1/6 · ', timeoutMs);
   app.enters('restart');
