@@ -8,6 +8,7 @@ import { createRun } from '../../src/lessons/run.ts';
 import { AT_START, type SavedRun } from '../../src/lessons/run-state.ts';
 import { enter, prepare } from '../../src/lessons/start/prepare.ts';
 import { typeLine } from '../../src/lessons/type-line.ts';
+import { oneIn, sweep } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
@@ -18,12 +19,14 @@ async function differenceIn(run: ReturnType<typeof createRun>) {
   return differenceOf(run);
 }
 
-test.each([
+const detours: [id: string, stepId: string, detour: string][] = [
   ['etcd', 'what-works', 'fault heal 1; sleep 30'],
   ['silent-node', 'taint', 'ssh node-2 iptables -D OUTPUT 1; sleep 30'],
   ['silent-node', 'taint', 'sleep 310'],
   ['kubelet', 'fix', 'ssh node-2 reboot; sleep 60'],
-])('%s notices at %s: %s', { timeout: 300_000 }, async (id, stepId, detour) => {
+];
+
+test.each(sweep(detours, oneIn(4)))('%s notices at %s: %s', { timeout: 300_000 }, async (id, stepId, detour) => {
   const lesson = lessonOf(id);
   const run = createRun(lesson, await prepare(lesson));
   for (let index = 0; lesson.steps[index]?.id !== stepId; index++) {

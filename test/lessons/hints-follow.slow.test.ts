@@ -6,6 +6,7 @@ import { loadLessons } from '../../src/lessons/load.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { enter, type Prepared, prepare } from '../../src/lessons/start/prepare.ts';
 import { viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
+import { oneIn, sweep, VARIATION } from '../support/sweep.ts';
 import { lessons as builtIn } from './all-lessons.ts';
 
 const fixtures = loadLessons(nodeFiles, [fileURLToPath(new URL('hinted', import.meta.url))]);
@@ -94,7 +95,7 @@ test('a remark or a hint of one task does not return in a later one, also in a s
 
 const denyAll = `echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"shut"},"spec":{"podSelector":{}}}' > shut.json`;
 
-test.each([
+const mistakes: [lines: string[], blamed: string, undos: number][] = [
   [
     ['kubectl cordon node-1 node-2 node-3', 'kubectl scale deploy web --replicas=5'],
     'kubectl cordon node-1 node-2 node-3',
@@ -115,7 +116,9 @@ test.each([
     'ssh node-1 systemctl stop kubelet',
     2,
   ],
-])('after %j, the next hint names `%s`', async (lines, blamed, undos) => {
+];
+
+test.each(sweep(mistakes, oneIn(5)))('after %j, the next hint names `%s`', async (lines, blamed, undos) => {
   const { type, hint } = await open('three-tasks', lines.join().includes('scheduler') ? 'four' : 'five');
   await type(...lines);
   const given = await hint();
@@ -125,6 +128,7 @@ test.each([
 
 test.each(['/root', '/var/tmp'])(
   'a command that an earlier task has asked for is not blamed: mv to %s',
+  VARIATION,
   async (folder) => {
     const { run, type, hint } = await open();
     await type('kubectl scale deploy web --replicas=4');
@@ -138,42 +142,50 @@ test.each(['/root', '/var/tmp'])(
   },
 );
 
-test('the hint names the copy that sed has left beside a manifest, and goes with the next change', async () => {
-  const { type, hint, view } = await open('mended-and-still', 'scaled');
-  const folder = '/etc/kubernetes/manifests';
-  await type(
-    `ssh cp-1 sed -i.bak s/period=90/period=90s/ ${folder}/kube-controller-manager.yaml`,
-    'kubectl label pods -n kube-system -l k8s-app=kube-dns k8s-app=coredns --overwrite',
-  );
-  await hint();
-  expect(view().hints).toEqual([expect.stringMatching(/^Your command `ssh cp-1 sed -i.bak .*yaml\.bak/)]);
-  await type(`ssh cp-1 rm ${folder}/kube-controller-manager.yaml.bak`);
-  expect(view().hints).toEqual([]);
-});
+test(
+  'the hint names the copy that sed has left beside a manifest, and goes with the next change',
+  VARIATION,
+  async () => {
+    const { type, hint, view } = await open('mended-and-still', 'scaled');
+    const folder = '/etc/kubernetes/manifests';
+    await type(
+      `ssh cp-1 sed -i.bak s/period=90/period=90s/ ${folder}/kube-controller-manager.yaml`,
+      'kubectl label pods -n kube-system -l k8s-app=kube-dns k8s-app=coredns --overwrite',
+    );
+    await hint();
+    expect(view().hints).toEqual([expect.stringMatching(/^Your command `ssh cp-1 sed -i.bak .*yaml\.bak/)]);
+    await type(`ssh cp-1 rm ${folder}/kube-controller-manager.yaml.bak`);
+    expect(view().hints).toEqual([]);
+  },
+);
 
-test('with two members of etcd off, the hint names the one that the lesson has not asked for', async () => {
+test('with two members of etcd off, the hint names the one that the lesson has not asked for', VARIATION, async () => {
   const { type, hint, view } = await open('etcd', 'elected');
   await type('fault inject power cp-1', 'fault inject power cp-3');
   await hint();
   expect(view().hints).toEqual([expect.stringMatching(/^Your command `fault inject power cp-1` .* `undo` 2 times/)]);
 });
 
-test('the note on a repair names the change that has let the pod start, although the learner took it back', async () => {
-  const { run, type } = await open('absent-guard', 'guard');
-  const policy = (value: string) =>
-    `kubectl patch validatingwebhookconfiguration guard --type=json -p '[{"op":"replace","path":"/webhooks/0/failurePolicy","value":"${value}"}]'`;
-  await type(
-    policy('Ignore'),
-    'sleep 300',
-    'kubectl rollout restart deployment guard -n guard',
-    policy('Fail'),
-    'sleep 300',
-    'true',
-  );
-  expect(run.moments().map(({ repair }) => repair?.text)).toEqual([
-    { en: 'failurePolicy Fail → Ignore for a while', es: 'failurePolicy Fail → Ignore por un rato' },
-  ]);
-});
+test(
+  'the note on a repair names the change that has let the pod start, although the learner took it back',
+  VARIATION,
+  async () => {
+    const { run, type } = await open('absent-guard', 'guard');
+    const policy = (value: string) =>
+      `kubectl patch validatingwebhookconfiguration guard --type=json -p '[{"op":"replace","path":"/webhooks/0/failurePolicy","value":"${value}"}]'`;
+    await type(
+      policy('Ignore'),
+      'sleep 300',
+      'kubectl rollout restart deployment guard -n guard',
+      policy('Fail'),
+      'sleep 300',
+      'true',
+    );
+    expect(run.moments().map(({ repair }) => repair?.text)).toEqual([
+      { en: 'failurePolicy Fail → Ignore for a while', es: 'failurePolicy Fail → Ignore por un rato' },
+    ]);
+  },
+);
 
 test('the note on an added file ends when the file is removed again', async () => {
   const { run, type } = await open('kubelet', 'static');

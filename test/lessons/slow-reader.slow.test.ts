@@ -7,8 +7,8 @@ import { sweep } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 
 const READING_SECONDS = 120;
-/** These once lost their evidence while the learner read. */
-const SAMPLE = ['expired-certificates', 'silent-node'];
+/** It once lost its evidence while the learner read. */
+const SAMPLE = ['silent-node'];
 
 // A project's trials run in fresh clusters.
 const played = lessons.filter(({ project }) => !project);

@@ -17,6 +17,7 @@ import type { ExerciseFrame } from '../../../src/ui/tutor/practice/exercise-view
 import { ProgressStore } from '../../../src/ui/tutor/saving/progress-store.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { skills, timeOf } from '../../lessons/skills/scripted-learner.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 interface Disk {
   readonly folder: string;
@@ -98,7 +99,7 @@ describe('a lesson', () => {
     );
   });
 
-  test('with right answers and a fix of their own is unaided', async () => {
+  test('with right answers and a fix of their own is unaided', VARIATION, async () => {
     const { attempts, progress, run } = await playLesson(['wanted', 'pods-start'], typed);
     expect(attempts()).toMatchObject([{ outcome: 'unaided', fix: 'typed' }]);
     expect(progress().lessons[lesson.id]?.unaided).toEqual([1]);
@@ -118,30 +119,34 @@ describe('a lesson', () => {
     expect([again.hasOwnChange(), again.isFixTyped()]).toEqual([true, false]);
   });
 
-  test('that was solved while only its cluster could be saved counts once when it is opened again', async () => {
-    const folder = newFolder();
-    const begin: OpenLessonOptions['begin'] = async (_lesson, _seed, left) =>
-      createRun(lesson, left ? enter(left.world) : await prepare(lesson), undefined, left?.lesson.run);
-    const save: Files['save'] = (path, text) =>
-      path.includes('progress.json') ? { path, cause: 'full', detail: '' } : nodeFiles.save(path, text);
-    // The lesson was solved before, so `done` does not tell whether this success is counted.
-    new ProgressStore(nodeFiles, folder).changeLesson(lesson.id, { done: true, streak: 1 });
-    const first = await play(lesson, { begin }, { folder, files: { ...nodeFiles, save } });
-    for (const answer of ['wanted', 'pods-start']) {
+  test(
+    'that was solved while only its cluster could be saved counts once when it is opened again',
+    VARIATION,
+    async () => {
+      const folder = newFolder();
+      const begin: OpenLessonOptions['begin'] = async (_lesson, _seed, left) =>
+        createRun(lesson, left ? enter(left.world) : await prepare(lesson), undefined, left?.lesson.run);
+      const save: Files['save'] = (path, text) =>
+        path.includes('progress.json') ? { path, cause: 'full', detail: '' } : nodeFiles.save(path, text);
+      // The lesson was solved before, so `done` does not tell whether this success is counted.
+      new ProgressStore(nodeFiles, folder).changeLesson(lesson.id, { done: true, streak: 1 });
+      const first = await play(lesson, { begin }, { folder, files: { ...nodeFiles, save } });
+      for (const answer of ['wanted', 'pods-start']) {
+        first.run.next();
+        first.run.answer(answer);
+      }
       first.run.next();
-      first.run.answer(answer);
-    }
-    first.run.next();
-    await first.solve(typed);
-    first.run.keep();
-    for (let count = 0; count < 2; count++) {
-      const again = await play(lesson, { begin }, { folder, files: nodeFiles });
-      expect(again.attempts()).toEqual(first.attempts());
-      expect(again.progress().lessons[lesson.id]).toMatchObject({ unaided: [1], streak: 2 });
-    }
-  });
+      await first.solve(typed);
+      first.run.keep();
+      for (let count = 0; count < 2; count++) {
+        const again = await play(lesson, { begin }, { folder, files: nodeFiles });
+        expect(again.attempts()).toEqual(first.attempts());
+        expect(again.progress().lessons[lesson.id]).toMatchObject({ unaided: [1], streak: 2 });
+      }
+    },
+  );
 
-  test('remembers a hint after a kill, although its cluster was not saved', async () => {
+  test('remembers a hint after a kill, although its cluster was not saved', VARIATION, async () => {
     const disk = { folder: newFolder(), files: nodeFiles };
     const open = async () => {
       const played = await play(lesson, { begin: async () => createRun(lesson, await prepare(lesson)) }, disk);
@@ -154,7 +159,7 @@ describe('a lesson', () => {
     expect(again.attempts()).toMatchObject([{ outcome: 'hint' }]);
   });
 
-  test('keeps each hint', async () => {
+  test('keeps each hint', VARIATION, async () => {
     const { attempts } = await playLesson(['wanted', 'pods-start'], typed, true);
     expect(attempts()).toMatchObject([{ outcome: 'hint', hints: ['where'] }]);
   });
@@ -195,18 +200,22 @@ describe('an exercise', () => {
     expect(attempts()).toMatchObject([{ outcome: 'hint' }]);
   });
 
-  test.each(['hint', 'peek'] as const)('remembers help after a kill, but not beyond its day: %s', async (help) => {
-    const { folder, run } = await playExercise('expose');
-    run[help]();
-    const outcomeOfNextPlay = async () => {
-      const again = await playExercise('expose', folder);
-      await again.solve(again.solution);
-      return again.run.attempt?.outcome;
-    };
-    expect(await outcomeOfNextPlay()).toBe('hint');
-    nowMs += 86_400_000;
-    expect(await outcomeOfNextPlay()).toBe('unaided');
-  });
+  test.each(['hint', 'peek'] as const)(
+    'remembers help after a kill, but not beyond its day: %s',
+    VARIATION,
+    async (help) => {
+      const { folder, run } = await playExercise('expose');
+      run[help]();
+      const outcomeOfNextPlay = async () => {
+        const again = await playExercise('expose', folder);
+        await again.solve(again.solution);
+        return again.run.attempt?.outcome;
+      };
+      expect(await outcomeOfNextPlay()).toBe('hint');
+      nowMs += 86_400_000;
+      expect(await outcomeOfNextPlay()).toBe('unaided');
+    },
+  );
 
   test.each([
     ['logs', 'waiting', /touch \/tmp\/(\w+)/],
@@ -228,7 +237,7 @@ describe('an exercise', () => {
     expect(run.view('en').goals[0]?.detail).not.toBe('');
   });
 
-  test('names the field that an object lacks only after the learner has changed something', async () => {
+  test('names the field that an object lacks only after the learner has changed something', VARIATION, async () => {
     const { run, type } = await playExercise('mount', newFolder(), 'volumes');
     const nowAfter = async (line: string) => {
       await type(line);

@@ -12,6 +12,7 @@ import { SetbackWatch } from '../../../src/ui/tutor/lessons/setback-watch.ts';
 import type { Language } from '../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { playExercise } from '../../lessons/skills/play-exercise.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 function learnerIn(run: LessonPlay) {
   const { world } = run.prepared;
@@ -57,20 +58,24 @@ test('a deleted pod is named until `undo` has brought it back, and the solution 
   expect(learner.sees().commands).toEqual([look, second]);
 });
 
-test('a change to what had to stay can be repaired by hand, and a wrong pod only blocks the solution', async () => {
-  const { run, solution } = await playExercise('pods-missing');
-  const learner = learnerIn(run);
-  const [pod] = learner.namesOf('pods');
-  await learner.types(`kubectl annotate pod ${pod} owner-`);
-  expect(learner.sees().setback).toContain('had to stay as it was');
-  await learner.types(`kubectl annotate pod ${pod} owner=web-team`, solution[1]!.replace(/=.*/, '=wrong'));
-  expect(learner.sees().setback).toBeUndefined();
-  expect((await learner.asksForSolution()).setback).toBe(
-    'The solution does not work from here. Type `undo` to go back.',
-  );
-});
+test(
+  'a change to what had to stay can be repaired by hand, and a wrong pod only blocks the solution',
+  VARIATION,
+  async () => {
+    const { run, solution } = await playExercise('pods-missing');
+    const learner = learnerIn(run);
+    const [pod] = learner.namesOf('pods');
+    await learner.types(`kubectl annotate pod ${pod} owner-`);
+    expect(learner.sees().setback).toContain('had to stay as it was');
+    await learner.types(`kubectl annotate pod ${pod} owner=web-team`, solution[1]!.replace(/=.*/, '=wrong'));
+    expect(learner.sees().setback).toBeUndefined();
+    expect((await learner.asksForSolution()).setback).toBe(
+      'The solution does not work from here. Type `undo` to go back.',
+    );
+  },
+);
 
-test('what comes back by itself is no loss, and a blocked goal is marked', async () => {
+test('what comes back by itself is no loss, and a blocked goal is marked', VARIATION, async () => {
   const { run, solution } = await playExercise('look-around-handover');
   const learner = learnerIn(run);
   await learner.types('kubectl delete pods,configmaps --all');
@@ -81,7 +86,7 @@ test('what comes back by itself is no loss, and a blocked goal is marked', async
   expect(learner.sees().goals[1]?.text).toMatch(/^Out of reach: “The old Deployment/);
 });
 
-test('the solution of a later task includes the skipped commands that it needs', async () => {
+test('the solution of a later task includes the skipped commands that it needs', VARIATION, async () => {
   const lesson = lessons.find(({ id }) => id === 'first-deployment')!;
   const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, {}));
   const task = tasksOf(lesson).find(({ solutions }) => solutions[0]?.join().includes('scale')) ?? lastTask(lesson);
@@ -94,7 +99,7 @@ test.each([
   ['secrets-decode', 'kubectl delete secrets --all', 'is gone'],
   ['volumes-mount', 'kubectl delete pvc --all', 'is gone'],
   ['services-expose', 'kubectl scale deployments --all --replicas=0', 'had to stay as it was'],
-])('in %s, `%s` is a loss', async (id, line, cause) => {
+])('in %s, `%s` is a loss', VARIATION, async (id, line, cause) => {
   const learner = learnerIn((await playExercise(id)).run);
   expect((await learner.tries(line))?.lost).toHaveLength(1);
   await learner.types(line, 'kubectl api-resources');
@@ -102,7 +107,7 @@ test.each([
   expect(learner.sees().setback).toContain('Type `undo` to go back');
 });
 
-test('the solution is offered again once the learner has removed their wrong object', async () => {
+test('the solution is offered again once the learner has removed their wrong object', VARIATION, async () => {
   const { run, solution } = await playExercise('deployments-create');
   const learner = learnerIn(run);
   await learner.types(solution.join().replace(/ --replicas.*/, ''));

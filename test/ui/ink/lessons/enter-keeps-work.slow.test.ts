@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { bootedWorld } from '../../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import type { TutorOpening } from '../../../../src/ui/tutor/set-up.ts';
+import { oneIn, sweep } from '../../../support/sweep.ts';
 import { openTutor } from '../open-tutor.ts';
 
 const patience = { timeout: 300_000 };
@@ -34,7 +35,7 @@ test('Enter continues an unfinished exam, whatever the plan asks for', patience,
     [{ exam: { certificate: 'CKAD', tasks: 2, seed: 2 } }, 'D', 'enter', 'enter'],
     [{}, 'E', 'C', '+', 'enter', 'enter'],
   ];
-  for (const [opening, ...keys] of ways) {
+  for (const [opening, ...keys] of sweep(ways, oneIn(4))) {
     const app = await open(opening, home);
     app.press(...keys);
     await app.sees('Cluster 1 · context');

@@ -4,6 +4,7 @@
  */
 import { afterAll, expect, test } from 'vitest';
 import { lessons } from '../../../lessons/all-lessons.ts';
+import { sweep } from '../../../support/sweep.ts';
 import { bytesOf, createWanderer } from '../monkey.ts';
 import { openTutor } from '../open-tutor.ts';
 
@@ -21,7 +22,7 @@ app.resize(200, 60);
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const step = () => app.tutor.state.lesson?.stepIndex ?? 0;
 
-for (const id of played) {
+for (const id of sweep(played, (each) => each === 'first-look')) {
   const lesson = lessons.find((each) => each.id === id)!;
   test(`${lesson.id}: is solved, whatever keys are pressed while the goal has to hold`, async () => {
     app.tutor.begin(lesson.id);

@@ -14,6 +14,7 @@ import { InputError } from '../../../../src/platform/input-error.ts';
 import { createProofs } from '../../../../src/ui/tutor/practice/proofs.ts';
 import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
+import { sweep, VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 const both = (text: string) => ({ en: text, es: text });
@@ -35,7 +36,7 @@ const drill = (name: string, skill: string, more = {}) =>
 
 const files = [
   drill('one', 'look-around'),
-  drill('unprovable', 'logs', { solutions: ['true'] }),
+  drill('unprovable', 'logs', { solutions: ['false'] }),
   drill('two', 'manifests', { hardening: 1 }),
   drill('three', 'labels'),
   fileOf('guess', 'pods', {
@@ -169,7 +170,7 @@ test('a day continues after quitting, passes over what cannot be proved, and end
   expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
 });
 
-test('a skipped exercise proves nothing, and its end leads to its lesson', async () => {
+test('a skipped exercise proves nothing, and its end leads to its lesson', VARIATION, async () => {
   const home = homeWith();
   const app = await home.open('practice:look-around', 'es');
   await app.run('saltar');
@@ -181,7 +182,7 @@ test('a skipped exercise proves nothing, and its end leads to its lesson', async
   expect(app.tutor.state.lesson?.id).toBe('first-pod');
 });
 
-test.each([
+const predictions = [
   { how: 'a right answer', lines: [], outcome: 'unaided' },
   { how: 'a hint', lines: ['hint'], outcome: 'hint' },
   { how: 'the warning of the X-ray', lines: ['xray'], outcome: 'unaided' },
@@ -189,16 +190,21 @@ test.each([
   { how: 'why', lines: ['why', 'why'], outcome: 'hint' },
   { how: 'a change that is undone', lines: ['kubectl create configmap x', 'undo'], outcome: 'hint' },
   { how: 'a look at the next step', lines: ['next', 'next', 'back', 'back'], outcome: 'skipped' },
-])('a prediction with $how counts as $outcome', async ({ lines, outcome }) => {
-  const home = homeWith();
-  const app = await home.open('practice:pods');
-  await expectNoOffer(app);
-  for (const line of lines) await app.run(line);
-  await answer(app, 'Active');
-  expect(home.results()).toEqual([`exercise-guess ${outcome}`]);
-});
+];
 
-test('the solution of a prediction names the answer, and then the cluster shows it', async () => {
+test.each(sweep(predictions, ({ how }) => how === 'the X-ray'))(
+  'a prediction with $how counts as $outcome',
+  async ({ lines, outcome }) => {
+    const home = homeWith();
+    const app = await home.open('practice:pods');
+    await expectNoOffer(app);
+    for (const line of lines) await app.run(line);
+    await answer(app, 'Active');
+    expect(home.results()).toEqual([`exercise-guess ${outcome}`]);
+  },
+);
+
+test('the solution of a prediction names the answer, and then the cluster shows it', VARIATION, async () => {
   const home = homeWith();
   const app = await home.open('practice:pods');
   for (const line of ['solution', 'solution']) await app.run(line);
@@ -206,21 +212,25 @@ test('the solution of a prediction names the answer, and then the cluster shows 
   expect(home.results()).toEqual(['exercise-guess solution']);
 });
 
-test('the solution of a hardening drill is offered as one command, and the drill stays on the path', async () => {
-  const home = homeWith();
-  const app = await home.open('practice:hardening');
-  for (const isSwitched of [false, true]) expect(app.tutor.cluster.scene('en', isSwitched).kind).toBe('empty');
-  for (const line of ['solution', 'solution', '', '']) await app.run(line);
-  await app.sees('Solved');
-  expect(app.tutor.cluster.scene('en').notes).toContainEqual(
-    expect.objectContaining({ text: 'ConfigMap two created' }),
-  );
-  for (const line of ['', '']) await app.run(line);
-  await app.sees('Enter ▸ the next hardening drills');
-  expect(home.results()).toEqual(['exercise-two solution']);
-});
+test(
+  'the solution of a hardening drill is offered as one command, and the drill stays on the path',
+  VARIATION,
+  async () => {
+    const home = homeWith();
+    const app = await home.open('practice:hardening');
+    for (const isSwitched of [false, true]) expect(app.tutor.cluster.scene('en', isSwitched).kind).toBe('empty');
+    for (const line of ['solution', 'solution', '', '']) await app.run(line);
+    await app.sees('Solved');
+    expect(app.tutor.cluster.scene('en').notes).toContainEqual(
+      expect.objectContaining({ text: 'ConfigMap two created' }),
+    );
+    for (const line of ['', '']) await app.run(line);
+    await app.sees('Enter ▸ the next hardening drills');
+    expect(home.results()).toEqual(['exercise-two solution']);
+  },
+);
 
-test('a repair from the incidents keeps whole commands out of its hints', async () => {
+test('a repair from the incidents keeps whole commands out of its hints', VARIATION, async () => {
   const home = homeWith([], { 'first-pod': { step: 0, done: true, unaided: [] } });
   const app = await home.open('practice:ingress');
   await app.run('');
@@ -233,7 +243,7 @@ test('a repair from the incidents keeps whole commands out of its hints', async 
   expect(readdirSync(home.folder)).toEqual(['progress.json', 'progress.json.bak']);
 });
 
-test('with nothing to practise, one sentence says what to do', async () => {
+test('with nothing to practise, one sentence says what to do', VARIATION, async () => {
   const app = await homeWith().open('practice');
   await app.sees('finish a lesson first');
   for (const [id, sentence] of [
@@ -264,24 +274,28 @@ test('the placement marks what was solved, and Enter opens the lesson to begin w
   expect(app.tutor.state.lesson?.id).toBe('rolling-update');
 });
 
-test('the placement offers an experienced user the inside, an incident and a project, each on its digit', async () => {
-  const app = await homeWith().open('placement');
-  await app.run('');
-  for (let task = 0; task < 3; task++) {
-    await solve(app, 'one');
+test(
+  'the placement offers an experienced user the inside, an incident and a project, each on its digit',
+  VARIATION,
+  async () => {
+    const app = await homeWith().open('placement');
     await app.run('');
-  }
-  expect(app.screen()).toMatch(
-    /1 +The inside.*2 +An incident.*3 +A project.*Enter ▸ begin: What happens when you press Enter/s,
-  );
-  const begin = vi.spyOn(app.tutor, 'begin').mockImplementation(() => {});
-  for (const line of ['1', '2', '3', '', '4']) await app.run(line);
-  const incident = app.tutor.options.lessons.nextIncident?.();
-  expect(begin.mock.calls.flat()).toEqual(['press-enter', incident, 'my-scheduler', 'press-enter']);
-  expect(app.screen()).toContain('The options are 1 to 3.');
-});
+    for (let task = 0; task < 3; task++) {
+      await solve(app, 'one');
+      await app.run('');
+    }
+    expect(app.screen()).toMatch(
+      /1 +The inside.*2 +An incident.*3 +A project.*Enter ▸ begin: What happens when you press Enter/s,
+    );
+    const begin = vi.spyOn(app.tutor, 'begin').mockImplementation(() => {});
+    for (const line of ['1', '2', '3', '', '4']) await app.run(line);
+    const incident = app.tutor.options.lessons.nextIncident?.();
+    expect(begin.mock.calls.flat()).toEqual(['press-enter', incident, 'my-scheduler', 'press-enter']);
+    expect(app.screen()).toContain('The options are 1 to 3.');
+  },
+);
 
-test('the placement begins no task after ten minutes', async () => {
+test('the placement begins no task after ten minutes', VARIATION, async () => {
   const app = await homeWith().open('placement');
   await app.run('');
   await solve(app, 'one');

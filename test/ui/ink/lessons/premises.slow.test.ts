@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import type { Language } from '../../../../src/ui/tutor/text/language.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 const YAML = `
@@ -99,7 +100,7 @@ async function followTo(screen: OpenTutor, step: 'bet' | 'mark' | 'scale' | 'tim
   if (step === 'mark') await screen.run('next');
 }
 
-test('a quick reader who follows the steps is never told that the cluster differs', async () => {
+test('a quick reader who follows the steps is never told that the cluster differs', VARIATION, async () => {
   const screen = await open();
   await followTo(screen, 'scale');
   await aWhile();
@@ -134,7 +135,7 @@ test('Enter gives the expected cluster with the files of the learner, and undo g
   expect(screen.screen()).toContain('deployment.apps/web configmap/kube-root-ca.crt configmap/own');
 });
 
-test('a bet whose experiment ran in another cluster gets no mark', async () => {
+test('a bet whose experiment ran in another cluster gets no mark', VARIATION, async () => {
   const screen = await open();
   await followTo(screen, 'scale');
   await screen.run('kubectl create configmap done');
@@ -158,7 +159,7 @@ test('a bet gets its mark in the expected cluster, also after a detour', async (
   await screen.sees(/[✓✗] (As y|Y)ou expected/);
 });
 
-test('a bet whose experiment was skipped gets no mark', async () => {
+test('a bet whose experiment was skipped gets no mark', VARIATION, async () => {
   const screen = await open();
   await followTo(screen, 'scale');
   await screen.run('next');
@@ -167,7 +168,7 @@ test('a bet whose experiment was skipped gets no mark', async () => {
   expect(screen.screen()).not.toMatch(/[✓✗]/);
 });
 
-test('a task that is met before the learner has acted is offered again', async () => {
+test('a task that is met before the learner has acted is offered again', VARIATION, async () => {
   const screen = await open();
   await followTo(screen, 'timer');
   await screen.run('kubectl create configmap done');
@@ -181,7 +182,7 @@ test('a task that is met before the learner has acted is offered again', async (
   await screen.sees('✓ Goal met');
 });
 
-test('a premise that the next step shares is watched during a task', async () => {
+test('a premise that the next step shares is watched during a task', VARIATION, async () => {
   const screen = await open();
   await followTo(screen, 'mark');
   await screen.run('kubectl create configmap other');
@@ -192,7 +193,7 @@ test('a premise that the next step shares is watched during a task', async () =>
   expect(stepOf(screen)).toBe('task');
 });
 
-test('the script solves a skipped task, which counts as help', async () => {
+test('the script solves a skipped task, which counts as help', VARIATION, async () => {
   const screen = await open();
   await followTo(screen, 'mark');
   await screen.run('next');
@@ -222,7 +223,7 @@ test('the clock stands while a step about a timer is read, and runs for a comman
   expect(screen.tutor.cluster.clock().isPaused).toBe(false);
 });
 
-test('a lesson that is opened again remembers that the work of its step has begun', async () => {
+test('a lesson that is opened again remembers that the work of its step has begun', VARIATION, async () => {
   const environment = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-premises-')) };
   const first = await open('en', environment);
   await followTo(first, 'scale');

@@ -6,6 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { setUp } from '../../../../src/host/cli/commands/tutor.ts';
 import { createOutsideEditor } from '../../../../src/host/nodejs/outside-editor.ts';
 import type { LessonRun } from '../../../../src/ui/tutor/view.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { builtPlatform } from '../../tutor/built-platform.ts';
 
 const settled = {
@@ -86,9 +87,9 @@ test('a lesson is restored with its cluster, goals, answers, hints and shell his
   back.back();
   expect(back.view('en').question).toMatchObject({ chosen: 'wanted', seen: expect.stringContaining('0/0') });
   expect(back.cluster.undo()?.line).toBe('kubectl scale deployment web --replicas=3');
-}, 120_000);
+});
 
-test('killing the program loses no recent changes', async () => {
+test('killing the program loses no recent changes', VARIATION, async () => {
   const home = newHome();
   const { run } = await open(home);
   await type(run, 'kubectl create namespace mine');
@@ -97,9 +98,9 @@ test('killing the program loses no recent changes', async () => {
   // The program is killed without saving.
   const { run: back } = await open(home);
   expect(await type(back, 'kubectl get namespace mine')).toContain('Active');
-}, 120_000);
+});
 
-test('a lesson counts as solved when its task is, even if it was not read to the end', async () => {
+test('a lesson counts as solved when its task is, even if it was not read to the end', VARIATION, async () => {
   const home = newHome();
   const { lessons, run } = await open(home);
   goTo(run, 'do');
@@ -115,7 +116,7 @@ test('a lesson counts as solved when its task is, even if it was not read to the
   again.keep();
   // Next time, it starts from the beginning.
   expect((await open(home)).run.arrival).toBe('new');
-}, 120_000);
+});
 
 test('if the cluster cannot be restored, the tutor says so and keeps the page', async () => {
   const home = newHome();
@@ -126,7 +127,7 @@ test('if the cluster cannot be restored, the tutor says so and keeps the page', 
   writeFileSync(join(home, 'k8s-descompuesto/lessons/first-look.json'), '{"format":');
   const { run: fresh } = await open(home);
   expect([fresh.arrival, fresh.view('en').stepIndex]).toEqual(['lost', 2]);
-}, 120_000);
+});
 
 test('two running tutors do not overwrite each other’s progress', async () => {
   const home = newHome();
@@ -135,7 +136,7 @@ test('two running tutors do not overwrite each other’s progress', async () => 
   await other.start('press-enter');
   const standing = (await startProgram(home)).list('en').filter((lesson) => lesson.standing === 'started');
   expect(standing.map(({ id }) => id).sort()).toEqual(['first-look', 'press-enter']);
-}, 120_000);
+});
 
 test('after a check that took a minute, the next change is noticed within seconds', async () => {
   const { run } = await open(newHome());
