@@ -1,46 +1,11 @@
 import { expect, test } from 'vitest';
-import type { LessonPlay } from '../../../src/lessons/lesson-play.ts';
 import { createRun } from '../../../src/lessons/run.ts';
 import { openCluster } from '../../../src/lessons/start/open-cluster.ts';
 import { lastTask, tasksOf } from '../../../src/lessons/tasks.ts';
-import { tryInCopy } from '../../../src/lessons/try-in-copy.ts';
-import { typeLine } from '../../../src/lessons/type-line.ts';
-import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
-import { History } from '../../../src/ui/tutor/cluster/history.ts';
-import { viewOf } from '../../../src/ui/tutor/lessons/lesson-view.ts';
-import { SetbackWatch } from '../../../src/ui/tutor/lessons/setback-watch.ts';
-import type { Language } from '../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { playExercise } from '../../lessons/skills/play-exercise.ts';
 import { VARIATION } from '../../support/sweep.ts';
-
-function learnerIn(run: LessonPlay) {
-  const { world } = run.prepared;
-  const history = new History(world, { earliestUs: world.now, onBranchChange() {}, playedWorld: () => undefined });
-  const watch = new SetbackWatch(run, () => history.undoPoints());
-  const sees = (language: Language = 'en') =>
-    watch.addedTo(viewOf(run, run.state.farthest, language, watch.solution), language);
-  watch.followTask();
-  return {
-    sees,
-    tries: (line: string) => tryInCopy(run, [line], (copy) => watch.goalLostIn(copy)),
-    namesOf: (kind: string) => objectsOf(world.kernel.state, kind, 'default').map(({ metadata }) => metadata.name),
-    async types(...lines: readonly string[]) {
-      for (const line of lines) {
-        const point = line === 'undo' ? history.lastChange() : void history.typed(line);
-        if (point) world.rewind(point.atUs, point.inputs);
-        else await typeLine(run.prepared, line, 1);
-        await run.observe();
-        await watch.check();
-      }
-    },
-    async asksForSolution() {
-      await watch.fitSolution();
-      run.peek();
-      return sees();
-    },
-  };
-}
+import { learnerIn } from './lessons/watched-learner.ts';
 
 test('a deleted pod is named until `undo` has brought it back, and the solution waits for that', async () => {
   const { run, solution } = await playExercise('pods-missing');
