@@ -72,3 +72,37 @@ test('the farewell names the incident that the learner has left open', () => {
   store.changeLesson(incidentId({ seed: 7, level: 2 }), { step: 1 });
   expect(leave()[0]).toBe('On call:      Incident 7, still open');
 });
+
+test('a lesson that is solved again counts, an unfinished one does not, and an exam counts the tasks that were solved', () => {
+  const earlier = sitDown();
+  for (const id of ['first-look', 'first-pod']) earlier.store.changeLesson(id, solved);
+  earlier.store.changeLesson('my-cafe', { passed: ['one'] });
+  const drill = { id: 'drill', kind: 'drill', skills: [], at, outcome: 'hint' } as const;
+  earlier.store.record([drill]);
+  const { leave, store } = sitDown(earlier.directory);
+  const later = '2025-03-03T13:00:00.000Z';
+  store.changeLesson('first-look', { finishedAt: later });
+  store.changeLesson('first-pod', { step: 1 });
+  store.changeLesson('my-cafe', { ...solved, passed: ['one', 'two', 'three'] });
+  store.record([
+    { ...drill, at: later },
+    { ...drill, id: 'right', kind: 'exam', outcome: 'unaided' },
+    { ...drill, id: 'wrong', kind: 'exam', outcome: 'wrong' },
+  ]);
+  expect(leave()[0]).toBe('Done:         1 lesson, 2 stages, 1 exercise, 1 exam task');
+});
+
+test("the farewell names an unfinished exam and today's exercises, and a project that is next only once", () => {
+  const progress = { version: 1, lessons: { 'my-scheduler': { step: 1, done: false, unaided: [] } } } as const;
+  const overview = { today: [{}, {}] };
+  const sitting = { language: 'en', before: progress, after: progress, ownIds: new Set(), overview };
+  const lessons = listLessons(heads, progress, 'en');
+  expect(farewellLines({ ...sitting, lessons, exam: { certificate: 'CKA', leftMs: 61_000 } } as never, 'k8sd')).toEqual(
+    [
+      'Exam:         CKA, 2 min left',
+      'Next:         My scheduler, stage 1',
+      'Practice:     2 exercises today',
+      'To come back: k8sd',
+    ],
+  );
+});

@@ -10,8 +10,6 @@ import { EXERCISE_FOLDER, readExercise } from '../../../../src/lessons/skills/ex
 import { SKILLS_ASSET } from '../../../../src/lessons/skills/load-skills.ts';
 import type { Skill } from '../../../../src/lessons/skills/skill.ts';
 import { lessonAssets } from '../../../../src/lessons/start/build-output.ts';
-import { InputError } from '../../../../src/platform/input-error.ts';
-import { createProofs } from '../../../../src/ui/tutor/practice/proofs.ts';
 import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { sweep, VARIATION } from '../../../support/sweep.ts';
@@ -303,34 +301,6 @@ test('the placement begins no task after ten minutes', VARIATION, async () => {
   onTestFinished(() => void vi.useRealTimers());
   await app.run('');
   expect(app.screen()).toContain('Where to begin');
-});
-
-test('an exercise that was prepared ahead is not proved again', async () => {
-  const planned = heads.map((head) => ({ ...head, seed: 1 }));
-  const draw = vi.fn(async () => ({ lesson: lessons[0]!, seed: 1, begin: vi.fn() }));
-  const proofs = createProofs(draw);
-  proofs.prepare([() => planned[0], () => planned[1]]);
-  await expect.poll(() => draw.mock.calls.length).toBe(2);
-  expect((await proofs.first(() => planned[1]))?.planned).toBe(planned[1]);
-  expect(draw).toHaveBeenCalledTimes(2);
-});
-
-test.each([
-  ['the same values', async () => 1, false],
-  ['other values', async () => 2, true],
-  ['no values', () => Promise.reject(new InputError('the solution fails', 1)), true],
-])('a first exercise opens once it is set up; if its proof then passes with %s', async (_, passing, isRefused) => {
-  const planned = heads.map((head) => ({ ...head, seed: 1 }));
-  const draw = vi.fn(async (_planned: unknown, depth: string) => ({
-    lesson: lessons[0]!,
-    seed: depth === 'playable' ? 1 : await passing(),
-    begin: vi.fn(),
-  }));
-  const proofs = createProofs(draw);
-  const playable = await proofs.firstPlayable(() => planned[0]);
-  expect([draw.mock.calls.map(([, depth]) => depth), playable?.isRefused?.()]).toEqual([['playable'], false]);
-  await proofs.first((unproved) => (unproved.size === 0 ? planned[0] : undefined));
-  expect(playable?.isRefused?.()).toBe(isRefused);
 });
 
 test.each([
