@@ -32,6 +32,7 @@ test.each<[HintCondition, boolean]>([
   [FALSE, false],
   [{ kind: 'notRun', text: 'scale' }, false],
   [{ kind: 'notRun', text: 'drain' }, true],
+  [{ kind: 'notRun', text: 'logs' }, true],
   [{ kind: 'failed', text: 'drain' }, true],
   [{ kind: 'failed', text: 'scale' }, false],
   [{ kind: 'goal', goal: 'met', met: true }, true],

@@ -54,6 +54,7 @@ test('a solved incident counts once, also if only its attempt is left', () => {
     attempt('incident-2-1', 'incident'),
     attempt('incident-5-1', 'incident'),
     attempt('incident-6-1', 'lesson'),
+    attempt('incident-7-1', 'lesson'),
   ];
   const progress = {
     ...progressOf({ a: true, b: true, c: true, d: false, 'incident-2-1': true }),

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { lessonRecipe } from '../../../../src/lessons/start/recipe.ts';
+import type { PracticeOptions } from '../../../../src/ui/tutor/lessons/lesson-provider.ts';
 import { tinyLesson } from '../../../lessons/tiny-lesson.ts';
 import { tinyTutor } from './tiny-provider.ts';
 
@@ -100,4 +101,30 @@ test('an incident begins in its own way, is recorded as one, and may be refused'
   await run?.cluster.shell().run('touch done', () => {}, new AbortController().signal);
   await run?.observe();
   expect(tutor.attempts()).toMatchObject([{ id: lesson.id, kind: 'incident' }]);
+});
+
+test('a project and a task of an exam begin in their own way', async () => {
+  const tutor = tinyTutor(lessonOf('mine', { project: { stages: [] } }), one);
+  const begin = () => tutor.services.begin(one, 1);
+  const project = { begin };
+  const provider = tutor.provider({
+    begin: () => expect.unreachable(),
+    openProject: async () => project as never,
+    review: async () => ({ lesson: one, begin }) as never,
+  });
+  expect((await provider.start('mine'))?.project).toBe(project);
+  expect((await provider.review?.({} as never))?.id).toBe('one');
+  expect(await tutor.provider().review?.({} as never)).toBeUndefined();
+});
+
+test('the placement saves its lessons and its advice', async () => {
+  const tutor = tinyTutor(one, two);
+  const practice = async ({ place }: PracticeOptions) => {
+    place(['one'], undefined);
+    expect(tutor.store.progress.advice).toBeUndefined();
+    place([], { lesson: 'two', isExperienced: false });
+    return { next: vi.fn(), prepare() {} };
+  };
+  await tutor.provider({ practice }).practise?.('placement', {} as never);
+  expect(tutor.store.progress).toMatchObject({ placed: ['one'], advice: { lesson: 'two' } });
 });

@@ -280,6 +280,7 @@ describe('a question', () => {
     ['a prediction after its experiment', prediction, { ...no, farthest: 3 }, ran, { answer: 'yes' }],
     ['a prediction some steps later', prediction, { ...no, farthest: 4 }, ran, { answer: 'yes' }],
     ['a prediction of a solved lesson', prediction, { ...no, solved: ['a'] }, {}, { answer: 'yes' }],
+    ['an open question without an experiment', asking({}), {}, {}, { answer: undefined }],
     ['a question without an experiment', asking({}), no, {}, { answer: 'yes' }],
     ['an open hypothesis', hypothesis, {}, saw, { isOpen: true, answer: undefined, seen: 'clue' }],
     ['a hypothesis without evidence', hypothesis, yes, {}, { isOpen: true, answer: undefined, seen: '' }],
@@ -339,6 +340,13 @@ describe('a question', () => {
     ['after a confirmed one', hypothesis, { stepIndex: 2, ...yes }, saw, [true, false, true]],
     ['after a skipped one', hypothesis, { stepIndex: 3 }, {}, [true, false, false]],
     ['after the solution', hypothesis, { isSolutionShown: true }, {}, [true, false, true]],
+    [
+      'at the task',
+      tinyLesson([{ id: 'task', goals: ['a', 'b'], ask: question({ evidence: ['clue'] }) }]),
+      { solved: ['a'] },
+      {},
+      [true, true, false],
+    ],
     ['after the repair', hypothesis, { solved: ['a'] }, {}, [false, false, false]],
   ])(
     'decides whether the task is open, its cause secret, and the cause drawn: %s',

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { WrittenLesson } from '../../../../src/lessons/lesson.ts';
 import type { Watch } from '../../../../src/ui/tutor/lessons/lesson-reload.ts';
 import type { OpenLessonOptions } from '../../../../src/ui/tutor/lessons/open-lesson.ts';
@@ -210,16 +210,84 @@ describe('a lesson', () => {
     expect(await (await tutor.open()).type('why')).not.toContain(textFor('en').time.why.answerInShell);
   });
 
-  test('finds a setback, and fits the solution', async () => {
-    const { run, type, view } = await tinyTutor(
-      repair({ solutions: [['mkdir d', 'cp .kube/config done || touch d/a done']] }),
-    ).open();
+  test('finds a setback between commands, and fits the solution', async () => {
+    const { run, type, view } = await tinyTutor(repair({ solutions: [['touch half', 'cp half done']] })).open();
     run.next();
-    await type('mkdir d');
+    await type('touch half');
     expect(await run.findSetback()).toBe(false);
     await run.prepareSolution();
     run.peek();
-    expect(view().solution).toEqual(['cp .kube/config done || touch d/a done']);
+    expect(view().solution).toEqual(['cp half done']);
+
+    const erasing = await tinyTutor(repair({ solutions: [['cp /etc/hosts done']] })).open();
+    await erasing.type('rm /etc/hosts');
+    expect([await erasing.run.findSetback(), erasing.view().setback]).toEqual([
+      true,
+      expect.stringContaining('removed'),
+    ]);
+  });
+
+  test('comes back on the machine to which its steps have led', async () => {
+    const tutor = tinyTutor(
+      lessonOf([
+        { id: 'go', commands: ['cd /tmp'] },
+        { id: 'task', goals: ['done'], solution: ['true'] },
+      ]),
+    );
+    const first = await tutor.open();
+    first.run.next();
+    first.run.keep();
+    const { run, type } = await tutor.open();
+    await run.cluster.shell().returning;
+    expect(await type('pwd')).toBe('/tmp\n');
+  });
+
+  test('comes back with the new files of a changed lesson, and says that its cluster is old', async () => {
+    const tutor = tinyTutor(repair());
+    (await tutor.open()).run.keep();
+    const changed = lessonOf([{ id: 'read', text: 'Read `added`.' }], {
+      world: { ...repair().world, files: { added: '' } },
+    });
+    const { run, type } = await tinyTutor(changed).open(tutor.services);
+    expect([run.arrivalNotes.hasOldCluster, await type('ls')]).toEqual([true, 'added\n']);
+  });
+
+  test.each([
+    ['a learner', {}, {}, 1],
+    ['a talk', {}, { store: undefined }, 1],
+    ['a talk with a strip of requests', { requests: 'client' }, { store: undefined }, 0],
+    ['a talk about an incident', { requests: 'laptop', mode: 'incident' }, { store: undefined }, 1],
+    ['a learner with a strip of requests', { requests: 'client' }, {}, 1],
+  ])('predicts its goals after a change for %s', async (_, more, options, count) => {
+    const tutor = tinyTutor(repair(more));
+    const play = await tutor.services.begin(repair(more), 1);
+    const lookAhead = vi.spyOn(play, 'lookAhead').mockResolvedValue();
+    const { run, type } = await tutor.open({ ...options, begin: async () => play });
+    run.cluster.setPaused(false);
+    await type('touch other');
+    expect(lookAhead).toHaveBeenCalledTimes(count);
+  });
+
+  test('that was opened again is not saved by a check of the old run', async () => {
+    const tutor = tinyTutor(repair());
+    const { type } = await tutor.open({ isReopened: () => true });
+    vi.advanceTimersByTime(1);
+    await type('touch other');
+    expect(tutor.files.stat(FILE)).toBeUndefined();
+  });
+
+  test('hides an answer from a follower while the speaker is at its step, also after a restart', async () => {
+    const { run, view } = await tinyTutor(lessonOf([{ id: 'ask', ask: question() }])).open();
+    let step = 0;
+    const follow = vi.spyOn(Object.getPrototypeOf(run.cluster), 'follow').mockImplementation(() => {});
+    onTestFinished(() => follow.mockRestore());
+    run.follow({ step: () => step } as never);
+    run.answer('no');
+    const answers = [view().question?.answer];
+    step = 1;
+    expect([...answers, view().question?.answer]).toEqual([undefined, 'yes']);
+    await run.restart();
+    expect(follow).toHaveBeenCalledTimes(2);
   });
 
   test('is refused by a late proof only while it has no result', async () => {
@@ -312,6 +380,39 @@ test('a lesson that its author edits keeps its step, and names errors and a chan
   await run.restart();
   expect(view().text).toBe('New.');
 });
+
+test('a demo remembers the commands of an earlier visit, and its author restarts at the same step', async () => {
+  const tutor = tinyTutor(lessonOf([{ id: 'one', commands: ['touch a', 'touch b'] }, { id: 'two' }], { demo: {} }));
+  const first = await tutor.open();
+  await first.type('touch a');
+  first.run.keep();
+  const { run, type, view } = await tutor.open({ watch() {} });
+  expect(view().ranBefore).toEqual([0]);
+  run.next();
+  await run.restart();
+  expect([view().stepIndex, await type('ls | xargs')]).toEqual([1, 'a b\n']);
+  run.next();
+  await run.restart();
+  expect(view().stepIndex).toBe(0);
+});
+
+test.each([false, true])(
+  'a project rates no skill, saves no cluster, and counts once (done before: %s)',
+  async (done) => {
+    const tutor = tinyTutor(sequence());
+    tutor.store.changeLesson('tiny', { done });
+    const problem = { cause: 'full' };
+    const project = { viewOf: (view: object) => ({ ...view, title: 'Project' }), keep: () => problem } as never;
+    const { run, type, view } = await tutor.open({ project });
+    expect(await type('why')).not.toContain(textFor('en').time.why.answerInShell);
+    run.next();
+    expect([run.checkPremises(), view().title]).toEqual([undefined, 'Project']);
+    run.next();
+    await type('touch one done');
+    expect([run.keep(), tutor.attempts(), tutor.files.stat(FILE)]).toEqual([problem, [], undefined]);
+    expect(tutor.store.progress.lessons['tiny']).toMatchObject({ done: true, unaided: done ? [] : [1] });
+  },
+);
 
 describe('an exercise', () => {
   const drill = lessonOf([{ id: 'task', goals: ['done'], commands: ['ls'] }]);

@@ -22,24 +22,33 @@ async function copying(more: object = {}, state: Partial<RunState> = {}, steps: 
 }
 
 describe('a deleted object', () => {
-  async function keeping(solution = 'touch done') {
+  async function keeping() {
     const world = await boot('single', 1);
     await runIn(world, 'kubectl create configmap keep');
     const goals = { done: goalOf(fileExists('done')), kept: goalOf({ kind: 'exists', target: 'configmap/keep' }) };
-    const lesson = tinyLesson([{ id: 'task', goals: ['done', 'kept'] }], { goals, solutions: [[solution]] });
+    const lesson = tinyLesson([{ id: 'task', goals: ['done', 'kept'] }], { goals, solutions: [['touch done']] });
     return learnerIn(runAt(lesson, {}, world));
   }
 
   test('is named until `undo` has brought it back', async () => {
     const learner = await keeping();
     expect((await learner.tries('kubectl delete configmap keep'))?.lost).toEqual(['kept']);
-    await learner.types('touch a', 'kubectl delete configmap keep');
+    await learner.types('kubectl delete configmap keep');
     expect(learner.sees().setback).toBe(`\`configmap/keep\` had to stay. ${UNDO}`);
     expect(learner.sees().goals.map(({ text }) => text)).toEqual(['done exists.', 'Out of reach: “kept exists”']);
     await learner.types('touch b');
     expect(learner.sees().setback).toContain('`undo` 2 times');
     await learner.types('undo', 'undo');
     expect(learner.sees().setback).toBeUndefined();
+  });
+
+  test('leads back to the command that has deleted it, also if that was not the last', async () => {
+    const learner = await keeping();
+    const check = vi.spyOn(learner.watch, 'check').mockResolvedValue();
+    await learner.types('touch a', 'kubectl delete configmap keep');
+    check.mockRestore();
+    await learner.types('touch b');
+    expect(learner.sees().setback).toContain('`undo` 2 times');
   });
 });
 

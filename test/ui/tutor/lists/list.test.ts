@@ -27,7 +27,11 @@ const lessons = [
   summary('etcd', { isFromPack: true }),
   project('my-kubernetes', { isFromPack: true }),
 ];
-const learnerWith = (more: object = {}): Learner => ({ allLessons: lessons, overview: () => ({ today: [] }), ...more });
+const learnerWith = (more: object = {}): Learner => ({
+  allLessons: [...lessons],
+  overview: () => ({ today: [] }),
+  ...more,
+});
 const withExam = (isLatest = false) => ({ unfinishedExam: { certificate: 'CKA', leftMs: 61_000, isLatest } });
 const withIncident = (isLatest = false) => ({ unfinishedIncidents: [{ seed: 7, level: 2, isLatest }] });
 const withToday = { overview: () => ({ today: [{ minutes: 1 }, { minutes: 1.5 }] }) };
@@ -242,6 +246,14 @@ test.each([
   [2, 90, '2 lessons, about 2 h left.'],
 ])('a group of %i lessons with %i minutes left has: %s', (count, minutes, size) => {
   expect(home.groupSize(count, minutes)).toBe(size);
+});
+
+test('a group is also described in Spanish', () => {
+  const { groupSize } = textFor('es').home;
+  expect([groupSize(1, 0), groupSize(2, 5)]).toEqual([
+    '1 lección; no queda nada.',
+    '2 lecciones; quedan cerca de 5 min.',
+  ]);
 });
 
 test('only the groups on the path to a row are unfolded', () => {

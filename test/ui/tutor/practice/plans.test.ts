@@ -144,3 +144,14 @@ test.each<[string, Attempt[], LessonSummary[], unknown[], object | undefined]>([
     expect(seriesAfter(id, attempts, list).lastPage([])('en')).toEqual({ title, paragraphs, following });
   },
 );
+
+test('a skill that was solid before today is not named as newly solid', () => {
+  const attempts = [...learned, { ...attemptOn('pods', 'unaided', -20), id: 'other' }, attemptOn('pods', 'unaided')];
+  expect(seriesAfter(TODAY, attempts).lastPage([])('en').paragraphs[0]).toContain(
+    '- Solved without help: “Skill pods”',
+  );
+});
+
+test("the day's last page does not offer the day again", () => {
+  expect(seriesAfter(TODAY, learned).lastPage([])('en').following).toBeUndefined();
+});

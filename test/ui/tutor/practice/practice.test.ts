@@ -62,7 +62,7 @@ function practising(skills: string[], outcome: Outcome = 'unaided') {
   );
   const next = (id: string, isContinued = true) =>
     practice.next(id, { isContinued, language: 'en', cluster: () => ({}) as never, onPreview }) as Promise<TextPage>;
-  return { next, onPreview, opened, place };
+  return { next, onPreview, opened, place, practice };
 }
 
 test('a day opens its first exercise before its proof, passes over what cannot be proved, and ends with a page', async () => {
@@ -112,4 +112,12 @@ test('the placement opens with a page, proves each task first, leads to no lesso
   ]);
   await next('placement');
   expect([place.mock.calls.length, onPreview.mock.calls.length]).toEqual([1, 0]);
+});
+
+test.each(['prepare', 'next'] as const)('after %s, the first exercise is proved in the background', async (method) => {
+  const { next, opened, practice } = practising(['logs']);
+  await (method === 'prepare' ? practice.prepare('practice') : next('practice'));
+  await vi.runAllTimersAsync();
+  await next('practice', false);
+  expect([opened.at(-1)?.exercise?.skill, opened.at(-1)?.isRefused]).toEqual(['logs', undefined]);
 });
