@@ -48,7 +48,9 @@ const worlds = {
 
 describe('damage', () => {
   test('concerns no object that a controller owns or that the cluster writes by itself', () => {
-    const own = objects.filter(({ metadata }) => metadata.namespace === 'default' && metadata.name.startsWith('web'));
+    const own = unownedObjects(start).filter(
+      ({ metadata }) => metadata.namespace === 'default' && metadata.name.startsWith('web'),
+    );
     expect(own.map(({ kind }) => kind)).toEqual(['Deployment', 'Service']);
   });
 
@@ -80,8 +82,7 @@ describe('damage', () => {
 });
 
 describe('a loss', () => {
-  const finderFor = (task: OpenTask, leadIn: string[] = []) =>
-    new LossFinder(task, { objects, leadIn, world: async () => start.fork() });
+  const finderFor = (task: OpenTask) => new LossFinder(task, { objects, leadIn: [], world: async () => start.fork() });
   const needsKeep = finderFor(taskOf({ kept: isKept }));
 
   test.each([
@@ -113,6 +114,16 @@ describe('a loss', () => {
     expect((await finderFor(task).lostObject(worlds.deleted))?.how).toBe(how);
   });
 
+  test('is none if the solution names the object and does without it', async () => {
+    const finder = finderFor(taskOf({}, { solutions: [['echo keep']] }));
+    expect(await finder.lostObject(worlds.deleted)).toBeUndefined();
+  });
+
+  test('is none if a changed object is one that the solution changes too', async () => {
+    const finder = finderFor(taskOf({ kept: isKept }, { solutions: [[label]], shortCuts: { recreate: 'refuse' } }));
+    expect(await finder.lostObject(worlds.changed)).toBeUndefined();
+  });
+
   test('is none if a new object does as well', async () => {
     expect(await finderFor(taskOf(present)).lostObject(worlds.replaced)).toBeUndefined();
   });
@@ -121,6 +132,10 @@ describe('a loss', () => {
     const solutions = [['kubectl set selector service web app=other']];
     const finder = finderFor(taskOf({ served: exists('service/web') }, { solutions }));
     expect(await finder.lostObject(worlds.stopped)).toEqual({ how: 'missing', name: 'service/web', goal: 'served' });
+    const allowing = finderFor(
+      taskOf({ served: exists('service/web') }, { solutions, shortCuts: { recreate: 'right' } }),
+    );
+    expect(await allowing.lostObject(worlds.stopped)).toBeUndefined();
   });
 
   test('is looked for with more patience, the longer the learner has thought', async () => {

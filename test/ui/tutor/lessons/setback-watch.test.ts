@@ -184,9 +184,21 @@ describe('the solution', () => {
       expect((await (await atSecond(...lines)).asksForSolution()).commands).toEqual([...skipped, 'cp three done']);
     });
 
-    test('needs no trial after the texts and the earlier solution', async () => {
-      const learner = await atSecond('touch one', 'next', 'cp one two', 'next', 'cp two three');
-      expect(learner.watch.fitSolution()).toBeUndefined();
+    test.each([
+      [['touch one', 'next', 'cp one two', 'next', 'cp two three'], false],
+      [['touch one', 'next', 'cp one two', 'next'], true],
+      [['touch one', 'next', 'cp one two', 'next', 'cp two three', 'touch own'], true],
+      [['touch one', 'next', 'cp one two', 'next', 'cp one two', 'cp two three'], true],
+    ])('needs no trial after exactly the texts and the earlier solution: %j', async (lines, isTried) => {
+      const trial = (await atSecond(...lines)).watch.fitSolution();
+      await trial;
+      expect(trial !== undefined).toBe(isTried);
+    });
+
+    test('needs a restart if the damage is older than the task and than the last three changes', async () => {
+      const earlier = ['touch one', 'next', 'touch two', 'rm two', 'touch a', 'touch b', 'touch c'];
+      const learner = await atSecond(...earlier, 'next', 'touch d');
+      expect((await learner.asksForSolution()).setback).toBe(`${NO_SOLUTION} ${RESTART}`);
     });
 
     test("begins anew after an `undo` to before the task's start, but not after a later one", async () => {
@@ -258,6 +270,45 @@ describe('the watch', () => {
       ...{ setback: `\`pod/web\` is gone, but the task needs it. ${RESTART}`, shortCut: '', commands: ['ls'] },
       goals: [{ text: 'done exists.' }],
     });
+  });
+
+  const goal = { since: undefined, met: false, wasOpen: true, detail: { en: '', es: '' } };
+  const review = { lesson: { review: {} } };
+
+  test.each<[string, { state?: Partial<RunState>; lesson?: object; isUndone?: boolean; isShown?: boolean }, string]>([
+    ['names a loss while one goal is open', { state: { goals: { done: { ...goal, since: 0 } } } }, 'ls'],
+    [
+      'names none while all are on their way',
+      { state: { goals: { done: { ...goal, since: 0 }, more: { ...goal, expectedAt: 1 } } } },
+      '',
+    ],
+    [
+      'names one after a short cut',
+      { state: { goals: { done: { ...goal, since: 0 }, more: { ...goal, since: 0 } }, shortCut: goal.detail } },
+      'ls',
+    ],
+    ['offers no command with the solution', { isShown: true }, 'none'],
+    ['offers no restart in a review before the solution', review, 'ls'],
+    ['offers no restart in a review if `undo` helps', { ...review, isShown: true, isUndone: true }, 'none'],
+  ])('%s', async (_, { isShown = false, isUndone, lesson, state }, offered) => {
+    const steps = [{ ...task, goals: ['done', 'more'] }];
+    const { points, run, sees, types, watch } = await copying(lesson, { ...state, isSolutionShown: isShown }, steps);
+    vi.spyOn(run, 'observe').mockResolvedValue(false);
+    vi.spyOn(watch.followTask()!, 'find').mockImplementation(async () => ({
+      ...lost,
+      wayBack: isUndone ? points()[0]! : 'restart',
+    }));
+    await types('touch a');
+    const { commands, setback } = sees();
+    expect(setback ? (commands[0] ?? 'none') : '').toBe(offered);
+  });
+
+  test('drops a solution that an `undo` has overtaken', async () => {
+    const { types, watch } = await copying();
+    await types('touch a');
+    vi.spyOn(watch.followTask()!, 'fit').mockImplementation(() => types('undo').then(() => ({ lines: ['ls'] })));
+    await watch.fitSolution();
+    expect(watch.solution).toBeUndefined();
   });
 
   test('drops a result that an `undo` has overtaken', async () => {
