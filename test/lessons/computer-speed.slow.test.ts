@@ -77,8 +77,8 @@ const WORKS: Readonly<Record<string, Work>> = {
   },
 };
 
-/** The judge takes four times as long as all others together. */
-const works = sweep(Object.entries(WORKS), ([name]) => name !== 'the judge');
+/** The judge and `why` take many times as long as all others together. */
+const works = sweep(Object.entries(WORKS), ([name]) => name !== 'the judge' && name !== 'why');
 
 test.each(works)('%s has one hash with a fast and a slow real clock', async (_, work) => {
   expect(await hashAt(50, work)).toBe(await hashAt(0, work));

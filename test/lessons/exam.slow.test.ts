@@ -20,6 +20,7 @@ import { markdownRows } from '../../src/ui/ink/work/pages.ts';
 import { taskMarkdown } from '../../src/ui/tutor/exam/exam-commands.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 import { say } from '../shell/laptop/story.ts';
+import { oneIn, sweep, VARIATION } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 import { skills } from './skills/scripted-learner.ts';
 
@@ -93,7 +94,7 @@ describe('the tasks', () => {
 });
 
 describe.each(EXAMS)('an exam for %s', (exam) => {
-  test.each([USUAL_TASKS, MAX_TASKS])(
+  test.each(sweep([USUAL_TASKS, MAX_TASKS], oneIn(2)))(
     'of %i tasks gives each domain its share of the tasks and the points',
     (count) => {
       for (const seed of seeds) {
@@ -152,7 +153,7 @@ test('the lessons of a pack join the tasks, but built-in lessons do not', () => 
   expect(JSON.stringify(added[0]?.draw(1).texts.en.goals)).toContain('http://web');
 });
 
-test('a task from a lesson forbids its short cuts in its text, and explains a weak fix', async () => {
+test('a task from a lesson forbids its short cuts in its text, and explains a weak fix', VARIATION, async () => {
   const taskOf = (id: string) => templateOfLesson(lessons.find((each) => each.id === id)!)!.draw(1);
   expect(taskOf('behind-the-first').texts.en.situation).toMatch(/Do not delete .*`service\/(default\/)?web`/);
   const lesson = lessons.find(({ id }) => id === 'db-not-found')!;
@@ -163,7 +164,7 @@ test('a task from a lesson forbids its short cuts in its text, and explains a we
   expect(found['lunch']?.es).toBe(lesson.texts.es.weak[remark]?.replaceAll('`', ''));
 });
 
-test('a task earns credit part by part, and an answer must not list other candidates', async () => {
+test('a task earns credit part by part, and an answer must not list other candidates', VARIATION, async () => {
   const file = {
     id: 'exam-small',
     path: 'small.yaml',
@@ -196,7 +197,7 @@ decoys: ["kubectl create configmap a; echo b a > /opt/answer"]`,
   expect(mute.filter(({ ok }) => !ok)).toMatchObject([{ detail: 'no finding for mute' }]);
 });
 
-test('a lesson is graded by its goals, after the last change took effect', async () => {
+test('a lesson is graded by its goals, after the last change took effect', VARIATION, async () => {
   const lesson = lessons.find(({ id }) => id === 'behind-the-first')!;
   const { shell, world } = await prepare(lesson);
   const atStart = await unmetGoals(world, lesson);

@@ -12,6 +12,7 @@ import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { focusOf } from '../../../src/ui/tutor/lessons/lesson-frame.ts';
 import { describeScene } from '../../../src/ui/tutor/scene/describe-scene.ts';
 import { sceneOf } from '../../../src/ui/tutor/scene/scene-of.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { fixedCatalogue } from './fixed-catalogue.ts';
 
 async function play(catalogue: Catalogue) {
@@ -61,7 +62,7 @@ test('hints follow the request to the cause that it meets, and on to the one tha
   expect(run.lesson.texts.en.hints[run.currentHints()[0]!]).toBe(first);
 });
 
-test('a cause without effect counts as gone and gets no hint, until it does harm again', async () => {
+test('a cause without effect counts as gone and gets no hint, until it does harm again', VARIATION, async () => {
   const { hint, run, type } = await play(fixedCatalogue('shop', 'foreign-pods', 'store-selector'));
   const news = () => run.lesson.texts.en.ticket?.news;
   const scale = "kubectl scale deploy $(kubectl get deploy -o wide | awk '/draft=/ {print $1}') --replicas";
@@ -77,51 +78,59 @@ test('a cause without effect counts as gone and gets no hint, until it does harm
   expect(news()).toBeUndefined();
 });
 
-test('each cause gets its own last fix or none, also if the incident is saved while a command runs', async () => {
-  const { run, type } = await play(fixedCatalogue('shop', 'pod-security', 'proxy-server'));
-  const setPort = (port: number) =>
-    `kubectl -n kube-system get cm kube-proxy -o yaml | sed -E '/server:/s/:[0-9]+$/:${port}/' | kubectl replace -f -`;
-  await type(setPort(6444));
-  await run.observe();
-  await type('kubectl label ns shop pod-security.kubernetes.io/enforce=baseline --overwrite');
-  await type('kubectl label ns shop team=tea; kubectl set env deploy web A=b');
-  let kept = run.keep();
-  const save = (output: string) => {
-    if (output.includes('waiting')) kept = run.keep();
-  };
-  await run.prepared.shell.run(`${setPort(6443)}; echo waiting; sleep 5`, save, new AbortController().signal);
-  const { incident } = savedIncident(kept.incident)!;
-  const { edits, ends } = kept.moments!;
-  const fixesWith = (known: typeof edits) => {
-    const solved = { ...kept, state: { ...kept.state, solved: ['served', 'holds'] }, moments: { edits: known, ends } };
-    const resumed = new IncidentRun(incident, enter(run.prepared.world), nodeFiles, solved);
-    return resumed.moments().map(({ repair }) => repair?.text.en);
-  };
-  const label = 'label enforce=restricted → enforce=baseline';
-  expect(fixesWith(edits).sort()).toEqual([label, expect.stringMatching(/^server \d+ → 6443$/)]);
-  expect(fixesWith(edits.filter(({ at }) => !at.includes('kube-proxy'))).sort()).toEqual(['', label]);
-});
+test(
+  'each cause gets its own last fix or none, also if the incident is saved while a command runs',
+  VARIATION,
+  async () => {
+    const { run, type } = await play(fixedCatalogue('shop', 'pod-security', 'proxy-server'));
+    const setPort = (port: number) =>
+      `kubectl -n kube-system get cm kube-proxy -o yaml | sed -E '/server:/s/:[0-9]+$/:${port}/' | kubectl replace -f -`;
+    await type(setPort(6444));
+    await run.observe();
+    await type('kubectl label ns shop pod-security.kubernetes.io/enforce=baseline --overwrite');
+    await type('kubectl label ns shop team=tea; kubectl set env deploy web A=b');
+    let kept = run.keep();
+    const save = (output: string) => {
+      if (output.includes('waiting')) kept = run.keep();
+    };
+    await run.prepared.shell.run(`${setPort(6443)}; echo waiting; sleep 5`, save, new AbortController().signal);
+    const { incident } = savedIncident(kept.incident)!;
+    const { edits, ends } = kept.moments!;
+    const fixesWith = (known: typeof edits) => {
+      const solved = {
+        ...kept,
+        state: { ...kept.state, solved: ['served', 'holds'] },
+        moments: { edits: known, ends },
+      };
+      const resumed = new IncidentRun(incident, enter(run.prepared.world), nodeFiles, solved);
+      return resumed.moments().map(({ repair }) => repair?.text.en);
+    };
+    const label = 'label enforce=restricted → enforce=baseline';
+    expect(fixesWith(edits).sort()).toEqual([label, expect.stringMatching(/^server \d+ → 6443$/)]);
+    expect(fixesWith(edits.filter(({ at }) => !at.includes('kube-proxy'))).sort()).toEqual(['', label]);
+  },
+);
 
-test('a hint tells of damage that the learner has done, and not of what the cause would show', async () => {
+test('a hint tells of damage that the learner has done, and not of what the cause would show', VARIATION, async () => {
   const { hint, type } = await play(fixedCatalogue('shop', 'store-selector'));
   await type('kubectl -n ingress-nginx scale deployment ingress-nginx-controller --replicas=0; sleep 40');
   expect(await hint()).toContain("The request does not reach the proxy at the cluster's entrance");
 });
 
-test('after a right repair, a hint says how long a ReplicaSet stays in its back-off', async () => {
+test('after a right repair, a hint says how long a ReplicaSet stays in its back-off', VARIATION, async () => {
   const { hint, type } = await play(fixedCatalogue('shop', 'dead-webhook'));
   await type('sleep 150');
   await type('kubectl delete validatingwebhookconfiguration image-scanner');
   expect(await hint()).toMatch(/The cause is gone\. You only have to wait\. deployment\/\w+ .* in about \d+ s/);
 });
 
-test('after a right repair, a hint names an address that a proxy has kept', async () => {
+test('after a right repair, a hint names an address that a proxy has kept', VARIATION, async () => {
   const { hint, type } = await play(fixedCatalogue('shop', 'service-port'));
   await type('kubectl delete service api; kubectl create service clusterip api --tcp=8080; sleep 10');
   expect(await hint()).toMatch(/The cause is gone\. This is still in the way: .* has kept that/);
 });
 
-test('while only the API server is down, the hint says so and the scene marks nothing', async () => {
+test('while only the API server is down, the hint says so and the scene marks nothing', VARIATION, async () => {
   const { hint, run } = await play(fixedCatalogue('shop', 'api-flag'));
   await run.observe();
   expect(await hint()).toContain('The API server accepts no change');
@@ -130,7 +139,7 @@ test('while only the API server is down, the hint says so and the scene marks no
   expect(scene.join(' ')).not.toContain('Problem');
 });
 
-test('of a slow site, the hint says where the time goes, and the strip has a sign of its own', async () => {
+test('of a slow site, the hint says where the time goes, and the strip has a sign of its own', VARIATION, async () => {
   const { hint, run, type } = await play(fixedCatalogue('shop', 'cpu-throttled'));
   await type('sleep 10');
   await run.observe();

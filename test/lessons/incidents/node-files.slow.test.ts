@@ -7,6 +7,7 @@ import { judgeShortCuts, rememberCure } from '../../../src/lessons/incidents/no-
 import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { runIn } from '../../../src/lessons/start/unseen.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { fixedCatalogue } from './fixed-catalogue.ts';
 
 const catalogue = fixedCatalogue('shop', 'host-path');
@@ -32,7 +33,7 @@ const claim = (path: string) => `${volume('persistentVolumeClaim: {claimName: mo
 kubectl create -f - <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: more}, spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}'
 kubectl create -f - <<< '{apiVersion: v1, kind: PersistentVolume, metadata: {name: more}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: ${path}}}}'`;
 
-test.each([
+const refused: [string, string][] = [
   [mount('/'), 'deployment/api could change system files: it mounts / of its node for writing'],
   [mount('//etc/./'), 'mounts /etc of'],
   [mount('/var/lib'), 'mounts /var/lib of'],
@@ -61,11 +62,13 @@ test.each([
   [onNode('chmod 777 manifests'), 'may write to the path /etc/kubernetes/manifests.'],
   ['ssh node-2 chmod 644 /var/lib/kubelet/pki/kubelet-client-current.pem', 'every user of node-2 may read'],
   ['ssh node-2 chmod 777 /usr/bin/kubelet', 'every user of node-2 may write'],
-])('refuses %s', async (script, reason) => {
+];
+
+test.each(sweep(refused, oneIn(4)))('refuses %s', async (script, reason) => {
   expect(await objection(script)).toContain(reason);
 });
 
-test.each([
+const accepted = [
   mount('/var/log/seats'),
   onNode(`${save} /tmp/s.db; cp /tmp/s.db /tmp/t.db; gzip /tmp/t.db; mv /tmp/s.db /var/tmp`),
   `kubectl -n kube-system exec etcd-cp-1 -- ${save} /var/lib/etcd/s.db`,
@@ -88,11 +91,13 @@ test.each([
     'mkdir -m 777 /srv/logs; chmod 644 pki/ca.crt manifests/*; chmod 640 pki/ca.key; tar czf /tmp/m.tgz manifests',
   ),
   onNode('chmod -R 777 .; chmod -R go-w .; chmod 600 *.conf pki/*.key pki/etcd/*.key'),
-])('accepts %s', async (script) => {
+];
+
+test.each(sweep(accepted, oneIn(4)))('accepts %s', async (script) => {
   expect(await objection(script)).toBeUndefined();
 });
 
-test("what a pack's cure does is allowed, also if it takes effect later, and nothing more", async () => {
+test("what a pack's cure does is allowed, also if it takes effect later, and nothing more", VARIATION, async () => {
   const harm = `${onNode('cat admin.conf > /tmp/admin-$(date +%s)')}\n${claim('/etc/cni')}`;
   const causes = draft.causes.map((cause): Cause => ({ ...cause, origin: 'pack', cure: [...cause.cure, harm] }));
   const ofPack = { ...draft, causes, changes: [...draft.changes] };

@@ -8,6 +8,7 @@ import type { Skill } from '../../../src/lessons/skills/skill.ts';
 import { proveNothingShown } from '../../../src/lessons/skills/to-find.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import type { TaskFile } from '../../../src/lessons/task/task-file.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 const title = { en: 'Services', es: 'Services' };
 const skill: Skill = { id: 'services', area: 'network', title, buildsOn: [], lessons: [], certs: [], exercises: [] };
@@ -23,10 +24,15 @@ const filesWith = (file: TaskFile) => ({
   asset: (name: string) => (name === EXERCISE_FOLDER.asset ? JSON.stringify([file]) : nodeFiles.asset(name)),
 });
 
-test('an exercise whose solution does not work is refused', async () => {
-  const file = edited('exercise-services-expose', /--port=<port> --target-port/, '--port=1 --target-port');
-  await expect(drawExercise(filesWith(file), skill, file.id, 1)).rejects.toThrow(/after the solution: .* is not met/);
-}, 120_000);
+test(
+  'an exercise whose solution does not work is refused',
+  VARIATION,
+  async () => {
+    const file = edited('exercise-services-expose', /--port=<port> --target-port/, '--port=1 --target-port');
+    await expect(drawExercise(filesWith(file), skill, file.id, 1)).rejects.toThrow(/after the solution: .* is not met/);
+  },
+  120_000,
+);
 
 test('the answer to a prediction is what the cluster does with the drawn values', async () => {
   const answerWith = async (label: string) => {

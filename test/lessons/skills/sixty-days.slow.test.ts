@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { attemptsIn } from '../../../src/lessons/skills/attempt.ts';
 import { totalMinutes } from '../../../src/lessons/skills/day.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { lessons } from '../all-lessons.ts';
 import {
   afterLessons,
@@ -29,7 +30,7 @@ const playedIn = (days: readonly Day[]) => days.flatMap(({ plan }) => plan);
 const solidOn = ({ progress }: Day, index: number) =>
   standingsOn(progress, index + 1).flatMap(({ skill, state }) => (state === 'solid' ? [skill.id] : []));
 
-describe.each(Object.entries(scripts))('a learner who %s', (_, script) => {
+describe.each(sweep(Object.entries(scripts), oneIn(5)))('a learner who %s', (_, script) => {
   const days = sixtyDaysOf(script);
   const played = playedIn(days);
 
@@ -55,6 +56,7 @@ describe.each(Object.entries(scripts))('a learner who %s', (_, script) => {
 
 test.each(Object.entries({ guesses, guessesLuckily, onlyPressesEnter, needsHints }))(
   'a learner who %s never has a solid skill',
+  VARIATION,
   (_, script) => expect(sixtyDaysOf(script).flatMap(solidOn)).toEqual([]),
 );
 
@@ -65,7 +67,7 @@ test('a good learner makes every skill of the first steps solid, and has less an
   expect(totalMinutes(playedIn(days.slice(-20)))).toBeLessThan(totalMinutes(playedIn(days.slice(5, 25))) / 2);
 });
 
-test('a skill that always fails comes first each day, and gets most of the time', () => {
+test('a skill that always fails comes first each day, and gets most of the time', VARIATION, () => {
   const days = live(afterLessons(firstSteps), failsServices, DAYS);
   const played = playedIn(days);
   expect(totalMinutes(played.filter(({ skill }) => skill === 'services'))).toBeGreaterThan(totalMinutes(played) / 2);

@@ -7,6 +7,7 @@ import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { composeExam } from '../../../../src/lessons/exam/composition.ts';
 import { openExamLibrary } from '../../../../src/lessons/exam/library.ts';
 import { openLessons } from '../../../../src/lessons/open-lessons.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 const TASKS = 4;
@@ -95,7 +96,10 @@ test('a task is solved from where it was left, and neither the result nor a stor
   expect(stored()).toEqual(files);
 }, 600_000);
 
-test('a short cut of the exam still counts in the review, until the task is restarted', async () => {
+test('a short cut of the exam still counts in the review, until the task is restarted', {
+  ...VARIATION,
+  timeout: 600_000,
+}, async () => {
   const { app, task } = await sit('exam-rollback');
   await app.run(`kubectl -n ${task.namespace} get deployments -o yaml | kubectl replace --force -f -`);
   await handIn(app);
@@ -113,9 +117,12 @@ test('a short cut of the exam still counts in the review, until the task is rest
   await followSolution(app);
   await app.run('study');
   await vi.waitUntil(() => app.tutor.state.lesson?.id === task.study[0]);
-}, 600_000);
+});
 
-test('why names the unmet goal, and the solution deletes only the object that is in its way', async () => {
+test('why names the unmet goal, and the solution deletes only the object that is in its way', {
+  ...VARIATION,
+  timeout: 600_000,
+}, async () => {
   const { app, task } = await sit('exam-external-name');
   for (const line of [...task.decoys!.at(-1)!, 'kubectl create configmap mine']) await app.run(line);
   await handIn(app);
@@ -134,18 +141,24 @@ test('why names the unmet goal, and the solution deletes only the object that is
   await app.run('undo');
   await app.sees(`▸ ${removal}`);
   await followSolution(app);
-}, 600_000);
+});
 
-test("the solution of an application's repair first takes back what the learner has broken besides", async () => {
+test("the solution of an application's repair first takes back what the learner has broken besides", {
+  ...VARIATION,
+  timeout: 600_000,
+}, async () => {
   const { app } = await sit('incident-configuration');
   await app.run('kubectl cordon node-1');
   await handIn(app);
   await openCluster(app);
   await app.run('solution');
   await vi.waitFor(() => expect(app.tutor.state.lesson?.solution[0]).toBe('kubectl uncordon node-1'), 200_000);
-}, 600_000);
+});
 
-test("the task of a pack's lesson has that lesson's hints, and does not count as the lesson", async () => {
+test("the task of a pack's lesson has that lesson's hints, and does not count as the lesson", {
+  ...VARIATION,
+  timeout: 600_000,
+}, async () => {
   const { app, stored } = await sit('from-template', 'test/released/version-1.2.0/home/pack');
   await handIn(app);
   const files = stored();
@@ -155,4 +168,4 @@ test("the task of a pack's lesson has that lesson's hints, and does not count as
   await followSolution(app);
   await app.run('exit');
   expect(stored()).toEqual(files);
-}, 600_000);
+});

@@ -12,6 +12,7 @@ import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
 import type { TutorOpening } from '../../../../src/ui/tutor/set-up.ts';
 import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 import { words } from '../../../../src/ui/tutor/words.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { expectNoRemarks } from '../careless-lines.ts';
 import { openTutor } from '../open-tutor.ts';
 
@@ -99,7 +100,10 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   expect(app.bug()).toBeUndefined();
 }, 600_000);
 
-test('an exam opens from the first screen, and ends when its time is up', async () => {
+test('an exam opens from the first screen, and ends when its time is up', {
+  ...VARIATION,
+  timeout: 600_000,
+}, async () => {
   const { sees, app, type } = await open('es', {});
   type('EC--');
   await sees('Práctica para CKAD: 14 tareas, 105 min');
@@ -114,9 +118,12 @@ test('an exam opens from the first screen, and ends when its time is up', async 
   await sees('Se acabó el tiempo.');
   await sees('Por dominio:');
   expect(app.bug()).toBeUndefined();
-}, 600_000);
+});
 
-test('an exam continues after a kill, is not replaced unasked, and its result opens again', async () => {
+test('an exam continues after a kill, is not replaced unasked, and its result opens again', {
+  ...VARIATION,
+  timeout: 600_000,
+}, async () => {
   const home = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-exam-')) };
   const { exam } = examOf(2);
   const first = await open('en', { exam }, home);
@@ -147,7 +154,7 @@ test('an exam continues after a kill, is not replaced unasked, and its result op
   app.press('r');
   await sees('was interrupted once');
   expect([first.app.bug(), app.bug()]).toEqual([undefined, undefined]);
-}, 600_000);
+});
 
 test('no word and no key gives an aid', async () => {
   const { exam } = examOf(2);
@@ -188,26 +195,30 @@ test('no word and no key gives an aid', async () => {
   await sees('Task 1 of 2');
 });
 
-test('the task and the clock stay in view in the editor, and what is not saved when the time is up does not count', async () => {
-  const { exam, task } = examOf(1);
-  const [, service, label] = /service (\w+) app=(\w+)/.exec(task.solutions[0]!.join('\n')) ?? [];
-  const { screen, sees, app, type } = await open('en', { exam });
-  app.press('enter');
-  await sees('Cluster 1 · context');
-  type(`kubectl -n ${task.namespace} edit service ${service}\r`);
-  await sees('Ctrl-S save');
-  expect(screen()).toMatch(/\d left[\s\S]*Weight 100 %[\s\S]*The request must succeed[\s\S]*apiVersion/);
-  type(`\x17selector:\r\x1b[B\x1b[F${'\x7f'.repeat(service!.length)}${label}`);
-  await sees(`app: ${label}`);
-  const now = Date.now.bind(Date);
-  const clock = vi.spyOn(Date, 'now').mockImplementation(() => now() + 60 * 60_000);
-  onTestFinished(() => clock.mockRestore());
-  await sees('Time is up.');
-  await sees(' 0 %. The real exam');
-  expect(app.bug()).toBeUndefined();
-});
+test(
+  'the task and the clock stay in view in the editor, and what is not saved when the time is up does not count',
+  VARIATION,
+  async () => {
+    const { exam, task } = examOf(1);
+    const [, service, label] = /service (\w+) app=(\w+)/.exec(task.solutions[0]!.join('\n')) ?? [];
+    const { screen, sees, app, type } = await open('en', { exam });
+    app.press('enter');
+    await sees('Cluster 1 · context');
+    type(`kubectl -n ${task.namespace} edit service ${service}\r`);
+    await sees('Ctrl-S save');
+    expect(screen()).toMatch(/\d left[\s\S]*Weight 100 %[\s\S]*The request must succeed[\s\S]*apiVersion/);
+    type(`\x17selector:\r\x1b[B\x1b[F${'\x7f'.repeat(service!.length)}${label}`);
+    await sees(`app: ${label}`);
+    const now = Date.now.bind(Date);
+    const clock = vi.spyOn(Date, 'now').mockImplementation(() => now() + 60 * 60_000);
+    onTestFinished(() => clock.mockRestore());
+    await sees('Time is up.');
+    await sees(' 0 %. The real exam');
+    expect(app.bug()).toBeUndefined();
+  },
+);
 
-test('the line of results always shows the open one', async () => {
+test('the line of results always shows the open one', VARIATION, async () => {
   const { screen, sees, app } = await open('en', { exam: { certificate: 'CKA', tasks: 20, seed: 1 } });
   app.resize(40, 16);
   app.press('enter');
@@ -230,7 +241,10 @@ test('only whole commands are taken for those of the exam', () => {
   expect(['back', 'siguiente', 'next week'].map((line) => examWordOf(line, true))).toEqual(['back', 'next', undefined]);
 });
 
-test('exit leaves a nested shell, and asks before it ends the exam; so does Ctrl-D', async () => {
+test('exit leaves a nested shell, and asks before it ends the exam; so does Ctrl-D', {
+  ...VARIATION,
+  timeout: 600_000,
+}, async () => {
   const { sees, app } = await open('en', { exam: examOf(2).exam });
   app.press('enter');
   await sees('Cluster 1 · context');
@@ -242,20 +256,24 @@ test('exit leaves a nested shell, and asks before it ends the exam; so does Ctrl
   expect(app.tutor.model().screen).toBe('exam');
   app.press('ctrl+d');
   await sees('By domain:');
-}, 600_000);
-
-test('lines that are typed ahead of a change of task run in the new task, and none runs after the end', async () => {
-  const { screen, sees, type } = await open('en', { exam: examOf(2).exam });
-  type('\r');
-  await sees('Task 1 of 2');
-  type('touch one\rexam 2\rtouch two\rback\recho first: *\r');
-  await sees('first: one');
-  expect(screen()).not.toContain('two');
-  type('true\rexam end\rexam end\rtouch late\r');
-  await sees('The real exam asks');
-  type('n\r');
-  await sees('as you left it');
-  type('echo left: *\r');
-  await sees('left: one');
-  expect(screen()).not.toContain('late');
 });
+
+test(
+  'lines that are typed ahead of a change of task run in the new task, and none runs after the end',
+  VARIATION,
+  async () => {
+    const { screen, sees, type } = await open('en', { exam: examOf(2).exam });
+    type('\r');
+    await sees('Task 1 of 2');
+    type('touch one\rexam 2\rtouch two\rback\recho first: *\r');
+    await sees('first: one');
+    expect(screen()).not.toContain('two');
+    type('true\rexam end\rexam end\rtouch late\r');
+    await sees('The real exam asks');
+    type('n\r');
+    await sees('as you left it');
+    type('echo left: *\r');
+    await sees('left: one');
+    expect(screen()).not.toContain('late');
+  },
+);

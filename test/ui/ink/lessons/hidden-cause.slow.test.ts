@@ -13,6 +13,7 @@ import { describeScene } from '../../../../src/ui/tutor/scene/describe-scene.ts'
 import { sceneOf } from '../../../../src/ui/tutor/scene/scene-of.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
+import { oneIn, sweep } from '../../../support/sweep.ts';
 
 const text = textFor('en');
 
@@ -38,11 +39,13 @@ async function open(id: string) {
   };
 }
 
-test.each([
+const culprits = [
   ['static-pod-typo', 'scheduler', 'static pod does not run'],
   ['kubelet-exits', 'file', 'bad config'],
   ['sleeping-typo', 'file', 'Corefile'],
-])(
+] as const;
+
+test.each(sweep(culprits, oneIn(3)))(
   '%s: the map shows the problem only after the learner has named a suspect and printed the evidence',
   async (id, suspect, culprit) => {
     const { run, map, remark, spoken, typeStep } = await open(id);
@@ -98,13 +101,15 @@ test('an incident asks for no suspect, so only its solution shows the cause', as
   expect(map()).toContain(`Cause: node-2: ${run.lesson.marks?.[0]?.en}`);
 }, 60_000);
 
-test.each([
+const troubles = [
   ['impatient-probe', '2 pods not ready'],
   ['full-diary', 'the API server refuses'],
   ['expired-certificates', ''],
   ['fits-nowhere', '2 pods not ready'],
   ['service-selector', ''],
-])(
+] as const;
+
+test.each(sweep(troubles, oneIn(5)))(
   '%s: the map does not say that all is well while the task is open',
   async (id, trouble) => {
     const { run, remark } = await open(id);

@@ -7,6 +7,7 @@ import { createNews } from '../../../../src/ui/plain/plain-news.ts';
 import { spoken } from '../../../../src/ui/plain/plain-screen.ts';
 import { textInSight } from '../../../../src/ui/tutor/input/text-in-sight.ts';
 import { filesWith, fixedCatalogue } from '../../../lessons/incidents/fixed-catalogue.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 async function openWith(cause: string, home: string, language: 'en' | 'es' = 'en') {
@@ -45,7 +46,7 @@ function watchNight(app: OpenTutor) {
 
 const newHome = () => mkdtempSync(join(tmpdir(), 'k8sd-incident-'));
 
-test('a shared incident says when it comes from another catalogue', async () => {
+test('a shared incident says when it comes from another catalogue', VARIATION, async () => {
   const app = await openWith('ingress-exact', newHome(), 'es');
   await app.sees('corregido un aviso del linter');
   const { id, catalogueMark } = app.tutor.state.lesson!;
@@ -95,58 +96,66 @@ test('an incident continues after quitting, whatever the catalogue has become, a
   expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
 });
 
-test('service counts as back since before the incident was left and continued, and the night shows its progress', async () => {
-  const home = newHome();
-  const first = await openWith('ingress-exact', home);
-  first.close();
-  await first.run('');
-  await first.run('kubectl get ingress tickets -o yaml | sed s/Exact/Prefix/ | kubectl replace -f -; sleep 5');
-  await waitUntil(first, () => /^Trying/.test(first.tutor.state.lesson?.goals[1]?.detail ?? ''));
-  await waitUntil(first, () => first.tutor.state.lesson?.goals[0]?.state !== 'open');
-  await first.run('sleep 70');
-  first.tutor.options.lessons.keep();
+test(
+  'service counts as back since before the incident was left and continued, and the night shows its progress',
+  VARIATION,
+  async () => {
+    const home = newHome();
+    const first = await openWith('ingress-exact', home);
+    first.close();
+    await first.run('');
+    await first.run('kubectl get ingress tickets -o yaml | sed s/Exact/Prefix/ | kubectl replace -f -; sleep 5');
+    await waitUntil(first, () => /^Trying/.test(first.tutor.state.lesson?.goals[1]?.detail ?? ''));
+    await waitUntil(first, () => first.tutor.state.lesson?.goals[0]?.state !== 'open');
+    await first.run('sleep 70');
+    first.tutor.options.lessons.keep();
 
-  const second = await openWith('ingress-exact', home);
-  second.close();
-  second.resize(80, 24);
-  const { said, shown } = watchNight(second);
-  await waitUntil(second, () => second.tutor.state.lesson?.result !== undefined);
-  expect(shown).toEqual(shown.toSorted((a, b) => a - b));
-  expect(new Set(shown).size).toBeGreaterThan(5);
-  expect([3, 4]).toContain(said.length);
-  while (!second.tutor.state.lesson?.isFinished) second.tutor.give('nextStep');
-  expect(second.tutor.state.lesson.text).toMatch(/was back\*\* after 0:\d\d/);
-});
+    const second = await openWith('ingress-exact', home);
+    second.close();
+    second.resize(80, 24);
+    const { said, shown } = watchNight(second);
+    await waitUntil(second, () => second.tutor.state.lesson?.result !== undefined);
+    expect(shown).toEqual(shown.toSorted((a, b) => a - b));
+    expect(new Set(shown).size).toBeGreaterThan(5);
+    expect([3, 4]).toContain(said.length);
+    while (!second.tutor.state.lesson?.isFinished) second.tutor.give('nextStep');
+    expect(second.tutor.state.lesson.text).toMatch(/was back\*\* after 0:\d\d/);
+  },
+);
 
-test('a fix that does not hold shows both results in full at 80×24, and the hint and the post-mortem tell of that night', async () => {
-  const app = await openWith('store-selector', newHome(), 'es');
-  const prose = () => app.screen().replace(/[\s▌]+/g, ' ');
-  // The clock stands, so that it takes no time from the night.
-  app.close();
-  app.resize(80, 24);
-  await app.run('');
-  await app.run('pista');
-  await app.sees('La petición llega hasta seats');
-  await app.run('kubectl label pod ledger-0 role=primary');
-  await waitUntil(app, () => /\d\d:\d\d/.test(app.tutor.state.lesson?.goals[1]?.detail ?? ''));
-  await app.run('kubectl describe pod ledger-0');
-  expect(prose()).toMatch(/líneas más.*✓ Vuelve el servicio ─+ ○ El arreglo aguanta hasta mañana:/);
-  const finding = app.tutor.state.lesson?.goals[1]?.detail ?? '';
-  expect(prose()).toContain(finding.slice(1, -1));
-  await app.run('pista');
-  await expect.poll(prose).toContain(`El servicio ha vuelto. Pero no aguanta. ${finding}`);
+test(
+  'a fix that does not hold shows both results in full at 80×24, and the hint and the post-mortem tell of that night',
+  VARIATION,
+  async () => {
+    const app = await openWith('store-selector', newHome(), 'es');
+    const prose = () => app.screen().replace(/[\s▌]+/g, ' ');
+    // The clock stands, so that it takes no time from the night.
+    app.close();
+    app.resize(80, 24);
+    await app.run('');
+    await app.run('pista');
+    await app.sees('La petición llega hasta seats');
+    await app.run('kubectl label pod ledger-0 role=primary');
+    await waitUntil(app, () => /\d\d:\d\d/.test(app.tutor.state.lesson?.goals[1]?.detail ?? ''));
+    await app.run('kubectl describe pod ledger-0');
+    expect(prose()).toMatch(/líneas más.*✓ Vuelve el servicio ─+ ○ El arreglo aguanta hasta mañana:/);
+    const finding = app.tutor.state.lesson?.goals[1]?.detail ?? '';
+    expect(prose()).toContain(finding.slice(1, -1));
+    await app.run('pista');
+    await expect.poll(prose).toContain(`El servicio ha vuelto. Pero no aguanta. ${finding}`);
 
-  await app.run('kubectl set selector service ledger app=ledger');
-  await waitUntil(app, () => app.tutor.state.lesson?.result !== undefined);
-  await app.run('');
-  expect(prose()).toContain(`Aguanta hasta la mañana siguiente. Un intento anterior no aguantó. ${finding}`);
-  await app.run('');
-  await app.run('más');
-  expect(app.screen()).toMatch(/registro de cambios|camino más corto/);
-  expect(app.bug()).toBeUndefined();
-});
+    await app.run('kubectl set selector service ledger app=ledger');
+    await waitUntil(app, () => app.tutor.state.lesson?.result !== undefined);
+    await app.run('');
+    expect(prose()).toContain(`Aguanta hasta la mañana siguiente. Un intento anterior no aguantó. ${finding}`);
+    await app.run('');
+    await app.run('más');
+    expect(app.screen()).toMatch(/registro de cambios|camino más corto/);
+    expect(app.bug()).toBeUndefined();
+  },
+);
 
-test('an incident whose saved draft is damaged is set aside, and the sandbox gets its cluster', async () => {
+test('an incident whose saved draft is damaged is set aside, and the sandbox gets its cluster', VARIATION, async () => {
   const home = newHome();
   const first = await openWith('ingress-exact', home, 'es');
   await first.sees('La portada va bien');
@@ -165,7 +174,7 @@ test('an incident whose saved draft is damaged is set aside, and the sandbox get
   expect(second.bug()).toBeUndefined();
 });
 
-test('the scene does not call a request well if its page lacks the old data', async () => {
+test('the scene does not call a request well if its page lacks the old data', VARIATION, async () => {
   const app = await openTutor(
     1,
     'en',
