@@ -1,58 +1,20 @@
-/** What seeds draw from the catalogue: the change log, causes that develop, and the stability of a seed. */
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+/** The rules by which a seed draws. `drawing.full.test.ts` has the statistics over many seeds. */
 import { expect, test } from 'vitest';
-import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
-import { draftOf, draftOfCause } from '../../../src/lessons/incidents/draft.ts';
+import { draftOf, draftOfCause, solutionOf } from '../../../src/lessons/incidents/draft.ts';
 import { markOf } from '../../../src/lessons/incidents/drawing/catalogue-mark.ts';
 import { harmlessScript, hasHarmlessForm } from '../../../src/lessons/incidents/drawing/harmless-form.ts';
-import { proveHarmlessForms } from '../../../src/lessons/incidents/drawing/prove-harmless.ts';
+import { canCoexist, mustPrecede } from '../../../src/lessons/incidents/drawing/interference.ts';
 import { chanceOf, ranked } from '../../../src/lessons/incidents/drawing/ranking.ts';
 import type { Catalogue, Cause, Draft } from '../../../src/lessons/incidents/incident.ts';
-import { AREAS, type Area } from '../../../src/lessons/incidents/plan.ts';
+import { wholeCatalogue as all } from './fixed-catalogue.ts';
+import { both, cause, incidentWith, innocent, kiosk } from './kiosk.ts';
 
-const all = openCatalogue(nodeFiles);
-const causeOf = (id: string) => all.causes.find((cause) => cause.id === id)!;
-const draftsOf = (catalogue: Catalogue, level: number, count: number, area?: Area) =>
-  Array.from({ length: count }, (_, seed) => draftOf(catalogue, { seed, level, area }, 0)!);
-const linesOf = ({ changes }: Draft) => changes.flatMap(({ log }) => log?.en ?? []);
-const storyOf = ({ system, changes }: Draft) => JSON.stringify([system.id, changes]);
-const first = draftsOf(all, 1, 150);
-const third = draftsOf(all, 3, 100);
+const causeOf = (id: string) => all.causes.find((each) => each.id === id)!;
+const draftsOf = (catalogue: Catalogue, level: number, count: number) =>
+  Array.from({ length: count }, (_, seed) => draftOf(catalogue, { seed, level }, 0)!);
 
 test('every line of a cause can also be innocent', () => {
   expect(all.causes.filter((cause) => cause.log && !hasHarmlessForm(cause)).map(({ id }) => id)).toEqual([]);
-});
-
-test.each(['storage', 'nodes', 'control-plane'] as const)('a line about %s is often innocent', (area) => {
-  const lines = all.causes.flatMap((cause) => (cause.area === area && cause.log?.en) || []);
-  const verdicts = draftsOf(all, 1, 60, area).flatMap((draft) =>
-    linesOf(draft)
-      .filter((line) => lines.includes(line))
-      .map((line) => draft.causes[0]?.log?.en === line),
-  );
-  expect(verdicts.filter(Boolean).length / verdicts.length).toBeLessThan(0.6);
-});
-
-test('the length of the log depends only on the level, and from level 2 on some edits have no line', () => {
-  expect(new Set(first.map((draft) => linesOf(draft).length))).toEqual(new Set([4]));
-  expect(new Set(third.map((draft) => linesOf(draft).length))).toEqual(new Set([6]));
-  const unlogged = (drafts: Draft[]) =>
-    drafts.flatMap(({ causes }) => causes.filter(({ log, develops }) => !log && !develops)).length;
-  expect(unlogged(first)).toBe(0);
-  expect(unlogged(third)).toBeGreaterThan(50);
-  for (const draft of third) for (const { log } of draft.causes) if (log) expect(linesOf(draft)).toContain(log.en);
-});
-
-test('a harmless form never follows a cause with its subject, and late attempts have none', () => {
-  const catalogue = { ...all, causes: ['secret-key', 'secret-newline'].map(causeOf) };
-  for (const draft of draftsOf(catalogue, 1, 20)) {
-    const edits = draft.changes.filter(({ script }) => script.includes(' secret '));
-    expect(edits.map(({ log }) => log === draft.causes[0]?.log)).toEqual([false, true]);
-  }
-  expect(draftOf(catalogue, { seed: 1, level: 1 }, 2)?.innocent).toHaveLength(2);
 });
 
 test('the default harmless form is the change and its cure, without restarts and waits', () => {
@@ -66,63 +28,11 @@ test('the default harmless form is the change and its cure, without restarts and
   expect(harmlessScript({ ...causeOf('cordoned'), breaks: 'break\n', cure })).toBe('break\nfix\nk delete pod d; more');
 });
 
-test('verify fails a harmless form that does harm, and only warns of one from a pack', async () => {
-  const cause = causeOf('service-selector');
-  const harmful = draftOfCause(all, { ...cause, harmless: cause.breaks }, 1)!;
-  expect(await proveHarmlessForms(draftOfCause(all, cause, 1)!, true)).toMatchObject([{ ok: true }]);
-  expect(await proveHarmlessForms(harmful, true)).toMatchObject([
-    { ok: false, detail: expect.stringContaining('has the symptom') },
-  ]);
-  const [{ ok, warning } = {}] = await proveHarmlessForms(harmful, false);
-  expect([ok, warning]).toEqual([true, expect.stringContaining('has the symptom')]);
-});
-
-test('an outage that develops comes only with causes that misdirect requests', () => {
-  const develops = { run: 'true', waitSeconds: 1 };
-  const onsets = AREAS.map((area) => ({
-    ...causeOf('cordoned'),
-    id: area,
-    area,
-    subject: `Node/${area}`,
-    weight: 10,
-    develops,
-  }));
-  const catalogue = { ...all, causes: [...all.causes, ...onsets] };
-  const drafts = [...draftsOf(catalogue, 3, 60), ...AREAS.flatMap((area) => draftsOf(catalogue, 2, 10, area))];
-  const developing = drafts.filter(({ causes }) => causes.some(({ develops }) => develops));
-  expect(developing.length).toBeGreaterThan(10);
-  for (const { causes } of developing) {
-    expect(causes.length).toBeGreaterThan(1);
-    const others = causes.filter((cause) => cause !== causes.find(({ develops }) => develops));
-    for (const { subject, develops } of others)
-      expect([subject, develops]).toEqual([
-        expect.stringMatching(/^(Service|Ingress|HTTPRoute|Gateway|Net)/),
-        undefined,
-      ]);
-  }
-});
-
 test('an entry comes first as often as its weight says', () => {
   const entries = [1, 3, 6].map((weight) => ({ id: `weighs ${weight}`, weight }));
   const winners = Array.from({ length: 3_000 }, (_, seed) => ranked(entries, chanceOf(seed, ''))[0]);
   for (const entry of entries)
     expect(winners.filter((winner) => winner === entry).length / 3_000).toBeCloseTo(entry.weight / 10, 1);
-});
-
-test('a new cause changes only the drafts in which it appears', () => {
-  const added: Cause = { ...causeOf('scaled-to-zero'), id: 'added', weight: 5, log: { en: 'added', es: 'nueva' } };
-  const drafts = draftsOf({ ...all, causes: [added, ...all.causes] }, 1, first.length);
-  const changed = drafts.filter((draft, seed) => storyOf(draft) !== storyOf(first[seed]!));
-  expect(changed.filter((draft) => !linesOf(draft).includes('added'))).toEqual([]);
-  expect(changed.length).toBeGreaterThan(0);
-  expect(changed.length).toBeLessThan(first.length / 5);
-});
-
-test('a new system changes only the drafts that are set in it', () => {
-  const drafts = draftsOf({ ...all, systems: [{ ...all.systems[0]!, id: 'added' }, ...all.systems] }, 1, 60);
-  const changed = drafts.filter((draft, seed) => storyOf(draft) !== storyOf(first[seed]!));
-  expect([...new Set(changed.map(({ system }) => system.id))]).toEqual(['added']);
-  expect(changed.length).toBeLessThan(25);
 });
 
 test('the mark follows scripts and weights, and not wording or order', () => {
@@ -134,16 +44,125 @@ test('the mark follows scripts and weights, and not wording or order', () => {
     expect(markWith(change)).not.toBe(markOf(all));
 });
 
-test('a pack changes the mark, but not the incident of a day', () => {
-  const pack = mkdtempSync(join(tmpdir(), 'k8sd-causes-'));
-  mkdirSync(join(pack, 'causes'));
-  const cause = `{ study: [a], subject: Node/a, en: A., harmless: false, breaks: a, look: a, shows: a, solutions: [[a]] }`;
-  writeFileSync(join(pack, 'causes/mine.yaml'), `area: storage\ncauses: { mine: ${cause} }`);
-  const withPack = openCatalogue(nodeFiles, [pack]);
-  expect(withPack.causes.at(-1)?.harmless).toBe(false);
-  expect(draftOf(withPack, { seed: 1, level: 1 }, 0)?.catalogueMark).not.toBe(markOf(all));
-  for (let seed = 20_261_201; seed <= 20_261_231; seed++) {
-    const plan = { seed, level: 1, area: 'storage' } as const;
-    expect(draftOf(withPack, plan, 0)).toEqual(draftOf(all, plan, 0));
+test('a harmless form never follows a cause with its subject, and late attempts have none', () => {
+  const catalogue = { ...all, causes: ['secret-key', 'secret-newline'].map(causeOf) };
+  for (const draft of draftsOf(catalogue, 1, 20)) {
+    const edits = draft.changes.filter(({ script }) => script.includes(' secret '));
+    expect(edits.map(({ log }) => log === draft.causes[0]?.log)).toEqual([false, true]);
   }
+  expect(draftOf(catalogue, { seed: 1, level: 1 }, 2)?.innocent).toHaveLength(2);
+});
+
+const develops = { run: 'onset', waitSeconds: 1 };
+const about = (subject: string, fields: Partial<Cause> = {}) =>
+  cause(subject, { subject, breaks: subject, log: both(subject), ...fields });
+const [service, ingress, workload, secret] = [
+  about('Service/a'),
+  about('Ingress/a'),
+  about('Deployment/a'),
+  about('Secret/a'),
+];
+const [growing, stopping] = [about('Node/a', { develops }), about('Node/b', { stopsApi: true })];
+
+test.each([
+  [service, service, false],
+  [workload, secret, true],
+  [growing, service, true],
+  [growing, workload, false],
+  [growing, { ...service, develops }, false],
+  [growing, { ...service, stopsApi: true }, false],
+  [stopping, workload, true],
+  [stopping, { ...workload, stopsApi: true }, false],
+])('whether $0.subject and $1.subject can be in one draft: case %#', (one, other, expected) => {
+  expect([canCoexist(one, other), canCoexist(other, one)]).toEqual([expected, expected]);
+});
+
+test.each([
+  [service, service, true],
+  [workload, secret, true],
+  [workload, service, false],
+  [secret, workload, false],
+  [{ ...workload, harmless: 'true' }, secret, false],
+])('whether the harmless form of $0.subject must come before $1.subject: case %#', (acquitted, guilty, expected) => {
+  expect(mustPrecede(acquitted, guilty)).toBe(expected);
+});
+
+const changes = ['one', 'two', 'three', 'four', 'five'].map((id) => ({ ...innocent, id, log: both(id) }));
+const catalogueOf = (...causes: Cause[]): Catalogue => ({ systems: [kiosk], causes, innocent: changes, sources: {} });
+const linesOf = (draft: Draft) => draft.changes.flatMap(({ log }) => log?.en ?? []);
+const scriptsOf = (draft: Draft | undefined) =>
+  draft?.changes.map(({ script }) => script.replace(/^kubectl.*/, 'release'));
+
+test('the log has three lines more than the level, and from level 2 on a third of the causes have none', () => {
+  const catalogue = catalogueOf(service, ingress, workload, secret, about('ConfigMap/a'));
+  const [first, third] = [draftsOf(catalogue, 1, 10), draftsOf(catalogue, 3, 30)];
+  expect(new Set(first.map((draft) => `${linesOf(draft).length} lines, ${draft.innocent.length} to keep`))).toEqual(
+    new Set(['4 lines, 1 to keep']),
+  );
+  expect(new Set(third.map((draft) => linesOf(draft).length))).toEqual(new Set([6]));
+  const unlogged = (drafts: Draft[]) => drafts.flatMap(({ causes }) => causes.filter(({ log }) => !log)).length;
+  expect([unlogged(first), Math.round(unlogged(third) / 30)]).toEqual([0, 1]);
+  for (const draft of third) expect(new Set(linesOf(draft)).size).toBe(6);
+});
+
+test.each([
+  ['comes with a cause that misdirects requests', [service, workload], 2, 'Service/a Node/a', []],
+  ['gives way to causes that are enough for the level', [workload, secret], 2, 'Deployment/a Secret/a', []],
+  ['comes alone if no other causes are enough', [workload], 2, 'Node/a', ['Deployment/a']],
+  [
+    'shares its subject with no harmless form',
+    [about('Node/a', { id: 'same', log: both('same') }), secret],
+    1,
+    'Node/a',
+    ['Secret/a'],
+  ],
+])('an outage that develops %s', (_, others, level, ids, acquitted) => {
+  const draft = draftOf(catalogueOf({ ...growing, weight: 200, log: undefined }, ...others), { seed: 1, level }, 0)!;
+  const guilty = draft.causes.map(({ id }) => id);
+  expect(guilty.toSorted()).toEqual(ids.split(' ').sort());
+  expect(linesOf(draft).filter((line) => /\/|same/.test(line) && !guilty.includes(line))).toEqual(acquitted);
+});
+
+test.each([
+  [service, ['Service/a', 'release']],
+  [about('StatefulSet/a/db'), ['StatefulSet/a/db\nsleep 1; kubectl -n a rollout restart statefulset db', 'release']],
+  [stopping, ['release', 'Node/b']],
+  [growing, ['Node/a', 'release', 'onset']],
+  [{ ...growing, breaks: '', stopsApi: true }, ['release', 'onset']],
+])('the story of $subject: case %#', (only, scripts) => {
+  expect(scriptsOf(draftOfCause(catalogueOf(), only, 1))).toEqual(scripts);
+});
+
+test('the API is cured first, then the control plane and the nodes, and an outage that develops last', () => {
+  const orderOf = (...causes: Cause[]) =>
+    draftsOf(catalogueOf(...causes), 3, 4).map((draft) => draft.causes.map(({ id }) => id).join(' '));
+  const [nodes, plane] = [{ ...workload, area: 'nodes' } as const, { ...secret, area: 'control-plane' } as const];
+  expect(new Set(orderOf(nodes, plane, stopping))).toEqual(new Set(['Node/b Secret/a Deployment/a']));
+  expect(new Set(orderOf({ ...growing, area: 'control-plane' }, service, { ...ingress, area: 'nodes' }))).toEqual(
+    new Set(['Ingress/a Service/a Node/a']),
+  );
+});
+
+test('a solution waits for the API, and ends with each restart once', () => {
+  const restart = (names: string) => `kubectl rollout restart deploy ${names}`;
+  const causes = [
+    cause('a', { stopsApi: true, cure: [restart('a'), 'one'] }),
+    cause('b', { cure: [restart('a'), restart('b'), 'two', 'two'] }),
+  ];
+  expect(solutionOf(incidentWith(causes))).toEqual([
+    'one',
+    expect.stringContaining('/readyz'),
+    'two',
+    'two',
+    restart('a'),
+    restart('b'),
+  ]);
+});
+
+test('the incident of a day ignores the packs', () => {
+  const withPack = { ...catalogueOf(service), builtIn: catalogueOf(secret) };
+  expect([1, 20_261_231].map((seed) => draftOf(withPack, { seed, level: 1 }, 0)?.causes[0]?.id)).toEqual([
+    'Service/a',
+    'Secret/a',
+  ]);
 });

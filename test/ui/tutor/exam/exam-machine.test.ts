@@ -1,8 +1,8 @@
 /** The exam's machine within the tutor's, without clusters or screens. */
 import { expect, test } from 'vitest';
 import { createActor } from 'xstate';
-import { type TutorEvent, tutorMachine } from '../../../src/ui/tutor/machine.ts';
-import { createState } from '../../../src/ui/tutor/state.ts';
+import { type TutorEvent, tutorMachine } from '../../../../src/ui/tutor/machine.ts';
+import { createState } from '../../../../src/ui/tutor/state.ts';
 
 function start() {
   const actor = createActor(tutorMachine, { input: createState('en') });
@@ -44,5 +44,25 @@ test('an exam that could not be prepared can be started again, with the same see
   const { exam, send } = start();
   send({ type: 'exam.planned', plan: { certificate: 'CKA', tasks: 2, seed: 7 } }, { type: 'exam.started' });
   expect(send({ type: 'exam.cancelled' }, { type: 'exam.started' })).toEqual(['examPrepare']);
+  expect(exam().plan.seed).toBe(7);
+});
+
+test.each([
+  [false, 'working', 1, 'examOpenTask'],
+  [true, 'grading', 0, 'examGrade'],
+])('a saved sitting that was handed in (%s) continues in the phase %s', (isHandedIn, phase, page, effect) => {
+  const { exam, send } = start();
+  const marks = [true, false].map((isFlagged) => ({ isBegun: true, isFlagged }));
+  const saved = { plan: { certificate: 'CKAD', tasks: 2 }, marks, page: 1 } as const;
+  expect(send({ type: 'exam.reopened' }, { type: 'exam.restored', saved, isHandedIn })).toEqual([
+    'examRestore',
+    effect,
+  ]);
+  expect(exam()).toMatchObject({ phase, page, marks });
+});
+
+test('closing the page before an exam keeps the seed of its plan', () => {
+  const { exam, send } = start();
+  send({ type: 'exam.planned', plan: { certificate: 'CKA', tasks: 2, seed: 7 } }, { type: 'exam.closed' });
   expect(exam().plan.seed).toBe(7);
 });

@@ -1,0 +1,36 @@
+/** Made-up tasks of an exam. Their cluster is the one that the tests of incidents share, so none has to boot. */
+import type { ExamTask, TaskTemplate } from '../../../src/lessons/exam/task.ts';
+import { startOf } from '../../../src/lessons/incidents/system-world.ts';
+import type { Goal, Predicate } from '../../../src/lessons/task/goal.ts';
+import { kiosk } from '../incidents/kiosk.ts';
+
+export const goal = (predicate: Predicate, stableForSeconds = 0): Goal => ({ predicate, stableForSeconds });
+export const hasMap = (name: string) => goal({ kind: 'exists', target: `configmap/kiosk/${name}` });
+
+/** Without further fields, it asks for the ConfigMap `one`. */
+export function examTask(id: string, fields: Partial<ExamTask> = {}): ExamTask {
+  const { goals = { one: hasMap('one') } } = fields;
+  const sentences = Object.fromEntries(Object.keys(goals).map((name) => [name, `Make ${name}.`]));
+  const text = {
+    title: `Title of ${id}`,
+    situation: 'Something is missing.',
+    goals: sentences,
+    changes: [],
+    note: 'A note.',
+  };
+  return {
+    ...startOf(kiosk),
+    id,
+    certs: ['CKA/rbac'],
+    weight: 5,
+    skills: [],
+    study: [],
+    host: 'laptop',
+    goals,
+    solutions: [['kubectl create configmap one']],
+    texts: { en: text, es: text },
+    ...fields,
+  };
+}
+
+export const templateOf = (task: ExamTask): TaskTemplate => ({ id: task.id, certs: task.certs, draw: () => task });

@@ -1,0 +1,57 @@
+/** The tasks that an exam makes of the lessons of a pack. */
+import { expect, test } from 'vitest';
+import { curricula } from '../../../src/lessons/exam/certificates.ts';
+import { prohibitionsOf } from '../../../src/lessons/exam/repairs/lesson-rules.ts';
+import { tasksFromText, tasksToText } from '../../../src/lessons/exam/stored-tasks.ts';
+import { templateOfLesson } from '../../../src/lessons/exam/task.ts';
+import { memoryFiles } from '../../support/memory-platform.ts';
+import { lessons } from '../all-lessons.ts';
+import { incidentWith } from '../incidents/kiosk.ts';
+import { examTask } from './small-exam.ts';
+
+const lessonOf = (id: string) => lessons.find((each) => each.id === id)!;
+const canI = (namespace: string) => ({ kind: 'canI', as: 'ana', verb: 'get', resource: 'secrets', namespace });
+
+test.each<[object, string[]]>([
+  [{}, []],
+  [{ forbid: ['a', 'b', 'c'].map((target) => ({ kind: 'deleted', target })) }, ['Do not delete `a`, `b` or `c`.']],
+  [
+    { forbid: [{ kind: 'deleted', target: 'a' }, { kind: 'orphans' }] },
+    ['Do not delete `a`.', 'Do not detach pods from their controller.'],
+  ],
+  [
+    { forbid: [canI(''), canI('shop')] },
+    ['`ana` must not be allowed to `get secrets`.', '`ana` must not be allowed to `get secrets` in `shop`.'],
+  ],
+  [{ shortCuts: { impostor: 'refuse', recreate: 'remark' } }, ['Do not add pods without a controller.']],
+])('the text of a task with %j forbids what costs its credit', (rules, sentences) => {
+  expect(prohibitionsOf({ goals: {}, solutions: [], ...rules }, 'en')).toEqual(sentences);
+});
+
+test('only a repair becomes a task, and its goals name their requests', () => {
+  const lesson = lessonOf('service-selector');
+  for (const change of [{ mode: 'learn' }, { mode: 'worked' }, { goals: {} }] as const)
+    expect(templateOfLesson({ ...lesson, ...change })).toBeUndefined();
+  const task = templateOfLesson(lesson)?.draw(9);
+  expect(task).toMatchObject({
+    study: [lesson.id],
+    world: { seed: 9 },
+    texts: { en: { note: lesson.texts.en.steps[lesson.steps.at(-1)!.id] } },
+  });
+  expect(Object.values(task?.texts.en.goals ?? {}).join()).toMatch(/ \(`\S+` → `http:\/\/web\S*`\)/);
+});
+
+test('a weak fix becomes a check of the goal that it keeps open, and stored tasks get their judged goals again', () => {
+  const lesson = lessonOf('db-not-found');
+  const repair = examTask('repair', { goalsFrom: { kind: 'incident', draft: incidentWith() } });
+  const tasks = [templateOfLesson(lesson)!.draw(1), repair, examTask('plain')];
+  const text = tasksToText(tasks.map((task) => ({ task, domain: curricula.CKA[0]!, seed: 1, weight: 1 })));
+  const judgedGoals = tasksFromText(text, memoryFiles()).map(({ task }) =>
+    Object.entries(task.goals).flatMap(([id, { and = [], predicate }]) =>
+      [predicate, ...and].some((each) => 'judge' in each) ? [id] : [],
+    ),
+  );
+  const keptOpen = Object.keys(lesson.goals).filter((id) => lesson.weak?.some(({ keepsOpen }) => keepsOpen === id));
+  expect(keptOpen).toContain('lunch');
+  expect(judgedGoals).toEqual([keptOpen, ['served', 'holds'], []]);
+});
