@@ -8,7 +8,8 @@ import { proveSystem } from '../../../src/lessons/incidents/system-proof/prove-s
 import { traceSetUp } from '../../../src/lessons/incidents/system-proof/trace-set-up.ts';
 import { runIncidentTrial } from '../../../src/lessons/incidents/verify.ts';
 import { blindCureOf } from '../../../src/lessons/incidents/wrong-repairs/blind.ts';
-import { both, cause, incidentWith, innocent, journey, kiosk, kioskAfter } from './kiosk.ts';
+import { proveHarmfulRepairs } from '../../../src/lessons/incidents/wrong-repairs/harmful.ts';
+import { both, cause, incidentWith, innocent, journey, kiosk, kioskAfter, run } from './kiosk.ts';
 
 const plan = { seed: 1, level: 1 };
 const alert = { ...both('Full.'), name: 'Full', measure: 'echo 2', above: 1 };
@@ -128,4 +129,24 @@ test.each([
 ])('the proof of a system names the place of a mistake in %s', async (_, fields, problems) => {
   const proof = await proveSystem({ ...kiosk, ...fields }, source);
   expect(proof).toEqual({ problems: problems.map((each) => expect.stringMatching(each)), warnings: [] });
+});
+
+test('harmful repairs follow from the cure, and one that passes is an error or a warning', async () => {
+  const file = (text: string) => `ssh node-1 'echo ${text} > /etc/note'`;
+  const breaks = `kubectl create quota small --hard=pods=8; ${file('wrong')}`;
+  const cure = [`kubectl patch quota small -p 'spec: {hard: {pods: 9}}'`, file('right')];
+  const shortCuts = { noProbe: 'right', allRights: 'right' } as const;
+  const system = { ...kiosk, roles: { ...kiosk.roles, store: ['gate'] } };
+  const draft = incidentWith([cause('quota', { subject: 'Deployment/kiosk/app', breaks, cure, shortCuts })], {
+    system,
+  });
+  const start = await kioskAfter(breaks);
+  const cured = start.fork();
+  await run(cured, cure.join('\n'));
+  const resultsOf = async (isStrict: boolean) =>
+    (await proveHarmfulRepairs(draft, start, cured, isStrict, undefined)).map(
+      ({ name, ok, warning }) => `${name.split(' ')[2]} ${warning ? 'warns' : ok}`,
+    );
+  expect(await resultsOf(true)).toEqual(['newGuard false', 'pinnedNode true', 'pinnedAddress true', 'unsaved false']);
+  expect(await resultsOf(false)).toEqual(['newGuard warns', 'pinnedNode true', 'pinnedAddress true', 'unsaved warns']);
 });

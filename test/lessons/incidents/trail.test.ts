@@ -15,9 +15,9 @@ import { both, cause, incidentWith, kiosk } from './kiosk.ts';
 const START: Trail = { beganAtUs: 0, commands: 0, seen: {}, gone: [] };
 const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'Deployment', name: 'app', uid: '1' }];
 const cluster = viewOfObjects([
-  { kind: 'Deployment', metadata: { namespace: 'kiosk', name: 'app' } },
-  { kind: 'Pod', metadata: { namespace: 'kiosk', name: 'app-1', ownerReferences } },
-  { kind: 'Pod', metadata: { namespace: 'kiosk', name: 'app-debug' } },
+  { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { namespace: 'kiosk', name: 'app' } },
+  { apiVersion: 'v1', kind: 'Pod', metadata: { namespace: 'kiosk', name: 'app-1', ownerReferences } },
+  { apiVersion: 'v1', kind: 'Pod', metadata: { namespace: 'kiosk', name: 'app-debug' } },
 ]);
 const system = { ...kiosk, roles: { door: ['gate'], doorNamespace: ['edge'] } };
 

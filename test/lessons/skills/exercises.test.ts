@@ -6,6 +6,7 @@ import { type Exercise, readExercise } from '../../../src/lessons/skills/exercis
 import { unknownIn } from '../../../src/lessons/skills/load-skills.ts';
 import { previewOfExercise } from '../../../src/lessons/skills/preview.ts';
 import { proveExercise, runExerciseTrial } from '../../../src/lessons/skills/prove.ts';
+import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import { causeOfExercise, exerciseOfCause } from '../../../src/lessons/skills/skill.ts';
 import { lessonOfExercise } from '../../../src/lessons/skills/steps.ts';
 import { proveNothingShown } from '../../../src/lessons/skills/to-find.ts';
@@ -166,4 +167,38 @@ test('the id of a repair names its cause, and an unknown skill gets a suggestion
   expect(unknownIn('a.yaml', ['pods', 'podz'], [{ id: 'pods' }])).toMatchObject([
     { message: expect.stringMatching(/no skill 'podz'.*pods/) },
   ]);
+});
+
+test('a skill gets its lessons with the easiest first, the competences of its main lessons, and its exercises', () => {
+  const files = filesWith(DRILL);
+  files.remove('content/exercises/0.yaml');
+  files.save(
+    'content/skills.yaml',
+    JSON.stringify({ a: { area: 'network', ...both('A') }, b: { area: 'nodes', ...both('B') } }),
+  );
+  const lesson = (id: string, level: number, skills: string[], track = 'basics') => ({
+    id,
+    folder: id,
+    level,
+    skills,
+    track,
+    certs: [`CKA/${id}`],
+  });
+  const lessons = [
+    lesson('hard', 2, ['a']),
+    lesson('aside', 1, ['b', 'a']),
+    lesson('talk', 1, ['a'], 'talk'),
+    lesson('first', 1, ['a']),
+    lesson('other', 1, ['b']),
+  ];
+  const complaints: SchemaError[] = [];
+  expect(readSkills(files, lessons as never, complaints)).toMatchObject([
+    {
+      lessons: ['first', 'talk', 'aside', 'hard'],
+      certs: ['CKA/hard', 'CKA/talk', 'CKA/first'],
+      exercises: [{ id: 'exercise-a' }],
+    },
+    { lessons: ['aside', 'other'], exercises: [] },
+  ]);
+  expect(complaints).toMatchObject([{ file: 'exercise-a', message: "there is no lesson 'second'" }]);
 });

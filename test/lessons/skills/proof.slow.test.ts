@@ -24,15 +24,10 @@ const filesWith = (file: TaskFile) => ({
   asset: (name: string) => (name === EXERCISE_FOLDER.asset ? JSON.stringify([file]) : nodeFiles.asset(name)),
 });
 
-test(
-  'an exercise whose solution does not work is refused',
-  VARIATION,
-  async () => {
-    const file = edited('exercise-services-expose', /--port=<port> --target-port/, '--port=1 --target-port');
-    await expect(drawExercise(filesWith(file), skill, file.id, 1)).rejects.toThrow(/after the solution: .* is not met/);
-  },
-  120_000,
-);
+test('an exercise whose solution does not work is refused', { ...VARIATION, timeout: 120_000 }, async () => {
+  const file = edited('exercise-services-expose', /--port=<port> --target-port/, '--port=1 --target-port');
+  await expect(drawExercise(filesWith(file), skill, file.id, 1)).rejects.toThrow(/after the solution: .* is not met/);
+});
 
 test('the answer to a prediction is what the cluster does with the drawn values', async () => {
   const answerWith = async (label: string) => {

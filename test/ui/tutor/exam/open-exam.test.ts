@@ -96,7 +96,7 @@ test('each task has its own shell and cluster, and the result shows once the exa
   expect(await during({}, () => exam.openTask())).toEqual(['leaves a shell']);
   expect([exam.shell === shell, (await exam.run!.open(0)) === cluster]).toEqual([true, true]);
 
-  await cluster.shell().runScript('kubectl create configmap one');
+  await cluster.shell().run('kubectl create configmap one', () => {}, new AbortController().signal);
   expect(await during({ phase: 'grading' }, () => exam.grade())).toEqual([
     'leaves a shell',
     { screen: 'examResult' },
