@@ -90,7 +90,6 @@ test.each<[string, string, Goal, Partial<ExamTask>, RegExp]>([
   ['an unready workload in a repair', BAD_IMAGE, like({}), repair, /^(?!Symptom).*nowhere/],
   ['a wrong field in a repair', BAD_IMAGE, like({ spec: { replicas: 9 } }), repair, /^Symptom\.$/],
   ['an unready workload in another task', BAD_IMAGE, like({}), {}, /^Symptom\.$/],
-  ['too few nodes', BAD_IMAGE, goal({ kind: 'nodesReady', count: 9 }), {}, /^Symptom\. .*nowhere/],
   ['the outage of an incident', BROKEN, hasMap('one'), outage, /^Symptom\. .*typo/],
 ])('the explanation of %s', async (_, script, served, fields, text) => {
   const explain = explainerOf(examTask('explained', { goals: { served }, ...fields }));

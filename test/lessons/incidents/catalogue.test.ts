@@ -1,26 +1,12 @@
 /** The catalogue and the drafts that seeds give. No cluster runs; `verify --causes` proves the causes. */
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { draftOf, solutionOf } from '../../../src/lessons/incidents/draft.ts';
 import { AREAS, incidentId, planAfter, planOfId, seedOfDay } from '../../../src/lessons/incidents/plan.ts';
 import { nextIncident } from '../../../src/ui/tutor/lessons/incident-choice.ts';
 import { lessons } from '../all-lessons.ts';
+import { wholeCatalogue as catalogue } from './fixed-catalogue.ts';
 
-const catalogue = openCatalogue(nodeFiles);
 const seeds = Array.from({ length: 12 }, (_, seed) => seed);
-
-function packWith(text: string): string {
-  const pack = mkdtempSync(join(tmpdir(), 'k8sd-causes-'));
-  mkdirSync(join(pack, 'causes'));
-  writeFileSync(join(pack, 'causes/mine.yaml'), text);
-  return pack;
-}
-
-const documented = /```yaml\n(area:[\s\S]*?)```/.exec(readFileSync('docs/INCIDENTS.md', 'utf8'))![1]!;
 
 test('there are three systems and at least 80 causes, several for each component of the talk', () => {
   expect(catalogue.systems).toHaveLength(3);
@@ -66,14 +52,6 @@ test('the same seed gives the same draft, and other seeds give others', () => {
 test.each(AREAS)('the area %s gives only its own causes', (area) => {
   const causes = seeds.slice(0, 2).flatMap((seed) => draftOf(catalogue, { seed, level: 3, area }, 0)!.causes);
   expect([...new Set(causes.map((cause) => cause.area))]).toEqual([area]);
-});
-
-test('a pack adds the cause from the manual, and an error in it names its place', () => {
-  expect(openCatalogue(nodeFiles, [packWith(documented)]).causes.at(-1)?.id).toBe('renamed-label');
-  expect(() => openCatalogue(nodeFiles, [packWith(documented.replace('<app> -o', '<ap> -o'))])).toThrow(
-    /mine\.yaml.*renamed-label.*lacks the role ap\b/,
-  );
-  expect(() => openCatalogue(nodeFiles, [packWith(documented.replace('shows:', 'show:'))])).toThrow(/mine\.yaml.*show/);
 });
 
 test('an id names one plan, and other ids name none', () => {

@@ -207,3 +207,28 @@ test('a room sees the chain of each cause, with how many have found each link', 
     '3. The node was wrong. *(link 5)*',
   ]);
 });
+
+test.each([
+  [
+    [selector],
+    'none',
+    [
+      '4 fallidas, 3 lentas.',
+      'Tus cambios: en 0:10',
+      'sin datos hasta 0:04',
+      '**Arreglo:** typo → app.',
+      '(**la causa**)',
+      '1 comando, sin ayuda',
+    ],
+  ],
+  [[cause('door'), selector], 2, ['**Arreglado.**', '(**causa 2**)', '1 comando, 2 pistas']],
+  [[selector], 'solution', ['1 comando, con ayuda']],
+] as const)('the post-mortem in Spanish: case %#', (causes, help, parts) => {
+  const { text, appendix } = postMortemOf(
+    withLog(...causes),
+    { ...trail, gone: ['door', 'selector'] },
+    { ...end, help },
+    'es',
+  );
+  expect(parts.filter((part) => !(text + appendix).includes(part))).toEqual([]);
+});

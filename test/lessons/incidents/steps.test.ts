@@ -101,3 +101,12 @@ test.each([
   await run(world, `${script}; sleep 1`);
   expect(isCrowdSentAway(world, incidentWith([cause('other'), cause('crowd', { develops: onset })]))).toBe(expected);
 });
+
+test.each<[Symptom, RegExp]>([
+  [{ kind: 'error', of, status: 500, works: both('la portada') }, /La portada va bien.*500.*\| the list .*HTTP 500$/],
+  [{ kind: 'alert', alert }, /^(?!.*promtool).*Full.*\| alerta Full$/],
+  [{ kind: 'slow', alert: { ...alert, prometheus: 'http://prom' } }, /promtool query instant http:\/\/prom/],
+])('the ticket and the headline of the symptom $kind in Spanish', (symptom, expected) => {
+  const { summary, ticket } = wordsAfter(incidentWith([cause('a')], { symptom }), undefined).texts.es;
+  expect(`${summary} | ${ticket?.symptom}`).toMatch(expected);
+});

@@ -174,3 +174,25 @@ test.each<[string, Attempt[], unknown[]]>([
     successes,
   );
 });
+
+test('a new lesson brings a solid skill back on the next day, and one that no longer claims the skill does not count', () => {
+  const lessons = { 'lesson-a': { done: true, finishedAt: timeOn(-20) }, later: { done: true, finishedAt: timeOn(0) } };
+  expect(
+    standingsOf(after([attempt('a1', -2), attempt('a2', -1), lesson('later', 0)], { lessons }), NOW),
+  ).toMatchObject([{ state: 'solid', dueInDays: 1 }]);
+  const missesAfter = (id: string) => {
+    const learner = learnerOf(
+      { ...solvedOn(), learner: { attempts: [lesson(id, 0, 'wrong')] } },
+      [skill, skillOf([head('b1')])],
+      NOW,
+    );
+    return learner.memories.get('a')?.misses;
+  };
+  expect(['uses', 'of-a-pack', 'lesson-b'].map(missesAfter)).toEqual([1, 1, 0]);
+});
+
+test('a skill without a taught exercise is never due', () => {
+  expect(standingsOf(after([exam('wrong')], {}), NOW)).toMatchObject([
+    { state: 'learning', dueInDays: undefined, dueAt: undefined },
+  ]);
+});
