@@ -7,6 +7,7 @@ import type { LessonPlay } from '../../src/lessons/lesson-play.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
+import { VARIATION } from '../support/sweep.ts';
 
 const SECOND = 1_000_000;
 /** The longest back-off of a controller is 1000 s. */
@@ -89,12 +90,12 @@ test('commands in the speaker notes run after those in the text', async () => {
   expect(demonstrationOf(lesson, 'es')).toEqual(demonstrationOf(lesson, 'en'));
   // The website responds while the rollout is stuck.
   expect((await presentOnce(lesson)).outputs[step]).toMatch(/ErrImagePull|ImagePullBackOff[\s\S]*HTTP\/1\.1 200 OK/);
-}, 120_000);
+});
 
 test.each([
   ['first-probes', 'with', /^(ok ){12}$/m],
   ['grand-opening', 'night', /^(booked ){10}$/m],
-])('in %s, no request fails during the rollout with a readiness probe', async (id, step, allAnswered) => {
+])('in %s, no request fails during the rollout with a readiness probe', VARIATION, async (id, step, allAnswered) => {
   const lesson = lessons.find((each) => each.id === id)!;
   const index = lesson.steps.findIndex((each) => each.id === step);
   const { outputs } = await playSteps(lesson, index + 1, 30);

@@ -8,6 +8,7 @@ import { enter, prepare } from '../../src/lessons/start/prepare.ts';
 import type { Predicate } from '../../src/lessons/task/goal.ts';
 import { runTrial } from '../../src/lessons/verify/verify.ts';
 import { viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
+import { oneIn, sweep, VARIATION } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -48,12 +49,16 @@ test('a taint that was lifted for a moment is refused, and a toleration then sol
   expect(view().shortCut).toBe('');
 });
 
-test('a spread rule that leaves no node for the surge pod is refused, also without the old ReplicaSet', async () => {
-  const line = `old=$(kubectl get rs -l app=flowers -o name); ${SPREAD}; sleep 10; kubectl delete $old`;
-  const { run, view } = await played(lessonNamed('one-node-full'), 'fix', line);
-  expect(run.isSolved()).toBe(false);
-  expect(view().shortCut).toMatch(/a new pod of deployment\/flowers stayed Pending/);
-});
+test(
+  'a spread rule that leaves no node for the surge pod is refused, also without the old ReplicaSet',
+  VARIATION,
+  async () => {
+    const line = `old=$(kubectl get rs -l app=flowers -o name); ${SPREAD}; sleep 10; kubectl delete $old`;
+    const { run, view } = await played(lessonNamed('one-node-full'), 'fix', line);
+    expect(run.isSolved()).toBe(false);
+    expect(view().shortCut).toMatch(/a new pod of deployment\/flowers stayed Pending/);
+  },
+);
 
 const SETUP = `kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80 --type=NodePort
 kubectl patch deployment web -p 'spec: {template: {spec: {nodeSelector: {disk: ssd}}}}'; sleep 2
@@ -92,18 +97,27 @@ test.each([
   expect((await played(lessonWith(more), 'fix', FLEETING)).view()).toMatchObject(expected);
 });
 
-test.each([
+const OTHER_FAULTS = [
   ['ssh cp-1 pkill -STOP kube-scheduler', /Your fix may still be right, because other new pods do not start either/],
   ['kubectl cordon node-1 node-2', /Your fix may still be right, because node-1 takes no new pods now/],
-])('after `%s`, a right fix is solved, with a remark that does not blame it', async (other, remark) => {
-  const { view } = await played(lessonWith(), 'fix', `${RIGHT}; sleep 10; ${other}`);
-  expect(view()).toMatchObject({ isSolved: true, shortCut: '', remarks: [expect.stringMatching(remark)] });
-});
+] as const;
 
-test.each(['fault inject power node-3', 'kubectl cordon node-3'])('`%s` does not excuse a wrong fix', async (other) => {
-  const { view } = await played(lessonWith(), 'fix', `${FLEETING}; ${other}`);
-  expect(view()).toMatchObject({ isSolved: false, shortCut: PENDING });
-});
+test.each(sweep(OTHER_FAULTS, oneIn(2)))(
+  'after `%s`, a right fix is solved, with a remark that does not blame it',
+  async (other, remark) => {
+    const { view } = await played(lessonWith(), 'fix', `${RIGHT}; sleep 10; ${other}`);
+    expect(view()).toMatchObject({ isSolved: true, shortCut: '', remarks: [expect.stringMatching(remark)] });
+  },
+);
+
+test.each(['fault inject power node-3', 'kubectl cordon node-3'])(
+  '`%s` does not excuse a wrong fix',
+  VARIATION,
+  async (other) => {
+    const { view } = await played(lessonWith(), 'fix', `${FLEETING}; ${other}`);
+    expect(view()).toMatchObject({ isSolved: false, shortCut: PENDING });
+  },
+);
 
 test('a refused fix is not tried again until something is changed', async () => {
   const predicate = { kind: 'like', target: 'deployment/web', pattern: {}, ready: true } as const;
@@ -135,23 +149,28 @@ test('verify fails a solution that does not come back, and only warns in a pack'
   expect(await checkOf(true)).toMatchObject({ ok: true });
 });
 
-test('a liveness probe that would take days is refused, with the reason', async () => {
+test('a liveness probe that would take days is refused, with the reason', VARIATION, async () => {
   const line =
     "sed -i 's/failureThreshold: 3/failureThreshold: 99999/' shop.yaml; kubectl apply -f shop.yaml; sleep 90";
   const { run, reasons } = await played(lessonNamed('impatient-probe'), 'fix', line);
   expect([run.isSolved(), reasons()]).toEqual([false, [expect.stringMatching(/had not been restarted/)]]);
 });
 
-test.each([
+const HOOKS = [
   ['{exec: {command: [sh, -c, "echo bye >&2; sleep 6"]}}', 30, undefined],
   ['{sleep: {seconds: 40}}', 60, undefined],
   ['{exec: {command: [sh, -c, sleep, "6"]}}', 30, /SIGTERM after 0 s/],
   ['{sleep: {seconds: 1}}', 30, /SIGTERM after 1 s/],
   ['{sleep: {seconds: 5}}', 12, /killed before it had saved/],
-])('the hook %s with a grace period of %d s is judged by when SIGTERM comes', async (hook, grace, reason) => {
-  const spec = `{terminationGracePeriodSeconds: ${grace}, containers: [{name: web, lifecycle: {preStop: ${hook}}}]}`;
-  const line = `kubectl patch deployment web -p 'spec: {template: {spec: ${spec}}}'`;
-  const { run, reasons } = await played(lessonNamed('last-request'), 'fix', line);
-  expect(reasons()).toEqual(reason ? [expect.stringMatching(reason)] : []);
-  expect(run.state.solved.includes('saved')).toBe(reason === undefined);
-});
+] as const;
+
+test.each(sweep(HOOKS, (_, index) => index === 3))(
+  'the hook %s with a grace period of %d s is judged by when SIGTERM comes',
+  async (hook, grace, reason) => {
+    const spec = `{terminationGracePeriodSeconds: ${grace}, containers: [{name: web, lifecycle: {preStop: ${hook}}}]}`;
+    const line = `kubectl patch deployment web -p 'spec: {template: {spec: ${spec}}}'`;
+    const { run, reasons } = await played(lessonNamed('last-request'), 'fix', line);
+    expect(reasons()).toEqual(reason ? [expect.stringMatching(reason)] : []);
+    expect(run.state.solved.includes('saved')).toBe(reason === undefined);
+  },
+);

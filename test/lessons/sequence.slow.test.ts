@@ -15,6 +15,7 @@ import * as proving from '../../src/lessons/verify/proving.ts';
 import { verifyLesson } from '../../src/lessons/verify/verify.ts';
 import type { SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
 import { taskOf, viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
+import { VARIATION } from '../support/sweep.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -110,7 +111,7 @@ test('verify plays the steps once, for the tasks, the commands and the questions
   for (const spy of [lines, scripts]) spy.mockRestore();
 });
 
-test('verify plays the steps again for a language with other commands', async () => {
+test('verify plays the steps again for a language with other commands', VARIATION, async () => {
   const { es } = sequence.texts;
   const other = { ...es, steps: { ...es.steps, break: '```sh\n$ no-such-program\n```' } };
   expect(await failures({ ...sequence, texts: { en: es, es: other } })).toEqual([
@@ -119,7 +120,7 @@ test('verify plays the steps again for a language with other commands', async ()
   ]);
 });
 
-test('verify runs the earlier steps of any lesson whose solution needs them', async () => {
+test('verify runs the earlier steps of any lesson whose solution needs them', VARIATION, async () => {
   expect(await failures(moved)).toEqual([]);
   expect(await failures({ ...moved, solutions: [['true']] })).toEqual(['solution 1 passes']);
 });

@@ -8,6 +8,7 @@ import { enter, prepare } from '../../src/lessons/start/prepare.ts';
 import type { Predicate } from '../../src/lessons/task/goal.ts';
 import { runTrial } from '../../src/lessons/verify/verify.ts';
 import { viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
+import { VARIATION } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 
 const SETUP = [
@@ -140,7 +141,7 @@ test.each([
   expect(await faultsOf(lessonWith(predicate, solution))).toEqual(faults);
 });
 
-test('rulings answer the wrong fixes, and a pack without them gets warnings', async () => {
+test('rulings answer the wrong fixes, and a pack without them gets warnings', VARIATION, async () => {
   const shortCuts = { recreate: 'remark', impostor: 'refuse' } as const;
   expect(await faultsOf(lessonWith(hasEndpoint, REPAIR, { shortCuts }))).toEqual([]);
   const checks = await runTrial({

@@ -3,6 +3,7 @@ import { boot, enter } from '../../src/lessons/start/prepare.ts';
 import { typeLine } from '../../src/lessons/type-line.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
 import { SECOND } from '../../src/sim/lib/units.ts';
+import { oneIn, sweep } from '../support/sweep.ts';
 
 describe('a player without a person', () => {
   let start: World;
@@ -27,7 +28,7 @@ describe('a player without a person', () => {
     return { typed, seconds: (prepared.world.now - start.now) / SECOND };
   }
 
-  it.each([
+  const ENDLESS = [
     'kubectl get pods -w | grep shop',
     'kubectl logs -f box',
     'kubectl port-forward deployment/shop 8080:80',
@@ -37,7 +38,9 @@ describe('a player without a person', () => {
     'ssh node-1 journalctl -fu kubelet',
     'kubectl exec box -- sh -c "while sleep 1; do date; done"',
     'kubectl exec -it box -- tail -f /etc/hosts',
-  ])('stops %s within about a minute, and goes on', async (line) => {
+  ];
+
+  it.each(sweep(ENDLESS, oneIn(3)))('stops %s within about a minute, and goes on', async (line) => {
     const { typed, seconds } = await play(line, 'echo next');
     expect(typed).toMatchObject([{ stopped: 'endless' }, { output: 'next\n' }]);
     expect(seconds).toBeLessThan(65);
@@ -55,14 +58,16 @@ describe('a player without a person', () => {
     expect(seconds).toBeLessThan(130);
   });
 
-  it.each([
+  const FINITE = [
     ['sleep 130', 0],
     ['timeout 70 kubectl get pods -w', 124],
     ['kubectl wait --for=delete pod/box --timeout=70s', 1],
     ['kubectl exec box -- sleep 70', 0],
     ['SECONDS=0; while true; do sleep 10; [ $SECONDS -gt 70 ] && break; done', 0],
     ['kubectl get pods -w & sleep 70', 0],
-  ])('lets %s finish', async (line, exitCode) => {
+  ] as const;
+
+  it.each(sweep(FINITE, oneIn(2)))('lets %s finish', async (line, exitCode) => {
     const { typed } = await play(line);
     expect(typed[0]).toMatchObject({ exitCode });
     expect(typed[0]?.stopped).toBeUndefined();

@@ -6,6 +6,7 @@ import { prepare } from '../../src/lessons/start/prepare.ts';
 import { verdictOn } from '../../src/lessons/verdicts.ts';
 import { viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
 import { guardWhy } from '../../src/ui/tutor/lessons/why-guard.ts';
+import { VARIATION } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 
 async function open(id: string) {
@@ -38,9 +39,9 @@ test('the verdict on a prediction appears once the shell has shown the outcome',
   expect(view().verdicts).toMatchObject([
     { isPrediction: true, isRight: false, seen: expect.stringMatching(/^curl: \(28\)/) },
   ]);
-}, 60_000);
+});
 
-test('the verdict on a prediction appears with its outcome, or at the latest on the next page', async () => {
+test('the verdict on a prediction appears with its outcome, or at the latest on the next page', VARIATION, async () => {
   const { run, view } = await open('impatient-probe');
   run.answer('liveness');
   run.next();
@@ -51,34 +52,38 @@ test('the verdict on a prediction appears with its outcome, or at the latest on 
   other.run.answer('answers');
   goTo(other.run, 'suspect');
   expect(other.view().verdicts).toMatchObject([{ isRight: false, seen: '', unmarked: 'untried' }]);
-}, 60_000);
+});
 
 const askByAddress =
   'kubectl exec client -- wget -qO- -T 3 http://$(kubectl get service web -o jsonpath={.spec.clusterIP})';
 
-test('a prediction that comes true is right', async () => {
+test('a prediction that comes true is right', VARIATION, async () => {
   const { run, view } = await open('sleeping-typo');
   goTo(run, 'predict');
   run.answer('yes');
   run.next();
   await type(run, askByAddress);
   expect(view().verdicts).toMatchObject([{ isRight: true, seen: expect.stringContaining('Welcome to nginx!') }]);
-}, 60_000);
+});
 
-test('a prediction is judged by the script if its commands show something else in this cluster', async () => {
-  const { run, view } = await open('sleeping-typo');
-  await type(run, 'kubectl scale deployment web --replicas=0; sleep 5');
-  goTo(run, 'predict');
-  run.answer('yes');
-  run.next();
-  for (const line of view().commands) await type(run, line);
-  run.next();
-  expect(view().verdicts).toMatchObject([{ isRight: true, unmarked: 'overtaken' }]);
-  expect(verdictOn(run, 'predict')).toBeUndefined();
-  run.back();
-  run.back();
-  expect(view().question).toMatchObject({ chosen: 'yes', answer: undefined, isOpen: false });
-}, 60_000);
+test(
+  'a prediction is judged by the script if its commands show something else in this cluster',
+  VARIATION,
+  async () => {
+    const { run, view } = await open('sleeping-typo');
+    await type(run, 'kubectl scale deployment web --replicas=0; sleep 5');
+    goTo(run, 'predict');
+    run.answer('yes');
+    run.next();
+    for (const line of view().commands) await type(run, line);
+    run.next();
+    expect(view().verdicts).toMatchObject([{ isRight: true, unmarked: 'overtaken' }]);
+    expect(verdictOn(run, 'predict')).toBeUndefined();
+    run.back();
+    run.back();
+    expect(view().question).toMatchObject({ chosen: 'yes', answer: undefined, isOpen: false });
+  },
+);
 
 test('a prediction is judged by the script if the learner repairs the cluster before looking', async () => {
   const { run, view } = await open('exit-137');
@@ -91,13 +96,14 @@ test('a prediction is judged by the script if the learner repairs the cluster be
   expect(run.isSolved()).toBe(true);
   goTo(run, 'debrief');
   expect(view().verdicts).toMatchObject([{ isPrediction: true, unmarked: 'overtaken' }]);
-}, 60_000);
+});
 
 test.each([
   [0, [{ isPrediction: true, isRight: true }]],
   [1, [{ unmarked: 'untried' }]],
 ])(
   'a prediction about a repair is judged by this cluster only if that repair was made: solution %d',
+  VARIATION,
   async (solution, verdicts) => {
     const { run, view } = await open('database-waits');
     goTo(run, 'predict');
@@ -108,10 +114,9 @@ test.each([
     expect(run.isSolved()).toBe(true);
     expect(view().verdicts).toMatchObject(verdicts);
   },
-  60_000,
 );
 
-test('an option under also counts as right for a learner who has seen its evidence', async () => {
+test('an option under also counts as right for a learner who has seen its evidence', VARIATION, async () => {
   const { run, view } = await open('sleeping-typo');
   const also = [{ answer: 'no', evidence: ['targetPort: 80'] }];
   const steps = run.lesson.steps.map((step) =>
@@ -124,15 +129,15 @@ test('an option under also counts as right for a learner who has seen its eviden
   run.next();
   await type(run, askByAddress);
   expect(view().verdicts).toMatchObject([{ isRight: true, seen: 'targetPort: 80' }]);
-}, 60_000);
+});
 
-test('a hypothesis is confirmed by evidence seen before the question', async () => {
+test('a hypothesis is confirmed by evidence seen before the question', VARIATION, async () => {
   const { run, view } = await open('sleeping-typo');
   await type(run, 'kubectl logs -n kube-system -l k8s-app=kube-dns');
   goTo(run, 'suspect');
   run.answer('file');
   expect(view().question).toMatchObject({ answer: 'file', seen: expect.stringContaining('Unknown directive') });
-}, 60_000);
+});
 
 test('goals that hold from the start are kept until the open one is met', async () => {
   const { run, view } = await open('one-per-node');
@@ -143,9 +148,9 @@ test('goals that hold from the start are kept until the open one is met', async 
   await type(run, run.lesson.solutions[0]![0]!);
   await live(run, 60);
   expect(view().goals.map(({ state }) => state)).toEqual(['met', 'met', 'met']);
-}, 60_000);
+});
 
-test('a wrong hypothesis gets its verdict when the lesson is solved', async () => {
+test('a wrong hypothesis gets its verdict when the lesson is solved', VARIATION, async () => {
   const { run, view } = await open('new-nodes-empty');
   goTo(run, 'suspect');
   run.answer('range');
@@ -156,7 +161,7 @@ test('a wrong hypothesis gets its verdict when the lesson is solved', async () =
   expect(view().verdicts).toMatchObject([{ isPrediction: false, isRight: false }]);
   run.back();
   expect(view().question).toMatchObject({ chosen: 'range', answer: 'route', isOpen: false });
-}, 60_000);
+});
 
 test('a forbidden shortcut is reported once, and no goal counts meanwhile', async () => {
   const { run, view } = await open('service-selector');
@@ -166,22 +171,26 @@ test('a forbidden shortcut is reported once, and no goal counts meanwhile', asyn
   expect(view().goals).toMatchObject([{ state: 'open', detail: expect.stringContaining('does not belong to') }]);
   expect(view().shortCut).toMatch(/^web-\S+ belongs to no controller any more/);
   expect(run.isSolved()).toBe(false);
-}, 60_000);
+});
 
-test('a weak fix that makes the sentence true counts as solved, with a remark that undo takes back', async () => {
-  const { run, view } = await open('another-operation');
-  const { world } = run.prepared;
-  goTo(run, 'fix');
-  const [atUs, inputs] = [world.now, world.inputs.length];
-  await type(run, 'helm uninstall cinema; helm install cinema ./cinema -f premiere.yaml');
-  await live(run, 20);
-  expect([run.isSolved(), view().remarks]).toEqual([true, [run.lesson.texts.en.weak?.['closed']]]);
-  world.rewind(atUs, inputs);
-  expect([run.isSolved(), view().remarks]).toEqual([false, []]);
-  await type(run, 'helm rollback cinema 1; helm upgrade cinema ./cinema -f premiere.yaml');
-  await live(run, 20);
-  expect([run.isSolved(), view().remarks]).toEqual([true, []]);
-}, 60_000);
+test(
+  'a weak fix that makes the sentence true counts as solved, with a remark that undo takes back',
+  VARIATION,
+  async () => {
+    const { run, view } = await open('another-operation');
+    const { world } = run.prepared;
+    goTo(run, 'fix');
+    const [atUs, inputs] = [world.now, world.inputs.length];
+    await type(run, 'helm uninstall cinema; helm install cinema ./cinema -f premiere.yaml');
+    await live(run, 20);
+    expect([run.isSolved(), view().remarks]).toEqual([true, [run.lesson.texts.en.weak?.['closed']]]);
+    world.rewind(atUs, inputs);
+    expect([run.isSolved(), view().remarks]).toEqual([false, []]);
+    await type(run, 'helm rollback cinema 1; helm upgrade cinema ./cinema -f premiere.yaml');
+    await live(run, 20);
+    expect([run.isSolved(), view().remarks]).toEqual([true, []]);
+  },
+);
 
 test('goal checks leave no trace in the cluster', async () => {
   const { run } = await open('rbac-forbidden');
@@ -190,7 +199,7 @@ test('goal checks leave no trace in the cluster', async () => {
   await live(run, 5);
   expect(run.state.goals['lists']?.wasOpen).toBe(true);
   expect(run.prepared.world.inputs.length).toBe(length);
-}, 60_000);
+});
 
 test('why counts as help, and the cause it names counts as seen', async () => {
   const { run, view } = await open('service-selector');
@@ -219,4 +228,4 @@ test('why counts as help, and the cause it names counts as seen', async () => {
   goTo(run, 'predict');
   run.answer('selector');
   expect(view().question).toMatchObject({ answer: 'selector', seen: expect.stringContaining('web') });
-}, 60_000);
+});

@@ -9,6 +9,7 @@ import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { typeScript } from '../../../src/lessons/verify/proving.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 
 /** Grades the first solution with one text replaced. */
 async function findingsOf(task: ExamTask, right: string | RegExp, wrong: string): Promise<string> {
@@ -21,7 +22,7 @@ async function findingsOf(task: ExamTask, right: string | RegExp, wrong: string)
     .join('\n');
 }
 
-test.each([
+const MISTAKES = [
   ['claim', /, persistentVolumeClaim: \{.*?\}/, '', 'mounts the volume data (emptyDir)'],
   ['cluster-ip', / --target-port=\d+/, '', 'where nobody listens'],
   ['cluster-ip', /$/, '\necho more >> /opt/answer', 'local\\nmore'],
@@ -57,10 +58,15 @@ test.each([
   ['statefulset', /serviceName.*/, 'serviceName: other', 'the StatefulSet has “other”'],
   ['static-volume', /1Gi.*\n.*/, '1Gi } }', /storageClassName: "", but the free volume \S+ has storageClassName: \w/],
   ['upgrade-worker', 'systemctl restart kubelet', 'true', 'it was not restarted'],
-])('the result of %s names the mistake at %s', async (name, right, wrong, finding) => {
-  const [template] = loadTasks(nodeFiles, [], [`exam-${name}`]);
-  expect(await findingsOf(template!.draw(1), right, wrong)).toMatch(finding);
-});
+] as const;
+
+test.each(sweep(MISTAKES, oneIn(7)))(
+  'the result of %s names the mistake at %s',
+  async (name, right, wrong, finding) => {
+    const [template] = loadTasks(nodeFiles, [], [`exam-${name}`]);
+    expect(await findingsOf(template!.draw(1), right, wrong)).toMatch(finding);
+  },
+);
 
 test('a failed lookup gets the cause of its full name', async () => {
   const task = loadTasks(nodeFiles, [], ['exam-dns-entry'])[0]!.draw(1);
@@ -70,7 +76,7 @@ test('a failed lookup gets the cause of its full name', async () => {
   );
 });
 
-test('a repair names the stuck pod of a corrected StatefulSet, and counts for a competence', async () => {
+test('a repair names the stuck pod of a corrected StatefulSet, and counts for a competence', VARIATION, async () => {
   const template = repairTemplates(openCatalogue(nodeFiles), nodeFiles).find(({ id }) => id === 'incident-workloads');
   const task = template!.draw(1, 7702);
   expect(await findingsOf(task, /.*delete pod.*/, '')).toMatch('HTTP 502. pod/ledger-0 has an earlier template');

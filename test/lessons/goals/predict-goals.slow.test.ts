@@ -7,6 +7,7 @@ import { loadLessons } from '../../../src/lessons/load.ts';
 import { createRun } from '../../../src/lessons/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { viewOf } from '../../../src/ui/tutor/lessons/lesson-view.ts';
+import { sweep } from '../../support/sweep.ts';
 
 const second = 1_000_000;
 
@@ -27,10 +28,12 @@ async function type(run: LessonPlay, lines: readonly string[] = []): Promise<voi
 
 const comesIn = (run: LessonPlay) => viewOf(run, 0, 'en').goals.map(({ comesInSeconds }) => comesInSeconds);
 
-describe.each([
+const REPAIRS = [
   ['apiserver', 'expired-certificates', 0],
   ['controllers', 'frozen-manager', 1],
-])('%s/%s', (track, id, solution) => {
+] as const;
+
+describe.each(sweep(REPAIRS, ([track]) => track === 'controllers'))('%s/%s', (track, id, solution) => {
   test('predicts when a correct repair takes effect', async () => {
     const run = await begin(track, id);
     await type(run, run.lesson.solutions[solution]);

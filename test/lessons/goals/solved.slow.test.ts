@@ -10,6 +10,7 @@ import { loadLessons } from '../../../src/lessons/load.ts';
 import { createRun } from '../../../src/lessons/run.ts';
 import { enter, type Prepared, prepare } from '../../../src/lessons/start/prepare.ts';
 import { stepAfterRepair, viewOf } from '../../../src/ui/tutor/lessons/lesson-view.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 const second = 1_000_000;
 let lesson: Lesson;
@@ -22,7 +23,7 @@ beforeAll(async () => {
   // Its goal sends a request, so it is not checked all the time.
   lesson = lessons.find(({ id }) => id === 'service-selector')!;
   start = await prepare(lesson);
-}, 120_000);
+});
 
 /** Starts at the step that asks for the repair. */
 function atTheTask(): LessonPlay {
@@ -59,7 +60,7 @@ test('a goal still being confirmed on the last page completes the lesson automat
   expect([run.isFinished(), goalStates(run)]).toEqual([true, []]);
 });
 
-test('a repair after opening the last page counts', async () => {
+test('a repair after opening the last page counts', VARIATION, async () => {
   const run = atTheTask();
   run.next();
   await live(run, 2);
@@ -94,7 +95,7 @@ test('undoing the repair opens the goal at once, and it can be met again', async
   expect([run.isSolved(), goalStates(run)]).toEqual([true, ['met']]);
 });
 
-test("the shell's rewind opens the goal too, even if more time has passed since", async () => {
+test("the shell's rewind opens the goal too, even if more time has passed since", VARIATION, async () => {
   const run = atTheTask();
   await live(run, 10);
   await type(run, ...(lesson.solutions[0] ?? []));
@@ -127,7 +128,7 @@ test.each([
   expect(fork).toHaveBeenCalledTimes(copies);
 });
 
-test('no hints are offered once the task is done', async () => {
+test('no hints are offered once the task is done', VARIATION, async () => {
   const run = atTheTask();
   run.hint();
   expect(viewOf(run, run.state.stepIndex, 'en').hints).toHaveLength(1);

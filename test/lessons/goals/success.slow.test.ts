@@ -4,6 +4,7 @@ import { cureProblem, sentenceToKeep, showCure } from '../../../src/lessons/cure
 import { LANGUAGES, type WrittenLesson } from '../../../src/lessons/lesson.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { commandsIn } from '../../../src/lessons/texts/commands-in.ts';
+import { sweep } from '../../support/sweep.ts';
 import { lessons } from '../all-lessons.ts';
 
 const SECOND = 1_000_000;
@@ -83,7 +84,15 @@ describe('the command shown on success', { timeout: 60_000 }, () => {
     expect((await shell.runScript('kubectl get deployment web')).stdout).toContain('3/3');
   });
 
-  it.each(['kubectl get deployment other', 'kubectl get pods --watch', 'while true; do :; done', 'true', 'echo "'])(
+  const USELESS = [
+    'kubectl get deployment other',
+    'kubectl get pods --watch',
+    'while true; do :; done',
+    'true',
+    'echo "',
+  ];
+
+  it.each(sweep(USELESS, (_, index) => index === 1))(
     'is left out if it fails, never ends or prints nothing: %s',
     async (command) => {
       const { world } = await repairedFirstLook();

@@ -6,6 +6,7 @@ import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { verifyLesson } from '../../../src/lessons/verify/verify.ts';
 import { History } from '../../../src/ui/tutor/cluster/history.ts';
 import { viewOf } from '../../../src/ui/tutor/lessons/lesson-view.ts';
+import { sweep, VARIATION } from '../../support/sweep.ts';
 import { lessons } from '../all-lessons.ts';
 
 async function atTheTask(id: string) {
@@ -28,7 +29,7 @@ async function atTheTask(id: string) {
 const withCommand = (name: string, command: readonly string[]) =>
   `kubectl patch deployment ${name} --type=json -p '${JSON.stringify([{ op: 'add', path: '/spec/template/spec/containers/0/command', value: command }])}'`;
 
-test.each([
+const WRONG_FIXES = [
   ['quiet-crash', withCommand('lighthouse', ['sleep', 'infinity']), 'asleep', 'kubectl apply -f lighthouse.yaml'],
   [
     'quiet-crash',
@@ -49,7 +50,9 @@ test.each([
     'no-autoscaler',
     "sed '/^ *replicas: 2/d' flowers.yaml | kubectl apply -f -; sleep 180",
   ],
-])(
+] as const;
+
+test.each(sweep(WRONG_FIXES, ([id]) => id === 'kubelet-is-fine'))(
   '%s stays open after %s, says why, and is solved by a proper fix',
   async (id, wrong, remark, proper) => {
     const { run, world, view, type, weak } = await atTheTask(id);
@@ -61,7 +64,6 @@ test.each([
     await type(proper, 80);
     expect(view()).toMatchObject({ isSolved: true, remarks: [] });
   },
-  120_000,
 );
 
 test('deleting the CRD keeps the goal open until it is undone', async () => {
@@ -73,16 +75,16 @@ test('deleting the CRD keeps the goal open until it is undone', async () => {
   expect(view().goals[0]?.reason).toBeUndefined();
   await type('kubectl apply -f bees/crds; helm upgrade bees ./bees', 20);
   expect(view()).toMatchObject({ isSolved: true, remarks: [] });
-}, 60_000);
+});
 
-test('pods that are Ready only because their probe is gone do not count', async () => {
+test('pods that are Ready only because their probe is gone do not count', VARIATION, async () => {
   const { view, type } = await atTheTask('db-not-found');
   const remove = [{ op: 'remove', path: '/spec/template/spec/containers/0/readinessProbe' }];
   await type(`kubectl patch deployment board --type=json -p '${JSON.stringify(remove)}'`, 30);
   expect(view().goals).toMatchObject([{ state: 'open', detail: 'The Ready pods lack the required readiness probe.' }]);
-}, 60_000);
+});
 
-test('no goal is met or on its way while a short cut is taken', async () => {
+test('no goal is met or on its way while a short cut is taken', VARIATION, async () => {
   const { run, view, type } = await atTheTask('behind-the-first');
   await type('kubectl create clusterrolebinding x --clusterrole=cluster-admin --serviceaccount=kube-system:coredns');
   await type('kubectl apply -f web.yaml', 2);
@@ -92,15 +94,15 @@ test('no goal is met or on its way while a short cut is taken', async () => {
   await type('sleep 90', 10);
   expect(view()).toMatchObject({ isStepDone: false, shortCut: expect.stringContaining('get secrets') });
   expect(view().goals).toEqual([open, open]);
-}, 60_000);
+});
 
-test('a fault that comes and goes is not shown as on its way', async () => {
+test('a fault that comes and goes is not shown as on its way', VARIATION, async () => {
   const { view, type } = await atTheTask('slow-names');
   for (let look = 0; look < 5; look++) {
     await type('true', 2);
     expect(view().goals.map(({ state }) => state)).not.toContain('holding');
   }
-}, 60_000);
+});
 
 test('hints leave a fault as soon as it is repaired', async () => {
   const { run, view, type } = await atTheTask('two-faults');
@@ -111,7 +113,7 @@ test('hints leave a fault as soon as it is repaired', async () => {
   while (run.hint()) await type('true');
   expect(run.state.hints).toEqual(['node', 'image', 'command']);
   expect(view()).toMatchObject({ hintInSeconds: undefined, solution: [] });
-}, 60_000);
+});
 
 test("the timeline drops what came after the moment that the shell's rewind went back to", async () => {
   const { world, type } = await atTheTask('service-selector');
@@ -123,10 +125,11 @@ test("the timeline drops what came after the moment that the shell's rewind went
   expect(history.marks().map(({ kind }) => kind)).toEqual(expect.arrayContaining(['command', 'pod']));
   await type('rewind 20s; sleep 60');
   expect(history.marks()).toEqual([]);
-}, 60_000);
+});
 
 test.each([2, 5])(
   'a lesson whose goals are met from the start fails verification, even if they must hold for %d s',
+  VARIATION,
   async (stableForSeconds) => {
     const lesson = lessons.find(({ id }) => id === 'first-look')!;
     const whole = {
@@ -141,7 +144,6 @@ test.each([2, 5])(
     );
     expect(failed.filter(({ detail }) => detail === '')).toEqual([]);
   },
-  60_000,
 );
 
 test('a reason is short enough to be pinned below its goal', () => {
