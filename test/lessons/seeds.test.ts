@@ -35,3 +35,19 @@ test('an exam has only tasks that verify proves', () => {
     );
   expect(new Set(chosen.map(({ seed }) => seed)).size).toBe(PROVED_SEEDS);
 });
+
+test.each([
+  [2, true, [1, 2], 2],
+  [1, true, [1], 2],
+  [2, false, [1], 0],
+])(
+  'a success with the seed %d, unaided: %s, gives the seeds %j and the streak %d',
+  (seed, isUnaided, unaided, streak) => {
+    expect(afterSuccess({ done: true, unaided: [1] }, seed, isUnaided, 'now')).toEqual({
+      done: true,
+      unaided,
+      streak,
+      finishedAt: 'now',
+    });
+  },
+);

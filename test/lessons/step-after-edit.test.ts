@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { stepAfterEdit } from '../../src/lessons/step-after-edit.ts';
+import { savedStep, stepAfterEdit } from '../../src/lessons/step-after-edit.ts';
+import { fakeLesson } from './fake-lesson.ts';
 
 test.each([
   ['nothing has changed', 'abcde', 'c'],
@@ -19,4 +20,14 @@ test.each([
 
 test('keeps the number of the step when the earlier ids are not known', () => {
   expect([1, 7].map((index) => stepAfterEdit(index, undefined, [...'abc']))).toEqual([1, 2]);
+});
+
+test.each([
+  [{ step: 0, stepId: 'end' }, ['a'], 2],
+  [{ step: 2, stepId: 'gone' }, ['a'], 1],
+  [{ step: 0, stepId: 'gone' }, ['a'], 0],
+  [{ step: 9, stepId: 'gone' }, [], 2],
+  [{ step: 2 }, ['a'], 2],
+])('the saved progress %j, with the goals %j at step 1, continues at step %d', (saved, goals, index) => {
+  expect(savedStep(fakeLesson([{ id: 'look' }, { id: 'fix', goals }, { id: 'end' }]), saved)).toBe(index);
 });

@@ -8,6 +8,7 @@ import { draftOfCause } from '../../src/lessons/incidents/draft.ts';
 import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
 import { readExercise } from '../../src/lessons/skills/exercise-yaml.ts';
 import { commandsOf } from '../../src/lessons/task/fields.ts';
+import { findingWithout, mentions, states } from '../../src/lessons/task/unstated.ts';
 import { withKubectl } from '../../src/lessons/task/values.ts';
 import { hashText } from '../../src/sim/kernel/hash.ts';
 import { readYaml, type SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
@@ -173,4 +174,35 @@ test('a lesson may write its backstory and a solution as scripts', () => {
 test('a quoted block stays in its command, but a quoted space opens none', () => {
   const commands = ["cut -d ' '", "kubectl patch pod a -p '\nspec:\n  a: b'", "echo 'done'"];
   expect(commandsOf(commands.join('\n'))).toEqual(commands);
+});
+
+test.each([
+  ['node-1 runs 1 pod', '1', true],
+  ['node-1 runs 1.27 and 11 and 2.1', '1', false],
+  ['webs, cobweb', 'web', false],
+  ['web-1', 'web', true],
+  ['a, b', '', false],
+])('"%s" mentions "%s": %s', (text, value, expected) => {
+  expect(mentions(text, value)).toBe(expected);
+});
+
+test.each([
+  ['Use <n>.', '<n>', true],
+  ['Use <url>.', '<n>', true],
+  ['Use 2 pods.', '<n>', false],
+  ['Use web.', '<app>', true],
+  ['Use db.', '<app>', false],
+])('"%s" states the value %s: %s', (template, wanted, expected) => {
+  const values: Record<string, string> = { n: '2', app: 'web', url: 'host:<n>' };
+  expect(states(template, wanted, (name) => values[name])).toBe(expected);
+});
+
+test.each([
+  [[], false, 'web has soup'],
+  [[], true, 'web is down'],
+  [['other', 'soup'], false, 'web is down'],
+  [['web'], false, ''],
+])('with the unstated values %j and a secret cause: %s, an open goal says "%s"', (unstated, isSecret, text) => {
+  const lack = { detail: { en: 'web is down', es: '' }, found: { en: 'web has soup', es: '' } };
+  expect(findingWithout(unstated, lack, isSecret).en).toBe(text);
 });

@@ -1,7 +1,15 @@
 /** How a lesson is divided into tasks. */
 import { expect, test } from 'vitest';
-import { assignmentAt, goalsUpTo, solutionAt, standaloneTask, tasksOf } from '../../src/lessons/tasks.ts';
+import {
+  assignmentAt,
+  goalsUpTo,
+  isSymptomAlone,
+  solutionAt,
+  standaloneTask,
+  tasksOf,
+} from '../../src/lessons/tasks.ts';
 import { lessons } from './all-lessons.ts';
+import { fakeLesson } from './fake-lesson.ts';
 
 const named = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 
@@ -23,4 +31,47 @@ test('if steps have solutions, each step with goals is a task that opens there',
   expect([goalsUpTo(lesson, 1), goalsUpTo(lesson, 5)]).toEqual([[], lesson.steps[2]?.goals]);
   expect(assignmentAt(lesson, 3)).toEqual({ goals: {}, solutions: [], stepId: lesson.steps[3]?.id });
   expect(standaloneTask(lesson)).toBeUndefined();
+});
+
+test('what names a goal belongs to its task, and all else to the last task', () => {
+  const [own, general] = [{ goal: 'a', goals: ['a', 'x'], keepsOpen: 'a' }, {}].map((link, index) => ({
+    ...{ say: String(index), at: 'etcd', en: '', es: '', when: [], run: [], unasked: false },
+    ...link,
+  }));
+  const both = [own!, general!];
+  const forbid = [{ kind: 'deleted', target: 'pod/a' } as const];
+  const lesson = fakeLesson(
+    [
+      { id: 'one', goals: ['a'], solution: ['first'], decoys: [['wrong']] },
+      { id: 'two', goals: ['b'], solution: ['second'] },
+    ],
+    { solutions: [['other']], decoys: [['late']], forbid, hints: both, weak: both, marks: both },
+  );
+  expect(tasksOf(lesson)).toMatchObject([
+    { solutions: [['first']], decoys: [['wrong']], forbid: [], hints: [own], weak: [own], marks: [own] },
+    {
+      solutions: [['second'], ['other']],
+      decoys: [['late']],
+      forbid,
+      hints: [general],
+      weak: [general],
+      marks: [general],
+    },
+  ]);
+});
+
+test.each([
+  ['symptom', undefined, [true, true, true, true, true]],
+  ['incident', undefined, [true, true, true, true, true]],
+  ['incident', {}, [false, true, true, true, false]],
+  ['fix', undefined, [false, true, true, true, false]],
+] as const)('in the mode %s with the question %j, these steps give only the symptom: %j', (mode, ask, expected) => {
+  const steps = [
+    { id: 'other' },
+    { id: 'change', picture: ['etcd'] },
+    { id: 'look' },
+    { id: 'fix', goals: ['a'], symptomOnly: true },
+    { id: 'end', ...(ask && { ask }) },
+  ];
+  expect(steps.map((_, index) => isSymptomAlone(fakeLesson(steps, { mode }), index))).toEqual(expected);
 });

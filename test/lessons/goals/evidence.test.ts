@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createEvidenceRecorder } from '../../../src/lessons/goals/evidence.ts';
+import { createEvidenceRecorder, forgetting } from '../../../src/lessons/goals/evidence.ts';
 import type { Question, Step } from '../../../src/lessons/lesson.ts';
 
 function lessonAsking(...evidence: string[]): { steps: readonly Step[] } {
@@ -55,4 +55,25 @@ test('a very long line is also shortened if no space follows the text, as in com
   const fields = '"name":"tickets",'.repeat(20);
   witness.hear(`{"command":"mkdir -p logs",${fields}"value":"/var/log/tickets.log",${fields}}\n`);
   expect(witness.seen(['/var/log/tickets.log'])).toBe('… /var/log/tickets.log …');
+});
+
+const FILLER = 'word '.repeat(30);
+
+test.each([
+  [`at first: the key, and more. Then, ${FILLER}`, 'at first: the key, and more. …'],
+  [`the key is, as said, here: ${FILLER}`, 'the key is, as said, …'],
+  [`the key of "web": ${FILLER}`, 'the key of "web": …'],
+  [`${FILLER}first, and then the key`, '… and then the key'],
+  [`${FILLER}the key`, `… ${'word '.repeat(8)}the key`],
+])('a long line is cut at the ends of its clauses: %#', (line, excerpt) => {
+  const witness = createEvidenceRecorder(lessonAsking('the key'));
+  witness.hear(line);
+  expect(witness.seen(['the key'])).toBe(excerpt);
+});
+
+test('saved evidence keeps its first line, and forgets only the outcomes and commands that are named', () => {
+  const kept = { evidence: { a: 'first a' }, outcomes: { b: 'b', c: 'c' }, commands: ['ls -l', 'pwd'] };
+  const witness = createEvidenceRecorder(lessonAsking('a'), forgetting(kept, ['b'], ['ls  -l']));
+  witness.hear('second a\npod "web" deleted from shop namespace\n');
+  expect(witness.keep()).toEqual({ ...kept, outcomes: { c: 'c' }, commands: ['pwd'], deletedPods: ['shop/web'] });
 });

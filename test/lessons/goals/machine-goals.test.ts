@@ -1,0 +1,151 @@
+/** The goals about nodes, processes, logs, settings and etcd. */
+import { expect, test } from 'vitest';
+import { unmetKey } from '../../../src/lessons/goals/etcd-goals.ts';
+import { isOnlyMirror } from '../../../src/lessons/goals/mirror-pod.ts';
+import { NONE } from '../../../src/sim/k8s/etcd/raft/message.ts';
+import { type Contents, fakeWorld } from '../fake-world.ts';
+import { degreesOf, findingsOf } from './findings-of.ts';
+
+const LOG = '/var/log/pods/default_web-1_uid/app/0.log';
+const WEB = { 'node-1/nginx': { log: LOG }, 'cp-1/redis': { log: '/var/log/pods/default_db-1_uid/app/0.log' } };
+const logged = (...lines: [number, string][]) => ({ logs: { [`node-1:${LOG}`]: lines } });
+const ONE_OF_TWO = '1 of 2 nodes is Ready.';
+
+test.each<[string, Contents, string[]]>([
+  ['nodesReady: 1', { objects: ['node/a ready: true', 'node/b'] }, []],
+  ['nodesReady: 2', { objects: ['node/a ready: true'] }, [ONE_OF_TWO]],
+  [
+    'nodesReady: 2',
+    { objects: ['node/a ready: true', 'node/b', 'node/c'] },
+    [ONE_OF_TWO, `${ONE_OF_TWO} b, c are not.`, '=', 'node/b is not Ready.'],
+  ],
+  ['process: { process: cp-1/etcd }', {}, ['', 'cp-1/etcd is not running.']],
+  ['process: { process: cp-1/etcd }', { processes: { 'cp-1/etcd': { paused: true } } }, ['', 'cp-1/etcd is frozen.']],
+  ['process: { process: cp-1/etcd }', { processes: { 'cp-1/etcd': { state: 'a' } } }, []],
+  ['process: { process: cp-1/etcd, state: a }', { processes: { 'cp-1/etcd': { state: 'a' } } }, []],
+  [
+    'process: { process: cp-1/etcd, state: b }',
+    { processes: { 'cp-1/etcd': { state: 'a' } } },
+    ['', 'cp-1/etcd is in the state a, not b.'],
+  ],
+  ['containers: { pods: default/web-, count: 1 }', { processes: WEB }, []],
+  ['containers: { pods: default/web-, host: node-1, count: 1 }', { processes: WEB }, []],
+  ['containers: { pods: default/web-, count: 0 }', { processes: WEB }, ['1 container of web still runs.']],
+  ['containers: { pods: default/, count: 1 }', { processes: WEB }, ['2 containers of default run, not 1.']],
+  [
+    'containers: { pods: default/web-, host: cp-1, count: 1 }',
+    { processes: WEB },
+    ['No container of web runs.', '=', '=', 'cp-1 runs 0 containers of default/web, not 1.'],
+  ],
+  ['log: { pods: default/web-, has: open }', logged([1, 'now open'], [2, 'closed']), []],
+  ['log: { pods: default/web-, has: open, within: 30s }', { processes: WEB, ...logged([71, 'open']) }, []],
+  [
+    'log: { pods: default/web-, has: open, within: 30s }',
+    { processes: WEB, ...logged([70, 'open']) },
+    ['web has logged nothing in the last 30 s.'],
+  ],
+  [
+    'log: { pods: default/web-, has: open, within: 30s }',
+    { objects: ['pod/db status: { phase: Failed }', 'pod/web-1 status: { phase: Pending }'], ...logged([99, 'open']) },
+    ['No container of web runs.', 'web-1 shows Pending.'],
+  ],
+  [
+    'log: { pods: default/web-, has: open }',
+    { processes: WEB, logs: { 'cp-1:/var/log/other': [[1, 'open']] } },
+    ['web has logged nothing yet.'],
+  ],
+  [
+    'log: { pods: default/web-, has: open }',
+    { logs: { [`cp-1:${LOG}`]: [[1, 'old']], ...logged([2, 'closed'], [3, ' ']).logs } },
+    ['', 'web last logged: “closed”', '=', 'The log of web lacks “open”. It ends with “closed”.'],
+  ],
+  ['reservations: node-9', {}, ['']],
+  ['encrypted: { keys: /registry/secrets/ }', { objects: ['pod/a'] }, ['0 of 0 objects are stored that way.']],
+  ['encrypted: { keys: /registry/secrets/ }', { objects: ['secret/a'] }, ['0 of 1 objects are stored that way.']],
+])('%s in %j', (goal, contents, findings) => {
+  expect(findingsOf(goal, contents)).toEqual(findings);
+});
+
+const manager = (flags: Record<string, string>) => ({
+  program: 'kube-controller-manager',
+  memory: { flags: { values: new Map(Object.entries(flags)) } },
+});
+const RUNS_WITH = 'cp-1/m runs with --dir=/a//b.';
+
+test.each<[string, string[]]>([
+  ['name: --dir, equals: /a/b', []],
+  ['name: --dir, equals: /a', ['', RUNS_WITH]],
+  ['name: --dir, not: /a, has: b, lacks: c', []],
+  ['name: --dir, not: /a/b', ['', RUNS_WITH]],
+  ['name: --dir, has: c', ['', RUNS_WITH]],
+  ['name: --dir, lacks: b', ['', RUNS_WITH]],
+  ['name: --port, equals: <none>', []],
+  ['name: --port, not: <none>', ['', '=', 'cp-1/m runs without --port.']],
+  ['name: --port, sameAs: node-1/m', []],
+  ['name: --dir, sameAs: node-1/m', ['', `${RUNS_WITH} node-1/m runs without --dir.`]],
+  ['name: --dir, sameAs: node-2/m', ['', 'node-2/m is not running.']],
+])('a setting with %s', (fields, findings) => {
+  const processes = { 'cp-1/m': manager({ dir: '/a//b' }), 'node-1/m': manager({}) };
+  expect(findingsOf(`setting: { of: cp-1/m, ${fields} }`, { processes })).toEqual(findings);
+});
+
+function member(state: string, { lead = 'a', appliedIndex = 500, clusterId = 'one', size = 2, ...more } = {}) {
+  const disk = { clusterId, store: { appliedIndex, members: { size } } };
+  return { state, memory: { server: { raft: { lead }, disk } }, ...more };
+}
+const [LEADER, FOLLOWER] = [member('leader'), member('follower')];
+const NO_LEADER = ['etcd has no leader.'];
+const ONE_WORKS = ['Only 1 of 2 etcd members works.'];
+const UNIT = 'etcdUnit: { unit: etcd, members: 2 }';
+const together = (count: number) => [`${count} of 2 members of etcd are together in one cluster.`];
+
+test.each<[string, object[], string[]]>([
+  ['etcdHealthy: 2', [LEADER, member('follower', { appliedIndex: 401 })], []],
+  ['etcdHealthy: 2', [LEADER, member('follower', { appliedIndex: 400 })], ['One etcd member still has to catch up.']],
+  ['etcdHealthy: 2', [FOLLOWER, FOLLOWER], NO_LEADER],
+  ['etcdHealthy: 2', [LEADER, LEADER], NO_LEADER],
+  ['etcdHealthy: 2', [LEADER, { ...FOLLOWER, paused: true }], ONE_WORKS],
+  ['etcdHealthy: 2', [LEADER, { ...FOLLOWER, ownNetwork: true }], ONE_WORKS],
+  ['etcdHealthy: 2', [LEADER, member('follower', { lead: NONE })], ONE_WORKS],
+  [UNIT, [LEADER, FOLLOWER], []],
+  [UNIT, [member('leader', { clusterId: 'two' }), LEADER, FOLLOWER], []],
+  [UNIT, [], together(0)],
+  [UNIT, [LEADER, { ...FOLLOWER, paused: true }, { ...FOLLOWER, name: 'other' }], together(1)],
+  [UNIT, [member('leader', { size: 3 }), FOLLOWER], together(2)],
+  [UNIT, [FOLLOWER, FOLLOWER], ['The members of etcd have no leader.']],
+  [UNIT, [LEADER, member('leader', { clusterId: 'two' })], ['The members of etcd have formed 2 clusters, not one.']],
+  ['etcdLeader: { machine: cp-1 }', [LEADER, FOLLOWER], []],
+  ['etcdLeader: { machine: cp-1 }', [FOLLOWER, LEADER], ['cp-2 leads.']],
+  ['etcdLeader: { machine: cp-1, leads: false }', [FOLLOWER, LEADER], []],
+  ['etcdLeader: { machine: cp-1, leads: false }', [LEADER, LEADER], ['cp-1, cp-2 leads.']],
+  ['etcdLeader: { machine: cp-1, leads: false }', [FOLLOWER, { ...LEADER, program: 'kube-scheduler' }], NO_LEADER],
+])('%s, case %#', (goal, members, findings) => {
+  const processes = Object.fromEntries(members.map((each, index) => [`cp-${index + 1}/etcd`, each]));
+  expect(findingsOf(goal, { processes })).toEqual(findings);
+});
+
+test.each([
+  ['', '/lock', 'mine', []],
+  ['cp-1', '/lock', 'mine', []],
+  ['', '/other', '', []],
+  ['node-1', '/lock', 'mine', ['The key does not exist.']],
+  ['', '/lock', '', ['The key is still there.']],
+  ['', '/lock', 'yours', ['', '/lock is “mine”.']],
+])('on the machine "%s", the key %s should be "%s"', (machine, key, equals, findings) => {
+  const { world, writeKey } = fakeWorld();
+  writeKey('/lock', 'mine');
+  expect(degreesOf(unmetKey(world, { kind: 'etcdKey', machine, key, equals }))).toEqual(findings);
+});
+
+test.each([
+  ['kubernetes.io/config.mirror', ['19'], true],
+  ['kubernetes.io/config.mirror', ['20'], false],
+  ['kubernetes.io/config.mirror', ['19', '40'], false],
+  ['kubernetes.io/config.mirror', [], false],
+  ['other', ['19'], false],
+])('a pod of second 30 with %s, whose containers started at %j, is only a new mirror: %s', (key, starts, expected) => {
+  const at = (second: string) => `"2026-01-01T00:00:${second}Z"`;
+  const statuses = starts.map((second) => `{ state: { running: { startedAt: ${at(second)} } } }`);
+  const pod = `pod/a annotations: { ${key}: x }, metadata: { creationTimestamp: ${at('30')} }, status: { containerStatuses: [${statuses}] }`;
+  expect(isOnlyMirror(fakeWorld({ objects: [pod] }).world, 'default/a')).toBe(expected);
+});

@@ -1,0 +1,237 @@
+/** Which spellings match a pattern, and the sentences about those that do not. */
+import { load } from 'js-yaml';
+import { expect, test } from 'vitest';
+import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
+import { described, explainMismatch } from '../../../src/lessons/goals/explanations/mismatch.ts';
+import { explain, lack, nothing } from '../../../src/lessons/goals/findings.ts';
+import { isLike, mismatchOf } from '../../../src/lessons/goals/object-pattern.ts';
+import { english } from '../../../src/lessons/goals/words/en.ts';
+import { mismatchWords } from '../../../src/lessons/goals/words/mismatch.ts';
+import { objectOf } from '../fake-world.ts';
+import { degreesOf } from './findings-of.ts';
+
+const map = (yaml: string) => load(`{ ${yaml} }`);
+const HTTP = 'ports: [{ name: http, containerPort: 80 }]';
+const cluster = viewOfObjects(
+  [
+    `pod/a labels: { app: web, tier: a }, spec: { containers: [{ ${HTTP} }] }`,
+    `pod/b labels: { app: db, tier: a }, spec: { containers: [{ ${HTTP.replace('80', '81')} }] }`,
+    'service/web spec: { ports: [{ name: admin, port: 9 }, { name: http, port: 80 }] }',
+  ].map(objectOf),
+);
+const IN_WEB = 'matchExpressions: [{ key: app, operator: In, values: [web] }]';
+const policy = (direction: string, port: string) =>
+  `spec: { podSelector: { matchLabels: { app: web } }, ${direction}: [{ ports: [{ port: ${port} }] }] }`;
+
+test.each([
+  ['a: 4', 'a: { $atLeast: 4 }', true],
+  ['a: 3', 'a: { $atLeast: 4 }', false],
+  ['a: x', 'a: { $only: [x] }', false],
+  ['a: x', 'a: [x]', false],
+  ['a: {}', 'a: {}', true],
+  ['a: [x]', 'a: x', false],
+  ['', 'privileged: false', true],
+  ['', 'privileged: true', false],
+  ['privileged: false', 'privileged: null', true],
+  ['privileged: true', 'privileged: null', false],
+  ['privileged: {}', 'privileged: false', false],
+  ['image: docker.io/library/nginx', 'image: { $has: "docker.io/nginx:latest" }', true],
+  ['name: docker.io/library/nginx', 'name: { $has: "nginx:latest" }', false],
+  ['limits: { cpu: many }', 'limits: { cpu: lots }', false],
+  ['httpGet: { path: ok }', 'httpGet: { path: /ok }', true],
+  ['httpGet: { path: /ok/ }', 'httpGet: { path: /ok }', false],
+  ['paths: [{ path: /a/, pathType: Prefix }]', 'paths: [{ path: /a }]', true],
+  ['paths: [{ path: /a/, pathType: Exact }]', 'paths: [{ path: /a }]', false],
+  ['path: { value: /a/, type: PathPrefix }', 'path: { value: /a }', true],
+  ['path: { value: /a/, type: Exact }', 'path: { value: /a }', false],
+  ['other: { value: /a/, type: PathPrefix, pathType: Prefix }', 'other: { value: /a }', false],
+  ['mountPath: /a/', 'mountPath: /a', true],
+  ['mountPath: /a/', 'mountPath: /b', false],
+  ['kind: ConfigMap, data: { a: YQ== }', 'stringData: { a: a }', false],
+  [
+    'volumes: [{ name: a }, { name: b, emptyDir: {} }], containers: [{ volumeMounts: [{ name: b }] }]',
+    'containers: [{ volumeMounts: [{ volume: { emptyDir: {} } }] }]',
+    true,
+  ],
+  ['volumes: [{ name: b }], containers: [{ env: [{ name: b }] }]', 'containers: [{ env: [{ volume: {} }] }]', false],
+  [`image: a, ${HTTP}, probe: { port: http }`, 'probe: { port: 80 }', true],
+  [`image: a, ${HTTP}, probe: { port: 80 }`, 'probe: { port: http }', false],
+  [`image: a, ${HTTP}, probe: { host: http }`, 'probe: { host: 80 }', false],
+  [
+    'spec: { selector: { app: web, tier: a }, ports: [{ targetPort: http }] }',
+    'spec: { ports: [{ targetPort: 80 }] }',
+    true,
+  ],
+  ['spec: { selector: { tier: a }, ports: [{ targetPort: http }] }', 'spec: { ports: [{ targetPort: 80 }] }', false],
+  [policy('ingress', 'http'), policy('ingress', '80'), true],
+  [policy('egress', 'http'), policy('egress', '80'), false],
+  ['service: { name: web, port: { name: http } }', 'service: { port: { number: 80 } }', true],
+  ['other: { name: web, port: { name: http } }', 'other: { port: { number: 80 } }', false],
+  [IN_WEB, 'matchLabels: { app: web }, matchExpressions: null', true],
+  [IN_WEB.replace('In', 'NotIn'), 'matchLabels: { app: web }', false],
+  [IN_WEB.replace('[web]', '[web, db]'), 'matchLabels: { app: web }', false],
+  ['matchLabels: { app: web }', IN_WEB, true],
+  ['matchLabels: { app: web }', `matchLabels: { app: web }, ${IN_WEB}`, false],
+  ['matchLabels: { app: web }', 'matchLabels: null', false],
+  ['command: [sh, -c, date]', 'command: { $only: [sh] }, args: { $only: [-c, date] }', true],
+  ['command: [sh], args: [-c, date]', 'command: [sh, -c, date]', true],
+  ['command: [sh], args: [-c]', 'command: [sh, -c], args: null', false],
+  ['args: [sh, -c]', 'command: [sh]', false],
+])('{ %s } matches { %s }: %s', (object, pattern, matches) => {
+  expect(isLike(map(object), map(pattern), cluster)).toBe(matches);
+});
+
+const LONG = 'x'.repeat(100);
+const CUT = `${'x'.repeat(49)}…`;
+const inContainer = (fields: string) => `containers: [{ name: app, ${fields} }]`;
+
+test.each<[string, string, string[]]>([
+  ['a: 1', 'a: 2', ['In it, a is 1.', 'In it, a is 1, not 2.']],
+  ['a: ""', 'a: { $any: [x, y, z] }', ['In it, a is "".', 'In it, a is "", not x or y.']],
+  ['a: 1', 'a: { $atLeast: 2 }', ['In it, a is 1.', '=', 'In it, a is 1, not at least 2.']],
+  ['a: 1', 'a: { $not: 1 }', ['In it, a is 1.', '=', 'In it, a has 1, which the task does not allow.']],
+  ['a: 1', 'a: null', ['it still has a.', '=', 'In it, a has 1, which the task does not allow.']],
+  ['a: soup', 'a: { $has: pea }', ['In it, a is soup.', 'In it, a is soup, without “pea”.']],
+  ['a: "x | y"', 'a: z', ['=', '=', 'In it, a is x | y, not z.']],
+  ['a: "x | y"', 'a: { $has: z }', ['=', 'In it, nothing in a mentions z.', 'In it, a is x | y, without “z”.']],
+  [
+    `a: ${LONG}`,
+    'a: { $has: z }',
+    [`In it, a is ${CUT}.`, `In it, a is ${CUT}, without “z”.`, 'In it, nothing in a mentions “z”.'],
+  ],
+  ['a: []', 'a: [x]', ['In it, a is empty.', 'In it, a lacks x.', 'it has no a; it needs x.']],
+  ['a: [x]', 'a: [y]', ['In it, a has x.', 'In it, a lacks y.', 'In it, a has x, but not y.']],
+  ['a: [x, y]', 'a: { $only: [x] }', ['In it, a also has y.']],
+  ['a: [x, y]', 'a: { $not: [y] }', ['In it, a has x, y.', '=', 'In it, a has y, which the task does not allow.']],
+  [
+    'a: [{ b: 1 }]',
+    'a: { $only: [] }',
+    ['In it, a also has another entry.', '=', 'In it, a has one entry too many, with b: 1.'],
+  ],
+  [
+    'a: { b: 1 }',
+    `a: { $has: '"c":2' }`,
+    ['In it, a has b: 1.', 'In it, nothing in a mentions c: 2.', 'In it, a has b: 1, but not “c: 2”.'],
+  ],
+  [
+    'a: [{ name: x, b: 1 }, { name: y, b: 2 }]',
+    'a: [{ name: y, b: 3 }]',
+    ['In it, a.b is 2.', 'In it, a.b is 2, not 3.'],
+  ],
+  [
+    'a: [{ name: x }, { name: y }]',
+    'a: [{ name: z }]',
+    ['In it, a has x, y.', 'In it, a lacks name: z.', 'In it, a has name: x, name: y, but not name: z.'],
+  ],
+  [`a: [{ b: ${LONG} }, { b: y }]`, 'a: [{ b: z }]', ['=', 'In it, a lacks b: z.', 'In it, no entry of a has b: z.']],
+  [
+    'a: [{ b: 1 }]',
+    'a: [{ $any: [{ c: 1 }, { b: 2 }] }]',
+    ['=', 'In it, a lacks c: 1 or b: 2.', 'In it, a.b is 1, not 2.'],
+  ],
+  ['', 'a: { b: { c: 1 } }', ['it has no a.', 'it has no a.b.c; it should be 1.']],
+  ['', 'a: [x]', ['it has no a.', 'it has no a; it should be x.', 'it has no a; it needs x.']],
+  ['', 'a: { $only: [x] }', ['it has no a.', 'it has no a; it should be x.', 'it has no a; it needs x.']],
+  ['', 'a: { $any: [x, y] }', ['it has no a.', 'it has no a; it should be x or y.']],
+  ['', 'a: {}', ['it has no a.']],
+  [
+    'probe: { exec: 1, periodSeconds: 2 }',
+    'probe: { httpGet: { port: 80 } }',
+    [
+      'it has no probe.httpGet.',
+      'it has no probe.httpGet.port; it should be 80.',
+      'In it, probe has exec, but not httpGet.port: 80.',
+    ],
+  ],
+  [
+    'a: { b: 1, c: 1, d: 1 }',
+    'a: { e: 2 }',
+    ['it has no a.e.', 'it has no a.e; it should be 2.', 'In it, a has b, c, d, but not e: 2.'],
+  ],
+  ['a: { b: 1, c: 1, d: 1, f: 1 }', 'a: { e: 2 }', ['it has no a.e.', 'it has no a.e; it should be 2.']],
+  ['a: {}', 'a: { e: 2 }', ['it has no a.e.', 'it has no a.e; it should be 2.']],
+  ['spec: { b: 1 }', 'spec: { e: 2 }', ['it has no spec.e.', 'it has no spec.e; it should be 2.']],
+  ['status: { b: 1 }', 'status: { e: 2 }', ['=', '=', 'it has no status.e; it should be 2.']],
+  ['spec: {}', 'spec: { taints: [x] }', ['=', '=', 'it has no spec.taints; it needs x.']],
+  [
+    'data: { SOUP: x }',
+    'data: { soup: x }',
+    ['it has SOUP, but no data.soup.', '=', 'In it, data has SOUP, but not soup: x.'],
+  ],
+  [
+    'top: { mid: { a: [{ tier: x }], b: {} } }',
+    'top: { mid: { b: { tier: x } } }',
+    ['it has no mid.b.tier.', 'it has no mid.b.tier; it should be x.', 'it sets mid.a.tier, but not mid.b.tier.'],
+  ],
+  [
+    'status: { tier: x }, a: { tier: y }, c: { other: x }',
+    'b: { tier: x }',
+    ['it has no b.', 'it has no b.tier; it should be x.'],
+  ],
+  ['a: { name: x }', 'b: { name: x }', ['it has no b.', 'it has no b.name; it should be x.']],
+  [
+    'spec: { template: { spec: { topologySpreadConstraints: { maxSkew: 2 } } } }',
+    'spec: { template: { spec: { topologySpreadConstraints: { maxSkew: 1 } } } }',
+    [
+      'In it, topologySpreadConstraints.maxSkew is 2.',
+      'In it, topologySpreadConstraints.maxSkew is 2, not 1.',
+      'In it, spec.topologySpreadConstraints.maxSkew is 2, not 1.',
+    ],
+  ],
+  [
+    'kind: Secret, data: { pin: MQ== }',
+    'stringData: { pin: 2 }',
+    ['In it, pin has another value.', '=', 'In it, pin is 1, not 2.'],
+  ],
+  ['kind: Secret, data: {}', 'data: { pin: Mg== }', ['it has no pin.', '=', 'it has no pin; it should be Mg==.']],
+  ['kind: Secret, type: a', 'type: b', ['In it, type is a.', 'In it, type is a, not b.']],
+  [
+    inContainer('tty: false'),
+    inContainer('tty: true'),
+    ['In container app of it, tty is false.', 'In container app of it, tty is false, not true.'],
+  ],
+  [
+    inContainer(''),
+    'containers: [{ name: db }]',
+    ['it has the container app.', 'it has no container db.', 'In it, containers has app, but not db.'],
+  ],
+  [
+    inContainer(''),
+    'containers: { $has: db }',
+    ['=', 'In it, nothing in containers mentions db.', 'In it, containers has name: app, but not “db”.'],
+  ],
+  [
+    'metadata: { generation: 2 }',
+    'metadata: { generation: 1 }',
+    [
+      'In it, metadata.generation is 2.',
+      'In it, metadata.generation is 2, not 1.',
+      'it was changed, and had to stay as it was.',
+    ],
+  ],
+  [
+    'kubernetes.io/config.source: api',
+    'kubernetes.io/config.source: null',
+    [
+      'it still has kubernetes.io/config.source.',
+      '=',
+      'it is not a static pod: it does not come from a file of the kubelet.',
+    ],
+  ],
+])('{ %s } differs from { %s }', (object, pattern, findings) => {
+  const mismatch = mismatchOf(map(object), map(pattern))!;
+  const lacking = explain(lack(nothing, ...mismatchWords('it', mismatch)), explainMismatch('it', mismatch));
+  expect(degreesOf(lacking)).toEqual(['', ...findings]);
+});
+
+test.each([
+  ['a: { b: { c: 1 } }, d: [x, y]', 'c: 1, d: x, y'],
+  ['claim: { name: data }', 'claim.name: data'],
+  ['a: { $any: [null, 1, 2] }', 'a: 1'],
+  ['a: { $not: x }', 'a: other than x'],
+  ['a: [x, { b: 1 }]', 'a: x, b: 1'],
+  ['emptyDir: {}, gone: null', 'emptyDir'],
+  ['a: "x\\n", b: ""', 'a: "x\\n", b: ""'],
+])('{ %s } reads as %s', (value, text) => {
+  expect(described(english, map(value))).toBe(text);
+});

@@ -1,0 +1,160 @@
+import { describe, expect, test } from 'vitest';
+import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
+import { serviceTrouble } from '../../../src/lessons/goals/pod-goals.ts';
+import { english } from '../../../src/lessons/goals/words/en.ts';
+import { objectOf } from '../fake-world.ts';
+import { findingsOf } from './findings-of.ts';
+
+const WEB = 'labels: { app: web }';
+const ready = (name: string, more = '') => `pod/${name} ${WEB}, ready: true, ${more}`;
+const unready = (name: string, phase: string, more = '') => `pod/${name} ${WEB}, status: { phase: ${phase} }, ${more}`;
+const container = (fields: string) => `spec: { containers: [{ name: app, ${fields} }] }`;
+const probing = (probe: string) =>
+  container(`ports: [{ name: http, containerPort: 80 }], readinessProbe: { ${probe} }`);
+const DEPLOYMENT = [
+  `deployment/web spec: { template: { metadata: { ${WEB} } } }`,
+  'replicaset/web-1 owner: Deployment/web',
+];
+const OWNED = 'owner: ReplicaSet/web-1';
+const NONE = 'No pod of web is Ready.';
+
+describe('podsReady', () => {
+  const PROGRAM = 'The Ready pods run a different image or command.';
+  const PROBE = 'The Ready pods lack the required readiness probe.';
+  const ONE_OF_TWO = '1 of 2 web pods is Ready.';
+
+  test.each<[string, string[], string[]]>([
+    ['count: 2', [ready('a'), ready('b')], []],
+    ['count: 2', [ready('a')], [ONE_OF_TWO, `${ONE_OF_TWO} There are no others.`]],
+    ['count: 1', [], [NONE, 'There are no pods in default.']],
+    ['count: 1', [ready('a', 'metadata: { deletionTimestamp: now }')], [NONE, 'There are no pods in default.']],
+    ['count: 1, of: deployment/shop', [], ['No pod of shop is Ready.', 'There are no pods in default.']],
+    ['count: 1', [ready('shop/a')], [NONE, 'The pods with app=web are in shop, not in default.']],
+    ['count: 1', ['pod/db labels: { app: db }'], [NONE, 'No pod in default has the labels app=web.']],
+    [
+      'count: 1',
+      ['pod/web-1 labels: { tier: a, app: wbe }'],
+      [NONE, 'No pod in default has the labels app=web. web-1 has app=wbe.'],
+    ],
+    [
+      'count: 1',
+      [unready('a', 'Succeeded', OWNED), unready('b', 'Pending')],
+      [NONE, `${NONE} b shows Pending.`, '=', 'pod/b is Pending, and no scheduler has tried to place it.'],
+    ],
+    ['count: 1, owned: true', [ready('a')], ['Pods that you create by hand do not count.']],
+    ['count: 1, owned: true', [ready('a'), ready('b', OWNED)], []],
+    ['count: 1, of: deployment/web', [...DEPLOYMENT, ready('a', OWNED)], []],
+    [
+      'count: 2, of: deployment/web',
+      [...DEPLOYMENT, ready('a', OWNED), ready('b')],
+      ['The pod b does not belong to deployment/web.'],
+    ],
+    ['count: 1, runs: "nginx:latest"', [ready('a')], []],
+    ['count: 1, runs: httpd', [ready('a', 'spec: { containers: [{ image: nginx }, { image: httpd }] }')], []],
+    ['count: 1, runs: nginx -g', [ready('a', container('image: nginx, args: [-g]'))], []],
+    ['count: 1, runs: httpd', [ready('a')], [PROGRAM, 'a runs nginx.', 'a runs nginx, not httpd.']],
+    [
+      'count: 1, runs: nginx',
+      [ready('a', container('image: nginx, args: [sleep, "9"]'))],
+      [PROGRAM, 'a runs sleep 9.', 'a runs sleep 9, not nginx.'],
+    ],
+    ['count: 1, runs: nginx', [ready('a', container('image: nginx, command: [sh, "a | b"]'))], [PROGRAM]],
+    [
+      'count: 1, runs: httpd',
+      [ready('a'), unready('b', 'Failed'), unready('c', 'Running', container('image: httpd'))],
+      [PROGRAM, 'c runs, but is not Ready.'],
+    ],
+    [
+      'count: 1, runs: httpd',
+      [ready('a'), unready('b', 'Pending', container('image: htpd'))],
+      [PROGRAM, 'b runs htpd.', 'b runs htpd, not httpd.'],
+    ],
+    ['count: 1, probe: ":80/ok"', [ready('a', probing('httpGet: { port: http, path: ok }'))], []],
+    ['count: 1, probe: /ok', [ready('a')], [PROBE, 'a has no readiness probe.']],
+    [
+      'count: 1, probe: /ok',
+      [ready('a', probing('tcpSocket: { port: 81 }'))],
+      [PROBE, 'The readiness probe checks :81.', 'The readiness probe checks :81, not /ok.'],
+    ],
+    ['count: 1, probe: /ok', [ready('a', probing('exec: { command: [sh, "a | b"] }'))], [PROBE]],
+    ['count: 1, probe: /ok', [ready('a'), unready('b', 'Pending')], [PROBE, 'b has no readiness probe.']],
+    [
+      'count: 1, probe: /ok',
+      [ready('a'), unready('b', 'Pending', probing('exec: { command: [cat, /ok] }'))],
+      [PROBE, 'b shows Pending. The readiness probe checks cat /ok.'],
+    ],
+    ['count: 2, nodes: 2', [ready('a', 'spec: { nodeName: x }'), ready('b', 'spec: { nodeName: y }')], []],
+    [
+      'count: 2, nodes: 2',
+      [ready('a', 'spec: { nodeName: x }'), ready('b', 'spec: { nodeName: x }')],
+      ['They run on 1 node, not 2.'],
+    ],
+  ])('with %s among %j', (fields, objects, findings) => {
+    expect(findingsOf(`podsReady: { selector: app=web, ${fields} }`, { objects })).toEqual(findings);
+  });
+});
+
+const service = (selector = 'app: web', more = '') =>
+  `service/web spec: { selector: { ${selector} }, ports: [{ port: 80, targetPort: 8080 }], ${more} }`;
+const slice = (endpoint: string, name = 'web') =>
+  `endpointslice/${name}-x labels: { kubernetes.io/service-name: ${name} }, endpoints: [{ ${endpoint} }]`;
+const TO_A = 'targetRef: { name: a }';
+
+describe('endpoints', () => {
+  const EMPTY = 'service/web has no ready endpoints.';
+  const stranger = (name: string) => `The Service sends requests to ${name}, which does not belong to deployment/web.`;
+
+  test.each<[string, string[], string[]]>([
+    ['a pod of the Deployment', [service(), slice(TO_A), ready('a', OWNED)], []],
+    ['no Service', [], ['There is no service/web.', '=', '=', 'There is no Service web in default.']],
+    ['no selector', [service('')], ['', EMPTY, '=', 'service/web has no selector.']],
+    [
+      "another Service's endpoints",
+      [service(), slice(TO_A, 'db')],
+      ['', EMPTY, '=', 'service/web looks for app=web, which no pod has.'],
+    ],
+    [
+      'an endpoint that is not ready',
+      [service(), slice(`${TO_A}, conditions: { ready: false }`), unready('a', 'Pending')],
+      ['', EMPTY, '=', 'pod/a is Pending, and no scheduler has tried to place it.'],
+    ],
+    ['a bare pod', [service(), slice(TO_A), ready('a')], ['', stranger('a')]],
+    ['an address without a pod', [service(), slice('addresses: [10.0.0.9]')], ['', stranger('10.0.0.9')]],
+    [
+      'a label that the template lacks',
+      [service('app: web, mine: x'), slice(TO_A), ready('a', OWNED)],
+      ['', 'service/web looks for mine=x, which later pods may not have.'],
+    ],
+    ['the hash of a template', [service('pod-template-hash: x'), slice(TO_A), ready('a', OWNED)], []],
+  ])('with %s', (_, objects, findings) => {
+    const goal = 'endpoints: { target: service/web, of: [deployment/web] }';
+    expect(findingsOf(goal, { objects: [...DEPLOYMENT, ...objects] })).toEqual(findings);
+  });
+
+  test('a single pod may be one of the owners, and then no template is compared', () => {
+    const goal = 'endpoints: { target: service/web, of: [deployment/web, pod/a] }';
+    expect(findingsOf(goal, { objects: [...DEPLOYMENT, service('mine: x'), slice(TO_A), ready('a')] })).toEqual([]);
+  });
+});
+
+test.each<[string, string[], string | undefined]>([
+  ['http://10.0.0.1/', [service()], undefined],
+  ['http://web.example/', [service()], undefined],
+  ['http://node-1:30080/', ['node/node-1'], undefined],
+  ['http://web/', [], 'There is no service/web in default.'],
+  [
+    'http://web/',
+    ['service/a/db', 'service/shop/web'],
+    'There is no service/web in default, but there is one in shop.',
+  ],
+  ['http://web/', [service('')], undefined],
+  ['http://web/', [service('app: web', 'clusterIP: None')], undefined],
+  ['http://web:81/', [service()], 'service/web has no port 81, only 80.'],
+  ['http://web.default.svc/', [service(), slice(TO_A)], 'service/web forwards to port 8080 of its pods.'],
+  ['http://web/', [service()], 'service/web looks for app=web, which no pod has.'],
+  ['http://web/', [service(), unready('a', 'Failed')], 'a shows Failed.'],
+  ['http://web/', [service(), ready('a')], 'service/web has no ready endpoints.'],
+])('a request to %s among %j stops here: %s', (url, objects, trouble) => {
+  const cluster = viewOfObjects(['namespace/default', ...objects].map(objectOf));
+  expect(serviceTrouble(cluster, url, 'default')?.(english)).toBe(trouble);
+});
