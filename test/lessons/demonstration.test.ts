@@ -87,8 +87,8 @@ describe('waiting', () => {
   test.each([
     [true, 40],
     [false, 0],
-  ])('for a pod that does not start, in a demo: %s, takes %d s', async (isDemo, seconds) => {
-    const { world } = fakeWorld({ objects: ['pod/a spec: { nodeName: node-1 }, status: { phase: Pending }'] });
+  ])('for a pod that does not end, in a demo: %s, takes %d s', async (isDemo, seconds) => {
+    const { world } = fakeWorld({ objects: ['pod/a metadata: { deletionTimestamp: "2999-01-01T00:00:00Z" }'] });
     const start = world.now;
     await awaitState(world, awaitedAt(fakeLesson([{ id: 'a' }], isDemo ? { demo: {} as never } : {}), 0), 0);
     expect((world.now - start) / SECOND).toBe(seconds);

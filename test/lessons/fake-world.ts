@@ -67,6 +67,7 @@ export function fakeWorld({ objects = [], files = {}, modes = {}, logs = {}, pro
     return [id, { id, host, program, name: program, log: '', ports: [], memory: {}, ...fields }] as const;
   });
   const state = {
+    startMs: 0,
     now: 100 * SECOND,
     hosts: new Map(hosts.map((host) => [host.name, host])),
     processes: new Map(running),

@@ -115,21 +115,25 @@ describe('the command of a success', () => {
 });
 
 describe('a run', () => {
-  async function after(goal: typeof READY, line: string) {
-    const run = createRun(fakeLesson([{ id: 'fix', goals: ['a'] }], { goals: { a: goal } }), enter(world.fork()));
+  async function runAfter(line: string) {
+    const run = createRun(fakeLesson([{ id: 'fix', goals: ['a'] }], { goals: { a: READY } }), enter(world.fork()));
     await run.prepared.shell.run(line, () => {}, new AbortController().signal);
     await run.observe();
     return run;
   }
 
   test('accepts a fix that holds after a restart', async () => {
-    const { state } = await after(READY, 'touch a');
+    const { state } = await runAfter('touch a');
     expect([state.solved, state.shortCut, state.shortCutRemarks]).toEqual([['a'], undefined, undefined]);
   });
 
-  test('refuses one whose new pod does not start', async () => {
-    const { state } = await after(READY, 'kubectl delete configmap menu');
-    expect([state.solved, state.shortCut?.en]).toEqual([
+  test('refuses one whose new pod does not start, and does not try it again', async () => {
+    const run = await runAfter('kubectl delete configmap menu');
+    const fork = vi.spyOn(run.prepared.world, 'fork');
+    run.prepared.world.advance(SECOND);
+    await run.observe();
+    expect(fork).not.toHaveBeenCalled();
+    expect([run.state.solved, run.state.shortCut?.en]).toEqual([
       [],
       'This holds only until a restart: in a copy of your cluster, a new pod of deployment/web showed CreateContainerConfigError after two minutes.',
     ]);
@@ -137,7 +141,7 @@ describe('a run', () => {
 
   test("names the learner's own command that keeps a goal open", async () => {
     const line = 'kubectl scale deployment web --replicas=0';
-    const run = await after(READY, `${line}; sleep 2`);
+    const run = await runAfter(`${line}; sleep 2`);
     await run.prepareHint();
     expect(run.ownCause()).toMatchObject({ line: `${line}; sleep 2`, look: 'why deployment web', undos: 1 });
     expect([run.hint(), run.currentHints(), run.prepareHint()]).toEqual([true, [run.ownCause()?.say], undefined]);

@@ -1,9 +1,13 @@
 /** A lesson in progress, in a world of plain data. */
 import { describe, expect, test } from 'vitest';
-import { AT_START, adaptedTo } from '../../src/lessons/run-state.ts';
+import { Activity } from '../../src/lessons/goals/activity.ts';
+import type { PredicateResult } from '../../src/lessons/goals/findings.ts';
+import { unseen } from '../../src/lessons/goals/goal-state.ts';
+import { isUndoable, watchRewinds } from '../../src/lessons/rewinds.ts';
+import { AT_START, adaptedTo, focusOf, goalGroupsOf, isUnrecorded } from '../../src/lessons/run-state.ts';
 import type { Hint, HintCondition } from '../../src/lessons/task/goal.ts';
 import { fakeLesson, fakeRun } from './fake-lesson.ts';
-import { fakeWorld } from './fake-world.ts';
+import { fakeWorld, objectOf } from './fake-world.ts';
 import { goalOf } from './goals/findings-of.ts';
 
 const LOOK = 'kubectl create configmap demo';
@@ -115,7 +119,7 @@ describe('a goal', () => {
     for (let second = 0; second < 20; second++) await wait();
     run.next();
     await wait();
-    expect([checks, run.isSolved()]).toEqual([2, false]);
+    expect([checks, run.isSolved(), run.state.goals['a']?.met]).toEqual([2, false, false]);
     await wait(0.5);
     expect(checks).toBe(2);
     for (let second = 0; second < 20; second++) await wait();
@@ -179,6 +183,7 @@ describe('a wrong fix', () => {
     goTo('fix');
     await create('a');
     expect([run.isSolved(), run.state.shortCut?.en]).toEqual([false, 'configmap/keep is gone. It has to stay.']);
+    expect(await wait()).toBe(false);
     await create('keep');
     expect([run.isSolved(), run.state.shortCut]).toEqual([true, undefined]);
   });
@@ -281,6 +286,8 @@ describe('help', () => {
     goTo(step);
     run.demonstrate(() => fake.request(method, 'configmap/a'));
     expect([run.isSolutionShown(), run.hasOwnChange()]).toEqual([isShown, false]);
+    fake.request('PUT', 'configmap/own');
+    expect(run.hasOwnChange()).toBe(true);
   });
 });
 
@@ -336,4 +343,147 @@ test('the state stays the same object while a step finds the cluster as before',
   expect(run.state).toBe(state);
   run.noteStanding('look', { difference: 'a' } as never);
   expect(run.state.standings).toEqual({ look: { difference: 'a' } });
+});
+
+describe('a check', () => {
+  /** A goal that sends requests, and whose checks end when the test answers them. */
+  function slowRun() {
+    const answers: ((met: boolean) => void)[] = [];
+    const judge = () =>
+      new Promise<PredicateResult>((resolve) => answers.push((met) => resolve({ met, detail: { en: '', es: '' } })));
+    const goals = { a: { predicate: { kind: 'judged', judge } as const, stableForSeconds: 0 } };
+    const played = fakeRun(fakeLesson([{ id: 'fix', goals: ['a'] }], { goals }));
+    async function begin() {
+      const count = answers.length;
+      played.fake.request('PUT', 'configmap/b');
+      const done = played.wait();
+      for (let turn = 0; turn < 100 && answers.length === count; turn++) await Promise.resolve();
+      return (met: boolean) => {
+        answers[count]?.(met);
+        return done;
+      };
+    }
+    return { ...played, begin };
+  }
+
+  test.each(['nothing', 'a later check', 'a rewind', 'an edit of the lesson'])('is overtaken by %s', async (event) => {
+    const { run, fake, begin } = slowRun();
+    const answer = await begin();
+    if (event === 'a later check') await (await begin())(false);
+    if (event === 'a rewind') fake.rewind(0, 0);
+    if (event === 'an edit of the lesson') run.rewrite(run.lesson);
+    await answer(true);
+    expect(run.isSolved()).toBe(event === 'nothing');
+  });
+
+  test('is complete at once if a goal is met without a command, long after the last change', async () => {
+    const { run, fake, wait } = fakeRun(fakeLesson([{ id: 'fix', goals: ['a'] }]));
+    await wait();
+    fake.writeKey('/registry/configmaps/default/a', objectOf('configmap/a'));
+    await wait();
+    expect(run.isSolved()).toBe(true);
+  });
+
+  test('looks for the forbidden short cuts only from the last task on', async () => {
+    const { run, goTo, create, wait } = fakeRun(
+      fakeLesson(SEQUENCE, { forbid: [{ kind: 'deleted', target: 'pod/a' }] }),
+    );
+    await create('a');
+    expect([run.state.solved, run.state.shortCut]).toEqual([['a'], undefined]);
+    goTo('two');
+    await wait(0);
+    expect(run.state.shortCut?.en).toMatch(/^pod\/a is gone/);
+  });
+
+  test("records a change of the learner's own kubectl", async () => {
+    const { run, fake, wait } = fakeRun(ONE_TASK);
+    await wait();
+    fake.request('PUT', 'configmap/a');
+    await wait();
+    expect(run.keep().moments).toMatchObject({ edits: [{ name: 'ConfigMap a' }], ends: { '1 goal a': { inputs: 1 } } });
+  });
+});
+
+test('the focus stays on a skipped task only until that is solved', () => {
+  const focusWith = (solved: string[]) => focusOf(fakeLesson(SEQUENCE), { ...AT_START, stepIndex: 1, solved }).stepId;
+  expect([focusWith([]), focusWith(['a'])]).toEqual(['one', 'between']);
+});
+
+test('goals that no step lists form a group, and a group that is met waits to be recorded', () => {
+  const lesson = {
+    ...fakeLesson([{ id: 'all', goals: ['a', 'b', 'c'] }]),
+    steps: fakeLesson([{ id: 'fix', goals: ['a', 'b'] }, { id: 'end' }]).steps,
+  };
+  expect(goalGroupsOf(lesson)).toEqual([['a', 'b'], [], ['c']]);
+  const met = { ...unseen, met: true };
+  const goals = { a: met, b: met };
+  const states = [
+    { goals, solved: ['a'] },
+    { goals: { a: met } },
+    { goals, solved: ['a', 'b'] },
+    { goals, shortCut: { en: '', es: '' } },
+  ];
+  expect(states.map((state) => isUnrecorded(lesson, { ...AT_START, ...state }))).toEqual([true, false, false, false]);
+});
+
+test('a rewind is reported once, with the last moment and the inputs that both histories share', () => {
+  const { world, request, rewind } = fakeWorld();
+  const takeRewind = watchRewinds(world);
+  for (const name of ['a', 'b']) {
+    request('PUT', `configmap/${name}`);
+    world.advance(10);
+  }
+  const start = world.now - 20;
+  expect(takeRewind()).toBeUndefined();
+  rewind(start + 15, 2);
+  request('PUT', 'configmap/c');
+  world.advance(100);
+  expect([takeRewind(), takeRewind()]).toEqual([{ atUs: start + 15, inputs: Number.POSITIVE_INFINITY }, undefined]);
+  rewind(start + 10, 1);
+  world.advance(100);
+  expect(takeRewind()).toEqual({ atUs: start + 10, inputs: 1 });
+});
+
+test('undo stops at changes, but not at reads, at the cache of kubectl or at the work of a program', () => {
+  const { world, request, writeFile, log } = fakeWorld();
+  request('PUT', 'configmap/a');
+  request('GET', 'configmap/a');
+  writeFile('laptop:/root/.kube/cache/a', '');
+  log(world.inputs[0]!.input, '', { command: { line: '', program: 'mine' } });
+  expect(world.inputs.map(isUndoable)).toEqual([true, false, false, false]);
+});
+
+describe('the activity', () => {
+  const shellWith = (prompt: string, ...ended: object[]) =>
+    ({ prompt: () => prompt, endedCommands: () => ended }) as never;
+
+  test('counts a running line once it has changed something, and waits for the end of a here-document', () => {
+    const { world, request } = fakeWorld();
+    const activity = new Activity(world);
+    activity.begin({ line: 'make', spelled: 'make' }, false, undefined);
+    activity.noteResult(shellWith('> '), 1);
+    request('GET', 'configmap/a');
+    expect([activity.commandsRun(), activity.keep().ownChange]).toEqual([{ typed: [], failed: [] }, undefined]);
+    request('GET', 'configmap/a');
+    request('PUT', 'configmap/a');
+    expect([activity.commandsRun().typed, activity.keep().ownChange]).toEqual([['make'], 2]);
+  });
+
+  test.each([
+    [[0, 0], 1, { typed: ['line'], failed: [] }],
+    [[0, 1], 0, { typed: ['part 0'], failed: ['line'] }],
+  ])('of a line whose parts end with %j, and which ends with %d', (exitCodes, exitCode, commands) => {
+    const { world, request } = fakeWorld({ objects: ['configmap/a'] });
+    const activity = new Activity(world);
+    activity.begin({ line: 'line', spelled: 'line' }, false, undefined);
+    request('PUT', 'configmap/a');
+    const parts = exitCodes.map((code, index) => ({
+      text: `part ${index}`,
+      exitCode: code,
+      firstInput: 0,
+      endInput: 1,
+    }));
+    activity.noteResult(shellWith('$ ', ...parts), exitCode);
+    expect(activity.commandsRun()).toEqual(commands);
+  });
 });

@@ -13,12 +13,13 @@ const wrong = (seen: string, explanation: string) => [
 
 test.each<[string, string, string[]]>([
   ['is: one two', ' one\n two\n', []],
-  ['names: [b, a]', 'pod/a, deployment.apps/b', []],
+  ['names: [b, a]', 'deployment.apps/b, pod/a', []],
   ['is: /var/lib', '/var//lib/', []],
   ['is: 1Gi', '1024Mi', []],
   ['is: "nginx:1.27"', 'docker.io/library/nginx:1.27', []],
   ['is: nginx', 'nginx:latest', wrong('nginx:latest', '/a says “nginx:latest”, not “nginx”.')],
   ['is: "nginx:1"', 'nginx:2', wrong('nginx:2', '/a says “nginx:2”, not “nginx:1”.')],
+  ['is: /var', '/etc', wrong('/etc', '/a says “/etc”, not “/var”.')],
   ['is: /var', 'var', wrong('var', '/a says “var”, not “/var”.')],
   ['is: one two', 'two\none', wrong('two one', '/a says “two\\none”, not “one two”.')],
   ['is: one', 'one one', wrong('one one', '/a has more than the answer: “one”.')],

@@ -89,3 +89,35 @@ test('a new object and a started program are named in both languages', () => {
     es: 'kubelet parado → en marcha',
   });
 });
+
+const taints = (...keys: string[]) => ({ taints: keys.map((key) => ({ key, effect: 'NoSchedule' })) });
+const LONG_URL = 'https://registry.example/a-team/a-very-long-name';
+
+test.each([
+  ['taints: gpu removed', taints('gpu', 'ssd'), taints('ssd')],
+  ['verbs: list added', { verbs: ['get'] }, { verbs: ['get', 'list'] }],
+  ['verbs: get removed', { verbs: ['get', 'get'] }, { verbs: ['get'] }],
+  ['--port=80 added', { args: ['run'] }, { args: ['run', '--port=80'] }],
+  ['--port 81 → 80', { run: 'web --port=81 -v' }, { run: 'web --port=80 -v' }],
+  ['strategy added', {}, { strategy: { type: 'Recreate' } }],
+  ['emptyDir added', {}, { emptyDir: {} }],
+  ['script added', {}, { script: 'a\nb' }],
+  ['port changed', { port: 80 }, { port: { name: 'http' } }],
+  ['automountToken false → true', { automountToken: false }, { automountToken: true }],
+  ['image 1 → 2', { image: `${LONG_URL}:1` }, { image: `${LONG_URL}:2` }],
+  ['hosts b added', { hosts: `${LONG_URL} c` }, { hosts: `${LONG_URL} b c` }],
+  ['class a → b', { annotations: { 'example.org/class': 'a' } }, { annotations: { 'example.org/class': 'b' } }],
+  ['a 1 → 2, replicas 1 → 2, b: 1 added', { replicas: 1, a: 1 }, { b: 1, replicas: 2, a: 2 }],
+])('of a list, a long value or a whole part: %s', (text, before, after) => {
+  expect(textOf('object', 'Thing web', JSON.stringify(before), JSON.stringify(after)).en).toBe(text);
+});
+
+test.each([
+  ['file', undefined, 'a', 'f added'],
+  ['file', 'a', undefined, 'f removed'],
+  ['file', 'a\n', '# note\na\n', 'f changed'],
+  ['file', 'a: 1\n', 'b: 2\n', 'b: 2 added, a: 1 removed'],
+  ['rename', 'a', 'b', 'a → b'],
+] as const)('a %s from %j to %j: %s', (kind, before, after, text) => {
+  expect(textOf(kind, 'f', before, after).en).toBe(text);
+});

@@ -1,6 +1,8 @@
 /** In which ways a cluster has become worse than it was. */
 import { describe, expect, test } from 'vitest';
 import { harmsIn, stoppedWork, traitsOf } from '../../../src/lessons/short-cuts/notice.ts';
+import { english } from '../../../src/lessons/short-cuts/traits/words-en.ts';
+import { spanish } from '../../../src/lessons/short-cuts/traits/words-es.ts';
 import { type Contents, fakeWorld } from '../fake-world.ts';
 
 const CAPACITY = 'status: { capacity: { cpu: 2, memory: 4Gi } }';
@@ -537,4 +539,18 @@ describe('a file of a node', () => {
     const { en, es } = harmsBetween([], contents)[0]!.text;
     expect([en, es]).toEqual([expect.stringMatching(sentence), expect.not.stringContaining('más')]);
   });
+});
+
+test.each([
+  [english, 'its node', 'the whole cluster'],
+  [spanish, 'su nodo', 'todo el clúster'],
+])('a sentence names the node or the namespace, or else says which is meant: %#', (words, anyNode, everywhere) => {
+  for (const mounts of [words.mountsToRead, words.mountsToWrite])
+    expect(mounts('web', '/etc', '')).toBe(mounts('web', '/etc', 'node-1').replace('node-1', anyNode));
+  expect(words.wideRights('ana', 'r', '')).toBe(words.wideRights('ana', 'r', 'shop').replace('shop', everywhere));
+  expect(words.wideRights('ana', 'r', '')).toContain(everywhere);
+  expect(words.mountsToRead('web', '/etc', '') + words.mountsToWrite('web', '/etc', '')).toMatch(
+    RegExp(`${anyNode}.*${anyNode}`),
+  );
+  expect(words.connects('web', undefined)).toContain('web');
 });
