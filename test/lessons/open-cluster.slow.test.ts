@@ -7,11 +7,13 @@ import { type Prepared, prepare } from '../../src/lessons/start/prepare.ts';
 import { lessonRecipe } from '../../src/lessons/start/recipe.ts';
 import { traceRowsOf } from '../../src/sim/cluster/observe/trace.ts';
 import { replaySession, type World } from '../../src/sim/cluster/world.ts';
-import { oneIn, sweep } from '../support/sweep.ts';
+import { isSampling, oneIn, sweep } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 import { hashesOf } from './same-run.ts';
 
 const SECOND = 1_000_000;
+/** `why` takes almost half of the test's time, so the sample leaves it out. */
+const LOOKS = isSampling ? 'history; fault list' : 'history; fault list; why';
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 const tiny = (changes: Partial<Lesson['world']>) => ({
   id: 'tiny',
@@ -48,8 +50,7 @@ describe.each(sweep(['first-look', 'port-6443', 'first-ingress'], oneIn(3)).map(
     expectSame(hashesOf);
     expectSame((world) => traceRowsOf(world, 200));
     const outputs = new Set<string>();
-    for (const prepared of all)
-      outputs.add(await typed(prepared, `history; fault list; why; ${lesson.solutions[0]?.[0]}; sleep 20`));
+    for (const prepared of all) outputs.add(await typed(prepared, `${LOOKS}; ${lesson.solutions[0]?.[0]}; sleep 20`));
     expect([...outputs]).toHaveLength(1);
     expectSame(hashesOf);
     expect(replaySession(fromSnapshot.world.save()).hashChain()).toBe(fromSnapshot.world.hashChain());

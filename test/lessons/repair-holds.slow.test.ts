@@ -119,7 +119,7 @@ test.each(['fault inject power node-3', 'kubectl cordon node-3'])(
   },
 );
 
-test('a refused fix is not tried again until something is changed', async () => {
+test('a refused fix is not tried again until something is changed', VARIATION, async () => {
   const predicate = { kind: 'like', target: 'deployment/web', pattern: {}, ready: true } as const;
   const lesson = lessonWith({ goals: { done: { predicate, stableForSeconds: 0 } } });
   const { run, type } = await played(lesson, 'fix', FLEETING);
