@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { showList } from '../../../src/ui/tutor/lists/show-list.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { openTutor } from './open-tutor.ts';
 
 const patience = { timeout: 180_000 };
@@ -47,7 +48,7 @@ test('a talk from the list leaves the learner’s lesson and progress as they we
   expect(app.bug()).toBeUndefined();
 });
 
-test('an interrupted talk continues, and only D discards it for another one', patience, async () => {
+test('an interrupted talk continues, and only D discards it for another one', VARIATION, async () => {
   const { app, tutor, has, present } = await openList();
   await present('first-labels');
   tutor.give('lessons');

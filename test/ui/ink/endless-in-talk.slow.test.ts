@@ -2,7 +2,8 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { VARIATION } from '../../support/sweep.ts';
 import { activityOf } from '../tutor/talk-activity.ts';
 import { openTutor } from './open-tutor.ts';
 
@@ -31,7 +32,7 @@ async function present(sections: readonly string[], isAuto = false) {
   return { ...app, click, reaches, run, sees };
 }
 
-test('a blocked drain, watch, a long output, a pod and an editor trap no speaker', async () => {
+test('a blocked drain, watch, a long output, a pod and an editor trap no speaker', VARIATION, async () => {
   const talk = await present([
     '## Two pods',
     '<!-- offstage -->',
@@ -98,8 +99,21 @@ test('a blocked drain, watch, a long output, a pod and an editor trap no speaker
   expect(talk.bug()).toBeUndefined();
 });
 
+test('a click gets past an endless command', async () => {
+  const talk = await present(['## One', block('kubectl get nodes -w'), '## Two']);
+  await talk.reaches('resting');
+  while (talk.tutor.talk?.getSnapshot().context.lesson?.projector.hasNextPage()) await talk.click();
+  await talk.run('STATUS');
+  await talk.click();
+  await talk.sees('2/2 Two');
+});
+
 test('with --auto, a talk gets past an endless command', async () => {
+  // The talk counts the time to read in the ticks of an interval.
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
   const talk = await present(['# Auto', '## One', block('sleep infinity'), '## Two'], true);
   talk.press('pagedown');
-  await expect.poll(talk.screen, { timeout: 120_000 }).toContain('2/2 Two');
+  const screenLater = () => vi.advanceTimersByTime(1_000) && talk.screen();
+  await expect.poll(screenLater, { timeout: 120_000 }).toContain('2/2 Two');
 });

@@ -12,6 +12,7 @@ import { stageViewOf } from '../../../src/ui/tutor/present/stage-view.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { activityOf } from '../tutor/talk-activity.ts';
 import { openTutor } from './open-tutor.ts';
 
@@ -113,26 +114,28 @@ describe('a talk', () => {
     return { ...app, board, goTo, layout };
   }
 
-  test.each([
-    ['en', 60, 16, false],
-    ['es', 80, 24, true],
-  ] as const)(
-    'in %s at %i×%i, the forward key shows every sentence of every step',
-    async (language, width, height, isLarge) => {
-      const talk = await give(language);
-      talk.resize(width, height);
-      talk.tutor.send({ type: 'printSize.chosen', isLarge });
-      const screens = await talk.goTo(() => talk.layout() === 'link');
-      const shown = lettersOf(screens.join(''));
-      const markdown = Object.values(lesson.texts[language].steps).join('\n\n');
-      const sentences = composeMarkdown(markdown, 10_000, theme).flatMap((line) => line.split(/(?<=[.?]) /));
-      for (const screen of screens) expect(screen.split('\n')).toHaveLength(height);
-      expect(sentences.filter((sentence) => !shown.includes(lettersOf(sentence)))).toEqual([]);
-      expect(talk.bug()).toBeUndefined();
-    },
-  );
+  test.each(
+    sweep(
+      [
+        ['es', 80, 24, true],
+        ['en', 60, 16, false],
+      ] as const,
+      oneIn(2),
+    ),
+  )('in %s at %i×%i, the forward key shows every sentence of every step', async (language, width, height, isLarge) => {
+    const talk = await give(language);
+    talk.resize(width, height);
+    talk.tutor.send({ type: 'printSize.chosen', isLarge });
+    const screens = await talk.goTo(() => talk.layout() === 'link');
+    const shown = lettersOf(screens.join(''));
+    const markdown = Object.values(lesson.texts[language].steps).join('\n\n');
+    const sentences = composeMarkdown(markdown, 10_000, theme).flatMap((line) => line.split(/(?<=[.?]) /));
+    for (const screen of screens) expect(screen.split('\n')).toHaveLength(height);
+    expect(sentences.filter((sentence) => !shown.includes(lettersOf(sentence)))).toEqual([]);
+    expect(talk.bug()).toBeUndefined();
+  });
 
-  test('the back key turns back page by page, also into the step before', async () => {
+  test('the back key turns back page by page, also into the step before', VARIATION, async () => {
     const talk = await give('en');
     talk.resize(40, 10);
     await talk.goTo('You changed one number');
@@ -173,7 +176,7 @@ describe('a talk', () => {
     await expect.poll(withoutFooter).toEqual(before);
   });
 
-  test('a command keeps its text, and improvised output takes the rows that it needs', async () => {
+  test('a command keeps its text, and improvised output takes the rows that it needs', VARIATION, async () => {
     const talk = await give('en');
     await talk.goTo(() => talk.layout() === 'command');
     await talk.sees('UP-TO-DATE');
@@ -187,7 +190,7 @@ describe('a talk', () => {
     expect(names.filter((name) => !talk.screen().includes(name))).toEqual([]);
   });
 
-  test('a line that is typed while a command of the script runs follows that command', async () => {
+  test('a line that is typed while a command of the script runs follows that command', VARIATION, async () => {
     const talk = await give('en');
     await talk.goTo(() => talk.layout() === 'command');
     const terminal = talk.tutor.shell?.terminal;
@@ -207,7 +210,7 @@ describe('a talk', () => {
     expect(talk.screen()).not.toContain('typed-2');
   });
 
-  test('the list of parts marks one, and the last row says when the requests have stopped', async () => {
+  test('the list of parts marks one, and the last row says when the requests have stopped', VARIATION, async () => {
     const talk = await give('en');
     talk.press('p', 'down');
     expect(talk.screen()).toMatch(/● {2}1 {2}This cluster is broken.*\n ▸ {4}2 {2}Ask for three/);
@@ -262,7 +265,7 @@ describe('a talk', () => {
     expect(talk.tutor.state.isSlowly).toBe(false);
   });
 
-  test('with --auto, it types and goes on by itself', async () => {
+  test('with --auto, it types and goes on by itself', VARIATION, async () => {
     const talk = await give('en', { isAuto: true });
     await talk.sees('What do you suspect?');
   });

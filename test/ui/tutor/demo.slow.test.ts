@@ -1,6 +1,7 @@
 /** The switches of the first screen and of the site's first page, and what follows from them. */
 import { expect, test, vi } from 'vitest';
 import { type Demo, openDemo } from '../../../src/ui/tutor/demo/demo.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { openFake } from '../ink/open-fake.ts';
 
 function after(seconds: number, { cluster, view }: Demo) {
@@ -16,14 +17,19 @@ function after(seconds: number, { cluster, view }: Demo) {
 
 const running = ['Running', 'Running', 'Running'];
 
-test.each([
-  'cp-1/etcd',
-  'cp-1/kube-apiserver',
-  'cp-1/kube-scheduler',
-  'cp-1/kube-controller-manager',
-  'cp-1/kube-proxy',
-  'node-1/kubelet',
-])('%s stays off while the website answers, and comes back', async (id) => {
+test.each(
+  sweep(
+    [
+      'cp-1/etcd',
+      'cp-1/kube-apiserver',
+      'cp-1/kube-scheduler',
+      'cp-1/kube-controller-manager',
+      'cp-1/kube-proxy',
+      'node-1/kubelet',
+    ],
+    oneIn(6),
+  ),
+)('%s stays off while the website answers, and comes back', async (id) => {
   const demo = await openDemo();
   await demo.flip(id);
   const off = after(120, demo);
@@ -56,7 +62,7 @@ test('requests fail until the cluster notices a lost machine, and each switch po
   expect([off, demo.lastFlip()]).toEqual([['node-1', 'node-2'], undefined]);
 });
 
-test('an API server without etcd never looks well until etcd is back', async () => {
+test('an API server without etcd never looks well until etcd is back', VARIATION, async () => {
   const demo = await openDemo();
   await demo.flip('cp-1/etcd');
   after(30, demo);

@@ -10,6 +10,7 @@ import { startEncore } from '../../../src/ui/tutor/present/encore.ts';
 import { Follower } from '../../../src/ui/tutor/present/follow.ts';
 import { stageViewOf } from '../../../src/ui/tutor/present/stage-view.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../ink/open-tutor.ts';
 import { activityOf } from './talk-activity.ts';
 
@@ -94,45 +95,49 @@ test("a follower's cluster has the speaker's state after a wait, a step back, a 
   await (await join('bea', true)).arrives();
 });
 
-test('a follower learns the answer with the room, may solve the task alone, and ends in the same incident', async () => {
-  const { speaker, press, pressUntil, join, layout, step } = await give('first-look');
-  const [ana, bea] = [await join('ana', false), await join('bea', true)];
-  await pressUntil(() => layout() === 'vote');
-  await ana.isAt(step());
-  ana.tutor.run?.answer('wanted');
-  await vi.waitFor(() => expect(ana.follower.report()?.guess).toBeDefined(), patience);
-  expect(ana.follower.voteResult()).toBeUndefined();
-  await pressUntil(() => layout() === 'answer');
-  await vi.waitFor(() => expect(ana.follower.voteResult()?.isRight).toBe(true), patience);
-  await pressUntil(() => step() === 2);
-  await Promise.all([ana.arrives(), ana.isAt(2)]);
-  expect(ana.tutor.run?.view('en').verdicts).toEqual([]);
+test(
+  'a follower learns the answer with the room, may solve the task alone, and ends in the same incident',
+  VARIATION,
+  async () => {
+    const { speaker, press, pressUntil, join, layout, step } = await give('first-look');
+    const [ana, bea] = [await join('ana', false), await join('bea', true)];
+    await pressUntil(() => layout() === 'vote');
+    await ana.isAt(step());
+    ana.tutor.run?.answer('wanted');
+    await vi.waitFor(() => expect(ana.follower.report()?.guess).toBeDefined(), patience);
+    expect(ana.follower.voteResult()).toBeUndefined();
+    await pressUntil(() => layout() === 'answer');
+    await vi.waitFor(() => expect(ana.follower.voteResult()?.isRight).toBe(true), patience);
+    await pressUntil(() => step() === 2);
+    await Promise.all([ana.arrives(), ana.isAt(2)]);
+    expect(ana.tutor.run?.view('en').verdicts).toEqual([]);
 
-  await pressUntil(() => speaker.tutor.state.lesson?.kind === 'do');
-  await Promise.all([ana.arrives(), ana.isAt(step())]);
-  await ana.run('kubectl scale deployment web --replicas=3');
-  ana.tutor.cluster.setSpeed(100);
-  await vi.waitFor(() => expect(ana.follower.report()?.isSolved).toBe(true), patience);
-  await press(' ');
-  await bea.arrives();
-  expect(bea.follower.report()?.isSolved).toBe(false);
-  expect(bea.tutor.run?.view('en').solution).not.toEqual([]);
-  await press(' ');
-  await ana.arrives();
+    await pressUntil(() => speaker.tutor.state.lesson?.kind === 'do');
+    await Promise.all([ana.arrives(), ana.isAt(step())]);
+    await ana.run('kubectl scale deployment web --replicas=3');
+    ana.tutor.cluster.setSpeed(100);
+    await vi.waitFor(() => expect(ana.follower.report()?.isSolved).toBe(true), patience);
+    await press(' ');
+    await bea.arrives();
+    expect(bea.follower.report()?.isSolved).toBe(false);
+    expect(bea.tutor.run?.view('en').solution).not.toEqual([]);
+    await press(' ');
+    await ana.arrives();
 
-  // This lesson has no key for an incident, so the speaker opens one as the key does.
-  vi.spyOn(speaker.tutor.options.lessons, 'nextIncident').mockReturnValue('incident-12-1');
-  bea.leave();
-  startEncore(speaker.tutor);
-  await vi.waitFor(() => expect(ana.tutor.run?.id).toBe('incident-12-1'), patience);
-  const { ticket } = ana.tutor.run?.view('en') ?? {};
-  expect(ticket).toEqual({ ...speaker.tutor.state.lesson?.ticket, title: expect.any(String) });
-  expect(ana.follower.report()).toMatchObject({ lesson: 'incident-12-1', isSolved: false });
-  expect(ana.follower.watched()).toBeUndefined();
-  speaker.tutor.cluster.setPaused(true);
-  const { now } = worldOf(ana);
-  await vi.waitFor(() => expect(worldOf(ana).now).toBeGreaterThan(now), patience);
-});
+    // This lesson has no key for an incident, so the speaker opens one as the key does.
+    vi.spyOn(speaker.tutor.options.lessons, 'nextIncident').mockReturnValue('incident-12-1');
+    bea.leave();
+    startEncore(speaker.tutor);
+    await vi.waitFor(() => expect(ana.tutor.run?.id).toBe('incident-12-1'), patience);
+    const { ticket } = ana.tutor.run?.view('en') ?? {};
+    expect(ticket).toEqual({ ...speaker.tutor.state.lesson?.ticket, title: expect.any(String) });
+    expect(ana.follower.report()).toMatchObject({ lesson: 'incident-12-1', isSolved: false });
+    expect(ana.follower.watched()).toBeUndefined();
+    speaker.tutor.cluster.setPaused(true);
+    const { now } = worldOf(ana);
+    await vi.waitFor(() => expect(worldOf(ana).now).toBeGreaterThan(now), patience);
+  },
+);
 
 test('a follower does not learn the answer while the film that shows it still plays', async () => {
   const app = await openTutor(1, 'en', { isFollower: true });

@@ -13,6 +13,7 @@ import { sceneryOf } from '../../../src/ui/tutor/present/scenery.ts';
 import { stageViewOf } from '../../../src/ui/tutor/present/stage-view.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { openTutor } from '../ink/open-tutor.ts';
 import { activityOf } from './talk-activity.ts';
 
@@ -140,69 +141,80 @@ describe('the talk', () => {
     expect(start.mock.calls[0]?.[0]).toMatch(/^incident/);
   });
 
-  test('shows the question, the command, and then the result with its verdict and its close-up', async () => {
-    const talk = await give(talkId);
-    const shown = () => [talk.view().headline, talk.view().body.layout, talk.view().verdict?.count];
-    const sum = () => {
-      const { closeUp } = sceneryOf(talk.tutor.model()).panorama ?? {};
-      return closeUp?.of === 'controller' ? closeUp.sum.map(({ count }) => count) : [];
-    };
-    await talk.step('p', '7');
-    await talk.step(' ');
-    const question = 'We want three pods. What if we delete one?';
-    expect([...shown(), sum()]).toEqual([question, 'scene', undefined, []]);
-    talk.press(' ');
-    expect([talk.activity(), ...shown(), sum()]).toEqual(['typing', question, 'command', undefined, [3, 3, 0]]);
-    await talk.rested();
-    expect([talk.view().headline, sum()]).toEqual(['A controller compares what is wanted with what exists', [3, 2, 1]]);
+  test(
+    'shows the question, the command, and then the result with its verdict and its close-up',
+    VARIATION,
+    async () => {
+      const talk = await give(talkId);
+      const shown = () => [talk.view().headline, talk.view().body.layout, talk.view().verdict?.count];
+      const sum = () => {
+        const { closeUp } = sceneryOf(talk.tutor.model()).panorama ?? {};
+        return closeUp?.of === 'controller' ? closeUp.sum.map(({ count }) => count) : [];
+      };
+      await talk.step('p', '7');
+      await talk.step(' ');
+      const question = 'We want three pods. What if we delete one?';
+      expect([...shown(), sum()]).toEqual([question, 'scene', undefined, []]);
+      talk.press(' ');
+      expect([talk.activity(), ...shown(), sum()]).toEqual(['typing', question, 'command', undefined, [3, 3, 0]]);
+      await talk.rested();
+      expect([talk.view().headline, sum()]).toEqual([
+        'A controller compares what is wanted with what exists',
+        [3, 2, 1],
+      ]);
 
-    await talk.stepTo(() => talk.view().body.layout === 'vote');
-    talk.press('1', '2', '3');
-    await talk.step(' ');
-    expect(talk.board()?.next).toBe('$ kubectl scale deployment web --replicas=5');
-    const before = shown();
-    talk.press(' ');
-    expect(shown()).toEqual(['The same command, another missing part', 'command', undefined]);
-    await talk.rested();
-    const result = ['This time, the new pods do not even exist', 'command', '1 of 3 was right.'];
-    expect(shown()).toEqual(result);
-    expect(talk.screen()).toMatch(/✓ kubectl succeeds, but no new pod appears +1 of 3[\s\S]*--replicas=5/);
-    await talk.step('left');
-    expect(shown()).toEqual(before);
-    await talk.step(' ');
-    await talk.step(' ');
-    await talk.step('left');
-    expect(shown()).toEqual(result);
+      await talk.stepTo(() => talk.view().body.layout === 'vote');
+      talk.press('1', '2', '3');
+      await talk.step(' ');
+      expect(talk.board()?.next).toBe('$ kubectl scale deployment web --replicas=5');
+      const before = shown();
+      talk.press(' ');
+      expect(shown()).toEqual(['The same command, another missing part', 'command', undefined]);
+      await talk.rested();
+      const result = ['This time, the new pods do not even exist', 'command', '1 of 3 was right.'];
+      expect(shown()).toEqual(result);
+      expect(talk.screen()).toMatch(/✓ kubectl succeeds, but no new pod appears +1 of 3[\s\S]*--replicas=5/);
+      await talk.step('left');
+      expect(shown()).toEqual(before);
+      await talk.step(' ');
+      await talk.step(' ');
+      await talk.step('left');
+      expect(shown()).toEqual(result);
 
-    await talk.stepTo(() => talk.view().headline.includes('creates the missing two'));
-    expect(sum()).toEqual([5, 3, 2]);
-  });
+      await talk.stepTo(() => talk.view().headline.includes('creates the missing two'));
+      expect(sum()).toEqual([5, 3, 2]);
+    },
+  );
 
-  test('gives a title, a table, a vote and a close-up the screen, and plays `slowly` on the stage', async () => {
-    const talk = await give(talkId);
-    const isAlone = () => /visitor .*■/.test(talk.screen()) && !talk.screen().includes('kubelet]');
-    const seen = new Map<string, boolean>();
-    await talk.step('p', '2');
-    await talk.stepTo(() => {
-      const { layout } = talk.view().body;
-      const kind = layout !== 'vote' && sceneryOf(talk.tutor.model()).panorama?.closeUp ? 'close-up' : layout;
-      seen.set(kind, (seen.get(kind) ?? true) && isAlone());
-      return layout === 'table';
-    });
-    expect(Object.fromEntries(seen)).toEqual({
-      title: true,
-      command: false,
-      'close-up': true,
-      vote: true,
-      scene: false,
-      table: true,
-    });
+  test(
+    'gives a title, a table, a vote and a close-up the screen, and plays `slowly` on the stage',
+    VARIATION,
+    async () => {
+      const talk = await give(talkId);
+      const isAlone = () => /visitor .*■/.test(talk.screen()) && !talk.screen().includes('kubelet]');
+      const seen = new Map<string, boolean>();
+      await talk.step('p', '2');
+      await talk.stepTo(() => {
+        const { layout } = talk.view().body;
+        const kind = layout !== 'vote' && sceneryOf(talk.tutor.model()).panorama?.closeUp ? 'close-up' : layout;
+        seen.set(kind, (seen.get(kind) ?? true) && isAlone());
+        return layout === 'table';
+      });
+      expect(Object.fromEntries(seen)).toEqual({
+        title: true,
+        command: false,
+        'close-up': true,
+        vote: true,
+        scene: false,
+        table: true,
+      });
 
-    await talk.step('p', '5');
-    await talk.stepTo(() => talk.output()?.includes('web scaled') === true);
-    talk.press(' ');
-    await talk.sees(/visitor .*■[\s\S]*node-1[\s\S]*API server[\s\S]*1\/9 +You ask the API server/);
-  });
+      await talk.step('p', '5');
+      await talk.stepTo(() => talk.output()?.includes('web scaled') === true);
+      talk.press(' ');
+      await talk.sees(/visitor .*■[\s\S]*node-1[\s\S]*API server[\s\S]*1\/9 +You ask the API server/);
+    },
+  );
 
   test('of an earlier release opens at its part, in a fresh cluster and with its clock', async () => {
     const steps = [
@@ -246,51 +258,55 @@ describe('the talk', () => {
   ];
   const seeds = (process.env['TALK_FUZZ_SEEDS'] ?? '1').split(',').map(Number);
 
-  test.each(seeds)('reaches the same state at each beat, whatever the keys and the pace (seed %i)', async (seed) => {
-    const talk = await give(talkId);
-    const random = randomStream(seed, 'keys');
-    const oneOf = <T>(items: readonly T[]) => shuffle(items, random)[0]!;
-    const improvise = async () => {
-      talk.press('i');
-      if (!talk.tutor.model().isImprovising) return;
-      await talk.run(oneOf(improvised));
-      talk.press('f9');
-    };
-    const forward = () => talk.press(' ');
-    const actions = [
-      ...[forward, forward, forward, forward, forward, forward],
-      () => talk.press('left'),
-      () => talk.press('left', 'left'),
-      () => talk.press(oneOf(['1', '2', '3'])),
-      () => talk.activity() === 'resting' && talk.tutor.cluster.arrive(),
-      improvise,
-    ];
-    const ends = new Map<number, string>();
-    let [checked, revisited] = [0, 0];
-    for (const part of shuffle([...checkpoints.keys()].slice(1), random).slice(0, 3)) {
-      talk.tutor.give('goToPart', '', String(part + 1));
-      for (let turn = 0; turn < 22; turn++) {
-        await oneOf(actions)();
-        // Some keys come before the beat has ended.
-        if (oneOf([true, false, false, false])) await oneOf(actions)();
-        await talk.rested();
-        const { beat = 0, notes } = talk.board() ?? {};
-        const now = beats[beat]!;
-        expect(notes).not.toContain('are not met');
-        if (!acts(now) || beat === beats.length - 1) continue;
-        // The end of the beat, without the time that has passed since.
-        await expect.poll(() => talk.saved()?.progress.beat, { interval: 5, timeout: 60_000 }).toBe(beat);
-        const { atUs = 0 } = talk.saved()?.progress.bookmarks[beat + 1] ?? {};
-        const end = `${atUs} ${talk.output()}`;
-        revisited += Number(ends.has(beat));
-        expect(end, `beat ${beat}`).toBe(ends.get(beat) ?? end);
-        ends.set(beat, end);
-        if (!('awaits' in now) || talk.world().now - atUs > 2_000_000) continue;
-        expect(await missingOf(talk.world(), awaitedAt(lesson, now.step)), `beat ${beat}`).toBeUndefined();
-        checked++;
+  test.each(seeds)(
+    'reaches the same state at each beat, whatever the keys and the pace (seed %i)',
+    VARIATION,
+    async (seed) => {
+      const talk = await give(talkId);
+      const random = randomStream(seed, 'keys');
+      const oneOf = <T>(items: readonly T[]) => shuffle(items, random)[0]!;
+      const improvise = async () => {
+        talk.press('i');
+        if (!talk.tutor.model().isImprovising) return;
+        await talk.run(oneOf(improvised));
+        talk.press('f9');
+      };
+      const forward = () => talk.press(' ');
+      const actions = [
+        ...[forward, forward, forward, forward, forward, forward],
+        () => talk.press('left'),
+        () => talk.press('left', 'left'),
+        () => talk.press(oneOf(['1', '2', '3'])),
+        () => talk.activity() === 'resting' && talk.tutor.cluster.arrive(),
+        improvise,
+      ];
+      const ends = new Map<number, string>();
+      let [checked, revisited] = [0, 0];
+      for (const part of shuffle([...checkpoints.keys()].slice(1), random).slice(0, 3)) {
+        talk.tutor.give('goToPart', '', String(part + 1));
+        for (let turn = 0; turn < 22; turn++) {
+          await oneOf(actions)();
+          // Some keys come before the beat has ended.
+          if (oneOf([true, false, false, false])) await oneOf(actions)();
+          await talk.rested();
+          const { beat = 0, notes } = talk.board() ?? {};
+          const now = beats[beat]!;
+          expect(notes).not.toContain('are not met');
+          if (!acts(now) || beat === beats.length - 1) continue;
+          // The end of the beat, without the time that has passed since.
+          await expect.poll(() => talk.saved()?.progress.beat, { interval: 5, timeout: 60_000 }).toBe(beat);
+          const { atUs = 0 } = talk.saved()?.progress.bookmarks[beat + 1] ?? {};
+          const end = `${atUs} ${talk.output()}`;
+          revisited += Number(ends.has(beat));
+          expect(end, `beat ${beat}`).toBe(ends.get(beat) ?? end);
+          ends.set(beat, end);
+          if (!('awaits' in now) || talk.world().now - atUs > 2_000_000) continue;
+          expect(await missingOf(talk.world(), awaitedAt(lesson, now.step)), `beat ${beat}`).toBeUndefined();
+          checked++;
+        }
       }
-    }
-    expect(Math.min(checked, revisited)).toBeGreaterThan(0);
-    expect(talk.bug()).toBeUndefined();
-  });
+      expect(Math.min(checked, revisited)).toBeGreaterThan(0);
+      expect(talk.bug()).toBeUndefined();
+    },
+  );
 });

@@ -7,6 +7,7 @@ import { programViews } from '../../../../src/ui/tutor/project/program-views.ts'
 import { drawingsOfTrial } from '../../../../src/ui/tutor/project/trial-picture.ts';
 import { describeScene } from '../../../../src/ui/tutor/scene/describe-scene.ts';
 import { placesOf } from '../../../../src/ui/tutor/scene/scene.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 
 const folder = fileURLToPath(new URL('../../../../lessons-content/projects', import.meta.url));
 const { lessons } = loadLessons(nodeFiles, [folder]);
@@ -46,7 +47,7 @@ describe('my-proxy', () => {
     expect(spoken).not.toContain('kube-proxy');
   });
 
-  test('the same odds in each rule leave a share without a rule', async () => {
+  test('the same odds in each rule leave a share without a rule', VARIATION, async () => {
     const { ok, headline, way } = await tried('my-proxy', 'shares', [chance, '--mode nth --every 4 --packet 0']);
     expect([ok, headline?.health]).toEqual([false, 'broken']);
     expect(way?.finding.text).toMatch(/^32 % match no rule/);
@@ -59,13 +60,13 @@ describe('my-proxy', () => {
     expect(way?.request?.health).toBe('broken');
   });
 
-  test('a lookup that fails is shown at the name server’s Service', async () => {
+  test('a lookup that fails is shown at the name server’s Service', VARIATION, async () => {
     const { headline } = await tried('my-proxy', 'dnat', [/"\$protocol"/, 'tcp']);
     expect(headline).toEqual({ health: 'broken', text: 'node-1 has no rule for kube-dns' });
   });
 });
 
-test('my-kubelet shows the container that runs, although its pod is not Ready', async () => {
+test('my-kubelet shows the container that runs, although its pod is not Ready', VARIATION, async () => {
   const { headline, spoken, verdict } = await tried('my-kubelet', 'status');
   const [pod] = verdict.split(' ');
   expect(headline).toEqual({ health: 'broken', text: expect.stringContaining(pod!) });
