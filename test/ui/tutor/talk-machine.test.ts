@@ -12,7 +12,7 @@ const interrupted = { type: 'speaker.interrupted' } as const;
 const nothing = () => {};
 
 /** Three beats in two parts; the second beat asks a question. The test reports how each performance goes. */
-function start() {
+function start(more: Partial<Record<'input' | 'lesson' | 'presenter' | 'projector' | 'shown', object>> = {}) {
   const work: string[] = [];
   const show = (beat: number, report: Report) => {
     const shown = {
@@ -22,6 +22,7 @@ function start() {
       lastPage: 0,
       answer: undefined,
       options: beat === 1 ? ['a', 'b'] : [],
+      ...more.shown,
     } as const;
     report({ type: 'beat.shown', shown, page: { index: 0, isAtEnd: false }, hands: {} });
   };
@@ -49,12 +50,13 @@ function start() {
     scrollToStart: nothing,
     watchReading: () => nothing,
     watchLanguage: () => nothing,
+    ...more.projector,
   };
   const presenter: PresenterPort = {
     followScreen: nothing,
     hasNextLesson: () => false,
-    openNextLesson: nothing,
-    startEncore: nothing,
+    openNextLesson: vi.fn(),
+    startEncore: vi.fn(),
     forget: nothing,
     close: nothing,
     closeViews: nothing,
@@ -63,10 +65,18 @@ function start() {
     say: vi.fn(),
     clearBusyMessage: nothing,
     watchRoom: () => undefined,
+    ...more.presenter,
   };
-  const input = { presenter, firstCover: 'black', lastSlide, invitation: undefined, speaker: 'Ada' } as const;
+  const input = {
+    presenter,
+    firstCover: 'black',
+    lastSlide,
+    invitation: undefined,
+    speaker: 'Ada',
+    ...more.input,
+  } as const;
   const talk = createActor(talkMachine, { input }).start();
-  const lesson = { beatCount: 3, checkpoints: [0, 2], hasEncore: false, player, projector };
+  const lesson = { beatCount: 3, checkpoints: [0, 2], hasEncore: false, player, projector, ...more.lesson };
   /** @returns what these events asked of the player */
   const send = (...events: readonly TalkEvent[]) => {
     for (const event of events) talk.send(event);
@@ -75,7 +85,7 @@ function start() {
   return {
     presenter,
     send,
-    open: () => send({ type: 'lesson.opened', lesson, beat: 0, isPlayed: false }, played),
+    open: (beat = 0, isPlayed = false) => send({ type: 'lesson.opened', lesson, beat, isPlayed }, played),
     stage: () => stageStateOf(talk.getSnapshot()),
     activity: () => activityOf({ talk }),
   };
@@ -169,3 +179,81 @@ test('hands count only while a question is in sight', () => {
   send(hand(0), forward, hand(1), hand(1), hand(5), { type: 'blank.pressed' }, hand(0));
   expect(stage().votes).toEqual({ b: 2 });
 });
+
+test.each<[number, TalkEvent['type'][], string[], string[]]>([
+  [1, ['nextPart.pressed'], ['beginning of 2'], []],
+  [1, ['previousPart.pressed'], ['beginning of 0'], []],
+  [2, ['previousPart.pressed'], ['beginning of 0'], []],
+  [2, ['nextPart.pressed'], [], ['noCheckpoint']],
+  [2, ['parts.pressed', 'part.chosen'], ['beginning of 2'], []],
+  [2, ['forward.pressed'], [], []],
+  [0, ['back.pressed'], [], ['beginning']],
+])('at beat %i, %j asks for %j and remarks %j', (beat, types, work, remarks) => {
+  const { open, presenter, send } = start();
+  expect(open(beat, true)).toEqual([`end of ${beat}`]);
+  expect(send(...types.map((type) => ({ type }) as TalkEvent))).toEqual(work);
+  expect(vi.mocked(presenter.remark).mock.calls.flat()).toEqual(remarks);
+});
+
+test('the mark stays within the list of parts', () => {
+  const { open, send, stage } = start();
+  open();
+  send({ type: 'parts.pressed' });
+  expect([-1, 1, 1, -1].map((by) => send({ type: 'mark.moved', by }) && stage().markedPart)).toEqual([0, 1, 1, 0]);
+});
+
+test('a page is turned before the beat, and the next lesson follows the last beat', () => {
+  const projector = { hasNextPage: vi.fn().mockReturnValueOnce(true), hasPreviousPage: () => true };
+  const { open, presenter, send } = start({ projector, presenter: { hasNextLesson: () => true } });
+  open(1, true);
+  expect(send(forward, { type: 'back.pressed' })).toEqual([]);
+  send(forward, played, forward);
+  expect(presenter.openNextLesson).toHaveBeenCalledOnce();
+});
+
+test.each([true, false])('the last slide offers an encore if the lesson has one: %s', (hasEncore) => {
+  const { open, presenter, send, stage } = start({ lesson: { hasEncore }, shown: { encore: 'More?' } });
+  open(1, true);
+  expect(stage()).toMatchObject({ encore: undefined, speaker: undefined, progress: 0.5 });
+  send(forward, { ...played, isReached: false }, forward, { type: 'encore.pressed' });
+  expect(stage().encore).toBe('More?');
+  expect(vi.mocked(presenter.remark).mock.calls.flat()).toEqual(hasEncore ? ['notMet', 'encoreKey'] : ['notMet']);
+  expect(presenter.startEncore).toHaveBeenCalledTimes(Number(hasEncore));
+});
+
+test('a talk with a room begins with the invitation, which counts the followers', () => {
+  const { open, send, stage } = start({ input: { invitation: { ...lastSlide, followers: 0 } } });
+  open();
+  send({ type: 'vote.counted', guesses: [1], followers: 3 });
+  expect(stage()).toMatchObject({ cover: { followers: 3 }, guesses: [1] });
+});
+
+test.each([
+  [
+    true,
+    true,
+    [
+      ['Wait.', false, true],
+      [undefined, true, false],
+    ],
+  ],
+  [
+    false,
+    false,
+    [
+      ['Wait.', true, true],
+      ['Wait.', true, false],
+    ],
+  ],
+])(
+  'a beat that brings a result (%s) and its verdict (%s) shows them when its goals are met',
+  (bringsResult, isWithResult, seen) => {
+    const { open, send, stage } = start({ shown: { before: 'Wait.', bringsResult, reveal: { isWithResult } } });
+    const after = (event: TalkEvent) =>
+      send(event) && [stage().before, stage().reveal !== undefined, stage().isWaiting];
+    open();
+    expect([after(forward), after({ type: 'goals.met' })]).toEqual(seen);
+    send({ type: 'hand.counted', option: 0 });
+    expect(stage().votes).toEqual({});
+  },
+);
