@@ -1,0 +1,11 @@
+import type { Files } from '../../../../src/platform/files.ts';
+import { memoryFiles } from '../../../support/memory-platform.ts';
+
+/** Files in memory, none of which can be saved while `isFull` is set. */
+export function diskThatFills(): Files & { isFull: boolean } {
+  const files = memoryFiles();
+  const save: Files['save'] = (path, text) =>
+    disk.isFull ? { path, cause: 'full', detail: '' } : files.save(path, text);
+  const disk = { ...files, isFull: false, save };
+  return disk;
+}
