@@ -1,8 +1,6 @@
 /** A learner's computer with its state folder. Its tutors open real projects, without a screen and in the smallest cluster. */
-import { fileURLToPath } from 'node:url';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { openSharedFolder } from '../../../../src/host/nodejs/folder/shared-folder.ts';
-import { loadLessons } from '../../../../src/lessons/load.ts';
 import { REMOVED_FOLDER, type SharedFolder } from '../../../../src/platform/shared-folder.ts';
 import { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
 import { OpenProject } from '../../../../src/ui/tutor/project/open-project.ts';
@@ -10,13 +8,12 @@ import { emptyProgress } from '../../../../src/ui/tutor/saving/progress-file.ts'
 import { ProgressStore } from '../../../../src/ui/tutor/saving/progress-store.ts';
 import { exportProjects, importProjects } from '../../../../src/ui/tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotices } from '../../../../src/ui/tutor/saving/projects/project-notices.ts';
+import { lessons as allLessons } from '../../../lessons/all-lessons.ts';
 import { folderWith, textsIn } from '../../../support/folders.ts';
 
-const { lessons } = loadLessons(nodeFiles, [
-  fileURLToPath(new URL('../../../../lessons-content/projects', import.meta.url)),
-]);
+const lessons = allLessons.filter(({ project }) => project);
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id);
-const world = { ...lessons[0]!.world, cluster: 'single', manifests: [], timeline: [] };
+export const smallestWorld = { ...lessons[0]!.world, cluster: 'single', manifests: [], timeline: [] };
 const access = { files: nodeFiles, openFolder: async (path: string) => openSharedFolder(path) };
 
 export const projects = { ids: lessons.map(({ id }) => id), get: (id: string) => lessonOf(id)?.project };
@@ -36,7 +33,7 @@ export class Computer {
   /** Nothing closes the tutor, so it ends as if it were killed. */
   async open(given?: string | SharedFolder, id = 'my-cafe') {
     const { directory, progress } = this;
-    const lesson = { ...lessonOf(id)!, world };
+    const lesson = { ...lessonOf(id)!, world: smallestWorld };
     const series = { folder: typeof given === 'string' ? openSharedFolder(given) : given, chosenFor: id };
     const project = new OpenProject(id, lesson.project!, {
       ...access,

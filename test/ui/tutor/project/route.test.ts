@@ -6,9 +6,17 @@ import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
 import { arrange } from '../../../../src/ui/tutor/lessons/lesson-order.ts';
 import { lessonAfter } from '../../../../src/ui/tutor/lessons/next-lesson.ts';
 import { entriesOf } from '../../../../src/ui/tutor/lists/entries.ts';
-import { lessonAfterStage, projectAfter, taughtStage } from '../../../../src/ui/tutor/project/route.ts';
+import {
+  lessonAfterStage,
+  lessonToContinue,
+  projectAfter,
+  projectUnderWay,
+  summarizeStages,
+  taughtStage,
+} from '../../../../src/ui/tutor/project/route.ts';
 import type { LessonProgress } from '../../../../src/ui/tutor/saving/progress-file.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
+import type { LessonSummary } from '../../../../src/ui/tutor/view.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
 const heads = lessons.map(headOf);
@@ -76,3 +84,40 @@ test('the end of a project leads to the next project', () => {
   const after = projects.map((id) => lessonAfter(listOf({ [id]: solved }), id, 'start', text)?.id);
   expect(after.slice(0, -1)).toEqual(projects.slice(1));
 });
+
+const stages = [['a'], ['b', 'c'], ['d']].map((taughtBy, at) => ({
+  id: `s${at + 1}`,
+  title: { en: 'Title', es: '' },
+  taughtBy,
+}));
+
+test.each([
+  [[], 'abcd', undefined],
+  [[], 'bcd', { number: 1, offeredBy: ['a'], isAllTaught: false }],
+  [[], '', { number: 1, offeredBy: ['a', 'd'], isAllTaught: true }],
+  [['s1'], 'cd', { number: 2, after: 's1', missing: 'c', offeredBy: ['b', 'c'], isAllTaught: false }],
+  [['s1'], 'ac', undefined],
+  [['s1', 's2', 's3'], '', undefined],
+])('with the stages %j passed and the lessons %j open, the route is %j', (passed, open, route) => {
+  expect(summarizeStages(stages, passed, new Set(open), 'en')).toEqual({
+    count: 3,
+    passed: passed.length,
+    route: route && { ...route, title: 'Title' },
+  });
+});
+
+test.each([
+  [{ standing: 'started', visit: 3 }, 'taught', 'taught'],
+  [{ standing: 'started', visit: 0 }, 'begun', 'next'],
+  [{ standing: 'new', visit: 3 }, 'begun', 'next'],
+])(
+  'beside a taught project with %j, the project under way is %s, and the lesson to continue %s',
+  (taught, underWay, continued) => {
+    const list = [
+      { id: 'next', isNext: true, standing: 'started', visit: 1 },
+      { id: 'taught', stages: { route: {} }, ...taught },
+      { id: 'begun', stages: {}, standing: 'started', visit: 2 },
+    ] as unknown as LessonSummary[];
+    expect([projectUnderWay(list)?.id, lessonToContinue(list)?.id]).toEqual([underWay, continued]);
+  },
+);

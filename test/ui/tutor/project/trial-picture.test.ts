@@ -1,16 +1,10 @@
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
-import { loadLessons } from '../../../../src/lessons/load.ts';
 import { tryStages } from '../../../../src/lessons/projects/try-stages.ts';
 import { programViews } from '../../../../src/ui/tutor/project/program-views.ts';
 import { drawingsOfTrial } from '../../../../src/ui/tutor/project/trial-picture.ts';
 import { describeScene } from '../../../../src/ui/tutor/scene/describe-scene.ts';
 import { placesOf } from '../../../../src/ui/tutor/scene/scene.ts';
-import { VARIATION } from '../../../support/sweep.ts';
-
-const folder = fileURLToPath(new URL('../../../../lessons-content/projects', import.meta.url));
-const { lessons } = loadLessons(nodeFiles, [folder]);
+import { lessons } from '../../../lessons/all-lessons.ts';
 
 /** @param edit  replaces a text in the stage's solution. Without it, the files of the stage before are tried. */
 async function tried(id: string, stageId: string, edit?: readonly [RegExp, string]) {
@@ -20,7 +14,7 @@ async function tried(id: string, stageId: string, edit?: readonly [RegExp, strin
   const files = edit
     ? Object.fromEntries(Object.entries(stages[index]!.solution).map(([name, text]) => [name, text.replace(...edit)]))
     : stages[index - 1]!.solution;
-  for await (const news of tryStages(lesson, files, { stages: [stageId], seed: 1, platformFiles: nodeFiles })) {
+  for await (const news of tryStages(lesson, files, { stages: [stageId], seed: 1 })) {
     if (news.kind !== 'result') continue;
     const { copies = [], detail, failure, ok, world } = news.result;
     const views = programViews(programs, copies, 'unstarted', undefined);
@@ -47,7 +41,7 @@ describe('my-proxy', () => {
     expect(spoken).not.toContain('kube-proxy');
   });
 
-  test('the same odds in each rule leave a share without a rule', VARIATION, async () => {
+  test('the same odds in each rule leave a share without a rule', async () => {
     const { ok, headline, way } = await tried('my-proxy', 'shares', [chance, '--mode nth --every 4 --packet 0']);
     expect([ok, headline?.health]).toEqual([false, 'broken']);
     expect(way?.finding.text).toMatch(/^32 % match no rule/);
@@ -60,13 +54,13 @@ describe('my-proxy', () => {
     expect(way?.request?.health).toBe('broken');
   });
 
-  test('a lookup that fails is shown at the name server’s Service', VARIATION, async () => {
+  test('a lookup that fails is shown at the name server’s Service', async () => {
     const { headline } = await tried('my-proxy', 'dnat', [/"\$protocol"/, 'tcp']);
     expect(headline).toEqual({ health: 'broken', text: 'node-1 has no rule for kube-dns' });
   });
 });
 
-test('my-kubelet shows the container that runs, although its pod is not Ready', VARIATION, async () => {
+test('my-kubelet shows the container that runs, although its pod is not Ready', async () => {
   const { headline, spoken, verdict } = await tried('my-kubelet', 'status');
   const [pod] = verdict.split(' ');
   expect(headline).toEqual({ health: 'broken', text: expect.stringContaining(pod!) });

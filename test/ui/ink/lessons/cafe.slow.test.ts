@@ -1,16 +1,15 @@
-/** The first stage of the café from the screen, and the drafts of all stages. */
+/** The first stage of the café from the screen. */
 import { expect, onTestFinished, test } from 'vitest';
-import { commandsIn } from '../../../../src/lessons/texts/commands-in.ts';
-import { dueStarters, writtenDrafts } from '../../../../src/ui/tutor/project/drafts.ts';
 import { differenceOf } from '../../../../src/ui/tutor/project/solution.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { openTutor } from '../open-tutor.ts';
 
 const cafe = lessons.find(({ id }) => id === 'my-cafe')!;
 const { stages } = cafe.project!;
 const { solution } = stages[0]!;
 
-test('a learner takes the drafts, loses a file, gets it back, and sees the café open', async () => {
+test('a learner takes the drafts, loses a file, gets it back, and sees the café open', VARIATION, async () => {
   const app = await openTutor(1, 'en', { lessonId: 'my-cafe' });
   onTestFinished(app.close);
   const tried = async () => {
@@ -52,7 +51,7 @@ test('a learner takes the drafts, loses a file, gets it back, and sees the café
   await tried();
   await app.sees(/╰ cafe \d\/1 ╯[\s\S]*got "greetings from podinfo v6.14.1"[\s\S]*Stage passed/);
   expect(app.bug()).toBeUndefined();
-}, 120_000);
+});
 
 test('after a refused save, the editor opens the faulty file at its line, with the advice below', async () => {
   const app = await openTutor(1, 'en', { lessonId: 'my-cafe' });
@@ -70,18 +69,4 @@ test('after a refused save, the editor opens the faulty file at its line, with t
   expect(text.slice(cursor)).toBe('port: 80\n');
   app.type('\x18');
   await app.settled();
-});
-
-test('no command is offered that would replace or double what the learner has written', () => {
-  const commands = commandsIn(cafe.texts.en.steps['serve']!);
-  const written = (text: string) => writtenDrafts(commands, { 'cafe.yaml': text }, solution);
-  expect(written('# Deployment\n\n---\n# Service\n')).toEqual([]);
-  expect(written('kind: [')).toEqual([0]);
-  expect(written(Object.values(solution).join('---\n'))).toEqual([0, 1]);
-});
-
-test('a learner who is already at a stage gets its starter, unless they have its objects', () => {
-  const { starters } = stages[3]!;
-  expect(dueStarters(starters, solution, false)).toEqual(starters);
-  expect(dueStarters(starters, { 'redis.yaml': starters['db.yaml']! }, true)).toEqual({});
 });

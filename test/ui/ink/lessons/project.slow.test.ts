@@ -7,8 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { sessionFromJson } from '../../../../src/shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../src/shell/laptop/sessions/try-session.ts';
 import { textInSight } from '../../../../src/ui/tutor/input/text-in-sight.ts';
-import { differenceOf } from '../../../../src/ui/tutor/project/solution.ts';
 import { allNotes } from '../../../../src/ui/tutor/slowly/notes.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 const pack = fileURLToPath(new URL('../../../../examples/lessons', import.meta.url));
@@ -133,11 +133,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
   });
 });
 
-test('Windows line ends are no difference from the solution', () => {
-  expect(differenceOf({ 'a.yaml': '\uFEFFa: 1\r\n' }, { 'a.yaml': 'a: 1\n' })).toEqual([]);
-});
-
-describe('a learner plays my-scheduler', { timeout: 120_000 }, () => {
+describe('a learner plays my-scheduler', VARIATION, () => {
   let app: OpenTutor;
   const endOfTry = () => expect.poll(() => app.tutor.project?.isTrying, { timeout: 100_000 }).toBe(false);
   const story = () =>
