@@ -351,7 +351,7 @@ export class OpenProject implements ProjectControls {
     this.#tell(...ownersNotes(project, this.files));
     giveStandIns();
     const note = await own.start();
-    if (note && !isUntouched && (!this.#options.command || own.refusedLine)) this.#tell(note);
+    if (note && (this.#options.command ? own.refusedLine : !isUntouched)) this.#tell(note);
   }
 
   /** The first line answers the offer of a folder. A command declines it, and runs. */
