@@ -25,7 +25,8 @@ test.each([
     const times: number[] = [];
     let drawnMs = 0;
     const now = performance.now.bind(performance);
-    vi.spyOn(performance, 'now').mockImplementation(() => now() + drawnMs);
+    const later = vi.spyOn(performance, 'now').mockImplementation(() => now() + drawnMs);
+    onTestFinished(() => later.mockRestore());
     const paint = () => {
       times.push(performance.now());
       drawnMs += drawingMs;

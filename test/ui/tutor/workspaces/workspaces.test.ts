@@ -1,10 +1,12 @@
 import { expect, test, vi } from 'vitest';
 import { nextTurn } from '../../../../src/platform/next-turn.ts';
+import { emptyOverview } from '../../../../src/ui/tutor/practice/empty-overview.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { LessonList } from '../../../../src/ui/tutor/workspaces/lesson-list.ts';
 import { Sandbox } from '../../../../src/ui/tutor/workspaces/sandbox.ts';
 import { Workspaces } from '../../../../src/ui/tutor/workspaces/workspaces.ts';
 import { memoryPlatform } from '../../../support/memory-platform.ts';
+import { fakeLessons } from '../../ink/fake-cluster.ts';
 
 const text = textFor('en');
 const LAST = '/state/sandbox/last-cluster.k8sd';
@@ -317,4 +319,46 @@ test('the list is read again only in another language, or after the progress has
   lessons.invalidate();
   lessons.all('es');
   expect(list.mock.calls.flat()).toEqual(['en', 'es', 'es']);
+});
+
+test("leaving a project stops its try and its command, and keeps the learner's work", async () => {
+  const { begin, tutor, workspaces } = start();
+  await begin('one');
+  const project = { setShown: vi.fn(), stopTry: vi.fn() };
+  const keep = vi.spyOn(Object.assign(tutor, { project }).options.lessons, 'keep');
+  workspaces.leave();
+  expect([project.stopTry.mock.calls.length, keep.mock.calls.length, project.setShown.mock.calls[0]]).toEqual([
+    1,
+    1,
+    [false],
+  ]);
+});
+
+test.each([
+  [undefined, ['start one', 'loading.previewed', 'lesson', text.incident.otherCatalogue]],
+  [2, ['start one', 'lesson', text.incident.otherCatalogue]],
+])('a lesson that is linked at step %s loads by %j', async (step, calls) => {
+  const { after, tutor, workspaces } = start();
+  Object.assign(tutor.options.lessons, { previewOf: () => ({}) });
+  expect(await after(() => workspaces.loadLesson('one', 'theirs', step))).toEqual(calls);
+});
+
+test.each([
+  ['projects', 'a', false, 'a'],
+  ['projects', 'a', true, 'b'],
+  ['projects', 'unlisted', false, undefined],
+  ['practice', 'unlisted', true, undefined],
+  ['present', 'a', false, undefined],
+])('the list %s, after the lesson %s (finished: %s), selects %s', (arrangement, id, isFinished, selected) => {
+  const { model, state, tutor, workspaces } = start();
+  const ids = ['a', 'b'];
+  const list = () =>
+    ids.map((each) => ({ ...fakeLessons[0], id: each, track: 'projects', standing: 'new', isNext: false, stages: {} }));
+  const send = vi.fn();
+  Object.assign(tutor, { send, lessonList: new LessonList({ list } as never) });
+  Object.assign(model, { overview: () => emptyOverview });
+  Object.assign(state, { arrangement, lesson: { id, isFinished } });
+  workspaces.leave();
+  const arranged = send.mock.calls.flat().find(({ type }) => type === 'list.arranged');
+  expect(arranged).toEqual(selected && expect.objectContaining({ arrangement, row: ids.indexOf(selected) }));
 });
