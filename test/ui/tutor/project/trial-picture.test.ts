@@ -1,15 +1,10 @@
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
-import { loadLessons } from '../../../../src/lessons/load.ts';
 import { tryStages } from '../../../../src/lessons/projects/try-stages.ts';
 import { programViews } from '../../../../src/ui/tutor/project/program-views.ts';
 import { drawingsOfTrial } from '../../../../src/ui/tutor/project/trial-picture.ts';
 import { describeScene } from '../../../../src/ui/tutor/scene/describe-scene.ts';
 import { placesOf } from '../../../../src/ui/tutor/scene/scene.ts';
-
-const folder = fileURLToPath(new URL('../../../../lessons-content/projects', import.meta.url));
-const { lessons } = loadLessons(nodeFiles, [folder]);
+import { lessons } from '../../../lessons/all-lessons.ts';
 
 /** @param edit  replaces a text in the stage's solution. Without it, the files of the stage before are tried. */
 async function tried(id: string, stageId: string, edit?: readonly [RegExp, string]) {
@@ -19,7 +14,7 @@ async function tried(id: string, stageId: string, edit?: readonly [RegExp, strin
   const files = edit
     ? Object.fromEntries(Object.entries(stages[index]!.solution).map(([name, text]) => [name, text.replace(...edit)]))
     : stages[index - 1]!.solution;
-  for await (const news of tryStages(lesson, files, { stages: [stageId], seed: 1, platformFiles: nodeFiles })) {
+  for await (const news of tryStages(lesson, files, { stages: [stageId], seed: 1 })) {
     if (news.kind !== 'result') continue;
     const { copies = [], detail, failure, ok, world } = news.result;
     const views = programViews(programs, copies, 'unstarted', undefined);
