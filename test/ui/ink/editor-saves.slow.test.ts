@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { readText } from '../../../src/host/nodejs/read-text.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { type OpenTutor, openTutor } from './open-tutor.ts';
 
 const newFolder = () => mkdtempSync(join(tmpdir(), 'k8sd-saves-'));
@@ -75,7 +76,7 @@ test('after a refused write, the editor says why and stays open with the text', 
   await app.settled();
 });
 
-test('the sandbox is saved too', async () => {
+test('the sandbox is saved too', VARIATION, async () => {
   const written: string[] = [];
   const { files } = createNodePlatform(home);
   const save: typeof files.save = (_path, text) => void written.push(text);

@@ -5,10 +5,11 @@ import { KeyReader } from '../../../src/ui/ink/input/keys.ts';
 import { cells } from '../../../src/ui/tutor/line.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
 import { isAtPrompt } from '../../../src/ui/tutor/view-model.ts';
+import { isSampling, VARIATION } from '../../support/sweep.ts';
 import { bytesOf, createMonkey, createWanderer, type MonkeyAction } from './monkey.ts';
 import { openTutor } from './open-tutor.ts';
 
-const presses = Number(process.env['K8SD_MONKEY'] ?? 1_000);
+const presses = Number(process.env['K8SD_MONKEY'] ?? (isSampling ? 200 : 1_000));
 const seed = Number(process.env['K8SD_MONKEY_SEED'] ?? 1);
 /** After this many keys, the test checks that Esc leads back to a prompt or a list, and `quit` or `q` quits from there. */
 const visitEvery = 200;
@@ -101,6 +102,7 @@ test(name, { timeout: timeoutMs }, async () => {
 const commands = 30;
 
 test(`a visible prompt always accepts a whole command, ${commands} times`, {
+  ...VARIATION,
   timeout: timeoutMs,
 }, async () => {
   const app = await openTutor(1, 'en', { lessonId: 'first-look' });

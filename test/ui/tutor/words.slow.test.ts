@@ -5,6 +5,7 @@ import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { commandsOfLine, words, wordsOf } from '../../../src/ui/tutor/words.ts';
+import { sweep } from '../../support/sweep.ts';
 import { fakeLesson } from '../ink/fake-cluster.ts';
 import { type OpenStep, openFake, openStep } from '../ink/open-fake.ts';
 import { type OpenTutor, openTutor } from '../ink/open-tutor.ts';
@@ -63,7 +64,8 @@ const outcomes: Record<(typeof commonWords)[number]['command'], Check> = {
 };
 
 test.each(commonWords)('$en works by both names, with and without accents', async ({ command, en, es }) => {
-  for (const name of new Set([en, es, plainLetters(es), es.toUpperCase(), es.normalize('NFD')])) {
+  const names = new Set([en, es, plainLetters(es), es.toUpperCase(), es.normalize('NFD')]);
+  for (const name of sweep([...names], (name) => name === es)) {
     const app = await openStep(step);
     if (!wordsOf(POLICIES.lesson).some((word) => word.command === command)) app.tutor.begin(undefined);
     await app.run(name);
@@ -102,7 +104,7 @@ test('F3 opens and closes the search, and F7 inserts the command without running
   expect(typed(app)).toBe('kubectl get endpointslices');
 });
 
-describe.each(['en', 'es'] as const)('in the language %s', (language) => {
+describe.each(sweep(['en', 'es'] as const, (language) => language === 'es'))('in the language %s', (language) => {
   test('Tab completes each word, also if its accent is left out', async () => {
     const app = await openStep(step, { language });
     for (const { [language]: name } of wordsOf(POLICIES.lesson)) {

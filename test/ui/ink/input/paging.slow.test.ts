@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { TutorOptions } from '../../../../src/ui/tutor/options.ts';
 import { openDocument } from '../../../../src/ui/tutor/text-editor/document.ts';
 import type { ClusterProvider } from '../../../../src/ui/tutor/view.ts';
+import { oneIn, sweep } from '../../../support/sweep.ts';
 import { fakeLessonProvider, fakeLessons, fakeProvider } from '../fake-cluster.ts';
 import { openFake } from '../open-fake.ts';
 import type { OpenTutor } from '../open-tutor.ts';
@@ -65,10 +66,12 @@ function pageThrough(app: OpenTutor, key: string): string {
   return screens.join('\n');
 }
 
-describe.each([
+const sizes = [
   [60, 16],
   [80, 40],
-])('at %i×%i', (width, height) => {
+] as const;
+
+describe.each(sweep(sizes, oneIn(2)))('at %i×%i', (width, height) => {
   test.each(Object.entries(views))('paging shows every row of %s, in both directions', async (_name, open) => {
     const app = openFake(options);
     app.resize(width, height);

@@ -1,5 +1,6 @@
 /** What a learner sees on the lesson screen at 80×24. */
 import { expect, onTestFinished, test } from 'vitest';
+import { VARIATION } from '../../../support/sweep.ts';
 import { openTutor } from '../open-tutor.ts';
 
 async function open(lessonId: string, step = 0) {
@@ -69,13 +70,17 @@ test('a fix that leaves the lamp dark keeps the goal open and says why, until it
   await expect.poll(app.pinned, { timeout: 60_000 }).not.toContain('dark');
 });
 
-test('a repair at the first step is noticed, and Enter skips the questions that it made pointless', async () => {
-  const app = await open('first-look');
-  await app.run('kubectl scale deployment web --replicas=3; sleep 10');
-  await app.sees('you have already fixed it');
-  await app.run('');
-  expect(app.screen()).toContain('5/6 · ');
-});
+test(
+  'a repair at the first step is noticed, and Enter skips the questions that it made pointless',
+  VARIATION,
+  async () => {
+    const app = await open('first-look');
+    await app.run('kubectl scale deployment web --replicas=3; sleep 10');
+    await app.sees('you have already fixed it');
+    await app.run('');
+    expect(app.screen()).toContain('5/6 · ');
+  },
+);
 
 test('the last step shows the cause and how it works, `more` the rest, and `back` returns', async () => {
   const app = await open('quiet-crash', 5);
@@ -89,7 +94,7 @@ test('the last step shows the cause and how it works, `more` the rest, and `back
   expect(app.screen()).toContain('5/6 · ');
 });
 
-test('a goal that has been true from the start is shown only once it is violated', async () => {
+test('a goal that has been true from the start is shown only once it is violated', VARIATION, async () => {
   const app = await open('all-restart', 1);
   await app.sees(/○ Three pods of cafe.*:\s+\d of 3/);
   expect(app.pinned()).not.toMatch(/orders|more goal/);

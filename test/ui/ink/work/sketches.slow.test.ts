@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Files } from '../../../../src/platform/files.ts';
 import { filesWith, fixedCatalogue } from '../../../lessons/incidents/fixed-catalogue.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { expectGolden } from '../golden.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
@@ -36,7 +37,10 @@ test('a lesson, while the learner reads and while the learner works', async () =
   expectGolden('work-working', atBothSizes(app));
 });
 
-test('an incident, from its ticket to a post-mortem, which has one page on a large screen', async () => {
+test('an incident, from its ticket to a post-mortem, which has one page on a large screen', {
+  ...VARIATION,
+  timeout: 300_000,
+}, async () => {
   const app = await open('incident-4711-2', filesWith(fixedCatalogue('shop', 'service-port', 'pull-never')));
   expectGolden('work-ticket', atBothSizes(app));
   await app.run('');
@@ -68,4 +72,4 @@ test('an incident, from its ticket to a post-mortem, which has one page on a lar
       app.resize(width, height);
       expect(app.tutor.state.reading.pages.length, `${width} ${language}`).toBe(width === 80 ? 2 : 1);
     }
-}, 300_000);
+});
