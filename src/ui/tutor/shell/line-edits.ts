@@ -54,11 +54,11 @@ export function replace({ line }: Line, from: number, to: number, text: string):
 
 /** @returns the cursor position one row up or down in a multi-line command; undefined if there is no such row */
 export function rowAway({ line, cursor }: Line, direction: -1 | 1): number | undefined {
-  const start = line.lastIndexOf('\n', cursor - 1) + 1;
+  const start = line.slice(0, cursor).lastIndexOf('\n') + 1;
   const column = cursor - start;
   if (direction === -1) {
     if (start === 0) return undefined;
-    const above = line.lastIndexOf('\n', start - 2) + 1;
+    const above = line.slice(0, start - 1).lastIndexOf('\n') + 1;
     return Math.min(above + column, start - 1);
   }
   const end = line.indexOf('\n', cursor);
