@@ -53,6 +53,8 @@ function flagMeant(path: string, typed: string, hasValue: boolean): string | und
   const names = specsOf(path).flatMap(({ hidden, name }) => (hidden ? [] : name));
   const name = typed.toLowerCase();
   if (names.includes(name)) return name;
+  // Every command has `--profile-output`, which is not what the learner means.
+  if (name === 'output') return undefined;
   if (!hasValue && /^(show-?)?labels?$/.test(name) && names.includes('show-labels')) return 'show-labels';
   const longer = (each: string) => name.length > 1 && (each.startsWith(name) || each.endsWith(`-${name}`));
   const other = Object.hasOwn(otherNames, name) ? otherNames[name]?.find((each) => names.includes(each)) : undefined;
