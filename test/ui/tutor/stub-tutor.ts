@@ -9,6 +9,8 @@ import type { Tutor } from '../../../src/ui/tutor/tutor.ts';
 
 export const text = textFor('en');
 
+export const saveProblem = { path: '/state/a.json', cause: 'full', detail: '' } as const;
+
 /** Makes a function that records its name and its plain arguments as one line, such as `give answer 2`. */
 export type Spy = (name: string, result?: unknown) => (...args: unknown[]) => unknown;
 

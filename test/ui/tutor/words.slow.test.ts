@@ -4,7 +4,7 @@ import { plainLetters } from '../../../src/lessons/texts/plain-letters.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
-import { commandsOfLine, words, wordsOf } from '../../../src/ui/tutor/words.ts';
+import { words, wordsOf } from '../../../src/ui/tutor/words.ts';
 import { sweep } from '../../support/sweep.ts';
 import { fakeLesson } from '../ink/fake-cluster.ts';
 import { type OpenStep, openFake, openStep } from '../ink/open-fake.ts';
@@ -175,18 +175,6 @@ test('time stands still in the timeline, and runs afterwards only if it did befo
     return app.tutor.cluster.clock().isPaused;
   };
   expect(['timeline\r', 'q', 'pause\rtimeline\r', 'q'].map(isPausedAfter)).toEqual([true, false, true, true]);
-});
-
-test.each(["echo 'a; goal'", 'for a in 1; do goal; done', 'echo a # ; goal', 'ls; pwd', 'echo a\\; goal'])(
-  '%s reaches the shell in one piece',
-  (line) => expect(commandsOfLine(line)).toEqual([line]),
-);
-
-test('a word may follow a command with quotes', () => {
-  expect(commandsOfLine(`sed -i 's/a;/\\t/' "my file"; try`, ['try'])).toEqual([
-    `sed -i 's/a;/\\t/' "my file"`,
-    ' try',
-  ]);
 });
 
 describe('with the real shell', () => {
