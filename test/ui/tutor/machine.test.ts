@@ -282,3 +282,51 @@ test('the data of a snapshot is frozen, no event changes an earlier one, and unc
     );
   }
 });
+
+describe('a new text', () => {
+  const top = { atUs: 1, skip: 0 };
+  const stateAfter = (event: TutorEvent) => {
+    const app = at(fakeLesson, [0, 1]);
+    app.send(open('xray'), { type: 'band.changed', band: 'briefing' });
+    const before = app.state().textTurn;
+    app.send(event);
+    const { band, overlays, textTurn, trace } = app.state();
+    return [textTurn - before, overlays, band, trace];
+  };
+  const changed = (changes: Partial<LessonView>) => ({ ...change({ ...fakeLesson, ...changes }, [0, 1]), trace: top });
+
+  test.each<[string, TutorEvent, unknown[]]>([
+    ['another step', changed({ stepIndex: 3 }), [1, [], 'step', top]],
+    ['another page', { type: 'page.turned', page: 1 }, [1, [], 'briefing', undefined]],
+    ['a change within the step', changed({ hints: [] }), [0, ['xray'], 'briefing', undefined]],
+  ])('may come with %s, and then closes the X-ray', (_, event, expected) => {
+    expect(stateAfter(event)).toEqual(expected);
+  });
+});
+
+test('a workspace opens without the lesson, the subject and the zoom of the one before', () => {
+  const app = at(fakeLesson);
+  app.send({ type: 'part.selected', id: 'etcd' }, { type: 'zoom.changed', isZoomed: true });
+  app.send({ type: 'workspace.opened', screen: 'sandbox' });
+  expect(app.state()).toMatchObject({ lesson: undefined, partId: '', isZoomed: false });
+  expect(app.where()).toMatchObject({ screen: 'sandbox', step: undefined, isImprovising: false });
+});
+
+test('Enter turns the pages of a text, and then goes on; in an exam, it turns to the text', () => {
+  const app = start();
+  app.send({ type: 'screen.opened', screen: 'textPage' }, { type: 'lesson.changed', lesson: undefined, pages: [0, 0] });
+  expect([app.send(enter), app.state().reading.page, app.send(enter)]).toEqual([[], 1, ['nextLesson']]);
+  app.send({ type: 'screen.opened', screen: 'exam' });
+  const before = app.state().textTurn;
+  app.send(enter);
+  expect(app.state().textTurn).toBe(before + 1);
+});
+
+test('Enter goes to the next hop only while a replay plays', () => {
+  const app = start();
+  app.send({ type: 'screen.opened', screen: 'sandbox' });
+  expect([app.send({ type: 'slowly.began' }, enter), app.send({ type: 'slowly.ended' }, enter)]).toEqual([
+    ['nextHop'],
+    ['takeCommand'],
+  ]);
+});

@@ -5,7 +5,7 @@ import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { words, wordsOf } from '../../../src/ui/tutor/words.ts';
-import { sweep } from '../../support/sweep.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { fakeLesson } from '../ink/fake-cluster.ts';
 import { type OpenStep, openFake, openStep } from '../ink/open-fake.ts';
 import { type OpenTutor, openTutor } from '../ink/open-tutor.ts';
@@ -113,7 +113,7 @@ describe.each(sweep(['en', 'es'] as const, (language) => language === 'es'))('in
     }
   });
 
-  test('the full help lists each word that works here, and no other', async () => {
+  test('the full help lists each word that works here, and no other', VARIATION, async () => {
     const app = await openStep(step, { language });
     app.resize(100, 60);
     await app.run('help');
@@ -221,7 +221,7 @@ describe('with the real shell', () => {
     },
   );
 
-  test.each(['ssh node-1', 'kubectl exec -it store -- sh', 'kubectl exec -it oracle -- bash'])(
+  test.each(sweep(['ssh node-1', 'kubectl exec -it store -- sh', 'kubectl exec -it oracle -- bash'], oneIn(3)))(
     'words still work after %s',
     async (line) => {
       await app.run(line);

@@ -1,6 +1,7 @@
 /** `less`, `more` and PgUp, with a real shell and cluster. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { cells } from '../../../../src/ui/tutor/line.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 let app: OpenTutor;
@@ -43,7 +44,7 @@ describe('less', { timeout: 120_000 }, () => {
     expect([isOpen(), scrollback().includes('1'), app.tutor.shell?.terminal.editor.line]).toEqual([false, false, '']);
   });
 
-  test('moves as its manual says', async () => {
+  test('moves as its manual says', VARIATION, async () => {
     await app.run('seq 100 | less');
     const moves = { ' ': 24, f: 47, b: 24, d: 36, u: 24, j: 25, enter: 26, down: 27, k: 26, up: 25, pagedown: 48 };
     for (const [key, line] of Object.entries({ ...moves, pageup: 25, G: 78, g: 1, end: 78, home: 1 }))
@@ -65,7 +66,7 @@ describe('less', { timeout: 120_000 }, () => {
     expect([isOpen(), app.quits()]).toEqual([false, 0]);
   });
 
-  test('searches in both directions, and marks every match', async () => {
+  test('searches in both directions, and marks every match', VARIATION, async () => {
     await app.run('seq 200 | less');
     expect(topAfter(...'/^1?5.$', 'enter')).toBe('50');
     expect(app.frame().filter((row) => row.includes('\x1b[7m')).length).toBe(10);
@@ -114,7 +115,7 @@ describe('less', { timeout: 120_000 }, () => {
     expect([scrollback().slice(1, -1), isOpen()]).toEqual([output, false]);
   });
 
-  test('-S cuts long lines, and the arrows and a search show the rest', async () => {
+  test('-S cuts long lines, and the arrows and a search show the rest', VARIATION, async () => {
     await app.run("seq -s ' ' 100 | less -S");
     expect(rows().slice(0, 2)).toEqual([expect.stringMatching(/^1 2 3 .*>$/), '']);
     expect(topAfter(...Array(20).fill('right'))).toMatch(/ 99 100$/);
@@ -123,7 +124,7 @@ describe('less', { timeout: 120_000 }, () => {
     expect(rows()[3]).toMatch(/ 100$/);
   });
 
-  test('-X leaves its last page in the output', async () => {
+  test('-X leaves its last page in the output', VARIATION, async () => {
     await app.run('seq 100 | less -X');
     app.press(' ', 'q');
     expect([scrollback()[1], scrollback().at(-2)]).toEqual(['24', '46']);
@@ -137,7 +138,7 @@ describe('less', { timeout: 120_000 }, () => {
     expect(topAfter(':', 'p')).toBe('one');
   });
 
-  test('keeps its place and its last row in a window of any size', async () => {
+  test('keeps its place and its last row in a window of any size', VARIATION, async () => {
     await app.run("for i in $(seq 60); do echo $i $(printf '漢字%.0s' {1..40}); done | less -N +30");
     for (const [width, height] of [
       [40, 10],
@@ -164,7 +165,7 @@ describe('less', { timeout: 120_000 }, () => {
     expect(isOpen()).toBe(false);
   });
 
-  test('Ctrl-C stops a stream, and keeps its text', async () => {
+  test('Ctrl-C stops a stream, and keeps its text', VARIATION, async () => {
     app.type('while sleep 1; do echo tick; done | less\r');
     await app.sees(/^tick *\ntick/);
     app.press('ctrl+c');
@@ -172,13 +173,13 @@ describe('less', { timeout: 120_000 }, () => {
     expect([top(), isOpen()]).toEqual(['tick', true]);
   });
 
-  test.each(['yes | less', 'less /dev/zero'])('%s stops at a limit, and says so', async (line) => {
+  test.each(['yes | less', 'less /dev/zero'])('%s stops at a limit, and says so', VARIATION, async (line) => {
     await app.run(line);
     app.press('G');
     expect(status()).toContain('the rest is cut off');
   });
 
-  test('survives a pattern that takes exponential time', async () => {
+  test('survives a pattern that takes exponential time', VARIATION, async () => {
     await app.run("printf 'a%.0s' {1..5000} | less");
     app.press(...'/(a+)+b', 'enter');
     expect(status()).toMatch(/not found|takes too long/);
@@ -229,14 +230,18 @@ describe('PgUp', { timeout: 120_000 }, () => {
     },
   );
 
-  test('begins at the top with an output that fills half of the screen, and else shows the last page', async () => {
-    await app.run('seq 101 200');
-    await app.run('seq 20');
-    expect(topAfter('pageup')).toBe('$ seq 20');
-    app.press('q');
-    await app.run('echo last');
-    expect([topAfter('pageup'), rows().at(-2)]).toEqual(['$ seq 20', 'last']);
-  });
+  test(
+    'begins at the top with an output that fills half of the screen, and else shows the last page',
+    VARIATION,
+    async () => {
+      await app.run('seq 101 200');
+      await app.run('seq 20');
+      expect(topAfter('pageup')).toBe('$ seq 20');
+      app.press('q');
+      await app.run('echo last');
+      expect([topAfter('pageup'), rows().at(-2)]).toEqual(['$ seq 20', 'last']);
+    },
+  );
 
   test('keeps the line that is being typed', async () => {
     await app.run('seq 100');
@@ -245,7 +250,7 @@ describe('PgUp', { timeout: 120_000 }, () => {
     app.press('ctrl+u');
   });
 
-  test('is offered for the containers of a node, which keep their state and name', async () => {
+  test('is offered for the containers of a node, which keep their state and name', VARIATION, async () => {
     await app.run('ssh cp-1 crictl ps -a');
     expect(app.screen()).toMatch(/more columns · PgUp.*STATE +NAME.*Running +kube-controller-manager/s);
   });

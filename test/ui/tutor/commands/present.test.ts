@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { expectReplayIfStepAsks, replayIfExpected, slowlyCommands } from '../../../../src/ui/tutor/commands/slowly.ts';
 import { POLICIES } from '../../../../src/ui/tutor/policy.ts';
-import { allNotes } from '../../../../src/ui/tutor/slowly/notes.ts';
+import { allNotes, remarksAt } from '../../../../src/ui/tutor/slowly/notes.ts';
 import type { ReplayRequest } from '../../../../src/ui/tutor/slowly/player.ts';
 import { type Parts, type Spy, stubTutor, text } from '../stub-tutor.ts';
 import { callsOf, type Row, spies } from './give.ts';
@@ -112,4 +112,20 @@ test('without a player, the word says that there is nothing to play', () => {
   const { calls, commands } = withPlayer({ cluster: {} });
   commands.slowly();
   expect(calls).toEqual(['overlays.closed', `tell ${allNotes(undefined, 'en').join()}`]);
+});
+
+const film = { kind: 'film', beats: [{ atUs: 0 }], change: { line: 'ls' }, nowUs: 0 } as never;
+const title = `tell ${remarksAt(film, 0, 'en')}`;
+
+test.each([
+  [true, []],
+  [false, [title, `tell ${allNotes(undefined, 'en')}`]],
+])('a film has notes below its picture, unless it belongs to the step (%s)', (isOfStep, expected) => {
+  const { calls, commands, requests, tutor } = withPlayer({}, { isExpected: true });
+  if (isOfStep) replayIfExpected(tutor);
+  else commands.slowly();
+  calls.length = 0;
+  requests[0]?.onBeat?.(film, 0);
+  requests[0]?.onEnd?.(undefined);
+  expect(calls).toEqual(expected);
 });

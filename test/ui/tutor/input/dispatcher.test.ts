@@ -330,3 +330,21 @@ test.each<[Scene[], string]>([
 test('the size of a paste is given in KB, and from a million in MB', () => {
   expect([65_536, 999_999, 1_000_000, 2_500_000].map(formatSize)).toEqual(['64 KB', '977 KB', '1.0 MB', '2.5 MB']);
 });
+
+test.each([
+  [undefined, 'up', 15],
+  [undefined, 'pageup', 12],
+  [6, 'down', 7],
+  [6, 'pagedown', 8],
+  [6, 'pageup', 2],
+  [12, 'pagedown', undefined],
+])('from the row %s of the trace, %s scrolls to %s, by the rows that fit', (top, key, expected) => {
+  const rows = Array.from({ length: 20 }, (_, atUs) => ({ atUs }));
+  const heightOf = (atUs: number) => ([6, 7, 19].includes(atUs) ? 2 : 1);
+  const { dispatcher, tutor } = open(over('trace', { trace: top && { atUs: top, skip: 0 } }), {
+    cluster: { trace: (count: number) => rows.slice(-count) },
+    measures: { traceHeights: (shown: typeof rows) => shown.map(({ atUs }) => heightOf(atUs)) },
+  });
+  dispatcher.press(key, '');
+  expect(tutor.state.trace?.atUs).toBe(expected);
+});

@@ -268,8 +268,8 @@ test("if the laptop's shell cannot be loaded, a command prints bad input and thr
   const written: string[] = [];
   const failing = (error: Error) => laptopShell(() => Promise.reject(error));
   const run = (error: Error) => failing(error).run('ls', (output) => written.push(output), AbortSignal.abort());
-  const bad = new InputError('no such file');
-  expect([await run(bad), written]).toEqual([bad.status, ['no such file\n']]);
+  const bad = new InputError('no such file', 2);
+  expect([await run(bad), written]).toEqual([2, ['no such file\n']]);
   await expect(run(new Error('bug'))).rejects.toThrow('bug');
   expect(await failing(bad).complete('ls', 2)).toEqual({ from: 2, candidates: [] });
 });
