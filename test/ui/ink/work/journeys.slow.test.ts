@@ -3,8 +3,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { VARIATION } from '../../../support/sweep.ts';
 import { openTutor } from '../open-tutor.ts';
 
-async function open(lessonId: string, step = 0) {
-  const app = await openTutor(1, 'en', { lessonId });
+async function open(lessonId: string, step = 0, speed = 1) {
+  const app = await openTutor(speed, 'en', { lessonId });
   onTestFinished(app.close);
   await app.settled();
   for (let index = 0; index < step; index++) app.tutor.give('nextStep');
@@ -18,7 +18,7 @@ async function open(lessonId: string, step = 0) {
 }
 
 test('Enter alone leads from the first step to the next lesson, and never past a question or a goal', async () => {
-  const app = await open('first-look');
+  const app = await open('first-look', 0, 10);
   await app.run('');
   expect(app.screen()).toMatch(/laptop:~\$ kubectl get deployment web/);
   await app.run('');

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
+import { rowsInSight } from '../../../../src/ui/tutor/lists/list.ts';
 import { emptyOverview } from '../../../../src/ui/tutor/practice/empty-overview.ts';
 import { fakeLessons } from '../../ink/fake-cluster.ts';
-import { type Parts, type Spy, text } from '../stub-tutor.ts';
+import { type Parts, type Spy, stubTutor, text } from '../stub-tutor.ts';
 import { callsOf, type Row, spies } from './give.ts';
 
 const base = (spy: Spy): Parts => ({
   model: { screen: 'welcome', allLessons: fakeLessons, overview: () => emptyOverview, found: () => [] },
   lessonList: { all: () => fakeLessons },
-  workspaces: spies(spy, 'leave'),
+  workspaces: spies(spy, 'leave beginWithWebsite'),
   exam: { warningBeforeQuit: () => undefined },
   options: { onQuit: spy('quit') },
   demo: { opened: { flipNext: spy('flip', Promise.resolve()) } },
@@ -34,6 +35,7 @@ test.each<Row>([
   ['certificate', inList('CKS'), [`say ${text.learning.noLessonsFor('KCNA')}`]],
   ['certificate', inList('course'), shows('CKA')],
   ['certificate', inList('KCNA'), shows('course')],
+  ['recommended', { model: { screen: 'skills' } }, shows('course')],
   ['lessons esc', {}, [`ask ${text.prompt.escAgain}`]],
   ['lessons esc', again('lessons'), ['leave']],
   ['lessons lessons', {}, ['leave', ...shows('course')]],
@@ -46,4 +48,14 @@ test.each<Row>([
   ['quit quit', { exam: { warningBeforeQuit: () => 'The exam runs.' } }, ['ask The exam runs.']],
 ])('%s acts on the first screen (%#)', async (line, parts, calls) => {
   expect(await callsOf(line, base, parts)).toEqual(calls);
+});
+
+test.each([
+  ['lesson', ['begin etcd-quorum']],
+  ['list', shows('course')],
+  ['sandbox', ['beginWithWebsite']],
+])('on the first screen, Enter follows the first row that leads to a %s', async (kind, calls) => {
+  const { tutor } = stubTutor(base);
+  const homeRow = rowsInSight(tutor.model()).findIndex(({ row }) => row.kind === 'choice' && row.leadsTo.kind === kind);
+  expect(await callsOf('choose', base, { state: { homeRow } })).toEqual(calls);
 });

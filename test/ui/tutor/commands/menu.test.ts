@@ -1,5 +1,6 @@
 /** The rows of the sandbox's menus, and what choosing them does. */
 import { expect, test } from 'vitest';
+import { menuCommands } from '../../../../src/ui/tutor/commands/menu.ts';
 import { menuRows } from '../../../../src/ui/tutor/menu.ts';
 import { memoryFiles, memoryPlatform } from '../../../support/memory-platform.ts';
 import { type Parts, type Spy, saveProblem, stubTutor, text } from '../stub-tutor.ts';
@@ -101,4 +102,22 @@ test.each<Row>([
   ['saveAs', diskFull, [unsaved]],
 ])('%s acts on the sandbox (%#)', async (line, parts, calls) => {
   expect(await callsOf(line, base, parts)).toEqual(calls);
+});
+
+test.each([
+  [sandbox.demoAbout, ['overlays.closed', `say ${sandbox.noCommands}`]],
+  ['/state/empty', [`say ${sandbox.unopened({ ok: false, problem: 'foreign' })}`]],
+])('the row "%s" says why nothing came of it', async (query, expected) => {
+  let loading: unknown;
+  const { calls, tutor } = stubTutor((spy) => ({
+    ...base(spy),
+    ...menu('sandbox', query),
+    model: { savedMoments: () => [{ name: 'old', path: '/state/empty.k8sd' }] },
+    load: (work: unknown) => {
+      loading = work;
+    },
+  }));
+  menuCommands(tutor).menuChoose();
+  await loading;
+  expect(calls).toEqual(expected);
 });

@@ -110,14 +110,21 @@ test.each([
   ['shift+right', 7, 5, 5],
 ])('%s, with the last command on the line %i of 9, opens the output at the line %i', (key, commandAt, top, column) => {
   const scrollback = { ...createScrollback(), lines: [...'abcdefgh', 'NAME  READY  STATUS', ''], commandAt };
-  const { commands, shell } = open({}, { scrollback });
+  const { commands, overlays, shell } = open({}, { scrollback });
   commands.pageOutput(key);
   const pager = shell.terminal.pager!;
-  expect([rowsInView(pager)[0]?.line, pager.column]).toEqual([top, column]);
+  expect([rowsInView(pager)[0]?.line, pager.column, overlays]).toEqual([top, column, ['pager']]);
 });
 
 test('an empty output opens no pager', () => {
   const { commands, overlays } = open({}, { scrollback: createScrollback() });
   commands.pageOutput('pageup');
   expect(overlays).toEqual([]);
+});
+
+test('+/pattern is searched in the text that arrives, and a pager under another view takes no keys', () => {
+  const { overlays, press, shell, take } = open();
+  take('first', lines(9), { start: '/3' });
+  overlays.push('xray');
+  expect([press('j'), rowsInView(shell.terminal.pager!)[0]?.line]).toEqual([[false], 2]);
 });
