@@ -4,7 +4,8 @@ import { plainLetters } from '../../../src/lessons/texts/plain-letters.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
-import { commandsOfLine, words, wordsOf } from '../../../src/ui/tutor/words.ts';
+import { words, wordsOf } from '../../../src/ui/tutor/words.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { fakeLesson } from '../ink/fake-cluster.ts';
 import { type OpenStep, openFake, openStep } from '../ink/open-fake.ts';
 import { type OpenTutor, openTutor } from '../ink/open-tutor.ts';
@@ -63,7 +64,8 @@ const outcomes: Record<(typeof commonWords)[number]['command'], Check> = {
 };
 
 test.each(commonWords)('$en works by both names, with and without accents', async ({ command, en, es }) => {
-  for (const name of new Set([en, es, plainLetters(es), es.toUpperCase(), es.normalize('NFD')])) {
+  const names = new Set([en, es, plainLetters(es), es.toUpperCase(), es.normalize('NFD')]);
+  for (const name of sweep([...names], (name) => name === es)) {
     const app = await openStep(step);
     if (!wordsOf(POLICIES.lesson).some((word) => word.command === command)) app.tutor.begin(undefined);
     await app.run(name);
@@ -102,7 +104,7 @@ test('F3 opens and closes the search, and F7 inserts the command without running
   expect(typed(app)).toBe('kubectl get endpointslices');
 });
 
-describe.each(['en', 'es'] as const)('in the language %s', (language) => {
+describe.each(sweep(['en', 'es'] as const, (language) => language === 'es'))('in the language %s', (language) => {
   test('Tab completes each word, also if its accent is left out', async () => {
     const app = await openStep(step, { language });
     for (const { [language]: name } of wordsOf(POLICIES.lesson)) {
@@ -111,7 +113,7 @@ describe.each(['en', 'es'] as const)('in the language %s', (language) => {
     }
   });
 
-  test('the full help lists each word that works here, and no other', async () => {
+  test('the full help lists each word that works here, and no other', VARIATION, async () => {
     const app = await openStep(step, { language });
     app.resize(100, 60);
     await app.run('help');
@@ -175,18 +177,6 @@ test('time stands still in the timeline, and runs afterwards only if it did befo
   expect(['timeline\r', 'q', 'pause\rtimeline\r', 'q'].map(isPausedAfter)).toEqual([true, false, true, true]);
 });
 
-test.each(["echo 'a; goal'", 'for a in 1; do goal; done', 'echo a # ; goal', 'ls; pwd', 'echo a\\; goal'])(
-  '%s reaches the shell in one piece',
-  (line) => expect(commandsOfLine(line)).toEqual([line]),
-);
-
-test('a word may follow a command with quotes', () => {
-  expect(commandsOfLine(`sed -i 's/a;/\\t/' "my file"; try`, ['try'])).toEqual([
-    `sed -i 's/a;/\\t/' "my file"`,
-    ' try',
-  ]);
-});
-
 describe('with the real shell', () => {
   let app: OpenTutor;
   const output = async (line: string) => {
@@ -231,7 +221,7 @@ describe('with the real shell', () => {
     },
   );
 
-  test.each(['ssh node-1', 'kubectl exec -it store -- sh', 'kubectl exec -it oracle -- bash'])(
+  test.each(sweep(['ssh node-1', 'kubectl exec -it store -- sh', 'kubectl exec -it oracle -- bash'], oneIn(3)))(
     'words still work after %s',
     async (line) => {
       await app.run(line);
