@@ -321,6 +321,18 @@ describe('a kubelet that restarts', () => {
     expect([...node.runtime.sandboxes.values()].map(({ config }) => config.name)).toEqual(['failed', 'web']);
   });
 
+  it('adopts no container of an old sandbox, so the init containers run again in the new one', () => {
+    const node = new LoneKubelet().start({}, { initContainers: [containerOf('init', exits(0))] }).run(2);
+    const { config } = node.calls('RunPodSandbox')[0]!;
+    let sandboxId = '';
+    node.restart(() => {
+      sandboxId = loseSandbox(node).act((io) => node.runtime.runSandbox(io, { ...config, attempt: 1 })).id;
+    });
+    expect([started(node.run(3)), node.calls('RunPodSandbox').length]).toEqual(['init web init web', 1]);
+    expect([node.container('init').sandboxId, node.container().sandboxId]).toEqual([sandboxId, sandboxId]);
+    expect([node.summary(), node.containerStatus().restartCount]).toEqual(['Running init=Completed web=running', 1]);
+  });
+
   it('goes on with the restart count of the status if the runtime has lost the container', () => {
     const node = new LoneKubelet().start().exit('web', 1);
     node.restart(() => {

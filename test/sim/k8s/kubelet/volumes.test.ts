@@ -28,6 +28,16 @@ function expectHeldUp(node: LoneKubelet, error: string): void {
   expect([...node.events('FailedMount'), ...node.logged('failed to process volumes')][0]).toContain(error);
 }
 
+it.each([
+  ['kube-root-ca.crt', [0, 0, 1, 2]],
+  ['other', [1, 2, 3, 4]],
+])('after each attempt to mount the missing ConfigMap %s, the log has %j errors', (name, errors) => {
+  const node = new LoneKubelet().put(podWith({ configMap: { name } }));
+  // The attempts are 0.5, 1 and 2 seconds apart.
+  const counts = [0.3, 0.5, 1, 2].map((seconds) => node.run(seconds).logged(`configmap "${name}" not found`).length);
+  expect(counts).toEqual(errors);
+});
+
 describe('a pod waits', () => {
   // biome-ignore format: one line for each case
   it.each([
