@@ -2,7 +2,7 @@
 import { Box } from 'ink';
 import { cleanup, render } from 'ink-testing-library';
 import type { ReactNode } from 'react';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { App } from '../../../src/ui/ink/components/app.tsx';
 import { Footer } from '../../../src/ui/ink/components/footer.tsx';
 import { Header } from '../../../src/ui/ink/components/header.tsx';
@@ -16,6 +16,12 @@ import { fakeLesson, fakeQuestion } from './fake-cluster.ts';
 import { openFake, openStep } from './open-fake.ts';
 import type { OpenTutor } from './open-tutor.ts';
 
+// That terminal has no number of rows. Without these variables, Ink would run `tput` for each frame to find it.
+beforeAll(() => {
+  vi.stubEnv('COLUMNS', '100');
+  vi.stubEnv('LINES', '24');
+  return () => void vi.unstubAllEnvs();
+});
 afterEach(cleanup);
 
 function rowsOf(component: ReactNode, { tutor, app }: OpenTutor): string[] {
