@@ -1,9 +1,11 @@
 /** A click on a picture's control runs a real command, in the places that offer controls. */
+
 import { expect, onTestFinished, test } from 'vitest';
 import { buttonsOf, stepOf } from '../../../src/ui/tutor/controls/control.ts';
 import { offeredControls } from '../../../src/ui/tutor/controls/offered.ts';
 import { touch } from '../../../src/ui/tutor/controls/touch.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { booted } from '../tutor/close-ups/watched-cluster.ts';
 import { activityOf } from '../tutor/talk-activity.ts';
 import { type OpenTutor, openTutor } from './open-tutor.ts';
@@ -53,7 +55,7 @@ test('in the sandbox, the controls run their commands, and undo takes them back'
   expect(screen.screen()).not.toContain('[+]');
 });
 
-test('a control interrupts the command of another one that waits for the cluster', async () => {
+test('a control interrupts the command of another one that waits for the cluster', VARIATION, async () => {
   const screen = await sandboxWithWebsite();
   await screen.run('ssh cp-1 pkill -STOP kube-apiserver');
   screen.click('[+]');

@@ -4,6 +4,7 @@ import { oneSlice } from '../../../src/shell/laptop/run-in-slices.ts';
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
 import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
+import { VARIATION } from '../../support/sweep.ts';
 
 const SECOND = 1_000_000;
 
@@ -88,7 +89,7 @@ describe('a command that waits', () => {
     expect(cluster.world.now - begun).toBeGreaterThanOrEqual(31 * SECOND);
   });
 
-  test('runs on a paused clock, but stops if the clock is paused while it runs', async () => {
+  test('runs on a paused clock, but stops if the clock is paused while it runs', VARIATION, async () => {
     const cluster = open(booted.fork());
     const watching = cluster.type('kubectl get pods -w --request-timeout=20s');
     await live(cluster, 3);
@@ -112,7 +113,7 @@ function lookAt(cluster: WorldProvider, atUs: number): void {
 }
 
 describe('the past', () => {
-  test('is replayed exactly, in time slices between which keys are handled', () => {
+  test('is replayed exactly, in time slices between which keys are handled', VARIATION, () => {
     const journey = booted.forkInPieces(booted.now - SECOND);
     const first = oneSlice(journey, 0);
     expect(first.done).toBe(false);

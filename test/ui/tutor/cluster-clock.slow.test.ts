@@ -1,9 +1,11 @@
 /** The cluster's clock, with real time given by the test. */
+
 import { expect, onTestFinished, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 
 const SECOND = 1_000_000;
 const patience = { timeout: 60_000 };
@@ -15,13 +17,18 @@ async function openCluster() {
   return { cluster, gateway, world };
 }
 
-test.each([
-  ['sleep 30', 'kubectl logs -f -n kube-system -l k8s-app=kube-dns'],
-  ['advance 30s', 'kubectl get pods -w'],
-  ['for i in 1 2 3; do sleep 10; done', 'kubectl wait --for=delete ns/default --timeout=5m'],
-  ['sleep 30 & wait', 'watch -n 1 date'],
-  ['ssh cp-1 sleep 30', 'ssh cp-1 journalctl -f'],
-])('after `%s` is skipped, time goes on at once for `%s`', { timeout: 120_000 }, async (wait, follow) => {
+test.each(
+  sweep(
+    [
+      ['sleep 30', 'kubectl logs -f -n kube-system -l k8s-app=kube-dns'],
+      ['advance 30s', 'kubectl get pods -w'],
+      ['for i in 1 2 3; do sleep 10; done', 'kubectl wait --for=delete ns/default --timeout=5m'],
+      ['sleep 30 & wait', 'watch -n 1 date'],
+      ['ssh cp-1 sleep 30', 'ssh cp-1 journalctl -f'],
+    ],
+    oneIn(5),
+  ),
+)('after `%s` is skipped, time goes on at once for `%s`', { timeout: 120_000 }, async (wait, follow) => {
   const { cluster, gateway, world } = await openCluster();
   const pace = gateway.pace!;
   let isWaiting = false;

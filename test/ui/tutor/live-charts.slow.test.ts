@@ -1,4 +1,5 @@
 /** Statecharts of a running cluster: where the instances stand, and how a replay tells their moves. */
+
 import { describe, expect, test } from 'vitest';
 import { drawChart } from '../../../src/ui/ink/charts/draw-chart.ts';
 import { asciiLine, createTheme } from '../../../src/ui/ink/theme.ts';
@@ -7,6 +8,7 @@ import { chartsOfTab } from '../../../src/ui/tutor/charts/chart-of.ts';
 import { chartMechanism } from '../../../src/ui/tutor/charts/mechanism.ts';
 import { cells } from '../../../src/ui/tutor/line.ts';
 import { inspect } from '../../../src/ui/tutor/xray/inspect.ts';
+import { VARIATION } from '../../support/sweep.ts';
 import { booted, watch } from './close-ups/watched-cluster.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
@@ -96,7 +98,7 @@ describe('etcd', () => {
     expect(told(cluster)).toBe('');
   });
 
-  test.each([9, 11])('agrees with etcdctl under random faults (seed %i)', async (seed) => {
+  test.each([9, 11])('agrees with etcdctl under random faults (seed %i)', VARIATION, async (seed) => {
     const cluster = open('etcd');
     let random = seed * 7_919;
     const pick = (choices: readonly string[]) => {

@@ -1,4 +1,5 @@
 /** The sandbox with the website of the first screen, and the scene that follows what is touched. */
+
 import { expect, test, vi } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { drawScene } from '../../../src/ui/ink/scene/draw-scene.ts';
@@ -7,6 +8,7 @@ import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
 import { openWebsite } from '../../../src/ui/tutor/demo/demo.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
 import { describeScene } from '../../../src/ui/tutor/scene/describe-scene.ts';
+import { oneIn, VARIATION } from '../../support/sweep.ts';
 import { openFake } from '../ink/open-fake.ts';
 import { inOneLine } from './scene/path-cluster.ts';
 
@@ -30,14 +32,19 @@ async function openSandbox() {
 
 const scale = 'kubectl scale deployment web --replicas=4';
 
-test.each([
-  ['fault inject power node-2', /no power/],
-  ['fault inject power cp-1', /no power/],
-  ['kubectl drain node-1 --ignore-daemonsets', /SchedulingDisabled/],
-  ['ssh node-1 systemctl stop kubelet', /kubelet not running/],
-  ['ssh cp-1 pkill -STOP kube-scheduler', /frozen/],
-  ['ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /root/', /laptop ■.*etcd: not running/s],
-])('`%s` shows the machines until it is undone', async (line, mark) => {
+test.each(
+  sweep<[string, RegExp]>(
+    [
+      ['fault inject power node-2', /no power/],
+      ['fault inject power cp-1', /no power/],
+      ['kubectl drain node-1 --ignore-daemonsets', /SchedulingDisabled/],
+      ['ssh node-1 systemctl stop kubelet', /kubelet not running/],
+      ['ssh cp-1 pkill -STOP kube-scheduler', /frozen/],
+      ['ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /root/', /laptop ■.*etcd: not running/s],
+    ],
+    oneIn(3),
+  ),
+)('`%s` shows the machines until it is undone', async (line, mark) => {
   const { cluster, drawn, type, world } = await openSandbox();
   await type(line);
   world.advance(3_000_000);
@@ -61,7 +68,7 @@ test('both scenes show the visitor and a dead machine, and a change of the workl
   expect(cluster.scene('en')).toMatchObject({ paths: [{ visitor: { visits: expect.arrayContaining(['failed']) } }] });
 });
 
-test('the visitor is served without the control plane, and not without the nodes', async () => {
+test('the visitor is served without the control plane, and not without the nodes', VARIATION, async () => {
   const { cluster, type, world } = await openSandbox();
   const visitsAfter = async (line: string) => {
     await type(line);

@@ -1,7 +1,9 @@
 /** A step's replay and a typed `slowly` inside the pictures of a lesson. The tests share the lesson, so their order matters. */
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { workLayout } from '../../../../src/ui/ink/work/work-layout.ts';
 import type { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
+import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../../ink/open-tutor.ts';
 import { REPLAY_LESSON, writeReplayPack } from './replay-lesson.ts';
 
@@ -181,7 +183,7 @@ test('a film at rest gives way when the mechanism has news', () => {
   expect(app.screen()).not.toMatch(counter);
 });
 
-test('a learner who skips the replay gets the reply at once', async () => {
+test('a learner who skips the replay gets the reply at once', VARIATION, async () => {
   expect(app.bug()).toBeUndefined();
   await open();
   for (const line of ['next', 'next', 'next']) await app.run(line);
@@ -194,7 +196,7 @@ test('a learner who skips the replay gets the reply at once', async () => {
 test.each([
   ['before its first hop', 0],
   ['at its first hop', 200],
-])('a replay that is skipped %s brings the cluster to its last hop', async (_, watchedMs) => {
+])('a replay that is skipped %s brings the cluster to its last hop', VARIATION, async (_, watchedMs) => {
   await open();
   for (const line of ['next', 'next', 'ssh node-1 systemctl stop kubelet']) await app.run(line);
   const atUs = nowUs();

@@ -1,5 +1,7 @@
 /** `slowly` at the prompt of a lesson. */
+
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../../ink/open-tutor.ts';
 
 let app: OpenTutor;
@@ -34,7 +36,7 @@ test('the cluster stands still while each beat shows its moment, and the arrows 
   await expect.poll(() => cluster.moment().atUs).toBeGreaterThan(moment.atUs);
 });
 
-test.each([['esc'], ['ctrl+c'], [...'ls', 'enter'], ['f6']])('%s… ends it', async (...keys) => {
+test.each([['esc'], ['ctrl+c'], [...'ls', 'enter'], ['f6']])('%s… ends it', VARIATION, async (...keys) => {
   await app.run('despacio');
   await app.sees('1/4');
   app.press(...keys);

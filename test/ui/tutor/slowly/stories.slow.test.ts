@@ -1,4 +1,5 @@
 /** What `slowly` says about real commands. */
+
 import { beforeEach, expect, test } from 'vitest';
 import { createRun } from '../../../../src/lessons/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
@@ -12,6 +13,7 @@ import { allNotes } from '../../../../src/ui/tutor/slowly/notes.ts';
 import { findReplay } from '../../../../src/ui/tutor/slowly/replay.ts';
 import { captionAt, sentenceAt } from '../../../../src/ui/tutor/slowly/sentences.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
+import { oneIn, VARIATION } from '../../../support/sweep.ts';
 
 const SECOND = 1_000_000;
 const open = (id: string) => prepare(lessons.find((lesson) => lesson.id === id)!);
@@ -44,47 +46,59 @@ beforeEach(async () => {
 const withWeb = () =>
   type('kubectl uncordon node-1 node-2 node-3; kubectl apply -f web.yaml; kubectl expose deploy web');
 
-test('a new replica goes from the user to kube-proxy, also when the trace has long forgotten it', async () => {
-  await withWeb();
-  await type('kubectl scale deployment web --replicas=4', 900);
-  await type('kubectl get pods; kubectl exec deploy/web -- ls; echo note > note.txt', 0);
-  const hash = prepared.world.hashState();
-  expect(
-    sentences().map((line) =>
-      line
-        .replace(/web-…-\w+/, 'POD')
-        .replace(/web-\w+/, 'SET')
-        .replace(/node-\d/, 'NODE'),
-    ),
-  ).toEqual([
-    'You ask the API server to scale Deployment web.',
-    'The API server stores the change in etcd, and answers you.',
-    'The Deployment controller scales ReplicaSet SET from 3 to 4.',
-    'The ReplicaSet controller creates pod POD.',
-    'The scheduler chooses NODE for POD.',
-    'The kubelet of NODE starts pod POD.',
-    'The kubelet of NODE reports pod POD as Ready.',
-    'The EndpointSlice controller adds pod POD to Service web.',
-    'kube-proxy rewrites the rules for Service web on 4 nodes.',
-  ]);
-  const [, node, end] = /elige (\S+) para web-…-(\w+)/.exec(sentences('es').join()) ?? [];
-  expect(story()?.beats.map(({ facts }) => facts[0]?.hop?.to.replace('cp-1/', ''))).toEqual([
-    ...['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-controller-manager', 'kube-scheduler'],
-    ...[`${node}/kubelet`, 'kube-apiserver', 'kube-controller-manager', expect.stringContaining('kube-proxy')],
-  ]);
-  expect(prepared.world.hashState()).toBe(hash);
-  const pods: string[] = [];
-  await prepared.shell.run('kubectl get pods -o wide', (text) => pods.push(text), new AbortController().signal);
-  expect(pods.join('')).toMatch(new RegExp(`-${end} .* ${node} `));
-});
+test(
+  'a new replica goes from the user to kube-proxy, also when the trace has long forgotten it',
+  VARIATION,
+  async () => {
+    await withWeb();
+    await type('kubectl scale deployment web --replicas=4', 900);
+    await type('kubectl get pods; kubectl exec deploy/web -- ls; echo note > note.txt', 0);
+    const hash = prepared.world.hashState();
+    expect(
+      sentences().map((line) =>
+        line
+          .replace(/web-…-\w+/, 'POD')
+          .replace(/web-\w+/, 'SET')
+          .replace(/node-\d/, 'NODE'),
+      ),
+    ).toEqual([
+      'You ask the API server to scale Deployment web.',
+      'The API server stores the change in etcd, and answers you.',
+      'The Deployment controller scales ReplicaSet SET from 3 to 4.',
+      'The ReplicaSet controller creates pod POD.',
+      'The scheduler chooses NODE for POD.',
+      'The kubelet of NODE starts pod POD.',
+      'The kubelet of NODE reports pod POD as Ready.',
+      'The EndpointSlice controller adds pod POD to Service web.',
+      'kube-proxy rewrites the rules for Service web on 4 nodes.',
+    ]);
+    const [, node, end] = /elige (\S+) para web-…-(\w+)/.exec(sentences('es').join()) ?? [];
+    expect(story()?.beats.map(({ facts }) => facts[0]?.hop?.to.replace('cp-1/', ''))).toEqual([
+      ...['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-controller-manager', 'kube-scheduler'],
+      ...[`${node}/kubelet`, 'kube-apiserver', 'kube-controller-manager', expect.stringContaining('kube-proxy')],
+    ]);
+    expect(prepared.world.hashState()).toBe(hash);
+    const pods: string[] = [];
+    await prepared.shell.run('kubectl get pods -o wide', (text) => pods.push(text), new AbortController().signal);
+    expect(pods.join('')).toMatch(new RegExp(`-${end} .* ${node} `));
+  },
+);
 
-test.each([
-  ['kubectl run one --image=redis:7', /^asked stored bound pulling started ready$/],
-  ['kubectl delete pod -l app=web', /^asked stored .*created .*bound .*ready joined/],
-  ['kubectl set image deploy/web web=nginx:1.28', /^asked stored created created bound .*deleted.* again$/],
-  ['kubectl drain node-1 --ignore-daemonsets', /^asked stored asked stored .*created .*bound .*ready/],
-  ['fault inject power node-2', /^direct unready unready left rules deleted created bound started ready joined rules$/],
-])('%s has between 6 and 15 beats', async (line, expected) => {
+test.each(
+  sweep<[string, RegExp]>(
+    [
+      ['kubectl run one --image=redis:7', /^asked stored bound pulling started ready$/],
+      ['kubectl delete pod -l app=web', /^asked stored .*created .*bound .*ready joined/],
+      ['kubectl set image deploy/web web=nginx:1.28', /^asked stored created created bound .*deleted.* again$/],
+      ['kubectl drain node-1 --ignore-daemonsets', /^asked stored asked stored .*created .*bound .*ready/],
+      [
+        'fault inject power node-2',
+        /^direct unready unready left rules deleted created bound started ready joined rules$/,
+      ],
+    ],
+    oneIn(5),
+  ),
+)('%s has between 6 and 15 beats', async (line, expected) => {
   await withWeb();
   await type(line, 0);
   expect(kinds()).toMatch(expected);
@@ -118,14 +132,14 @@ test('in the scene, each beat lights the place that acts, with a sentence that f
   `);
 });
 
-test('it says where it runs ahead of the cluster', async () => {
+test('it says where it runs ahead of the cluster', VARIATION, async () => {
   await withWeb();
   await type('fault inject power node-2', 100);
   const notes = allNotes(story(), 'en');
   expect(notes[notes.findIndex((note) => note.includes('has not happened yet')) + 1]).toContain('After 5 min');
 });
 
-test('a pod that crashes all the time is no consequence of another change', async () => {
+test('a pod that crashes all the time is no consequence of another change', VARIATION, async () => {
   await withWeb();
   await type('kubectl run crash --image=busybox -- false', 5);
   expect(kinds()).toContain('ended');
@@ -153,7 +167,7 @@ test('a handout has the sentences below the word', async () => {
   expect(text.join('')).toMatch(/\$ despacio\n1\. Pides al API server que cree el Deployment web\.\n2\. /);
 });
 
-test('a hop in which the scheduler finds no node is shown before any pod has one', async () => {
+test('a hop in which the scheduler finds no node is shown before any pod has one', VARIATION, async () => {
   await type('kubectl apply -f web.yaml');
   await type('kubectl uncordon node-1');
   const found = story()!;
