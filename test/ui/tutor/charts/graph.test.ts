@@ -76,6 +76,9 @@ test.each([
   ['toy', [], '`b` and `c`', 'b c', 'b c', ''],
   ['kube-proxy', ['starting'], '`waitingForCaches`', 'starting waitingForCaches', 'starting waitingForCaches', ''],
   ['kube-proxy', ['starting'], '', 'starting waitingForNode waitingForCaches syncingRules idle throttled', 'starting waitingForNode waitingForCaches syncingRules idle throttled', 'starting>waitingForNode waitingForNode>waitingForCaches waitingForCaches>syncingRules syncingRules>idle idle>throttled throttled>syncingRules'],
+  ['container', ['Running Stopping'], '`Running`', 'Running', 'Running', ''],
+  ['etcd', ['starting follower'], '`follower`', 'follower', 'follower', ''],
+  ['toy', [], '`c`, `d` and `e`', 'd e c', 'd e c', 'd>e c>d'],
   ['reconcile', ['writing backingOff'], '', 'dequeued reconciling writing backingOff', 'backingOff writing reconciling dequeued', 'dequeued>reconciling reconciling>writing writing>backingOff'],
 ])('%s with the paths %j and the text %j shows %s', (id, paths, text, states, ranked, arrows) => {
   const graph = reduce(id === 'toy' ? machine : realMachine(id), paths.map((path) => path.split(' ')), 'en', text);

@@ -5,7 +5,7 @@ import { ClusterClock } from '../../../../src/ui/tutor/cluster/cluster-clock.ts'
 const SECOND = 1_000_000;
 const TICK = SECOND / 10;
 
-beforeEach(() => void vi.useFakeTimers());
+beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }));
 afterEach(() => void vi.useRealTimers());
 
 /** `costMs` is the real time of an event; a keyframe takes 5 ms. A mark and a message arrive at `newsUs`. A boot never ends. */

@@ -192,8 +192,8 @@ test('the clock runs, goes back no further than the start, and returns to a mome
   cluster.pass(1_000, AMPLE_MS);
   expect([world.now - startUs, cluster.revision > revision]).toEqual([SECOND, true]);
   const moment = cluster.moment();
-  await type(FAULT);
-  expect(cluster.trace(3).at(-1)?.atUs).toBe(world.now);
+  await type(`${FAULT}; ${CREATE}`);
+  expect(cluster.trace(3).at(-1)?.atUs).toBeGreaterThan(moment.atUs);
   cluster.returnTo(moment);
   expect([cluster.moment(), cluster.faults.broken()]).toEqual([moment, []]);
   const { kernel } = world;

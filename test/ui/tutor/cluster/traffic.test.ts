@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Traffic } from '../../../../src/ui/tutor/cluster/traffic.ts';
 
 beforeEach(() => {
-  vi.useFakeTimers();
+  vi.useFakeTimers({ toFake: ['performance'] });
   vi.advanceTimersByTime(10_000);
 });
 afterEach(() => void vi.useRealTimers());

@@ -49,6 +49,14 @@ test('each typed command has its own inputs, and the newest comes first', () => 
   ]);
 });
 
+test('the last start of a program is a change too', () => {
+  const start = { input: { type: 'start' }, command: ofProgram('bash mine.sh') };
+  const log = logOf(start, { input: power }, start, { input: power });
+  const typed = [1, 3].map((inputs) => ({ line: 'fault', inputs }));
+  const changes = changesIn(log, typed, machines).map(({ atUs, line }) => `${atUs} ${line}`);
+  expect(changes).toEqual(['3 fault', '2 bash mine.sh', '1 fault']);
+});
+
 test('a command whose first inputs are forgotten has no change', () => {
   const log = { inputs: [{ at: 9, input: power }], forgotten: { count: 5, kept: [], untilUs: 8 } } as never;
   const linesOf = (inputs: number) => changesIn(log, [{ line: 'a', inputs }], machines).map(({ line }) => line);

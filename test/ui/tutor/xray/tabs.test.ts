@@ -315,6 +315,7 @@ test('a member is at work during an election, and its match index is marked only
   );
   expect(roles).toEqual(['good(leader)', 'good(follower)', 'good(learner)', 'working(candidate)', 'off(down)']);
   expect(lines(member('candidate', { votes: ['a', 'b'] }))[0]).toContain('vote – dim(·) votes a b dim(·) commit 1');
+  expect(lines(member('follower', { conflicts: 1 }))[0]).toContain('broken(1 entry must go) dim(·) term 2');
   const entries = (last: number) => lines(member('follower', { last, progress: { match: 4, next: 5 } })).slice(1);
   expect(entries(5)).toEqual(['4 | good(2) key(match) | put', '5 | good(2) key(next) | put']);
   expect(entries(4)[0]).toBe('4 | good(2) | put');
