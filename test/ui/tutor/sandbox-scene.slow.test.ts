@@ -8,7 +8,7 @@ import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
 import { openWebsite } from '../../../src/ui/tutor/demo/demo.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
 import { describeScene } from '../../../src/ui/tutor/scene/describe-scene.ts';
-import { oneIn, VARIATION } from '../../support/sweep.ts';
+import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { openFake } from '../ink/open-fake.ts';
 import { inOneLine } from './scene/path-cluster.ts';
 

@@ -39,7 +39,7 @@ test.each<[string, string[], { world: World }, string[]]>([
   ['container', ['pod/pair'], broken, ['pair/one stopped', 'pair/two stopped']],
   ['container', ['deployment/web'], healthy, ['web-* running Starting Running', 'web-* running Starting Running']],
   ['reconcile', [], changed, ['deploy/web running done', 'deploy/without-rep… running done', 'rs/web-* running done']],
-  ['reconcile', ['deployment/web'], broken, ['deploy/web frozen done', 'rs/web-* frozen done']],
+  ['reconcile', ['chart/reconcile', 'deployment/web'], broken, ['deploy/web frozen done', 'rs/web-* frozen done']],
 ])('the chart `%s` with the entries %j has its instances (%#)', (name, entries, { world }, expected) => {
   const tokens = sourceOf(world, name, entries)!.tokens();
   expect(tokens.map((token) => general([token.name, token.condition, ...token.path].join(' '))).sort()).toEqual(expected);

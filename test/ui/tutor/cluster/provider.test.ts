@@ -36,6 +36,33 @@ describe('the view', () => {
     expect(partsOf(cluster.cluster()).filter(({ isLeader }) => isLeader)).toEqual([]);
   });
 
+  test('shows a change of only a node, or only a pod', async () => {
+    const { cluster, pods, type } = webCluster();
+    const [{ metadata, spec }] = pods() as [ReturnType<typeof pods>[0]];
+    cluster.cluster();
+    await type('kubectl cordon node-1');
+    expect(cluster.cluster().nodes[1]).toMatchObject({ health: 'warning', state: 'Ready,SchedulingDisabled' });
+    await type(`kubectl delete pod ${metadata.name} --wait=false`);
+    const shown = cluster.cluster().pods.find(({ name }) => name === metadata.name);
+    expect(shown).toMatchObject({ node: spec.nodeName, state: 'Terminating' });
+  });
+
+  test.each([
+    [
+      'a copied control plane that is no node has no kube-proxy',
+      { copy: { machines: [{ name: 'cp-1', isHidden: true }, { name: 'node-1' }] } },
+      'up 6',
+      'down',
+    ],
+    ['a bare machine expects no kubelet before kubeadm has configured it', { machines: 'bare' }, 'Ready 7', 'not yet'],
+  ])('knows that %s', async (_, spec, controlPlane, kubelet) => {
+    const { type, world } = webCluster();
+    await type('ssh node-1 "systemctl stop kubelet; rm /var/lib/kubelet/config.yaml"');
+    const other = { kernel: world.kernel, now: world.now, spec: { ...world.spec, ...spec } };
+    const [first, second] = createClusterReader(() => other as never)().nodes;
+    expect([`${first?.state} ${first?.parts.length}`, second?.parts[0]?.state]).toEqual([controlPlane, kubelet]);
+  });
+
   test('joins both directions of a link', () => {
     const { cluster, world } = webCluster();
     const { links } = world.kernel.state.network;

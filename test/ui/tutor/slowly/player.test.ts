@@ -293,3 +293,20 @@ test('during a story the cluster stands still, and the screens show the moment o
   slowly.skip();
   expect(shown()).toEqual([undefined, 4, undefined, SECOND / 10]);
 });
+
+test("in a lesson, a step's film replaces the scene, and the cluster follows its hops", async () => {
+  const focus = { lesson: { picture: CHART, goals: {} }, isSecret: false, goals: {} };
+  const { cluster: own, type, world: present } = webCluster({ focus: () => focus as never });
+  const before = own.scene('en');
+  own.slowly.expect('en');
+  await type(SCALE);
+  expect([own.scene('en') === before, own.scene('en', true).kind === 'chart']).toEqual([true, false]);
+  own.slowly.play({ language: () => 'en', isOfStep: true });
+  for (let hop = 0; hop < 3; hop++) own.pass(10_000, 60_000);
+  expect(own.scene('en')).toMatchObject({ kind: 'chart', replayed: { index: 2 } });
+  expect(present.now).toBe(own.slowly.shown?.replay.beats[2]?.atUs);
+  own.history.look(present.now - 1);
+  expect(own.scene('en')).not.toHaveProperty('replayed');
+  own.rewind(1);
+  expect([own.slowly.hasHops, own.history.lookingAtUs]).toEqual([false, undefined]);
+});

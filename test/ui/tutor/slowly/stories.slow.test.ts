@@ -13,7 +13,7 @@ import { allNotes } from '../../../../src/ui/tutor/slowly/notes.ts';
 import { findReplay } from '../../../../src/ui/tutor/slowly/replay.ts';
 import { captionAt, sentenceAt } from '../../../../src/ui/tutor/slowly/sentences.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
-import { oneIn, VARIATION } from '../../../support/sweep.ts';
+import { oneIn, sweep, VARIATION } from '../../../support/sweep.ts';
 
 const SECOND = 1_000_000;
 const open = (id: string) => prepare(lessons.find((lesson) => lesson.id === id)!);

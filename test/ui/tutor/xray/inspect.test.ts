@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { copyThatMatters } from '../../../../src/ui/tutor/xray/copy-that-matters.ts';
 import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
 import type { TabId, TabView } from '../../../../src/ui/tutor/xray/inspection.ts';
+import { nodeTabOf } from '../../../../src/ui/tutor/xray/node.ts';
 import { SECOND, webCluster } from '../cluster/web-cluster.ts';
 
 type Cluster = ReturnType<typeof webCluster>;
@@ -108,11 +109,19 @@ test("a node's tab adds up the requests of its own pods", () => {
   expect(
     conditions.filter(({ forUs = -1, isGood }) => !isGood || forUs < 20 * SECOND || forUs > healthy.startUs),
   ).toEqual([]);
+  expect(conditions.map(({ type }) => type)).toContain('Ready');
   expect(leaseRenewedUs).toSatisfy((us: number) => us >= 0 && us < 11 * SECOND);
   expect(tabOf(broken, 'node/node-3', 'node').taints.toSorted()).toEqual(['a=b:NoSchedule', 'c:NoSchedule']);
   expect(tabOf(broken, 'node/node-2', 'node').leaseRenewedUs).not.toBe(
     tabOf(broken, 'node/cp-1', 'node').leaseRenewedUs,
   );
+});
+
+test('a node that has reported little has no times and no shares', () => {
+  const node = { metadata: { name: 'new' }, status: { conditions: [{ type: 'Ready', status: 'False' }] } };
+  const { conditions, leaseRenewedUs, resources } = nodeTabOf(healthy.world.kernel.state, node as never);
+  expect(conditions).toEqual([{ type: 'Ready', status: 'False', isGood: false, reason: '', message: '' }]);
+  expect([leaseRenewedUs, ...resources.map(({ share }) => share)]).toEqual([undefined, 0, 0, 0, 0]);
 });
 
 test('the list of subjects has parts and objects, or those of one kind', () => {
