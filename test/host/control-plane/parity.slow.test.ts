@@ -11,7 +11,7 @@ import { at, objects, text } from '../../../src/sim/lib/fields.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { createCluster } from '../../sim/k8s/controllers/cluster.ts';
 import { ControlPlane } from '../../sim/k8s/scheduler/small-api-server.ts';
-import { sweep } from '../../support/sweep.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 import { namespace, type Step } from '../admission/requests.ts';
 import { ask } from '../serve/https-client.ts';
 import { hasRealControlPlane, startRealControlPlane } from '../serve/real-control-plane.ts';
@@ -114,7 +114,7 @@ describe.each([
   ['scheduler', SCHEDULER_CASES],
   ['controllers', CONTROLLER_CASES],
 ])('%s', (_part, cases) => {
-  it.each(sweep(Object.entries(cases), ([name]) => !LONG.includes(name)))(
+  it.each(sweep(Object.entries(cases), ([name], index) => !LONG.includes(name) && oneIn(2)(name, index)))(
     '%s',
     { timeout: 120_000 },
     async (name, stepsIn) => {

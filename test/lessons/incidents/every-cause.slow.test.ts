@@ -1,4 +1,4 @@
-/** The cheap half of `verify --causes`, for every cause. CI runs the whole proof for those in .ci/seeds, and `.ci/run full causes` for all. */
+/** The cheap half of `verify --causes`, for every cause. `.ci/run full causes` runs the whole proof. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { statedSymptom } from '../../../src/lessons/exam/repairs/symptoms.ts';

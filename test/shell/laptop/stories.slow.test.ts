@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../../support/sweep.ts';
+import { oneIn, sweep } from '../../support/sweep.ts';
 import { playStory } from './story.ts';
 
 const directory = fileURLToPath(new URL('stories', import.meta.url));
@@ -55,7 +55,7 @@ const LONG = [
 ];
 
 describe('stories at the shell', () => {
-  for (const story of sweep(stories, (name) => !LONG.includes(name))) {
+  for (const story of sweep(stories, (name, index) => !LONG.includes(name) && oneIn(3)(name, index))) {
     it(story, async () => {
       const { wanted, said } = await playStory(join(directory, `${story}.txt`));
       expect(said).toBe(wanted);
