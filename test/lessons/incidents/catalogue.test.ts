@@ -6,7 +6,7 @@ import { nextIncident } from '../../../src/ui/tutor/lessons/incident-choice.ts';
 import { lessons } from '../all-lessons.ts';
 import { wholeCatalogue as catalogue } from './fixed-catalogue.ts';
 
-const seeds = Array.from({ length: 12 }, (_, seed) => seed);
+const seeds = Array.from({ length: 200 }, (_, seed) => seed);
 
 test('there are three systems and at least 80 causes, several for each component of the talk', () => {
   expect(catalogue.systems).toHaveLength(3);
@@ -50,7 +50,7 @@ test('the same seed gives the same draft, and other seeds give others', () => {
 });
 
 test.each(AREAS)('the area %s gives only its own causes', (area) => {
-  const causes = seeds.slice(0, 2).flatMap((seed) => draftOf(catalogue, { seed, level: 3, area }, 0)!.causes);
+  const causes = seeds.slice(0, 20).flatMap((seed) => draftOf(catalogue, { seed, level: 3, area }, 0)!.causes);
   expect([...new Set(causes.map((cause) => cause.area))]).toEqual([area]);
 });
 
