@@ -10,7 +10,7 @@ import { boot } from '../../../src/lessons/start/prepare.ts';
 import { letPass, runIn } from '../../../src/lessons/start/unseen.ts';
 import type { Predicate } from '../../../src/lessons/task/goal.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-import { bareWorld, goalOf } from '../tiny-lesson.ts';
+import { bareWorld, fileExists, goalOf } from '../tiny-lesson.ts';
 
 async function copyAfter(from: World, script: string): Promise<World> {
   const world = from.fork();
@@ -98,6 +98,7 @@ describe('a loss', () => {
   test.each<[string, OpenTask, string | undefined]>([
     ['none if nothing needs it', taskOf({}), undefined],
     ['none if the solution changes its content', taskOf(present, { solutions: [[patch('keep')]] }), undefined],
+    ['none if the solution deletes it too', taskOf({}, { solutions: [[remove('keep')]] }), undefined],
     ['none if another solution replaces it', taskOf(present, { solutions: [['true'], [replace('1')]] }), undefined],
     [
       'missing if the solution reads it',
@@ -136,6 +137,16 @@ describe('a loss', () => {
       taskOf({ served: exists('service/web') }, { solutions, shortCuts: { recreate: 'right' } }),
     );
     expect(await allowing.lostObject(worlds.stopped)).toBeUndefined();
+  });
+
+  test.each([
+    [['mkdir work'], ['touch work/half', 'cp work/half done'], true],
+    [[], ['touch work/half', 'cp work/half done'], false],
+    [['echo a >> done'], ['echo a >> done', 'test $(wc -l < done) = 1 || rm done'], true],
+  ])("is judged after the text's commands %j, unless the solution %j has them", async (leadIn, solution, works) => {
+    const task = taskOf({ done: fileExists('done') }, { solutions: [solution] });
+    const finder = new LossFinder(task, { objects: [], leadIn, world: async () => bareWorld() });
+    expect((await finder.failureIn(bareWorld())) === undefined).toBe(works);
   });
 
   test('is looked for with more patience, the longer the learner has thought', async () => {

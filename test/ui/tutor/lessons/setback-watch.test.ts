@@ -64,6 +64,12 @@ describe('erased data', () => {
     expect(seen).toEqual([undefined, undefined, once, once, twice, once, undefined]);
   });
 
+  test('leads back only as far as its command, although many changes have followed', async () => {
+    const learner = await copying();
+    await learner.types('touch a', 'rm data', 'touch b', 'touch c', 'touch d', 'touch e');
+    expect((await learner.asksForSolution()).setback).toBe(`${ERASED} Type \`undo\` 5 times to go back.`);
+  });
+
   test('can be repaired by hand', async () => {
     const learner = await copying();
     await learner.types('rm data', 'touch data');
@@ -260,6 +266,21 @@ describe('the watch', () => {
       [1, 0],
       [2, 1],
     ]);
+  });
+
+  test('starts no second search while the first one runs', async () => {
+    const { types, watch } = await copying();
+    const find = vi.spyOn(watch.followTask()!, 'find').mockResolvedValue(undefined);
+    find.mockImplementationOnce(() => types('touch b').then(() => undefined));
+    await types('touch a');
+    expect(find).toHaveBeenCalledOnce();
+  });
+
+  test('forgets a loss that needs a restart, if `undo` takes back the change after which it was found', async () => {
+    const { types, sees, watch } = await copying();
+    vi.spyOn(watch.followTask()!, 'find').mockResolvedValueOnce(lost);
+    await types('touch a', 'undo');
+    expect(sees().setback).toBeUndefined();
   });
 
   test('offers a restart for a loss that `undo` does not reach, instead of naming a short cut', async () => {
