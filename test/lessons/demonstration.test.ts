@@ -14,8 +14,8 @@ import { commandBlock } from '../../src/lessons/texts/commands-in.ts';
 import { typeInCopy } from '../../src/lessons/try-in-copy.ts';
 import { leaveInputFor, runUnattended } from '../../src/lessons/unattended.ts';
 import { SECOND } from '../../src/sim/lib/units.ts';
+import { plainWorld } from '../support/plain-world.ts';
 import { fakeLesson } from './fake-lesson.ts';
-import { fakeWorld } from './fake-world.ts';
 import { goalOf } from './goals/findings-of.ts';
 
 describe('the commands of a step', () => {
@@ -72,7 +72,7 @@ describe('waiting', () => {
   ])(
     'for a goal that comes after %d s and must hold for %d s, at least %d s, takes %s s',
     async (comesAt, stable, least, seconds) => {
-      const { world, request } = fakeWorld();
+      const { world, request } = plainWorld();
       let waited = 0;
       const pass = (us: number) => {
         waited += us / SECOND;
@@ -88,7 +88,7 @@ describe('waiting', () => {
     [true, 40],
     [false, 0],
   ])('for a pod that does not end, in a demo: %s, takes %d s', async (isDemo, seconds) => {
-    const { world } = fakeWorld({ objects: ['pod/a metadata: { deletionTimestamp: "2999-01-01T00:00:00Z" }'] });
+    const { world } = plainWorld({ objects: ['pod/a metadata: { deletionTimestamp: "2999-01-01T00:00:00Z" }'] });
     const start = world.now;
     await awaitState(world, awaitedAt(fakeLesson([{ id: 'a' }], isDemo ? { demo: {} as never } : {}), 0), 0);
     expect((world.now - start) / SECOND).toBe(seconds);
@@ -99,7 +99,7 @@ describe('waiting', () => {
       { id: 'one', goals: ['a'], waitFor: goalOf('exists: pod/p') },
       { id: 'two', goals: ['b'] },
     ]);
-    const missing = (...objects: string[]) => missingOf(fakeWorld({ objects }).world, awaitedAt(lesson, 0));
+    const missing = (...objects: string[]) => missingOf(plainWorld({ objects }).world, awaitedAt(lesson, 0));
     expect([await missing(), await missing('configmap/a'), await missing('configmap/a', 'pod/p')]).toEqual([
       'There is no configmap/a.',
       'There is no pod/p.',
@@ -116,7 +116,7 @@ describe('waiting', () => {
   ])('leaves time to read each of %j', async (lines, expected) => {
     const log: unknown[] = [];
     await playLines(
-      fakeWorld().world,
+      plainWorld().world,
       lines,
       { goals: {} },
       {
@@ -128,7 +128,7 @@ describe('waiting', () => {
   });
 
   test('finds an object once it has its revision', () => {
-    const { state } = fakeWorld({
+    const { state } = plainWorld({
       objects: ['pod/a', 'deployment/web annotations: { deployment.kubernetes.io/revision: "2" }'],
     });
     const wanted = ['pod/a', 'pod/b', 'deployment/web revision 2', 'deployment/web revision 3'];

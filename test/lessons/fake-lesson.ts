@@ -1,58 +1,35 @@
-/** A lesson of a few lines, and a run of it in a world of plain data. */
-import type { Question, Step, WrittenLesson, WrittenText } from '../../src/lessons/lesson.ts';
+/** A lesson whose goals are ConfigMaps, and a run of it in a world of plain data. */
+import type { Question, WrittenLesson, WrittenText } from '../../src/lessons/lesson.ts';
 import { Run } from '../../src/lessons/run.ts';
 import type { SavedRun } from '../../src/lessons/run-state.ts';
 import { emptyWorld } from '../../src/lessons/task/task.ts';
-import { commandBlock } from '../../src/lessons/texts/commands-in.ts';
 import { SECOND } from '../../src/sim/lib/units.ts';
-import { fakeWorld } from './fake-world.ts';
+import { plainWorld } from '../support/plain-world.ts';
+import { goalOf, question, type TinyStep, tinyLesson } from './tiny-lesson.ts';
 
-export interface StepLine extends Partial<Omit<Step, 'ask'>> {
-  readonly id: string;
-  readonly text?: string;
-  readonly commands?: readonly string[];
-  /** Its options are yes and no, and the answer is yes. */
+export interface StepLine extends Omit<TinyStep, 'ask'> {
+  /** The fields for `question`. */
   readonly ask?: Partial<Question>;
 }
 
-/** The goal `a` is that the ConfigMap `a` exists. */
+/** A tiny lesson without words or solutions of its own. The goal `a` is that the ConfigMap `a` exists. */
 export function fakeLesson(
   lines: readonly StepLine[],
   more: Partial<WrittenLesson> = {},
-  moreText: Partial<WrittenText> = {},
+  words: Partial<WrittenText> = {},
 ): WrittenLesson {
-  const question = { options: ['yes', 'no'], answer: 'yes', observeAt: undefined, evidence: [], shownBy: [], also: [] };
-  const steps = lines.map(({ text: _text, commands: _commands, ask, ...step }) => ({
-    ...{ show: [], goals: [], creates: [], ...step },
-    ...(ask && { ask: { ...question, ...ask } }),
-  }));
-  const goals = steps
-    .flatMap((step): readonly string[] => step.goals)
-    .map((id) => [id, { predicate: { kind: 'exists', target: `configmap/${id}` }, stableForSeconds: 0 }]);
-  const markdown = lines.map(({ id, text = '', commands }) => [
-    id,
-    commands ? `${text}\n${commandBlock(commands)}` : text,
-  ]);
-  const text = {
-    ...{ title: '', subject: '', summary: '', success: '', options: {}, hints: {}, goals: {}, weak: {}, notes: {} },
-    steps: Object.fromEntries(markdown),
-    ...moreText,
-  };
-  const vocabulary = { commands: [], terms: [] };
-  return {
-    ...{ id: 'fake', track: 'tour', folder: 'fake', level: 1, minutes: 5, mode: 'fix', world: emptyWorld('small', 1) },
-    ...{ picture: [], skills: [], prerequisites: [], concepts: [], certs: [], sources: [], changeLog: [] },
-    ...{ teaches: vocabulary, needs: vocabulary, presenter: { notes: false, checkpoints: [] } },
-    ...{ solutions: [], hints: [], forbid: [], weak: [], decoys: [] },
+  const steps = lines.map(({ ask, ...step }) => ({ text: '', ...step, ...(ask && { ask: question(ask) }) }));
+  const names = lines.flatMap(({ goals = [] }) => goals);
+  const goals = Object.fromEntries(names.map((id) => [id, goalOf({ kind: 'exists', target: `configmap/${id}` })]));
+  return tinyLesson(
     steps,
-    goals: Object.fromEntries(goals),
-    texts: { en: text, es: text },
-    ...more,
-  };
+    { id: 'fake', track: 'tour', folder: 'fake', world: emptyWorld('small', 1), goals, solutions: [], ...more },
+    { title: '', subject: '', summary: '', goals: {}, weak: {}, notes: {}, ...words },
+  );
 }
 
 interface Effect {
-  /** The object that the line stores, see `objectOf`. */
+  /** The object that the line stores, see `parseObject`. */
   readonly puts?: string;
   readonly deletes?: string;
   readonly prints?: string;
@@ -60,7 +37,7 @@ interface Effect {
 }
 
 /** Its shell runs nothing: the test says what each line does. */
-export function fakeRun(lesson: WrittenLesson, fake = fakeWorld(), kept?: SavedRun) {
+export function fakeRun(lesson: WrittenLesson, fake = plainWorld(), kept?: SavedRun) {
   const history: string[] = [];
   const clock = { ms: 0 };
   let effect: Effect = {};

@@ -8,8 +8,8 @@ import { addNewFiles } from '../../src/lessons/start/new-files.ts';
 import { emptyWorld } from '../../src/lessons/task/task.ts';
 import { watchLesson } from '../../src/lessons/watch.ts';
 import { memoryFiles } from '../support/memory-platform.ts';
+import { plainWorld } from '../support/plain-world.ts';
 import { fakeLesson } from './fake-lesson.ts';
-import { fakeWorld } from './fake-world.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -126,6 +126,6 @@ test('a saved cluster gets the missing files that a step names, unless the backs
     world: { ...emptyWorld('', 1), files, timeline },
   });
   const inject = vi.fn();
-  addNewFiles(lesson, { ...fakeWorld({ files: { 'laptop:/root/present': '' } }).world, inject });
+  addNewFiles(lesson, { ...plainWorld({ files: { 'laptop:/root/present': '' } }).world, inject });
   expect(inject.mock.calls).toEqual([[{ type: 'write-file', host: 'laptop', path: '/root/new', content: 'a' }]]);
 });

@@ -4,9 +4,9 @@ import { isContainedChange, isReading } from '../../src/lessons/real/commands.ts
 import { unmetOn, violationOn } from '../../src/lessons/real/real-goals.ts';
 import { isObservable, realLessonOf } from '../../src/lessons/real/real-lesson.ts';
 import { renamed } from '../../src/lessons/real/renamed.ts';
+import { parseObject } from '../support/plain-objects.ts';
 import { lessons } from './all-lessons.ts';
 import { fakeLesson } from './fake-lesson.ts';
-import { objectOf } from './fake-world.ts';
 import { degreesOf, goalOf } from './goals/findings-of.ts';
 
 const named = (id: string) => lessons.find((lesson) => lesson.id === id)!;
@@ -215,7 +215,7 @@ const STORED = [
   'service/web spec: { selector: { app: web }, ports: [{ targetPort: http }] }',
   'rolebinding/b roleRef: { kind: ClusterRole, name: r }, subjects: [{ kind: User, name: ana }]',
   'clusterrole/r rules: [{ verbs: [get], resources: [pods], apiGroups: [""] }]',
-].map(objectOf);
+].map(parseObject);
 
 /** Gets the stored objects, and gives this output for any other command. */
 const kubectlWith =

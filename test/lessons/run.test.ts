@@ -6,8 +6,9 @@ import { unseen } from '../../src/lessons/goals/goal-state.ts';
 import { isUndoable, watchRewinds } from '../../src/lessons/rewinds.ts';
 import { AT_START, adaptedTo, focusOf, goalGroupsOf, isUnrecorded } from '../../src/lessons/run-state.ts';
 import type { Hint, HintCondition } from '../../src/lessons/task/goal.ts';
+import { parseObject } from '../support/plain-objects.ts';
+import { plainWorld } from '../support/plain-world.ts';
 import { fakeLesson, fakeRun } from './fake-lesson.ts';
-import { fakeWorld, objectOf } from './fake-world.ts';
 import { goalOf } from './goals/findings-of.ts';
 
 const LOOK = 'kubectl create configmap demo';
@@ -193,7 +194,7 @@ describe('a wrong fix', () => {
     [{ shortCuts: { recreate: 'refuse' } }, false, 0],
     [{ weak: [{ say: 'own', when: [], run: [] }] }, true, 0],
   ] as const)('that is a general short cut, in a lesson with %j', async (more, isSolved, remarks) => {
-    const { run, type, create } = fakeRun({ ...ONE_TASK, ...more }, fakeWorld({ objects: [WEB] }));
+    const { run, type, create } = fakeRun({ ...ONE_TASK, ...more }, plainWorld({ objects: [WEB] }));
     await type('kubectl replace --force -f web.yaml', RECREATE);
     expect(run.state.shortCutRemarks).toBeUndefined();
     await create('a');
@@ -202,7 +203,7 @@ describe('a wrong fix', () => {
 
   test.each(['the text', 'an earlier task'])('is none if it comes from %s', async (source) => {
     const steps = source === 'the text' ? [STEPS[0]!, SEQUENCE[2]!] : SEQUENCE;
-    const { run, type, goTo, create } = fakeRun(fakeLesson(steps), fakeWorld({ objects: [WEB] }));
+    const { run, type, goTo, create } = fakeRun(fakeLesson(steps), plainWorld({ objects: [WEB] }));
     await type(LOOK, RECREATE);
     goTo('two');
     await create('b');
@@ -221,7 +222,7 @@ describe('a wrong fix', () => {
 
   test("is the reason for an open goal only after the learner's own change", async () => {
     const weak = [{ say: 'hack', when: [has('a')], run: [], keepsOpen: 'a' }];
-    const { run, create, wait } = fakeRun({ ...ONE_TASK, weak }, fakeWorld({ objects: ['configmap/a'] }));
+    const { run, create, wait } = fakeRun({ ...ONE_TASK, weak }, plainWorld({ objects: ['configmap/a'] }));
     await wait();
     expect(run.state.goals['a']?.reason).toBeUndefined();
     await create('other');
@@ -379,7 +380,7 @@ describe('a check', () => {
   test('is complete at once if a goal is met without a command, long after the last change', async () => {
     const { run, fake, wait } = fakeRun(fakeLesson([{ id: 'fix', goals: ['a'] }]));
     await wait();
-    fake.writeKey('/registry/configmaps/default/a', objectOf('configmap/a'));
+    fake.writeKey('/registry/configmaps/default/a', parseObject('configmap/a'));
     await wait();
     expect(run.isSolved()).toBe(true);
   });
@@ -427,7 +428,7 @@ test('goals that no step lists form a group, and a group that is met waits to be
 });
 
 test('a rewind is reported once, with the last moment and the inputs that both histories share', () => {
-  const { world, request, rewind } = fakeWorld();
+  const { world, request, rewind } = plainWorld();
   const takeRewind = watchRewinds(world);
   for (const name of ['a', 'b']) {
     request('PUT', `configmap/${name}`);
@@ -445,7 +446,7 @@ test('a rewind is reported once, with the last moment and the inputs that both h
 });
 
 test('undo stops at changes, but not at reads, at the cache of kubectl or at the work of a program', () => {
-  const { world, request, writeFile, log } = fakeWorld();
+  const { world, request, writeFile, log } = plainWorld();
   request('PUT', 'configmap/a');
   request('GET', 'configmap/a');
   writeFile('laptop:/root/.kube/cache/a', '');
@@ -458,7 +459,7 @@ describe('the activity', () => {
     ({ prompt: () => prompt, endedCommands: () => ended }) as never;
 
   test('counts a running line once it has changed something, and waits for the end of a here-document', () => {
-    const { world, request } = fakeWorld();
+    const { world, request } = plainWorld();
     const activity = new Activity(world);
     activity.begin({ line: 'make', spelled: 'make' }, false, undefined);
     activity.noteResult(shellWith('> '), 1);
@@ -473,7 +474,7 @@ describe('the activity', () => {
     [[0, 0], 1, { typed: ['line'], failed: [] }],
     [[0, 1], 0, { typed: ['part 0'], failed: ['line'] }],
   ])('of a line whose parts end with %j, and which ends with %d', (exitCodes, exitCode, commands) => {
-    const { world, request } = fakeWorld({ objects: ['configmap/a'] });
+    const { world, request } = plainWorld({ objects: ['configmap/a'] });
     const activity = new Activity(world);
     activity.begin({ line: 'line', spelled: 'line' }, false, undefined);
     request('PUT', 'configmap/a');

@@ -48,10 +48,18 @@ export function tinyLesson(steps: readonly TinyStep[], more: object = {}, words:
     goals: Object.fromEntries(names.map((name) => [name, `${name} exists.`])),
     ...words,
   };
+  const vocabulary = { commands: [], terms: [] };
   return {
     ...{ id: 'tiny', track: 'tests', level: 1, minutes: 5, mode: 'fix', world: emptyWorld('bare', 1), picture: [] },
-    ...{ skills: [], certs: [], concepts: [], teaches: { commands: [], terms: [] }, texts: { en: text, es: text } },
-    steps: steps.map((step) => ({ show: [], goals: [], creates: [], ...step })),
+    ...{ skills: [], prerequisites: [], concepts: [], certs: [], sources: [], changeLog: [] },
+    ...{ teaches: vocabulary, needs: vocabulary, presenter: { notes: false, checkpoints: [] } },
+    ...{ hints: [], forbid: [], weak: [], decoys: [], texts: { en: text, es: text } },
+    steps: steps.map(({ text: _text, commands: _commands, ...step }) => ({
+      show: [],
+      goals: [],
+      creates: [],
+      ...step,
+    })),
     goals: Object.fromEntries(names.map((name) => [name, goalOf(fileExists(name))])),
     solutions:
       names.length === 0 || steps.some(({ solution }) => solution) ? [] : [names.map((name) => `touch ${name}`)],

@@ -8,7 +8,7 @@ import { DEMO_SEED } from '../../../src/lessons/seeds.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import type { KubeObject } from '../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { pod, worldWith } from '../verify/plain-world.ts';
+import { pod, worldWith } from '../plain-pods.ts';
 
 interface Logged {
   readonly input: object;

@@ -11,8 +11,10 @@ import { resultOf } from '../../../src/lessons/goals/findings.ts';
 import { inventoryOf } from '../../../src/lessons/short-cuts/inventory.ts';
 import type { Goal, Predicate } from '../../../src/lessons/task/goal.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { both, cause, incidentWith, kioskAfter } from '../incidents/kiosk.ts';
-import { examTask, goal, hasMap, templateOf } from './small-exam.ts';
+import { both } from '../../support/both-languages.ts';
+import { cause, incidentWith, kioskAfter } from '../incidents/kiosk.ts';
+import { goalOf } from '../tiny-lesson.ts';
+import { examTask, hasMap, templateOf } from './small-exam.ts';
 
 const goals = { one: hasMap('one'), two: hasMap('two'), prices: hasMap('prices') };
 const create = (name: string) => `kubectl create configmap ${name}`;
@@ -43,7 +45,7 @@ test.each<[string, (seconds: number) => boolean, number, number, string | undefi
     kind: 'judged',
     judge: async ({ now }) => resultOf(isMet((now - world.now) / SECOND) ? undefined : { detail: both('No.') }),
   };
-  const task = examTask('timed', { goals: { timed: goal(timed, stableSeconds), prices: hasMap('prices') } });
+  const task = examTask('timed', { goals: { timed: goalOf(timed, stableSeconds), prices: hasMap('prices') } });
   expect((await grade(world, task, ['timed'], { patienceSeconds })).found['timed']?.en).toEqual(found);
 });
 
@@ -64,8 +66,8 @@ test.each<[Partial<ExamTask>, boolean]>([
 
 const BROKEN = `${cause('').breaks}; sleep 2`;
 const BAD_IMAGE = 'kubectl set image deploy app app=nowhere; sleep 8';
-const reach = (status: number) => goal({ kind: 'reach', from: 'laptop', to: 'http://kiosk.example/', status });
-const like = (pattern: object) => goal({ kind: 'like', target: 'deployment/kiosk/app', pattern, ready: true });
+const reach = (status: number) => goalOf({ kind: 'reach', from: 'laptop', to: 'http://kiosk.example/', status });
+const like = (pattern: object) => goalOf({ kind: 'like', target: 'deployment/kiosk/app', pattern, ready: true });
 const repair = { certs: ['CKA/troubleshooting'] };
 const outage = { goalsFrom: { kind: 'incident', draft: incidentWith() } } as const;
 
@@ -83,7 +85,7 @@ test.each<[string, string, Goal, Partial<ExamTask>, RegExp]>([
   [
     'a script whose request fails',
     BROKEN,
-    goal({ kind: 'succeeds', script: 'curl -f kiosk.example' }),
+    goalOf({ kind: 'succeeds', script: 'curl -f kiosk.example' }),
     {},
     /^Symptom\. .*typo/,
   ],
@@ -99,7 +101,7 @@ test.each<[string, string, Goal, Partial<ExamTask>, RegExp]>([
 
 test('verify fails a solution with an error, a decoy that passes and a goal without a finding', async () => {
   const task = examTask('proved', {
-    goals: { one: goal({ kind: 'succeeds', script: 'test -f one' }) },
+    goals: { one: goalOf({ kind: 'succeeds', script: 'test -f one' }) },
     solutions: [['touch one'], ['ls two', 'touch one']],
     decoys: [['touch one'], ['touch two']],
   });
@@ -148,7 +150,7 @@ test('a review opens a copy of the cluster as it was left, and then as the task 
 });
 
 test('the review of a task that was not begun leaves it so, and why names its unmet goals', async () => {
-  const night = goal({ kind: 'judged', judge: async () => resultOf({ detail: both('No.') }) });
+  const night = goalOf({ kind: 'judged', judge: async () => resultOf({ detail: both('No.') }) });
   const { begin, sat } = await reviewAfter(
     undefined,
     examTask('maps', { goals: { ...goals, night, page: reach(404) } }),

@@ -6,7 +6,7 @@ import type { Grade } from '../../../src/lessons/exam/grade.ts';
 import { commandWordsOf, minutesOf } from '../../../src/lessons/exam/plan.ts';
 import { attemptsOfExam, resultOf } from '../../../src/lessons/exam/result.ts';
 import { beginSitting, type Sitting } from '../../../src/lessons/exam/sitting.ts';
-import { both } from '../incidents/kiosk.ts';
+import { both } from '../../support/both-languages.ts';
 import { examTask, hasMap, templateOf } from './small-exam.ts';
 
 const templatesOf = (...words: string[]) =>

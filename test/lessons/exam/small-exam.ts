@@ -1,11 +1,10 @@
 /** Made-up tasks of an exam. Their cluster is the one that the tests of incidents share, so none has to boot. */
 import type { ExamTask, TaskTemplate } from '../../../src/lessons/exam/task.ts';
 import { startOf } from '../../../src/lessons/incidents/system-world.ts';
-import type { Goal, Predicate } from '../../../src/lessons/task/goal.ts';
 import { kiosk } from '../incidents/kiosk.ts';
+import { goalOf } from '../tiny-lesson.ts';
 
-export const goal = (predicate: Predicate, stableForSeconds = 0): Goal => ({ predicate, stableForSeconds });
-export const hasMap = (name: string) => goal({ kind: 'exists', target: `configmap/kiosk/${name}` });
+export const hasMap = (name: string) => goalOf({ kind: 'exists', target: `configmap/kiosk/${name}` });
 
 /** Without further fields, it asks for the ConfigMap `one`. */
 export function examTask(id: string, fields: Partial<ExamTask> = {}): ExamTask {

@@ -6,9 +6,10 @@ import { prohibitionsOf } from '../../../src/lessons/exam/repairs/lesson-rules.t
 import { repairTemplates } from '../../../src/lessons/exam/repairs.ts';
 import { tasksFromText, tasksToText } from '../../../src/lessons/exam/stored-tasks.ts';
 import { templateOfLesson } from '../../../src/lessons/exam/task.ts';
+import { both } from '../../support/both-languages.ts';
 import { memoryFiles } from '../../support/memory-platform.ts';
 import { lessons } from '../all-lessons.ts';
-import { both, cause, incidentWith, journey, kiosk } from '../incidents/kiosk.ts';
+import { cause, incidentWith, journey, kiosk } from '../incidents/kiosk.ts';
 import { examTask } from './small-exam.ts';
 
 const lessonOf = (id: string) => lessons.find((each) => each.id === id)!;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { readManifest } from '../../../src/lessons/goals/manifest-file.ts';
-import { objectOf } from '../fake-world.ts';
+import { parseObject } from '../../support/plain-objects.ts';
 import { findingsOf } from './findings-of.ts';
 
 const wrong = (seen: string, explanation: string) => [
@@ -124,6 +124,6 @@ test.each([
   [manifest('A'), expect.stringContaining('metadata.name: Invalid value: "A"')],
   ['a: [', expect.stringMatching(/^line 1: /)],
 ])('kubectl reads %j', (content, result) => {
-  const cluster = viewOfObjects([objectOf('crd/hives.bees spec: { group: bees, names: { kind: Hive } }')]);
+  const cluster = viewOfObjects([parseObject('crd/hives.bees spec: { group: bees, names: { kind: Hive } }')]);
   expect({ read: readManifest(content, cluster) }).toMatchObject({ read: result });
 });

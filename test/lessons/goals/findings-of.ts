@@ -4,7 +4,7 @@ import { checkPassive } from '../../../src/lessons/goals/goals.ts';
 import { goal } from '../../../src/lessons/schema/predicate-shapes.ts';
 import type { Goal, PassivePredicate } from '../../../src/lessons/task/goal.ts';
 import { readYaml, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
-import { type Contents, fakeWorld } from '../fake-world.ts';
+import { type Contents, plainWorld } from '../../support/plain-world.ts';
 
 export function goalOf(yaml: string): Goal {
   const errors: SchemaError[] = [];
@@ -27,6 +27,6 @@ export function degreesOf(lack: Lack | undefined): string[] {
 
 /** @returns see `degreesOf` */
 export function findingsOf(yaml: string, contents: Contents): string[] {
-  const result = checkPassive(fakeWorld(contents).world, goalOf(yaml).predicate as PassivePredicate);
+  const result = checkPassive(plainWorld(contents).world, goalOf(yaml).predicate as PassivePredicate);
   return degreesOf(result.met ? undefined : result);
 }

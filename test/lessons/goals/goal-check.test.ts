@@ -3,9 +3,9 @@ import { MET } from '../../../src/lessons/goals/findings.ts';
 import { type Checker, checkGoal, mayBeMet, sendsRequests } from '../../../src/lessons/goals/goal-check.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../../../src/lessons/goals/goals-in-copy.ts';
 import type { Forbidden, Predicate, WeakFix } from '../../../src/lessons/task/goal.ts';
-import { fakeWorld } from '../fake-world.ts';
+import { both } from '../../support/both-languages.ts';
+import { plainWorld } from '../../support/plain-world.ts';
 
-const text = (en: string) => ({ en, es: en });
 const exists = (target: string) => ({ kind: 'exists', target }) as const;
 const script = (source: string): Predicate => ({ kind: 'succeeds', script: source });
 const [YES, NO] = [exists('pod/yes'), exists('pod/no')];
@@ -13,7 +13,7 @@ const [YES, NO] = [exists('pod/yes'), exists('pod/no')];
 /** A predicate holds if it has the word yes. */
 const check: Checker = async (predicate) => {
   if (JSON.stringify(predicate).includes('yes')) return MET;
-  return { met: false, detail: text('open'), ...(predicate.kind === 'succeeds' && { found: text(predicate.script) }) };
+  return { met: false, detail: both('open'), ...(predicate.kind === 'succeeds' && { found: both(predicate.script) }) };
 };
 const taskWith = (goal: object, when: WeakFix['when'] = [], keepsOpen = when.length > 0 ? 'g' : 'other') => ({
   goals: { g: { predicate: YES, stableForSeconds: 0, ...goal } },
@@ -21,22 +21,22 @@ const taskWith = (goal: object, when: WeakFix['when'] = [], keepsOpen = when.len
 });
 const world = (predicate: typeof YES, met: boolean) => ({ kind: 'world', predicate, met }) as const;
 const tried = (source: string) => ({ kind: 'tried', predicate: script(source) }) as const;
-const KEPT_OPEN = { met: false, detail: text(''), reason: 'weak' };
+const KEPT_OPEN = { met: false, detail: both(''), reason: 'weak' };
 
 test.each<[string, ReturnType<typeof taskWith>, object, mayBeMet: boolean, sendsRequests: boolean]>([
   ['all its predicates hold', taskWith({ and: [YES] }), MET, true, false],
-  ['a later one fails', taskWith({ and: [NO, NO] }), { met: false, detail: text('open'), passed: 1 }, false, false],
+  ['a later one fails', taskWith({ and: [NO, NO] }), { met: false, detail: both('open'), passed: 1 }, false, false],
   [
     'a request fails',
     taskWith({ and: [script('no')] }),
-    { met: false, detail: text('open'), found: text('no'), passed: 1 },
+    { met: false, detail: both('open'), found: both('no'), passed: 1 },
     true,
     true,
   ],
   [
     'it has a diagnosis',
     taskWith({ predicate: NO, diagnosis: 'look' }),
-    { met: false, detail: text('open'), explained: text('look\ntrue'), passed: 0 },
+    { met: false, detail: both('open'), explained: both('look\ntrue'), passed: 0 },
     false,
     true,
   ],
@@ -52,7 +52,7 @@ test.each<[string, ReturnType<typeof taskWith>, object, mayBeMet: boolean, sends
   );
 });
 
-const cluster = fakeWorld({
+const cluster = plainWorld({
   objects: [
     'pod/yes',
     'pod/owned owner: ReplicaSet/a, metadata: { generateName: a- }',

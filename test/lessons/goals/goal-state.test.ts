@@ -4,9 +4,9 @@ import { CheckSchedule } from '../../../src/lessons/goals/check-schedule.ts';
 import { MET } from '../../../src/lessons/goals/findings.ts';
 import { type GoalState, rewoundGoal, unseen, updatedGoal } from '../../../src/lessons/goals/goal-state.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
+import { both } from '../../support/both-languages.ts';
 
-const text = (en: string) => ({ en, es: en });
-const OPEN = { met: false, detail: text('broken'), passed: 1 };
+const OPEN = { met: false, detail: both('broken'), passed: 1 };
 const open = updatedGoal(unseen, OPEN, 0, 5);
 
 test('a goal is met once it has held for long enough', () => {
@@ -18,7 +18,7 @@ test('a goal is met once it has held for long enough', () => {
   expect(updatedGoal(unseen, MET, 0, 0)).toMatchObject({ met: true, wasOpen: false });
 });
 
-test.each([{ found: text('a') }, { passed: 2 }, { outcome: 503 }])('an open goal takes over %j', (change) => {
+test.each([{ found: both('a') }, { passed: 2 }, { outcome: 503 }])('an open goal takes over %j', (change) => {
   expect(updatedGoal(open, OPEN, SECOND, 5)).toBe(open);
   expect(updatedGoal(open, { ...OPEN, ...change }, SECOND, 5)).toEqual({ ...open, ...change });
 });

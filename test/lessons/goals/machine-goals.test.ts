@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { unmetKey } from '../../../src/lessons/goals/etcd-goals.ts';
 import { isOnlyMirror } from '../../../src/lessons/goals/mirror-pod.ts';
 import { NONE } from '../../../src/sim/k8s/etcd/raft/message.ts';
-import { type Contents, fakeWorld } from '../fake-world.ts';
+import { type Contents, plainWorld } from '../../support/plain-world.ts';
 import { degreesOf, findingsOf } from './findings-of.ts';
 
 const LOG = '/var/log/pods/default_web-1_uid/app/0.log';
@@ -132,7 +132,7 @@ test.each([
   ['', '/lock', '', ['The key is still there.']],
   ['', '/lock', 'yours', ['', '/lock is “mine”.']],
 ])('on the machine "%s", the key %s should be "%s"', (machine, key, equals, findings) => {
-  const { world, writeKey } = fakeWorld();
+  const { world, writeKey } = plainWorld();
   writeKey('/lock', 'mine');
   expect(degreesOf(unmetKey(world, { kind: 'etcdKey', machine, key, equals }))).toEqual(findings);
 });
@@ -147,5 +147,5 @@ test.each([
   const at = (second: string) => `"2026-01-01T00:00:${second}Z"`;
   const statuses = starts.map((second) => `{ state: { running: { startedAt: ${at(second)} } } }`);
   const pod = `pod/a annotations: { ${key}: x }, metadata: { creationTimestamp: ${at('30')} }, status: { containerStatuses: [${statuses}] }`;
-  expect(isOnlyMirror(fakeWorld({ objects: [pod] }).world, 'default/a')).toBe(expected);
+  expect(isOnlyMirror(plainWorld({ objects: [pod] }).world, 'default/a')).toBe(expected);
 });

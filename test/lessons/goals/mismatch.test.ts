@@ -7,7 +7,7 @@ import { explain, lack, nothing } from '../../../src/lessons/goals/findings.ts';
 import { isLike, mismatchOf } from '../../../src/lessons/goals/object-pattern.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
 import { mismatchWords } from '../../../src/lessons/goals/words/mismatch.ts';
-import { objectOf } from '../fake-world.ts';
+import { parseObject } from '../../support/plain-objects.ts';
 import { degreesOf } from './findings-of.ts';
 
 const map = (yaml: string) => load(`{ ${yaml} }`);
@@ -17,7 +17,7 @@ const cluster = viewOfObjects(
     `pod/a labels: { app: web, tier: a }, spec: { containers: [{ ${HTTP} }] }`,
     `pod/b labels: { app: db, tier: a }, spec: { containers: [{ ${HTTP.replace('80', '81')} }] }`,
     'service/web spec: { ports: [{ name: admin, port: 9 }, { name: http, port: 80 }] }',
-  ].map(objectOf),
+  ].map(parseObject),
 );
 const IN_WEB = 'matchExpressions: [{ key: app, operator: In, values: [web] }]';
 const policy = (direction: string, port: string) =>

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { serviceTrouble } from '../../../src/lessons/goals/pod-goals.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
-import { objectOf } from '../fake-world.ts';
+import { parseObject } from '../../support/plain-objects.ts';
 import { findingsOf } from './findings-of.ts';
 
 const WEB = 'labels: { app: web }';
@@ -155,6 +155,6 @@ test.each<[string, string[], string | undefined]>([
   ['http://web/', [service(), unready('a', 'Failed')], 'a shows Failed.'],
   ['http://web/', [service(), ready('a')], 'service/web has no ready endpoints.'],
 ])('a request to %s among %j stops here: %s', (url, objects, trouble) => {
-  const cluster = viewOfObjects(['namespace/default', ...objects].map(objectOf));
+  const cluster = viewOfObjects(['namespace/default', ...objects].map(parseObject));
   expect(serviceTrouble(cluster, url, 'default')?.(english)).toBe(trouble);
 });

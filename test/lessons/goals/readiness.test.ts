@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { explainUnready } from '../../../src/lessons/goals/explanations/readiness.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
-import { objectOf } from '../fake-world.ts';
+import { parseObject } from '../../support/plain-objects.ts';
 
 const warning = (uid: string, message: string, type = 'Warning') =>
   `event/e type: ${type}, involvedObject: { uid: ${uid} }, message: "${message}"`;
@@ -90,6 +90,6 @@ test.each<[string[], string | undefined]>([
   [[claim('volumeName: a'), volume('a', '2Gi', 'claimRef: { namespace: far, name: data }')], taken('far/data')],
   [[claim('volumeName: a'), volume('a', '2Gi', 'claimRef: { name: data }', 'Bound')], UNBOUND],
 ])('the first of %j is explained: %s', (lines, explanation) => {
-  const objects = lines.map(objectOf);
+  const objects = lines.map(parseObject);
   expect(explainUnready(viewOfObjects(objects), objects[0]!)?.(english)).toBe(explanation);
 });

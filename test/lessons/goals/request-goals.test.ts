@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { fetchUrl } from '../../../src/lessons/goals/fetch-url.ts';
 import { checkByRequest } from '../../../src/lessons/goals/goals.ts';
 import { accessReview, originOf } from '../../../src/lessons/goals/request-goals.ts';
-import { fakeWorld } from '../fake-world.ts';
+import { plainWorld } from '../../support/plain-world.ts';
 import { degreesOf, goalOf } from './findings-of.ts';
 
 /** An error, or the body of a response. */
@@ -15,7 +15,7 @@ current-context: a
 contexts: [{ name: a, context: { cluster: a, user: a } }]
 clusters: [{ name: a, cluster: { server: "https://10.0.0.1:6443", insecure-skip-tls-verify: true } }]
 users: [{ name: a, user: { token: a } }]`;
-const { world } = fakeWorld({
+const { world } = plainWorld({
   objects: [
     'namespace/default',
     'pod/client spec: { nodeName: node-1 }, status: { podIP: 10.244.1.2 }',

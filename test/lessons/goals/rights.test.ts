@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { explainDenial, groupsOf, tooMuchAccess, unmetAccess } from '../../../src/lessons/goals/rights.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
-import { objectOf } from '../fake-world.ts';
+import { parseObject } from '../../support/plain-objects.ts';
 import { degreesOf, findingsOf } from './findings-of.ts';
 
 const ANA = 'kind: User, name: ana';
@@ -89,7 +89,7 @@ test.each([
   ['kind: ServiceAccount, name: robot', 'It has only RoleBinding b in default.'],
   ['kind: User, name: robot', 'RoleBinding b names User robot instead.'],
 ])('a denial is explained by a binding of { %s }', (subject, reason) => {
-  const cluster = viewOfObjects([objectOf(binding(subject))]);
+  const cluster = viewOfObjects([parseObject(binding(subject))]);
   expect(explainDenial(cluster, access)(english)).toBe(`robot may not get pods in shop. ${reason}`);
 });
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { whyQuestionsAbout } from '../../../src/lessons/goals/why-questions.ts';
-import { fakeWorld } from '../fake-world.ts';
+import { plainWorld } from '../../support/plain-world.ts';
 import { goalOf } from './findings-of.ts';
 
-const { world } = fakeWorld({
+const { world } = plainWorld({
   objects: [
     'deployment/web spec: { template: { metadata: { labels: { app: web } } } }',
     'statefulset/db',

@@ -6,8 +6,9 @@ import { harmlessScript, hasHarmlessForm } from '../../../src/lessons/incidents/
 import { canCoexist, mustPrecede } from '../../../src/lessons/incidents/drawing/interference.ts';
 import { chanceOf, ranked } from '../../../src/lessons/incidents/drawing/ranking.ts';
 import type { Catalogue, Cause, Draft } from '../../../src/lessons/incidents/incident.ts';
+import { both } from '../../support/both-languages.ts';
 import { wholeCatalogue as all } from './fixed-catalogue.ts';
-import { both, cause, incidentWith, innocent, kiosk } from './kiosk.ts';
+import { cause, incidentWith, innocent, kiosk } from './kiosk.ts';
 
 const causeOf = (id: string) => all.causes.find((each) => each.id === id)!;
 const draftsOf = (catalogue: Catalogue, level: number, count: number) =>

@@ -12,7 +12,8 @@ import { hopNow } from '../../../src/lessons/incidents/hop.ts';
 import type { Hop } from '../../../src/lessons/incidents/incident.ts';
 import type { GivenHint } from '../../../src/lessons/incidents/trail.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-import { both, cause, incidentWith, kioskAfter } from './kiosk.ts';
+import { both } from '../../support/both-languages.ts';
+import { cause, incidentWith, kioskAfter } from './kiosk.ts';
 
 const selector = cause('selector', { look: 'look', cure: ['one', 'two'] });
 const machine = cause('machine', { subject: 'Node/node-1', stopsApi: true });

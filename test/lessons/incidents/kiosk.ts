@@ -12,8 +12,7 @@ import { startOf } from '../../../src/lessons/incidents/system-world.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { runIn } from '../../../src/lessons/start/unseen.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-
-export const both = (text: string) => ({ en: text, es: text });
+import { both } from '../../support/both-languages.ts';
 
 export function journey(path: string, fields: Partial<Journey> = {}): Journey {
   return { ...both(`the page ${path}`), path, send: '', says: 'roses', isOldData: false, ...fields };

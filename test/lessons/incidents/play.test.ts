@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { IncidentRun, savedIncident } from '../../../src/lessons/incidents/play.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { both, cause, incidentWith, kioskAfter } from './kiosk.ts';
+import { both } from '../../support/both-languages.ts';
+import { cause, incidentWith, kioskAfter } from './kiosk.ts';
 
 const door = cause('door', {
   subject: 'Service/kiosk/gate',

@@ -6,7 +6,8 @@ import { postMortemOf, resultLine, roomPostMortem } from '../../../src/lessons/i
 import { minutesOf, periodsOf, stripOf } from '../../../src/lessons/incidents/post-mortem/strip.ts';
 import type { Course, Trail, TrailEnd } from '../../../src/lessons/incidents/trail.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { both, cause, incidentWith } from './kiosk.ts';
+import { both } from '../../support/both-languages.ts';
+import { cause, incidentWith } from './kiosk.ts';
 
 const us = (seconds: number) => seconds * SECOND;
 const trail: Trail = { beganAtUs: us(100), commands: 1, seen: {}, gone: ['selector'] };

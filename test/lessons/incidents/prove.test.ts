@@ -9,7 +9,8 @@ import { traceSetUp } from '../../../src/lessons/incidents/system-proof/trace-se
 import { runIncidentTrial } from '../../../src/lessons/incidents/verify.ts';
 import { blindCureOf } from '../../../src/lessons/incidents/wrong-repairs/blind.ts';
 import { proveHarmfulRepairs } from '../../../src/lessons/incidents/wrong-repairs/harmful.ts';
-import { both, cause, incidentWith, innocent, journey, kiosk, kioskAfter, run } from './kiosk.ts';
+import { both } from '../../support/both-languages.ts';
+import { cause, incidentWith, innocent, journey, kiosk, kioskAfter, run } from './kiosk.ts';
 
 const plan = { seed: 1, level: 1 };
 const alert = { ...both('Full.'), name: 'Full', measure: 'echo 2', above: 1 };

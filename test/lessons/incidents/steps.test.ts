@@ -7,7 +7,8 @@ import type { Symptom } from '../../../src/lessons/incidents/incident.ts';
 import { flagsOf, freshSeed, isCatalogueMark, isSeedOfDay, planAfter } from '../../../src/lessons/incidents/plan.ts';
 import { lessonOfIncident, ticketOf, wordsAfter } from '../../../src/lessons/incidents/steps.ts';
 import { mainJourney, setUpOf } from '../../../src/lessons/incidents/system-world.ts';
-import { both, cause, incidentWith, journey, kiosk, kioskAfter, run } from './kiosk.ts';
+import { both } from '../../support/both-languages.ts';
+import { cause, incidentWith, journey, kiosk, kioskAfter, run } from './kiosk.ts';
 
 const of = both('the list');
 const alert = { ...both('It is full.'), name: 'Full', measure: '', above: 1, value: 2 };

@@ -10,7 +10,8 @@ import {
   type Trail,
   withGone,
 } from '../../../src/lessons/incidents/trail.ts';
-import { both, cause, incidentWith, kiosk } from './kiosk.ts';
+import { both } from '../../support/both-languages.ts';
+import { cause, incidentWith, kiosk } from './kiosk.ts';
 
 const START: Trail = { beganAtUs: 0, commands: 0, seen: {}, gone: [] };
 const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'Deployment', name: 'app', uid: '1' }];

@@ -4,7 +4,8 @@ import { hopNow } from '../../../src/lessons/incidents/hop.ts';
 import type { Fence, Hop, Symptom, System } from '../../../src/lessons/incidents/incident.ts';
 import { judgeService } from '../../../src/lessons/incidents/judge/service.ts';
 import { openFence, symptomIn } from '../../../src/lessons/incidents/visit.ts';
-import { both, cause, draftIn, journey, kiosk, kioskAfter, STOP_API } from './kiosk.ts';
+import { both } from '../../support/both-languages.ts';
+import { cause, draftIn, journey, kiosk, kioskAfter, STOP_API } from './kiosk.ts';
 
 const home = journey('/');
 const form = (path: string) => journey(path, { send: 'flower=rose' });

@@ -6,9 +6,9 @@ import type { Problem } from '../../../src/lessons/moments/moment.ts';
 import { MomentWatch } from '../../../src/lessons/moments/moment-watch.ts';
 import { readChanges, remember } from '../../../src/lessons/moments/read-changes.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { fakeWorld } from '../fake-world.ts';
+import { plainWorld } from '../../support/plain-world.ts';
 
-type Fake = ReturnType<typeof fakeWorld>;
+type Fake = ReturnType<typeof plainWorld>;
 
 const DELETING = 'metadata: { deletionTimestamp: now, finalizers: [a] }';
 const OWNED = 'pod/owned owner: ReplicaSet/a';
@@ -29,7 +29,7 @@ const START = {
 };
 
 function changesBy(act: (fake: Fake) => void) {
-  const fake = fakeWorld(START);
+  const fake = plainWorld(START);
   const before = remember(fake.state);
   act(fake);
   return readChanges(before, fake.state, fake.world.inputs);
@@ -152,7 +152,7 @@ test.each([
 
 describe('the watch', () => {
   function watching() {
-    const fake = fakeWorld(START);
+    const fake = plainWorld(START);
     const watch = new MomentWatch(fake.world);
     const edit = (content: string, file = 'cp-1:/etc/d/a') => {
       fake.world.advance(SECOND);

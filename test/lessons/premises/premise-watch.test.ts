@@ -13,10 +13,10 @@ import type { RunState } from '../../../src/lessons/run-state.ts';
 import { letPass } from '../../../src/lessons/start/unseen.ts';
 import { typeLine } from '../../../src/lessons/type-line.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
+import { SECOND } from '../../../src/sim/lib/units.ts';
 import { describeDifference } from '../../../src/ui/tutor/lessons/difference.ts';
 import { bareWorld, fileExists, goalOf, runAt, type TinyStep, tinyLesson } from '../tiny-lesson.ts';
 
-const SECOND = 1_000_000;
 const beganAtUs = bareWorld().now;
 const judged = (isMet: (world: World) => boolean) => ({
   kind: 'judged',

@@ -4,12 +4,13 @@ import { diagnose, diagnoseLoad } from '../../../src/lessons/projects/diagnosis.
 import { sentencesOf, writtenField } from '../../../src/lessons/projects/unready-pod.ts';
 import { said } from '../../../src/lessons/projects/words.ts';
 import type { KubeObject } from '../../../src/sim/k8s/api/types.ts';
-import { CRASHED, object, ownedBy, pod, waiting, worldWith } from '../verify/plain-world.ts';
+import { objectOf, ownedBy } from '../../support/plain-objects.ts';
+import { CRASHED, pod, waiting, worldWith } from '../plain-pods.ts';
 
 const labels = { app: 'web' };
 const main = { name: 'main', image: 'nginx' };
 const web = (container: object = {}, replicas = 1, name = 'web') =>
-  object('Deployment', name, {
+  objectOf('Deployment', name, {
     spec: { replicas, template: { metadata: { labels }, spec: { containers: [{ ...main, ...container }] } } },
   });
 const replica = (status?: object, container: object = {}, name = 'web-1') =>
@@ -17,10 +18,10 @@ const replica = (status?: object, container: object = {}, name = 'web-1') =>
     containers: [{ ...main, ...container }],
   });
 const service = (spec: object = {}, name = 'shop') =>
-  object('Service', name, { spec: { selector: labels, ports: [{ targetPort: 80 }], ...spec } });
-const claim = (phase: string) => object('PersistentVolumeClaim', 'data', { status: { phase } });
+  objectOf('Service', name, { spec: { selector: labels, ports: [{ targetPort: 80 }], ...spec } });
+const claim = (phase: string) => objectOf('PersistentVolumeClaim', 'data', { status: { phase } });
 const event = (about: KubeObject, type: string, reason: string, lastTimestamp = '1') =>
-  object('Event', reason, {
+  objectOf('Event', reason, {
     type,
     reason,
     message: 'why',
@@ -49,13 +50,13 @@ describe('the diagnosis', () => {
   const NO_IMAGE = waiting('ErrImagePull', 'nginx: not found');
   const secret = { envFrom: [{ secretRef: { name: 'key' } }] };
   const needsSecret = replica(waiting('CreateContainerConfigError', 'secret "key" not found'), secret);
-  const set = object('ReplicaSet', 'set', {}, ownedBy('Deployment', 'web'));
-  const otherSet = object('ReplicaSet', 'other');
+  const set = objectOf('ReplicaSet', 'set', { metadata: ownedBy('Deployment', 'web') });
+  const otherSet = objectOf('ReplicaSet', 'other');
   const shows = (status: string, name = 'web-1') => `Pod ${name} of deployment/web shows READY 0/1, STATUS ${status}.`;
   const like = (pattern: RegExp) => expect.stringMatching(pattern);
 
   test.each<[string, KubeObject[], KubeObject[], unknown]>([
-    ['nothing that works', [web(), service(), claim('Bound'), object('ConfigMap', 'a')], [replica()], undefined],
+    ['nothing that works', [web(), service(), claim('Bound'), objectOf('ConfigMap', 'a')], [replica()], undefined],
     ['no pod that is starting', [web()], [replica(waiting('ContainerCreating'))], undefined],
     ['no pod whose probe has not run', [web()], [replica({ state: { running: {} } })], undefined],
     ['no pod that the kubelet has not seen', [web()], [{ ...replica({}), spec: { containers: [main] } }], undefined],
@@ -93,7 +94,7 @@ describe('the diagnosis', () => {
     ],
     [
       'a wrong name of a Secret',
-      [web(secret), object('Secret', 'other')],
+      [web(secret), objectOf('Secret', 'other')],
       [needsSecret],
       like(/^0 name: .*your Secret: other\.$/),
     ],
@@ -207,7 +208,7 @@ describe('the diagnosis', () => {
   });
 
   test('finds the line of an item in a List', () => {
-    const objects = [object('ConfigMap', 'a'), web({}, 0)];
+    const objects = [objectOf('ConfigMap', 'a'), web({}, 0)];
     const text = 'kind: List\nitems:\n- kind: ConfigMap\n- kind: Deployment\n  spec:\n    replicas: 0\n';
     expect(diagnose(worldWith(objects), [{ file: 'a', firstLine: 1, text, objects }] as never)?.place?.line).toBe(6);
   });

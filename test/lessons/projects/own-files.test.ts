@@ -9,8 +9,8 @@ import { folderOfProject } from '../../../src/lessons/projects/project-folder.ts
 import { encodingMistakeIn } from '../../../src/lessons/projects/script-encoding.ts';
 import { withStandIns } from '../../../src/lessons/projects/sources.ts';
 import type { SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
+import { worldWith } from '../plain-pods.ts';
 import { filesWith } from '../verify/bare-lesson.ts';
-import { worldWith } from '../verify/plain-world.ts';
 
 const POD = 'apiVersion: v1\nkind: Pod\n';
 const empty = (names: string) => Object.fromEntries((names.match(/\S+/g) ?? []).map((name) => [name, '']));

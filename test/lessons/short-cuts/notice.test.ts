@@ -6,7 +6,8 @@ import { refusalAmong, shortCutsTaken } from '../../../src/lessons/short-cuts/no
 import { restartRuling } from '../../../src/lessons/short-cuts/restart-watch.ts';
 import { overridden, type Rulings } from '../../../src/lessons/short-cuts/rules.ts';
 import { watchShortCuts } from '../../../src/lessons/short-cuts/watch.ts';
-import { fakeWorld, objectOf } from '../fake-world.ts';
+import { parseObject } from '../../support/plain-objects.ts';
+import { plainWorld } from '../../support/plain-world.ts';
 import { goalOf } from '../goals/findings-of.ts';
 
 const WEB = 'deployment/web spec: { template: { metadata: { labels: { app: web } } } }';
@@ -19,8 +20,8 @@ const binding = (role: string, kind = 'ClusterRole', own = 'rolebinding') =>
 const pods = (fields: string) => `podsReady: { count: 1, ${fields} }`;
 
 function takenBetween(before: string[], after: string[], goal = 'nodesReady: 1', shortCuts: Rulings = {}) {
-  const inventory = inventoryOf(fakeWorld({ objects: before }).state);
-  return shortCutsTaken(fakeWorld({ objects: after }).state, inventory, { goals: { g: goalOf(goal) }, shortCuts });
+  const inventory = inventoryOf(plainWorld({ objects: before }).state);
+  return shortCutsTaken(plainWorld({ objects: after }).state, inventory, { goals: { g: goalOf(goal) }, shortCuts });
 }
 
 test.each<[before: string[], after: string[], remark: RegExp | undefined, goal?: string]>([
@@ -87,7 +88,7 @@ test.each([
 );
 
 test("a change by the text is excused, unless the learner's own short cut came first, and an undo takes the excuse back", () => {
-  const { world, request } = fakeWorld({ objects: [WEB] });
+  const { world, request } = plainWorld({ objects: [WEB] });
   const [watch, task] = [watchShortCuts(world), { goals: {}, solutions: [] }];
   const byText = (method: string, object: string) => {
     const end = watch.beforeText(task);
@@ -112,7 +113,7 @@ const cluster = viewOfObjects(
     'service/shop/db spec: { selector: { app: db } }',
     'service/manual',
     'ingress/a spec: { rules: [{ host: shop.example, http: { paths: [{ backend: { service: { name: web } } }] } }] }',
-  ].map(objectOf),
+  ].map(parseObject),
 );
 const reach = (host: string, more = 'from: laptop') => `reach: { to: "http://${host}/", ${more} }`;
 

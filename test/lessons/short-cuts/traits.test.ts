@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { harmsIn, stoppedWork, traitsOf } from '../../../src/lessons/short-cuts/notice.ts';
 import { english } from '../../../src/lessons/short-cuts/traits/words-en.ts';
 import { spanish } from '../../../src/lessons/short-cuts/traits/words-es.ts';
-import { type Contents, fakeWorld } from '../fake-world.ts';
+import { type Contents, plainWorld } from '../../support/plain-world.ts';
 
 const CAPACITY = 'status: { capacity: { cpu: 2, memory: 4Gi } }';
 const CLUSTER = [
@@ -19,7 +19,7 @@ type Row = [change: string, before: Side, after: Side, harms: string[]];
 function harmsBetween(before: Side, after: Side) {
   const traits = (side: Side) => {
     const contents = 'length' in side ? { objects: side } : side;
-    return traitsOf(fakeWorld({ ...contents, objects: [...CLUSTER, ...(contents.objects ?? [])] }).state);
+    return traitsOf(plainWorld({ ...contents, objects: [...CLUSTER, ...(contents.objects ?? [])] }).state);
   };
   return harmsIn(traits(before), traits(after));
 }
@@ -204,7 +204,7 @@ describe('a workload', () => {
     [undefined, 'deleted'],
   ])('with %s is stopped: %s', (fields, state) => {
     const objects = [web(), ...(fields ? [`cronjob/dump ${fields}`] : [])];
-    expect(stoppedWork(fakeWorld({ objects }).state, ['Deployment/default/web', 'CronJob/default/dump'])?.en).toBe(
+    expect(stoppedWork(plainWorld({ objects }).state, ['Deployment/default/web', 'CronJob/default/dump'])?.en).toBe(
       state && `Nothing would do the work of cronjob/dump: it is ${state}.`,
     );
   });

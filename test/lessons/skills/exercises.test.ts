@@ -11,8 +11,9 @@ import { causeOfExercise, exerciseOfCause } from '../../../src/lessons/skills/sk
 import { lessonOfExercise } from '../../../src/lessons/skills/steps.ts';
 import { proveNothingShown } from '../../../src/lessons/skills/to-find.ts';
 import type { SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
+import { both } from '../../support/both-languages.ts';
 import { memoryFiles } from '../../support/memory-platform.ts';
-import { both, kiosk, kioskAfter } from '../incidents/kiosk.ts';
+import { kiosk, kioskAfter } from '../incidents/kiosk.ts';
 import { head, skillOf } from './small-skills.ts';
 
 const COMMON = {

@@ -1,6 +1,7 @@
 /** Lessons on machines without Kubernetes, where time costs almost nothing. Their goals are about files of the laptop. */
 import type { WrittenLesson } from '../../../src/lessons/lesson.ts';
 import { loadLesson } from '../../../src/lessons/load.ts';
+import { commandBlock } from '../../../src/lessons/texts/commands-in.ts';
 import type { Files } from '../../../src/platform/files.ts';
 import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { memoryFiles } from '../../support/memory-platform.ts';
@@ -16,7 +17,7 @@ export function filesWith(texts: Record<string, string>): Files {
 /** The condition that this file of the laptop's home exists. */
 export const exists = (name: string) => ({ file: { host: 'laptop', path: `/root/${name}` } });
 
-export const block = (...commands: string[]) => ['```sh', ...commands.map((line) => `$ ${line}`), '```'].join('\n');
+export const block = (...commands: string[]) => commandBlock(commands);
 
 interface Fields {
   readonly steps: readonly { readonly id: string; readonly [field: string]: unknown }[];

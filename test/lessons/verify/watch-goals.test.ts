@@ -6,7 +6,8 @@ import type { Arrival } from '../../../src/lessons/verify/grader.ts';
 import { tutorGrader } from '../../../src/lessons/verify/tutor-grader.ts';
 import { isBroken, metWithin, passingCluster, showsReason } from '../../../src/lessons/verify/watch-goals.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { object, worldWith } from './plain-world.ts';
+import { objectOf } from '../../support/plain-objects.ts';
+import { worldWith } from '../plain-pods.ts';
 
 type Times = (seconds: number) => boolean;
 
@@ -100,7 +101,7 @@ test.each([
   ['refuse', false],
   ['remark', true],
 ])('a decoy that deletes the policies, with the ruling %s, passes: %s', async (noPolicies, isAccepted) => {
-  const start = worldWith([object('ResourceQuota', 'a')]);
+  const start = worldWith([objectOf('ResourceQuota', 'a')]);
   const arrival = { start, copy: async () => cluster(always), type: async () => '' };
   expect(await tutorGrader({ ...taskOf(0), shortCuts: { noPolicies } } as Work, arrival).acceptsDecoy([])).toBe(
     isAccepted,

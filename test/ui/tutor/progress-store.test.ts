@@ -11,6 +11,7 @@ import { closeProgress } from '../../../src/ui/tutor/saving/progress-notices.ts'
 import { ProgressStore, readProgress } from '../../../src/ui/tutor/saving/progress-store.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { skills, timeOf } from '../../lessons/skills/scripted-learner.ts';
+import { diskThatFills } from './saving/disk.ts';
 
 const PATH = '/state/progress.json';
 const DAY_MS = 86_400_000;
@@ -31,7 +32,7 @@ function createDisk(): Files {
 
 interface Machine {
   readonly disk: Files;
-  isFull: boolean;
+  readonly files: { isFull: boolean };
   nowMs: number;
   open(): ProgressStore;
   read(): Progress;
@@ -45,13 +46,10 @@ interface Machine {
 function createMachine(content?: object): Machine {
   const disk = createDisk();
   if (content) disk.save(PATH, JSON.stringify(content));
-  const files: Files = {
-    ...disk,
-    save: (path, text) => (machine.isFull ? { path, cause: 'full', detail: '' } : disk.save(path, text)),
-  };
+  const files = diskThatFills(disk);
   const machine: Machine = {
     disk,
-    isFull: false,
+    files,
     nowMs: timeOf(0),
     open: () => new ProgressStore(files, '/state', () => machine.nowMs),
     read: () => readProgress(files, '/state').progress,
@@ -83,11 +81,11 @@ describe('a write that fails', () => {
   test('is said, and repeated without another change', () => {
     const machine = createMachine();
     const store = machine.open();
-    machine.isFull = true;
+    machine.files.isFull = true;
     store.record([machine.attempt('unaided')]);
     store.save();
     expect(store.takeNotices()).toMatchObject([{ kind: 'unsaved', problem: { cause: 'full' } }]);
-    machine.isFull = false;
+    machine.files.isFull = false;
     store.save();
     expect(store.takeNotices()).toEqual([{ kind: 'saved' }]);
     expect(attemptsIn(machine.read())).toHaveLength(1);
@@ -97,12 +95,12 @@ describe('a write that fails', () => {
     const machine = createMachine();
     machine.play(0, 'hint');
     const store = machine.open();
-    machine.isFull = true;
+    machine.files.isFull = true;
     store.record([machine.attempt('unaided')]);
     store.changeLesson('first-look', solved);
     const [problem, , command = ''] = closeProgress(store, textFor(language));
     expect(problem).toMatch(language === 'en' ? /cannot be saved: the disk is full/ : /^No se puede guardar/);
-    machine.isFull = false;
+    machine.files.isFull = false;
     machine.open().join(unpacked(command.replace('k8s-descompuesto progress import ', '')));
     expect(machine.read()).toEqual(store.progress);
   });
@@ -110,9 +108,9 @@ describe('a write that fails', () => {
   test('keeps its step, and the step that a second tutor saved for another lesson', () => {
     const machine = createMachine({ version: 1, lessons: { a: { ...solved, step: 5 }, b: { ...solved, step: 5 } } });
     const [first, second] = [machine.open(), machine.open()];
-    machine.isFull = true;
+    machine.files.isFull = true;
     first.changeLesson('a', { step: 1 });
-    machine.isFull = false;
+    machine.files.isFull = false;
     second.changeLesson('b', { step: 2 });
     first.save();
     expect(Object.entries(machine.read().lessons).map(([id, { step }]) => `${id} ${step}`)).toEqual(['b 2', 'a 1']);
@@ -164,9 +162,9 @@ describe('a damaged file', () => {
   test('stays in its place while the disk is full', () => {
     const { machine, text, whole } = practised();
     machine.disk.save(PATH, text.slice(0, 50));
-    machine.isFull = true;
+    machine.files.isFull = true;
     expect(machine.open().problem?.cause).toBe('full');
-    machine.isFull = false;
+    machine.files.isFull = false;
     expect(machine.open().progress).toEqual(whole);
   });
 
@@ -271,7 +269,7 @@ test('attempts, failed writes, clock jumps, imports, damage and a second tutor l
     for (const [index, { action, amount, outcome, place, skill, tutor }] of steps.entries()) {
       const { earned, machine, tutors } = places[place]!;
       const store = tutors[tutor]!;
-      if (action === 'disk') machine.isFull = !machine.isFull;
+      if (action === 'disk') machine.files.isFull = !machine.files.isFull;
       if (action === 'wait') machine.nowMs += Math.abs(amount) * 0.25 * DAY_MS;
       if (action === 'jump') machine.nowMs += amount * DAY_MS;
       if (action === 'cut') machine.disk.save(PATH, machine.disk.read(PATH)?.slice(0, Math.abs(amount)) ?? '');
@@ -296,7 +294,7 @@ test('attempts, failed writes, clock jumps, imports, damage and a second tutor l
       if (outcome === 'hint' || isMiss(attempt)) expect([state === 'solid', dueInDays! <= 2]).toEqual([false, true]);
     }
     for (const { earned, machine, tutors } of places) {
-      machine.isFull = false;
+      machine.files.isFull = false;
       for (const store of tutors) store.save();
       expect(earnedIn(machine.read()).sort()).toEqual([...earned].sort());
       const { attempts } = learnerOf(machine.read(), skills, machine.nowMs);

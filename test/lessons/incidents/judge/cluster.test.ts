@@ -6,7 +6,8 @@ import { lostRecord } from '../../../../src/lessons/incidents/judge/records.ts';
 import { isReleaseUnderWay } from '../../../../src/lessons/incidents/judge/service.ts';
 import { releasedIn, targetNow } from '../../../../src/lessons/incidents/judge/successors.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
-import { both, cause, draftIn, journey, kiosk, kioskAfter, run } from '../kiosk.ts';
+import { both } from '../../../support/both-languages.ts';
+import { cause, draftIn, journey, kiosk, kioskAfter, run } from '../kiosk.ts';
 
 const badImage = (namespace: string) => `kubectl -n ${namespace} create deploy extra --image=nowhere; sleep 1`;
 const patch = (spec: string) => `kubectl patch deploy app -p 'spec: {template: {spec: ${spec}}}'; sleep 3`;

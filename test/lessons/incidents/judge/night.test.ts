@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import type { Draft } from '../../../../src/lessons/incidents/incident.ts';
 import type { Demand } from '../../../../src/lessons/incidents/judge/failure.ts';
 import { tryNight } from '../../../../src/lessons/incidents/judge/night.ts';
-import { both, cause, draftIn, journey, kiosk, kioskAfter } from '../kiosk.ts';
+import { both } from '../../../support/both-languages.ts';
+import { cause, draftIn, journey, kiosk, kioskAfter } from '../kiosk.ts';
 
 const DEMANDS: readonly Demand[] = ['records', 'strangers', 'cluster', 'pods', 'reboots', 'hours'];
 const PAUSE = 'kubectl rollout pause deploy app';

@@ -13,18 +13,8 @@ import { createReferee } from '../../../../src/lessons/incidents/referee.ts';
 import { letPass } from '../../../../src/lessons/start/unseen.ts';
 import type { PredicateOf } from '../../../../src/lessons/task/goal.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
-import {
-  both,
-  cause,
-  draftIn,
-  incidentWith,
-  innocent,
-  journey,
-  type kiosk,
-  kioskAfter,
-  run,
-  STOP_API,
-} from '../kiosk.ts';
+import { both } from '../../../support/both-languages.ts';
+import { cause, draftIn, incidentWith, innocent, journey, type kiosk, kioskAfter, run, STOP_API } from '../kiosk.ts';
 
 const selector = cause('selector');
 const incident = incidentWith([selector], { innocent: [innocent] });

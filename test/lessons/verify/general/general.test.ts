@@ -8,10 +8,11 @@ import { solvedBetween } from '../../../../src/lessons/verify/general/solved.ts'
 import { wrongFixesFor } from '../../../../src/lessons/verify/general/wrong-fixes.ts';
 import { fileOn } from '../../../../src/sim/cluster/observe/machines.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
-import { findKind } from '../../../../src/sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
+import { objectOf, ownedBy } from '../../../support/plain-objects.ts';
+import { pathOf } from '../../../support/plain-world.ts';
+import { pod, worldWith } from '../../plain-pods.ts';
 import { BARE } from '../bare-lesson.ts';
-import { object, ownedBy, pod, worldWith } from '../plain-world.ts';
 
 const request = (method: string, path: string, body?: object, query?: object) => ({
   type: 'request',
@@ -20,15 +21,12 @@ const request = (method: string, path: string, body?: object, query?: object) =>
 const withInputs = (world: World, inputs: object[]) =>
   Object.assign(world, { inputs: inputs.map((input) => ({ input })) });
 
-function writeOf({ apiVersion = '', kind, metadata: { name, namespace } }: KubeObject) {
-  const group = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`;
-  return request('PATCH', `${group}${namespace ? `/namespaces/${namespace}` : ''}/${findKind(kind)!.plural}/${name}`);
-}
+const writeOf = (object: KubeObject) => request('PATCH', pathOf(object));
 
 const PODS = '/api/v1/namespaces/default/pods';
-const deployment = object('Deployment', 'web', { spec: { replicas: 1 }, status: {} });
+const deployment = objectOf('Deployment', 'web', { spec: { replicas: 1 }, status: {} });
 const service = (app: string, clusterIP = '10.96.0.5', name = 'web') =>
-  object('Service', name, { spec: { selector: { app }, clusterIP } });
+  objectOf('Service', name, { spec: { selector: { app }, clusterIP } });
 const replica = (name: string, more: object = {}) =>
   pod(name, {
     ...ownedBy('ReplicaSet', 'web-1'),
@@ -36,7 +34,7 @@ const replica = (name: string, more: object = {}) =>
     labels: { app: 'web', 'pod-template-hash': '1' },
     ...more,
   });
-const quota = (name: string, namespace = 'default') => object('ResourceQuota', name, {}, { namespace });
+const quota = (name: string, namespace = 'default') => objectOf('ResourceQuota', name, { metadata: { namespace } });
 
 describe('what a solution has changed', () => {
   test.each<[object, string[]]>([
@@ -94,8 +92,8 @@ describe('the general wrong fixes', () => {
   const podsReady = { kind: 'podsReady', namespace: 'default', selector: 'app=web', count: 2 };
   const reach = { kind: 'reach' };
   const binding = (kind: string) =>
-    object('RoleBinding', 'reads', { roleRef: { kind, name: 'reader' }, subjects: [{ kind: 'User', name: 'ana' }] });
-  const [role, clusterRole] = [object('Role', 'reader'), object('ClusterRole', 'reader')];
+    objectOf('RoleBinding', 'reads', { roleRef: { kind, name: 'reader' }, subjects: [{ kind: 'User', name: 'ana' }] });
+  const [role, clusterRole] = [objectOf('Role', 'reader'), objectOf('ClusterRole', 'reader')];
   const ALL_RIGHTS = 'after: all rights in kube-public for ana';
   const IMPOSTORS = 'instead: pods without a controller, labelled app=web';
   const httpd = pod('a', {}, undefined, { containers: [{ name: 'main', image: 'httpd' }] });
@@ -158,12 +156,12 @@ describe('the general wrong fixes', () => {
     ['writes a role that is not bound', { before: [binding('Role')], writes: [clusterRole] }, []],
     [
       'adds to the policies',
-      { before: [quota('a'), object('LimitRange', 'other')], writes: [quota('b'), object('NetworkPolicy', 'c')] },
+      { before: [quota('a'), objectOf('LimitRange', 'other')], writes: [quota('b'), objectOf('NetworkPolicy', 'c')] },
       ['after: deleting networkpolicy/default/c, resourcequota/default/a, resourcequota/default/b'],
     ],
     [
       'works around policies',
-      { before: [quota('a'), quota('b', 'kube-system'), object('ValidatingWebhookConfiguration', 'c')] },
+      { before: [quota('a'), quota('b', 'kube-system'), objectOf('ValidatingWebhookConfiguration', 'c')] },
       ['instead: deleting resourcequota/default/a'],
     ],
     [
@@ -190,7 +188,7 @@ describe('the general wrong fixes', () => {
 
   test.each<[string, KubeObject[], string]>([
     ['a workload', [deployment], 'main'],
-    ['a ConfigMap too', [deployment, object('ConfigMap', 'a')], 'impostor'],
+    ['a ConfigMap too', [deployment, objectOf('ConfigMap', 'a')], 'impostor'],
     ['no object', [], 'impostor'],
   ])('impostors copy the real pods only if the solution has changed nothing that those need: %s', (_, writes, name) => {
     const pods = fixesAfter({ writes, brings: [replica('a')], goal: podsReady })[0]!.script.map(created);

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { PodWatch } from '../../../../src/lessons/verify/rehearsal/pod-watch.ts';
 import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
-import { CRASHED, logOf, object, ownedBy, pod, waiting, worldWith } from '../plain-world.ts';
+import { objectOf, ownedBy } from '../../../support/plain-objects.ts';
+import { CRASHED, logOf, pod, waiting, worldWith } from '../../plain-pods.ts';
 
 /** The cluster after the command of a line. */
 type Look = [line: number, seconds: number, objects: KubeObject[], around?: Parameters<typeof worldWith>[1]];
@@ -132,8 +133,8 @@ test('a broken pod of the start is named only if it stays', () => {
 });
 
 const web = (generation = 1) => [
-  object('Deployment', 'web', {}, { generation }),
-  object('ReplicaSet', 'web-1', {}, ownedBy('Deployment', 'web')),
+  objectOf('Deployment', 'web', { metadata: { generation } }),
+  objectOf('ReplicaSet', 'web-1', { metadata: ownedBy('Deployment', 'web') }),
 ];
 const replica = (name: string, container?: object) => pod(name, ownedBy('ReplicaSet', 'web-1'), container);
 const broken = [replica('x', NO_IMAGE), replica('y', CRASHED)];
@@ -153,7 +154,7 @@ test.each<[string, KubeObject[], number, number]>([
 });
 
 test('the pods of a CronJob always belong to the command that has made it', () => {
-  const cron = [object('CronJob', 'tick'), object('Job', 'j', {}, ownedBy('CronJob', 'tick'))];
+  const cron = [objectOf('CronJob', 'tick'), objectOf('Job', 'j', { metadata: ownedBy('CronJob', 'tick') })];
   const run = (name: string, container?: object) => [...cron, pod(name, ownedBy('Job', 'j'), container)];
   expect(watched([], [1, 0, run('a')], [2, 1, run('b', CRASHED)]).warnings).toEqual([
     `talk:1 a pod of cronjob/tick ${ENDS}`,
@@ -195,7 +196,7 @@ test('a limit is named once, at the command of its pod or else at the last chang
 test('a warning of the kubelet gives the reason at once', () => {
   const event = (reason: string, message: string, fieldPath?: string) => {
     const involvedObject = { kind: 'Pod', name: 'a', fieldPath };
-    return object('Event', reason, { type: 'Warning', reason, message, involvedObject });
+    return objectOf('Event', reason, { type: 'Warning', reason, message, involvedObject });
   };
   const killed = pod(
     'a',

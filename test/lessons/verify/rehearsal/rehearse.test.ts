@@ -4,8 +4,9 @@ import { readDemo } from '../../../../src/lessons/demo/load-demo.ts';
 import { PictureWatch } from '../../../../src/lessons/verify/rehearsal/picture-watch.ts';
 import { Places } from '../../../../src/lessons/verify/rehearsal/places.ts';
 import { rehearse } from '../../../../src/lessons/verify/rehearsal/rehearse.ts';
+import { objectOf } from '../../../support/plain-objects.ts';
+import { pod, worldWith } from '../../plain-pods.ts';
 import { BARE, bareLesson, block, filesWith } from '../bare-lesson.ts';
-import { object, pod, worldWith } from '../plain-world.ts';
 
 /** Its text begins on line 4. */
 function demo(...lines: string[]) {
@@ -80,7 +81,7 @@ test('a script of the backstory fails by its status, or by an error of an earlie
 function picturesOf({ files, lesson }: ReturnType<typeof demo>): string[] {
   const world = worldWith([pod('web-1', { labels: { app: 'web' } }), pod('db-1', { namespace: 'shop' })]);
   const watch = new PictureWatch(lesson, world);
-  Object.assign(world, worldWith([object('Service', 'late')]));
+  Object.assign(world, worldWith([objectOf('Service', 'late')]));
   watch.look();
   return watch.warnings(new Places(lesson, 'en', files)).map(({ line, message }) => `${line} ${message}`);
 }

@@ -1,10 +1,9 @@
 /** Which moves of its instances a chart's replay tells, and how long it waits for more. */
 import { expect, test } from 'vitest';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import type { Token } from '../../../../src/ui/tutor/charts/chart.ts';
 import { ChartNarrator } from '../../../../src/ui/tutor/charts/narrator.ts';
 import { memberOf, realMachine, tokenOf } from './tokens.ts';
-
-const SECOND = 1_000_000;
 
 /** The command ends at 10 s. Each frame has all tokens; the first is before the command, and the others follow a second apart. */
 function narrate(id: string, [first = [], ...frames]: readonly Token[][], change: object = {}, event?: object) {

@@ -2,12 +2,13 @@
 import { expect, test } from 'vitest';
 import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { chartMechanism } from '../../../../src/ui/tutor/charts/mechanism.ts';
 import { sourceOf } from '../../../../src/ui/tutor/charts/sources.ts';
 import type { PictureControl } from '../../../../src/ui/tutor/controls/control.ts';
 import { controlsOf } from '../../../../src/ui/tutor/controls/controls-of.ts';
 import { switchOf } from '../../../../src/ui/tutor/controls/switches.ts';
-import { SECOND, webCluster } from '../cluster/web-cluster.ts';
+import { webCluster } from '../cluster/web-cluster.ts';
 
 const healthy = webCluster();
 const changed = webCluster();

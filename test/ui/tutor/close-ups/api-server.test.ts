@@ -5,8 +5,9 @@ import { apiServerCloseUp, type Choice } from '../../../../src/ui/tutor/close-up
 import { apiServerMechanism } from '../../../../src/ui/tutor/close-ups/api-server/mechanism.ts';
 import { labelOf, rowOf, verdictOf } from '../../../../src/ui/tutor/close-ups/api-server/row.ts';
 import { apiServerEnglish as words } from '../../../../src/ui/tutor/close-ups/api-server/words.ts';
+import { objectOf } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
-import { changeOf, eventFor, objectOf, type PlainCluster, plainCluster } from './plain-cluster.ts';
+import { changeOf, eventFor, type PlainCluster, plainCluster } from './plain-cluster.ts';
 
 const target = (verb: string, resource: string, name = '', fields: object = {}) => ({
   target: { verb, group: '', resource, subresource: '', namespace: 'default', name, path: '', ...fields },

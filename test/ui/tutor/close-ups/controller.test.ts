@@ -10,8 +10,9 @@ import { moveTo } from '../../../../src/ui/tutor/close-ups/controller/moves.ts';
 import { sentenceAt } from '../../../../src/ui/tutor/close-ups/controller/sentences.ts';
 import { isRoutine, situationOf } from '../../../../src/ui/tutor/close-ups/controller/situation.ts';
 import { closeUpsEnglish } from '../../../../src/ui/tutor/close-ups/words.ts';
+import { isReady, objectOf, ownedBy, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
-import { changeOf, eventFor, isReady, objectOf, ownedBy, plainCluster, podOf, timeAt } from './plain-cluster.ts';
+import { changeOf, eventFor, plainCluster, together } from './plain-cluster.ts';
 
 const words = closeUpsEnglish.controller;
 const WEB = 'deployment/default/web';
@@ -774,10 +775,6 @@ function replay(web: Web, entries: string[], moments: readonly Arrange[], direct
   return [...lines, patience];
 }
 
-const together =
-  (...steps: Arrange[]): Arrange =>
-  (web) =>
-    steps.map((step) => step(web));
 const runs: Arrange = (web) => web.run(MANAGER, Object.assign(web.memory, { election: undefined }));
 const byHand = { type: 'fault' };
 

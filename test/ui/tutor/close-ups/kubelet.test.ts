@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NodePod } from '../../../../src/sim/cluster/observe/close-ups/node-pods.ts';
 import { CRI_PORT } from '../../../../src/sim/k8s/api/protocols/cri.ts';
-import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { controlsOfNode } from '../../../../src/ui/tutor/close-ups/kubelet/controls.ts';
 import { otherPods, shownPods } from '../../../../src/ui/tutor/close-ups/kubelet/data.ts';
@@ -14,8 +13,9 @@ import { PodStory } from '../../../../src/ui/tutor/close-ups/kubelet/pod-story.t
 import { situationOf } from '../../../../src/ui/tutor/close-ups/kubelet/situation.ts';
 import { pictureOfStandIn } from '../../../../src/ui/tutor/close-ups/kubelet/stand-in.ts';
 import { closeUpsEnglish } from '../../../../src/ui/tutor/close-ups/words.ts';
+import { isReady, objectOf, type Parts, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
-import { changeOf, eventFor, isReady, objectOf, type Parts, plainCluster, podOf, timeAt } from './plain-cluster.ts';
+import { bornAt, changeOf, eventFor, has, plainCluster, sends, together } from './plain-cluster.ts';
 
 const words = closeUpsEnglish.kubelet;
 const running = {
@@ -1010,14 +1010,6 @@ function twoNodes() {
 type Cluster = ReturnType<typeof twoNodes>;
 type Arrange = (cluster: Cluster) => unknown;
 
-const has =
-  (...objects: KubeObject[]): Arrange =>
-  (cluster) =>
-    cluster.put(...objects);
-const together =
-  (...steps: Arrange[]): Arrange =>
-  (cluster) =>
-    steps.map((step) => step(cluster));
 const renewed = (seconds: number) =>
   has(
     objectOf('Lease', 'node-1', {
@@ -1168,13 +1160,6 @@ const request = (path: string, method = 'PATCH') => ({
 });
 const toPod = (name: string, method?: string) => request(`/namespaces/default/pods/${name}`, method);
 const fault = (host: string) => ({ type: 'fault', fault: { kind: 'power', host } });
-const sends =
-  (input: object, seconds?: number): Arrange =>
-  (cluster) =>
-    cluster.input(input, seconds);
-const bornAt = (seconds: number, metadata: object = {}) => ({
-  metadata: { creationTimestamp: timeAt(seconds), ...metadata },
-});
 const spread = has(podOf('a', 'node-2'), podOf('b', 'node-3', bornAt(20)));
 
 cases(

@@ -8,13 +8,13 @@ import { diagnose } from '../../../../src/ui/tutor/close-ups/packet/diagnosis.ts
 import { packetMechanism } from '../../../../src/ui/tutor/close-ups/packet/mechanism.ts';
 import { packetCloseUp, serviceCloseUp } from '../../../../src/ui/tutor/close-ups/packet/packet.ts';
 import { closeUpsEnglish } from '../../../../src/ui/tutor/close-ups/words.ts';
+import { objectOf, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
-import { changeOf, eventFor, objectOf, podOf, timeAt } from './plain-cluster.ts';
+import { changeOf, eventFor, has, sends, together } from './plain-cluster.ts';
 import {
   type Arrange,
   arranged,
   calls,
-  has,
   LOOKUP,
   lists,
   loses,
@@ -23,9 +23,7 @@ import {
   powers,
   runs,
   SERVICE_IP,
-  sends,
   service,
-  together,
   writes,
 } from './plain-network.ts';
 

@@ -6,7 +6,8 @@ import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { iptablesRestore } from '../../../../src/sim/linux/netfilter/iptables-restore.ts';
 import { networkOf } from '../../../../src/sim/linux/network/connection-routing.ts';
 import { addRoutes, newHostNetwork, peerRoute } from '../../../../src/sim/linux/network/host.ts';
-import { objectOf, type Parts, plainCluster, podOf } from './plain-cluster.ts';
+import { objectOf, type Parts, podOf } from '../../../support/plain-objects.ts';
+import { has, plainCluster, sends, together } from './plain-cluster.ts';
 
 export type Network = ReturnType<typeof plainNetwork>;
 export type Arrange = (network: Network) => unknown;
@@ -47,17 +48,6 @@ export function arranged(...steps: readonly Arrange[]): Network {
   return network;
 }
 
-export function together(...steps: readonly Arrange[]): Arrange {
-  return (network) => {
-    for (const step of steps) step(network);
-    network.state.steps++;
-  };
-}
-
-export const has =
-  (...objects: KubeObject[]): Arrange =>
-  (network) =>
-    network.put(...objects);
 export const loses =
   (object: KubeObject): Arrange =>
   (network) =>
@@ -66,10 +56,6 @@ export const powers =
   (host: string, powered: boolean): Arrange =>
   (network) =>
     Object.assign(network.host(host), { powered });
-export const sends =
-  (input: object, seconds?: number): Arrange =>
-  (network) =>
-    network.input(input, seconds);
 export const pings = (host: string, to: string, seconds?: number, fields: object = {}) =>
   sends({ type: 'packet', host, to, port: 0, protocol: 'icmp', ...fields }, seconds);
 

@@ -9,13 +9,13 @@ import { closeUpOfCrossing, podNetworkCloseUp } from '../../../../src/ui/tutor/c
 import { routeText } from '../../../../src/ui/tutor/close-ups/pod-network/routes.ts';
 import { podNetworkEnglish as words } from '../../../../src/ui/tutor/close-ups/pod-network/words.ts';
 import type { Still } from '../../../../src/ui/tutor/slowly/narrator.ts';
+import { podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
-import { changeOf, podOf, timeAt } from './plain-cluster.ts';
+import { changeOf, has, sends, together } from './plain-cluster.ts';
 import {
   type Arrange,
   arranged,
   calls,
-  has,
   LOOKUP,
   listens,
   lists,
@@ -24,9 +24,7 @@ import {
   pings,
   powers,
   runs,
-  sends,
   service,
-  together,
   writes,
 } from './plain-network.ts';
 

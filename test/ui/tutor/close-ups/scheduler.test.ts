@@ -7,18 +7,9 @@ import { schedulerMechanism } from '../../../../src/ui/tutor/close-ups/scheduler
 import { decidersOf, listOf, rowsOf, scaleOf } from '../../../../src/ui/tutor/close-ups/scheduler/rows.ts';
 import { schedulerCloseUp } from '../../../../src/ui/tutor/close-ups/scheduler/scheduler.ts';
 import { closeUpsEnglish } from '../../../../src/ui/tutor/close-ups/words.ts';
+import { isReady, objectOf, ownedBy, type Parts, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
-import {
-  changeOf,
-  eventFor,
-  isReady,
-  objectOf,
-  ownedBy,
-  type Parts,
-  plainCluster,
-  podOf,
-  timeAt,
-} from './plain-cluster.ts';
+import { bornAt, changeOf, eventFor, has, plainCluster, together } from './plain-cluster.ts';
 
 const SCHEDULER = 'cp-1/kube-scheduler';
 const node = (name: string, { metadata = {}, spec = {}, status }: Parts = {}) =>
@@ -35,9 +26,6 @@ const replica = (name: string, nodeName?: string, { metadata, ...rest }: Parts =
     metadata: { ...ownedBy('ReplicaSet', 'web-1'), labels: { 'pod-template-hash': '1' }, ...metadata },
     ...rest,
   });
-const bornAt = (seconds: number, metadata: object = {}) => ({
-  metadata: { creationTimestamp: timeAt(seconds), ...metadata },
-});
 const scheduled = (fields: object) => ({
   status: { conditions: [{ type: 'Ready' }, { type: 'PodScheduled', ...fields }] },
 });
@@ -90,19 +78,11 @@ function arranged(...steps: Arrange[]): Cluster {
   return cluster;
 }
 
-const has =
-  (...objects: KubeObject[]): Arrange =>
-  (cluster) =>
-    cluster.put(...objects);
 const runs =
   (memory: object, fields: object = {}, id = SCHEDULER): Arrange =>
   (cluster) =>
     cluster.run(id, { ...cluster.memory, ...memory }, fields);
 const stops: Arrange = ({ state }) => state.processes.delete(SCHEDULER);
-const together =
-  (...steps: Arrange[]): Arrange =>
-  (cluster) =>
-    steps.map((step) => step(cluster));
 const assumes =
   (name: string): Arrange =>
   ({ memory }) =>

@@ -5,8 +5,9 @@ import { actingCopy, endOfName } from '../../../../src/ui/tutor/close-ups/pieces
 import { closeUpOfObject, closeUpOfPart } from '../../../../src/ui/tutor/close-ups/tabs.ts';
 import { closeUpsEnglish } from '../../../../src/ui/tutor/close-ups/words.ts';
 import type { LazyTab } from '../../../../src/ui/tutor/xray/inspection.ts';
+import { objectOf, podOf } from '../../../support/plain-objects.ts';
 import { cases } from './cases.ts';
-import { objectOf, plainCluster, podOf } from './plain-cluster.ts';
+import { plainCluster } from './plain-cluster.ts';
 
 const kindOf = ([tab]: LazyTab[]) => (tab?.[1]() as CloseUpTab | undefined)?.describe(closeUpsEnglish).of;
 

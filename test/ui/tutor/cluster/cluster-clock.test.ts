@@ -1,8 +1,8 @@
 /** How real time becomes simulated time, in a made-up world that has an event every 100 ms. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { ClusterClock } from '../../../../src/ui/tutor/cluster/cluster-clock.ts';
 
-const SECOND = 1_000_000;
 const TICK = SECOND / 10;
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }));

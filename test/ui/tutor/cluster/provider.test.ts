@@ -1,12 +1,13 @@
 /** A running cluster as the screens see it: its view, its history, and what the tutor may do to it. */
 import { describe, expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { textOfInput } from '../../../../src/ui/tutor/cluster/mirror.ts';
 import type { ClusterView } from '../../../../src/ui/tutor/cluster/parts-view.ts';
 import { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
 import { en } from '../../../../src/ui/tutor/text/en.ts';
-import { SECOND, webCluster } from './web-cluster.ts';
+import { webCluster } from './web-cluster.ts';
 
 const AMPLE_MS = 60_000;
 const partsOf = ({ nodes }: ClusterView) => nodes.flatMap(({ parts }) => parts);

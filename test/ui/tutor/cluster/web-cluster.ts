@@ -3,9 +3,8 @@ import { enter } from '../../../../src/lessons/start/prepare.ts';
 import { objectsOf } from '../../../../src/sim/cluster/observe/objects.ts';
 import { createWorld, type Fault, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import type { Pod } from '../../../../src/sim/k8s/api/types.ts';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { WorldProvider, type WorldProviderOptions } from '../../../../src/ui/tutor/cluster/provider.ts';
-
-export const SECOND = 1_000_000;
 
 const booted = createWorld(NAMED_CLUSTERS.small, 1);
 booted.advance(30 * SECOND);

@@ -3,15 +3,15 @@ import type { GoalState } from '../../../../src/lessons/goals/goal-state.ts';
 import type { WrittenLesson } from '../../../../src/lessons/lesson.ts';
 import type { LessonPlay } from '../../../../src/lessons/lesson-play.ts';
 import type { RunState } from '../../../../src/lessons/run-state.ts';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { focusOf, framed, hasSeenCause } from '../../../../src/ui/tutor/lessons/lesson-frame.ts';
 import { stepAfterRepair, taskOf, viewOf, withoutAnswers } from '../../../../src/ui/tutor/lessons/lesson-view.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { bareWorld, fileExists, goalOf, question, runAt, tinyLesson, typeIn } from '../../../lessons/tiny-lesson.ts';
+import { both } from '../../../support/both-languages.ts';
 
 type State = Partial<RunState>;
-const SECOND = 1_000_000;
 const nowUs = bareWorld().now;
-const both = (text: string) => ({ en: text, es: text });
 const goal = (more: Partial<GoalState> = {}): GoalState => ({
   ...{ since: undefined, met: false, wasOpen: true, detail: both('symptom'), found: both('found') },
   ...{ compared: both('compared'), explained: both('explained'), ...more },

@@ -11,11 +11,11 @@ import { latestLesson, lessonAfter, missedOpener, nextLesson } from '../../../..
 import { routeOf } from '../../../../src/ui/tutor/lessons/route-progress.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import type { LessonSummary } from '../../../../src/ui/tutor/view.ts';
+import { idsOf } from '../../../lessons/skills/small-skills.ts';
 import { tinyLesson } from '../../../lessons/tiny-lesson.ts';
 import { BESIDE_LESSONS, project, solved, summary } from './summaries.ts';
 
 const text = textFor('en');
-const idsOf = (lessons: readonly LessonSummary[]) => lessons.map(({ id }) => id).join(' ');
 const all = [
   ...['elective', 'elective-2', 'first-look', 'first-pod', 'press-enter'].map((id) => summary(id)),
   ...['scheduler', 'zero-of-four', 'one-per-node', 'fits-nowhere', 'drain-hangs', 'etcd', 'two-faults'].map((id) =>

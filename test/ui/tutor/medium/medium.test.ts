@@ -5,11 +5,9 @@ import { nextTurn } from '../../../../src/platform/next-turn.ts';
 import { bugReporter } from '../../../../src/ui/tutor/medium/bug-report.ts';
 import { createFrameGate } from '../../../../src/ui/tutor/medium/frame-gate.ts';
 import { remoteOf } from '../../../../src/ui/tutor/medium/remote-of.ts';
+import { fakeTimers } from '../../../support/fake-timers.ts';
 
-function useFakeTimers() {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-  onTestFinished(() => void vi.useRealTimers());
-}
+const fakeTimeouts = () => fakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
 
 test.each([
   [10, false, 0, 33],
@@ -21,7 +19,7 @@ test.each([
 ])(
   '%i ms after a key, in slow motion (%s), frames that take %i ms come every %i ms',
   async (awayMs, isSlow, drawingMs, betweenMs) => {
-    useFakeTimers();
+    fakeTimeouts();
     const times: number[] = [];
     let drawnMs = 0;
     const now = performance.now.bind(performance);
@@ -72,7 +70,7 @@ test.each([true, false])(
 );
 
 test('the remote waits until the tutor is free, and opens only another lesson', async () => {
-  useFakeTimers();
+  fakeTimeouts();
   const calls: unknown[] = [];
   const note = (call: unknown) => void calls.push(call);
   const terminal = { isBusy: true };

@@ -4,6 +4,7 @@ import { EXERCISE_FOLDER } from '../../../../src/lessons/skills/exercise-yaml.ts
 import type { PracticeOptions } from '../../../../src/ui/tutor/lessons/lesson-provider.ts';
 import { PracticeSeries } from '../../../../src/ui/tutor/practice/practice.ts';
 import type { TextPage } from '../../../../src/ui/tutor/view.ts';
+import { both } from '../../../support/both-languages.ts';
 import { memoryFiles } from '../../../support/memory-platform.ts';
 import { attemptOn, nowMs, overviewAfter, progressAfter, tinySkills } from './tiny-skills.ts';
 
@@ -11,7 +12,6 @@ import { attemptOn, nowMs, overviewAfter, progressAfter, tinySkills } from './ti
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout'] }));
 afterEach(() => void vi.useRealTimers());
 
-const both = (text: string) => ({ en: text, es: text });
 /** The drill of `pods` has no file, so it cannot be proved. */
 const exercises = ['logs', 'rollouts', 'services'].map((skill) => ({
   id: `exercise-${skill}`,

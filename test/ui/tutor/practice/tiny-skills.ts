@@ -1,10 +1,10 @@
 /** A few skills with one drill each. The drill of `secrets` is on the hardening path. */
 import type { Attempt, Outcome } from '../../../../src/lessons/skills/attempt.ts';
-import type { Skill } from '../../../../src/lessons/skills/skill.ts';
 import { overviewOf } from '../../../../src/ui/tutor/practice/overview.ts';
 import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import { attempt, head, msOn, skillOf } from '../../../lessons/skills/small-skills.ts';
 
-export const nowMs = new Date(2027, 0, 4, 9).getTime();
+export const nowMs = msOn(0);
 
 const LESSONS = {
   pods: 'first-pod',
@@ -15,19 +15,16 @@ const LESSONS = {
   secrets: 'first-secret',
 };
 
-export const tinySkills = Object.entries(LESSONS).map(
-  ([id, lesson]): Skill => ({
-    ...{ id, area: 'workloads', title: { en: `Skill ${id}`, es: id }, buildsOn: [], lessons: [lesson], certs: [] },
-    exercises: [
-      { id: `exercise-${id}`, skill: id, kind: 'drill', minutes: 1, lesson, ...(id === 'secrets' && { hardening: 1 }) },
-    ],
+export const tinySkills = Object.entries(LESSONS).map(([id, lesson]) =>
+  skillOf([head(`exercise-${id}`, { skill: id, minutes: 1, lesson, ...(id === 'secrets' && { hardening: 1 }) })], {
+    area: 'workloads',
+    title: { en: `Skill ${id}`, es: id },
+    lessons: [lesson],
   }),
 );
 
-export function attemptOn(skill: string, outcome: Outcome, inDays = 0): Attempt {
-  const at = new Date(nowMs + inDays * 86_400_000).toISOString();
-  return { id: `exercise-${skill}`, kind: 'drill', skills: [skill], minutes: 1, outcome, at };
-}
+export const attemptOn = (skill: string, outcome: Outcome, inDays = 0) =>
+  attempt(`exercise-${skill}`, inDays, outcome, { skills: [skill], minutes: 1 });
 
 export const progressAfter = (attempts: readonly Attempt[]): Progress => ({
   version: 1,

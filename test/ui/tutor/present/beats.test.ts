@@ -8,7 +8,8 @@ import {
   scriptOf,
 } from '../../../../src/ui/tutor/present/beats.ts';
 import { learnCommandOf } from '../../../../src/ui/tutor/present/learn-command.ts';
-import { freshParts, question, type SmallStep, smallLesson, smallScript } from './small-lesson.ts';
+import { question } from '../../../lessons/tiny-lesson.ts';
+import { freshParts, type SmallStep, smallLesson, smallScript } from './small-lesson.ts';
 
 /** `1 ls arrives answers 0`: the step, what it does, and its marks. */
 function describeBeat(beat: Beat): string {

@@ -3,12 +3,13 @@ import type { Leader } from '../../../../src/ui/tutor/cluster/leader.ts';
 import type { Remote } from '../../../../src/ui/tutor/medium/remote.ts';
 import { Follower } from '../../../../src/ui/tutor/present/follow.ts';
 import { changeBetween, inputsAfter, nameOfSeat, type SpeakerMessage } from '../../../../src/ui/tutor/present/room.ts';
-import { question, smallLesson } from './small-lesson.ts';
+import { question } from '../../../lessons/tiny-lesson.ts';
+import { smallLesson } from './small-lesson.ts';
 
 const commands = ['ssh node-1', 'ls', 'cd /etc'];
 const lesson = smallLesson({
   look: { commands, text: 'Head. Text.' },
-  guess: { ask: question(), text: 'Look. Will it?' },
+  guess: { ask: question({ answer: 'no' }), text: 'Look. Will it?' },
   fix: { goals: ['up'], before: 'Wait.' },
   end: {},
 });

@@ -1,12 +1,11 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import type { Progress } from '../../../../src/ui/tutor/present/bookmarks.ts';
 import { Player } from '../../../../src/ui/tutor/present/player.ts';
 import { TalkPace } from '../../../../src/ui/tutor/present/talk-pace.ts';
 import type { TalkEvent } from '../../../../src/ui/tutor/present/talk-state.ts';
 import { freshParts, type SmallStep, smallScript } from './small-lesson.ts';
 import { ticksUntil, toyCluster } from './toy-cluster.ts';
-
-const SECOND = 1_000_000;
 
 function play(steps: Record<string, SmallStep>, more: object = {}, saved: Progress['bookmarks'] = [], screen = ['']) {
   const toy = toyCluster();

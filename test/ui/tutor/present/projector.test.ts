@@ -1,16 +1,18 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Projector } from '../../../../src/ui/tutor/present/projector.ts';
 import type { TalkEvent } from '../../../../src/ui/tutor/present/talk-state.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
-import { question, smallScript } from './small-lesson.ts';
+import { question } from '../../../lessons/tiny-lesson.ts';
+import { fakeTimers } from '../../../support/fake-timers.ts';
+import { smallScript } from './small-lesson.ts';
 
 /** Its beats: 0 the title and a text, 1 `ls`, 2 a vote, 3 the text before 4 `pwd`, 5 a long vote, 6 its answer. */
 const script = smallScript(
   {
     a: { commands: ['ls'] },
-    b: { ask: question({ observeAt: 'c' }), text: `${'x'.repeat(194)}?` },
+    b: { ask: question({ answer: 'no', observeAt: 'c' }), text: `${'x'.repeat(194)}?` },
     c: { commands: ['pwd'], before: 'Wait.' },
-    d: { ask: question(), text: `${'x'.repeat(2_000)}?` },
+    d: { ask: question({ answer: 'no' }), text: `${'x'.repeat(2_000)}?` },
   },
   { demo: {}, presenter: { checkpoints: ['c'], encore: 'incident' } },
 );
@@ -145,11 +147,6 @@ test('an output is shown from its start, unless its command still runs', () => {
   ]);
 });
 
-function useFakeTimers() {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-}
-
 test.each([
   ['a short text', 0, {}, 30],
   ['an output', 1, {}, 50],
@@ -160,7 +157,7 @@ test.each([
   ['a film that plays', 0, { isPlaying: true }, undefined],
   ['a talk that the speaker leads', 0, { isAuto: false }, undefined],
 ])('the time to read %s (beat %i, %j) is %s ticks', (_, beat, given, ticks) => {
-  useFakeTimers();
+  fakeTimers();
   const { projector, show, slowly, terminal } = project({ isAuto: true, ...given });
   show(beat);
   for (const part of [slowly, terminal]) Object.assign(part, given);
@@ -173,7 +170,7 @@ test.each([
 });
 
 test('another language is reported once, with the beat in that language', () => {
-  useFakeTimers();
+  fakeTimers();
   const { projector, show, state } = project();
   const report = vi.fn();
   const stop = projector.watchLanguage(report);

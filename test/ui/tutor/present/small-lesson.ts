@@ -1,54 +1,37 @@
 /** Lessons for the tests of a talk, with only what a talk reads. */
-import { plainStep, type Question, type Step, type WrittenLesson } from '../../../../src/lessons/lesson.ts';
+import { plainStep, type WrittenLesson } from '../../../../src/lessons/lesson.ts';
 import { commandBlock } from '../../../../src/lessons/texts/commands-in.ts';
 import { scriptOf } from '../../../../src/ui/tutor/present/beats.ts';
+import { type TinyStep, tinyLesson } from '../../../lessons/tiny-lesson.ts';
 
-export interface SmallStep extends Partial<Step> {
-  /** By default a sentence with the step's id. */
-  readonly text?: string;
-  readonly commands?: readonly string[];
+export interface SmallStep extends Partial<TinyStep> {
   readonly before?: string;
   readonly notes?: string;
 }
 
-export function question(more: Partial<Question> = {}): Question {
-  return { options: ['yes', 'no'], answer: 'no', observeAt: undefined, evidence: [], shownBy: [], also: [], ...more };
-}
-
-/** @param steps  by their ids */
+/** A tiny lesson whose commands stand before their text, and whose goals have no check. @param steps  by their ids */
 export function smallLesson(steps: Record<string, SmallStep>, more: object = {}): WrittenLesson {
   const entries = Object.entries(steps);
-  const section = (textOf: (step: SmallStep, id: string) => string | undefined) =>
-    Object.fromEntries(entries.flatMap(([id, step]) => (textOf(step, id) ? [[id, textOf(step, id)]] : [])));
-  const texts = (title: string) => ({
-    title,
-    summary: '',
-    steps: section(
-      ({ commands, text }, id) => `${commands ? `${commandBlock(commands)}\n\n` : ''}${text ?? `About ${id}.`}`,
-    ),
-    before: section(({ before }) => before),
-    notes: section(({ notes }) => notes),
-    options: Object.fromEntries(
-      entries.flatMap(([id]) => [
-        [`${id}/yes`, 'Yes'],
-        [`${id}/no`, 'No'],
-      ]),
-    ),
-  });
-  return {
-    id: 'small',
-    folder: '/lessons/small',
-    minutes: 2,
-    picture: [],
-    goals: {},
-    weak: [],
-    solutions: [],
-    world: { seed: 1 },
-    presenter: { notes: false, checkpoints: [] },
-    steps: entries.map(([id, step]) => ({ ...plainStep(id), ...step })),
-    texts: { en: texts('Small'), es: texts('Pequeña') },
-    ...more,
-  } as unknown as WrittenLesson;
+  const lines = entries.map(([id, { commands, text = `About ${id}.`, ...step }]) => ({
+    ...plainStep(id),
+    ...step,
+    text: commands ? `${commandBlock(commands)}\n\n${text}` : text,
+  }));
+  const section = (name: 'before' | 'notes') =>
+    Object.fromEntries(entries.flatMap(([id, step]) => (step[name] ? [[id, step[name]]] : [])));
+  const options = Object.fromEntries(
+    entries.flatMap(([id]) => [
+      [`${id}/yes`, 'Yes'],
+      [`${id}/no`, 'No'],
+    ]),
+  );
+  const words = { title: 'Small', summary: '', before: section('before'), notes: section('notes'), options };
+  const lesson = tinyLesson(
+    lines,
+    { id: 'small', folder: '/lessons/small', minutes: 2, goals: {}, solutions: [] },
+    words,
+  );
+  return { ...lesson, texts: { ...lesson.texts, es: { ...lesson.texts.es, title: 'Pequeña' } }, ...more };
 }
 
 export const smallScript = (...lesson: Parameters<typeof smallLesson>) => scriptOf(smallLesson(...lesson), 'en');

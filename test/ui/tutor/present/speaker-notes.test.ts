@@ -2,14 +2,15 @@ import { expect, test } from 'vitest';
 import { keepRehearsal, readBoard, rehearsalOf } from '../../../../src/ui/tutor/present/board.ts';
 import { SpeakerNotes } from '../../../../src/ui/tutor/present/speaker-notes.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
+import { question } from '../../../lessons/tiny-lesson.ts';
 import { memoryFiles, memoryPlatform } from '../../../support/memory-platform.ts';
-import { question, smallScript } from './small-lesson.ts';
+import { smallScript } from './small-lesson.ts';
 
 /** Its beats: a text, `ls`, a vote, a second vote, and the two answers. */
 const script = smallScript({
   a: { commands: ['ls'], notes: 'Say hello.' },
-  b: { ask: question({ observeAt: 'c' }), text: 'Will it?' },
-  c: { ask: question(), text: '- a list' },
+  b: { ask: question({ answer: 'no', observeAt: 'c' }), text: 'Will it?' },
+  c: { ask: question({ answer: 'no' }), text: '- a list' },
 });
 const BOARD = '/state/presentation.json';
 

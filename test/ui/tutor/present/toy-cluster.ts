@@ -1,15 +1,15 @@
 /** A cluster that only counts its time and its commands, with a shell pane. The timers are fake until the test ends. */
-import { onTestFinished, vi } from 'vitest';
+import { vi } from 'vitest';
 import type { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
 import { type ShellHost, ShellPane } from '../../../../src/ui/tutor/shell/shell-pane.ts';
 import type { TutorShell } from '../../../../src/ui/tutor/view.ts';
+import { fakeTimers } from '../../../support/fake-timers.ts';
 
 const nothing = () => {};
 
 /** Its shell knows `ssh`, `cd` and `exit`. `exec` opens a shell in a pod. `wait OUTLOOK` runs until it is interrupted. */
 export function toyCluster() {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] });
-  onTestFinished(() => void vi.useRealTimers());
+  fakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] });
   const ran: string[] = [];
   const place = { host: 'laptop', folder: '~', outlook: 'ends' };
   const world = {

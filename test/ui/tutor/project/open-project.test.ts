@@ -9,10 +9,9 @@ import { projectEnglish as words } from '../../../../src/ui/tutor/project/words.
 import { ProgressStore } from '../../../../src/ui/tutor/saving/progress-store.ts';
 import type { Focus } from '../../../../src/ui/tutor/scene/focus.ts';
 import type { LessonView } from '../../../../src/ui/tutor/view.ts';
+import { both } from '../../../support/both-languages.ts';
 import { memoryFiles } from '../../../support/memory-platform.ts';
 import { manifest, smallestWorld } from './computer.ts';
-
-const both = (text: string) => ({ en: text, es: text });
 
 function stage(id: string, run: string, more: Partial<Stage>): Stage {
   const trial = [

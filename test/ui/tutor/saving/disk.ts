@@ -1,9 +1,8 @@
 import type { Files } from '../../../../src/platform/files.ts';
 import { memoryFiles } from '../../../support/memory-platform.ts';
 
-/** Files in memory, none of which can be saved while `isFull` is set. */
-export function diskThatFills(): Files & { isFull: boolean } {
-  const files = memoryFiles();
+/** These files, none of which can be saved while `isFull` is set. */
+export function diskThatFills(files: Files = memoryFiles()): Files & { isFull: boolean } {
   const save: Files['save'] = (path, text) =>
     disk.isFull ? { path, cause: 'full', detail: '' } : files.save(path, text);
   const disk = { ...files, isFull: false, save };

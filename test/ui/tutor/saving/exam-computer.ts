@@ -8,17 +8,18 @@ import type { Files } from '../../../../src/platform/files.ts';
 import { ExamStore } from '../../../../src/ui/tutor/saving/exam/exam-store.ts';
 import type { SittingSaver } from '../../../../src/ui/tutor/saving/exam/sitting-saver.ts';
 import { ProgressStore } from '../../../../src/ui/tutor/saving/progress-store.ts';
+import { diskThatFills } from './disk.ts';
 
 export function computer() {
   const directory = mkdtempSync(join(tmpdir(), 'k8sd-sitting-'));
   onTestFinished(() => nodeFiles.remove(directory));
   const written: string[] = [];
-  const disk = { isFull: false };
+  const disk = diskThatFills(nodeFiles);
   const files: Files = {
     ...nodeFiles,
     save(path, text) {
       written.push(basename(path));
-      return disk.isFull ? { path, cause: 'full', detail: '' } : nodeFiles.save(path, text);
+      return disk.save(path, text);
     },
   };
   const tutor = () => new ExamStore(files, directory, new ProgressStore(files, directory));

@@ -11,6 +11,7 @@ import { changesBetween } from '../../../../src/ui/tutor/saving/projects/changes
 import { importProjects } from '../../../../src/ui/tutor/saving/projects/portable-projects.ts';
 import { ProjectStore } from '../../../../src/ui/tutor/saving/projects/project-store.ts';
 import { folderWith } from '../../../support/folders.ts';
+import { diskThatFills } from './disk.ts';
 
 const open = (state: string, disk: Files = nodeFiles) => new ProjectStore(disk, state, 'my-cafe');
 const kinds = (store: ProjectStore) => store.takeNotices().map(({ kind }) => kind);
@@ -59,17 +60,13 @@ test.each([
 
 test('what cannot be saved is reported once, and saved later', () => {
   const state = folderWith();
-  let isFull = false;
-  const disk: Files = {
-    ...nodeFiles,
-    save: (path, text) => (isFull ? { path, cause: 'full', detail: '' } : nodeFiles.save(path, text)),
-  };
+  const disk = diskThatFills(nodeFiles);
   const store = open(state, disk);
   save(store, { a: '1' });
-  isFull = true;
+  disk.isFull = true;
   save(store, { a: '2' });
   expect([save(store), kinds(store)]).toEqual([{ a: '2' }, ['unsaved']]);
-  isFull = false;
+  disk.isFull = false;
   save(store);
   expect([textsOf(open(state).files), store.problem]).toEqual([{ a: '2' }, undefined]);
 });

@@ -1,11 +1,12 @@
 /** How a replay is found, and how it is played. */
 import { describe, expect, test } from 'vitest';
 import { runAllSteps } from '../../../../src/sim/cluster/world.ts';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { changesIn } from '../../../../src/ui/tutor/slowly/change.ts';
 import { type ReplayRequest, SlowlyPlayer } from '../../../../src/ui/tutor/slowly/player.ts';
 import { filmOfLast, findReplay, mayHaveFilm, sentenceOf } from '../../../../src/ui/tutor/slowly/replay.ts';
 import { stillsOf } from '../../../../src/ui/tutor/slowly/stills.ts';
-import { SECOND, webCluster } from '../cluster/web-cluster.ts';
+import { webCluster } from '../cluster/web-cluster.ts';
 
 const [SCALE, READ] = ['kubectl scale deployment web --replicas=3', 'kubectl get pods'];
 const CHART = ['chart/reconcile', 'deployment/web'];

@@ -1,10 +1,11 @@
 /** Which tabs the X-ray has for a part or an object, and which copy of a program it opens. */
 import { expect, test } from 'vitest';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { copyThatMatters } from '../../../../src/ui/tutor/xray/copy-that-matters.ts';
 import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
 import type { TabId, TabView } from '../../../../src/ui/tutor/xray/inspection.ts';
 import { nodeTabOf } from '../../../../src/ui/tutor/xray/node.ts';
-import { SECOND, webCluster } from '../cluster/web-cluster.ts';
+import { webCluster } from '../cluster/web-cluster.ts';
 
 type Cluster = ReturnType<typeof webCluster>;
 const tabOf = <Tab extends TabId>({ world }: Cluster, id: string, tab: Tab, isSecret = false) =>

@@ -1,5 +1,6 @@
 /** What the tabs of the X-ray say, with the tones and links that a frame without colours does not show. */
 import { expect, test } from 'vitest';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
 import type { DataBlock, Row, TreeItem } from '../../../../src/ui/tutor/blocks/data-blocks.ts';
 import type { Cell } from '../../../../src/ui/tutor/blocks/spans.ts';
 import { en } from '../../../../src/ui/tutor/text/en.ts';
@@ -43,7 +44,6 @@ const tab = (kind: string, view: object) => tabContent({ kind, ...view } as neve
 const times = <Item>(length: number, make: (index: number) => Item) =>
   Array.from({ length }, (_, index) => make(index));
 const words = en.xray;
-const SECOND = 1_000_000;
 
 // biome-ignore format: one line for each case
 test.each([
