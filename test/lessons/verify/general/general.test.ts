@@ -114,6 +114,7 @@ describe('the general wrong fixes', () => {
       { before: [pod('a', { uid: 'old' })], writes: [httpd] },
       ['after: a pod a that only runs nginx:1.27'],
     ],
+    ['creates another kind with containers', { writes: [objectOf('ConfigMap', 'a', { spec: httpd['spec']! })] }, []],
     ['creates a pod with an owner', { writes: [replica('a')] }, []],
     [
       'brings the missing pods',

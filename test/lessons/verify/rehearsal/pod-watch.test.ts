@@ -127,6 +127,11 @@ test.each<[string, Look[], string[], boolean]>([
   expect(watched([], ...looks)).toMatchObject({ warnings, isUndecided });
 });
 
+test('a pod that replaces one with the same name belongs to its own command', () => {
+  const second = pod('a', { uid: 'second' }, CRASHED);
+  expect(watched([], [1, 0, [ready]], [2, 1, [second]]).warnings).toEqual([`talk:2 pod/a ${ENDS}`]);
+});
+
 test('a broken pod of the start is named only if it stays', () => {
   expect(watched([crashed], [1, 1, [crashed]]).warnings).toEqual([`start of a:0 pod/a ${ENDS}`]);
   expect(watched([crashed], [1, 1, []]).warnings).toEqual([]);
