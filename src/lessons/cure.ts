@@ -1,6 +1,8 @@
 /** The end of a solved lesson: one sentence to keep, and the command that failed before, now working. */
+
 import type { World } from '../sim/cluster/world.ts';
-import type { Lesson, LessonLanguage, LessonText } from './lesson.ts';
+import type { Language } from '../sim/lib/language.ts';
+import type { Lesson, LessonText } from './lesson.ts';
 import { enter } from './start/prepare.ts';
 import { commandsIn, withoutCommands } from './texts/commands-in.ts';
 
@@ -26,7 +28,7 @@ export function sentenceToKeep({ success = '' }: LessonText): string {
  * Runs the command of `## success` in a private copy of the world. Without one, it runs the first reading command of the first step with commands.
  * @returns undefined if there is no such command, or if it fails or prints nothing; never rejects
  */
-export async function showCure(lesson: Lesson, world: World, language: LessonLanguage): Promise<Cure | undefined> {
+export async function showCure(lesson: Lesson, world: World, language: Language): Promise<Cure | undefined> {
   const text = lesson.texts[language];
   const firstCommands = lesson.steps.map(({ id }) => commandsIn(text.steps[id] ?? '')).find(({ length }) => length > 0);
   const command = commandsIn(text.success ?? '')[0] ?? firstCommands?.find((line) => READING_COMMAND.test(line));

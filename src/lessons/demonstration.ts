@@ -1,6 +1,7 @@
 /** The commands an expert types at each step of a lesson, for demonstrations. */
 
-import type { Lesson, LessonLanguage } from './lesson.ts';
+import type { Language } from '../sim/lib/language.ts';
+import type { Lesson } from './lesson.ts';
 import type { Prepared } from './start/prepare.ts';
 import { solutionAt, stepsBetween, taskFor } from './tasks.ts';
 import { commandsIn } from './texts/commands-in.ts';
@@ -21,17 +22,17 @@ export async function demonstrate(prepared: Prepared, line: string, write: (text
   prepared.world.advance(readingSeconds * 1_000_000);
 }
 
-export function textCommandsAt({ steps, texts }: Lesson, index: number, language: LessonLanguage): readonly string[] {
+export function textCommandsAt({ steps, texts }: Lesson, index: number, language: Language): readonly string[] {
   return commandsIn(texts[language].steps[steps[index]?.id ?? ''] ?? '');
 }
 
 /** The commands of a step's script that must run because its task builds on them. */
-export function requiredCommandsAt(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {
+export function requiredCommandsAt(lesson: Lesson, index: number, language: Language): readonly string[] {
   return taskFor(lesson, index).needsEarlierSteps ? scriptOf(lesson, index, language) : [];
 }
 
 /** The commands of a step's text, without those that open an editor and wait for a person. */
-export function scriptOf(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {
+export function scriptOf(lesson: Lesson, index: number, language: Language): readonly string[] {
   return textCommandsAt(lesson, index, language).filter((line) => !opensEditor(line));
 }
 
@@ -40,12 +41,12 @@ export function opensEditor(line: string): boolean {
 }
 
 /** A fix follows the required commands of its step. Commands that the fix also contains run only once, in the fix's order. */
-export function afterText(lesson: Lesson, index: number, fix: readonly string[], language: LessonLanguage): string[] {
+export function afterText(lesson: Lesson, index: number, fix: readonly string[], language: Language): string[] {
   return [...requiredCommandsAt(lesson, index, language).filter((line) => !fix.includes(line)), ...fix];
 }
 
 /** @returns the first solution at a task, otherwise the commands in the step's text */
-export function commandsAt(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {
+export function commandsAt(lesson: Lesson, index: number, language: Language): readonly string[] {
   const solution = solutionAt(lesson, index);
   if (taskFor(lesson, index).needsEarlierSteps) return afterText(lesson, index, solution ?? [], language);
   return solution ?? textCommandsAt(lesson, index, language);
@@ -58,7 +59,7 @@ export function followedCommandsAt(lesson: Lesson, index: number): readonly stri
 }
 
 /** Like `commandsAt`, but before a question with evidence it returns all commands up to the repair, because one of them prints the evidence. */
-export function commandsBeforeAnswer(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {
+export function commandsBeforeAnswer(lesson: Lesson, index: number, language: Language): readonly string[] {
   const hasEvidence = (lesson.steps[index]?.ask?.evidence.length ?? 0) > 0;
   const task = taskFor(lesson, index);
   // Commands that the task builds on may change something, so they must not run early.
@@ -67,7 +68,7 @@ export function commandsBeforeAnswer(lesson: Lesson, index: number, language: Le
 }
 
 /** All commands of a lesson by step, as a presenter plays them: from the texts and speaker notes, and the first solution where a repair is needed. */
-export function demonstrationOf(lesson: Lesson, language: LessonLanguage): readonly (readonly string[])[] {
+export function demonstrationOf(lesson: Lesson, language: Language): readonly (readonly string[])[] {
   const typed = new Set<string>();
   return lesson.steps.map(({ id }, index) => {
     const lines = commandsAt(lesson, index, language);

@@ -1,6 +1,8 @@
 /** A lesson or an incident in progress, as the tutor sees it. */
+
 import type { World } from '../sim/cluster/world.ts';
-import type { Lesson, LessonLanguage, Question } from './lesson.ts';
+import type { Language } from '../sim/lib/language.ts';
+import type { Lesson, Question } from './lesson.ts';
 import type { Moment } from './moments/moment.ts';
 import type { OwnCause } from './own-cause.ts';
 import type { Standing } from './premises/standing.ts';
@@ -79,5 +81,5 @@ export interface LessonPlay {
   isFinished(): boolean;
   /** Only in an incident: the links to its causes that the learner has seen; once it is solved, the result to share. */
   linksFound?(): readonly number[];
-  resultLine?(language: LessonLanguage): string | undefined;
+  resultLine?(language: Language): string | undefined;
 }

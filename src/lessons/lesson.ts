@@ -1,6 +1,7 @@
 /** Data types of a lesson: its steps and its texts. `task/task.ts` has those of its task. */
 
 import type { SharedFile } from '../platform/shared-folder.ts';
+import type { Bilingual } from '../sim/lib/language.ts';
 import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import type { Premise } from './premises/premise.ts';
 import type { Project, Stage } from './projects/project.ts';
@@ -38,9 +39,6 @@ export const TRACKS = [
 export const MODES = ['learn', 'worked', 'faded', 'fix', 'symptom', 'incident'] as const;
 export type Mode = (typeof MODES)[number];
 
-export const LANGUAGES = ['en', 'es'] as const;
-export type LessonLanguage = (typeof LANGUAGES)[number];
-
 /** Steps around a task. `tasks.ts` divides the task further if steps have solutions of their own. */
 export interface Lesson extends Task {
   readonly track: string;
@@ -73,7 +71,7 @@ export interface Lesson extends Task {
   readonly savedName?: string;
   /** The lesson comes from a folder or a file that the user named. */
   readonly isFromPack?: boolean;
-  readonly texts: Readonly<Record<LessonLanguage, LessonText>>;
+  readonly texts: Bilingual<LessonText>;
 }
 
 /** What a demo keeps of its Markdown file or shell script. */
@@ -112,7 +110,7 @@ export interface WrittenLesson extends Lesson {
   /** The things that stay broken after the first solution, as `why` names them: `service/orders`, `cp-2`. */
   readonly staysBroken?: readonly string[] | undefined;
   readonly presenter: PresenterSettings;
-  readonly texts: Readonly<Record<LessonLanguage, WrittenText>>;
+  readonly texts: Bilingual<WrittenText>;
 }
 
 export interface PresenterSettings {
@@ -209,12 +207,12 @@ export interface LessonHead
   readonly glossaryTerms: readonly string[];
   /** Present if it is a project. */
   readonly stages?: readonly Pick<Stage, 'id' | 'title' | 'taughtBy'>[];
-  readonly texts: Readonly<Record<LessonLanguage, Pick<LessonText, 'title' | 'subject' | 'summary'>>>;
+  readonly texts: Bilingual<Pick<LessonText, 'title' | 'subject' | 'summary'>>;
 }
 
 /** The rest of a lesson. */
 export interface LessonBody extends Omit<WrittenLesson, keyof LessonHead> {
-  readonly texts: Readonly<Record<LessonLanguage, Omit<WrittenText, 'title' | 'subject' | 'summary'>>>;
+  readonly texts: Bilingual<Omit<WrittenText, 'title' | 'subject' | 'summary'>>;
 }
 
 export function headOf(lesson: WrittenLesson): LessonHead {

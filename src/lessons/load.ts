@@ -2,13 +2,15 @@
  * Loads lessons from folders: `<root>/<track>/<nn>-<id>/{lesson.yaml,en.md,es.md,…}`. Lessons are data only, and no file outside a lesson's
  * folder is read. A root may also be the single file of a demo.
  */
+
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
 import { isHidden, MAX_FILE_BYTES } from '../platform/shared-folder.ts';
+import type { Language } from '../sim/lib/language.ts';
 import { plainText } from '../sim/lib/schema/plain-text.ts';
 import type { SchemaError } from '../sim/lib/schema/yaml-position.ts';
 import { loadDemo, otherIdOf } from './demo/load-demo.ts';
-import { type LessonLanguage, TRACKS, type WrittenLesson, type WrittenText } from './lesson.ts';
+import { TRACKS, type WrittenLesson, type WrittenText } from './lesson.ts';
 import { minutesOf } from './minutes.ts';
 import { loadProject, withEmptyHome } from './projects/load-project.ts';
 import { withIncludedText } from './schema/included-text.ts';
@@ -145,8 +147,8 @@ function isLesson(files: Files, folder: string): boolean {
 
 /** A lesson in one language shows that language to everybody. */
 function textsIn(files: Files, folder: string, data: LessonData, complaints: SchemaError[]): WrittenLesson['texts'] {
-  const has = (language: LessonLanguage) => files.stat(joinPath(folder, `${language}.md`)) !== undefined;
-  const read = (language: LessonLanguage) => textIn(files, folder, language, data, complaints);
+  const has = (language: Language) => files.stat(joinPath(folder, `${language}.md`)) !== undefined;
+  const read = (language: Language) => textIn(files, folder, language, data, complaints);
   if (has('en') && has('es')) return { en: read('en'), es: read('es') };
   const needsNone = data.project?.needsRun && data.project.stages.every(({ hints }) => hints.length === 0);
   const only = needsNone && !has('en') && !has('es') ? readLessonText('', '', data, []) : read(has('es') ? 'es' : 'en');
@@ -156,7 +158,7 @@ function textsIn(files: Files, folder: string, data: LessonData, complaints: Sch
 function textIn(
   files: Files,
   folder: string,
-  language: LessonLanguage,
+  language: Language,
   data: LessonData,
   complaints: SchemaError[],
 ): WrittenText {

@@ -1,4 +1,5 @@
 /** The user's folder that `--files` names, or in which a demo lies. */
+import type { Language } from '../sim/lib/language.ts';
 import type { SaveProblem } from './save-problem.ts';
 
 export const MAX_ENTRIES = 5_000;
@@ -107,6 +108,6 @@ const spanish: typeof english = {
     `${path} tiene más de ${MAX_ENTRIES} archivos o de ${MAX_FOLDER_BYTES / 2 ** 20} MiB; dale a --files una carpeta más pequeña.`,
 };
 
-export function describeFolderProblem({ cause, path }: FolderProblem, language: 'en' | 'es'): string {
+export function describeFolderProblem({ cause, path }: FolderProblem, language: Language): string {
   return { en: english, es: spanish }[language][cause](path);
 }

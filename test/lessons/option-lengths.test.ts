@@ -1,7 +1,8 @@
 /** The right answer cannot be told by its length. */
+
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES, type LessonLanguage } from '../../src/lessons/lesson.ts';
 import { isHypothesis } from '../../src/lessons/verdicts.ts';
+import { LANGUAGES, type Language } from '../../src/sim/lib/language.ts';
 import { lessons } from './all-lessons.ts';
 
 const COMPONENT_TRACKS = ['apiserver', 'controllers', 'scheduler', 'kubelet', 'pod-network', 'proxy', 'etcd'];
@@ -15,7 +16,7 @@ const MAX_LENGTH = 72;
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
 
-function questionsIn(language: LessonLanguage) {
+function questionsIn(language: Language) {
   return lessons.flatMap(({ id, steps, texts, track }) =>
     steps.flatMap(({ ask, id: step }) => {
       if (!ask) return [];

@@ -1,13 +1,14 @@
 /** The rules of style that a program can check. */
 
 import { sentenceToKeep } from '../../src/lessons/cure.ts';
-import { LANGUAGES, type LessonLanguage, type WrittenLesson } from '../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../src/lessons/lesson.ts';
 import { namesMechanism } from '../../src/lessons/pictures.ts';
 import { tasksOf } from '../../src/lessons/tasks.ts';
 import { commandsIn, withoutCommands } from '../../src/lessons/texts/commands-in.ts';
 import { debriefParts } from '../../src/lessons/texts/debrief.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
 import { isHypothesis } from '../../src/lessons/verdicts.ts';
+import { LANGUAGES, type Language } from '../../src/sim/lib/language.ts';
 import type { TerminalModel } from '../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../src/ui/ink/work/pages.ts';
@@ -26,7 +27,7 @@ const wordsIn = (text: string) =>
     .filter((word) => /[\p{L}\d]/u.test(word)).length;
 
 export function styleFaults(lesson: WrittenLesson): string[] {
-  const commands = (language: LessonLanguage) =>
+  const commands = (language: Language) =>
     Object.values(lesson.texts[language].steps)
       .flatMap(commandsIn)
       .map((line) => (isSlowly(line) ? 'slowly' : line))
@@ -39,7 +40,7 @@ export function styleFaults(lesson: WrittenLesson): string[] {
   ];
 }
 
-function textFaults(lesson: WrittenLesson, language: LessonLanguage): string[] {
+function textFaults(lesson: WrittenLesson, language: Language): string[] {
   const text = lesson.texts[language];
   const faults = lesson.steps.flatMap(({ id }, index) => {
     const isLast = index === lesson.steps.length - 1;
@@ -68,7 +69,7 @@ function textFaults(lesson: WrittenLesson, language: LessonLanguage): string[] {
 }
 
 /** Lays the step out as the screen does at 80×24, with its question or goals pinned. */
-function rowsTooMany(lesson: WrittenLesson, index: number, markdown: string, language: LessonLanguage): number {
+function rowsTooMany(lesson: WrittenLesson, index: number, markdown: string, language: Language): number {
   const text = lesson.texts[language];
   const { id = '', ask, goals = [] } = lesson.steps[index] ?? {};
   const isLast = index === lesson.steps.length - 1;

@@ -1,10 +1,11 @@
 /** The talk `descomponiendo`: what its texts claim about the website, its slides and its short version. */
+
 import { describe, expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
 import { demonstrate, demonstrationOf } from '../../src/lessons/demonstration.ts';
 import { checkGoal } from '../../src/lessons/goals/goal-check.ts';
 import { check } from '../../src/lessons/goals/goals.ts';
-import { LANGUAGES, plainStep, type Step, type WrittenLesson } from '../../src/lessons/lesson.ts';
+import { plainStep, type Step, type WrittenLesson } from '../../src/lessons/lesson.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { withIncludedText } from '../../src/lessons/schema/included-text.ts';
 import { readLessonText } from '../../src/lessons/schema/lesson-text.ts';
@@ -13,6 +14,7 @@ import type { Goal } from '../../src/lessons/task/goal.ts';
 import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/texts/short-version.ts';
 import { accountsIn } from '../../src/shell/laptop/accounts/accounts.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
+import { LANGUAGES } from '../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
 import { beatsOf, linesOf } from '../../src/ui/tutor/present/beats.ts';
 import { slideOf } from '../../src/ui/tutor/present/slide.ts';

@@ -1,5 +1,7 @@
 /** Prints the report of `check` for people, and as JUnit XML for CI systems. */
+
 import { cleanText } from '../../shell/laptop/clean-text.ts';
+import { counted } from '../../sim/lib/language.ts';
 import type { Refusal, Report, Result } from './verdict.ts';
 
 /** A line for each problem, starting with `file:line:` as editors and CI systems expect; then the counts. */
@@ -19,7 +21,7 @@ export function reportText({ results, notes, counts }: Report): string {
   const totals = [
     `${accepted} accepted, ${refused} refused`,
     ...(skipped > 0 ? [`${skipped} skipped`] : []),
-    ...(warnings > 0 ? [`${warnings} warning${warnings === 1 ? '' : 's'}`] : []),
+    ...(warnings > 0 ? [counted(warnings, 'warning')] : []),
   ];
   return cleanText(`${[...lines, ...notes, totals.join(', ')].join('\n')}\n`);
 }

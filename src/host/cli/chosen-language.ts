@@ -1,6 +1,7 @@
 /** The language that the user last chose in the tutor. It has a file of its own, because it belongs to this computer and not to the progress. */
+
 import { join } from 'node:path';
-import type { Language } from '../../ui/tutor/text/language.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { progressDirectory } from '../nodejs/state-folder.ts';
 import type { CommandContext } from './command.ts';
 

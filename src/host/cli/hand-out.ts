@@ -1,4 +1,5 @@
 /** Packs the demos of a handout, an export, a room or a site, and tells their author what other people get. */
+
 import { folderInMemory } from '../../lessons/demo/demo-folder.ts';
 import { packDemo } from '../../lessons/demo/pack-demo.ts';
 import type { WrittenLesson } from '../../lessons/lesson.ts';
@@ -7,8 +8,9 @@ import { fileNameOf } from '../../platform/path.ts';
 import { fileList, nameList } from '../../shell/laptop/home/name-list.ts';
 import { HOME, isFolderCopy, usesPrivateFile } from '../../shell/laptop/home/real-files.ts';
 import { sessionFromJson } from '../../shell/laptop/sessions/session-text.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { formatSchemaError } from '../../sim/lib/schema/yaml-position.ts';
-import { type Language, textFor } from '../../ui/tutor/text/language.ts';
+import { textFor } from '../../ui/tutor/text/language.ts';
 import { type CommandContext, complain, exitStatus } from './command.ts';
 import { withDemoFolderOpener } from './demo-folders.ts';
 import { printedFilesOf } from './export/way-back.ts';

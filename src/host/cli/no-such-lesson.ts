@@ -1,7 +1,7 @@
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { OpenedLessons } from '../../lessons/open-lessons.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { didYouMean, similarTo } from '../../sim/lib/schema/did-you-mean.ts';
-import type { Language } from '../../ui/tutor/text/language.ts';
 
 const maxListed = 8;
 

@@ -8,6 +8,7 @@ import { openLessons } from '../../lessons/open-lessons.ts';
 import { loadSkills } from '../../lessons/skills/load-skills.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { examPageLines, type PageLook } from '../../ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../ui/ink/theme.ts';
 import {
@@ -25,7 +26,7 @@ import { isGraded, planToContinue } from '../../ui/tutor/saving/exam/sitting-fil
 import { closeProgress } from '../../ui/tutor/saving/progress-notices.ts';
 import { ProgressStore } from '../../ui/tutor/saving/progress-store.ts';
 import type { Text } from '../../ui/tutor/text/en.ts';
-import { type Language, textFor } from '../../ui/tutor/text/language.ts';
+import { textFor } from '../../ui/tutor/text/language.ts';
 import { debriefOf, earlierScoresOf, scoreOf } from '../../ui/tutor/views/exam.ts';
 import { examTaskItems } from '../../ui/tutor/views/header.ts';
 import { defaultEditor } from '../nodejs/editor/choose-editor.ts';

@@ -1,7 +1,9 @@
 /** The command that opens the tutor again, from any folder. */
+
 import { basename, delimiter, dirname, join, resolve, sep } from 'node:path';
 import { quotePath } from '../../platform/path.ts';
-import { decideLanguage, type Language } from '../../ui/tutor/text/language.ts';
+import type { Language } from '../../sim/lib/language.ts';
+import { decideLanguage } from '../../ui/tutor/text/language.ts';
 import { chosenLanguage } from './chosen-language.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';

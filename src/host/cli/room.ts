@@ -1,11 +1,13 @@
 /** Serves the page for a talk: to the audience with `--room`, with the lessons to take home, and to the speaker with `--browser`. */
+
 import type { WrittenLesson } from '../../lessons/lesson.ts';
 import { bodyName, lessonAssets } from '../../lessons/start/build-output.ts';
 import { hasOwnNotes, withoutOwnNotes } from '../../lessons/texts/speaker-notes.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { composeLastSlide } from '../../ui/ink/parts/last-slide.ts';
 import { invitationTo } from '../../ui/tutor/present/room-stage.ts';
 import type { LinkSlide } from '../../ui/tutor/state.ts';
-import { type Language, textFor } from '../../ui/tutor/text/language.ts';
+import { textFor } from '../../ui/tutor/text/language.ts';
 import { addressOf, type Link } from '../../ui/web/link.ts';
 import { speakerFilesPath } from '../../ui/web/speaker-files.ts';
 import { type Listening, type PageServer, servePage } from '../serve/page/page-server.ts';

@@ -2,8 +2,8 @@
 
 import { bootedWorld, bootUntilReady } from '../../shell/boot/booted-world.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../sim/cluster/world.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import type { TutorOpening } from '../../ui/tutor/set-up.ts';
-import type { Language } from '../../ui/tutor/text/language.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';

@@ -5,7 +5,7 @@ import { parentPort, Worker, workerData } from 'node:worker_threads';
 import type { WrittenLesson } from '../../lessons/lesson.ts';
 import { makeLazyFilesUsable } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
-import type { Language } from '../../ui/tutor/text/language.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { nodeFiles } from '../nodejs/files.ts';
 
 const ROLE = 'take-home';

@@ -2,13 +2,13 @@
 
 import type { Files } from '../../platform/files.ts';
 import { nextInt, randomStream } from '../../sim/kernel/random.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { draftOfCause } from '../incidents/draft.ts';
 import type { Catalogue, Draft, Journey, System } from '../incidents/incident.ts';
 import { AREAS, type Area } from '../incidents/plan.ts';
 import { urlOf } from '../incidents/system-world.ts';
 import { taskOfDraft } from '../incidents/task.ts';
 import { incidentWords } from '../incidents/words.ts';
-import type { LessonLanguage } from '../lesson.ts';
 import type { TaskText } from '../task/task-file.ts';
 import { repairGoals } from './repairs/goals.ts';
 import { type StatedSymptom, statedSymptom } from './repairs/symptoms.ts';
@@ -59,7 +59,7 @@ export function repairTemplates(catalogue: Catalogue, files: Files): TaskTemplat
 }
 
 /** Of the cause, only the note knows more than the symptom. */
-function textOf({ system, causes }: Draft, symptom: StatedSymptom, language: LessonLanguage): TaskText {
+function textOf({ system, causes }: Draft, symptom: StatedSymptom, language: Language): TaskText {
   const words = repairWords[language];
   const requests = system.journeys.map((journey, index) =>
     requestOf(journey, index === 0 ? urlOf(system, journey) : journey.path, language),
@@ -80,7 +80,7 @@ function textOf({ system, causes }: Draft, symptom: StatedSymptom, language: Les
 }
 
 /** The ticket, with the request that shows its symptom. */
-function reportOf({ kind, status, journey, fence }: StatedSymptom, system: System, language: LessonLanguage): string {
+function reportOf({ kind, status, journey, fence }: StatedSymptom, system: System, language: Language): string {
   const words = repairWords[language];
   if (fence) return words.brokenRule(fence[language]);
   if (journey === undefined) return kind === 'kubectl' ? words.noApi : words.hangs;
@@ -88,6 +88,6 @@ function reportOf({ kind, status, journey, fence }: StatedSymptom, system: Syste
   return incidentWords[language].found({ kind, status, of: { en: request, es: request } });
 }
 
-function requestOf({ send }: Journey, target: string, language: LessonLanguage): string {
+function requestOf({ send }: Journey, target: string, language: Language): string {
   return send === '' ? `\`${target}\`` : repairWords[language].post(send, target);
 }

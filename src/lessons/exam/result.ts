@@ -1,6 +1,6 @@
 /** The result of a practice exam, as `exam --json` prints it. */
 
-import type { LessonLanguage } from '../lesson.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import type { Attempt } from '../skills/attempt.ts';
 import type { Skill } from '../skills/skill.ts';
 import { curricula } from './certificates.ts';
@@ -83,7 +83,7 @@ export interface ExamResult {
 export function resultOf(
   sitting: Sitting,
   grades: readonly (Grade | undefined)[],
-  language: LessonLanguage,
+  language: Language,
   allSkills: readonly Pick<Skill, 'id' | 'title'>[],
 ): ExamResult {
   const { certificate, interruptions, seed, minutes } = sitting;

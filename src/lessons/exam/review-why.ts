@@ -1,12 +1,14 @@
 /** `why` in the review of a task. Most wrong answers break nothing, so it also gets the goals that are not met. */
+
 import type { ShellCommand } from '../../shell/laptop/command.ts';
 import { completeWhy, runWhy, type UnmetGoal } from '../../shell/laptop/commands/why.lazy.ts';
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { disclosed } from '../goals/findings.ts';
 import { checkGoal, predicatesOf } from '../goals/goal-check.ts';
 import { check } from '../goals/goals.ts';
-import type { Lesson, LessonLanguage } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
 import type { Predicate } from '../task/goal.ts';
 
 export function whyWithGoals(lesson: Lesson): ShellCommand {
@@ -17,7 +19,7 @@ export function whyWithGoals(lesson: Lesson): ShellCommand {
   };
 }
 
-async function unmetGoalsIn(world: World, lesson: Lesson, language: LessonLanguage): Promise<UnmetGoal[]> {
+async function unmetGoalsIn(world: World, lesson: Lesson, language: Language): Promise<UnmetGoal[]> {
   const unmet: UnmetGoal[] = [];
   for (const [id, { predicate }] of Object.entries(lesson.goals)) {
     // The judge of an incident plays a whole night.

@@ -4,11 +4,12 @@ import type { Files } from '../../platform/files.ts';
 import { SharedSettings } from '../../shell/laptop/machine/shared-settings.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
 import { unseen } from '../goals/goal-state.ts';
 import { stableSeconds } from '../goals/goals-in-copy.ts';
-import { type Lesson, type LessonLanguage, type LessonText, plainStep } from '../lesson.ts';
+import { type Lesson, type LessonText, plainStep } from '../lesson.ts';
 import type { LessonPlay } from '../lesson-play.ts';
 import { createRun, Run } from '../run.ts';
 import { AT_START } from '../run-state.ts';
@@ -29,7 +30,7 @@ export interface ReviewRequest {
   /** For each goal of the task, in order, whether it held at grading. */
   readonly wereMet: readonly boolean[];
   /** `text` is all that the task tells except its goals, Markdown. */
-  words(language: LessonLanguage): { readonly title: string; readonly subject: string; readonly text: string };
+  words(language: Language): { readonly title: string; readonly subject: string; readonly text: string };
 }
 
 export interface TaskReview {
@@ -78,7 +79,7 @@ export function reviewOf(
 }
 
 function lessonOfReview({ sat: { task }, words }: ReviewRequest, source: Lesson | undefined, files: Files): Lesson {
-  const textIn = (language: LessonLanguage): LessonText => {
+  const textIn = (language: Language): LessonText => {
     const { subject, text, title } = words(language);
     const { goals, situation } = task.texts[language];
     const hints = source?.texts[language].hints ?? {};

@@ -1,9 +1,10 @@
 /** A task of the practice exam: a file of `lessons-content/exam` with its drawn values, or the task of a pack's lesson. */
 
+import type { Language } from '../../sim/lib/language.ts';
 import { fields, list, number, text } from '../../sim/lib/schema/shape.ts';
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { Draft } from '../incidents/incident.ts';
-import type { LessonLanguage, WrittenLesson } from '../lesson.ts';
+import type { WrittenLesson } from '../lesson.ts';
 import type { Rulings } from '../short-cuts/rules.ts';
 import type { Predicate } from '../task/goal.ts';
 import { type Work, withClusterSeed } from '../task/task.ts';
@@ -77,7 +78,7 @@ export function templateOfLesson(lesson: WrittenLesson): TaskTemplate | undefine
   return { id, certs, draw: (seed) => withClusterSeed(task, seed) };
 }
 
-function textOf({ goals, steps, changeLog, texts }: WrittenLesson, work: Work, language: LessonLanguage): TaskText {
+function textOf({ goals, steps, changeLog, texts }: WrittenLesson, work: Work, language: Language): TaskText {
   const words = texts[language];
   const sentences = Object.entries(goals).map(([name, { predicate }]) => [
     name,

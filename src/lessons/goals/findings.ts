@@ -2,6 +2,7 @@
  * The messages of an unmet goal, in each language and in four degrees of detail. Each states a fact of the cluster and fits two rows of
  * 80 columns, or is empty. An explanation may take four.
  */
+import type { Bilingual } from '../../sim/lib/language.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { english, type Words } from './words/en.ts';
 import { spanish } from './words/es.ts';
@@ -74,7 +75,7 @@ export function explain(lacking: Lack, explanation: Sentence | undefined): Lack 
 }
 
 /** @returns a function that builds a sentence from these words in both languages */
-export function localizer<W>(words: Readonly<Record<keyof LocalizedText, W>>) {
+export function localizer<W>(words: Bilingual<W>) {
   return (sentence: (words: W) => string): LocalizedText => ({ en: sentence(words.en), es: sentence(words.es) });
 }
 

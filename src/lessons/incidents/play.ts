@@ -3,9 +3,10 @@
 import type { Files } from '../../platform/files.ts';
 import { jsonOfIncident, packIncident } from '../../shell/laptop/sessions/check/incident.ts';
 import type { Shell } from '../../shell/laptop/shell.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { viewOf } from '../goals/cluster-view.ts';
 import { lastChange } from '../goals/last-change.ts';
-import type { Lesson, LessonLanguage } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
 import type { Problem } from '../moments/moment.ts';
 import { momentsOf } from '../moments/moments-of.ts';
 import { spelledOut } from '../moments/target.ts';
@@ -113,7 +114,7 @@ export class IncidentRun extends Run {
     return Object.keys(this.#trail.seen).map(Number);
   }
 
-  resultLine(language: LessonLanguage): string | undefined {
+  resultLine(language: Language): string | undefined {
     return this.#trail.end && resultLine(this.#incident, this.#trail, this.#trail.end, language);
   }
 

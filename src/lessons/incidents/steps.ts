@@ -1,7 +1,8 @@
 /** Puts steps around the task of an incident, so that it runs like a lesson. Its hints and its last step follow the learner's trail. */
 
 import type { Files } from '../../platform/files.ts';
-import { type Lesson, type LessonLanguage, type LessonText, plainStep, type WrittenLesson } from '../lesson.ts';
+import type { Language } from '../../sim/lib/language.ts';
+import { type Lesson, type LessonText, plainStep, type WrittenLesson } from '../lesson.ts';
 import type { Incident } from './incident.ts';
 import { incidentId } from './plan.ts';
 import { postMortemOf } from './post-mortem/post-mortem.ts';
@@ -13,7 +14,7 @@ import { incidentWords } from './words.ts';
 const MINUTES_PER_CAUSE = 8;
 
 /** The ticket, the change log and the goals, as plain text. */
-export function ticketOf({ changeLog, plan, symptom, system }: Incident, language: LessonLanguage): string {
+export function ticketOf({ changeLog, plan, symptom, system }: Incident, language: Language): string {
   const words = incidentWords[language];
   const paragraphs = [
     words.ticket(symptom, system),
@@ -53,7 +54,7 @@ export function wordsAfter(
   };
 }
 
-function textOf(incident: Incident, trail: Trail | undefined, language: LessonLanguage): LessonText {
+function textOf(incident: Incident, trail: Trail | undefined, language: Language): LessonText {
   const { plan, system, symptom, causes } = incident;
   const words = incidentWords[language];
   const ticket = words.ticket(symptom, system);

@@ -1,3 +1,4 @@
+import { plural } from '../../sim/lib/language.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { FiringAlert, Hop, Symptom, System } from './incident.ts';
 
@@ -102,7 +103,7 @@ export const english = {
   noApi: 'kubectl cannot change anything.',
   hangs: (name: string) => `The last release of ${name} has not finished.`,
   crowdSentAway: 'Real visitors cannot be sent away: `crowd.service` on the laptop must run as it did.',
-  causesGone: (gone: number, all: number) => `${gone} of ${all} causes ${gone === 1 ? 'is' : 'are'} gone.`,
+  causesGone: (gone: number, all: number) => `${gone} of ${all} causes ${plural(gone, 'is', 'are')} gone.`,
   noAid: (name: string) => `${name} is off in an incident, because a real cluster has no such command.`,
 
   hop(hop: Hop): string {

@@ -1,3 +1,4 @@
+import { plural } from '../../sim/lib/language.ts';
 import type { FiringAlert, Symptom } from './incident.ts';
 import { capital, type IncidentWords } from './words-en.ts';
 
@@ -102,7 +103,7 @@ export const spanish: IncidentWords = {
   noApi: 'kubectl no puede cambiar nada.',
   hangs: (name) => `El último despliegue de ${name} no ha terminado.`,
   crowdSentAway: 'A los visitantes reales no se los puede echar: `crowd.service` debe seguir como estaba en la laptop.',
-  causesGone: (gone, all) => `${gone} de ${all} causas ya no ${gone === 1 ? 'está' : 'están'}.`,
+  causesGone: (gone, all) => `${gone} de ${all} causas ya no ${plural(gone, 'está', 'están')}.`,
   noAid: (name) => `${name} está desactivado en un incidente, porque un clúster real no tiene ese comando.`,
 
   hop(hop) {

@@ -1,9 +1,9 @@
 /** The sentences that all incidents share. Those of a system or a cause are in its file. */
+import type { Bilingual } from '../../sim/lib/language.ts';
 import { localizer } from '../goals/findings.ts';
-import type { LessonLanguage } from '../lesson.ts';
 import { english, type IncidentWords } from './words-en.ts';
 import { spanish } from './words-es.ts';
 
-export const incidentWords: Readonly<Record<LessonLanguage, IncidentWords>> = { en: english, es: spanish };
+export const incidentWords: Bilingual<IncidentWords> = { en: english, es: spanish };
 
 export const localized = localizer(incidentWords);

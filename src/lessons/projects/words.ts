@@ -1,5 +1,7 @@
 /** What a failed trial says. The texts of kubectl and of the cluster stay in English, as on a real cluster. */
+
 import { nameList } from '../../shell/laptop/home/name-list.ts';
+import { counted, plural } from '../../sim/lib/language.ts';
 import { excerpt, localizer } from '../goals/findings.ts';
 import type { PlacedText } from './project.ts';
 
@@ -22,7 +24,7 @@ const english = {
   stepHangs: (seconds: number) => `A command of the trial had not ended after ${seconds} s.`,
   request: (from: string, to: string) => `${from} asked for ${to}.`,
   lost: (lost: number, sent: number, allowed: number, first: string) =>
-    `${lost} of ${sent} requests ${lost === 1 ? 'was' : 'were'} lost, and ${allowed === 0 ? 'none' : `at most ${allowed}`} may be. The first: ${first}`,
+    `${lost} of ${sent} requests ${plural(lost, 'was', 'were')} lost, and ${allowed === 0 ? 'none' : `at most ${allowed}`} may be. The first: ${first}`,
   tooMuchWork: 'The trial was stopped, because the cluster had far more to do than this stage needs.',
   tooLong: (minutes: number) => `The trial was stopped after ${minutes} minutes of the cluster's time.`,
   replicas: (object: string, count: number) => `${object} asks for ${count} pods. A few are enough.`,
@@ -110,7 +112,7 @@ const english = {
   lastRequests: 'Last requests:',
   stillOpen: 'still open',
   unanswered: 'no answer',
-  requests: (count: number) => `${count} ${count === 1 ? 'request' : 'requests'}`,
+  requests: (count: number) => counted(count, 'request'),
   delay: (seconds: number) => `${seconds.toFixed(1)} s total delay`,
   reference: (component: string, requests: number, seconds: number) =>
     `(${component}: ${requests}, ${seconds.toFixed(1)} s)`,
@@ -137,7 +139,7 @@ const spanish: typeof english = {
   stepHangs: (seconds) => `Un comando de la prueba no había terminado después de ${seconds} s.`,
   request: (from, to) => `${from} pidió ${to}.`,
   lost: (lost, sent, allowed, first) =>
-    `Se ${lost === 1 ? 'perdió' : 'perdieron'} ${lost} de ${sent} peticiones, y ${allowed === 0 ? 'no debe perderse ninguna' : `el máximo es ${allowed}`}. La primera: ${first}`,
+    `Se ${plural(lost, 'perdió', 'perdieron')} ${lost} de ${sent} peticiones, y ${allowed === 0 ? 'no debe perderse ninguna' : `el máximo es ${allowed}`}. La primera: ${first}`,
   tooMuchWork: 'La prueba se detuvo porque el clúster tenía mucho más trabajo del que necesita esta etapa.',
   tooLong: (minutes) => `La prueba se detuvo después de ${minutes} minutos del reloj del clúster.`,
   replicas: (object, count) => `${object} pide ${count} pods. Bastan unos pocos.`,
@@ -221,7 +223,7 @@ const spanish: typeof english = {
   lastRequests: 'Últimas peticiones:',
   stillOpen: 'sigue abierta',
   unanswered: 'sin respuesta',
-  requests: (count) => `${count} ${count === 1 ? 'petición' : 'peticiones'}`,
+  requests: (count) => counted(count, 'petición', 'peticiones'),
   delay: (seconds) => `${seconds.toFixed(1).replace('.', ',')} s de demora total`,
   reference: (component, requests, seconds) =>
     `(${component}: ${requests} y ${seconds.toFixed(1).replace('.', ',')} s)`,

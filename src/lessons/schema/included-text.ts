@@ -1,12 +1,9 @@
 /** A line `{{explain COMPONENT PART}}` in a lesson's text stands for that part of what the command `explain` says. */
-import { ACCOUNT_PARTS, accountsIn, COMPONENTS, componentCalled } from '../../shell/laptop/accounts/accounts.ts';
-import type { LessonLanguage } from '../lesson.ts';
 
-export function withIncludedText(
-  markdown: string,
-  language: LessonLanguage,
-  complain: (message: string) => void,
-): string {
+import { ACCOUNT_PARTS, accountsIn, COMPONENTS, componentCalled } from '../../shell/laptop/accounts/accounts.ts';
+import type { Language } from '../../sim/lib/language.ts';
+
+export function withIncludedText(markdown: string, language: Language, complain: (message: string) => void): string {
   return markdown.replace(/^\{\{explain (\S+) (\S+)\}\}$/gm, (line, name: string, wanted: string) => {
     const component = componentCalled(name);
     const part = ACCOUNT_PARTS.find((each) => each === wanted);

@@ -1,6 +1,7 @@
 /** The texts of an exercise that can be shown before its cluster runs. */
+
 import type { Files } from '../../platform/files.ts';
-import type { LessonLanguage } from '../lesson.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import type { Preview } from '../texts/preview.ts';
 import type { PlannedExercise } from './day.ts';
 import { exerciseFiles, readExercise } from './exercise-yaml.ts';
@@ -10,7 +11,7 @@ import type { Skill } from './skill.ts';
 export function previewOfExercise(files: Files, { title }: Skill, { id, seed }: PlannedExercise): Preview {
   const file = exerciseFiles(files).find((each) => each.id === id);
   const texts = file && readExercise(file, seed, [])?.task.texts;
-  const textIn = (language: LessonLanguage) => {
+  const textIn = (language: Language) => {
     const { situation = '', goals = {} } = texts?.[language] ?? {};
     return [situation, '', ...Object.values(goals).map((goal) => `- ${goal}`)].join('\n');
   };

@@ -1,5 +1,5 @@
 /** Skills, and the exercises that train them. */
-import type { LessonLanguage } from '../lesson.ts';
+import type { Bilingual } from '../../sim/lib/language.ts';
 
 export const SKILL_AREAS = [
   'workloads',
@@ -18,7 +18,7 @@ export type SkillArea = (typeof SKILL_AREAS)[number];
 export interface Skill {
   readonly id: string;
   readonly area: SkillArea;
-  readonly title: Readonly<Record<LessonLanguage, string>>;
+  readonly title: Bilingual<string>;
   /** Ids of the skills to learn first. */
   readonly buildsOn: readonly string[];
   /** Ids of the lessons that name it; the easiest comes first. */

@@ -1,6 +1,8 @@
 /** Puts steps around the task of an exercise, so that it runs like a lesson. No step before the answer shows a command. */
+
 import { randomStream } from '../../sim/kernel/random.ts';
-import { type Lesson, type LessonLanguage, type LessonText, plainStep, type Step } from '../lesson.ts';
+import type { Language } from '../../sim/lib/language.ts';
+import { type Lesson, type LessonText, plainStep, type Step } from '../lesson.ts';
 import { shuffle } from '../shuffle.ts';
 import type { Exercise } from './exercise-yaml.ts';
 import type { Skill } from './skill.ts';
@@ -41,15 +43,11 @@ const DIGITS = {
 };
 
 /** The learner answers with an option's number, and could mistake an option whose text is a single digit for that number. */
-function spelled(option: string, language: LessonLanguage): string {
+function spelled(option: string, language: Language): string {
   return DIGITS[language].find((_, digit) => String(digit) === option) ?? option;
 }
 
-function textOf(
-  { task, hints, prediction }: Exercise,
-  skill: Pick<Skill, 'title'>,
-  language: LessonLanguage,
-): LessonText {
+function textOf({ task, hints, prediction }: Exercise, skill: Pick<Skill, 'title'>, language: Language): LessonText {
   const { title, situation, goals, note } = task.texts[language];
   const commands = prediction?.run.map((line) => `$ ${line}`) ?? [];
   const options = Object.entries(prediction?.options ?? {}).map(([id, option]) => [

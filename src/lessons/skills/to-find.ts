@@ -1,9 +1,10 @@
 /** Works out which values of an exercise the learner has to find, and proves that its screen shows none of them. */
+
 import type { World } from '../../sim/cluster/world.ts';
+import { LANGUAGES } from '../../sim/lib/language.ts';
 import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import { checkGoal } from '../goals/goal-check.ts';
 import { check } from '../goals/goals.ts';
-import { LANGUAGES } from '../lesson.ts';
 import type { Work } from '../task/task.ts';
 import type { Template } from '../task/task-file.ts';
 import { findingWithout, isDistinct, mentions, placeholdersOf, states } from '../task/unstated.ts';

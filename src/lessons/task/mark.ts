@@ -1,4 +1,5 @@
 /** Marks: where the scene shows a cause, and in which words. */
+import type { Bilingual } from '../../sim/lib/language.ts';
 import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import { fields, mapped, oneOrMore, optional, type Shape, text } from '../../sim/lib/schema/shape.ts';
 import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
@@ -54,7 +55,7 @@ const fewWords = (language: string) =>
 const languages = { en: fewWords('English'), es: fewWords('Spanish') };
 
 /** A text in one language also stands for the other. */
-function inBothLanguages({ en, es }: Readonly<Record<'en' | 'es', string | undefined>>, place: YamlPosition) {
+function inBothLanguages({ en, es }: Bilingual<string | undefined>, place: YamlPosition) {
   if (!en && !es) place.complain('needs a text in en or es');
   return { en: en || es || '', es: es || en || '' };
 }

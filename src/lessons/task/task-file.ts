@@ -1,10 +1,11 @@
 /** Reads a task that has a file of its own, with its texts in both languages: an exam task or an exercise. */
+
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
 import { randomStream } from '../../sim/kernel/random.ts';
+import type { Bilingual, Language } from '../../sim/lib/language.ts';
 import { fields, list, mapped, named, optional, type ReadAll, text } from '../../sim/lib/schema/shape.ts';
 import { readYaml, type SchemaError, type YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
-import type { LessonLanguage } from '../lesson.ts';
 import { goal } from '../schema/predicate-shapes.ts';
 import { rulingsShape } from '../schema/short-cut-shapes.ts';
 import { overridden, type Rulings } from '../short-cuts/rules.ts';
@@ -19,7 +20,7 @@ export interface StatedTask extends Task {
   readonly study: readonly string[];
   /** The machine to work on. */
   readonly host: string;
-  readonly texts: Readonly<Record<LessonLanguage, TaskText>>;
+  readonly texts: Bilingual<TaskText>;
 }
 
 /** Markdown, except for the title. */
@@ -172,7 +173,7 @@ function workOf(read: TaskFields): Work {
   };
 }
 
-function textOf({ title, text: situation, goals = {}, note }: TaskFields, language: LessonLanguage): TaskText {
+function textOf({ title, text: situation, goals = {}, note }: TaskFields, language: Language): TaskText {
   return {
     title: title[language],
     situation: situation?.[language] ?? '',

@@ -1,5 +1,6 @@
 /** The speaker notes of a user's own demo or pack. Those of the built-in lessons are public. */
-import { LANGUAGES, type WrittenLesson, type WrittenText } from '../lesson.ts';
+import { LANGUAGES } from '../../sim/lib/language.ts';
+import type { WrittenLesson, WrittenText } from '../lesson.ts';
 import { commandBlock, commandsIn } from './commands-in.ts';
 
 export function hasOwnNotes({ demo, isFromPack, texts }: WrittenLesson): boolean {

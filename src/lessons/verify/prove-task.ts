@@ -5,8 +5,9 @@
 
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import { LANGUAGES } from '../../sim/lib/language.ts';
 import { cureProblem } from '../cure.ts';
-import { LANGUAGES, type Lesson } from '../lesson.ts';
+import type { Lesson } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { Work } from '../task/task.ts';
 import { commandsIn } from '../texts/commands-in.ts';

@@ -1,9 +1,10 @@
 /** Proves the texts of a lesson: their commands run, create what they declare, and print the evidence and outcomes of the questions. */
 
+import { LANGUAGES, type Language } from '../../sim/lib/language.ts';
 import { isCreated } from '../created.ts';
 import { commandsAt, textCommandsAt } from '../demonstration.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
-import { LANGUAGES, type LessonLanguage, type WrittenLesson } from '../lesson.ts';
+import type { WrittenLesson } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { assignmentAt, standaloneTask, stepsBetween, taskFor } from '../tasks.ts';
 import { commandsIn } from '../texts/commands-in.ts';
@@ -51,7 +52,7 @@ export async function proveTexts(
 }
 
 /** The commands of a learner who follows the texts, and solves a task only if later steps build on it. */
-function readerCommandsAt(lesson: WrittenLesson, index: number, lang: LessonLanguage): readonly string[] {
+function readerCommandsAt(lesson: WrittenLesson, index: number, lang: Language): readonly string[] {
   return (taskFor(lesson, index).needsEarlierSteps ? commandsAt : textCommandsAt)(lesson, index, lang);
 }
 
@@ -67,7 +68,7 @@ export async function canBeSeen(
   lesson: WrittenLesson,
   stepId: string,
   evidence: readonly string[],
-  lang: LessonLanguage,
+  lang: Language,
 ): Promise<boolean> {
   const recorder = createEvidenceRecorder(lesson);
   const before = stepsBetween(-1, lesson.steps.findIndex(({ id }) => id === stepId) + 1);
@@ -83,7 +84,7 @@ export async function canBeSeen(
 }
 
 /** True if the commands between a prediction and the end of the step with its outcome print a line of `shownBy`. */
-async function canBeShown(type: Typist, lesson: WrittenLesson, stepId: string, lang: LessonLanguage): Promise<boolean> {
+async function canBeShown(type: Typist, lesson: WrittenLesson, stepId: string, lang: Language): Promise<boolean> {
   const recorder = createEvidenceRecorder(lesson);
   const from = lesson.steps.findIndex(({ id }) => id === stepId);
   const { shownBy = [], observeAt } = lesson.steps[from]?.ask ?? {};
@@ -112,7 +113,7 @@ async function created(again: () => Prepared, lesson: WrittenLesson): Promise<re
 }
 
 /** The commands of each step, hint and note. */
-function commandsOf({ texts }: WrittenLesson, lang: LessonLanguage): string[][] {
+function commandsOf({ texts }: WrittenLesson, lang: Language): string[][] {
   const { steps, hints, notes } = texts[lang];
   return [steps, hints, notes]
     .flatMap((part) => Object.values(part))
@@ -120,7 +121,7 @@ function commandsOf({ texts }: WrittenLesson, lang: LessonLanguage): string[][] 
 }
 
 /** All commands of the steps, hints and notes. Where a task builds on them, each runs in its place; otherwise each runs once. */
-function allCommands(lesson: WrittenLesson, lang: LessonLanguage): readonly string[] {
+function allCommands(lesson: WrittenLesson, lang: Language): readonly string[] {
   if (standaloneTask(lesson)) return [...new Set(commandsOf(lesson, lang).flat())];
   const { hints, notes } = lesson.texts[lang];
   return lesson.steps.flatMap(({ id }, index) => [
@@ -131,7 +132,7 @@ function allCommands(lesson: WrittenLesson, lang: LessonLanguage): readonly stri
   ]);
 }
 
-async function commandsRun(type: Typist, lesson: WrittenLesson, lang: LessonLanguage): Promise<CheckResult[]> {
+async function commandsRun(type: Typist, lesson: WrittenLesson, lang: Language): Promise<CheckResult[]> {
   const results: CheckResult[] = [];
   for (const line of allCommands(lesson, lang)) {
     const typed = await type(line);
@@ -141,7 +142,7 @@ async function commandsRun(type: Typist, lesson: WrittenLesson, lang: LessonLang
 }
 
 /** A command of the texts must exist and be well-formed. It may fail: in a broken cluster that is often the point. */
-function commandCheck({ line: command, exitCode, output }: Typed, lang: LessonLanguage): CheckResult {
+function commandCheck({ line: command, exitCode, output }: Typed, lang: Language): CheckResult {
   const wrong = [2, 64, 126, 127].includes(exitCode) || (exitCode !== 0 && /unknown (flag|command)/.test(output));
   const detail = wrong ? `${command}: ${output.trim().split('\n')[0]}` : command;
   return { name: 'command in the text runs', lang, ok: !wrong, detail };

@@ -1,7 +1,8 @@
 /** The results of all proofs, and the ways in which proofs type commands. */
+
 import { InputError } from '../../platform/input-error.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
-import type { LessonLanguage } from '../lesson.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { Fix } from '../task/task.ts';
 import { MAX_COMMAND_SECONDS, withinLimit } from '../time-limit.ts';
@@ -9,7 +10,7 @@ import { type Typed, typeLine } from '../type-line.ts';
 
 export interface CheckResult {
   readonly name: string;
-  readonly lang: LessonLanguage | '';
+  readonly lang: Language | '';
   readonly ok: boolean;
   readonly detail: string;
   /** A doubt, although the check counts as passed. */

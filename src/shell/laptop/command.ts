@@ -55,7 +55,6 @@ export interface CommandIo {
 }
 
 /** Languages of our own commands. Simulated programs print the same text as the real ones. */
-export type Language = 'en' | 'es';
 
 export interface ShellCommand {
   readonly name: string;

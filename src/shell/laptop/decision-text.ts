@@ -1,6 +1,6 @@
 /** Formats a scheduling decision as tables: the filter that rejected each node, and the scores of the others. */
+import type { Language } from '../../sim/lib/language.ts';
 import { columns } from '../../sim/lib/text-columns.ts';
-import type { Language } from './command.ts';
 import { ownWords } from './own-messages.ts';
 
 export interface ShownDecision {

@@ -1,5 +1,5 @@
 /** Messages of our own commands. Usage lines and the output of real programs are always English. */
-import type { Language } from './command.ts';
+import type { Bilingual, Language } from '../../sim/lib/language.ts';
 
 const CLONE = 'git clone --depth 1 https://github.com/kubernetes/website';
 
@@ -132,7 +132,7 @@ explain TEMA        qué lo sustituyó y desde cuándo; los temas están abajo`,
   },
 };
 
-const words: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
+const words: Bilingual<typeof english> = { en: english, es: spanish };
 
 export function ownWords(language: Language): typeof english {
   return words[language];

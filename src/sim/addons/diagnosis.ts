@@ -3,7 +3,8 @@
 import type { CloudCollection } from '../k8s/api/protocols/cloud.ts';
 import type { KubeObject, Pod, Service } from '../k8s/api/types.ts';
 import type { KernelState, Process } from '../kernel/state.ts';
-import type { Finding, Findings, Kinds, Language, Sentences } from './finding.ts';
+import type { Language } from '../lib/language.ts';
+import type { Finding, Findings, Kinds, Sentences } from './finding.ts';
 import type { ObjectRef } from './refs.ts';
 
 /** The rules of one add-on. `why` calls them whether or not it is installed; a rule returns undefined if it has nothing to say. */

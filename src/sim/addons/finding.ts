@@ -2,8 +2,6 @@
 
 import type { Ref } from './refs.ts';
 
-export type Language = 'en' | 'es';
-
 /** The evidence of each kind of finding. Every folder of rules and every add-on declares its own kinds, and merges them into this interface. */
 // biome-ignore lint/suspicious/noEmptyInterface: other modules add its members
 export interface Kinds {}

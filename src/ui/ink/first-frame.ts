@@ -5,6 +5,7 @@
 
 import { builtInLessonHeads } from '../../lessons/start/build-output.ts';
 import type { Files } from '../../platform/files.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { stillDemo } from '../tutor/demo/still-demo.ts';
 import { unfinishedIncidents } from '../tutor/lessons/incident-choice.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
@@ -14,7 +15,7 @@ import { readUnfinishedExam } from '../tutor/saving/exam/sitting-file.ts';
 import { type Progress, progressPath } from '../tutor/saving/progress-file.ts';
 import { readProgress } from '../tutor/saving/progress-store.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
-import { type Language, textFor } from '../tutor/text/language.ts';
+import { textFor } from '../tutor/text/language.ts';
 import { welcomeLines } from './parts/welcome.ts';
 import type { TerminalModel } from './terminal-model.ts';
 import { asciiLine, type Theme } from './theme.ts';

@@ -1,8 +1,8 @@
 /** The first frame of a command that opens a lesson, an incident or an exercise. */
 
 import type { Preview } from '../../lessons/texts/preview.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { smallestScreen } from '../tutor/state.ts';
-import type { Language } from '../tutor/text/language.ts';
 import { previewLines } from './parts/preview.ts';
 import { asciiLine, type Theme } from './theme.ts';
 

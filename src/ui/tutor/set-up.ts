@@ -18,6 +18,7 @@ import type { OpenedSession } from '../../shell/laptop/sessions/open-session.ts'
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../../sim/cluster/world.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { type Attach, WorldProvider } from './cluster/provider.ts';
 import { Coach } from './coach/coach.ts';
 import { openDemo, openWebsite } from './demo/demo.ts';
@@ -37,7 +38,7 @@ import { closeProgress } from './saving/progress-notices.ts';
 import { ProgressStore } from './saving/progress-store.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
 import { laptopShell } from './shell/laptop-shell.ts';
-import { type Language, textFor } from './text/language.ts';
+import { textFor } from './text/language.ts';
 import { Editors } from './text-editor/editors.ts';
 import type { LessonProvider } from './view.ts';
 

@@ -1,11 +1,12 @@
 /** The context of the tutor's machine: plain, frozen data. Which screen is open is the machine's state; the cluster and the shell are in `Tutor`. */
+
 import type { Preview } from '../../lessons/texts/preview.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import { type ExamState, NO_EXAM } from './exam/exam-view.ts';
 import type { FindState } from './find.ts';
 import type { Arrangement } from './lessons/arrangements.ts';
 import { type AtStep, type Band, NO_LESSON, type StepState } from './step.ts';
-import type { Language } from './text/language.ts';
 import type { TextDocument } from './text-editor/document.ts';
 import type { WhyLineView } from './view.ts';
 import type { TabId } from './xray/inspection.ts';

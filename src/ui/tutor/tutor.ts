@@ -5,6 +5,7 @@
 
 import { type Actor, createActor } from 'xstate';
 import { InputError } from '../../platform/input-error.ts';
+import { memoizeLast } from '../../sim/lib/memoize-last.ts';
 import { noCluster } from './cluster/static-cluster.ts';
 import { lastChange } from './cluster/trace-scroll.ts';
 import type { Coach } from './coach/coach.ts';
@@ -15,7 +16,6 @@ import { OpenExam } from './exam/open-exam.ts';
 import { filteredModel } from './filtered-model.ts';
 import { LessonAnnouncer } from './lesson-announcer.ts';
 import { activeStatesOf, type EffectEvent, type TutorEvent, type TutorSnapshot, tutorMachine } from './machine.ts';
-import { createMemo } from './memo.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
 import { policyOf } from './policy.ts';
 import type { TalkActor } from './present/talk.machine.ts';
@@ -59,8 +59,8 @@ export class Tutor {
   /** True from an event until its result is reported; events that are sent meanwhile report on its effects. */
   #isInTurn = false;
   readonly #models = new WeakMap<TutorSnapshot, ViewModel>();
-  readonly #lastHeldLesson = createMemo<LessonView>();
-  readonly #lastPages = createMemo<readonly number[]>();
+  readonly #lastHeldLesson = memoizeLast<LessonView>();
+  readonly #lastPages = memoizeLast<readonly number[]>();
 
   constructor(options: TutorOptions, view: ViewPort) {
     this.#options = options;

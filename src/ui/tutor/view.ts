@@ -17,6 +17,7 @@ import type { KeyFolder } from '../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
 import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import type { Outlook } from '../../sim/lib/linux/outlook.ts';
 import type { Leader } from './cluster/leader.ts';
 import type { MarkKind } from './cluster/mark-kind.ts';
@@ -35,7 +36,6 @@ import type { ClusterSceneKind, Scene } from './scene/scene.ts';
 import type { Slowly } from './slowly/player.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
 import type { Text } from './text/en.ts';
-import type { Language } from './text/language.ts';
 import type { Inspection, TabId } from './xray/inspection.ts';
 
 export interface ClockView {

@@ -1,10 +1,10 @@
 /** The tutor's words at the prompt. Both names always work, with or without accents. */
 
 import { plainLetters } from '../../lessons/texts/plain-letters.ts';
+import type { Bilingual, Language } from '../../sim/lib/language.ts';
 import type { CommandId } from './commands/commands.ts';
-import type { Language } from './text/language.ts';
 
-export interface Word extends Readonly<Record<Language, string>> {
+export interface Word extends Bilingual<string> {
   readonly command: CommandId;
   /** The kind of argument that may follow the word. A line with more words belongs to the shell, which has its own `trace` and `help`. */
   readonly takes?: 'name' | 'number' | 'term' | 'text';

@@ -4,7 +4,7 @@
  */
 
 import type { Problem } from '../../lessons/manifests/syntax.ts';
-import type { Language } from '../tutor/text/language.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import type { PageAction } from './frame/controls.ts';
 import type { Frame } from './frame/frame.ts';
 import type { Link } from './link.ts';

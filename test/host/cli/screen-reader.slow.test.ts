@@ -1,4 +1,5 @@
 /** `--screen-reader` says what the screen shows, once, and keeps the commands of the releases. */
+
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,8 +9,8 @@ import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts'
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import type { Platform } from '../../../src/platform/platform.ts';
 import type { ConversationOptions } from '../../../src/platform/terminal.ts';
+import type { Language } from '../../../src/sim/lib/language.ts';
 import { startPlainTutor } from '../../../src/ui/plain/plain.ts';
-import type { Language } from '../../../src/ui/tutor/text/language.ts';
 import { VARIATION } from '../../support/sweep.ts';
 
 /** On a busy machine, the tutor says this about any command. */

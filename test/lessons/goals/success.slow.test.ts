@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { cureProblem, sentenceToKeep, showCure } from '../../../src/lessons/cure.ts';
-import { LANGUAGES, type WrittenLesson } from '../../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../../src/lessons/lesson.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { commandsIn } from '../../../src/lessons/texts/commands-in.ts';
+import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { sweep } from '../../support/sweep.ts';
 import { lessons } from '../all-lessons.ts';
 

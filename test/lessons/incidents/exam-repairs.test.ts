@@ -1,9 +1,10 @@
 /** The texts of the exam's repairs. `every-cause.slow.test.ts` proves their symptoms, and `judge.slow.test.ts` grades one. */
+
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { repairTemplates } from '../../../src/lessons/exam/repairs.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
-import { LANGUAGES } from '../../../src/lessons/lesson.ts';
+import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../../src/ui/ink/work/pages.ts';
 import { taskMarkdown } from '../../../src/ui/tutor/exam/exam-commands.ts';

@@ -1,12 +1,13 @@
 /** The built-in skills and exercises follow the rules of `lessons-content/exercises/README.md`. `verify` proves that they can be solved. */
+
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
-import { LANGUAGES } from '../../../src/lessons/lesson.ts';
 import { type Exercise, exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import type { ExerciseHead, Skill } from '../../../src/lessons/skills/skill.ts';
 import type { TaskFile } from '../../../src/lessons/task/task-file.ts';
+import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { lessons } from '../all-lessons.ts';
 import { toolsIn } from '../vocabulary.ts';

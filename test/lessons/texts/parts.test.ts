@@ -1,9 +1,11 @@
 /** The names of a talk's parts. */
+
 import { expect, test } from 'vitest';
 import { OPENERS } from '../../../src/lessons/course.ts';
-import { LANGUAGES, plainStep } from '../../../src/lessons/lesson.ts';
+import { plainStep } from '../../../src/lessons/lesson.ts';
 import { readLessonText } from '../../../src/lessons/schema/lesson-text.ts';
 import { shortVersionOf } from '../../../src/lessons/texts/short-version.ts';
+import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { partTitles, scriptOf } from '../../../src/ui/tutor/present/beats.ts';
 import { lessons } from '../all-lessons.ts';

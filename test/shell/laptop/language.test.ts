@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import type { Language } from '../../../src/shell/laptop/command.ts';
 import type { Shell } from '../../../src/shell/laptop/shell.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
+import type { Language } from '../../../src/sim/lib/language.ts';
 
 let language: Language = 'es';
 let shell: Shell;

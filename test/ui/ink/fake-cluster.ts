@@ -3,6 +3,7 @@
 import type { Hop } from '../../../src/sim/cluster/observe/hops.ts';
 import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';
+import type { Language } from '../../../src/sim/lib/language.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import type { ClusterView, NodeView, XRayView } from '../../../src/ui/tutor/cluster/parts-view.ts';
@@ -14,7 +15,7 @@ import { emptyOverview } from '../../../src/ui/tutor/practice/empty-overview.ts'
 import { createEditor } from '../../../src/ui/tutor/shell/line-editor.ts';
 import { createScrollback, print } from '../../../src/ui/tutor/shell/scrollback.ts';
 import { createState, type TutorState } from '../../../src/ui/tutor/state.ts';
-import { type Language, textFor } from '../../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import type {
   ClusterProvider,
   HistoryProvider,

@@ -1,4 +1,5 @@
 /** Runs the tutor with a simulated cluster in the test process, without a terminal. */
+
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,13 +8,13 @@ import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts'
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
 import type { Files } from '../../../src/platform/files.ts';
+import type { Language } from '../../../src/sim/lib/language.ts';
 import { type Input, KeyReader } from '../../../src/ui/ink/input/keys.ts';
 import { createTerminalApp, type TerminalApp } from '../../../src/ui/ink/terminal-app.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
 import type { TutorOptions } from '../../../src/ui/tutor/options.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
-import type { Language } from '../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { frameOf } from './render.tsx';
 

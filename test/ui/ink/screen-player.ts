@@ -1,10 +1,12 @@
 /** Plays an open lesson to its end with only what the screen shows: Enter, a digit, and the words `hint` and `solution`. */
+
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { Lesson } from '../../../src/lessons/lesson.ts';
+import type { Language } from '../../../src/sim/lib/language.ts';
 import { withoutColours } from '../../../src/ui/tutor/line.ts';
 import { passBudgetMs, passEveryMs } from '../../../src/ui/tutor/main-loop.ts';
-import { type Language, textFor } from '../../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { nameOf } from '../../../src/ui/tutor/words.ts';
 import type { OpenTutor } from './open-tutor.ts';
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
+import type { Language } from '../../../src/sim/lib/language.ts';
 import { mountApp } from '../../../src/ui/ink/mount.tsx';
 import { welcomeLines } from '../../../src/ui/ink/parts/welcome.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { asciiLine, createTheme } from '../../../src/ui/ink/theme.ts';
 import { cells, withoutColours } from '../../../src/ui/tutor/line.ts';
 import type { TutorState } from '../../../src/ui/tutor/state.ts';
-import type { Language } from '../../../src/ui/tutor/text/language.ts';
 import { fakeLesson, fakeModel, fakeProvider, fakeQuestion } from './fake-cluster.ts';
 import { returningLearner } from './fake-skills.ts';
 import { expectGolden, onTerminal } from './golden.ts';

@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { incidentId } from '../../../src/lessons/incidents/plan.ts';
 import { headOf } from '../../../src/lessons/lesson.ts';
+import type { Language } from '../../../src/sim/lib/language.ts';
 import { farewellLines } from '../../../src/ui/tutor/farewell/farewell.ts';
 import { listLessons } from '../../../src/ui/tutor/lessons/lesson-list.ts';
 import { overviewOf } from '../../../src/ui/tutor/practice/overview.ts';
 import { ProgressStore } from '../../../src/ui/tutor/saving/progress-store.ts';
-import type { Language } from '../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { skills } from '../../lessons/skills/scripted-learner.ts';
 

@@ -1,11 +1,12 @@
 /** The demos of the Present menu speak to a room, although a learner plays the same lessons alone. */
+
 import { describe, expect, test } from 'vitest';
 import { OPENERS } from '../../../src/lessons/course.ts';
-import { LANGUAGES, type LessonLanguage } from '../../../src/lessons/lesson.ts';
 import { readLessonText } from '../../../src/lessons/schema/lesson-text.ts';
 import { commandsIn, withoutCommands } from '../../../src/lessons/texts/commands-in.ts';
 import { debriefParts } from '../../../src/lessons/texts/debrief.ts';
 import { stageVersionOf } from '../../../src/lessons/texts/stage-version.ts';
+import { LANGUAGES, type Language } from '../../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { sentencesOf } from '../../../src/ui/tutor/lessons/sentences.ts';
 import { acts, scriptOf } from '../../../src/ui/tutor/present/beats.ts';
@@ -17,7 +18,7 @@ const MAX_LENGTH = { headline: 78, caption: 140 };
 /** With its votes, commands and replays, these fill ten minutes. */
 const MIN_NOTE_WORDS = 600;
 
-const ORDERS: Readonly<Record<LessonLanguage, RegExp>> = {
+const ORDERS: Readonly<Record<Language, RegExp>> = {
   en: /^((Now|Then) )?(add|apply|ask|block|bring|count|create|cut|delete|find|follow|get|give|leave|list|look|make|open|put|read|run|scale|see|send|set|start|stop|take|try|type|use|wait|watch) |\byour?\b/i,
   es: /^((Ahora|Luego|Después) )?(abre|añade|apaga|aplica|arranca|bloquea|borra|busca|crea|cuenta|dale|detén|ejecuta|envía|escala|escribe|espera|haz|intenta|lee|llama|mira|observa|pon|prueba|recupera|sigue|usa) |\btus?\b/i,
 };
@@ -25,7 +26,7 @@ const ORDERS: Readonly<Record<LessonLanguage, RegExp>> = {
 const plain = (markdown: string) => markdown.replace(/[*`]/g, '');
 
 /** @returns the sentences that address a learner, or lead to a command that a slide does not show */
-function ordersIn(markdown: string, language: LessonLanguage): string[] {
+function ordersIn(markdown: string, language: Language): string[] {
   return withoutCommands(markdown)
     .split('\n\n')
     .flatMap(sentencesOf)

@@ -1,9 +1,9 @@
 /** The questions that views ask about what is on the screen. */
 import { expect, test } from 'vitest';
+import { memoizeLast } from '../../../src/sim/lib/memoize-last.ts';
 import { filteredModel, filterTarget } from '../../../src/ui/tutor/filtered-model.ts';
 import { createInputLine } from '../../../src/ui/tutor/find.ts';
 import { paletteRows } from '../../../src/ui/tutor/input/palette.ts';
-import { createMemo } from '../../../src/ui/tutor/memo.ts';
 import { POLICIES } from '../../../src/ui/tutor/policy.ts';
 import { isXRayInTheWay } from '../../../src/ui/tutor/state.ts';
 import { isAtPrompt, isBeginnerLesson, isHelpShort } from '../../../src/ui/tutor/view-model.ts';
@@ -104,7 +104,7 @@ test('the palette lists keys or words, lessons and parts, and terms and objects 
 });
 
 test('a memo computes its value again when any input has changed', () => {
-  const memo = createMemo<number>();
+  const memo = memoizeLast<number>();
   let count = 0;
   expect(['ab', 'ab', 'ac', 'ac'].map((inputs) => memo([...inputs], () => ++count))).toEqual([1, 1, 2, 2]);
 });

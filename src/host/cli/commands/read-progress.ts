@@ -1,10 +1,11 @@
 /** Reads the learner's progress for a command that does not change it. */
+
 import { normalize } from 'node:path';
 import { attemptsIn } from '../../../lessons/skills/attempt.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { progressPath } from '../../../ui/tutor/saving/progress-file.ts';
 import { type ReadProgress, readProgress } from '../../../ui/tutor/saving/progress-store.ts';
 import { progressWords } from '../../../ui/tutor/saving/progress-words.ts';
-import type { Language } from '../../../ui/tutor/text/language.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, complain, exitStatus } from '../command.ts';
 

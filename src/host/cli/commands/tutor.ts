@@ -1,6 +1,7 @@
 /** Opens the tutor; without a terminal, prints how to use the program. */
 
 import type { OutsideEditor } from '../../../platform/outside-editor.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { type FirstFrame, firstFrame } from '../../../ui/ink/first-frame.ts';
 import { plainFrame } from '../../../ui/ink/plain-frame.ts';
 import { startTutor } from '../../../ui/ink/start.ts';
@@ -8,7 +9,7 @@ import type { TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';
 import { bugReporter } from '../../../ui/tutor/medium/bug-report.ts';
 import type { SetUpTutor, TutorOpening } from '../../../ui/tutor/set-up.ts';
-import { decideLanguage, type Language, textFor } from '../../../ui/tutor/text/language.ts';
+import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
 import { firstFrameVariable } from '../../dev/bench/first-frame-variable.ts';
 import { createOutsideEditor } from '../../nodejs/outside-editor.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';

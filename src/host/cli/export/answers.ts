@@ -1,7 +1,8 @@
 /** The right answers in a printed lesson. As in a talk, each comes after its experiment. */
+
 import type { Question, WrittenLesson } from '../../../lessons/lesson.ts';
 import { answeredQuestionsOf } from '../../../lessons/verdicts.ts';
-import type { Language } from '../../../ui/tutor/text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { printedStepsOf } from './printed-steps.ts';
 
 interface PrintedAnswer {

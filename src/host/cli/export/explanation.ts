@@ -1,11 +1,13 @@
 /** A lesson's steps as HTML, with their answers and solutions, for a handout and for the lesson's page. It needs no cluster. */
+
 import { sentenceToKeep } from '../../../lessons/cure.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import { solutionAt } from '../../../lessons/tasks.ts';
 import { commandsIn, withoutCommands } from '../../../lessons/texts/commands-in.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
-import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
+import { textFor } from '../../../ui/tutor/text/language.ts';
 import { commands, html, inline } from './html.ts';
 import { printedStepsOf } from './printed-steps.ts';
 

@@ -1,8 +1,8 @@
 /** `learn --export`: played lessons as one HTML or Markdown file to read offline or to print. */
 
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { escaped, plainText } from '../../../sim/lib/schema/plain-text.ts';
-import type { Language } from '../../../ui/tutor/text/language.ts';
 import { fileSection, html, htmlPage, inline } from './html.ts';
 import { codeSpan, fenced, safeLine, safeMarkdown } from './markdown.ts';
 import { type Block, playLesson } from './played-lesson.ts';

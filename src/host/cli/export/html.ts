@@ -4,8 +4,8 @@ import { getDefaults, type MarkedOptions, Parser, Renderer, type Tokens } from '
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { entriesOfCode } from '../../../lessons/texts/commands-in.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { escaped, plainText } from '../../../sim/lib/schema/plain-text.ts';
-import type { Language } from '../../../ui/tutor/text/language.ts';
 
 /** A file that the reader saves, to repeat a demo. */
 export interface PrintedFile {

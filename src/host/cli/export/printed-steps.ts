@@ -1,7 +1,9 @@
 /** The headings and texts of a lesson's steps in print. */
+
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { partStepsOf } from '../../../lessons/texts/parts.ts';
-import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { textFor } from '../../../ui/tutor/text/language.ts';
 
 export interface PrintedStep {
   /** Such as `step 2 of 6`. */

@@ -1,4 +1,5 @@
 /** `learn --auto` without a terminal. */
+
 import { awaitState, waitForOf } from '../../../lessons/awaited.ts';
 import { commandsBeforeAnswer } from '../../../lessons/demonstration.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
@@ -6,10 +7,11 @@ import { optionOrder } from '../../../lessons/option-order.ts';
 import { createRun } from '../../../lessons/run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { taskFor } from '../../../lessons/tasks.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
 import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
-import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
+import { textFor } from '../../../ui/tutor/text/language.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
 import { answersOf } from './answers.ts';
 import { waitUntilMet } from './played-lesson.ts';

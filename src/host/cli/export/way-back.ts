@@ -1,10 +1,12 @@
 /** How the reader of a printed lesson opens it. */
+
 import { textOfDemo } from '../../../lessons/demo/demo-text.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { joinPath, quotePath } from '../../../platform/path.ts';
 import { bytesOf, isBinary, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { learnCommandOf, repeatedFileOf } from '../../../ui/tutor/present/learn-command.ts';
-import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
+import { textFor } from '../../../ui/tutor/text/language.ts';
 import type { PrintedFile } from './html.ts';
 import { codeSpan } from './markdown.ts';
 

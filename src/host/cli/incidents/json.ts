@@ -1,13 +1,14 @@
 /** The output of `incident --json`. docs/INCIDENTS.md promises its fields. */
+
 import { solutionOf } from '../../../lessons/incidents/draft.ts';
 import type { Incident } from '../../../lessons/incidents/incident.ts';
 import { ticketOf } from '../../../lessons/incidents/steps.ts';
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import type { Files } from '../../../platform/files.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 
 interface Reader {
-  readonly language: LessonLanguage;
+  readonly language: Language;
   readonly lessonFolders: readonly string[];
 }
 

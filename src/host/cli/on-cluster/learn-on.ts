@@ -1,4 +1,5 @@
 /** `learn LESSON --on CONTEXT`: runs a lesson on a real cluster, in a namespace of its own that is deleted at the end. */
+
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,7 +8,7 @@ import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { type RealLesson, realLessonOf } from '../../../lessons/real/real-lesson.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
-import type { Language } from '../../../ui/tutor/text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { ON_CLUSTER_TEXT } from '../../../ui/tutor/text/on-cluster.ts';
 import { remove } from '../../nodejs/remove.ts';
 import { saveFile } from '../../nodejs/save-file.ts';

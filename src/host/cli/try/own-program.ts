@@ -6,7 +6,7 @@ import { type OutsideCommand, takesCommand } from '../../../lessons/projects/out
 import type { Project } from '../../../lessons/projects/project.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';
-import type { Language } from '../../../ui/tutor/text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';

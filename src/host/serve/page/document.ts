@@ -1,5 +1,7 @@
 /** The HTML document around a frame, with what search engines and link previews read. */
+
 import { createHash } from 'node:crypto';
+import { LANGUAGES } from '../../../sim/lib/language.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { pageText } from '../../../ui/tutor/text/page.ts';
 import type { Frame, RenderPage } from '../../../ui/web/frame/frame.ts';
@@ -79,7 +81,7 @@ export function documentOf(
     value === undefined ? [] : ` data-${name}="${escaped(value)}"`,
   );
   const tutor = place && [
-    ...['en', 'es'].map(
+    ...LANGUAGES.map(
       (lang) => `<link rel="alternate" hreflang="${lang}" href="${published(addressOf({ ...place, lang }))}">`,
     ),
     // A room ends with its talk, so it is not worth installing.

@@ -1,16 +1,17 @@
 /** The picture with which each chapter's first lesson opens, from that lesson's own cluster. */
+
 import { OPENERS } from '../../../lessons/course.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { createRun } from '../../../lessons/run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Files } from '../../../platform/files.ts';
+import type { Bilingual, Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../../ui/tutor/controls/control.ts';
 import { controlsOf } from '../../../ui/tutor/controls/controls-of.ts';
 import { focusOf } from '../../../ui/tutor/lessons/lesson-frame.ts';
 import type { CloseUpScene } from '../../../ui/tutor/scene/scene.ts';
 import { sceneOf } from '../../../ui/tutor/scene/scene-of.ts';
 import { subjectOf } from '../../../ui/tutor/scene/subject.ts';
-import type { Language } from '../../../ui/tutor/text/language.ts';
 
 export interface FirstPicture {
   readonly scene: CloseUpScene;
@@ -18,7 +19,7 @@ export interface FirstPicture {
 }
 
 /** By lesson id. */
-export type FirstPictures = ReadonlyMap<string, Readonly<Record<Language, FirstPicture | undefined>>>;
+export type FirstPictures = ReadonlyMap<string, Bilingual<FirstPicture | undefined>>;
 
 export async function takeFirstPictures(lessons: readonly WrittenLesson[], files: Files): Promise<FirstPictures> {
   const pictures = new Map<string, Record<Language, FirstPicture | undefined>>();

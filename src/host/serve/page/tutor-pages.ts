@@ -2,13 +2,14 @@
 
 import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
+import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';
 import type { DemoView, DemoViews } from '../../../ui/tutor/demo/demo.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { previewOfLesson } from '../../../ui/tutor/lessons/lesson-preview.ts';
 import { soloVersionOf } from '../../../ui/tutor/lessons/own-demo.ts';
 import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
 import { createState } from '../../../ui/tutor/state.ts';
-import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
+import { textFor } from '../../../ui/tutor/text/language.ts';
 import { pageText } from '../../../ui/tutor/text/page.ts';
 import { firstStepHeader } from '../../../ui/tutor/views/header.ts';
 import { closeUpFigure } from '../../../ui/web/frame/figure.ts';
@@ -34,7 +35,7 @@ interface TutorPage extends Page {
 /** @returns the pages; the last one is the site's root */
 export function tutorPages(lessons: readonly WrittenLesson[], demo: DemoViews, options: TutorPageOptions): TutorPage[] {
   const { language, lesson } = options;
-  const pages = (['en', 'es'] as const).flatMap((each) => pagesIn(each, lessons, demo[each], options));
+  const pages = LANGUAGES.flatMap((each) => pagesIn(each, lessons, demo[each], options));
   const atRoot = pages.filter(({ path }) => path === addressOf({ lesson, lang: language }));
   return [...pages, ...atRoot.map((page) => ({ ...page, path: 'index.html' }))];
 }

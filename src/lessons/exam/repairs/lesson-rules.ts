@@ -1,15 +1,16 @@
 /** In a lesson, the tutor objects to a refused fix at once. An exam is silent, so its text forbids the fix and its result explains it. */
+import type { Language } from '../../../sim/lib/language.ts';
 import { localizer, resultOf } from '../../goals/findings.ts';
 import { checkGoal } from '../../goals/goal-check.ts';
 import { check } from '../../goals/goals.ts';
-import type { LessonLanguage, WrittenLesson } from '../../lesson.ts';
+import type { WrittenLesson } from '../../lesson.ts';
 import { SHORT_CUTS } from '../../short-cuts/rules.ts';
 import type { Predicate } from '../../task/goal.ts';
 import type { Work } from '../../task/task.ts';
 import { repairWords } from './words.ts';
 
 /** A sentence for each short cut that costs the task's credit. */
-export function prohibitionsOf({ forbid = [], shortCuts = {} }: Work, language: LessonLanguage): string[] {
+export function prohibitionsOf({ forbid = [], shortCuts = {} }: Work, language: Language): string[] {
   const words = repairWords[language];
   const kept = forbid.flatMap((each) => (each.kind === 'deleted' ? `\`${each.target}\`` : []));
   return [

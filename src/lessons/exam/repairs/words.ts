@@ -1,5 +1,5 @@
 /** The sentences of the repairs that come from incidents and from the lessons of packs. Markdown, but for the findings. */
-import type { LessonLanguage } from '../../lesson.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const series = (items: readonly string[], and: string) =>
   [items.slice(0, -1).join(', '), ...items.slice(-1)].filter((part) => part !== '').join(` ${and} `);
@@ -60,4 +60,4 @@ const spanish: typeof english = {
   },
 };
 
-export const repairWords: Readonly<Record<LessonLanguage, typeof english>> = { en: english, es: spanish };
+export const repairWords: Bilingual<typeof english> = { en: english, es: spanish };

@@ -1,4 +1,5 @@
 /** The sentences that explain why a goal is not met, in English. Each sentence states a fact of the cluster; none merely says that the goal is open. */
+import { counted, plural } from '../../../sim/lib/language.ts';
 
 /** Writes a lesson's KIND/NAMESPACE/NAME as KIND/NAME, the form that kubectl accepts, followed by the namespace. */
 export function located(target: string, preposition: string): string {
@@ -11,12 +12,12 @@ export const english = {
   podsReady: (ready: number, wanted: number, whose = '') =>
     ready === 0 && wanted === 1
       ? `No pod${whose && ` of ${whose}`} is Ready.`
-      : `${ready} of ${wanted} ${whose && `${whose} `}pods ${ready === 1 ? 'is' : 'are'} Ready.`,
-  spread: (nodes: number, wanted: number) => `They run on ${nodes} ${nodes === 1 ? 'node' : 'nodes'}, not ${wanted}.`,
+      : `${ready} of ${wanted} ${whose && `${whose} `}pods ${plural(ready, 'is', 'are')} Ready.`,
+  spread: (nodes: number, wanted: number) => `They run on ${counted(nodes, 'node')}, not ${wanted}.`,
   unowned: 'Pods that you create by hand do not count.',
   otherProgram: 'The Ready pods run a different image or command.',
   otherProbe: 'The Ready pods lack the required readiness probe.',
-  nodesReady: (ready: number, wanted: number) => `${ready} of ${wanted} nodes ${ready === 1 ? 'is' : 'are'} Ready.`,
+  nodesReady: (ready: number, wanted: number) => `${ready} of ${wanted} nodes ${plural(ready, 'is', 'are')} Ready.`,
   absent: (target: string) => `There is no ${located(target, 'in')}.`,
   present: (what: string) => `${what} still exists.`,
   admits: (node: string, pods: string) => `${node} admits ${pods} pods.`,
@@ -35,7 +36,7 @@ export const english = {
   full: 'There is not enough free space.',
   noLeader: 'etcd has no leader.',
   members: (running: number, wanted: number) =>
-    `Only ${running} of ${wanted} etcd members ${running === 1 ? 'works' : 'work'}.`,
+    `Only ${running} of ${wanted} etcd members ${plural(running, 'works', 'work')}.`,
   catchingUp: 'One etcd member still has to catch up.',
   leads: (machine: string) => `${machine} leads.`,
   unit: (unit: string, running: number, wanted: number) =>
@@ -46,7 +47,7 @@ export const english = {
   keyPresent: 'The key is still there.',
   encrypted: (done: number, all: number) => `${done} of ${all} objects are stored that way.`,
   unreserved: (pods: number) =>
-    `${pods} ${pods === 1 ? 'pod has no reservation of its' : 'pods have no reservation of their'} own.`,
+    `${counted(pods, 'pod has no reservation of its', 'pods have no reservation of their')} own.`,
   noRelease: (name: string) => `Helm knows no release ${name}.`,
   unresolved: (name: string) => `The name ${name} does not resolve.`,
   refused: 'The connection is refused.',
@@ -148,11 +149,11 @@ export const english = {
   frozen: (process: string) => `${process} is frozen.`,
   inState: (process: string, seen: string, wanted: string) => `${process} is in the state ${seen}, not ${wanted}.`,
   asksFor: (what: string, seen: number, wanted?: number) =>
-    `${what} asks for ${seen} ${seen === 1 ? 'pod' : 'pods'}${wanted === undefined ? '' : `, not ${wanted}`}.`,
+    `${what} asks for ${counted(seen, 'pod')}${wanted === undefined ? '' : `, not ${wanted}`}.`,
   nodesDown: (nodes: string) => `${nodes} ${nodes.includes(',') ? 'are' : 'is'} not.`,
   releaseIs: (name: string, status: string) => `The release ${name} is ${status}.`,
   noStore: 'etcd has no data of the cluster.',
-  leaked: (addresses: number) => `${addresses} reserved ${addresses === 1 ? 'address has' : 'addresses have'} no pod.`,
+  leaked: (addresses: number) => `${addresses} reserved ${plural(addresses, 'address has', 'addresses have')} no pod.`,
   keyIs: (key: string, seen: string) => `${key} is “${seen}”.`,
   stillAnswers: (status: number) => `It still answers, with HTTP ${status}.`,
   pageSays: (seen: string, wanted?: string) => `The page says “${seen}”${wanted ? `, not “${wanted}”` : ''}.`,
@@ -199,7 +200,7 @@ export const english = {
   otherAnswer: (path: string, seen: string, wanted: string) => `${path} says “${seen}”, not “${wanted}”.`,
   longerAnswer: (path: string, extra: string) => `${path} has more than the answer: “${extra}”.`,
   containersOn: (pods: string, host: string, running: number, wanted: number) =>
-    `${host} runs ${running} ${running === 1 ? 'container' : 'containers'} of ${pods}, not ${wanted}.`,
+    `${host} runs ${counted(running, 'container')} of ${pods}, not ${wanted}.`,
   logLacks: (pods: string, wanted: string, line: string) =>
     `The log of ${pods} lacks “${wanted}”. It ends with “${line}”.`,
   stillReaches: (sender: string, url: string) => `${sender} still reaches ${url}, and must not.`,

@@ -1,16 +1,17 @@
 /** The sentences that explain why a goal is not met, in Spanish. */
+import { counted, plural } from '../../../sim/lib/language.ts';
 import { located, type Words } from './en.ts';
 
 export const spanish: Words = {
   podsReady: (ready, wanted, whose = '') =>
     ready === 0 && wanted === 1
       ? `Ningún pod${whose && ` de ${whose}`} está Ready.`
-      : `${ready} de ${wanted} pods${whose && ` de ${whose}`} ${ready === 1 ? 'está' : 'están'} Ready.`,
-  spread: (nodes, wanted) => `Están en ${nodes} ${nodes === 1 ? 'nodo' : 'nodos'}, no en ${wanted}.`,
+      : `${ready} de ${wanted} pods${whose && ` de ${whose}`} ${plural(ready, 'está', 'están')} Ready.`,
+  spread: (nodes, wanted) => `Están en ${counted(nodes, 'nodo')}, no en ${wanted}.`,
   unowned: 'Los pods que creas a mano no cuentan.',
   otherProgram: 'Los pods Ready ejecutan otra imagen u otro comando.',
   otherProbe: 'A los pods Ready les falta la readiness probe que se pide.',
-  nodesReady: (ready, wanted) => `${ready} de ${wanted} nodos ${ready === 1 ? 'está' : 'están'} Ready.`,
+  nodesReady: (ready, wanted) => `${ready} de ${wanted} nodos ${plural(ready, 'está', 'están')} Ready.`,
   absent: (target) => `No existe ${located(target, 'en')}.`,
   present: (what) => `${what} todavía existe.`,
   admits: (node, pods) => `${node} admite ${pods} pods.`,
@@ -27,7 +28,7 @@ export const spanish: Words = {
   full: 'No hay suficiente espacio libre.',
   noLeader: 'etcd no tiene líder.',
   members: (running, wanted) =>
-    `Solo ${running === 1 ? 'funciona' : 'funcionan'} ${running} de los ${wanted} miembros de etcd.`,
+    `Solo ${plural(running, 'funciona', 'funcionan')} ${running} de los ${wanted} miembros de etcd.`,
   catchingUp: 'Un miembro de etcd todavía tiene que ponerse al día.',
   leads: (machine) => `${machine} es el líder.`,
   unit: (unit, running, wanted) => `${running} de ${wanted} miembros de ${unit} están juntos en un clúster.`,
@@ -36,7 +37,7 @@ export const spanish: Words = {
   keyMissing: 'La clave no existe.',
   keyPresent: 'La clave sigue ahí.',
   encrypted: (done, all) => `${done} de ${all} objetos están guardados así.`,
-  unreserved: (pods) => `${pods} ${pods === 1 ? 'pod no tiene' : 'pods no tienen'} una reserva propia.`,
+  unreserved: (pods) => `${counted(pods, 'pod no tiene', 'pods no tienen')} una reserva propia.`,
   noRelease: (name) => `Helm no conoce ninguna release ${name}.`,
   unresolved: (name) => `El nombre ${name} no se resuelve.`,
   refused: 'La conexión se rechaza.',
@@ -130,12 +131,11 @@ export const spanish: Words = {
   frozen: (process) => `${process} está congelado.`,
   inState: (process, seen, wanted) => `${process} está en el estado ${seen}, no en ${wanted}.`,
   asksFor: (what, seen, wanted) =>
-    `${what} pide ${seen} ${seen === 1 ? 'pod' : 'pods'}${wanted === undefined ? '' : `, no ${wanted}`}.`,
+    `${what} pide ${counted(seen, 'pod')}${wanted === undefined ? '' : `, no ${wanted}`}.`,
   nodesDown: (nodes) => `${nodes} no lo ${nodes.includes(',') ? 'están' : 'está'}.`,
   releaseIs: (name, status) => `La release ${name} está en ${status}.`,
   noStore: 'etcd no tiene datos del clúster.',
-  leaked: (addresses) =>
-    `Hay ${addresses} ${addresses === 1 ? 'dirección reservada' : 'direcciones reservadas'} sin pod.`,
+  leaked: (addresses) => `Hay ${counted(addresses, 'dirección reservada', 'direcciones reservadas')} sin pod.`,
   keyIs: (key, seen) => `${key} vale «${seen}».`,
   stillAnswers: (status) => `Sigue contestando, con HTTP ${status}.`,
   pageSays: (seen, wanted) => `La página dice «${seen}»${wanted ? `, no «${wanted}»` : ''}.`,

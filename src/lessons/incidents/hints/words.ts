@@ -1,6 +1,6 @@
 /** The sentences of an incident's hints. */
+import type { Language } from '../../../sim/lib/language.ts';
 import { localizer } from '../../goals/findings.ts';
-import type { LessonLanguage } from '../../lesson.ts';
 
 const english = {
   language: 'en' as const,
@@ -17,7 +17,7 @@ const english = {
   cure: (cause: string, cure: string) => `${cause} The cure: ${cure}`,
 };
 
-type Words = Omit<typeof english, 'language'> & { readonly language: LessonLanguage };
+type Words = Omit<typeof english, 'language'> & { readonly language: Language };
 
 const spanish: Words = {
   language: 'es',

@@ -1,7 +1,8 @@
 /** Collects the facts of the post-mortem at the moment when an incident is solved. */
+
 import type { World } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
-import type { LessonLanguage } from '../../lesson.ts';
 import type { Edit } from '../../moments/edit.ts';
 import type { Repair } from '../../moments/moment.ts';
 import { shortName } from '../../moments/target.ts';
@@ -53,7 +54,7 @@ export function endOf(
 
 /** `api: port 8888 → 8080`, or only the name of what was changed. */
 function wordsOf({ at = '', owner, text }: Repair) {
-  const named = (language: LessonLanguage) => {
+  const named = (language: Language) => {
     const change = text[language];
     if (change === '') return postMortemWords[language].changeTo(shortName(at));
     return owner === '' ? change : `${owner}: ${change}`;

@@ -1,6 +1,7 @@
 /** The debrief of an incident, as Markdown. Its first page stands beside the scene and tells the results, and its second page the causes. */
+
 import { VERSION } from '../../../platform/version.ts';
-import type { LessonLanguage } from '../../lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { code, literal } from '../../texts/inline-markdown.ts';
 import { timeOfChange } from '../../texts/logged-change.ts';
 import { solutionOf } from '../draft.ts';
@@ -20,7 +21,7 @@ export interface PostMortem {
   readonly appendix: string;
 }
 
-export function postMortemOf(incident: Incident, trail: Trail, end: TrailEnd, language: LessonLanguage): PostMortem {
+export function postMortemOf(incident: Incident, trail: Trail, end: TrailEnd, language: Language): PostMortem {
   const words = postMortemWords[language];
   const byImportance = [
     ...sourcesOf(incident, language),
@@ -60,7 +61,7 @@ function rowsOf(markdown: string): number {
   return rows;
 }
 
-function resultsOf({ symptom }: Incident, trail: Trail, end: TrailEnd, language: LessonLanguage): string[] {
+function resultsOf({ symptom }: Incident, trail: Trail, end: TrailEnd, language: Language): string[] {
   const words = postMortemWords[language];
   const { atUs, course, requestsLost } = end;
   const headline = literal(incidentWords[language].headline(symptom));
@@ -79,7 +80,7 @@ function causesOf(
   incident: Incident,
   { gone }: Trail,
   { course }: TrailEnd,
-  language: LessonLanguage,
+  language: Language,
   brief: readonly Cause[],
 ): string {
   const words = postMortemWords[language];
@@ -103,7 +104,7 @@ function lineOf({ changes }: Incident, { breaks, log }: Cause): number {
   return logged.findIndex((change) => change.log?.en === log?.en && change.script.includes(breaks));
 }
 
-function changeLogOf(incident: Incident, language: LessonLanguage): string {
+function changeLogOf(incident: Incident, language: Language): string {
   const { causes, changeLog } = incident;
   const words = postMortemWords[language];
   const items = changeLog.map((entry, line) => {
@@ -113,24 +114,24 @@ function changeLogOf(incident: Incident, language: LessonLanguage): string {
   return [words.log, ...items].join('\n');
 }
 
-function sourcesOf({ causes }: Incident, language: LessonLanguage): string[] {
+function sourcesOf({ causes }: Incident, language: Language): string[] {
   return causes.flatMap(({ source }, index) =>
     source ? postMortemWords[language].source(index + 1, causes.length, literal(source.title), source.url) : [],
   );
 }
 
-function lessonsOf({ causes }: Incident, language: LessonLanguage): string {
+function lessonsOf({ causes }: Incident, language: Language): string {
   return postMortemWords[language].lessons([...new Set(causes.map(({ lesson }) => lesson))]);
 }
 
 /** One look at each cause, and its cure. */
-function shortestWay(incident: Incident, language: LessonLanguage): string {
+function shortestWay(incident: Incident, language: Language): string {
   const lines = [...incident.causes.map(({ look }) => look), ...solutionOf(incident)];
   return [postMortemWords[language].shortest, ...lines.map((line) => `- ${code(line)}`)].join('\n');
 }
 
 /** For a room's projector. @param markOf  says how many have found a link */
-export function roomPostMortem(incident: Incident, language: LessonLanguage, markOf: (link: number) => string): string {
+export function roomPostMortem(incident: Incident, language: Language, markOf: (link: number) => string): string {
   const words = postMortemWords[language];
   const chains = incident.causes.map((cause, index) => {
     const { kind, name, namespace } = partsOfSubject(cause);
@@ -147,12 +148,7 @@ export function roomPostMortem(incident: Incident, language: LessonLanguage, mar
 }
 
 /** The line names the version and the catalogue, because another catalogue may give another incident. */
-export function resultLine(
-  { catalogueMark, plan }: Incident,
-  trail: Trail,
-  end: TrailEnd,
-  language: LessonLanguage,
-): string {
+export function resultLine({ catalogueMark, plan }: Incident, trail: Trail, end: TrailEnd, language: Language): string {
   const result = postMortemWords[language].result(minutesOf(end.atUs - trail.beganAtUs), trail.commands, end.help);
   return `npx k8s-descompuesto@${VERSION} incident ${flagsOf(plan, catalogueMark)} # ${result}`;
 }

@@ -1,5 +1,5 @@
 /** The visitors' strip of a whole incident: one row of signs, and below it the learner's changes and the return of the service. */
-import type { LessonLanguage } from '../../lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { STRIP_SIGNS, stripBlock, type Visit } from '../../texts/strip-block.ts';
 import type { Course, Period, Trail } from '../trail.ts';
 import { postMortemWords } from './words.ts';
@@ -32,7 +32,7 @@ export function periodsOf(visits: readonly { at: number; visit: Visit }[], fromU
 }
 
 /** @param atUs  when the service came back. @returns Markdown */
-export function stripOf({ beganAtUs }: Trail, atUs: number, course: Course, language: LessonLanguage): string {
+export function stripOf({ beganAtUs }: Trail, atUs: number, course: Course, language: Language): string {
   const words = postMortemWords[language].strip;
   const cellUs = Math.max(1, course.untilUs - beganAtUs) / CELLS;
   const cellOf = (us: number) => Math.min(CELLS - 1, Math.max(0, Math.floor((us - beganAtUs) / cellUs)));

@@ -1,8 +1,6 @@
 /** The sentences of a post-mortem. They are short, because it has two pages. */
-import type { LessonLanguage } from '../../lesson.ts';
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 import type { STRIP_SIGNS, Visit } from '../../texts/strip-block.ts';
-
-const count = (number: number, one: string, many = `${one}s`) => `${number} ${number === 1 ? one : many}`;
 
 const english = {
   unsolved: 'The post-mortem is written when the incident is solved.',
@@ -38,7 +36,7 @@ const english = {
   lessons: (ids: readonly string[]) => `To learn more: ${ids.map((id) => `\`learn ${id}\``).join(', ')}.`,
   share: 'This line gives no cause away; type `copy` to share it:',
   result: (time: string, commands: number, help: 'none' | 'solution' | number) =>
-    `${time}, ${count(commands, 'command')}, ${help === 'none' ? 'no help' : help === 'solution' ? 'with help' : count(help, 'hint')}`,
+    `${time}, ${counted(commands, 'command')}, ${help === 'none' ? 'no help' : help === 'solution' ? 'with help' : counted(help, 'hint')}`,
   chain: (number: number, all: number) => (all === 1 ? 'From the symptom to the cause' : `Cause ${number} of ${all}`),
   whereItFails: 'Where the trouble showed.',
   ledTo: (object: string) => `The fault was in ${object}.`,
@@ -57,7 +55,7 @@ const spanish: typeof english = {
     spoken: (periods, changes) => `Peticiones: ${periods}.${changes === '' ? '' : ` Tus cambios: en ${changes}.`}`,
   },
   restored: (time, lost, slow) =>
-    `✓ **El servicio volvió** en ${time}. Peticiones: ${count(lost, 'fallida')}${slow > 0 ? `, ${count(slow, 'lenta')}` : ''}.`,
+    `✓ **El servicio volvió** en ${time}. Peticiones: ${counted(lost, 'fallida')}${slow > 0 ? `, ${counted(slow, 'lenta')}` : ''}.`,
   holds: '✓ **Aguanta** hasta la mañana siguiente.',
   earlierTry: (finding) => `Un intento anterior no aguantó. ${finding}`,
   cause: '**Causa:**',
@@ -77,10 +75,10 @@ const spanish: typeof english = {
   lessons: (ids) => `Para saber más: ${ids.map((id) => `\`learn ${id}\``).join(', ')}.`,
   share: 'Esta línea no revela ninguna causa; escribe `copiar` para compartirla:',
   result: (time, commands, help) =>
-    `${time}, ${count(commands, 'comando')}, ${help === 'none' ? 'sin ayuda' : help === 'solution' ? 'con ayuda' : count(help, 'pista')}`,
+    `${time}, ${counted(commands, 'comando')}, ${help === 'none' ? 'sin ayuda' : help === 'solution' ? 'con ayuda' : counted(help, 'pista')}`,
   chain: (number, all) => (all === 1 ? 'Del síntoma a la causa' : `Causa ${number} de ${all}`),
   whereItFails: 'Dónde se notaba el problema.',
   ledTo: (object) => `El fallo estaba en ${object}.`,
 };
 
-export const postMortemWords: Readonly<Record<LessonLanguage, typeof english>> = { en: english, es: spanish };
+export const postMortemWords: Bilingual<typeof english> = { en: english, es: spanish };

@@ -1,8 +1,10 @@
 /** Finds the lines of an author's files that a warning is about. A demo knows the lines of its commands; a pack's are searched for. */
+
 import type { Files } from '../../../platform/files.ts';
 import { joinPath } from '../../../platform/path.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { textCommandsAt } from '../../demonstration.ts';
-import type { LessonLanguage, WrittenLesson } from '../../lesson.ts';
+import type { WrittenLesson } from '../../lesson.ts';
 
 export interface Place {
   readonly file: string;
@@ -21,10 +23,10 @@ export class Places {
   /** The demo's file, or the pack's texts in this language. */
   readonly textFile: string;
   readonly #lesson: WrittenLesson;
-  readonly #language: LessonLanguage;
+  readonly #language: Language;
   readonly #files: Files;
 
-  constructor(lesson: WrittenLesson, language: LessonLanguage, files: Files) {
+  constructor(lesson: WrittenLesson, language: Language, files: Files) {
     const { demo, folder } = lesson;
     const texts = [language, 'en', 'es'].map((name) => joinPath(folder, `${name}.md`));
     this.mainFile = demo?.file ?? joinPath(folder, 'lesson.yaml');

@@ -2,15 +2,17 @@
  * The rehearsal of a demo, or of a pack's texts: it plays them once, as a presenter does, and says with file and line what goes wrong.
  * A failure may be the point of a demo, so all of it is warnings.
  */
+
 import type { Files } from '../../../platform/files.ts';
 import { joinPath } from '../../../platform/path.ts';
 import type { ScriptResult } from '../../../shell/laptop/shell.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { blocksIn } from '../../demo/code-blocks.ts';
 import { looksLikeCommands } from '../../demo/shell-text.ts';
 import { demonstrationOf, opensEditor, textCommandsAt } from '../../demonstration.ts';
-import { LANGUAGES, type LessonLanguage, type WrittenLesson } from '../../lesson.ts';
+import type { WrittenLesson } from '../../lesson.ts';
 import { playStep } from '../../play-step.ts';
 import { isUndoable } from '../../rewinds.ts';
 import { type Prepared, prepare } from '../../start/prepare.ts';
@@ -54,14 +56,14 @@ export async function rehearse(
 }
 
 /** By step. At a task, a presenter of a pack types only the solution, but a learner may type the commands of the text first. */
-function linesOf(lesson: WrittenLesson, language: LessonLanguage): string[][] {
+function linesOf(lesson: WrittenLesson, language: Language): string[][] {
   return demonstrationOf(lesson, language).map((lines, step) => [
     ...textCommandsAt(lesson, step, language).filter((line) => !lines.includes(line)),
     ...lines,
   ]);
 }
 
-async function playOnce(lesson: WrittenLesson, language: LessonLanguage, files: Files) {
+async function playOnce(lesson: WrittenLesson, language: Language, files: Files) {
   const places = new Places(lesson, language, files);
   const warnings: Warning[] = [];
   const onBreak = (script: string, result: ScriptResult) => warnings.push(...failedBreak(script, result, places));

@@ -1,5 +1,5 @@
 /** Commands that `help` lists, with their descriptions. */
-import type { Language } from '../command.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 type Rows = ReadonlyArray<readonly [commands: string, about: string]>;
 
@@ -43,4 +43,4 @@ const spanish: Rows = [
   ['fault list|inject|heal', 'romper cosas, y repararlas'],
 ];
 
-export const helpRows: Readonly<Record<Language, Rows>> = { en: english, es: spanish };
+export const helpRows: Bilingual<Rows> = { en: english, es: spanish };

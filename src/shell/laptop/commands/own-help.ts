@@ -1,5 +1,6 @@
 /** `--help` of the commands that exist only in the simulator. */
-import type { Language, ShellCommand } from '../command.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import type { ShellCommand } from '../command.ts';
 
 const HELP = {
   advance: {

@@ -1,13 +1,14 @@
 /** `trace` shows what has happened. */
 
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { isAddress } from '../../../sim/lib/network/resolver.ts';
 import { failureOf } from '../../../sim/linux/network/failure.ts';
 import { failureText, hopText } from '../../../sim/linux/network/hop-text.ts';
 import { lookingView } from '../../../sim/linux/network/looking.ts';
 import { type Departure, route as followPacket } from '../../../sim/linux/network/network.ts';
 import { traceInSpanish } from '../../why/trace-es.ts';
-import { type CommandIo, fail, type Language, type ShellCommand } from '../command.ts';
+import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { usageLine } from './own-help.ts';
 
 const DEFAULT_ROWS = 30;

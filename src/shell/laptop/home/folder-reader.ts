@@ -1,4 +1,5 @@
 /** Reads the folder of `--files` again and again, for the sandbox and for projects, and reports once what it cannot read. */
+
 import {
   describeFolderProblem,
   type FolderProblem,
@@ -7,8 +8,8 @@ import {
   type ReadOnlyFolder,
   type SharedFiles,
 } from '../../../platform/shared-folder.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { isWithin } from '../../../sim/lib/paths.ts';
-import type { Language } from '../command.ts';
 import { nameList } from './name-list.ts';
 
 export type FolderNotice =

@@ -1,7 +1,8 @@
 /** Turns a statement into a sentence. No other module reads the dictionaries. */
 
-import type { Kinds, Language, Sentences } from '../../../sim/addons/finding.ts';
+import type { Kinds, Sentences } from '../../../sim/addons/finding.ts';
 import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { DIAGNOSES } from '../addon-rules.ts';
 import { aheadEnglish } from '../ahead/words-en.ts';
 import { aheadSpanish } from '../ahead/words-es.ts';

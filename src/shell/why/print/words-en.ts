@@ -1,6 +1,8 @@
 /** The words of `why` that are no findings. */
+import type { Language } from '../../../sim/lib/language.ts';
+
 export const whyEnglish = {
-  language: 'en' as 'en' | 'es',
+  language: 'en' as Language,
   root: 'this is where it began',
   retired: {
     removed: (name: string, since: string, now: string) => `${name} was removed in ${since}: ${now}.`,

@@ -1,4 +1,5 @@
 import type { Sentences } from '../../../sim/addons/finding.ts';
+import { counted } from '../../../sim/lib/language.ts';
 import type { WorkloadsKinds } from './kinds.ts';
 
 export const workloadsEnglish: Sentences<WorkloadsKinds> = {
@@ -80,7 +81,7 @@ export const workloadsEnglish: Sentences<WorkloadsKinds> = {
   nfsRefuses: ({ subject, reason }) => `The NFS server ${subject} refuses to mount the directory: ${reason}.`,
   driverMissing: ({ driver, node }) => `The storage driver ${driver} does not run on ${node}.`,
   wantsPods: ({ subject, wanted, ready }) =>
-    `${subject} wants ${wanted} ${wanted === 1 ? 'pod' : 'pods'}; ${ready} ${ready === 1 ? 'is' : 'are'} ready.`,
+    `${subject} wants ${counted(wanted, 'pod')}; ${counted(ready, 'is', 'are')} ready.`,
   isRenewed: ({ subject, wanted, renewed }) => `${subject} has a new version: ${renewed} of ${wanted} pods have it.`,
   isPaused: ({ subject }) => `${subject} was changed, but its rollout is paused.`,
   wantsNone: ({ subject }) => `${subject} is scaled to 0 replicas.`,

@@ -1,4 +1,5 @@
 import type { Sentences } from '../../../sim/addons/finding.ts';
+import { counted } from '../../../sim/lib/language.ts';
 import type { WorkloadsKinds } from './kinds.ts';
 
 export const workloadsSpanish: Sentences<WorkloadsKinds> = {
@@ -80,7 +81,7 @@ export const workloadsSpanish: Sentences<WorkloadsKinds> = {
   nfsRefuses: ({ subject, reason }) => `El servidor NFS ${subject} no entrega el directorio: ${reason}.`,
   driverMissing: ({ driver, node }) => `El driver de almacenamiento ${driver} no funciona en ${node}.`,
   wantsPods: ({ subject, wanted, ready }) =>
-    `${subject} quiere ${wanted} ${wanted === 1 ? 'pod' : 'pods'}; hay ${ready} ${ready === 1 ? 'listo' : 'listos'}.`,
+    `${subject} quiere ${counted(wanted, 'pod')}; hay ${counted(ready, 'listo')}.`,
   isRenewed: ({ subject, wanted, renewed }) =>
     `${subject} tiene una versión nueva: la usan ${renewed} de ${wanted} pods.`,
   isPaused: ({ subject }) => `${subject} cambió, pero su rollout está en pausa.`,

@@ -2,10 +2,12 @@
  * Turns the dump of a real cluster into the specification of a copy. The objects are put into etcd before the first boot, because the API
  * server would give them new uids and drop their status.
  */
+
 import { standInKeys } from '../../k8s/api/protocols/copied-node.ts';
 import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
 import type { Container, Node, Pod } from '../../k8s/api/types.ts';
 import { text } from '../../lib/fields.ts';
+import type { Language } from '../../lib/language.ts';
 import { WHERE_TO_REPORT } from '../../lib/project-address.ts';
 import { keepTrial } from '../save/boot-snapshot.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
@@ -18,7 +20,7 @@ import { writeNotice } from './install.ts';
 import { leaveOutControlPlane } from './left-out.ts';
 import { addressesInUse, machinesOf } from './machines.ts';
 import { addMissingNodes, isApiServer } from './nodes.ts';
-import { type NoticeLanguage, noticeOf } from './notice.ts';
+import { noticeOf } from './notice.ts';
 import { addMissingOwners } from './owners.ts';
 import { kubeadmSetting, leaveOutIpv6, serviceRange } from './ranges.ts';
 import { createDump, type DumpFolder, readDump } from './read-dump.ts';
@@ -37,7 +39,7 @@ export interface CopyOptions {
   /** Keeps the values of Secrets. */
   readonly withSecrets?: boolean | undefined;
   /** Of the notice. Default: English. */
-  readonly language?: NoticeLanguage | undefined;
+  readonly language?: Language | undefined;
   /** Descriptions of images, which then need no stand-in. */
   readonly images?: OwnImages | undefined;
   /** Wall-clock time of its boot. Default: just after the dump was made. */

@@ -1,6 +1,5 @@
 /** The text that tells what a copy lacks, in English and Spanish. */
-
-export type NoticeLanguage = 'en' | 'es';
+import type { Language } from '../../lib/language.ts';
 
 /** Each line begins with one of these texts and goes on with names. In the order of the notice. */
 const NOTES = {
@@ -95,7 +94,7 @@ const WORDS = {
 export function noticeOf(
   counts: Counts,
   notes: ReadonlyMap<NoteKind, ReadonlySet<string>>,
-  language: NoticeLanguage,
+  language: Language,
   isShort: boolean,
 ): string {
   const words = WORDS[language];

@@ -1,8 +1,8 @@
 /** Draws the panorama of the first screen, in thin lines and without solid blocks, so that the selected entry is the only thing that stands out. */
 
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { glyphs } from '../../tutor/health.ts';
 import { cells, clip } from '../../tutor/line.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import {
   type Component,
   isDown,
@@ -29,7 +29,7 @@ const mostPodRows = 3;
 /** The visitors, the two wires, and a node's borders and programs. */
 const fixedRows = 6;
 
-const lastDrawn = createMemo<readonly string[]>();
+const lastDrawn = memoizeLast<readonly string[]>();
 
 /** @returns at most `height` rows */
 export function drawOutline(panorama: Panorama, width: number, height: number, theme: Theme): readonly string[] {

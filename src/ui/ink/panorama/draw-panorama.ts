@@ -1,6 +1,7 @@
 /** Draws the panorama in characters. */
+
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import type { Panorama } from '../../tutor/panorama/panorama.ts';
 import { wordsIn } from '../../tutor/panorama/words.ts';
 import { Canvas } from '../canvas.ts';
@@ -22,7 +23,7 @@ export interface DrawOptions {
 /** The strip stands out for this long after a request was lost. */
 const recentSeconds = 10;
 
-const lastDrawn = createMemo<readonly string[]>();
+const lastDrawn = memoizeLast<readonly string[]>();
 
 /** Most frames change only the clock or the prompt, and get the last result. */
 export function drawPanorama(panorama: Panorama, options: DrawOptions): readonly string[] {

@@ -1,13 +1,15 @@
 /** The projector of a room that plays an incident: the invitation, how far the room has come, and the post-mortem. */
+
 import type { Incident } from '../../../lessons/incidents/incident.ts';
 import { roomPostMortem } from '../../../lessons/incidents/post-mortem/post-mortem.ts';
 import { LINKS, linkNumber } from '../../../lessons/incidents/trail.ts';
 import { incidentWords } from '../../../lessons/incidents/words.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { block, cells, ends, toWidth, wrap } from '../../tutor/line.ts';
 import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
 import type { Tally } from '../../tutor/present/room.ts';
 import type { LinkSlide } from '../../tutor/state.ts';
-import { type Language, textFor } from '../../tutor/text/language.ts';
+import { textFor } from '../../tutor/text/language.ts';
 import type { Theme } from '../theme.ts';
 import { composeLastSlide } from './last-slide.ts';
 

@@ -1,9 +1,9 @@
 /** Draws the text of a beat. */
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { neutralise } from '../../tutor/line.ts';
 import { composeTokens } from '../../tutor/medium/markdown-lines.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import type { Theme } from '../theme.ts';
 import type { Room } from './scenery.ts';
 import { tableLines } from './table.ts';
@@ -11,7 +11,7 @@ import { tableLines } from './table.ts';
 /** Longer lines are hard to read. */
 const widestText = 100;
 
-const lastPages = createMemo<string[][]>();
+const lastPages = memoizeLast<string[][]>();
 
 /** @returns at least one page; a page ends between two blocks if it can */
 export function captionPages(markdown: string, room: Room, theme: Theme): string[][] {

@@ -1,6 +1,6 @@
 /** Draws the built-in editor: a title row, the text with kubectl's errors below their lines, and the keys at the foot. */
+import type { Language } from '../../../sim/lib/language.ts';
 import { block, cells, clip, ends, splitAt, wrap } from '../../tutor/line.ts';
-import type { Language } from '../../tutor/text/language.ts';
 import { isModified, lineOf, lineStart, type TextDocument, topFor } from '../../tutor/text-editor/document.ts';
 import { aboutSaving, editorWords } from '../../tutor/text-editor/words.ts';
 import type { Theme } from '../theme.ts';

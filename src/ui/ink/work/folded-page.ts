@@ -1,6 +1,7 @@
 /** Folds the open page around its task. It loses its empty rows first, and then whole paragraphs, items and lines of code. */
+
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { withoutColours } from '../../tutor/line.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import { hasOpenTask, isLastPage } from '../../tutor/step.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -21,7 +22,7 @@ type Fold = readonly number[];
 /** A task that is a list keeps as many items as fit in this share of the screen's height. */
 const shareOfTask = 1 / 4;
 
-const lastFolds = createMemo<readonly Fold[]>();
+const lastFolds = memoizeLast<readonly Fold[]>();
 
 /** @returns descending; the last one is the height of the task alone */
 export function foldedHeights(model: TerminalModel): number[] {

@@ -1,7 +1,8 @@
 /** The open page with its marks: a sign before each command of the step, and a line under each new term. */
+
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { findTerm, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
 import { cells, splitAt, withoutColours } from '../../tutor/line.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import { dueCommand } from '../../tutor/step.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -9,7 +10,7 @@ import type { Theme } from '../theme.ts';
 import type { PageRow } from './pages.ts';
 import { openPage } from './step-text.ts';
 
-const lastPage = createMemo<readonly Row[]>();
+const lastPage = memoizeLast<readonly Row[]>();
 
 export function markedPage(model: TerminalModel): readonly Row[] {
   const { lesson, state, step, text, theme } = model;

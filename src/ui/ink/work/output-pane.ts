@@ -1,7 +1,7 @@
 /** The output of the working screen, below a rule that says what is out of sight. */
 
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { cells } from '../../tutor/line.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import { createScrollback, type Note, type Scrollback } from '../../tutor/shell/scrollback.ts';
 import { menuRows } from '../parts/completion-menu.ts';
 import { sceneLabel } from '../parts/scene-label.ts';
@@ -15,7 +15,7 @@ import { wordButton } from './words.ts';
 /** The menu of completions takes half of the output, and up to this many rows of a small one. */
 const menuRowsInSmallOutput = 6;
 const noScrollback = createScrollback();
-const lastOutput = createMemo<Output>();
+const lastOutput = memoizeLast<Output>();
 
 /** What the rule shows of the band above it. */
 export type BandEdge = Partial<Pick<Layout, 'isDivided' | 'isTextCut'>> & { readonly hasWholeScene?: boolean };

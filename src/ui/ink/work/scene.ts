@@ -1,8 +1,8 @@
 /** The scene of the working screen, in its two sizes. */
 
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { cells } from '../../tutor/line.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import { drawnTrialOf, panoramaOfProject } from '../../tutor/present/scenery.ts';
 import { isMechanism, type Scene } from '../../tutor/scene/scene.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
@@ -21,8 +21,8 @@ const rowsAroundPanorama = 8;
 const tallestPanorama = 20;
 const largestMechanism: PaneSize = { width: 112, height: 24 };
 
-const lastScene = createMemo<readonly Row[]>();
-const lastRow = createMemo<Row | undefined>();
+const lastScene = memoizeLast<readonly Row[]>();
+const lastRow = memoizeLast<Row | undefined>();
 
 /** The learner has asked to see the scene with `map`, or a replay plays in it. */
 export function isSceneFirst({ cluster, state }: TerminalModel): boolean {

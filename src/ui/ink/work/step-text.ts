@@ -1,7 +1,8 @@
 /** The text of a step or of an exam's task, in pages that leave room for the scene, some output and what to do now. */
+
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { goalSigns, markdownOf } from '../../tutor/lessons/step-markdown.ts';
 import { cells, neutraliseLine, wrap } from '../../tutor/line.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import { button, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
@@ -40,8 +41,8 @@ interface Content {
 /** A debrief of more pages takes the rows of the scene and the output after its first page. */
 const mostPagesBesideScene = 3;
 
-const byInputs = createMemo<readonly StepPage[]>();
-const byContent = createMemo<readonly StepPage[]>();
+const byInputs = memoizeLast<readonly StepPage[]>();
+const byContent = memoizeLast<readonly StepPage[]>();
 
 /** @returns at least one page */
 export function stepPages(model: TerminalModel): readonly StepPage[] {

@@ -1,7 +1,8 @@
 /** Measures the parts of the working screen, and lays them out. */
+
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isTyping, screenContextOf } from '../../tutor/input/key-context.ts';
 import { withoutColours } from '../../tutor/line.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import { drawnTrialOf } from '../../tutor/present/scenery.ts';
 import { latestOutputOf } from '../../tutor/shell/folding.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
@@ -22,7 +23,7 @@ type OutputNeeds = Pick<Needs, 'output' | 'sceneAtOutput'>;
 /** While a trial runs, the text folds to make this room for its requests and their heading. */
 const leastRequestRows = 4;
 
-const lastNeeds = createMemo<OutputNeeds>();
+const lastNeeds = memoizeLast<OutputNeeds>();
 
 /** Also true while the X-ray takes the rows of the text and the scene. */
 export function isWorkScreen(model: TerminalModel): boolean {

@@ -1,5 +1,5 @@
 /** A statechart with a token for each of its instances. */
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { MachineTab } from '../xray/machine.ts';
 import type { Chart, Token } from './chart.ts';
 import { type Machine, withWayIn } from './graph.ts';
@@ -10,7 +10,7 @@ import { reduce } from './reduce.ts';
  * @param tokens    those that moved last come first
  * @param stepText  Markdown; it may name the states to show
  */
-export function chartOf(machine: Machine, tokens: readonly Token[], language: LessonLanguage, stepText = ''): Chart {
+export function chartOf(machine: Machine, tokens: readonly Token[], language: Language, stepText = ''): Chart {
   const graph = reduce(
     machine,
     tokens.map(({ path }) => path),
@@ -30,7 +30,7 @@ export function chartOf(machine: Machine, tokens: readonly Token[], language: Le
   };
 }
 
-export function chartsOfTab({ charts }: Pick<MachineTab, 'charts'>, language: LessonLanguage): Chart[] {
+export function chartsOfTab({ charts }: Pick<MachineTab, 'charts'>, language: Language): Chart[] {
   return charts.map(({ current, title, tokens, ...machine }) => {
     const name = title || machine.machine;
     const path = withWayIn(machine, [current || machine.initial]);

@@ -1,6 +1,7 @@
 /** A statechart reduced to what matters now, as plain data. */
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+
 import type { Ballot } from '../../../sim/cluster/observe/instances.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Statement } from '../close-ups/frame.ts';
 import type { Health } from '../health.ts';
 
@@ -8,7 +9,7 @@ export interface Chart extends Graph {
   readonly title: string;
   /** The point, in at most 64 cells. */
   readonly headline: Statement;
-  readonly language: LessonLanguage;
+  readonly language: Language;
   /** The states again. A narrow drawing leaves out the last ones. */
   readonly ranked: readonly string[];
   /** One for each instance. */

@@ -1,5 +1,5 @@
 /** What a chart says in words: its title, its point, and which instances do not run. */
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Statement } from '../close-ups/frame.ts';
 import { type Chart, healthOf, stateOf, type Token } from './chart.ts';
 import type { Machine } from './graph.ts';
@@ -7,14 +7,14 @@ import { chartWords } from './words.ts';
 
 const longestHeadline = 64;
 
-export function titleOf({ machine }: Machine, tokens: readonly Token[], language: LessonLanguage): string {
+export function titleOf({ machine }: Machine, tokens: readonly Token[], language: Language): string {
   const term = Math.max(0, ...tokens.map(({ ballot }) => ballot?.term ?? 0));
   return term > 0
     ? `${machine} · ${chartWords[language].term} ${term}`
     : (chartWords[language].titles[machine] ?? machine);
 }
 
-export function headlineOf(tokens: readonly Token[], language: LessonLanguage): Statement {
+export function headlineOf(tokens: readonly Token[], language: Language): Statement {
   const words = chartWords[language];
   const election = electionHeadline(tokens, language);
   if (election) return election;
@@ -40,7 +40,7 @@ export function headlineOf(tokens: readonly Token[], language: LessonLanguage): 
   };
 }
 
-function electionHeadline(tokens: readonly Token[], language: LessonLanguage): Statement | undefined {
+function electionHeadline(tokens: readonly Token[], language: Language): Statement | undefined {
   const words = chartWords[language].election;
   const members = tokens
     .filter(({ ballot, condition }) => ballot && condition === 'running')
@@ -71,7 +71,7 @@ export function asidesOf({ language, tokens }: Chart, drawn: readonly string[]):
 }
 
 /** `cp-1 powered off`, for each way of not running. */
-export function outages(tokens: readonly Token[], language: LessonLanguage): Statement[] {
+export function outages(tokens: readonly Token[], language: Language): Statement[] {
   return (['off', 'stopped', 'frozen'] as const).flatMap((condition): Statement[] => {
     const names = [...new Set(tokens.filter((token) => token.condition === condition).map(runnerOf))];
     if (names.length === 0) return [];
@@ -90,7 +90,7 @@ export function runnerOf({ condition, host, name, runner }: Token): string {
 }
 
 /** `cp-2, cp-3 in standby`, for each state. */
-export function whereabouts(tokens: readonly Token[], language: LessonLanguage): Statement[] {
+export function whereabouts(tokens: readonly Token[], language: Language): Statement[] {
   return [...new Set(tokens.map(stateOf))].flatMap((state) => {
     const here = tokens.filter((token) => stateOf(token) === state);
     return state && here[0]

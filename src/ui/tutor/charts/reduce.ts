@@ -1,5 +1,5 @@
 /** Reduces a whole statechart to the states and arrows that matter. */
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { accounts } from './causes.ts';
 import type { Arrow, Chart } from './chart.ts';
 import { type Machine, namesOf, transitionOf } from './graph.ts';
@@ -14,7 +14,7 @@ type Paths = readonly (readonly string[])[];
 export function reduce(
   machine: Machine,
   allPaths: Paths,
-  language: LessonLanguage,
+  language: Language,
   stepText = '',
 ): Pick<Chart, 'arrows' | 'ranked' | 'states'> {
   const paths = [...new Map(allPaths.map((path) => [path.join(), path])).values()];
@@ -49,7 +49,7 @@ function arrowsOf(
   main: readonly string[],
   paths: Paths,
   states: readonly string[],
-  language: LessonLanguage,
+  language: Language,
 ): Arrow[] {
   const account = accounts[machine.machine];
   const real = states.flatMap((from) =>
@@ -87,7 +87,7 @@ function firstWay(machine: Machine): string[] {
   return way;
 }
 
-export function causeOf(machine: Machine, from: string, to: string, language: LessonLanguage): string {
+export function causeOf(machine: Machine, from: string, to: string, language: Language): string {
   const written = accounts[machine.machine]?.causes[`${from} ${to}`];
   if (written) return written[language === 'en' ? 0 : 1];
   const words = chartWords[language];

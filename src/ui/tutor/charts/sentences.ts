@@ -1,6 +1,7 @@
 /** The sentence for each step of a chart's replay. */
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+
 import { text } from '../../../sim/lib/fields.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { TracedEvent } from '../slowly/narrator.ts';
 import { stateOf, type Token } from './chart.ts';
 import type { Machine } from './graph.ts';
@@ -17,7 +18,7 @@ interface Move {
   readonly event: TracedEvent['row']['event'] | undefined;
 }
 
-export function conditionSentence(before: Token, token: Token, program: string, language: LessonLanguage): string {
+export function conditionSentence(before: Token, token: Token, program: string, language: Language): string {
   const { changes, copy, election } = chartWords[language];
   const { condition, host = '', name, runner } = token;
   const who = runner || condition === 'off' ? runnerOf(token) : copy(program, name);
@@ -29,7 +30,7 @@ export function conditionSentence(before: Token, token: Token, program: string, 
     : `${who} ${changes[condition]}.`;
 }
 
-export function moveSentence(machine: Machine, move: Move, language: LessonLanguage): string {
+export function moveSentence(machine: Machine, move: Move, language: Language): string {
   const { actor, from, to } = move;
   const words = chartWords[language];
   return (
@@ -39,7 +40,7 @@ export function moveSentence(machine: Machine, move: Move, language: LessonLangu
   );
 }
 
-function electionSentence(move: Move, language: LessonLanguage): string | undefined {
+function electionSentence(move: Move, language: Language): string | undefined {
   const {
     actor: { ballot, name },
     event,
@@ -74,7 +75,7 @@ function senderOf({ event, others }: Move): Token | undefined {
 }
 
 /** The answer of another member that lets an election go on. That member stays in its state. */
-export function supportFor(move: Move, language: LessonLanguage): { actor: Token; sentence: string } | undefined {
+export function supportFor(move: Move, language: Language): { actor: Token; sentence: string } | undefined {
   const {
     actor: { ballot, name },
     event,
@@ -93,7 +94,7 @@ export function supportFor(move: Move, language: LessonLanguage): { actor: Token
 }
 
 /** A member without a majority repeats its pre-vote, and never leaves its state. */
-export function endlessRounds(tokens: readonly Token[], language: LessonLanguage): string | undefined {
+export function endlessRounds(tokens: readonly Token[], language: Language): string | undefined {
   const lonely = tokens.find((token) => token.condition === 'running' && stateOf(token) === 'preCandidate');
   return lonely?.ballot && chartWords[language].election.keepsAsking(lonely.name, lonely.ballot);
 }

@@ -1,6 +1,7 @@
 /** The words around a statechart, in both languages. */
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+
 import type { Ballot } from '../../../sim/cluster/observe/instances.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 
 const seconds = (us: number) => (us / SECOND).toFixed(2);
@@ -161,4 +162,4 @@ const spanish: typeof english = {
   },
 };
 
-export const chartWords: Readonly<Record<LessonLanguage, typeof english>> = { en: english, es: spanish };
+export const chartWords: Bilingual<typeof english> = { en: english, es: spanish };

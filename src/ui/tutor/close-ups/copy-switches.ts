@@ -1,8 +1,9 @@
 /** The switches of a program of the control plane. */
+
 import type { KernelState } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Switch } from '../controls/control.ts';
 import { switchOf } from '../controls/switches.ts';
-import type { Language } from '../text/language.ts';
 
 /** A picture has room for three switches. */
 const machines = ['cp-1', 'cp-2', 'cp-3'];

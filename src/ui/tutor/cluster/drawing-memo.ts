@@ -1,10 +1,10 @@
 /** Keeps the scene or the panorama of a running cluster, so that a screen is drawn again only when it has changed. */
 import type { World } from '../../../sim/cluster/world.ts';
-import { createMemo } from '../memo.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 
 export class DrawingMemo<Drawing> {
-  readonly #byInputs = createMemo<Drawing>();
-  readonly #byContent = createMemo<Drawing>();
+  readonly #byInputs = memoizeLast<Drawing>();
+  readonly #byContent = memoizeLast<Drawing>();
 
   /** @param inputs  what `make` depends on besides the world */
   read({ inputCount, kernel, now }: World, inputs: readonly unknown[], make: () => Drawing): Drawing {

@@ -1,5 +1,5 @@
 /** A `ClusterProvider` in which nothing happens, for the time before the simulator is loaded and for benchmarks. */
-import { createMemo } from '../memo.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { panoramaOfView } from '../panorama/machines.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import { emptyScene, type Scene } from '../scene/scene.ts';
@@ -7,8 +7,8 @@ import type { ClusterProvider } from '../view.ts';
 import type { ClusterView } from './parts-view.ts';
 
 export function staticCluster(view: () => ClusterView): ClusterProvider {
-  const lastPanorama = createMemo<Panorama>();
-  const lastScene = createMemo<Scene>();
+  const lastPanorama = memoizeLast<Panorama>();
+  const lastScene = memoizeLast<Scene>();
   return {
     revision: 0,
     repro: '',

@@ -1,5 +1,5 @@
 /** Explains the usual errors. Also explains, once each, the states of a pod and the conveniences that a real node lacks. */
-import type { Language } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { supplying } from './advice.ts';
 import { formsIn, hasForm } from './forms.ts';
 import { LAPTOP, targetOf } from './place.ts';

@@ -1,11 +1,12 @@
 /** Gives the advice of `lessons/manifests` as a remark and in the editor, and compares a manifest with the solution's. */
+
 import { explainRefusal } from '../../../lessons/manifests/explain.ts';
 import { linesAt, linesIn, type ManifestLine } from '../../../lessons/manifests/lines.ts';
 import { applyProblems } from '../../../lessons/manifests/refusals.ts';
 import { beginningOfLine, lineNumberAt } from '../../../lessons/manifests/syntax.ts';
 import { type LineAdvice, worded } from '../../../lessons/manifests/words.ts';
 import type { LineMessage } from '../../../lessons/projects/project.ts';
-import type { Language } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { type TextDocument, withProblems } from '../text-editor/document.ts';
 import { code, contentOf, type Evidence, pathOf } from './evidence.ts';
 import { unquoted } from './shell-words.ts';

@@ -1,6 +1,6 @@
 /** What the coach knows about a line that has run, and what it answers. */
+import type { Bilingual, Language } from '../../../sim/lib/language.ts';
 import type { Policy } from '../policy.ts';
-import type { Language } from '../text/language.ts';
 import type { Advice } from './advice.ts';
 import { correctionsEnglish } from './corrections-en.ts';
 import { correctionsSpanish } from './corrections-es.ts';
@@ -25,6 +25,6 @@ export interface Explanation extends Advice {
   readonly id: string;
 }
 
-export const coachWords: Readonly<Record<Language, typeof coachEnglish>> = { en: coachEnglish, es: coachSpanish };
+export const coachWords: Bilingual<typeof coachEnglish> = { en: coachEnglish, es: coachSpanish };
 
 export const corrections = { en: correctionsEnglish, es: correctionsSpanish };

@@ -1,8 +1,9 @@
 /** The controls of workloads and pods. */
+
 import type { Pod } from '../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { endOfName } from '../close-ups/pieces.ts';
 import type { WorkloadObject } from '../scene/workloads.ts';
-import type { Language } from '../text/language.ts';
 import type { Press, Replicas } from './control.ts';
 import { controlWords } from './words.ts';
 

@@ -1,7 +1,8 @@
 /** The switches of machines and components. The position of a switch is read from the cluster, so it also follows typed commands and `undo`. */
+
 import { processOf } from '../../../sim/cluster/observe/processes.ts';
 import type { Host, KernelState } from '../../../sim/cluster/world.ts';
-import type { Language } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Switch } from './control.ts';
 import { controlWords } from './words.ts';
 

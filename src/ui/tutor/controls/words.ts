@@ -1,5 +1,5 @@
 /** The labels of the controls that several pictures share. */
-import type { Language } from '../text/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const english = {
   controls: 'Controls of the picture',
@@ -23,4 +23,4 @@ const spanish: typeof english = {
   deletePod: (name) => `Borrar el pod ${name}`,
 };
 
-export const controlWords: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
+export const controlWords: Bilingual<typeof english> = { en: english, es: spanish };

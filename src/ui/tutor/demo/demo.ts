@@ -1,9 +1,11 @@
 /** The switches of the first screen. Each runs the command that an administrator would type; the rest follows from the simulation. */
+
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
 import type { Files } from '../../../platform/files.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
+import type { Bilingual, Language } from '../../../sim/lib/language.ts';
 import { WorldProvider } from '../cluster/provider.ts';
 import type { Switch } from '../controls/control.ts';
 import { deletionOf } from '../controls/objects.ts';
@@ -11,7 +13,6 @@ import { switchOf } from '../controls/switches.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import type { Focus } from '../scene/focus.ts';
 import { podsOfEntry } from '../scene/workloads.ts';
-import type { Language } from '../text/language.ts';
 import { type Flip, switchAfter } from './demo-key.ts';
 import { demoLesson, demoSpeed, demoSwitches, visitFromLaptop } from './demo-world.ts';
 
@@ -26,7 +27,7 @@ export interface DemoView {
 }
 
 /** The build keeps the first view for the static page. */
-export type DemoViews = Readonly<Record<Language, DemoView>>;
+export type DemoViews = Bilingual<DemoView>;
 
 const focus: Focus = {
   lesson: {

@@ -1,9 +1,10 @@
 /** The demo's first moment as the build has drawn it. It needs no simulator. */
+
 import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import type { Files } from '../../../platform/files.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { noCluster } from '../cluster/static-cluster.ts';
 import type { Panorama } from '../panorama/panorama.ts';
-import type { Language } from '../text/language.ts';
 import type { ClusterProvider } from '../view.ts';
 
 export const STILL_DEMO_ASSET = 'first-screen.json';

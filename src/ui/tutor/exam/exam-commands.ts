@@ -1,8 +1,8 @@
 /** The command lines that a practice exam handles or refuses, and its answers. */
 
 import type { ReviewRequest } from '../../../lessons/exam/review.ts';
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import { fail, type ShellCommand } from '../../../shell/laptop/command.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { literal } from '../notes.ts';
 import type { ExamNotice } from '../saving/exam/exam-store.ts';
 import type { SavedSitting } from '../saving/exam/sitting-file.ts';
@@ -25,14 +25,14 @@ export function examWordOf(line: string, isOutermost: boolean): string | undefin
 const AIDS = ['why', 'explain', 'trace', 'fault', 'rewind', 'fork'];
 
 /** @returns commands that take the place of the aids in the exam's shell */
-export function disabledAids(textFor: (language: LessonLanguage) => Text): ShellCommand[] {
+export function disabledAids(textFor: (language: Language) => Text): ShellCommand[] {
   return AIDS.map((name) => ({ name, run: (_args, io) => fail(io, textFor(io.memory.language()).exam.noAid(name)) }));
 }
 
 /** @returns all that a task tells, as Markdown: where to work, the situation and what to do, but not its title */
 export function taskMarkdown(
   { task, weight }: Pick<ExamTaskView, 'task' | 'weight'>,
-  language: LessonLanguage,
+  language: Language,
   { exam }: Text,
   { withGoals = true } = {},
 ): string {
@@ -82,7 +82,7 @@ export function describeExamNotice(notice: ExamNotice, { exam, save }: Text): st
 export function reviewWords(
   sat: ReviewRequest['sat'],
   number: number,
-  textFor: (language: LessonLanguage) => Text,
+  textFor: (language: Language) => Text,
 ): ReviewRequest['words'] {
   return (language) => {
     const text = textFor(language);

@@ -9,10 +9,11 @@ import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { WorldProvider } from '../cluster/provider.ts';
 import type { ExamStore } from '../saving/exam/exam-store.ts';
 import { beginSaved, openSaved, type SittingSaver } from '../saving/exam/sitting-saver.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import { disabledAids } from './exam-commands.ts';
 
 export interface ExamRunOptions {

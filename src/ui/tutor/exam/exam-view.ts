@@ -1,8 +1,9 @@
 /** The data that the screens show of a practice exam. */
+
 import { type ExamPlan, USUAL_TASKS } from '../../../lessons/exam/plan.ts';
 import type { ExamResult } from '../../../lessons/exam/result.ts';
 import type { ExamTask } from '../../../lessons/exam/task.ts';
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 
 /** The context of the exam's machine. */
 export interface ExamContext {
@@ -42,7 +43,7 @@ export interface ExamView {
   /** @returns the current context of kubectl on the task's laptop; undefined until its cluster has started */
   contextOf(index: number): string | undefined;
   /** @returns undefined until the tasks are graded */
-  result(language: LessonLanguage): ExamResult | undefined;
+  result(language: Language): ExamResult | undefined;
 }
 
 export function stateOfTask({ isBegun, isFlagged }: ExamTaskView): 'flagged' | 'new' | 'open' {

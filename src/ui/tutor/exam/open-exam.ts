@@ -1,7 +1,7 @@
 /** Carries out the effects of the exam's statechart, and holds what is not plain data: the clusters and a shell for each task. */
 
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { returnToList } from '../lists/show-list.ts';
-import { createMemo } from '../memo.ts';
 import { isContinuedBy } from '../saving/exam/sitting-file.ts';
 import { laptopShell } from '../shell/laptop-shell.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
@@ -17,7 +17,7 @@ export class OpenExam {
   readonly #shells = new Map<number, ShellPane>();
   #shell: ShellPane | undefined;
   #shownSeconds = 0;
-  readonly #lastView = createMemo<ExamView>();
+  readonly #lastView = memoizeLast<ExamView>();
 
   constructor(tutor: Tutor) {
     this.#tutor = tutor;

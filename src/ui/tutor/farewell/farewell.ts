@@ -3,6 +3,7 @@
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { attemptsIn, isMiss, keyOf } from '../../../lessons/skills/attempt.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { unfinishedIncidents } from '../lessons/incident-choice.ts';
 import { neutraliseLine } from '../line.ts';
 import { titleWithStage } from '../lists/lesson-words.ts';
@@ -10,7 +11,7 @@ import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
 import { lessonToContinue, projectUnderWay } from '../project/route.ts';
 import type { UnfinishedExam } from '../saving/exam/sitting-file.ts';
 import { type Progress, passedIn } from '../saving/progress-file.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 import { farewellWords } from './words.ts';
 

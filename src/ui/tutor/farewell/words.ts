@@ -1,7 +1,4 @@
-import { count } from '../close-ups/plural.ts';
-import type { Language } from '../text/language.ts';
-
-const counted = (one: string, many: string) => (number: number) => count(number, one, many);
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 
 const english = {
   done: 'Done:',
@@ -11,11 +8,11 @@ const english = {
   onCall: 'On call:',
   practice: 'Practice:',
   comeBack: 'To come back:',
-  lessons: counted('lesson', 'lessons'),
-  stages: counted('stage', 'stages'),
-  exercises: counted('exercise', 'exercises'),
-  incidents: counted('incident', 'incidents'),
-  examTasks: counted('exam task', 'exam tasks'),
+  lessons: (count: number) => counted(count, 'lesson'),
+  stages: (count: number) => counted(count, 'stage'),
+  exercises: (count: number) => counted(count, 'exercise'),
+  incidents: (count: number) => counted(count, 'incident'),
+  examTasks: (count: number) => counted(count, 'exam task'),
   atStep: (lesson: string, step: number) => `${lesson}, step ${step}`,
   today: (exercises: string) => `${exercises} today`,
   tomorrow: (exercises: string) => `${exercises} tomorrow`,
@@ -29,14 +26,14 @@ const spanish: typeof english = {
   onCall: 'De guardia:',
   practice: 'Práctica:',
   comeBack: 'Para volver:',
-  lessons: counted('lección', 'lecciones'),
-  stages: counted('etapa', 'etapas'),
-  exercises: counted('ejercicio', 'ejercicios'),
-  incidents: counted('incidente', 'incidentes'),
-  examTasks: counted('tarea de examen', 'tareas de examen'),
+  lessons: (count: number) => counted(count, 'lección', 'lecciones'),
+  stages: (count: number) => counted(count, 'etapa'),
+  exercises: (count: number) => counted(count, 'ejercicio'),
+  incidents: (count: number) => counted(count, 'incidente'),
+  examTasks: (count: number) => counted(count, 'tarea de examen', 'tareas de examen'),
   atStep: (lesson, step) => `${lesson}, paso ${step}`,
   today: (exercises) => `${exercises} hoy`,
   tomorrow: (exercises) => `${exercises} mañana`,
 };
 
-export const farewellWords: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
+export const farewellWords: Bilingual<typeof english> = { en: english, es: spanish };

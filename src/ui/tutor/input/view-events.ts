@@ -1,12 +1,13 @@
 /** The events that change a setting, a selection or a scroll position, and the fields of the context that each of them changes. */
+
 import { castDraft, type Draft } from 'immer';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { TraceTop } from '../cluster/trace-scroll.ts';
 import { createInputLine, type FilterTarget, type InputLine } from '../find.ts';
 import type { Arrangement } from '../lessons/arrangements.ts';
 import type { MenuKind } from '../state.ts';
 import { beginning, type TabPosition, type TutorState, type Window, wholeTimeline } from '../state.ts';
 import type { Band } from '../step.ts';
-import type { Language } from '../text/language.ts';
 import type { TextDocument } from '../text-editor/document.ts';
 import type { WhyLineView } from '../view.ts';
 import type { TabId } from '../xray/inspection.ts';

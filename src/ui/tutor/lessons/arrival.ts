@@ -1,6 +1,7 @@
 /** What the learner is told when a lesson opens: about the saved cluster, and about the file of a demo. */
 
-import { type Language, textFor } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonRun } from '../view.ts';
 import { nameOf } from '../words.ts';
 import { aboutWarnings } from './own-demo.ts';

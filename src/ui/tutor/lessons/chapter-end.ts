@@ -1,4 +1,5 @@
 /** The page that ends a chapter: what to keep, and the choice between the next chapter, a project and more cases. */
+
 import {
   BY_HAND,
   byChapter,
@@ -10,10 +11,11 @@ import {
   MECHANISMS,
   placeInCourse,
 } from '../../../lessons/course.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Following, TextPageView } from '../practice/practice-view.ts';
 import { capitalized } from '../text/capitalized.ts';
 import type { Text } from '../text/en.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 import { isOpen, minutesLeftIn } from './lesson-order.ts';
 import { missedOpener } from './next-lesson.ts';

@@ -1,7 +1,9 @@
 /** The line that says how the learner's cluster differs from the one that the open step expects. */
+
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { differenceOf } from '../../../lessons/premises/premise-watch.ts';
-import { type Language, textFor } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { textFor } from '../text/language.ts';
 
 /** @returns Markdown; undefined if nothing differs */
 export function describeDifference(run: LessonPlay, language: Language): string | undefined {

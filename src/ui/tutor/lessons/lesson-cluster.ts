@@ -1,16 +1,17 @@
 /** The cluster of an open lesson, with a shell that reports to the lesson. */
+
 import { shellMovesUpTo } from '../../../lessons/demonstration.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { type Attach, WorldProvider } from '../cluster/provider.ts';
 import type { ProgressStore } from '../saving/progress-store.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { TaskView } from '../task-view.ts';
-import type { Language } from '../text/language.ts';
 import type { TutorShell } from '../view.ts';
 import { guardWhy, type WhyGuard } from './why-guard.ts';
 

@@ -1,5 +1,5 @@
 /** The words at the end of a lesson about what the learner did alone, and what comes back. */
-import type { Language } from '../text/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const en = {
   heading: 'This time.',
@@ -30,4 +30,4 @@ const es: typeof en = {
     }.`,
 };
 
-export const lessonEndWords: Readonly<Record<Language, typeof en>> = { en, es };
+export const lessonEndWords: Bilingual<typeof en> = { en, es };

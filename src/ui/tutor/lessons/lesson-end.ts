@@ -1,8 +1,10 @@
 /** What the end of a lesson says about this play: what was unaided, which skill comes back when, and how far the route is done. */
+
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../lessons/skills/learner.ts';
-import { type Language, textFor } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 import { lessonEndWords } from './lesson-end-words.ts';
 import { routeOf } from './route-progress.ts';

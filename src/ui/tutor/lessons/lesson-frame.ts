@@ -7,9 +7,10 @@ import { pictureAt } from '../../../lessons/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../lessons/tasks.ts';
 import { splitDebrief } from '../../../lessons/texts/debrief.ts';
 import { isHypothesis, verdictOn } from '../../../lessons/verdicts.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { explanationOf, textBefore } from '../present/text-before.ts';
 import type { Focus } from '../scene/focus.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonView, StepView } from '../view.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';
 

@@ -5,8 +5,8 @@ import { showsMechanism } from '../../../lessons/pictures.ts';
 import { savedNameOf } from '../../../lessons/saved-name.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import type { Preview } from '../../../lessons/texts/preview.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { type LessonProgress, type Progress, passedIn } from '../saving/progress-file.ts';
-import type { Language } from '../text/language.ts';
 import { soloVersionOf } from './own-demo.ts';
 import { splitQuestion } from './sentences.ts';
 

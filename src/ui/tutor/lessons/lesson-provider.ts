@@ -13,13 +13,13 @@ import type { Skill } from '../../../lessons/skills/skill.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import type { Files } from '../../../platform/files.ts';
 import { nextTurn } from '../../../platform/next-turn.ts';
-import { createMemo } from '../memo.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isSeries } from '../practice/ids.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
 import type { OpenProject } from '../project/open-project.ts';
 import type { Advice } from '../saving/advice.ts';
 import { emptyProgress, explainedIn, type Progress } from '../saving/progress-file.ts';
-import type { Language } from '../text/language.ts';
 import type { LessonProvider, LessonRun, LessonSummary, SeriesRequest, TextPage } from '../view.ts';
 import { nextIncident, type UnfinishedIncident, unfinishedIncidents } from './incident-choice.ts';
 import type { Incidents, OpenedIncident } from './incidents.ts';
@@ -100,7 +100,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   const overview = rememberOverview(files, progress, nowMs);
   const list = (language: Language) => listLessons(heads, progress(), language, options.relevance);
   const incidentOf = (level?: number) => incidentId(nextIncident(progress(), level, firstSeed));
-  const lastIncidents = createMemo<readonly UnfinishedIncident[]>();
+  const lastIncidents = memoizeLast<readonly UnfinishedIncident[]>();
   const timesOpened = new Map<string, number>();
   const openWith = async (lesson: Lesson, own: OwnOptions): Promise<OpenLesson> => {
     const times = (timesOpened.get(lesson.id) ?? 0) + 1;
@@ -202,7 +202,7 @@ function incidentPlanOf(id: string, { lessonOf }: LessonProviderOptions): Incide
 /** @returns a function that gives the same overview until the progress or the day changes */
 function rememberOverview(files: Files, progress: () => Progress, nowMs: () => number): () => SkillsOverview {
   let skills: readonly Skill[] | undefined;
-  const lastOverview = createMemo<SkillsOverview>();
+  const lastOverview = memoizeLast<SkillsOverview>();
   return () =>
     lastOverview([progress(), dayOf(nowMs())], () => {
       skills ??= loadSkills(files);

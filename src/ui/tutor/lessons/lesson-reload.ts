@@ -1,9 +1,10 @@
 /** Reloads an open lesson when its files change, for `learn --watch`. Errors and warnings are shown above the text. */
 
 import type { Lesson, WrittenLesson } from '../../../lessons/lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { literal } from '../notes.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
 
 /** Calls `onRead` after each change with the new lesson, or with its errors. */

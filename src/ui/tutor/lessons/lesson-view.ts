@@ -24,11 +24,12 @@ import {
   verdictOn,
   verdictsAt,
 } from '../../../lessons/verdicts.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { hostAfter } from '../coach/place.ts';
 import { clip } from '../line.ts';
 import { literal, quoted } from '../notes.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { StepView } from '../view.ts';
 import { describeDifference } from './difference.ts';
 import { splitQuestion } from './sentences.ts';

@@ -16,9 +16,10 @@ import { standaloneTask } from '../../../lessons/tasks.ts';
 import { newTermsByStep } from '../../../lessons/texts/terms.ts';
 import { type Tried, tryInCopy } from '../../../lessons/try-in-copy.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { Leader } from '../cluster/leader.ts';
 import type { WorldProvider } from '../cluster/provider.ts';
-import { createMemo } from '../memo.ts';
 import { POLICIES, type Policy } from '../policy.ts';
 import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
 import type { OpenProject } from '../project/open-project.ts';
@@ -29,7 +30,6 @@ import type { KeptAside } from '../saving/unopened-session.ts';
 import { componentOf } from '../scene/component-of.ts';
 import type { Focus } from '../scene/focus.ts';
 import { commandsOfLesson } from '../shell/composing.ts';
-import type { Language } from '../text/language.ts';
 import type { Autoplay, LessonRun, LessonSummary, LessonView } from '../view.ts';
 import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
@@ -149,9 +149,9 @@ export class OpenLesson implements LessonRun {
   #observed: RunState;
   /** The progress of the goals' long checks at the last `observe`. */
   #observedPercents = '';
-  readonly #lastView = createMemo<LessonView>();
-  readonly #lastFocus = createMemo<Focus>();
-  readonly #lastEnding = createMemo<string>();
+  readonly #lastView = memoizeLast<LessonView>();
+  readonly #lastFocus = memoizeLast<Focus>();
+  readonly #lastEnding = memoizeLast<string>();
 
   constructor(lesson: Lesson, options: OpenLessonOptions, opened: Opened) {
     const { exercise, linkedStep, now, project, store } = options;

@@ -1,4 +1,4 @@
-import type { Language } from '../text/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const english = {
   end: '### End of the demo\n\nThe cluster keeps running, so you can try commands of your own. `restart` plays the demo again.',
@@ -13,4 +13,4 @@ const spanish: typeof english = {
   notPresented: (command) => `Esta charla no ha empezado. En la otra terminal: ${command}`,
 };
 
-export const demoWords: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
+export const demoWords: Bilingual<typeof english> = { en: english, es: spanish };

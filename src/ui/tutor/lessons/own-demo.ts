@@ -1,9 +1,10 @@
 /** A demo from the user's own file, as one person plays it. */
+
 import { textCommandsAt } from '../../../lessons/demonstration.ts';
 import { type DemoSource, type Lesson, plainStep } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { fileNameOf, quotePath } from '../../../platform/path.ts';
-import type { Language } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { demoWords } from './own-demo-words.ts';
 
 /** No heading gives an id with two dashes in a row. */

@@ -1,4 +1,5 @@
 /** After each change, looks for what the learner has destroyed. It adds that, and the solution that works from here, to the view of the step. */
+
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { watchRewinds } from '../../../lessons/rewinds.ts';
 import { isAchieved } from '../../../lessons/run-state.ts';
@@ -13,9 +14,10 @@ import type { Fix } from '../../../lessons/task/task.ts';
 import { type Assignment, tasksOf } from '../../../lessons/tasks.ts';
 import { isTooLargeToFork } from '../../../shell/why/finding.ts';
 import { isChange, type World } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { clip } from '../line.ts';
 import { quoted } from '../notes.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { StepView } from '../view.ts';
 import { nameOf } from '../words.ts';
 

@@ -1,5 +1,6 @@
 /** Guards the command `why` in a lesson: it reveals the answer, so the first use only warns, and the second counts as help. */
-import { type Language, textFor } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { textFor } from '../text/language.ts';
 import type { TutorShell } from '../view.ts';
 
 export interface WhyGuard {

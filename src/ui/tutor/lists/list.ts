@@ -1,11 +1,11 @@
 /** Chooses the rows of the open list, or the results of its search. */
 import { inCourse } from '../../../lessons/course.ts';
 import { EXAMS } from '../../../lessons/exam/plan.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { findTerms } from '../glossary-search.ts';
 import { type Arrangement, isPath, type Path } from '../lessons/arrangements.ts';
 import { arrange } from '../lessons/lesson-order.ts';
 import { holds } from '../matching.ts';
-import { createMemo } from '../memo.ts';
 import type { TutorState } from '../state.ts';
 import type { Text } from '../text/en.ts';
 import { textFor } from '../text/language.ts';
@@ -37,7 +37,7 @@ export interface ListView {
 const lettersToFindPlace = 3;
 
 /** One frame of the page needs two lists: the open one, and the one above it. */
-const lastLists = createMemo<Map<Arrangement, readonly ListRow[]>>();
+const lastLists = memoizeLast<Map<Arrangement, readonly ListRow[]>>();
 
 export function listViewOf(source: ListSource): ListView {
   const { allLessons, state } = source;

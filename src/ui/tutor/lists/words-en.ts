@@ -1,4 +1,6 @@
 /** The words of the first screen and of the lists behind it. */
+import { counted } from '../../../sim/lib/language.ts';
+
 export const homeEnglish = {
   motto: 'Kubernetes, taken apart. Break it, watch it, fix it.',
   begin: 'Start',
@@ -122,7 +124,7 @@ export const homeEnglish = {
   fraction: (done: number, all: number) => `${done} of ${all}`,
   groupSize(lessons: number, minutesLeft: number) {
     const left = minutesLeft === 0 ? 'all done' : `about ${roughTime(minutesLeft)} left`;
-    return `${lessons} ${lessons === 1 ? 'lesson' : 'lessons'}, ${left}.`;
+    return `${counted(lessons, 'lesson')}, ${left}.`;
   },
   covers: (covered: number, all: number) => `The lessons practise ${covered} of its ${all} competences.`,
 };

@@ -1,3 +1,4 @@
+import { counted } from '../../../sim/lib/language.ts';
 import { type homeEnglish, roughTime } from './words-en.ts';
 
 export const homeSpanish: typeof homeEnglish = {
@@ -123,7 +124,7 @@ export const homeSpanish: typeof homeEnglish = {
   fraction: (done, all) => `${done} de ${all}`,
   groupSize(lessons, minutesLeft) {
     const left = minutesLeft === 0 ? 'no queda nada' : `quedan cerca de ${roughTime(minutesLeft)}`;
-    return `${lessons} ${lessons === 1 ? 'lección' : 'lecciones'}; ${left}.`;
+    return `${counted(lessons, 'lección', 'lecciones')}; ${left}.`;
   },
   covers: (covered, all) => `Las lecciones practican ${covered} de sus ${all} competencias.`,
 };

@@ -1,7 +1,7 @@
 /** What a program around the tutor, such as the web page, can see and do. Both the full-screen tutor and the plain one offer it. */
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Note } from '../shell/scrollback.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
-import type { Language } from '../text/language.ts';
 import type { TextDocument } from '../text-editor/document.ts';
 import type { ClusterProvider, LessonRun } from '../view.ts';
 

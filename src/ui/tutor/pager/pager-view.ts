@@ -1,6 +1,6 @@
 /** What the pager shows, as plain data for the terminal and the page. */
+import type { Language } from '../../../sim/lib/language.ts';
 import { cells, splitAt, withoutColours } from '../line.ts';
-import type { Language } from '../text/language.ts';
 import { layoutOf, numberColumns, type Pager, rowsInView, showsEnd } from './pager.ts';
 import type { TextRow } from './rows.ts';
 import { type Match, matchesIn } from './search.ts';

@@ -1,5 +1,5 @@
 /** The words of the pager's last row. */
-import type { Language } from '../text/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 import type { Notice } from './pager.ts';
 
 const en = {
@@ -64,4 +64,4 @@ const es: typeof en = {
   },
 };
 
-export const pagerWords: Readonly<Record<Language, typeof en>> = { en, es };
+export const pagerWords: Bilingual<typeof en> = { en, es };

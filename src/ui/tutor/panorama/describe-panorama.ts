@@ -1,7 +1,7 @@
 /** What is lit in the panorama, in sentences, for screen readers. */
+import type { Language } from '../../../sim/lib/language.ts';
 import { neutralise } from '../line.ts';
 import { sceneWordsIn } from '../scene/spoken-words.ts';
-import type { Language } from '../text/language.ts';
 import { isTrouble, type Panorama, type Requests, type Thing } from './panorama.ts';
 import { captionsOfLinks, stationsOf } from './places.ts';
 import { wordsIn } from './words.ts';

@@ -1,8 +1,9 @@
 /** The nodes and the control plane of a `ClusterView`, all lit. The first screen draws them before the simulation is loaded. */
+import type { Language } from '../../../sim/lib/language.ts';
 import { clusterNodes } from '../cluster/cluster-map.ts';
 import type { ClusterView, NodeView, PartView } from '../cluster/parts-view.ts';
 import { stateIn } from '../cluster/state-words.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import { apiReachOf, linksOf } from './links.ts';
 import {
   broken,

@@ -1,4 +1,5 @@
 /** The one function from a cluster to its panorama. */
+
 import { hasWatch } from '../../../sim/cluster/observe/components.ts';
 import { etcdServersOf } from '../../../sim/cluster/observe/etcd.ts';
 import { isRemoved, podsThatRun } from '../../../sim/cluster/observe/machines.ts';
@@ -7,6 +8,7 @@ import { processOf } from '../../../sim/cluster/observe/processes.ts';
 import { kubectlConnectionError } from '../../../sim/cluster/observe/requests/kubectl-connection.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { partsInOrder } from '../cluster/cluster-map.ts';
 import type { ClusterView } from '../cluster/parts-view.ts';
 import { withStandIns } from '../cluster/stand-ins.ts';
@@ -18,7 +20,6 @@ import { idOf, targetOf } from '../scene/objects.ts';
 import { serviceNamed } from '../scene/path/services.ts';
 import type { Subject } from '../scene/subject.ts';
 import { isOfSystem, podsOfEntry, podsOfWorkload, workloadsIn } from '../scene/workloads.ts';
-import type { Language } from '../text/language.ts';
 import { withOnlySubjectLit } from './lighting.ts';
 import { panoramaOfView, type Refine } from './machines.ts';
 import {

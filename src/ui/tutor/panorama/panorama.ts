@@ -3,13 +3,13 @@
  * `ink/panorama` draws it in characters, and `web/drawing` in SVG.
  */
 
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 import type { SlowBeat } from '../cluster/traffic-view.ts';
 import type { Health } from '../health.ts';
 
 export interface Panorama {
-  readonly language: LessonLanguage;
+  readonly language: Language;
   /** The lesson's step asks for it with the entry `stage`. */
   readonly isAskedFor: boolean;
   readonly requests?: Requests | undefined;

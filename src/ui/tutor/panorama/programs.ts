@@ -1,8 +1,8 @@
 /** The learner's programs in the panorama. */
+import type { Language } from '../../../sim/lib/language.ts';
 import type { ClusterView, ProgramView } from '../cluster/parts-view.ts';
 import { partOfProgram } from '../cluster/stand-ins.ts';
 import { machineWordsIn } from '../scene/machines/words.ts';
-import type { Language } from '../text/language.ts';
 import { broken, good, type Thing, warning } from './panorama.ts';
 
 const idle = (word: string) => ({ health: 'unrevealed', word }) as const;

@@ -1,5 +1,5 @@
 /** The words of the panorama. Kubernetes' own terms, such as kinds and statuses, are not translated. */
-import type { Language } from '../text/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const english = {
   // Requests
@@ -99,4 +99,4 @@ const spanish: Words = {
   mayFail: 'a veces falla',
 };
 
-export const wordsIn: Readonly<Record<Language, Words>> = { en: english, es: spanish };
+export const wordsIn: Bilingual<Words> = { en: english, es: spanish };

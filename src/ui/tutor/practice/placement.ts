@@ -1,4 +1,5 @@
 /** “I know some Kubernetes”: tasks that find the learner's level, as a series. */
+
 import type { LessonHead } from '../../../lessons/lesson.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import { DAY_MINUTES } from '../../../lessons/skills/day.ts';
@@ -9,10 +10,11 @@ import {
   placementOutcome,
 } from '../../../lessons/skills/placement.ts';
 import type { Skill } from '../../../lessons/skills/skill.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { isOpen } from '../lessons/lesson-order.ts';
 import { routeOf } from '../lessons/route-progress.ts';
 import type { Advice } from '../saving/advice.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 import { PLACEMENT } from './ids.ts';
 import type { Following } from './practice-view.ts';

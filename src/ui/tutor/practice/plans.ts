@@ -5,13 +5,14 @@ import { daysUntilPractice, type PlannedExercise, planHardening, planSkill } fro
 import { type Learner, learnerOf } from '../../../lessons/skills/learner.ts';
 import { dayOf } from '../../../lessons/skills/memory.ts';
 import { type PractisedSkill, practisedToday, SUCCESSES, type Success } from '../../../lessons/skills/successes.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { PracticeOptions } from '../lessons/lesson-provider.ts';
 import { routeOf } from '../lessons/route-progress.ts';
 import { titleWithStage } from '../lists/lesson-words.ts';
 import { lessonToContinue } from '../project/route.ts';
 import type { Progress } from '../saving/progress-file.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 import { HARDENING, skillOfPractice, TODAY } from './ids.ts';
 import type { SkillsOverview } from './overview.ts';

@@ -8,9 +8,9 @@ import type { Skill } from '../../../lessons/skills/skill.ts';
 import type { OnPreview } from '../../../lessons/texts/preview.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { Practice, PracticeOptions } from '../lessons/lesson-provider.ts';
 import type { OpenLesson } from '../lessons/open-lesson.ts';
-import { createMemo } from '../memo.ts';
 import { textFor } from '../text/language.ts';
 import type { ClusterProvider, LessonRun, SeriesRequest, TextPage } from '../view.ts';
 import type { ExerciseFrame } from './exercise-view.ts';
@@ -133,7 +133,7 @@ function after(series: Series, done: readonly Attempt[]): ChooseExercise {
 }
 
 function textPage({ id }: Sitting, pageIn: PageIn, cluster: ClusterProvider): TextPage {
-  const lastView = createMemo<TextPageView>();
+  const lastView = memoizeLast<TextPageView>();
   return {
     series: id,
     cluster,

@@ -1,7 +1,8 @@
 /** A series of exercises: which exercise comes next, and the pages before and after them. */
+
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import type { PlannedExercise } from '../../../lessons/skills/day.ts';
-import type { Language } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { ExerciseMode, TextPageView } from './practice-view.ts';
 
 export interface Page extends Pick<TextPageView, 'choices' | 'following' | 'title'> {

@@ -1,10 +1,11 @@
 /** Splits a lesson into the beats of a presentation: each keypress shows the next beat. */
+
 import { demonstrationOf } from '../../../lessons/demonstration.ts';
-import { LANGUAGES, type WrittenLesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { partStepsOf } from '../../../lessons/texts/parts.ts';
 import { stageVersionOf } from '../../../lessons/texts/stage-version.ts';
 import { answeredQuestionsOf, showingCommand } from '../../../lessons/verdicts.ts';
-import type { Language } from '../text/language.ts';
+import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';
 import { slideOf } from './slide.ts';
 import { explanationOf, textBefore } from './text-before.ts';
 

@@ -2,10 +2,11 @@
  * The two files that a talk shares with the command `notes` in the speaker's second terminal. They are beside the progress file. The presenting process
  * writes the board, `presentation.json`, at every beat. `rehearsals.json` has the times of the last rehearsal, by step.
  */
+
 import type { Files } from '../../../platform/files.ts';
 import { joinPath } from '../../../platform/path.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { setAside } from '../saving/set-aside.ts';
-import type { Language } from '../text/language.ts';
 
 export interface Presentation {
   readonly version: 2;

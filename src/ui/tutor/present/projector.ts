@@ -1,6 +1,6 @@
 /** Opens the step of a beat in the tutor's lesson, and turns the pages of its text and its output. */
+import type { Language } from '../../../sim/lib/language.ts';
 import { isLastPage } from '../step.ts';
-import type { Language } from '../text/language.ts';
 import type { Tutor } from '../tutor.ts';
 import { opensStep, partOf, partTitles, type Script } from './beats.ts';
 import { isLiveOutput } from './stage-output.ts';

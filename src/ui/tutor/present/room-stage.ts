@@ -3,11 +3,11 @@
 import { encode } from 'uqr';
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { SpeakerMoment } from '../cluster/leader.ts';
 import { textOfInput } from '../cluster/mirror.ts';
 import { WorldProvider } from '../cluster/provider.ts';
 import { clip, withoutColours } from '../line.ts';
-import { createMemo } from '../memo.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Tutor } from '../tutor.ts';
 import type { ClusterProvider, LessonView } from '../view.ts';
@@ -45,7 +45,7 @@ export class RoomLink {
   readonly #tutor: Tutor;
   readonly #room: Room;
   readonly #notes: SpeakerNotes;
-  readonly #lastCluster = createMemo<ShownCluster>();
+  readonly #lastCluster = memoizeLast<ShownCluster>();
   #ticks = 0;
   /** The last count, as JSON. */
   #counted = '';

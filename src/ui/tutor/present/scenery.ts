@@ -1,6 +1,6 @@
 /** What the stage draws above a beat. */
 
-import { createMemo } from '../memo.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { withBeat } from '../panorama/lighting.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import type { TrialView } from '../project/project-view.ts';
@@ -13,7 +13,7 @@ export interface Scenery {
   readonly scene?: Scene | undefined;
 }
 
-const lastQuestion = createMemo<Panorama>();
+const lastQuestion = memoizeLast<Panorama>();
 
 /** @returns the panorama, if the step of a project asks for it with the entry `stage` */
 export function panoramaOfProject({ cluster, lesson, state }: ViewModel): Panorama | undefined {

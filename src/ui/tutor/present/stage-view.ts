@@ -1,7 +1,7 @@
 /** The content of the stage at this moment of a talk. The terminal and the page only draw it. */
 import { debriefParts } from '../../../lessons/texts/debrief.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { splitQuestion } from '../lessons/sentences.ts';
-import { createMemo } from '../memo.ts';
 import type { LinkSlide, StageOption } from '../state.ts';
 import type { ViewModel } from '../view-model.ts';
 import { type Slide, type SlidePage, slideOf } from './slide.ts';
@@ -90,7 +90,7 @@ function countOf(options: readonly StageOption[], { text: { present } }: StageMo
 
 interface StagePage extends SlidePage, Pick<Slide, 'headline' | 'isTitle'> {}
 
-const lastPages = createMemo<readonly StagePage[]>();
+const lastPages = memoizeLast<readonly StagePage[]>();
 
 /**
  * A lesson without a title slide gets a slide with its title and summary. Each part of a summary or a debrief has its own headline.

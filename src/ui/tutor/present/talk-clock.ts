@@ -1,6 +1,7 @@
 /** Measures the time of a talk from the first keypress to the end, and plans the time of each step. */
+
 import type { Lesson } from '../../../lessons/lesson.ts';
-import type { Language } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Plan } from './board.ts';
 
 /** Seconds spent on each step, by lesson id. */

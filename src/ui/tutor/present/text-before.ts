@@ -1,8 +1,9 @@
 /** The text that the stage shows before a step's own. */
+
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { namesMechanism } from '../../../lessons/pictures.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { splitQuestion } from '../lessons/sentences.ts';
-import type { Language } from '../text/language.ts';
 
 /** @returns the step's `## before`, or else its explanation */
 export function textBefore(lesson: Lesson, step: number, language: Language): string | undefined {

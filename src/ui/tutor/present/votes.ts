@@ -1,9 +1,10 @@
 /** Counts the audience's votes, by hands and from its browsers, and keeps them until the answer is shown. */
+
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { StageState } from '../state.ts';
 import type { QuestionView } from '../task-view.ts';
-import type { Language } from '../text/language.ts';
 import { slideOf } from './slide.ts';
 
 type Cast = Pick<StageState, 'guesses' | 'votes'>;

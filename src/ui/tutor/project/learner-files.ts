@@ -7,7 +7,7 @@ import { type FileRule, fileRuleOf, ownFiles } from '../../../lessons/projects/o
 import type { Project, ProjectFiles, Projects } from '../../../lessons/projects/project.ts';
 import { folderOfProject } from '../../../lessons/projects/project-folder.ts';
 import { isHidden, type SharedFiles, type SharedFolder } from '../../../platform/shared-folder.ts';
-import { createMemo } from '../memo.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { ProjectStore } from '../saving/projects/project-store.ts';
 import type { FolderAccess } from '../saving/projects/project-work.ts';
 import { RecordFile } from '../saving/projects/record-file.ts';
@@ -29,7 +29,7 @@ export class LearnerFiles {
   readonly #id: string;
   readonly #rule: FileRule;
   readonly #options: FilesOptions;
-  readonly #own = createMemo<SharedFiles>();
+  readonly #own = memoizeLast<SharedFiles>();
   #offer: { readonly folder: SharedFolder; readonly given: SharedFolder } | undefined;
 
   constructor(id: string, project: Project, options: FilesOptions) {

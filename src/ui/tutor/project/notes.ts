@@ -1,15 +1,17 @@
 /** What a project says between the lines of the shell. A note is put into words when it is printed, in the language of that moment. */
+
 import { excerpt } from '../../../lessons/goals/findings.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { hasManifestEnding } from '../../../lessons/projects/manifests.ts';
 import type { Project, ProjectFiles, Stage, StageResult } from '../../../lessons/projects/project.ts';
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
 import { fileList } from '../../../shell/laptop/home/name-list.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { literal } from '../notes.ts';
 import type { OverwrittenFile } from '../overwritten.ts';
 import { describeProjectNotice, type ProjectNotice } from '../saving/projects/project-notices.ts';
 import type { Note } from '../shell/scrollback.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { UndoneFiles } from './project-view.ts';
 import { differenceOf } from './solution.ts';
 import type { projectEnglish } from './words.ts';

@@ -1,9 +1,11 @@
 /** The answer to `output`: the last lines that the learner's programs have printed, and what has happened to them. */
+
 import { stopReasonOf } from '../../../lessons/projects/program-mistakes.ts';
 import type { ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { formatTime } from '../format-time.ts';
 import { literal } from '../notes.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import { remark, type Telling } from './notes.ts';
 
 /** This many lines fit on a screen of 24 rows. */

@@ -1,9 +1,9 @@
 /** What the screens and the commands know of an open project. */
 
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { LineMessage, ProjectFiles } from '../../../lessons/projects/project.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
 import type { LoggedRequest } from '../../../shell/laptop/background/logged-request.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Panorama } from '../panorama/panorama.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Note } from '../shell/scrollback.ts';
@@ -54,8 +54,8 @@ export interface TrialView {
 }
 
 export interface Drawings {
-  scene(language: LessonLanguage, isSwitched?: boolean): Scene;
-  panorama(language: LessonLanguage, isWhole?: boolean): Panorama;
+  scene(language: Language, isSwitched?: boolean): Scene;
+  panorama(language: Language, isWhole?: boolean): Panorama;
 }
 
 export interface TryViewer {
@@ -122,5 +122,5 @@ export interface ProjectControls {
   /** Call it after the cluster has undone a command. */
   undoFiles(): Promise<void>;
   /** @returns what there is to tell since the last call */
-  takeNotes(language: LessonLanguage): readonly Note[];
+  takeNotes(language: Language): readonly Note[];
 }

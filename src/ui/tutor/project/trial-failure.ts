@@ -1,17 +1,19 @@
 /** Turns the picture of a failed trial to the failure: chooses its moment and its subject, and marks the place. */
+
 import type { FailurePoint } from '../../../lessons/projects/project.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { sentPacketsOf } from '../../../sim/cluster/observe/packets/connections.ts';
 import { serviceCalledBy, serviceIndexOf } from '../../../sim/cluster/observe/packets/services.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { isFailure } from '../close-ups/packet/branches.ts';
 import type { Focus } from '../scene/focus.ts';
 import { placeFor } from '../scene/moments/places.ts';
 import { targetOf } from '../scene/objects.ts';
 import { type CloseUpScene, isTrouble, type Note, type Path, type Scene } from '../scene/scene.ts';
 import { sceneOf } from '../scene/scene-of.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 
 /** Of the objects with one name, the first kind is meant. */
 const kinds = ['pod', 'deployment', 'replicaset', 'service', 'node'];

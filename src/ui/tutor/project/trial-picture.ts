@@ -1,8 +1,10 @@
 /** Draws a trial's cluster in the place of the learner's own. It only reads the world, which the trial may still be running. */
+
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { namesMechanism } from '../../../lessons/pictures.ts';
 import type { FailurePoint } from '../../../lessons/projects/project.ts';
 import type { World } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { createClusterReader } from '../cluster/cluster-view.ts';
 import { DrawingMemo } from '../cluster/drawing-memo.ts';
 import type { ProgramView } from '../cluster/parts-view.ts';
@@ -12,7 +14,6 @@ import { isOfMachines } from '../scene/entries.ts';
 import type { Focus } from '../scene/focus.ts';
 import type { Path, Scene, Tier } from '../scene/scene.ts';
 import { sceneOf } from '../scene/scene-of.ts';
-import type { Language } from '../text/language.ts';
 import type { Drawings } from './project-view.ts';
 import { sceneOfFailure, worldOfFailure } from './trial-failure.ts';
 

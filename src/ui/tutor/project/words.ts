@@ -1,9 +1,10 @@
 /** What the tutor says in a project, Markdown. A stage is named by its number and title. */
+import { counted, plural } from '../../../sim/lib/language.ts';
 
 export const projectEnglish = {
   stage: (stage: number, title: string) => `stage ${stage}: ${title}`,
   atStage: (project: string, stage: number) => `${project}, stage ${stage}`,
-  stages: (passed: number, count: number) => `${passed} of ${count} ${count === 1 ? 'stage' : 'stages'}`,
+  stages: (passed: number, count: number) => `${passed} of ${counted(count, 'stage')}`,
   isTaught: (stage: number) => `ready for stage ${stage}`,
   nextProject: (title: string) => `next project: ${title}`,
   /** Buttons that decline a turn of the route. */
@@ -89,7 +90,7 @@ export const projectEnglish = {
   unchanged: 'Saving runs `kubectl apply`: nothing has changed.',
   started: 'Your files were started again in your cluster.',
   programsStarted: (files: string, count: number) =>
-    `${files} ${count === 1 ? 'was' : 'were'} started anew in your cluster. See ${count === 1 ? 'its' : 'their'} \`output\`.`,
+    `${files} ${plural(count, 'was', 'were')} started anew in your cluster. See ${plural(count, 'its', 'their')} \`output\`.`,
   outputOf: (files: string, isOfTrial: boolean) =>
     `**Output of ${files}** in ${isOfTrial ? 'the trial' : 'your cluster'}:`,
   noOutput: 'No program of yours has run in this cluster.',
@@ -145,7 +146,7 @@ export const projectEnglish = {
 export const projectSpanish: typeof projectEnglish = {
   stage: (stage, title) => `etapa ${stage}: ${title}`,
   atStage: (project, stage) => `${project}, etapa ${stage}`,
-  stages: (passed, count) => `${passed} de ${count} ${count === 1 ? 'etapa' : 'etapas'}`,
+  stages: (passed, count) => `${passed} de ${counted(count, 'etapa')}`,
   isTaught: (stage) => `ya puedes: etapa ${stage}`,
   nextProject: (title) => `siguiente proyecto: ${title}`,
   instead: { skip: 'Saltar a la siguiente lección', next: 'Siguiente etapa' },
@@ -229,7 +230,7 @@ export const projectSpanish: typeof projectEnglish = {
   unchanged: 'Guardar ejecuta `kubectl apply`: no ha cambiado nada.',
   started: 'Tus archivos se pusieron en marcha de nuevo en tu clúster.',
   programsStarted: (files, count) =>
-    `${files} ${count === 1 ? 'arrancó' : 'arrancaron'} de nuevo en tu clúster. Mira su \`salida\`.`,
+    `${files} ${plural(count, 'arrancó', 'arrancaron')} de nuevo en tu clúster. Mira su \`salida\`.`,
   outputOf: (files, isOfTrial) => `**Salida de ${files}** en ${isOfTrial ? 'la prueba' : 'tu clúster'}:`,
   noOutput: 'Ningún programa tuyo se ha ejecutado en este clúster.',
   events: {

@@ -1,11 +1,9 @@
 /** What the command line says about the progress file. */
-import type { Language } from '../text/language.ts';
-
-const count = (number: number, one: string, many: string) => `${number} ${number === 1 ? one : many}`;
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 
 const en = {
   damaged: (path: string, lessons: number, attempts: number) =>
-    `${path} is damaged; ${count(lessons, 'lesson', 'lessons')} and ${count(attempts, 'attempt', 'attempts')} could be recovered. Open the tutor to repair the file.`,
+    `${path} is damaged; ${counted(lessons, 'lesson')} and ${counted(attempts, 'attempt')} could be recovered. Open the tutor to repair the file.`,
   newer: (path: string) => `${path} comes from a newer version of k8s-descompuesto: update this one to read it.`,
   refused: {
     damaged:
@@ -18,14 +16,14 @@ const en = {
   joined: (lessons: number, incidents: number) =>
     `Joined with what was here: ${
       incidents === 0
-        ? count(lessons, 'lesson is', 'lessons are')
-        : `${count(lessons, 'lesson', 'lessons')} and ${count(incidents, 'incident', 'incidents')} are`
+        ? counted(lessons, 'lesson is', 'lessons are')
+        : `${counted(lessons, 'lesson')} and ${counted(incidents, 'incident')} are`
     } solved now.`,
 };
 
 const es: typeof en = {
   damaged: (path, lessons, attempts) =>
-    `${path} está dañado; se pudieron recuperar ${count(lessons, 'lección', 'lecciones')} y ${count(attempts, 'intento', 'intentos')}. Abre el tutor para reparar el archivo.`,
+    `${path} está dañado; se pudieron recuperar ${counted(lessons, 'lección', 'lecciones')} y ${counted(attempts, 'intento')}. Abre el tutor para reparar el archivo.`,
   newer: (path) => `${path} es de una versión más nueva de k8s-descompuesto: actualiza esta para leerlo.`,
   refused: {
     damaged:
@@ -37,9 +35,9 @@ const es: typeof en = {
   tooLong:
     'este texto es demasiado largo para una línea de comandos: guárdalo en un archivo y pásaselo a progress import.',
   joined: (lessons, incidents) =>
-    `Se unió con lo que había aquí: ya tienes ${count(lessons, 'lección resuelta', 'lecciones resueltas')}${
-      incidents === 0 ? '' : ` y ${count(incidents, 'incidente resuelto', 'incidentes resueltos')}`
+    `Se unió con lo que había aquí: ya tienes ${counted(lessons, 'lección resuelta', 'lecciones resueltas')}${
+      incidents === 0 ? '' : ` y ${counted(incidents, 'incidente resuelto', 'incidentes resueltos')}`
     }.`,
 };
 
-export const progressWords: Readonly<Record<Language, typeof en>> = { en, es };
+export const progressWords: Bilingual<typeof en> = { en, es };

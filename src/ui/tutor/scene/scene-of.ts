@@ -1,6 +1,7 @@
 /** The one function from a cluster to its scene. */
+
 import type { World } from '../../../sim/cluster/world.ts';
-import type { Language } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { isOfMachines } from './entries.ts';
 import type { Focus } from './focus.ts';
 import { lastTouchedIn } from './last-touched.ts';

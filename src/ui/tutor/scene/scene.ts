@@ -3,8 +3,8 @@
  * `ink/scene` draws it in characters, `web/scene` on the page, and `describe-scene.ts` says it in sentences.
  */
 
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { Visit } from '../../../lessons/texts/strip-block.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Chart } from '../charts/chart.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 import type { Statement } from '../close-ups/frame.ts';
@@ -19,7 +19,7 @@ export type ClusterSceneKind = (MachinesScene | PathScene)['kind'];
 export type Tone = 'failing' | 'plain' | 'waiting' | 'well';
 
 interface WithNotes {
-  readonly language: LessonLanguage;
+  readonly language: Language;
   /** The most important note comes first. A medium drops the notes that do not fit, and never cuts one. */
   readonly notes: readonly Note[];
 }
@@ -188,7 +188,7 @@ export interface EmptyScene extends WithNotes {
   readonly kind: 'empty';
 }
 
-export function emptyScene(language: LessonLanguage): EmptyScene {
+export function emptyScene(language: Language): EmptyScene {
   return { kind: 'empty', language, notes: [] };
 }
 

@@ -1,5 +1,5 @@
 /** The words that the media add to a scene. kubectl's own words, such as `Ready` and `Pending`, are the same in both languages. */
-import type { Language } from '../text/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 import type { Lifecycle, Pod } from './scene.ts';
 
 /** @param words  for the pods whose STATUS in kubectl does not tell their state */
@@ -43,4 +43,4 @@ const es: typeof en = {
 
 export type SpokenWords = typeof en;
 
-export const sceneWordsIn: Readonly<Record<Language, SpokenWords>> = { en, es };
+export const sceneWordsIn: Bilingual<SpokenWords> = { en, es };

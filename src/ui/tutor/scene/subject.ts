@@ -1,6 +1,7 @@
 /** The input of the functions that build a scene. */
+
 import type { World } from '../../../sim/cluster/world.ts';
-import type { Language } from '../text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { entriesOf } from './entries.ts';
 import type { Focus } from './focus.ts';
 

@@ -2,11 +2,12 @@
  * Composes a command word by word, for a learner without a keyboard. The choices for the next word come from the commands that the lesson has
  * in any step, right or wrong, and from the shell's completion. They are sorted, so their order tells nothing.
  */
+
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { commandsIn, withoutCommands } from '../../../lessons/texts/commands-in.ts';
 import { beforePlaceholder, isCommand, isPlaceholder } from '../../../lessons/texts/commands-in-prose.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { commandsOf } from '../coach/shell-words.ts';
-import type { Language } from '../text/language.ts';
 
 export interface Choices {
   /** They hold only while the prompt has this line. */

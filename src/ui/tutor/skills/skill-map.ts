@@ -1,13 +1,15 @@
 /** The map of skills as data: the areas, the three skills to work on, and how much of the route and of each exam is solid. */
+
 import { EXAMS } from '../../../lessons/exam/plan.ts';
 import type { SkillStanding, SkillState } from '../../../lessons/skills/learner.ts';
 import { SKILL_AREAS, type SkillArea } from '../../../lessons/skills/skill.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { isOpen } from '../lessons/lesson-order.ts';
 import { type RouteProgress, routeOf } from '../lessons/route-progress.ts';
 import { practiceOf } from '../practice/ids.ts';
 import type { SkillsOverview } from '../practice/overview.ts';
 import type { TutorState } from '../state.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 
 /** The part of the view model that the map is made of. */

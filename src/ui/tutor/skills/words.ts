@@ -1,8 +1,8 @@
 /** Texts of the map of skills. */
+
 import type { SkillState } from '../../../lessons/skills/learner.ts';
 import type { SkillArea } from '../../../lessons/skills/skill.ts';
-
-const counted = (count: number, one: string, many: string) => `${count} ${count === 1 ? one : many}`;
+import { counted } from '../../../sim/lib/language.ts';
 
 export const skillsEnglish = {
   title: 'Skills',
@@ -23,7 +23,7 @@ export const skillsEnglish = {
   states: { solid: 'solid', learning: 'learning', due: 'due', new: 'new' } satisfies Record<SkillState, string>,
   rule: 'A skill is solid after two different typed exercises without help, on different days.',
   solid: (solid: number, all: number) => `${solid} of ${all} solid`,
-  solidSkills: (solid: number, all: number) => `${solid} of ${counted(all, 'skill', 'skills')} solid`,
+  solidSkills: (solid: number, all: number) => `${solid} of ${counted(all, 'skill')} solid`,
   missed: 'missed last time',
   back: (days: number) => (days === 1 ? 'due tomorrow' : `due in ${days} days`),
   dueToday: 'due today',
@@ -31,8 +31,7 @@ export const skillsEnglish = {
   lesson: (title: string) => `lesson: ${title}`,
   lessons: 'Lessons',
   today: {
-    size: (exercises: number, minutes: number) =>
-      `${counted(exercises, 'exercise', 'exercises')}, ${counted(minutes, 'minute', 'minutes')}`,
+    size: (exercises: number, minutes: number) => `${counted(exercises, 'exercise')}, ${counted(minutes, 'minute')}`,
   },
 };
 
@@ -63,7 +62,6 @@ export const skillsSpanish: typeof skillsEnglish = {
   lesson: (title) => `lección: ${title}`,
   lessons: 'Lecciones',
   today: {
-    size: (exercises, minutes) =>
-      `${counted(exercises, 'ejercicio', 'ejercicios')}, ${counted(minutes, 'minuto', 'minutos')}`,
+    size: (exercises, minutes) => `${counted(exercises, 'ejercicio')}, ${counted(minutes, 'minuto')}`,
   },
 };

@@ -1,16 +1,17 @@
 /** Runs a lesson's commands for a text without a tutor, such as a handout. `slowly` prints its sentences there. */
+
 import { demonstrate } from '../../../lessons/demonstration.ts';
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { isSlowly } from '../../../lessons/texts/slowly.ts';
 import { runAllSteps } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { focusOf } from '../lessons/lesson-frame.ts';
 import { subjectOf } from '../scene/subject.ts';
 import type { Typed } from './change.ts';
 import { filmOfLast, findReplay, sentenceOf } from './replay.ts';
 
 /** @returns a function like `demonstrate` */
-export function createDemonstrator(run: LessonPlay, language: LessonLanguage) {
+export function createDemonstrator(run: LessonPlay, language: Language) {
   const { lesson, prepared } = run;
   const typed: Typed[] = [];
   const replayAfter = (line: string) => {

@@ -1,6 +1,6 @@
 /** The notes in which a replay stays in the scrollback, as Markdown. */
 
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { clip } from '../line.ts';
 import { literal } from '../notes.ts';
 import { type Replay, sentenceOf } from './replay.ts';
@@ -10,13 +10,13 @@ const longestCommand = 64;
 /** An event that is due within this time gets no remark that it is still to come. */
 const soonUs = 10_000_000;
 
-export function notesAt(replay: Replay, index: number, language: LessonLanguage): string[] {
+export function notesAt(replay: Replay, index: number, language: Language): string[] {
   const sentence = `**${index + 1}/${replay.beats.length}** ${literal(sentenceOf(replay, index, language))}`;
   return [...remarksAt(replay, index, language), sentence];
 }
 
 /** The title, or the remark that belongs before the beat's sentence. */
-export function remarksAt(replay: Replay, index: number, language: LessonLanguage): string[] {
+export function remarksAt(replay: Replay, index: number, language: Language): string[] {
   const { beats, change, nowUs } = replay;
   const words = slowlyWords[language];
   const startOf = (at: number) => (replay.kind === 'story' ? replay.beats[at]?.facts[0] : beats[at])?.atUs ?? 0;
@@ -27,12 +27,12 @@ export function remarksAt(replay: Replay, index: number, language: LessonLanguag
   ];
 }
 
-export function notesAtEnd(replay: Replay | undefined, language: LessonLanguage): string[] {
+export function notesAtEnd(replay: Replay | undefined, language: Language): string[] {
   const words = slowlyWords[language];
   return replay ? (replay.kind === 'story' && replay.isPartial ? [`*${words.partial}*`] : []) : [words.nothing];
 }
 
-export function allNotes(replay: Replay | undefined, language: LessonLanguage): string[] {
+export function allNotes(replay: Replay | undefined, language: Language): string[] {
   const beats = replay?.beats.flatMap((_, index) => notesAt(replay, index, language)) ?? [];
   return [...beats, ...notesAtEnd(replay, language)];
 }

@@ -2,15 +2,16 @@
  * Plays a replay hop by hop at reading speed, whether the user or a lesson's step has asked for it. The cluster stands still meanwhile.
  * A film then rests on its last hop until the mechanism has news, and ← opens the last replay again.
  */
+
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { runAllSteps } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { DrawingMemo } from '../cluster/drawing-memo.ts';
 import type { TrafficView } from '../cluster/traffic-view.ts';
 import { sceneAtBeat } from '../scene/machines/beat.ts';
 import { mechanismOf, sceneWith } from '../scene/mechanism-of.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Subject } from '../scene/subject.ts';
-import type { Language } from '../text/language.ts';
 import type { Typed } from './change.ts';
 import { Playback } from './playback.ts';
 import { filmOfLast, findReplay, mayHaveFilm, type Replay, sentenceOf } from './replay.ts';

@@ -1,7 +1,7 @@
 /** Finds what `slowly` plays: the steps of the mechanism on the screen, or else the story of a change from component to component. */
+import type { Language } from '../../../sim/lib/language.ts';
 import { mechanismOf, type Picture } from '../scene/mechanism-of.ts';
 import type { Subject } from '../scene/subject.ts';
-import type { Language } from '../text/language.ts';
 import { type Change, changesIn, type Typed } from './change.ts';
 import { sentenceAt } from './sentences.ts';
 import { stillsOf, type TimedStill } from './stills.ts';

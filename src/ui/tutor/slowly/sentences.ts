@@ -1,9 +1,9 @@
 /** Puts the beats of a story into words. */
 
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import { type Fact, VERBS } from '../../../sim/cluster/observe/consequences/fact.ts';
 import { describeFault, FAULTS } from '../../../sim/cluster/world.ts';
 import { text } from '../../../sim/lib/fields.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { cells, clip, neutralise } from '../line.ts';
 import { shortPodName } from '../pod-name.ts';
 import { type Beat, isUnschedulable } from './beats.ts';
@@ -23,7 +23,7 @@ const longestCaption = 66;
 type Detail = 'counts' | 'kinds' | 'names';
 
 /** @returns the beat's number, and the fullest sentence that fits into the scene */
-export function captionAt(story: Story, index: number, language: LessonLanguage): string {
+export function captionAt(story: Story, index: number, language: Language): string {
   const { beats } = story;
   const numbered = (sentence: string) => `${index + 1}/${beats.length} ${sentence}`;
   const fitting = (['names', 'counts', 'kinds'] as const)
@@ -38,7 +38,7 @@ export function captionAt(story: Story, index: number, language: LessonLanguage)
 export function sentenceAt(
   { beats, change }: Story,
   index: number,
-  language: LessonLanguage,
+  language: Language,
   level: Detail = 'names',
 ): string {
   const [before, beat] = [beats[index - 1], beats[index]];
@@ -52,7 +52,7 @@ export function sentenceAt(
   return neutralise(`${wait} ${sentence.charAt(0).toLowerCase()}${sentence.slice(1)}`);
 }
 
-function directSentence({ direct, hosts: touched }: Change, language: LessonLanguage): string {
+function directSentence({ direct, hosts: touched }: Change, language: Language): string {
   const words = slowlyWords[language];
   const hosts = listOf(touched, words);
   if (direct?.type === 'fault') {

@@ -1,6 +1,6 @@
 /** The messages that travel across the map at a beat of a story. */
+import type { Language } from '../../../sim/lib/language.ts';
 import type { TrafficView } from '../cluster/traffic-view.ts';
-import type { Language } from '../text/language.ts';
 import { actorsOf } from './beats.ts';
 import type { Playback } from './playback.ts';
 import { sentenceAt } from './sentences.ts';

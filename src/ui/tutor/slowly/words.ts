@@ -1,7 +1,8 @@
 /** The sentences of `slowly`, in both languages. `actors` is the number of those who act, for the verb's ending. */
 
-import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { Verb } from '../../../sim/cluster/observe/consequences/fact.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
+import { plural } from '../../../sim/lib/language.ts';
 
 const englishPlural = (kind: string) => `${kind.replace(/s$/, 'se').replace(/(?<=[^ae])y$/, 'ie')}s`;
 
@@ -21,7 +22,7 @@ const english = {
   manager: 'The controller manager',
   scheduler: 'The scheduler',
   server: 'The API server',
-  kubelets: (hosts: string, count: number) => `The ${count === 1 ? 'kubelet' : 'kubelets'}${hosts && ` of ${hosts}`}`,
+  kubelets: (hosts: string, count: number) => `The ${plural(count, 'kubelet')}${hosts && ` of ${hosts}`}`,
   program: (name: string, hosts: string) => `${name} on ${hosts}`,
 
   fault: (fault: string, what: string) => `You inject the fault “${fault}”: ${what}.`,
@@ -37,10 +38,10 @@ const english = {
   theDeletion: 'the deletion',
   refused: (why: string) => `The API server refuses: “${why}”.`,
   unanswered: (why: string) => `You get no answer: “${why}”.`,
-  created: (who: string, what: string, actors: number) => `${who} ${actors === 1 ? 'creates' : 'create'} ${what}.`,
-  deleted: (who: string, what: string, actors: number) => `${who} ${actors === 1 ? 'deletes' : 'delete'} ${what}.`,
+  created: (who: string, what: string, actors: number) => `${who} ${plural(actors, 'creates', 'create')} ${what}.`,
+  deleted: (who: string, what: string, actors: number) => `${who} ${plural(actors, 'deletes', 'delete')} ${what}.`,
   removed: (who: string, what: string, actors: number) =>
-    `${who} ${actors === 1 ? 'removes' : 'remove'} ${what} from the API for good.`,
+    `${who} ${plural(actors, 'removes', 'remove')} ${what} from the API for good.`,
   scaled: (who: string, what: string, from: string, to: string) => `${who} scales ${what} from ${from} to ${to}.`,
   phase: (who: string, what: string, phase: string) => `${who} marks ${what} as ${phase}.`,
   choice: (node: string, pod: string) => `${node} for ${pod}`,
@@ -48,21 +49,21 @@ const english = {
   binds: (who: string, what: string, nodes: string) => `${who} binds ${what} to ${nodes}.`,
   ran: (who: string, command: string) => `${who} runs ${command}.`,
   pulling: (who: string, images: string, actors: number) =>
-    `${who} ${actors === 1 ? 'has' : 'have'} to pull ${images} first.`,
-  started: (who: string, what: string, actors: number) => `${who} ${actors === 1 ? 'starts' : 'start'} ${what}.`,
-  stopping: (who: string, what: string, actors: number) => `${who} ${actors === 1 ? 'stops' : 'stop'} ${what}.`,
+    `${who} ${plural(actors, 'has', 'have')} to pull ${images} first.`,
+  started: (who: string, what: string, actors: number) => `${who} ${plural(actors, 'starts', 'start')} ${what}.`,
+  stopping: (who: string, what: string, actors: number) => `${who} ${plural(actors, 'stops', 'stop')} ${what}.`,
   ended: (what: string, how: string) => `A container of ${what} ends: ${how}.`,
   ready: (who: string, what: string, actors: number) =>
-    `${who} ${actors === 1 ? 'reports' : 'report'} ${what} as Ready.`,
+    `${who} ${plural(actors, 'reports', 'report')} ${what} as Ready.`,
   unready: (who: string, what: string, actors: number) =>
-    `${who} ${actors === 1 ? 'marks' : 'mark'} ${what} as not Ready.`,
+    `${who} ${plural(actors, 'marks', 'mark')} ${what} as not Ready.`,
   nodeLost: (nodes: string) => `The controller manager has heard nothing from ${nodes}: NotReady.`,
   joined: (what: string, services: string) => `The EndpointSlice controller adds ${what} to Service ${services}.`,
   left: (what: string, services: string) => `The EndpointSlice controller takes ${what} out of Service ${services}.`,
   rules: (hosts: string, what: string) => `kube-proxy rewrites the rules for ${what} on ${hosts}.`,
   unschedulable: (what: string, why: string) => `The scheduler finds no node for ${what}: “${why}”.`,
   warning: (who: string, what: string, why: string, actors: number) =>
-    `${who} ${actors === 1 ? 'reports' : 'report'} a problem with ${what}: “${why}”.`,
+    `${who} ${plural(actors, 'reports', 'report')} a problem with ${what}: “${why}”.`,
   leader: (who: string) => `${who} becomes the leader.`,
   programEnded: (who: string) => `The process of ${who} ends.`,
   programStarted: (who: string) => `A new process of ${who} starts.`,
@@ -126,7 +127,7 @@ const spanish: SlowlyWords = {
   later: (time) => `Tras ${time},`,
   and: 'y',
   more: (count) => `${count} más`,
-  objects: (kind, names, count) => `${count === 1 ? 'el' : 'los'} ${spanishNoun(kind, count)} ${names}`,
+  objects: (kind, names, count) => `${plural(count, 'el', 'los')} ${spanishNoun(kind, count)} ${names}`,
   counted: (kind, count) => `${count === 1 ? 'el' : count} ${spanishNoun(kind, count)}`,
   aNode: 'un nodo',
   nodes: (count) => `${count} nodos`,
@@ -134,7 +135,7 @@ const spanish: SlowlyWords = {
   manager: 'El controller manager',
   scheduler: 'El scheduler',
   server: 'El API server',
-  kubelets: (hosts, count) => `${count === 1 ? 'El kubelet' : 'Los kubelets'}${hosts && ` de ${hosts}`}`,
+  kubelets: (hosts, count) => `${plural(count, 'El kubelet', 'Los kubelets')}${hosts && ` de ${hosts}`}`,
   program: (name, hosts) => `${name} en ${hosts}`,
 
   fault: (fault, what) => `Provocas la avería «${fault}»: ${what}.`,
@@ -211,4 +212,4 @@ const spanish: SlowlyWords = {
 
 export type SlowlyWords = typeof english;
 
-export const slowlyWords: Readonly<Record<LessonLanguage, SlowlyWords>> = { en: english, es: spanish };
+export const slowlyWords: Bilingual<SlowlyWords> = { en: english, es: spanish };

@@ -1,5 +1,5 @@
 /** The texts of the web page's editor, and of the commands, files and patterns that a learner can tap. */
-import type { Language } from '../text/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const en = {
   modified: 'modified',
@@ -73,4 +73,4 @@ const es: typeof en = {
   startFrom: 'Empezar con esto',
 };
 
-export const pageEditorWords: Readonly<Record<Language, typeof en>> = { en, es };
+export const pageEditorWords: Bilingual<typeof en> = { en, es };

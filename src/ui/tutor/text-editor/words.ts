@@ -1,5 +1,5 @@
 /** The built-in editor's texts. */
-import type { Language } from '../text/language.ts';
+import type { Bilingual, Language } from '../../../sim/lib/language.ts';
 
 const en = {
   modified: 'modified',
@@ -48,7 +48,7 @@ const es: typeof en = {
   notFound: 'No se encontró',
 };
 
-export const editorWords: Readonly<Record<Language, typeof en>> = { en, es };
+export const editorWords: Bilingual<typeof en> = { en, es };
 
 /** `kubectl edit` and `systemctl edit` open a temporary file, which they apply when the editor is closed. */
 export function isAppliedOnClosing(path: string): boolean {

@@ -1,5 +1,5 @@
 /** What `doctor` says. */
-import type { Language } from './language.ts';
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 
 const en = {
   good: 'ok',
@@ -32,7 +32,7 @@ const en = {
   newer: (path: string) => `${path} comes from a newer version; the tutor will rename it and start a new one`,
   damaged: (path: string) => `${path} is damaged; the tutor will rename it and recover what it can`,
   cache: (folder: string, clusters: number, megabytes: string, most: number) =>
-    `${folder} (${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}, ${megabytes} of ${most} MB); K8SD_NO_CACHE=1 turns it off`,
+    `${folder} (${counted(clusters, 'cluster')}, ${megabytes} of ${most} MB); K8SD_NO_CACHE=1 turns it off`,
   noCheckout: (folder: string) => `K8SD_EXAMPLES=${folder} is not a checkout of github.com/kubernetes/website`,
   cacheOff: 'off (K8SD_NO_CACHE, or no home folder): clusters and lessons start more slowly',
   cacheUnwritable: (folder: string) =>
@@ -72,11 +72,11 @@ const es: DoctorText = {
   newer: (path) => `${path} es de una versión más nueva; el tutor lo renombrará y creará uno nuevo`,
   damaged: (path) => `${path} está dañado; el tutor lo renombrará y recuperará lo que pueda`,
   cache: (folder, clusters, megabytes, most) =>
-    `${folder} (${clusters} ${clusters === 1 ? 'clúster' : 'clústeres'}, ${megabytes} de ${most} MB); K8SD_NO_CACHE=1 la desactiva`,
+    `${folder} (${counted(clusters, 'clúster', 'clústeres')}, ${megabytes} de ${most} MB); K8SD_NO_CACHE=1 la desactiva`,
   noCheckout: (folder) => `K8SD_EXAMPLES=${folder} no es una copia de github.com/kubernetes/website`,
   cacheOff: 'desactivada (K8SD_NO_CACHE, o sin carpeta personal): los clústeres y las lecciones tardan más en abrir',
   cacheUnwritable: (folder) =>
     `no se puede escribir en ${folder}, así que los clústeres y las lecciones tardan más en abrir: pon en XDG_CACHE_HOME un directorio con permiso de escritura`,
 };
 
-export const doctorText: Readonly<Record<Language, DoctorText>> = { en, es };
+export const doctorText: Bilingual<DoctorText> = { en, es };

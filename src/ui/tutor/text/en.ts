@@ -1,6 +1,7 @@
 import { glossaryEnglish } from '../../../lessons/texts/glossary-en.ts';
 import { explainSaveProblem, type SaveProblem } from '../../../platform/save-problem.ts';
 import { whyEnglish } from '../../../shell/why/print/words-en.ts';
+import { counted } from '../../../sim/lib/language.ts';
 import { atBugTracker } from '../../../sim/lib/project-address.ts';
 import { demoEnglish } from '../demo/words.ts';
 import { courseEnglish } from '../lessons/course-words.ts';
@@ -238,7 +239,7 @@ export const en = {
 `,
   words: {
     size: (nodes: number, pods: number, services: number) =>
-      `${nodes} nodes, ${pods} ${pods === 1 ? 'pod' : 'pods'}, ${services} ${services === 1 ? 'service' : 'services'}.`,
+      `${nodes} nodes, ${counted(pods, 'pod')}, ${counted(services, 'service')}.`,
     allWell: 'All is well.',
     node: (name: string, state: string) => `Node ${name} is ${state}.`,
     part: (id: string, state: string) => `${id} is ${state}.`,

@@ -2,6 +2,7 @@ import { glossarySpanish, spanishNames } from '../../../lessons/texts/glossary-e
 import type { SaveCause } from '../../../platform/save-problem.ts';
 import { whySpanish } from '../../../shell/why/print/words-es.ts';
 import { traceInSpanish } from '../../../shell/why/trace-es.ts';
+import { counted } from '../../../sim/lib/language.ts';
 import { atBugTracker } from '../../../sim/lib/project-address.ts';
 import { demoSpanish } from '../demo/words.ts';
 import { courseSpanish } from '../lessons/course-words.ts';
@@ -65,9 +66,9 @@ export const es: Text = {
   lesson: {
     step: (index, count) => `paso ${index} de ${count}`,
     goals: 'Objetivos',
-    moreGoals: (count) => `${count} ${count === 1 ? 'objetivo' : 'objetivos'} más`,
+    moreGoals: (count) => `${counted(count, 'objetivo')} más`,
     changeLog: 'Cambios recientes',
-    laterChanges: (count) => `↓ ${count} ${count === 1 ? 'cambio posterior' : 'cambios posteriores'} · Enter`,
+    laterChanges: (count) => `↓ ${counted(count, 'cambio posterior', 'cambios posteriores')} · Enter`,
     wholeText: 'texto completo:',
     goal: { holding: 'comprobando', kept: 'que siga así', met: 'cumplido', open: 'todavía no' },
     now: 'Ahora:',
@@ -191,8 +192,8 @@ export const es: Text = {
   },
   shell: {
     howToQuit: 'Para dejar el tutor, escribe `salir`.',
-    above: (lines) => `↑ ${lines} ${lines === 1 ? 'línea' : 'líneas'} más · PgUp`,
-    wider: (columns) => `${columns} ${columns === 1 ? 'columna' : 'columnas'} más · PgUp`,
+    above: (lines) => `↑ ${counted(lines, 'línea')} más · PgUp`,
+    wider: (columns) => `${counted(columns, 'columna')} más · PgUp`,
     search: 'buscar',
     noMatch: 'no aparece',
     interrupted: '^C',
@@ -241,8 +242,7 @@ export const es: Text = {
   Todos los comandos:         k8s-descompuesto --help
 `,
   words: {
-    size: (nodes, pods, services) =>
-      `${nodes} nodos, ${pods} ${pods === 1 ? 'pod' : 'pods'}, ${services} ${services === 1 ? 'Service' : 'Services'}.`,
+    size: (nodes, pods, services) => `${nodes} nodos, ${counted(pods, 'pod')}, ${counted(services, 'Service')}.`,
     allWell: 'Todo va bien.',
     node: (name, state) => `El nodo ${name} está ${state}.`,
     part: (id, state) => `${id} está ${state}.`,

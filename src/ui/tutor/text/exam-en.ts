@@ -1,5 +1,7 @@
 /** Texts of the practice exam. */
+
 import { MODELLED_RELEASE } from '../../../sim/cluster/spec/releases.ts';
+import { counted } from '../../../sim/lib/language.ts';
 
 export const examEnglish = {
   title: 'Practice exam',
@@ -85,7 +87,7 @@ export const examEnglish = {
   byDomain: 'By domain',
   byCompetence: 'By competence, weakest first',
   bySkill: 'Skills that cost the most points',
-  pointsLost: (points: number) => `${points} ${points === 1 ? 'point' : 'points'}`,
+  pointsLost: (points: number) => counted(points, 'point'),
   practise: 'Practise it now',
   earned: (points: number, weight: number) => `${Number(points.toFixed(1))} of ${weight} points.`,
   solution: 'One solution',

@@ -1,9 +1,8 @@
+import type { Bilingual, Language } from '../../../sim/lib/language.ts';
 import { en, type Text } from './en.ts';
 import { es } from './es.ts';
 
-export type Language = 'en' | 'es';
-
-const dictionaries: Readonly<Record<Language, Text>> = { en, es };
+const dictionaries: Bilingual<Text> = { en, es };
 
 export function textFor(language: Language): Text {
   return dictionaries[language];

@@ -1,6 +1,7 @@
 /** Texts of `learn --on`. They are apart from the tutor's, because only that command loads them. */
+
 import type { Obstacle } from '../../../lessons/real/real-lesson.ts';
-import type { Language } from './language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 export interface ConsentFacts {
   readonly context: string;
@@ -137,4 +138,4 @@ ${indented(commands)}No cambia nada más, y borra el namespace al final, tambié
   notDeleted: (command, reason) => `puede que el namespace aún exista (${reason}). Bórralo con: ${command}`,
 };
 
-export const ON_CLUSTER_TEXT: Readonly<Record<Language, OnClusterText>> = { en, es };
+export const ON_CLUSTER_TEXT: Bilingual<OnClusterText> = { en, es };

@@ -1,4 +1,5 @@
 /** The words that the page adds to a scene. */
+import { counted } from '../../../sim/lib/language.ts';
 import { sceneWordsIn } from '../scene/spoken-words.ts';
 
 const english = {
@@ -15,10 +16,10 @@ const english = {
 const spanish: typeof english = {
   ...sceneWordsIn.es,
   ready: (ready, wanted, failing) =>
-    failing > 0 ? `${ready} Ready, ${failing} ${failing === 1 ? 'falla' : 'fallan'}` : `${ready} de ${wanted} Ready`,
-  answered: (count) => `${count} ${count === 1 ? 'respondida' : 'respondidas'}`,
-  slow: (count) => `${count} ${count === 1 ? 'lenta' : 'lentas'}`,
-  lost: (count) => `${count} ${count === 1 ? 'perdida' : 'perdidas'}`,
+    failing > 0 ? `${ready} Ready, ${counted(failing, 'falla', 'fallan')}` : `${ready} de ${wanted} Ready`,
+  answered: (count) => counted(count, 'respondida'),
+  slow: (count) => counted(count, 'lenta'),
+  lost: (count) => counted(count, 'perdida'),
   replay: { left: 'Paso anterior de la repetición', right: 'Paso siguiente de la repetición' },
   oneThen: (first, second) => `${first}, luego ${second}`,
 };

@@ -1,5 +1,5 @@
 /** Texts of the command `try`, `--run` and `--starter`. They are apart from the tutor's, because only the command line loads them. */
-import type { Language } from './language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const en = {
   log: 'The log of your program:',
@@ -99,4 +99,4 @@ const es: typeof en = {
     `${path} es demasiado grande: un manifiesto de un proyecto tiene como máximo ${mebibytes} MiB.`,
 };
 
-export const TRY_TEXT: Readonly<Record<Language, typeof en>> = { en, es };
+export const TRY_TEXT: Bilingual<typeof en> = { en, es };

@@ -2,20 +2,21 @@
 
 import { byChapter, type Chapter } from '../../../lessons/course.ts';
 import { incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { chapterEndAfter, chapterEndOf } from '../lessons/chapter-end.ts';
 import { searchLessons } from '../lessons/lesson-search.ts';
 import { chosenPath, lessonAfter } from '../lessons/next-lesson.ts';
-import { createMemo } from '../memo.ts';
 import type { TextPageView } from '../practice/practice-view.ts';
 import { lessonAfterStage, projectAfter, taughtStage } from '../project/route.ts';
 import type { TutorState } from '../state.ts';
-import { type Language, textFor } from '../text/language.ts';
+import { textFor } from '../text/language.ts';
 import type { ClusterProvider, LessonProvider, LessonSummary, LessonView, TextPage } from '../view.ts';
 import type { Onward } from '../view-model.ts';
 
 export class LessonList {
   readonly #provider: LessonProvider;
-  readonly #lastFound = createMemo<readonly LessonSummary[]>();
+  readonly #lastFound = memoizeLast<readonly LessonSummary[]>();
   #known: { readonly language: Language; readonly lessons: readonly LessonSummary[] } | undefined;
 
   constructor(provider: LessonProvider) {
@@ -71,7 +72,7 @@ export class LessonList {
 
   /** @param cluster  for the prompt below the page */
   endOf(chapter: Chapter, series: string, cluster: ClusterProvider): TextPage {
-    const lastView = createMemo<TextPageView>();
+    const lastView = memoizeLast<TextPageView>();
     const viewIn = (language: Language) =>
       chapterEndOf(chapter, this.all(language), (id) => this.#provider.keepOf?.(id, language) ?? '', language);
     return { series, cluster, view: (language) => lastView([language], () => viewIn(language)) };

@@ -1,5 +1,6 @@
 /** All that the page shows, as plain data. The worker computes it from the tutor's actor, and the static pages are drawn from the same type. */
 
+import type { Language } from '../../../sim/lib/language.ts';
 import type { DataBlock } from '../../tutor/blocks/data-blocks.ts';
 import type { MarkKind } from '../../tutor/cluster/mark-kind.ts';
 import type { PictureControl } from '../../tutor/controls/control.ts';
@@ -8,7 +9,6 @@ import type { PagerView } from '../../tutor/pager/pager-view.ts';
 import type { StageBody } from '../../tutor/present/stage-view.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { GoalView } from '../../tutor/task-view.ts';
-import type { Language } from '../../tutor/text/language.ts';
 import type { Header } from '../../tutor/views/header.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';

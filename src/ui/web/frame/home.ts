@@ -1,10 +1,11 @@
 /** The first page. */
 
+import type { Language } from '../../../sim/lib/language.ts';
 import type { DemoView } from '../../tutor/demo/demo.ts';
 import { clip, withoutColours } from '../../tutor/line.ts';
 import { entriesOf } from '../../tutor/lists/entries.ts';
 import type { Learner } from '../../tutor/lists/row.ts';
-import { type Language, textFor } from '../../tutor/text/language.ts';
+import { textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider } from '../../tutor/view.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';

@@ -1,6 +1,7 @@
 /** The screen while a cluster is set up. */
+
 import type { Preview } from '../../../lessons/texts/preview.ts';
-import type { Language } from '../../tutor/text/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Frame } from './frame.ts';
 import { richOf } from './rich.ts';
 

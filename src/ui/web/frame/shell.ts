@@ -1,11 +1,11 @@
 /** The shell's output and its prompt. */
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { canCompose } from '../../tutor/controls/compose.ts';
 import { filterTarget } from '../../tutor/filtered-model.ts';
 import { columnsOf, neutralise, withoutColours } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
-import { createMemo } from '../../tutor/memo.ts';
 import { stageLinesOf } from '../../tutor/present/stage-output.ts';
 import { withoutLastWord, withWord } from '../../tutor/shell/composing.ts';
 import { replaceWord, searchResult } from '../../tutor/shell/line-editor.ts';
@@ -24,7 +24,7 @@ const maxCompletions = 60;
 const typedLine = /^[\w.-]+@[\w.-]+:\S*[$#] /;
 
 const noteBlocks = new WeakMap<Note, OutputBlock>();
-const lastOutput = createMemo<OutputBlock[]>();
+const lastOutput = memoizeLast<OutputBlock[]>();
 
 /** @returns the same array until the output has changed */
 export function outputOf({ isImprovising, policy, state, terminal }: ViewModel, firstLine = 0): OutputBlock[] {

@@ -1,5 +1,6 @@
 /** The stage of a talk: on the projector, on a follower's phone, and the speaker's notes. */
 
+import type { Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../tutor/controls/control.ts';
 import { offeredControls } from '../../tutor/controls/offered.ts';
 import type { Presentation } from '../../tutor/present/board.ts';
@@ -8,7 +9,7 @@ import { type Scenery, sceneryOf } from '../../tutor/present/scenery.ts';
 import { isLiveOutput } from '../../tutor/present/stage-output.ts';
 import { type StageBody, type StageOption, stageViewOf } from '../../tutor/present/stage-view.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
-import { type Language, textFor } from '../../tutor/text/language.ts';
+import { textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { drawStrip } from '../drawing/draw-panorama.ts';
 import type { Button, PageAction } from './controls.ts';

@@ -1,4 +1,5 @@
 /** The service worker: keeps all files of the page, so that it works without a connection after the first visit. */
+import { LANGUAGES } from '../../../sim/lib/language.ts';
 import { formatLink, parseLink } from '../link.ts';
 
 /** `src/host/serve/page/site.ts` defines it: the folder of this version, and the paths of its files. */
@@ -19,7 +20,7 @@ declare const self: {
 /** One host may have several copies of the page. */
 const { scope } = self.registration;
 const cacheName = `${scope} ${site.folder}`;
-const startPages = ['index.html', ...['en', 'es'].flatMap((lang) => [`${lang}/index.html`, `${lang}/lessons.html`])];
+const startPages = ['index.html', ...LANGUAGES.flatMap((lang) => [`${lang}/index.html`, `${lang}/lessons.html`])];
 /** After this time without an answer, the network counts as down. */
 const patienceMs = 3_000;
 

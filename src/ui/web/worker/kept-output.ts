@@ -1,7 +1,7 @@
 /** Keeps the shell's last output and its history, so that they are still there after a reload. */
 import { folderOf, joinPath } from '../../../platform/path.ts';
 import { fields, text, texts } from '../../../shell/laptop/sessions/json-shape.ts';
-import { createMemo } from '../../tutor/memo.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { readJson } from '../../tutor/present/board.ts';
 import { isLastMoment } from '../../tutor/saving/sandbox-files.ts';
 import { createEditor } from '../../tutor/shell/line-editor.ts';
@@ -25,7 +25,7 @@ export function keepOutput(tutor: Tutor, first: Link): () => void {
   const { platform, progressPath } = tutor.options;
   const folder = folderOf(progressPath);
   let isRestored = false;
-  const onChange = createMemo<void>();
+  const onChange = memoizeLast<void>();
   return () => {
     const { lesson: open, policy, terminal } = tutor.model();
     if (!terminal || terminal.isBusy || !policy.isSaved) return;

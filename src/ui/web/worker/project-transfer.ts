@@ -1,14 +1,15 @@
 /** Moves the files of the open project into and out of the browser. It opens the record as a second tutor would, so the tutor takes the changes in at its next command. */
+
 import { isVisibleText } from '../../../lessons/projects/files.ts';
 import type { Files } from '../../../platform/files.ts';
 import { fileOfText, type SharedFiles } from '../../../platform/shared-folder.ts';
 import { fileList } from '../../../shell/laptop/home/name-list.ts';
 import { ARCHIVE_END, memberHeader, memberPadding } from '../../../sim/lib/archive/tar.ts';
 import { byteLength, bytesOf, textOf } from '../../../sim/lib/bytes.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { importWork } from '../../tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotice } from '../../tutor/saving/projects/project-notices.ts';
 import { RecordFile } from '../../tutor/saving/projects/record-file.ts';
-import type { Language } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Dropped, ToPage } from '../messages.ts';
 

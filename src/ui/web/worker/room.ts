@@ -1,6 +1,8 @@
 /** The connection of a follower, or of a speaker who projects from the browser, to the room in `src/host/serve/page/room.ts`. */
+
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { Remote } from '../../tutor/medium/remote.ts';
 import { Follower } from '../../tutor/present/follow.ts';
 import {
@@ -12,7 +14,7 @@ import {
   type SpeakerPosition,
   type Tally,
 } from '../../tutor/present/room.ts';
-import { type Language, textFor } from '../../tutor/text/language.ts';
+import { textFor } from '../../tutor/text/language.ts';
 import { type PageText, pageText } from '../../tutor/text/page.ts';
 import type { RoomBanner, Verdict } from '../frame/frame.ts';
 import { inlineOf } from '../frame/rich.ts';

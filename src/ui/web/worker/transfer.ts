@@ -9,6 +9,7 @@ import {
   sessionFromText,
   sessionToText,
 } from '../../../shell/laptop/sessions/session-text.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { noCluster } from '../../tutor/cluster/static-cluster.ts';
 import { type Remote, until } from '../../tutor/medium/remote.ts';
 import { packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
@@ -18,7 +19,7 @@ import { exportProjects, importProjects } from '../../tutor/saving/projects/port
 import { describeProjectNotices } from '../../tutor/saving/projects/project-notices.ts';
 import { momentName, sandboxDirectory, saveMoment } from '../../tutor/saving/sandbox-files.ts';
 import type { TutorSettings } from '../../tutor/set-up.ts';
-import { type Language, textFor } from '../../tutor/text/language.ts';
+import { textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { ToPage } from '../messages.ts';
 import { downloadOf, type OpenProject, takeDropped } from './project-transfer.ts';

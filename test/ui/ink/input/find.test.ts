@@ -1,9 +1,11 @@
 /** Filters, the command palette and the searchable help. */
+
 import { expect, test } from 'vitest';
 import { headOf } from '../../../../src/lessons/lesson.ts';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { searchLessons } from '../../../../src/ui/tutor/lessons/lesson-search.ts';
 import { holds, rank } from '../../../../src/ui/tutor/matching.ts';
-import { type Language, textFor } from '../../../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import type { LessonSummary } from '../../../../src/ui/tutor/view.ts';
 import { lessons as written } from '../../../lessons/all-lessons.ts';
 import { fakeLesson } from '../fake-cluster.ts';

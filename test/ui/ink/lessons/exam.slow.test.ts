@@ -1,4 +1,5 @@
 /** The practice exam in the tutor, from the first screen to the result. */
+
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,11 +7,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { composeExam } from '../../../../src/lessons/exam/composition.ts';
 import { openExamLibrary } from '../../../../src/lessons/exam/library.ts';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { KeyReader } from '../../../../src/ui/ink/input/keys.ts';
 import { examWordOf } from '../../../../src/ui/tutor/exam/exam-commands.ts';
 import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
 import type { TutorOpening } from '../../../../src/ui/tutor/set-up.ts';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 import { words } from '../../../../src/ui/tutor/words.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { expectNoRemarks } from '../careless-lines.ts';

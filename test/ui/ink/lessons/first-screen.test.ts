@@ -1,7 +1,9 @@
 /** The first screen and the lists behind it, with the built-in lessons. */
+
 import { expect, test, vi } from 'vitest';
 import { CHAPTERS, FIRST_STEPS, TALK } from '../../../../src/lessons/course.ts';
 import { headOf } from '../../../../src/lessons/lesson.ts';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { listScreenRows } from '../../../../src/ui/ink/parts/list.ts';
 import { welcomeLines } from '../../../../src/ui/ink/parts/welcome.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
@@ -13,7 +15,6 @@ import { pathTo, positionOf, visibleRows } from '../../../../src/ui/tutor/lists/
 import { rowsOf } from '../../../../src/ui/tutor/lists/list.ts';
 import { overviewOf } from '../../../../src/ui/tutor/practice/overview.ts';
 import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { afterLessons, NO_PROGRESS, skills, timeOf } from '../../../lessons/skills/scripted-learner.ts';
 import { fakeLessonProvider, fakeModel } from '../fake-cluster.ts';

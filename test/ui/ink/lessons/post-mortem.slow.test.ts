@@ -1,14 +1,15 @@
 /** The post-mortem of an incident has two pages, whatever its causes are. */
+
 import { expect, onTestFinished, test } from 'vitest';
 import { draftOfCause } from '../../../../src/lessons/incidents/draft.ts';
 import type { Cause, Incident } from '../../../../src/lessons/incidents/incident.ts';
 import { postMortemOf } from '../../../../src/lessons/incidents/post-mortem/post-mortem.ts';
 import { periodsOf } from '../../../../src/lessons/incidents/post-mortem/strip.ts';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { stepPages } from '../../../../src/ui/ink/work/step-text.ts';
 import { spoken } from '../../../../src/ui/plain/plain-screen.ts';
 import { withoutColours } from '../../../../src/ui/tutor/line.ts';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 import { richOf, textOf } from '../../../../src/ui/web/frame/rich.ts';
 import { filesWith, fixedCatalogue, wholeCatalogue } from '../../../lessons/incidents/fixed-catalogue.ts';
 import { openTutor } from '../open-tutor.ts';

@@ -1,9 +1,10 @@
 /** A step says when the learner's cluster is not the one that it expects, and Enter gives that one. */
+
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 

@@ -1,8 +1,10 @@
 /** Progress is counted on the learner's route, and every screen agrees with the placement's advice. */
+
 import { expect, test } from 'vitest';
 import { headOf } from '../../../../src/lessons/lesson.ts';
 import { withAttempts } from '../../../../src/lessons/skills/attempt.ts';
 import { placementOutcome } from '../../../../src/lessons/skills/placement.ts';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { skillRows } from '../../../../src/ui/ink/parts/skills/skills.ts';
 import { welcomeRows } from '../../../../src/ui/ink/parts/welcome.ts';
 import { skillLines } from '../../../../src/ui/plain/plain-screen.ts';
@@ -13,7 +15,6 @@ import { overviewOf } from '../../../../src/ui/tutor/practice/overview.ts';
 import { withAdvice, withAdviceBefore } from '../../../../src/ui/tutor/saving/advice.ts';
 import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
 import { skillMapOn } from '../../../../src/ui/tutor/skills/skill-map.ts';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import {
   afterLesson,

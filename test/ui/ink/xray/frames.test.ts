@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 import type { TabView } from '../../../../src/ui/tutor/xray/inspection.ts';
 import { fakeModel, fakeProvider } from '../fake-cluster.ts';
 import { expectGolden, onTerminal } from '../golden.ts';

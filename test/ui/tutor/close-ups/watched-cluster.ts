@@ -1,8 +1,10 @@
 /** A cluster with a shell, and one mechanism that is watched in it. */
+
 import { expect } from 'vitest';
 import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import { createWorld, NAMED_CLUSTERS, runAllSteps, type World } from '../../../../src/sim/cluster/world.ts';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { closeUpInScene } from '../../../../src/ui/ink/close-ups/in-scene/close-up-in-scene.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { Chart } from '../../../../src/ui/tutor/charts/chart.ts';
@@ -11,7 +13,6 @@ import { cells } from '../../../../src/ui/tutor/line.ts';
 import { changesIn, type Typed } from '../../../../src/ui/tutor/slowly/change.ts';
 import type { Mechanism } from '../../../../src/ui/tutor/slowly/narrator.ts';
 import { stillsOf } from '../../../../src/ui/tutor/slowly/stills.ts';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 
 const SECOND = 1_000_000;
 const plain = createTheme({ hasColour: false, isAscii: false, isPlain: true });

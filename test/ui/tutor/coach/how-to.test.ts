@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { headOf } from '../../../../src/lessons/lesson.ts';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { adviceOf } from '../../../../src/ui/tutor/coach/advice.ts';
 import { aboutPlainWords } from '../../../../src/ui/tutor/coach/plain-words.ts';
 import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
 import { POLICIES } from '../../../../src/ui/tutor/policy.ts';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
 const listed = listLessons(lessons.map(headOf), { version: 1, lessons: {} }, 'en');

@@ -1,12 +1,13 @@
 /** A learner whose commands a `SetbackWatch` follows, without a screen. */
+
 import type { LessonPlay } from '../../../../src/lessons/lesson-play.ts';
 import { tryInCopy } from '../../../../src/lessons/try-in-copy.ts';
 import { typeLine } from '../../../../src/lessons/type-line.ts';
 import { objectsOf } from '../../../../src/sim/cluster/observe/objects.ts';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { History } from '../../../../src/ui/tutor/cluster/history.ts';
 import { viewOf } from '../../../../src/ui/tutor/lessons/lesson-view.ts';
 import { SetbackWatch } from '../../../../src/ui/tutor/lessons/setback-watch.ts';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 
 export function learnerIn(run: LessonPlay) {
   const { world } = run.prepared;

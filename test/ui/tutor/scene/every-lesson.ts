@@ -1,7 +1,9 @@
 /** What must hold for the scene of every lesson. */
+
 import { expect } from 'vitest';
-import { LANGUAGES, type Lesson } from '../../../../src/lessons/lesson.ts';
+import type { Lesson } from '../../../../src/lessons/lesson.ts';
 import { isHypothesis } from '../../../../src/lessons/verdicts.ts';
+import { LANGUAGES } from '../../../../src/sim/lib/language.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';

@@ -1,9 +1,9 @@
 /** Types into the built-in editor as a terminal would, and reads its screen. */
 
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { KeyReader } from '../../../../src/ui/ink/input/keys.ts';
 import { documentRows, drawDocument } from '../../../../src/ui/ink/text-editor/draw-document.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import type { Language } from '../../../../src/ui/tutor/text/language.ts';
 import {
   afterSaving,
   pasteInDocument,

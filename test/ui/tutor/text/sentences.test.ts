@@ -1,8 +1,10 @@
 /** The texts that have a plural or an optional part, in both languages. */
+
 import { expect, test } from 'vitest';
+import type { Language } from '../../../../src/sim/lib/language.ts';
 import { capitalized } from '../../../../src/ui/tutor/text/capitalized.ts';
 import { doctorText } from '../../../../src/ui/tutor/text/doctor.ts';
-import { decideLanguage, type Language, languageOf, textFor } from '../../../../src/ui/tutor/text/language.ts';
+import { decideLanguage, languageOf, textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { ON_CLUSTER_TEXT } from '../../../../src/ui/tutor/text/on-cluster.ts';
 import { pageText } from '../../../../src/ui/tutor/text/page.ts';
 import { pageSceneText } from '../../../../src/ui/tutor/text/page-scene.ts';

@@ -1,6 +1,7 @@
 /** The index of the docs. It follows from the tables of `docs/README.md`, so a new page needs only its row there. */
+
 import { posix } from 'node:path';
-import type { Language } from '../../../../ui/tutor/text/language.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import type { DocsLink, PageBlock } from '../../../../ui/web/frame/page-blocks.ts';
 import { inlineOf, textOf } from '../../../../ui/web/frame/rich.ts';

@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { LANGUAGES, type Language } from '../../../../sim/lib/language.ts';
 import { addressInSource } from '../../../../sim/lib/project-address.ts';
-import type { Language } from '../../../../ui/tutor/text/language.ts';
 import { pageText } from '../../../../ui/tutor/text/page.ts';
 import type { DocsSection } from '../../../../ui/web/frame/docs-search.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
@@ -113,7 +113,7 @@ export function docsPages(
         page: doc.title,
         heading,
         text,
-        languages: isForAll ? ['en', 'es'] : [doc.language],
+        languages: isForAll ? LANGUAGES : [doc.language],
       }),
     );
   };

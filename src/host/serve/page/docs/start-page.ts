@@ -1,6 +1,8 @@
 /** The first page of the docs, for a reader who is in a browser and has installed nothing. */
+
 import { posix } from 'node:path';
-import { type Language, textFor } from '../../../../ui/tutor/text/language.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { textFor } from '../../../../ui/tutor/text/language.ts';
 import { pageText } from '../../../../ui/tutor/text/page.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import { richOf } from '../../../../ui/web/frame/rich.ts';

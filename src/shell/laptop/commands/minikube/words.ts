@@ -1,5 +1,5 @@
 /** What minikube says where the simulation differs from it. */
-import type { Language } from '../../command.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 
 const english = {
   usage: 'Here, minikube works on the simulated cluster. It has these commands:',
@@ -46,4 +46,4 @@ const spanish: MinikubeWords = {
   },
 };
 
-export const minikubeWords: Readonly<Record<Language, MinikubeWords>> = { en: english, es: spanish };
+export const minikubeWords: Bilingual<MinikubeWords> = { en: english, es: spanish };

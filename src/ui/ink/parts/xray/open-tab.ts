@@ -1,7 +1,7 @@
 /** The lines of the X-ray's open tab. */
 
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { holds } from '../../../tutor/matching.ts';
-import { createMemo } from '../../../tutor/memo.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { Inspection } from '../../../tutor/xray/inspection.ts';
 import { withMemoryAsAsked } from '../../../tutor/xray/tabs/tab-content.ts';
@@ -21,7 +21,7 @@ export interface OpenTab {
   readonly rows: number;
 }
 
-const lastInspection = createMemo<Inspection | undefined>();
+const lastInspection = memoizeLast<Inspection | undefined>();
 
 /** The title and the tab read the cluster once for each frame. */
 export function inspectionOf({ cluster, state }: TerminalModel): Inspection | undefined {

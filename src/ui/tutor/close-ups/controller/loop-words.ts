@@ -1,6 +1,7 @@
 /** The words inside the loop. A list offers the same text in several lengths, unless its comment says that it holds two lines. */
+
 import type { Action } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
-import { count, verb } from '../plural.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
 
 export const spanishVerbs = {
   create: 'crear',
@@ -13,8 +14,8 @@ export const spanishVerbs = {
 function actionTexts(word: string, { kind, count: number, replicas }: Action): string[] {
   if (replicas) return [`${word} `, ''].map((start) => `${start}${replicas.from} → ${replicas.to}`);
   return kind === 'Pod'
-    ? [`${word} ${count(number, 'pod')}`, `${word} ${number}`]
-    : [`${word} ${count(number, kind)}`, `${word} ${number} rs`];
+    ? [`${word} ${counted(number, 'pod')}`, `${word} ${number}`]
+    : [`${word} ${counted(number, kind)}`, `${word} ${number} rs`];
 }
 
 export const loopEnglish = {
@@ -66,8 +67,8 @@ export const loopEnglish = {
   empty: 'empty',
   without: 'has no',
   wants: (pods: number) => `wants ${pods}`,
-  pods: (pods: number) => count(pods, 'pod'),
-  objects: (objects: number) => count(objects, 'object'),
+  pods: (pods: number) => counted(pods, 'pod'),
+  objects: (objects: number) => counted(objects, 'object'),
   newTemplate: ['new template', 'rollout'],
   others: (keys: number) => `+${keys} more`,
   retryIn: (time: string) => [`retry in ${time}`, `retry ${time}`],
@@ -89,7 +90,7 @@ export const loopEnglish = {
   old: (pods: number) => `${pods} old`,
   unready: (pods: number) => `${pods} not Ready`,
   strays: (pods: number) => `${pods} more without owner`,
-  absent: (name: string, pods: number) => `no ${name}${pods > 0 ? `, ${count(pods, 'pod')} left` : ''}`,
+  absent: (name: string, pods: number) => `no ${name}${pods > 0 ? `, ${counted(pods, 'pod')} left` : ''}`,
   remains: (object: string) => `${object} remains`,
   noWorkload: 'no workload',
 };
@@ -143,8 +144,8 @@ export const loopSpanish: LoopWords = {
   empty: 'vacía',
   without: 'no tiene',
   wants: (pods) => `pide ${pods}`,
-  pods: (pods) => count(pods, 'pod'),
-  objects: (objects) => count(objects, 'objeto'),
+  pods: (pods) => counted(pods, 'pod'),
+  objects: (objects) => counted(objects, 'objeto'),
   newTemplate: ['otra plantilla', 'rollout'],
   others: (keys) => `+${keys} más`,
   retryIn: (time) => [`repite en ${time}`, `en ${time}`],
@@ -163,10 +164,10 @@ export const loopSpanish: LoopWords = {
   apiDown: 'API server ✗ caído; guardado',
   etcdDown: 'etcd ✗ sin líder; guardado',
   has: (wanted, found) => `pide ${wanted}, tiene ${found}`,
-  old: (pods) => count(pods, 'antiguo'),
+  old: (pods) => counted(pods, 'antiguo'),
   unready: (pods) => `${pods} no Ready`,
   strays: (pods) => `${pods} más sin dueño`,
-  absent: (name, pods) => `no hay ${name}${pods > 0 ? `, ${verb(pods, 'queda')} ${count(pods, 'pod')}` : ''}`,
+  absent: (name, pods) => `no hay ${name}${pods > 0 ? `, ${plural(pods, 'queda')} ${counted(pods, 'pod')}` : ''}`,
   remains: (object) => `queda ${object}`,
   noWorkload: 'sin cargas de trabajo',
 };

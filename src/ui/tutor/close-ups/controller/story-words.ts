@@ -1,6 +1,7 @@
 /** The sentences of a replay, which a screen reader gets too. */
+
 import type { Action, Trigger } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
-import { count, verb } from '../plural.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
 import { spanishVerbs } from './loop-words.ts';
 
 const noun = (kind: string) => (kind === 'Pod' ? 'pod' : kind);
@@ -31,13 +32,13 @@ export const storyEnglish = {
   noSet: 'No ReplicaSet has the Deployment’s pod template yet.',
   history: 'It has more old ReplicaSets than revisionHistoryLimit allows.',
   rollout: (fresh: number, old: number) =>
-    `The current template has ${count(fresh, 'replica')}, and older ones have ${old}.`,
+    `The current template has ${counted(fresh, 'replica')}, and older ones have ${old}.`,
   mismatch: (kind: string) => `A ${noun(kind)} that it owns no longer matches its selector.`,
   match: (kind: string) => `A ${noun(kind)} without an owner matches its selector.`,
   deletedOwner: (kind: string) => `The ${noun(kind)}’s ownerReference names a deleted owner.`,
   orphanPolicy: 'It was deleted with the policy orphan: what it owns must stay.',
   wrote: ({ verb: action, kind, count: number, replicas }: Action): string => {
-    const what = count(number, noun(kind));
+    const what = counted(number, noun(kind));
     if (replicas) return `It scales a ReplicaSet from ${replicas.from} to ${replicas.to}, and touches no pod itself.`;
     if (action === 'release') return `It removes the ownerReference from ${what}, and stops nothing.`;
     if (action === 'adopt') return `It adopts ${what} by writing an ownerReference.`;
@@ -53,9 +54,9 @@ export const storyEnglish = {
   settled: (pods: number) => `The watch brings the result: ${pods} wanted, ${pods} found. The loop rests.`,
   unsettled: 'It is not done yet, and goes on when the watch brings more news.',
   stored: (wanted: number, found: number) =>
-    `The API server only stores it: ${wanted} wanted, and ${count(found, 'pod')}.`,
+    `The API server only stores it: ${wanted} wanted, and ${counted(found, 'pod')}.`,
   absent: (pods: number) =>
-    `The workload is gone, and ${pods === 0 ? 'so are its pods' : `${count(pods, 'pod is', 'pods are')} still there`}.`,
+    `The workload is gone, and ${pods === 0 ? 'so are its pods' : `${counted(pods, 'pod is', 'pods are')} still there`}.`,
   stale: 'The news has not reached its cache, so it sees nothing to do.',
   resumed: 'The controller runs, and waits for news.',
   lastRound: 'Its last round:',
@@ -100,19 +101,19 @@ export const storySpanish: StoryWords = {
   queued: (kind) => `La cola recibe el nombre del ${noun(kind)}, pero no lo que pasó.`,
   compared: (wanted, found) => {
     const difference = Math.abs(wanted - found);
-    const result = `así que ${verb(difference, wanted > found ? 'falta' : 'sobra')} ${difference}`;
+    const result = `así que ${plural(difference, wanted > found ? 'falta' : 'sobra')} ${difference}`;
     return `Cuenta de nuevo: quiere ${wanted} y halla ${found}, ${difference === 0 ? 'pero un pod debe cambiar' : result}.`;
   },
   comparedSet: (wanted, found) => `El Deployment pide ${wanted}, y su ReplicaSet dice ${found}.`,
   noSet: 'Ningún ReplicaSet tiene aún la plantilla del Deployment.',
   history: 'Tiene más ReplicaSets antiguos que su revisionHistoryLimit.',
-  rollout: (fresh, old) => `La plantilla actual tiene ${count(fresh, 'réplica')}, y las anteriores, ${old}.`,
+  rollout: (fresh, old) => `La plantilla actual tiene ${counted(fresh, 'réplica')}, y las anteriores, ${old}.`,
   mismatch: (kind) => `Un ${noun(kind)} suyo ya no coincide con su selector.`,
   match: (kind) => `Un ${noun(kind)} sin dueño coincide con su selector.`,
   deletedOwner: (kind) => `La ownerReference del ${noun(kind)} nombra a un dueño borrado.`,
   orphanPolicy: 'Se borró con la política orphan: lo que posee debe quedarse.',
   wrote: ({ verb: action, kind, count: number, replicas }) => {
-    const what = count(number, noun(kind));
+    const what = counted(number, noun(kind));
     if (replicas) return `Escala un ReplicaSet de ${replicas.from} a ${replicas.to}, sin tocar ningún pod.`;
     if (action === 'release') return `Quita la ownerReference de ${what}, y no detiene nada.`;
     if (action === 'adopt') return `Adopta ${what} escribiendo una ownerReference.`;
@@ -127,9 +128,9 @@ export const storySpanish: StoryWords = {
   backsOff: 'Nunca se rinde, pero espera el doble después de cada fallo.',
   settled: (pods) => `El watch trae el resultado: quiere ${pods} y halla ${pods}. El bucle descansa.`,
   unsettled: 'Aún no termina: seguirá cuando el watch traiga más avisos.',
-  stored: (wanted, found) => `El API server solo lo guarda: pide ${wanted}, y hay ${count(found, 'pod')}.`,
+  stored: (wanted, found) => `El API server solo lo guarda: pide ${wanted}, y hay ${counted(found, 'pod')}.`,
   absent: (pods) =>
-    `La carga de trabajo ya no existe, y ${pods === 0 ? 'sus pods tampoco' : `aún ${verb(pods, 'queda')} ${count(pods, 'pod')}`}.`,
+    `La carga de trabajo ya no existe, y ${pods === 0 ? 'sus pods tampoco' : `aún ${plural(pods, 'queda')} ${counted(pods, 'pod')}`}.`,
   stale: 'El aviso no ha llegado a su caché, así que no ve nada que hacer.',
   resumed: 'El controlador funciona y espera avisos.',
   lastRound: 'Su última vuelta:',

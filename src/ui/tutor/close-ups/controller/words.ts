@@ -1,4 +1,4 @@
-import { count, verb } from '../plural.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
 import { loopEnglish, loopSpanish } from './loop-words.ts';
 import { storyEnglish, storySpanish } from './story-words.ts';
 
@@ -10,14 +10,14 @@ export const controllerEnglish = {
   down: 'no controller manager is at work',
   frozen: 'the controller manager is frozen',
   switchedOff: (controller: string) => `${controller} is switched off`,
-  wants: (name: string, wanted: number, found: number) => `${name} wants ${count(wanted, 'pod')} and has ${found}`,
+  wants: (name: string, wanted: number, found: number) => `${name} wants ${counted(wanted, 'pod')} and has ${found}`,
   differs: (difference: number) => (difference > 0 ? `${difference} to create` : `${-difference} to delete`),
   unready: (pods: number) => `${pods} not Ready`,
   content: 'nothing to do',
   corrected: (name: string, wanted: number, found: number) =>
-    `${name} wanted ${count(wanted, 'pod')} and had ${found}: ${Math.abs(wanted - found)} ${wanted > found ? 'created' : 'deleted'}`,
+    `${name} wanted ${counted(wanted, 'pod')} and had ${found}: ${Math.abs(wanted - found)} ${wanted > found ? 'created' : 'deleted'}`,
   rollsOut: (name: string, fresh: number, old: number) =>
-    `${name} is rolling out: ${count(fresh, 'new pod')}, ${old} old`,
+    `${name} is rolling out: ${counted(fresh, 'new pod')}, ${old} old`,
   ended: {
     Complete: (name: string) => `${name} is complete, and wants no more pods`,
     Failed: (name: string) => `${name} has failed, and wants no more pods`,
@@ -52,14 +52,14 @@ export const controllerSpanish: ControllerWords = {
   down: 'ningún controller manager trabaja',
   frozen: 'el controller manager está congelado',
   switchedOff: (controller) => `${controller} está desactivado`,
-  wants: (name, wanted, found) => `${name} pide ${count(wanted, 'pod')} y tiene ${found}`,
+  wants: (name, wanted, found) => `${name} pide ${counted(wanted, 'pod')} y tiene ${found}`,
   differs: (difference) => (difference > 0 ? `${difference} por crear` : `${-difference} por borrar`),
-  unready: (pods) => `${pods} no ${verb(pods, 'está')} Ready`,
+  unready: (pods) => `${pods} no ${plural(pods, 'está')} Ready`,
   content: 'nada que hacer',
   corrected: (name, wanted, found) =>
-    `${name} pedía ${count(wanted, 'pod')} y tenía ${found}: ${wanted > found ? 'creó' : 'borró'} ${Math.abs(wanted - found)}`,
+    `${name} pedía ${counted(wanted, 'pod')} y tenía ${found}: ${wanted > found ? 'creó' : 'borró'} ${Math.abs(wanted - found)}`,
   rollsOut: (name, fresh, old) =>
-    `${name} se está actualizando: ${count(fresh, 'pod nuevo', 'pods nuevos')}, ${count(old, 'antiguo')}`,
+    `${name} se está actualizando: ${counted(fresh, 'pod nuevo', 'pods nuevos')}, ${counted(old, 'antiguo')}`,
   ended: {
     Complete: (name) => `${name} se completó y no pide más pods`,
     Failed: (name) => `${name} falló y no pide más pods`,

@@ -1,5 +1,5 @@
 /** The sentences of etcd's replays. */
-import { count, verb } from '../plural.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
 
 export const seconds = (us: number, point = '.') => `${(us / 1_000_000).toFixed(2).replace('.', point)} s`;
 
@@ -24,7 +24,7 @@ export const stepsEnglish = {
   failsEarly: 'The write reaches no member, and no majority could commit it.',
   neverArrives: 'The write reaches no running member, so no log has it.',
   members: (all: number, needed: number) =>
-    `The member list has ${count(all, 'voter')} now, so a majority is ${needed}.`,
+    `The member list has ${counted(all, 'voter')} now, so a majority is ${needed}.`,
   leaderSilent: (name: string) => `The heartbeats of ${name} stop. Each follower waits a random time.`,
   timesOut: (name: string, us: number) => `After ${seconds(us)} of silence, ${name} asks: would you vote for me?`,
   asks: (name: string) => `${name} knows no leader, and asks: would you vote for me?`,
@@ -36,7 +36,7 @@ export const stepsEnglish = {
     `${name} hears no leader, so it starts term ${term} and calls a vote.`,
   votes: (name: string, other: string) => `${name} gives its one vote to ${other}, whose log is up to date.`,
   wins: (name: string, needed: number, all: number, term: number) =>
-    `${name} wins with ${needed} of ${count(all, 'vote')}, and opens term ${term} in the log.`,
+    `${name} wins with ${needed} of ${counted(all, 'vote')}, and opens term ${term} in the log.`,
   handsOver: (name: string, other: string) => `${name} is stopped cleanly, so it first hands the lead to ${other}.`,
   moves: (name: string, other: string) => `${name} is told to hand the lead to ${other}.`,
   takesOver: (name: string, term: number) => `${name} waits for no timeout: it calls a vote for term ${term} at once.`,
@@ -46,7 +46,7 @@ export const stepsEnglish = {
   stopsWithoutData: (name: string) => `${name} stops, and its log is gone. It is still a member.`,
   freezes: (name: string) => `${name} is frozen: it answers nobody, but is still a member.`,
   starts: (name: string, behind: number) =>
-    `${name} starts with the log on its disk${behind > 0 ? `, ${count(behind, 'entry', 'entries')} behind` : ''}.`,
+    `${name} starts with the log on its disk${behind > 0 ? `, ${counted(behind, 'entry', 'entries')} behind` : ''}.`,
   startsAnew: (name: string) => `${name} starts with a new log.`,
   newCluster: (revision: number) => `This is another etcd cluster, with its own ID, at revision ${revision}.`,
   wakes: (name: string) => `${name} runs again from where it was frozen.`,
@@ -54,7 +54,7 @@ export const stepsEnglish = {
   catchesUp: (name: string) => `The leader sends ${name} the entries that it has missed.`,
   getsSnapshot: (name: string) => `The entries that ${name} lacks are gone, so it gets a snapshot.`,
   replaces: (name: string, entries: number) =>
-    `${name} drops ${count(entries, 'uncommitted entry', 'uncommitted entries')}, and copies the leader's log.`,
+    `${name} drops ${counted(entries, 'uncommitted entry', 'uncommitted entries')}, and copies the leader's log.`,
   separated: (name: string, other: string) => `Messages between ${name} and ${other} are lost.`,
   isolated: {
     both: (name: string) => `${name} still runs, but is cut off from the other members.`,
@@ -63,7 +63,7 @@ export const stepsEnglish = {
   },
   reconnects: (name: string) => `${name} is connected again.`,
   works: (able: number, all: number, spare: number) =>
-    `${able} of ${all} is a majority: etcd takes writes, with ${spare > 0 ? count(spare, 'member') : 'no member'} to spare.`,
+    `${able} of ${all} is a majority: etcd takes writes, with ${spare > 0 ? counted(spare, 'member') : 'no member'} to spare.`,
   stuck: (able: number, all: number) => `${able} of ${all} is no majority: nobody can lead, and nothing is written.`,
   nobodyLeft: 'No member runs, so nothing can be read or written.',
 };
@@ -85,7 +85,7 @@ export const stepsSpanish: typeof stepsEnglish = {
   unanswered: 'El cliente sigue sin respuesta.',
   failsEarly: 'La escritura no llega a etcd, ni hay mayoría para confirmarla.',
   neverArrives: 'La escritura no llega a un miembro activo: ningún log la tiene.',
-  members: (all, needed) => `La lista tiene ahora ${count(all, 'votante')}, así que la mayoría es ${needed}.`,
+  members: (all, needed) => `La lista tiene ahora ${counted(all, 'votante')}, así que la mayoría es ${needed}.`,
   leaderSilent: (name) => `Cesan los latidos de ${name}. Cada seguidor espera un plazo al azar.`,
   timesOut: (name, us) => `Tras ${seconds(us, ',')} de silencio, ${name} pregunta: ¿votarías por mí?`,
   asks: (name) => `${name} no conoce a ningún líder y pregunta: ¿votarías por mí?`,
@@ -95,7 +95,7 @@ export const stepsSpanish: typeof stepsEnglish = {
   campaignsAtOnce: (name, term) => `${name} no oye a ningún líder: abre el mandato ${term} y pide votos.`,
   votes: (name, other) => `${name} da su único voto a ${other}, cuyo log está al día.`,
   wins: (name, needed, all, term) =>
-    `${name} gana con ${needed} de ${count(all, 'voto')}, y anota el mandato ${term} en el log.`,
+    `${name} gana con ${needed} de ${counted(all, 'voto')}, y anota el mandato ${term} en el log.`,
   handsOver: (name, other) => `${name} se detiene en orden: antes cede el liderazgo a ${other}.`,
   moves: (name, other) => `${name} recibe la orden de ceder el liderazgo a ${other}.`,
   takesOver: (name, term) => `${name} no espera ningún plazo: pide ya votos para el mandato ${term}.`,
@@ -105,14 +105,15 @@ export const stepsSpanish: typeof stepsEnglish = {
   stopsWithoutData: (name) => `${name} se detiene, y su log se perdió. Sigue siendo miembro.`,
   freezes: (name) => `${name} está congelado: no responde, pero sigue siendo miembro.`,
   starts: (name, behind) =>
-    `${name} arranca con el log de su disco${behind > 0 ? `: le ${verb(behind, 'falta')} ${count(behind, 'entrada')}` : ''}.`,
+    `${name} arranca con el log de su disco${behind > 0 ? `: le ${plural(behind, 'falta')} ${counted(behind, 'entrada')}` : ''}.`,
   startsAnew: (name) => `${name} arranca con un log nuevo.`,
   newCluster: (revision) => `Este es otro clúster de etcd, con otro ID, en la revisión ${revision}.`,
   wakes: (name) => `${name} continúa desde donde quedó congelado.`,
   wakesAsLeader: (name) => `${name} continúa, y todavía cree que es el líder.`,
   catchesUp: (name) => `El líder envía a ${name} las entradas que le faltaban.`,
   getsSnapshot: (name) => `Las entradas que faltan a ${name} ya no existen: recibe un snapshot.`,
-  replaces: (name, entries) => `${name} descarta ${count(entries, 'entrada')} sin confirmar y copia el log del líder.`,
+  replaces: (name, entries) =>
+    `${name} descarta ${counted(entries, 'entrada')} sin confirmar y copia el log del líder.`,
   separated: (name, other) => `Se pierden mensajes entre ${name} y ${other}.`,
   isolated: {
     both: (name) => `${name} sigue en marcha, pero queda aislado de los demás miembros.`,
@@ -121,7 +122,7 @@ export const stepsSpanish: typeof stepsEnglish = {
   },
   reconnects: (name) => `${name} vuelve a estar conectado.`,
   works: (able, all, spare) =>
-    `${able} de ${all} es mayoría: se puede escribir, ${spare > 0 ? `con ${count(spare, 'miembro')} de` : 'ya sin'} margen.`,
+    `${able} de ${all} es mayoría: se puede escribir, ${spare > 0 ? `con ${counted(spare, 'miembro')} de` : 'ya sin'} margen.`,
   stuck: (able, all) => `${able} de ${all} no es mayoría: nadie puede liderar y nada se escribe.`,
   nobodyLeft: 'Ningún miembro está en marcha: no se puede leer ni escribir.',
 };

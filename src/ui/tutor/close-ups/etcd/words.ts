@@ -1,4 +1,4 @@
-import { count, verb } from '../plural.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
 import { seconds, stepsEnglish, stepsSpanish } from './step-words.ts';
 
 export const etcdEnglish = {
@@ -7,9 +7,9 @@ export const etcdEnglish = {
     all === 1 ? `${name} leads alone in term ${term}` : `${name} leads in term ${term}, with ${able} of ${all} members`,
   leadsAlone: (name: string, able: number, all: number) =>
     `${name} still leads, but reaches only ${able} of ${all} members`,
-  noLeader: (able: number, all: number) => `No leader: ${able} of ${count(all, 'member')} can vote`,
+  noLeader: (able: number, all: number) => `No leader: ${able} of ${counted(all, 'member')} can vote`,
   campaigns: (name: string, votes: number, needed: number) =>
-    `Election: ${name} has ${votes} of the ${count(needed, 'vote')} that it needs`,
+    `Election: ${name} has ${votes} of the ${counted(needed, 'vote')} that it needs`,
   waits: 'No leader: the first member whose timer ends will ask for votes',
   cut: (pairs: string) => `No link: ${pairs}`,
   noPower: 'no power',
@@ -31,12 +31,12 @@ export const etcdEnglish = {
   term: (term: number) => `term ${term}`,
   termOfEntry: (term: number) => `term ${term}`,
   votedFor: (name: string) => `voted ${name}`,
-  votes: (votes: number, needed: number) => `${votes} of ${count(needed, 'vote')}`,
+  votes: (votes: number, needed: number) => `${votes} of ${counted(needed, 'vote')}`,
   leadsWithAlarm: (name: string, alarm: string) => `${name} leads, but the alarm ${alarm} is raised`,
   tallies: {
     connected: (able: number, needed: number) => `${able} connected, ${needed} needed`,
-    copies: (copies: number, needed: number) => `${count(copies, 'copy', 'copies')}, ${needed} needed`,
-    votes: (votes: number, needed: number) => `${count(votes, 'vote')}, ${needed} needed`,
+    copies: (copies: number, needed: number) => `${counted(copies, 'copy', 'copies')}, ${needed} needed`,
+    votes: (votes: number, needed: number) => `${counted(votes, 'vote')}, ${needed} needed`,
   },
   // Each fits 16 cells.
   messages: {
@@ -79,9 +79,9 @@ export const etcdEnglish = {
     },
     deposed: (term: number) => `still in term ${term}`,
     noHeartbeat: 'no heartbeat',
-    behind: (entries: number) => `${entries < 10_000 ? count(entries, 'entry', 'entries') : entries} behind`,
-    conflicts: (entries: number) => `${count(entries, 'entry', 'entries')} must go`,
-    votes: (votes: number, needed: number) => `${count(votes, 'vote')}, needs ${needed}`,
+    behind: (entries: number) => `${entries < 10_000 ? counted(entries, 'entry', 'entries') : entries} behind`,
+    conflicts: (entries: number) => `${counted(entries, 'entry', 'entries')} must go`,
+    votes: (votes: number, needed: number) => `${counted(votes, 'vote')}, needs ${needed}`,
     asks: 'asks for pre-votes',
     refuses: 'says no',
     forwards: 'forwards the write',
@@ -113,7 +113,7 @@ export const etcdEnglish = {
     yourWatch: 'your watch',
     from: (revision: number) => `from ${revision}`,
     clientsAhead: (clients: number) =>
-      `${count(clients, 'client')} ${clients === 1 ? 'has' : 'have'} seen revisions that etcd has not reached`,
+      `${counted(clients, 'client')} ${plural(clients, 'has', 'have')} seen revisions that etcd has not reached`,
     compactedBefore: (revision: number) => `etcd has forgotten the changes before revision ${revision}`,
     allKept: 'Each change gets the next revision',
     upTo: (revision: string, label: string) => `Up to revision ${revision}: ${label}`,
@@ -137,8 +137,8 @@ export const etcdSpanish: EtcdWords = {
       ? `${name} lidera en solitario el mandato ${term}`
       : `${name} lidera el mandato ${term}, con ${able} de ${all} miembros`,
   leadsAlone: (name, able, all) => `${name} aún lidera, pero solo alcanza a ${able} de ${all} miembros`,
-  noLeader: (able, all) => `Sin líder: ${able} de ${count(all, 'miembro')} ${verb(able, 'puede')} votar`,
-  campaigns: (name, votes, needed) => `Elección: ${name} tiene ${count(votes, 'voto')} y necesita ${needed}`,
+  noLeader: (able, all) => `Sin líder: ${able} de ${counted(all, 'miembro')} ${plural(able, 'puede')} votar`,
+  campaigns: (name, votes, needed) => `Elección: ${name} tiene ${counted(votes, 'voto')} y necesita ${needed}`,
   waits: 'Sin líder: pedirá votos el primer miembro cuyo plazo venza',
   cut: (pairs) => `Sin enlace: ${pairs}`,
   noPower: 'apagado',
@@ -160,12 +160,12 @@ export const etcdSpanish: EtcdWords = {
   term: (term) => `mandato ${term}`,
   termOfEntry: (term) => `mand. ${term}`,
   votedFor: (name) => `votó a ${name}`,
-  votes: (votes, needed) => `${votes} de ${count(needed, 'voto')}`,
+  votes: (votes, needed) => `${votes} de ${counted(needed, 'voto')}`,
   leadsWithAlarm: (name, alarm) => `${name} lidera, pero la alarma ${alarm} está activa`,
   tallies: {
-    connected: (able, needed) => `${count(able, 'conectado')}, mínimo ${needed}`,
-    copies: (copies, needed) => `${count(copies, 'copia')}, mínimo ${needed}`,
-    votes: (votes, needed) => `${count(votes, 'voto')}, mínimo ${needed}`,
+    connected: (able, needed) => `${counted(able, 'conectado')}, mínimo ${needed}`,
+    copies: (copies, needed) => `${counted(copies, 'copia')}, mínimo ${needed}`,
+    votes: (votes, needed) => `${counted(votes, 'voto')}, mínimo ${needed}`,
   },
   // Each fits 16 cells.
   messages: {
@@ -208,9 +208,9 @@ export const etcdSpanish: EtcdWords = {
     },
     deposed: (term) => `sigue en mandato ${term}`,
     noHeartbeat: 'sin latidos',
-    behind: (entries) => `le ${verb(entries, 'falta')} ${entries}`,
-    conflicts: (entries) => `${verb(entries, 'sobra')} ${count(entries, 'entrada')}`,
-    votes: (votes, needed) => `${count(votes, 'voto')}, necesita ${needed}`,
+    behind: (entries) => `le ${plural(entries, 'falta')} ${entries}`,
+    conflicts: (entries) => `${plural(entries, 'sobra')} ${counted(entries, 'entrada')}`,
+    votes: (votes, needed) => `${counted(votes, 'voto')}, necesita ${needed}`,
     asks: 'pide prevotos',
     refuses: 'dice que no',
     forwards: 'reenvía al líder',
@@ -242,7 +242,7 @@ export const etcdSpanish: EtcdWords = {
     yourWatch: 'tu watch',
     from: (revision) => `desde ${revision}`,
     clientsAhead: (clients) =>
-      `${count(clients, 'cliente')} ${verb(clients, 'ha')} visto revisiones a las que etcd no ha llegado`,
+      `${counted(clients, 'cliente')} ${plural(clients, 'ha')} visto revisiones a las que etcd no ha llegado`,
     compactedBefore: (revision) => `etcd olvidó los cambios anteriores a la revisión ${revision}`,
     allKept: 'Cada cambio recibe la siguiente revisión',
     upTo: (revision, label) => `Hasta la revisión ${revision}: ${label}`,

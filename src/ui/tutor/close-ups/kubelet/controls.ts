@@ -1,9 +1,10 @@
 /** The controls of the kubelet's close-up: the switches of the kubelet and its machine, and the stopping and deleting of the first pods. */
+
 import type { NodePod } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { PictureControl, Press } from '../../controls/control.ts';
 import { deletionOf } from '../../controls/objects.ts';
 import { switchOf } from '../../controls/switches.ts';
-import type { Language } from '../../text/language.ts';
 import { endOfName } from '../pieces.ts';
 import { leadingPods } from './data.ts';
 import { rankedPods } from './kubelet.ts';

@@ -1,6 +1,6 @@
+import { counted } from '../../../../sim/lib/language.ts';
 import type { Health } from '../../health.ts';
 import type { Frame, Some, Statement } from '../frame.ts';
-import { count } from '../plural.ts';
 
 export const STATIONS = ['volumes', 'sandbox', 'network', 'image', 'init', 'start', 'probes'] as const;
 export type Station = (typeof STATIONS)[number];
@@ -82,5 +82,5 @@ export function shownPods({ items }: Some<PodRow>, most: number): PodRow[] {
 /** `+2 pods` in both languages, or nothing. */
 export function otherPods({ items, more }: Some<PodRow>, shown: number): string {
   const others = items.length + more - shown;
-  return others > 0 ? `+${count(others, 'pod')}` : '';
+  return others > 0 ? `+${counted(others, 'pod')}` : '';
 }

@@ -1,7 +1,7 @@
 /** The kubelet's close-up in a project, where a program of the learner does the kubelet's work. */
+import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 import type { ProgramView } from '../../cluster/parts-view.ts';
 import { statusOfProgram } from '../../scene/programs.ts';
-import type { Language } from '../../text/language.ts';
 import type { KubeletCloseUp } from './data.ts';
 import { type Emphasis, pictureOfNode } from './kubelet.ts';
 import type { NodeReading } from './node.ts';
@@ -25,7 +25,7 @@ const spanish: typeof english = {
   notReady: (host) => `La API dice que ${host} está NotReady`,
 };
 
-const wordsIn: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
+const wordsIn: Bilingual<typeof english> = { en: english, es: spanish };
 
 /** A kubelet that is out on purpose is no outage. */
 export function pictureOfStandIn(

@@ -1,4 +1,4 @@
-import { count } from '../plural.ts';
+import { counted } from '../../../../sim/lib/language.ts';
 import { situationsEnglish, situationsSpanish, type Wording } from './situation-words.ts';
 
 const age = (seconds: number) => (seconds < 600 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`);
@@ -87,7 +87,7 @@ export const kubeletEnglish = {
   overLimit: (limit: string): string => (limit ? `memory limit ${limit}` : 'out of memory'),
   failedProbe: (probe: string) => `${probe} probe failed`,
   restartedAfter: (exit: string) => `restarted after ${exit}`,
-  restarts: (restarts: number) => count(restarts, 'restart'),
+  restarts: (restarts: number) => counted(restarts, 'restart'),
   before: (exit: string) => `last ${exit}`,
   limit: (memory: string) => `limit ${memory}`,
   deleted: 'The pod is deleted in the API. Only its kubelet can stop it.',
@@ -179,7 +179,7 @@ export const kubeletSpanish: KubeletWords = {
   overLimit: (limit) => (limit ? `límite de ${limit}` : 'sin memoria'),
   failedProbe: (probe) => `falló ${probe}`,
   restartedAfter: (exit) => `reiniciado tras ${exit}`,
-  restarts: (restarts) => count(restarts, 'reinicio'),
+  restarts: (restarts) => counted(restarts, 'reinicio'),
   before: (exit) => `antes ${exit}`,
   limit: (memory) => `límite ${memory}`,
   deleted: 'El pod se borra en la API. Solo su kubelet puede detenerlo.',

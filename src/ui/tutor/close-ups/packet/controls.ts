@@ -1,4 +1,5 @@
 /** The controls of the packet's close-up: a request, the switch of kube-proxy, and the workload, the pods and the machines behind the Service. */
+
 import { lastChangeIn } from '../../../../sim/cluster/observe/changes.ts';
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { forwardingOf, proxyStateOf } from '../../../../sim/cluster/observe/packets/forwarding.ts';
@@ -7,13 +8,13 @@ import { serviceCalledBy, serviceIndexOf } from '../../../../sim/cluster/observe
 import type { KernelState, World } from '../../../../sim/cluster/world.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
 import { at } from '../../../../sim/lib/fields.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { PictureControl, Press, Switch } from '../../controls/control.ts';
 import { deletionOf, replicasOf } from '../../controls/objects.ts';
 import { switchOf } from '../../controls/switches.ts';
 import { all } from '../../scene/objects.ts';
 import { templateOf, type WorkloadObject } from '../../scene/workloads.ts';
-import type { Language } from '../../text/language.ts';
 import { branchesOf } from './branches.ts';
 import { hasPower, type PacketChoice } from './choice.ts';
 import { shownBranches } from './data.ts';

@@ -1,4 +1,4 @@
-import { count } from '../plural.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
 
 export const packetEnglish = {
   of: (host: string, name = 'kube-proxy') => `${name} on ${host}`,
@@ -8,7 +8,7 @@ export const packetEnglish = {
       : `${host} spreads connections for ${name} over ${pods} endpoints`,
   uneven: (name: string, host: string) => `${host} spreads connections for ${name} unevenly`,
   stale: (name: string, host: string, stale: number, all: number) =>
-    `${stale} of ${count(all, 'rule')} for ${name} on ${host} ${stale === 1 ? 'is' : 'are'} out of date`,
+    `${stale} of ${counted(all, 'rule')} for ${name} on ${host} ${plural(stale, 'is', 'are')} out of date`,
   refused: (name: string, host: string) => `${name} has no endpoints, so ${host} rejects its packets`,
   stillRefused: (name: string, host: string) => `${name} has endpoints, but ${host} still rejects its packets`,
   unknown: (name: string, host: string) => `${host} has no rule for ${name}`,
@@ -27,7 +27,7 @@ export const packetEnglish = {
   sendFrom: (host: string, address: string) => `Send a request from ${host} to ${address}`,
   everywhere: 'kube-proxy on all nodes',
   messages: {
-    rules: (rules: number) => count(rules, 'DNAT rule'),
+    rules: (rules: number) => counted(rules, 'DNAT rule'),
     noRules: 'no rules',
     edit: 'edit',
     ready: 'Ready',
@@ -95,7 +95,7 @@ export const packetEnglish = {
     noEndpoints: (name: string) => `${name} has no ready endpoint`,
     missing: (ip: string) => `the API has ${ip}, with no rule`,
     missingMany: (pods: number) => `the API has ${pods} endpoints with no rule`,
-    stale: (rules: number) => `${count(rules, 'rule')} that the API no longer asks for`,
+    stale: (rules: number) => `${counted(rules, 'rule')} that the API no longer asks for`,
     deleted: 'leftover rules: no Service has this port',
     noService: 'no Service has this address and port',
     noPort: (port: number) => `the Service has no port ${port}`,
@@ -165,7 +165,8 @@ export const packetEnglish = {
     untilChange: 'The rules stay right only until an endpoint changes.',
     inStep: 'The rules match the API. From here on, the kernel does the work.',
     inStepAgain: 'The rules match the API again, so no request takes a stale rule.',
-    inStepAfterLoss: (lost: number) => `The rules match the API again, but ${count(lost, 'request')} failed meanwhile.`,
+    inStepAfterLoss: (lost: number) =>
+      `The rules match the API again, but ${counted(lost, 'request')} failed meanwhile.`,
   },
   outcomes: {
     failed: 'failed',
@@ -187,7 +188,7 @@ export const packetSpanish: PacketWords = {
       : `${host} reparte las conexiones de ${name} entre ${pods} endpoints`,
   uneven: (name, host) => `${host} reparte mal las conexiones de ${name}`,
   stale: (name, host, stale, all) =>
-    `${stale} de ${count(all, 'regla')} de ${name} en ${host} ${stale === 1 ? 'está desactualizada' : 'están desactualizadas'}`,
+    `${stale} de ${counted(all, 'regla')} de ${name} en ${host} ${plural(stale, 'está desactualizada', 'están desactualizadas')}`,
   refused: (name, host) => `${name} no tiene endpoints, así que ${host} rechaza sus paquetes`,
   stillRefused: (name, host) => `${name} tiene endpoints, pero ${host} aún rechaza sus paquetes`,
   unknown: (name, host) => `${host} no tiene ninguna regla para ${name}`,
@@ -206,7 +207,7 @@ export const packetSpanish: PacketWords = {
   sendFrom: (host, address) => `Enviar una petición de ${host} a ${address}`,
   everywhere: 'kube-proxy en todos los nodos',
   messages: {
-    rules: (rules) => `${count(rules, 'regla')} DNAT`,
+    rules: (rules) => `${counted(rules, 'regla')} DNAT`,
     noRules: 'sin reglas',
     edit: 'edición',
     ready: 'Ready',
@@ -273,7 +274,7 @@ export const packetSpanish: PacketWords = {
     noEndpoints: (name) => `${name} no tiene endpoints listos`,
     missing: (ip) => `la API tiene ${ip}, sin regla`,
     missingMany: (pods) => `la API tiene ${pods} endpoints sin regla`,
-    stale: (rules) => `${count(rules, 'regla')} que la API ya no pide`,
+    stale: (rules) => `${counted(rules, 'regla')} que la API ya no pide`,
     deleted: 'reglas sobrantes: ningún Service las pide',
     noService: 'ningún Service usa esta dirección y puerto',
     noPort: (port) => `el Service no tiene el puerto ${port}`,

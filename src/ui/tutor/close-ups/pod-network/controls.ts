@@ -1,12 +1,13 @@
 /** The controls of the pod network: a request, and the switches of the two veths, the two routes and the two machines. */
+
 import { liveSandboxOf, uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { cableOf, linksOf, type Route } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import { commandsOfImage } from '../../../../sim/cluster/observe/images.ts';
 import type { KernelState, World } from '../../../../sim/cluster/world.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { PictureControl, Press, Switch } from '../../controls/control.ts';
 import { switchOf } from '../../controls/switches.ts';
-import type { Language } from '../../text/language.ts';
 import { endOfName } from '../pieces.ts';
 import type { Call, Crossing, Side } from './crossing.ts';
 import { nameOf } from './names.ts';

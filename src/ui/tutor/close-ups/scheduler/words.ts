@@ -1,4 +1,4 @@
-import { count, verb } from '../plural.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
 
 /** For a cell of the picture, and for a sentence. */
 type ShortAndLong = readonly [string, string];
@@ -94,19 +94,19 @@ export const schedulerEnglish = {
   lacksLabel: (label: string) => `lacks label ${label}`,
   lastReport: (message: string) => `Earlier: ${message}`,
   decisive: (plugin: string, points: number, second: string) =>
-    `${plugin} decides: ${count(points, 'point')} more than ${second}.`,
+    `${plugin} decides: ${counted(points, 'point')} more than ${second}.`,
   sampled: (seen: number, nodes: number) => `It had found enough after ${seen} of ${nodes} nodes.`,
   preempts: (node: string, victims: string) => `Room is being made on ${node}${victims && `: ${victims} must go`}.`,
   spoken: {
     load: (load: string) => `${load} requested`,
     fits: 'passes the filters',
     refused: (why: string) => `filtered out (${why})`,
-    points: (points: number) => count(points, 'point'),
+    points: (points: number) => counted(points, 'point'),
   },
   steps: {
     enters: (pod: string) => `${pod} has no node, so it enters the queue.`,
     returns: (pod: string) => `After a change, ${pod} gets another try.`,
-    nodes: (nodes: number) => count(nodes, 'node'),
+    nodes: (nodes: number) => counted(nodes, 'node'),
     filter: (nodes: string, why: string) => `A filter drops ${nodes}: ${why}.`,
     score: (nodes: number) => `${nodes} nodes pass every filter. Plugins give each of them points.`,
     points: (node: string, plugin: string, merit: string) => `${node} wins. ${plugin} decides: ${merit}.`,
@@ -224,19 +224,19 @@ export const schedulerSpanish: SchedulerWords = {
   evicts: (pods) => `desaloja ${pods}`,
   lacksLabel: (label) => `sin etiqueta ${label}`,
   lastReport: (message) => `Antes: ${message}`,
-  decisive: (plugin, points, second) => `Decide ${plugin}: ${count(points, 'punto')} más que ${second}.`,
+  decisive: (plugin, points, second) => `Decide ${plugin}: ${counted(points, 'punto')} más que ${second}.`,
   sampled: (seen, nodes) => `Ya tenía suficientes tras mirar ${seen} de ${nodes} nodos.`,
   preempts: (node, victims) => `Se está haciendo sitio en ${node}${victims && `: se desaloja a ${victims}`}.`,
   spoken: {
     load: (load) => `se piden ${load}`,
     fits: 'pasa los filtros',
     refused: (why) => `descartado (${why})`,
-    points: (points) => count(points, 'punto'),
+    points: (points) => counted(points, 'punto'),
   },
   steps: {
     enters: (pod) => `${pod} no tiene nodo, así que entra en la cola.`,
     returns: (pod) => `Tras un cambio, ${pod} tiene otro intento.`,
-    nodes: (nodes) => count(nodes, 'nodo'),
+    nodes: (nodes) => counted(nodes, 'nodo'),
     filter: (nodes, why) => `Un filtro descarta ${nodes}: ${why}.`,
     score: (nodes) => `${nodes} nodos pasan todos los filtros. Los plugins les dan puntos.`,
     points: (node, plugin, merit) => `Gana ${node}. Decide ${plugin}: ${merit}.`,
@@ -247,7 +247,7 @@ export const schedulerSpanish: SchedulerWords = {
     sum: (bound, waiting) =>
       bound === 0
         ? `En total, ${waiting} pods siguen en Pending.`
-        : `Cada pod se asigna por separado: ${bound} ${verb(bound, 'tiene')} nodo, ${waiting} en Pending.`,
+        : `Cada pod se asigna por separado: ${bound} ${plural(bound, 'tiene')} nodo, ${waiting} en Pending.`,
   },
   results: {
     bound: (node) => `El binding escribe ${node} en el pod. El scheduler terminó.`,

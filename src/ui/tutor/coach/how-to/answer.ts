@@ -1,7 +1,8 @@
 /** Answers "How do I …?" with the form of a command if the course has taught it, and otherwise says where it is taught. */
 
 import { commandAt } from '../../../../sim/k8s/kubectl/grammar.lazy.ts';
-import { type Language, textFor } from '../../text/language.ts';
+import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
+import { textFor } from '../../text/language.ts';
 import type { Remark } from '../advice.ts';
 import { type Course, type Teaching, teachingOf } from './course.ts';
 import { type Wish, wishIn } from './wishes.ts';
@@ -45,7 +46,7 @@ const spanish: typeof english = {
   placeholder: (name) => SPANISH_PLACEHOLDERS[name] ?? name,
 };
 
-const wordsBy: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
+const wordsBy: Bilingual<typeof english> = { en: english, es: spanish };
 
 const asksHow =
   /\b(how (do|can|should|would|could) (i|you|we|one)|how to)\b|^(y |pero |no se )?como (?!funciona|es\b|son\b|esta)/;

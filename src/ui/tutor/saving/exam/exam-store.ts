@@ -2,7 +2,7 @@
 
 import type { Files } from '../../../../platform/files.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
-import { createMemo } from '../../memo.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { ProgressStore } from '../progress-store.ts';
 import { readOwnFile } from '../set-aside.ts';
 import { type KeptAside, keepAside } from '../unopened-session.ts';
@@ -38,7 +38,7 @@ export class ExamStore {
   /** Saves the open sitting at once. */
   keep: () => SaveProblem | undefined = () => undefined;
   #last: SavedSitting | undefined;
-  readonly #lastUnfinished = createMemo<{ readonly exam: UnfinishedExam | undefined }>();
+  readonly #lastUnfinished = memoizeLast<{ readonly exam: UnfinishedExam | undefined }>();
 
   constructor(files: Files, directory: string, progress: ProgressStore) {
     this.files = files;

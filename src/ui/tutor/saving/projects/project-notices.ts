@@ -1,9 +1,11 @@
 /** Tells the learner what has happened to the files of a project. Plain text. */
+
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { describeFolderProblem, type FolderProblem, MAX_BINARY_BYTES } from '../../../../platform/shared-folder.ts';
 import { describeFolderNotice, type FolderNotice } from '../../../../shell/laptop/home/folder-reader.ts';
 import { fileList } from '../../../../shell/laptop/home/name-list.ts';
-import { type Language, textFor } from '../../text/language.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { textFor } from '../../text/language.ts';
 import type { Refusal } from './changes.ts';
 
 export type ProjectNotice =

@@ -1,5 +1,5 @@
 /** The words of the machines. Kubernetes' own terms and kubectl's errors are not translated. */
-import type { Language } from '../../text/language.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 
 const english = {
   you: 'you',
@@ -89,4 +89,4 @@ const spanish: MachineWords = {
   noRouteTo: (nodes) => `sin ruta a ${nodes}`,
 };
 
-export const machineWordsIn: Readonly<Record<Language, MachineWords>> = { en: english, es: spanish };
+export const machineWordsIn: Bilingual<MachineWords> = { en: english, es: spanish };

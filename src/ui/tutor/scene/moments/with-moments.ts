@@ -1,8 +1,9 @@
 /** Adds to the present state of a scene the causes that are no secret, and the learner's changes that have fixed them. */
+
 import type { Moment, Repair } from '../../../../lessons/moments/moment.ts';
 import { isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/moments/target.ts';
 import { isChange } from '../../../../sim/cluster/world.ts';
-import type { Language } from '../../text/language.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { type Note, type PathScene, placesOf, type Scene, type Tier } from '../scene.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
 import type { Subject } from '../subject.ts';

@@ -1,5 +1,5 @@
 /** The words of the path. Kubernetes' own terms (kinds, fields, statuses) are not translated. */
-import type { Language } from '../../text/language.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 
 const english = {
   missing: 'does not exist',
@@ -69,4 +69,4 @@ const spanish: PathWords = {
   allowed: 'permitido',
 };
 
-export const pathWords: Readonly<Record<Language, PathWords>> = { en: english, es: spanish };
+export const pathWords: Bilingual<PathWords> = { en: english, es: spanish };

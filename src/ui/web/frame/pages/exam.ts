@@ -1,5 +1,5 @@
 /** Turns the pages of a practice exam into sheets. The worker parses their Markdown, so that the page needs no parser. */
-import type { Language } from '../../../tutor/text/language.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { pageText } from '../../../tutor/text/page.ts';
 import type { ViewModel } from '../../../tutor/view-model.ts';
 import { examResultOf, examStartOf } from '../../../tutor/views/exam.ts';

@@ -1,10 +1,11 @@
 /** Puts a list on a sheet, with a link for each row. */
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { Arrangement } from '../../../tutor/lessons/arrangements.ts';
 import { pathTo, type RowPath, visibleRows } from '../../../tutor/lists/folding.ts';
 import { type ListSource, listAbove, listViewOf } from '../../../tutor/lists/list.ts';
 import type { Choice, Destination, ListRow } from '../../../tutor/lists/row.ts';
 import type { TutorState } from '../../../tutor/state.ts';
-import { type Language, textFor } from '../../../tutor/text/language.ts';
+import { textFor } from '../../../tutor/text/language.ts';
 import { pageText } from '../../../tutor/text/page.ts';
 import { type Link, linkToLesson, linkToList, websiteLink } from '../../link.ts';
 import type { Button, PageAction } from '../controls.ts';
