@@ -13,12 +13,18 @@ const PAGE = [
   'ui/web/worker/page-tutor.ts',
   'lessons/run.ts',
   'ui/plain/plain.ts',
-  'ui/tutor/lessons/incidents.ts',
+  'ui/tutor/modes/incident/incidents.ts',
 ];
 const CLUSTER = ['sim/cluster/world.ts'];
 const LIBRARY = ['host/library/create-cluster.lazy.ts'];
 const SHELL = ['shell/laptop/shell.lazy.ts'];
-const TUTOR = ['ui/tutor/set-up.ts', 'ui/ink/terminal-app.ts', 'lessons/run.ts', 'lessons/start/prepare.ts', ...LESSON];
+const TUTOR = [
+  'ui/tutor/app/set-up.ts',
+  'ui/ink/terminal-app.ts',
+  'lessons/run.ts',
+  'lessons/start/prepare.ts',
+  ...LESSON,
+];
 const APPS = ['sim/apps/apps.lazy.ts'];
 const ADDONS = ['sim/addons/addons.lazy.ts'];
 /** What runs without the tutor. */

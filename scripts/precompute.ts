@@ -27,9 +27,9 @@ import { DEFAULT_SNAPSHOT, PACKAGED_CLUSTERS } from '../src/shell/boot/booted-wo
 import { kubeadmFiles } from '../src/sim/cluster/bootstrap/files.ts';
 import { NAMED_CLUSTERS } from '../src/sim/cluster/world.ts';
 import { formatSchemaError } from '../src/sim/lib/schema/yaml-position.ts';
-import { openDemo } from '../src/ui/tutor/demo/demo.ts';
-import { DEMO_ASSET, demoLesson } from '../src/ui/tutor/demo/demo-world.ts';
-import { STILL_DEMO_ASSET } from '../src/ui/tutor/demo/still-demo.ts';
+import { STILL_DEMO_ASSET } from '../src/ui/tutor/modes/home/website/still-website.ts';
+import { openDemo } from '../src/ui/tutor/modes/home/website/website.ts';
+import { DEMO_ASSET, demoLesson } from '../src/ui/tutor/modes/home/website/website-world.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
 /** File contents by name. */

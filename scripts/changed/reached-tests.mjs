@@ -36,7 +36,7 @@ export const ELSEWHERE = {
   ],
   'src/lessons/schema/': SAVED_FILES,
   'src/ui/tutor/': ['ui/ink/'],
-  'src/ui/tutor/present/': ['e2e/present', 'e2e/talk', 'ui/web/private-notes'],
+  'src/ui/tutor/modes/talk/': ['e2e/present', 'e2e/talk', 'ui/web/private-notes'],
   'src/ui/tutor/saving/': [...SAVED_FILES, 'e2e/progress'],
   'src/ui/ink/': ['e2e/'],
   'src/ui/plain/': ['host/cli/screen-reader', 'e2e/tutor'],

@@ -4,7 +4,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { textFor } from '../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../src/ui/tutor/app/text/text.ts';
 import { bin } from '../support/built-program.ts';
 import { VARIATION } from '../support/sweep.ts';
 import { digitOf, openTerminal, type TerminalUser } from './terminal.ts';

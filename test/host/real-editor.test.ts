@@ -10,7 +10,7 @@ import type { Edit } from '../../src/platform/edit.ts';
 import { createGateway } from '../../src/shell/laptop/gateway.ts';
 import { SharedSettings } from '../../src/shell/laptop/machine/shared-settings.ts';
 import { createShell } from '../../src/shell/laptop/shell.ts';
-import { Editors } from '../../src/ui/tutor/text-editor/editors.ts';
+import { Editors } from '../../src/ui/tutor/prompt/text-editor/editors.ts';
 import { openLaptop, say } from '../shell/laptop/story.ts';
 import { has } from '../support/tools.ts';
 

@@ -7,7 +7,7 @@ import { inventoryOf } from '../../src/lessons/short-cuts/inventory.ts';
 import { enter, prepare } from '../../src/lessons/start/prepare.ts';
 import type { Predicate } from '../../src/lessons/task/goal.ts';
 import { runTrial } from '../../src/lessons/verify/verify.ts';
-import { viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
+import { viewOf } from '../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { VARIATION } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 

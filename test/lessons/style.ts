@@ -13,9 +13,9 @@ import type { TerminalModel } from '../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../src/ui/ink/work/pages.ts';
 import { pageSizeOf } from '../../src/ui/ink/work/step-text.ts';
-import { splitQuestion } from '../../src/ui/tutor/lessons/sentences.ts';
-import { POLICIES } from '../../src/ui/tutor/policy.ts';
-import { textFor } from '../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../src/ui/tutor/app/text/text.ts';
+import { POLICIES } from '../../src/ui/tutor/core/policy.ts';
+import { splitQuestion } from '../../src/ui/tutor/modes/lesson/sentences.ts';
 
 const MAX_WORDS = { step: { en: 75, es: 85 }, cause: { en: 55, es: 65 } };
 const theme = createTheme({ hasColour: false, isAscii: false });

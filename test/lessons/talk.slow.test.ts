@@ -16,9 +16,9 @@ import { accountsIn } from '../../src/shell/laptop/accounts/accounts.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
 import { LANGUAGES } from '../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
-import { beatsOf, linesOf } from '../../src/ui/tutor/present/beats.ts';
-import { slideOf } from '../../src/ui/tutor/present/slide.ts';
-import { clientLogOf } from '../../src/ui/tutor/scene/client-log.ts';
+import { clientLogOf } from '../../src/ui/pictures/scene/client-log.ts';
+import { beatsOf, linesOf } from '../../src/ui/tutor/modes/talk/beats.ts';
+import { slideOf } from '../../src/ui/tutor/modes/talk/slide.ts';
 
 const { lessons } = loadLibrary(nodeFiles);
 const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));

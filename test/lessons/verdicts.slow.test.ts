@@ -4,8 +4,8 @@ import type { LessonPlay } from '../../src/lessons/lesson-play.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import { verdictOn } from '../../src/lessons/verdicts.ts';
-import { viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';
-import { guardWhy } from '../../src/ui/tutor/lessons/why-guard.ts';
+import { viewOf } from '../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { guardWhy } from '../../src/ui/tutor/modes/lesson/why-guard.ts';
 import { VARIATION } from '../support/sweep.ts';
 import { lessons } from './all-lessons.ts';
 

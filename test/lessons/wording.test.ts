@@ -10,7 +10,7 @@ const lessonFiles = readdirSync(`${root}lessons-content`, { recursive: true, enc
   (name) => `${root}lessons-content/${name}`,
 );
 const screenWords = [
-  ...readdirSync(`${root}src/ui/tutor/text`).map((name) => `${root}src/ui/tutor/text/${name}`),
+  ...readdirSync(`${root}src/ui/tutor/app/text`).map((name) => `${root}src/ui/tutor/app/text/${name}`),
   ...readdirSync(`${root}src/shell/why`, { recursive: true }).map((name) => `${root}src/shell/why/${name}`),
 ];
 const english = [

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
 import { joinPath } from '../../src/platform/path.ts';
-import { setUpTutor } from '../../src/ui/tutor/set-up.ts';
+import { setUpTutor } from '../../src/ui/tutor/app/set-up.ts';
 import { memoryPlatform } from '../support/memory-platform.ts';
 import { drive } from '../ui/ink/open-tutor.ts';
 

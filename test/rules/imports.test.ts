@@ -79,7 +79,7 @@ describe('imports', () => {
   it("keep the simulator out of the page's main thread, because only its worker needs those megabytes", () => {
     const loaded = new Set(['ui/web/page/mount.tsx', 'ui/web/view/render.tsx']);
     for (const file of loaded) for (const next of loadedBy(file)) loaded.add(next);
-    expect(loaded).toContain('ui/tutor/close-ups/scheduler/rows.ts');
+    expect(loaded).toContain('ui/pictures/close-ups/scheduler/rows.ts');
     expect([...loaded].filter((file) => isBelow(file, 'sim/cluster'))).toEqual([]);
   });
 

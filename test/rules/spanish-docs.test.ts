@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
-import { words } from '../../src/ui/tutor/words.ts';
+import { words } from '../../src/ui/tutor/core/tutor-words.ts';
 
 const PAGES = [
   'README',

@@ -10,7 +10,7 @@ import { HOME, isFolderCopy, usesPrivateFile } from '../../shell/laptop/home/rea
 import { sessionFromJson } from '../../shell/laptop/sessions/session-text.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { formatSchemaError } from '../../sim/lib/schema/yaml-position.ts';
-import { textFor } from '../../ui/tutor/text/language.ts';
+import { textFor } from '../../ui/tutor/app/text/text.ts';
 import { type CommandContext, complain, exitStatus } from './command.ts';
 import { withDemoFolderOpener } from './demo-folders.ts';
 import { printedFilesOf } from './export/way-back.ts';

@@ -1,5 +1,5 @@
 /** The text of --help, generated from the tables of commands and flags. */
-import { cells, wrap } from '../../ui/tutor/line.ts';
+import { cells, wrap } from '../../ui/words/line.ts';
 import { type Command, exitStatus, type ListedCommand } from './command.ts';
 import type { Flag } from './flags.ts';
 

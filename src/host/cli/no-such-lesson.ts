@@ -17,8 +17,8 @@ export async function lessonsInstead(
   language: Language,
 ): Promise<string> {
   const [{ listLessons }, { searchLessons }, { emptyProgress }] = await Promise.all([
-    import('../../ui/tutor/lessons/lesson-list.ts'),
-    import('../../ui/tutor/lessons/lesson-search.ts'),
+    import('../../ui/tutor/modes/course/summaries.ts'),
+    import('../../ui/tutor/modes/course/lesson-search.ts'),
     import('../../ui/tutor/saving/progress-file.ts'),
   ]);
   const ids = heads.map(({ id }) => id);

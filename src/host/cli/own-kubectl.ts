@@ -1,5 +1,5 @@
 /** Serves the tutor's cluster to the user's own kubectl. */
-import type { Attach } from '../../ui/tutor/cluster/provider.ts';
+import type { Attach } from '../../ui/tutor/live-cluster/provider.ts';
 import { KUBECTL } from '../serve/context-name.ts';
 import { isBun } from '../serve/host.ts';
 import { setPathVariable } from './user-system.ts';

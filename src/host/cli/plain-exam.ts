@@ -11,6 +11,10 @@ import type { World } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { examPageLines, type PageLook } from '../../ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../ui/ink/theme.ts';
+import { textFor } from '../../ui/tutor/app/text/text.ts';
+import type { Text } from '../../ui/tutor/app/text/words-en.ts';
+import { examTaskItems } from '../../ui/tutor/app/views/header.ts';
+import { debriefOf, earlierScoresOf, scoreOf } from '../../ui/tutor/modes/exam/pages.ts';
 import {
   disabledAids,
   endCommandOf,
@@ -18,17 +22,13 @@ import {
   examWordOf,
   taskListLines,
   taskMarkdown,
-} from '../../ui/tutor/exam/exam-commands.ts';
-import { neutralise } from '../../ui/tutor/line.ts';
-import { composeMarkdown } from '../../ui/tutor/medium/markdown-lines.ts';
+} from '../../ui/tutor/modes/exam/typed-commands.ts';
 import { ExamStore } from '../../ui/tutor/saving/exam/exam-store.ts';
 import { isGraded, planToContinue } from '../../ui/tutor/saving/exam/sitting-file.ts';
 import { closeProgress } from '../../ui/tutor/saving/progress-notices.ts';
 import { ProgressStore } from '../../ui/tutor/saving/progress-store.ts';
-import type { Text } from '../../ui/tutor/text/en.ts';
-import { textFor } from '../../ui/tutor/text/language.ts';
-import { debriefOf, earlierScoresOf, scoreOf } from '../../ui/tutor/views/exam.ts';
-import { examTaskItems } from '../../ui/tutor/views/header.ts';
+import { neutralise } from '../../ui/words/line.ts';
+import { composeMarkdown } from '../../ui/words/markdown-lines.ts';
 import { defaultEditor } from '../nodejs/editor/choose-editor.ts';
 import { progressDirectory } from '../nodejs/state-folder.ts';
 import { type CommandContext, exitStatus } from './command.ts';

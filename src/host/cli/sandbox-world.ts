@@ -3,7 +3,7 @@
 import { bootedWorld, bootUntilReady } from '../../shell/boot/booted-world.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
-import type { TutorOpening } from '../../ui/tutor/set-up.ts';
+import type { TutorOpening } from '../../ui/tutor/app/set-up.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';

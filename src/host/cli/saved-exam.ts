@@ -3,12 +3,12 @@
 import type { ExamLibrary } from '../../lessons/exam/library.ts';
 import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import { enter } from '../../lessons/start/prepare.ts';
-import { describeExamNotice, describeSitting } from '../../ui/tutor/exam/exam-commands.ts';
+import type { Text } from '../../ui/tutor/app/text/words-en.ts';
+import { readWord } from '../../ui/tutor/core/tutor-words.ts';
+import { describeExamNotice, describeSitting } from '../../ui/tutor/modes/exam/typed-commands.ts';
 import type { ExamStore } from '../../ui/tutor/saving/exam/exam-store.ts';
 import { isContinuedBy, isGraded } from '../../ui/tutor/saving/exam/sitting-file.ts';
 import { beginSaved, openSaved, type SittingSaver } from '../../ui/tutor/saving/exam/sitting-saver.ts';
-import type { Text } from '../../ui/tutor/text/en.ts';
-import { readWord } from '../../ui/tutor/words.ts';
 import { exitOnSignals } from '../nodejs/conversation.ts';
 import { ask } from './ask.ts';
 import { exitStatus } from './command.ts';

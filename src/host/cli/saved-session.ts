@@ -7,8 +7,8 @@ import { type OpenFailure, type SavedSession, sessionFromText } from '../../shel
 import { trySession } from '../../shell/laptop/sessions/try-session.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { readRecording } from '../../ui/ink/player.ts';
-import { formatMoment } from '../../ui/tutor/format-time.ts';
-import { textFor } from '../../ui/tutor/text/language.ts';
+import { textFor } from '../../ui/tutor/app/text/text.ts';
+import { formatMoment } from '../../ui/words/format-time.ts';
 import { readText } from '../nodejs/read-text.ts';
 import { progressDirectory } from '../nodejs/state-folder.ts';
 import type { CommandContext } from './command.ts';

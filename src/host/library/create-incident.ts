@@ -7,7 +7,7 @@ import { solutionOf } from '../../lessons/incidents/draft.ts';
 import { AREAS, isCatalogueMark, MAX_LEVEL } from '../../lessons/incidents/plan.ts';
 import { createReferee } from '../../lessons/incidents/referee.ts';
 import { ticketOf } from '../../lessons/incidents/steps.ts';
-import { incidentEnglish, incidentSpanish } from '../../ui/tutor/text/incident.ts';
+import { incidentEnglish, incidentSpanish } from '../../ui/tutor/modes/incident/words.ts';
 import { nodeFiles } from '../nodejs/files.ts';
 import type { Incident, IncidentOptions } from './api.ts';
 import { checkOptions, shown } from './arguments.ts';

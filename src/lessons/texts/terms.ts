@@ -1,7 +1,7 @@
 /** Finds the glossary's terms in the texts of lessons, so that each is explained where the learner first meets it. */
 
 import type { Lesson } from '../lesson.ts';
-import { glossaryEnglish } from './glossary-en.ts';
+import { glossaryEnglish } from './glossary-words-en.ts';
 
 /** These are also ordinary words, as in "each request to the API server". They count as terms only in a text about resources. */
 const AMOUNTS: readonly string[] = ['request', 'limit'];

@@ -1,6 +1,6 @@
 /** A grid of cells to draw boxes, lines and text on; lines join where they meet. */
-import { neutralise } from '../tutor/line.ts';
-import { isNarrowCode } from '../tutor/narrow.ts';
+import { neutralise } from '../words/line.ts';
+import { isNarrowCode } from '../words/narrow.ts';
 import type { Style, Theme } from './theme.ts';
 
 export interface Point {

@@ -1,5 +1,5 @@
 /** Writes a whole frame without Ink. */
-import { neutralise } from '../tutor/line.ts';
+import { neutralise } from '../words/line.ts';
 
 /** @returns the ANSI text of the frame; each row is erased before it is written, so that nothing flickers */
 export function plainFrame(lines: readonly string[]): string {

@@ -1,6 +1,6 @@
 /** Painted rows of the screen, with what a click on them does. */
-import type { Action } from '../tutor/input/action.ts';
-import { cells } from '../tutor/line.ts';
+import type { Action } from '../words/action.ts';
+import { cells } from '../words/line.ts';
 
 export interface Row {
   readonly text: string;

@@ -2,10 +2,10 @@
 
 import type { OutsideEditor } from '../../platform/outside-editor.ts';
 import type { Platform } from '../../platform/platform.ts';
-import { crashText } from '../tutor/cluster/crash-report.ts';
-import { bugReporter, bugStatus } from '../tutor/medium/bug-report.ts';
-import { until } from '../tutor/medium/remote.ts';
-import type { TutorOptions } from '../tutor/options.ts';
+import { crashText } from '../cluster/crash-report.ts';
+import { bugReporter, bugStatus } from '../tutor/app/medium/bug-report.ts';
+import { until } from '../tutor/app/medium/remote.ts';
+import type { TutorOptions } from '../tutor/app/options.ts';
 import type { Painter } from './mount.tsx';
 import { plainFrame } from './plain-frame.ts';
 import type { TerminalApp } from './terminal-app.ts';

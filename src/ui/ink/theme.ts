@@ -2,7 +2,7 @@
  * The terminal's colours. A state always has a glyph, a word and a colour, never only a colour. Only the terminal's sixteen colours are used, so that the
  * user's palette works on dark and light backgrounds.
  */
-import { glyphs, type Health } from '../tutor/health.ts';
+import { glyphs, type Health } from '../words/health.ts';
 
 export type Style =
   | 'accent'

@@ -1,17 +1,17 @@
 /** Says in sentences what the overlays show: the map, the trace, the timeline and the X-ray. */
 
-import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
-import { describeChanges, describeCluster } from '../tutor/cluster/cluster-words.ts';
-import type { ClusterView } from '../tutor/cluster/parts-view.ts';
-import { subjectNamed } from '../tutor/commands/views.ts';
-import { formatMoment, formatTime } from '../tutor/format-time.ts';
-import { holds } from '../tutor/matching.ts';
-import { plainTexts } from '../tutor/text/plain.ts';
-import type { Tutor } from '../tutor/tutor.ts';
-import type { ClusterProvider } from '../tutor/view.ts';
-import { tabContent } from '../tutor/xray/tabs/tab-content.ts';
+import { partsInOrder } from '../cluster/cluster-map.ts';
+import { describeChanges, describeCluster } from '../cluster/describe-cluster.ts';
+import type { ClusterView } from '../cluster/parts-view.ts';
+import { tabContent } from '../pictures/xray/tabs/tab-content.ts';
+import { subjectNamed } from '../tutor/app/commands/views.ts';
+import type { Tutor } from '../tutor/app/tutor.ts';
+import type { ClusterProvider } from '../tutor/app/view.ts';
+import { formatMoment, formatTime } from '../words/format-time.ts';
+import { holds } from '../words/matching.ts';
 import { plainLines } from './plain-lines.ts';
 import { drawingLines } from './plain-tab.ts';
+import { plainTexts } from './words.ts';
 
 const listedRows = 10;
 /** Wait until nothing has changed for this long, then report all changes together. */

@@ -1,19 +1,19 @@
 /** What a line means to the plain tutor: a key of the first screen, a command after a colon, or a line for the prompt. */
 
 import { commandWordsOf } from '../../lessons/exam/plan.ts';
-import type { CommandId, Commands } from '../tutor/commands/commands.ts';
-import { rowsInSight } from '../tutor/lists/list.ts';
-import { showList } from '../tutor/lists/show-list.ts';
+import type { CommandId, Commands } from '../tutor/app/commands/commands.ts';
+import type { Tutor } from '../tutor/app/tutor.ts';
+import { mainWordsOf, promptEntries } from '../tutor/app/views/help.ts';
+import { readWord, wordsOf } from '../tutor/core/tutor-words.ts';
+import { rowsInSight } from '../tutor/modes/home/lists/list.ts';
+import { showList } from '../tutor/modes/home/lists/show-list.ts';
+import { commandOnOffer } from '../tutor/modes/lesson/step.ts';
 import { isGraded, planToContinue } from '../tutor/saving/exam/sitting-file.ts';
-import { commandOnOffer } from '../tutor/step.ts';
-import { plainTexts } from '../tutor/text/plain.ts';
-import type { Tutor } from '../tutor/tutor.ts';
-import { mainWordsOf, promptEntries } from '../tutor/views/help.ts';
-import { readWord, wordsOf } from '../tutor/words.ts';
 import type { ClusterAnnouncer } from './plain-cluster.ts';
 import type { News } from './plain-news.ts';
 import { atResult } from './plain-review.ts';
 import { skillLines } from './plain-screen.ts';
+import { plainTexts } from './words.ts';
 
 interface PlainView {
   readonly say: (...lines: readonly string[]) => void;

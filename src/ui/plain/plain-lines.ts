@@ -1,6 +1,6 @@
 /** Paints blocks as plain lines for a screen reader: without colours, bars and columns, and with each disclosure open. */
-import { type DataBlock, matrixAsList, type Row, type Table, type TreeItem } from '../tutor/blocks/data-blocks.ts';
-import { type Cell, textOfCell } from '../tutor/blocks/spans.ts';
+import { type DataBlock, matrixAsList, type Row, type Table, type TreeItem } from '../words/data-blocks.ts';
+import { type Cell, textOfCell } from '../words/spans.ts';
 
 export function plainLines(blocks: readonly DataBlock[]): string[] {
   return blocks.flatMap((block) => (block.isExtra ? [] : blockLines(block))).filter((line) => line !== '');

@@ -1,9 +1,9 @@
 /** Remembers what the plain tutor has said, so that it says each thing once. */
 
-import type { Note } from '../tutor/shell/scrollback.ts';
-import { plainTexts } from '../tutor/text/plain.ts';
-import type { ViewModel } from '../tutor/view-model.ts';
+import type { ViewModel } from '../tutor/app/view-model.ts';
+import type { Note } from '../tutor/prompt/shell/scrollback.ts';
 import { noteLines, remarksOn, type Statement, spoken, statementsOn } from './plain-screen.ts';
+import { plainTexts } from './words.ts';
 
 export interface News {
   /** A note waits for the next call of `take`, so that it follows the text of its step. */

@@ -1,9 +1,10 @@
 /** The result of an exam in the plain tutor. The plain exam has printed its pages, so this only offers the clusters of its tasks. */
-import { plainTexts } from '../tutor/text/plain.ts';
-import type { Tutor } from '../tutor/tutor.ts';
-import type { ViewModel } from '../tutor/view-model.ts';
-import { examResultOf } from '../tutor/views/exam.ts';
-import { readWord } from '../tutor/words.ts';
+
+import type { Tutor } from '../tutor/app/tutor.ts';
+import type { ViewModel } from '../tutor/app/view-model.ts';
+import { readWord } from '../tutor/core/tutor-words.ts';
+import { examResultOf } from '../tutor/modes/exam/pages.ts';
+import { plainTexts } from './words.ts';
 
 export function reviewLines(model: ViewModel): string[] {
   const tasks = examResultOf(model).tasks.map(({ number, percent, title }) => `${number}. ${title}, ${percent} %.`);

@@ -1,28 +1,28 @@
 /** What the screen shows, as statements for a screen reader. The plain tutor says the new statements. */
 
-import { describeCluster } from '../tutor/cluster/cluster-words.ts';
-import { demoKeyOf } from '../tutor/demo/demo-key.ts';
-import { splitQuestion } from '../tutor/lessons/sentences.ts';
-import { nextActionOf, shortCutAdvice, successOf } from '../tutor/lessons/to-do.ts';
-import { listViewOf, rowsInSight } from '../tutor/lists/list.ts';
-import { composeMarkdown } from '../tutor/medium/markdown-lines.ts';
-import { literal } from '../tutor/notes.ts';
-import { describePanorama, describeRequests } from '../tutor/panorama/describe-panorama.ts';
-import type { TextPageView } from '../tutor/practice/practice-view.ts';
-import { decliningWordOf } from '../tutor/project/to-do.ts';
-import { describeScene } from '../tutor/scene/describe-scene.ts';
-import { firstLineOf } from '../tutor/shell/long-commands.ts';
-import type { Note } from '../tutor/shell/scrollback.ts';
-import { skillMapOn } from '../tutor/skills/skill-map.ts';
-import type { GoalView } from '../tutor/task-view.ts';
-import { plainTexts } from '../tutor/text/plain.ts';
-import type { LessonView } from '../tutor/view.ts';
-import type { ViewModel } from '../tutor/view-model.ts';
-import { headerOf } from '../tutor/views/header.ts';
-import { referenceOf } from '../tutor/views/reference.ts';
-import { skillsViewOf } from '../tutor/views/skills.ts';
-import { nameOf } from '../tutor/words.ts';
+import { describeCluster } from '../cluster/describe-cluster.ts';
+import { describePanorama, describeRequests } from '../pictures/panorama/describe-panorama.ts';
+import { describeScene } from '../pictures/scene/describe-scene.ts';
+import type { LessonView } from '../tutor/app/view.ts';
+import type { ViewModel } from '../tutor/app/view-model.ts';
+import { headerOf } from '../tutor/app/views/header.ts';
+import { referenceOf } from '../tutor/app/views/reference.ts';
+import { nameOf } from '../tutor/core/tutor-words.ts';
+import { listViewOf, rowsInSight } from '../tutor/modes/home/lists/list.ts';
+import { demoKeyOf } from '../tutor/modes/home/website/website-key.ts';
+import { literal } from '../tutor/modes/lesson/notes.ts';
+import { splitQuestion } from '../tutor/modes/lesson/sentences.ts';
+import type { GoalView } from '../tutor/modes/lesson/task-view.ts';
+import { nextActionOf, shortCutAdvice, successOf } from '../tutor/modes/lesson/to-do.ts';
+import type { TextPageView } from '../tutor/modes/practice/practice-view.ts';
+import { skillMapOn } from '../tutor/modes/practice/skills/skill-map.ts';
+import { skillsViewOf } from '../tutor/modes/practice/skills/view.ts';
+import { decliningWordOf } from '../tutor/modes/project/to-do.ts';
+import { firstLineOf } from '../tutor/prompt/shell/long-commands.ts';
+import type { Note } from '../tutor/prompt/shell/scrollback.ts';
+import { composeMarkdown } from '../words/markdown-lines.ts';
 import { reviewLines } from './plain-review.ts';
+import { plainTexts } from './words.ts';
 
 export interface Statement {
   /** `scene` and `detail` change often, so they are said only after input or together with other news. */

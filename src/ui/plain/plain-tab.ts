@@ -1,11 +1,12 @@
 /** A tab of the X-ray as plain lines: for a screen reader, and for the page's clipboard. */
-import { matching } from '../tutor/blocks/filter.ts';
-import { chartsOfTab } from '../tutor/charts/chart-of.ts';
-import { describeChart } from '../tutor/charts/describe-chart.ts';
-import { neutralise } from '../tutor/line.ts';
-import type { ViewModel } from '../tutor/view-model.ts';
-import type { TabView } from '../tutor/xray/inspection.ts';
-import { tabContent } from '../tutor/xray/tabs/tab-content.ts';
+
+import { chartsOfTab } from '../pictures/charts/chart-of.ts';
+import { describeChart } from '../pictures/charts/describe-chart.ts';
+import type { TabView } from '../pictures/xray/inspection.ts';
+import { tabContent } from '../pictures/xray/tabs/tab-content.ts';
+import type { ViewModel } from '../tutor/app/view-model.ts';
+import { matching } from '../words/filter-blocks.ts';
+import { neutralise } from '../words/line.ts';
 import { blockLines } from './plain-lines.ts';
 
 /** @returns the tab's close-up or statecharts in sentences; other tabs have no drawing */

@@ -4,15 +4,15 @@
  */
 
 import type { Conversation } from '../../platform/terminal.ts';
-import { shellPrompt } from '../tutor/coach/place.ts';
-import { wayOutOf } from '../tutor/coach/way-out.ts';
-import { neutralise } from '../tutor/line.ts';
-import { openFirstScreen, startClock } from '../tutor/main-loop.ts';
-import { bugStatus } from '../tutor/medium/bug-report.ts';
-import { type Remote, until } from '../tutor/medium/remote.ts';
-import { remoteOf } from '../tutor/medium/remote-of.ts';
-import type { TutorOptions } from '../tutor/options.ts';
-import { Tutor } from '../tutor/tutor.ts';
+import { openFirstScreen, startClock } from '../tutor/app/main-loop.ts';
+import { bugStatus } from '../tutor/app/medium/bug-report.ts';
+import { type Remote, until } from '../tutor/app/medium/remote.ts';
+import { remoteOf } from '../tutor/app/medium/remote-of.ts';
+import type { TutorOptions } from '../tutor/app/options.ts';
+import { Tutor } from '../tutor/app/tutor.ts';
+import { wayOutOf } from '../tutor/modes/lesson/way-out.ts';
+import { shellPrompt } from '../tutor/prompt/coach/place.ts';
+import { neutralise } from '../words/line.ts';
 import { ClusterAnnouncer } from './plain-cluster.ts';
 import { handleLine, plainCommands } from './plain-commands.ts';
 import { createNews, type News } from './plain-news.ts';

@@ -2,8 +2,8 @@
  * Places in the site. The first page, the list and each lesson have a static page in each language. Everything can also be named in the fragment,
  * as in `#lesson=ID&lang=es`, which browsers do not send to the server.
  */
-import type { Arrangement } from '../tutor/lessons/arrangements.ts';
-import { PLACEMENT, skillOfPractice, TODAY } from '../tutor/practice/ids.ts';
+import type { Arrangement } from '../tutor/modes/course/arrangements.ts';
+import { PLACEMENT, skillOfPractice, TODAY } from '../tutor/modes/practice/ids.ts';
 
 const fields = [
   'lesson',

@@ -12,7 +12,7 @@ import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { didYouMean } from '../../../src/sim/lib/schema/did-you-mean.ts';
 import { parseDuration } from '../../../src/sim/lib/time/time.ts';
-import { cells } from '../../../src/ui/tutor/line.ts';
+import { cells } from '../../../src/ui/words/line.ts';
 import { profileCases } from '../../sim/k8s/scheduler/oracle-cases.ts';
 
 async function type(words: readonly string[], environment: Record<string, string> = {}) {

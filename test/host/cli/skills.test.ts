@@ -7,7 +7,7 @@ import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { SKILLS_ASSET } from '../../../src/lessons/skills/load-skills.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
-import { cells } from '../../../src/ui/tutor/line.ts';
+import { cells } from '../../../src/ui/words/line.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 
 const onNode = createNodePlatform({});

@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { attach } from '../../../src/host/serve/attach.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
-import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { runReal } from './real-tools.ts';
 import { wordsOf } from './served-cluster.ts';
 

@@ -6,8 +6,8 @@ import { defaultRoutesIn, rankAddresses } from '../../../src/host/serve/page/own
 import { servePage } from '../../../src/host/serve/page/page-server.ts';
 import { composeLastSlide } from '../../../src/ui/ink/parts/last-slide.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
-import { invitationTo } from '../../../src/ui/tutor/present/room-stage.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
+import { invitationTo } from '../../../src/ui/tutor/modes/talk/room-stage.ts';
 
 const ranked = (adapters: Record<string, string>, table = '') =>
   rankAddresses(

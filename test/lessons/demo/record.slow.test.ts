@@ -11,11 +11,11 @@ import { fileOfText, type SharedFile } from '../../../src/platform/shared-folder
 import type { ShellOptions } from '../../../src/shell/laptop/shell.ts';
 import { createWorld, parseClusterSpec, type World } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
-import { openWebsite } from '../../../src/ui/tutor/demo/demo.ts';
-import { demoLesson, visitFromLaptop } from '../../../src/ui/tutor/demo/demo-world.ts';
+import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
+import { openWebsite } from '../../../src/ui/tutor/modes/home/website/website.ts';
+import { demoLesson, visitFromLaptop } from '../../../src/ui/tutor/modes/home/website/website-world.ts';
+import { sandboxEnglish } from '../../../src/ui/tutor/modes/sandbox/words-en.ts';
 import { saveDemo } from '../../../src/ui/tutor/saving/sandbox-files.ts';
-import { sandboxEnglish } from '../../../src/ui/tutor/text/sandbox-en.ts';
 import { folderWith, textsIn } from '../../support/folders.ts';
 import { VARIATION } from '../../support/sweep.ts';
 

@@ -5,7 +5,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
 import { createRun } from '../../../src/lessons/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
-import { viewOf } from '../../../src/ui/tutor/lessons/lesson-view.ts';
+import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 
 test('the remark appears after the deletion and disappears when the container has restarted', async () => {
   const { lessons } = loadLessons(nodeFiles, [

@@ -6,7 +6,7 @@ import type { LessonPlay } from '../../../src/lessons/lesson-play.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
 import { createRun } from '../../../src/lessons/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
-import { viewOf } from '../../../src/ui/tutor/lessons/lesson-view.ts';
+import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { sweep } from '../../support/sweep.ts';
 
 const second = 1_000_000;

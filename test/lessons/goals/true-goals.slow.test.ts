@@ -4,8 +4,8 @@ import { grade } from '../../../src/lessons/exam/grade.ts';
 import { createRun } from '../../../src/lessons/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { verifyLesson } from '../../../src/lessons/verify/verify.ts';
-import { History } from '../../../src/ui/tutor/cluster/history.ts';
-import { viewOf } from '../../../src/ui/tutor/lessons/lesson-view.ts';
+import { History } from '../../../src/ui/cluster/history.ts';
+import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { sweep, VARIATION } from '../../support/sweep.ts';
 import { lessons } from '../all-lessons.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { draftOf, solutionOf } from '../../../src/lessons/incidents/draft.ts';
 import { AREAS, incidentId, planAfter, planOfId, seedOfDay } from '../../../src/lessons/incidents/plan.ts';
-import { nextIncident } from '../../../src/ui/tutor/lessons/incident-choice.ts';
+import { nextIncident } from '../../../src/ui/tutor/modes/incident/incident-choice.ts';
 import { lessons } from '../all-lessons.ts';
 import { wholeCatalogue as catalogue } from './fixed-catalogue.ts';
 

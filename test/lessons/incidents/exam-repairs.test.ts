@@ -7,8 +7,8 @@ import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../../src/ui/ink/work/pages.ts';
-import { taskMarkdown } from '../../../src/ui/tutor/exam/exam-commands.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
+import { taskMarkdown } from '../../../src/ui/tutor/modes/exam/typed-commands.ts';
 
 const catalogue = openCatalogue(nodeFiles);
 const tasks = new Map(

@@ -9,9 +9,9 @@ import { enter } from '../../../src/lessons/start/prepare.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { drawScene } from '../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
-import { focusOf } from '../../../src/ui/tutor/lessons/lesson-frame.ts';
-import { describeScene } from '../../../src/ui/tutor/scene/describe-scene.ts';
-import { sceneOf } from '../../../src/ui/tutor/scene/scene-of.ts';
+import { describeScene } from '../../../src/ui/pictures/scene/describe-scene.ts';
+import { sceneOf } from '../../../src/ui/pictures/scene/scene-of.ts';
+import { focusOf } from '../../../src/ui/tutor/modes/lesson/lesson-frame.ts';
 import { VARIATION } from '../../support/sweep.ts';
 import { fixedCatalogue } from './fixed-catalogue.ts';
 

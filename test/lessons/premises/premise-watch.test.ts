@@ -14,7 +14,7 @@ import { letPass } from '../../../src/lessons/start/unseen.ts';
 import { typeLine } from '../../../src/lessons/type-line.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { describeDifference } from '../../../src/ui/tutor/lessons/difference.ts';
+import { describeDifference } from '../../../src/ui/tutor/modes/lesson/difference.ts';
 import { bareWorld, fileExists, goalOf, runAt, type TinyStep, tinyLesson } from '../tiny-lesson.ts';
 
 const beganAtUs = bareWorld().now;

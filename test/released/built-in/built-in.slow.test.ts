@@ -9,11 +9,11 @@ import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { readTalk } from '../../../src/ui/tutor/present/saved-talk.ts';
-import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
+import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
+import { readTalk } from '../../../src/ui/tutor/modes/talk/saved-talk.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
 import { playByScreen } from '../../ui/ink/screen-player.ts';
-import { activityOf } from '../../ui/tutor/talk-activity.ts';
+import { activityOf } from '../../ui/tutor/modes/talk/talk-activity.ts';
 
 /** @param files  for each path in the tutor's folder, its saved file */
 async function openWith(files: Readonly<Record<string, string>>, opening: (folder: string) => TutorOpening) {

@@ -12,13 +12,13 @@ import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts'
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../src/shell/laptop/sessions/try-session.ts';
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
-import { aboutArrival } from '../../../src/ui/tutor/lessons/arrival.ts';
-import { scriptOf } from '../../../src/ui/tutor/present/beats.ts';
-import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/present/resume.ts';
-import { readTalk } from '../../../src/ui/tutor/present/saved-talk.ts';
+import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
+import type { LessonRun } from '../../../src/ui/tutor/app/view.ts';
+import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/arrival.ts';
+import { scriptOf } from '../../../src/ui/tutor/modes/talk/beats.ts';
+import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/modes/talk/resume.ts';
+import { readTalk } from '../../../src/ui/tutor/modes/talk/saved-talk.ts';
 import { keepLastAside } from '../../../src/ui/tutor/saving/unopened-session.ts';
-import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
-import type { LessonRun } from '../../../src/ui/tutor/view.ts';
 import { builtPlatform } from '../../ui/tutor/built-platform.ts';
 
 const unpacked = (name: string) => gunzipSync(readFileSync(join(import.meta.dirname, name))).toString();

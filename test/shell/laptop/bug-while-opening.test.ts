@@ -9,8 +9,8 @@ import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../src/shell/laptop/sessions/try-session.ts';
 import { SIMULATOR_ID } from '../../../src/sim/cluster/world.ts';
-import { aboutArrival } from '../../../src/ui/tutor/lessons/arrival.ts';
-import { readTalk } from '../../../src/ui/tutor/present/saved-talk.ts';
+import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/arrival.ts';
+import { readTalk } from '../../../src/ui/tutor/modes/talk/saved-talk.ts';
 import { keepLastAside } from '../../../src/ui/tutor/saving/unopened-session.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
 

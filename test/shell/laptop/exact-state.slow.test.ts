@@ -13,7 +13,7 @@ import {
   worldFromSavedState,
 } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { VARIATION } from '../../support/sweep.ts';
 
 function newKeyFolder(): KeyFolder {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { breakCommands } from '../../../src/ui/ink/parts/exam/break-commands.ts';
-import { codeLines } from '../../../src/ui/tutor/medium/markdown-lines.ts';
+import { codeLines } from '../../../src/ui/words/markdown-lines.ts';
 
 test('a long command is continued with a backslash, outside its quotes', () => {
   expect(breakCommands("$ cat file | sed 's/a: b/a: c/' > new", 28)).toBe(

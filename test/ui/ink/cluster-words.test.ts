@@ -1,8 +1,8 @@
 /** Descriptions of the cluster for screen readers. */
 import { expect, test } from 'vitest';
-import { describeChanges, describeCluster } from '../../../src/ui/tutor/cluster/cluster-words.ts';
-import type { ClusterView } from '../../../src/ui/tutor/cluster/parts-view.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
+import { describeChanges, describeCluster } from '../../../src/ui/cluster/describe-cluster.ts';
+import type { ClusterView } from '../../../src/ui/cluster/parts-view.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { fakeCluster } from './fake-cluster.ts';
 
 const en = textFor('en');

@@ -1,13 +1,13 @@
 /** A click on a picture's control runs a real command, in the places that offer controls. */
 
 import { expect, onTestFinished, test } from 'vitest';
-import { buttonsOf, stepOf } from '../../../src/ui/tutor/controls/control.ts';
-import { offeredControls } from '../../../src/ui/tutor/controls/offered.ts';
-import { touch } from '../../../src/ui/tutor/controls/touch.ts';
-import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
+import { buttonsOf, stepOf } from '../../../src/ui/pictures/controls/control.ts';
+import { offeredControls } from '../../../src/ui/tutor/app/input/offered-controls.ts';
+import { touch } from '../../../src/ui/tutor/app/input/touch.ts';
+import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
 import { VARIATION } from '../../support/sweep.ts';
-import { booted } from '../tutor/close-ups/watched-cluster.ts';
-import { activityOf } from '../tutor/talk-activity.ts';
+import { booted } from '../pictures/close-ups/watched-cluster.ts';
+import { activityOf } from '../tutor/modes/talk/talk-activity.ts';
 import { type OpenTutor, openTutor } from './open-tutor.ts';
 
 async function open(opening: TutorOpening): Promise<OpenTutor> {

@@ -9,7 +9,7 @@ import {
   rememberMore,
   replaceWord,
   searchResult,
-} from '../../../src/ui/tutor/shell/line-editor.ts';
+} from '../../../src/ui/tutor/prompt/shell/line-editor.ts';
 
 /** Types text; names in angle brackets are keys. */
 function type(editor: Editor, story: string): { editor: Editor; effects: Effect[] } {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { VARIATION } from '../../support/sweep.ts';
-import { activityOf } from '../tutor/talk-activity.ts';
+import { activityOf } from '../tutor/modes/talk/talk-activity.ts';
 import { openTutor } from './open-tutor.ts';
 
 const patiently = { timeout: 45_000 };

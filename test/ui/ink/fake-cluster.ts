@@ -4,18 +4,12 @@ import type { Hop } from '../../../src/sim/cluster/observe/hops.ts';
 import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';
 import type { Language } from '../../../src/sim/lib/language.ts';
+import type { ClusterView, NodeView, XRayView } from '../../../src/ui/cluster/parts-view.ts';
+import type { TrafficView } from '../../../src/ui/cluster/traffic-view.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
-import type { ClusterView, NodeView, XRayView } from '../../../src/ui/tutor/cluster/parts-view.ts';
-import { staticCluster } from '../../../src/ui/tutor/cluster/static-cluster.ts';
-import type { TrafficView } from '../../../src/ui/tutor/cluster/traffic-view.ts';
-import type { Health } from '../../../src/ui/tutor/health.ts';
-import { policyOf } from '../../../src/ui/tutor/policy.ts';
-import { emptyOverview } from '../../../src/ui/tutor/practice/empty-overview.ts';
-import { createEditor } from '../../../src/ui/tutor/shell/line-editor.ts';
-import { createScrollback, print } from '../../../src/ui/tutor/shell/scrollback.ts';
-import { createState, type TutorState } from '../../../src/ui/tutor/state.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
+import { createState, type TutorState } from '../../../src/ui/tutor/app/state.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import type {
   ClusterProvider,
   HistoryProvider,
@@ -24,7 +18,13 @@ import type {
   LessonSummary,
   LessonView,
   WhyLineView,
-} from '../../../src/ui/tutor/view.ts';
+} from '../../../src/ui/tutor/app/view.ts';
+import { policyOf } from '../../../src/ui/tutor/core/policy.ts';
+import { staticCluster } from '../../../src/ui/tutor/live-cluster/static-cluster.ts';
+import { emptyOverview } from '../../../src/ui/tutor/modes/practice/empty-overview.ts';
+import { createEditor } from '../../../src/ui/tutor/prompt/shell/line-editor.ts';
+import { createScrollback, print } from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
+import type { Health } from '../../../src/ui/words/health.ts';
 
 const part = (host: string, name: string, state: string, health: Health = 'good') => ({
   id: `${host}/${name}`,

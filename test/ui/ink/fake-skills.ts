@@ -1,7 +1,7 @@
 /** A learner who returns, with a skill in each state. */
 import type { Attempt } from '../../../src/lessons/skills/attempt.ts';
 import type { Skill, SkillArea } from '../../../src/lessons/skills/skill.ts';
-import { overviewOf, type SkillsOverview } from '../../../src/ui/tutor/practice/overview.ts';
+import { overviewOf, type SkillsOverview } from '../../../src/ui/tutor/modes/practice/overview.ts';
 
 const nowMs = new Date(2026, 2, 20, 12).getTime();
 

@@ -2,9 +2,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { KeyReader } from '../../../src/ui/ink/input/keys.ts';
-import { cells } from '../../../src/ui/tutor/line.ts';
-import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
-import { isAtPrompt } from '../../../src/ui/tutor/view-model.ts';
+import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
+import { isAtPrompt } from '../../../src/ui/tutor/app/view-model.ts';
+import { cells } from '../../../src/ui/words/line.ts';
 import { isSampling, VARIATION } from '../../support/sweep.ts';
 import { bytesOf, createMonkey, createWanderer, type MonkeyAction } from './monkey.ts';
 import { openTutor } from './open-tutor.ts';

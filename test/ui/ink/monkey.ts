@@ -1,7 +1,7 @@
 /** Generates random input for tests: all keys of the keymap, words, digits, commands and the mouse, with a seed to reproduce failures. */
 import { nextInt, type RandomStream, randomStream } from '../../../src/sim/kernel/random.ts';
-import { keymap } from '../../../src/ui/tutor/input/keymap.ts';
-import { words } from '../../../src/ui/tutor/words.ts';
+import { keymap } from '../../../src/ui/tutor/app/input/keymap.ts';
+import { words } from '../../../src/ui/tutor/core/tutor-words.ts';
 
 export type MonkeyAction =
   | { readonly kind: 'bytes'; readonly bytes: string }

@@ -2,8 +2,8 @@
 import { expect, onTestFinished } from 'vitest';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import type { Theme } from '../../../src/ui/ink/theme.ts';
-import type { TutorOptions } from '../../../src/ui/tutor/options.ts';
-import type { LessonRun, LessonView } from '../../../src/ui/tutor/view.ts';
+import type { TutorOptions } from '../../../src/ui/tutor/app/options.ts';
+import type { LessonRun, LessonView } from '../../../src/ui/tutor/app/view.ts';
 import { memoryPlatform } from '../../support/memory-platform.ts';
 import { fakeLessonProvider, fakeProvider } from './fake-cluster.ts';
 import { drive, type OpenTutor } from './open-tutor.ts';

@@ -12,9 +12,9 @@ import type { Language } from '../../../src/sim/lib/language.ts';
 import { type Input, KeyReader } from '../../../src/ui/ink/input/keys.ts';
 import { createTerminalApp, type TerminalApp } from '../../../src/ui/ink/terminal-app.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
-import { withoutColours } from '../../../src/ui/tutor/line.ts';
-import type { TutorOptions } from '../../../src/ui/tutor/options.ts';
-import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
+import type { TutorOptions } from '../../../src/ui/tutor/app/options.ts';
+import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
+import { withoutColours } from '../../../src/ui/words/line.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { frameOf } from './render.tsx';
 

@@ -10,9 +10,9 @@ import { progressDirectory } from '../../../src/host/nodejs/state-folder.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
 import { savedNameOf } from '../../../src/lessons/saved-name.ts';
 import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
-import { showList } from '../../../src/ui/tutor/lists/show-list.ts';
-import { readTalk } from '../../../src/ui/tutor/present/saved-talk.ts';
-import type { TutorOpening } from '../../../src/ui/tutor/set-up.ts';
+import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
+import { showList } from '../../../src/ui/tutor/modes/home/lists/show-list.ts';
+import { readTalk } from '../../../src/ui/tutor/modes/talk/saved-talk.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { type OpenTutor, openTutor } from './open-tutor.ts';
 

@@ -4,10 +4,10 @@ import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { Lesson } from '../../../src/lessons/lesson.ts';
 import type { Language } from '../../../src/sim/lib/language.ts';
-import { withoutColours } from '../../../src/ui/tutor/line.ts';
-import { passBudgetMs, passEveryMs } from '../../../src/ui/tutor/main-loop.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
-import { nameOf } from '../../../src/ui/tutor/words.ts';
+import { passBudgetMs, passEveryMs } from '../../../src/ui/tutor/app/main-loop.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
+import { nameOf } from '../../../src/ui/tutor/core/tutor-words.ts';
+import { withoutColours } from '../../../src/ui/words/line.ts';
 import type { OpenTutor } from './open-tutor.ts';
 
 const maxMoves = 600;

@@ -1,8 +1,8 @@
 /** Typing in the shell: completion, unfinished commands and input typed ahead. */
 import { expect, test, vi } from 'vitest';
-import { ShellPane } from '../../../src/ui/tutor/shell/shell-pane.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
-import type { TutorShell } from '../../../src/ui/tutor/view.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
+import type { TutorShell } from '../../../src/ui/tutor/app/view.ts';
+import { ShellPane } from '../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { fakeModel } from './fake-cluster.ts';
 import { partsOf } from './work/parts.ts';
 

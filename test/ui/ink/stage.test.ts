@@ -5,9 +5,9 @@ import { composeLastSlide } from '../../../src/ui/ink/parts/last-slide.ts';
 import { captionPages } from '../../../src/ui/ink/stage/caption.ts';
 import { answerLines, voteLines } from '../../../src/ui/ink/stage/options.ts';
 import { asciiLine, createTheme } from '../../../src/ui/ink/theme.ts';
-import { cells } from '../../../src/ui/tutor/line.ts';
-import { inlineLines } from '../../../src/ui/tutor/medium/markdown-lines.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
+import { cells } from '../../../src/ui/words/line.ts';
+import { inlineLines } from '../../../src/ui/words/markdown-lines.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 const ascii = createTheme({ hasColour: false, isAscii: true, isPlain: true });

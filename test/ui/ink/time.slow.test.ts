@@ -3,7 +3,7 @@ import { enter } from '../../../src/lessons/start/prepare.ts';
 import { oneSlice } from '../../../src/shell/laptop/run-in-slices.ts';
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
-import { WorldProvider } from '../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { VARIATION } from '../../support/sweep.ts';
 
 const SECOND = 1_000_000;

@@ -1,7 +1,7 @@
 /** Scrolling back in the trace while new rows arrive. */
 import { expect, test } from 'vitest';
 import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
-import { lastChange, moveTrace, traceInSight } from '../../../src/ui/tutor/cluster/trace-scroll.ts';
+import { lastChange, moveTrace, traceInSight } from '../../../src/ui/tutor/live-cluster/trace-scroll.ts';
 
 /** A trace with two numbered rows per moment. */
 function createTalk(length: number) {

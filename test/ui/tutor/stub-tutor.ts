@@ -1,11 +1,11 @@
 /** Stands in for `Tutor` in tests of code that only calls it. It records each call, and applies the events that change a view. */
 import { produce } from 'immer';
-import { applyViewEvent, isViewEvent } from '../../../src/ui/tutor/input/view-events.ts';
-import type { TutorEvent } from '../../../src/ui/tutor/machine.ts';
-import { POLICIES } from '../../../src/ui/tutor/policy.ts';
-import { createState } from '../../../src/ui/tutor/state.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
-import type { Tutor } from '../../../src/ui/tutor/tutor.ts';
+import { applyViewEvent, isViewEvent } from '../../../src/ui/tutor/app/input/view-events.ts';
+import type { TutorEvent } from '../../../src/ui/tutor/app/machine.ts';
+import { createState } from '../../../src/ui/tutor/app/state.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
+import type { Tutor } from '../../../src/ui/tutor/app/tutor.ts';
+import { POLICIES } from '../../../src/ui/tutor/core/policy.ts';
 
 export const text = textFor('en');
 

@@ -1,7 +1,7 @@
 /** Addresses, Markdown and parts of a frame, without a browser. */
 import { expect, test } from 'vitest';
-import { noCluster } from '../../../src/ui/tutor/cluster/static-cluster.ts';
-import { createEditor } from '../../../src/ui/tutor/shell/line-editor.ts';
+import { noCluster } from '../../../src/ui/tutor/live-cluster/static-cluster.ts';
+import { createEditor } from '../../../src/ui/tutor/prompt/shell/line-editor.ts';
 import {
   addNote,
   clear,
@@ -9,7 +9,7 @@ import {
   freshLine,
   print,
   removeNote,
-} from '../../../src/ui/tutor/shell/scrollback.ts';
+} from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import { homeOf } from '../../../src/ui/web/frame/home.ts';
 import { listOf } from '../../../src/ui/web/frame/pages/list.ts';
 import { richOf, textOf } from '../../../src/ui/web/frame/rich.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { sweep } from '../../support/sweep.ts';
 import { inBrowser, isMoving, serveWeb, sharedBrowser, type Visitor } from './browser.ts';
 

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { CHAPTERS } from '../../../src/lessons/course.ts';
-import { textFor } from '../../../src/ui/tutor/text/language.ts';
-import { pageText } from '../../../src/ui/tutor/text/page.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
+import { pageText } from '../../../src/ui/web/words/page-words.ts';
 import { bin } from '../../support/built-program.ts';
 import { sweep, VARIATION } from '../../support/sweep.ts';
 import {

@@ -1,10 +1,10 @@
 /** The views of the cluster as blocks, without a browser. */
 import { expect, test } from 'vitest';
-import { disclosure, line, table, tree } from '../../../src/ui/tutor/blocks/data-blocks.ts';
-import { matching } from '../../../src/ui/tutor/blocks/filter.ts';
-import type { MarkView } from '../../../src/ui/tutor/view.ts';
+import type { MarkView } from '../../../src/ui/tutor/app/view.ts';
 import { timelineSheet } from '../../../src/ui/web/frame/timeline.ts';
 import { xraySheet } from '../../../src/ui/web/frame/xray.ts';
+import { disclosure, line, table, tree } from '../../../src/ui/words/data-blocks.ts';
+import { matching } from '../../../src/ui/words/filter-blocks.ts';
 import { fakeModel } from '../ink/fake-cluster.ts';
 import { fakeTabs } from '../ink/xray/fake-tabs.ts';
 

@@ -1,10 +1,10 @@
 /** The working screen's texts and buttons, without a browser. */
 import { expect, test } from 'vitest';
 import { timeOfChange } from '../../../src/lessons/texts/logged-change.ts';
-import { POLICIES } from '../../../src/ui/tutor/policy.ts';
-import { emptyScene } from '../../../src/ui/tutor/scene/scene.ts';
-import { createScrollback } from '../../../src/ui/tutor/shell/scrollback.ts';
-import type { LessonView } from '../../../src/ui/tutor/view.ts';
+import { emptyScene } from '../../../src/ui/pictures/scene/scene.ts';
+import type { LessonView } from '../../../src/ui/tutor/app/view.ts';
+import { POLICIES } from '../../../src/ui/tutor/core/policy.ts';
+import { createScrollback } from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import { figureOf } from '../../../src/ui/web/frame/figure.ts';
 import { glanceFrame } from '../../../src/ui/web/frame/glance.ts';
 import type { PageModel } from '../../../src/ui/web/frame/parts.ts';

@@ -2,7 +2,7 @@
 
 import { readyWorld } from '../../../shell/boot/booted-world.ts';
 import { isDnsLabel } from '../../../sim/k8s/api/names.ts';
-import { reportCrashes } from '../../../ui/tutor/cluster/crash-report.ts';
+import { reportCrashes } from '../../../ui/cluster/crash-report.ts';
 import { check } from '../../check/check.ts';
 import { objectsIn } from '../../check/documents.ts';
 import { reportJunit, reportText } from '../../check/report-text.ts';

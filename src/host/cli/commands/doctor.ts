@@ -5,11 +5,10 @@ import { dirname, normalize } from 'node:path';
 import { SNAPSHOT_ENDING } from '../../../platform/snapshot-name.ts';
 import { PROJECT } from '../../../sim/lib/project-address.ts';
 import { decideAscii, decideColour } from '../../../ui/ink/theme.ts';
-import { glyphs } from '../../../ui/tutor/health.ts';
+import { decideLanguage } from '../../../ui/tutor/app/text/text.ts';
 import { progressPath } from '../../../ui/tutor/saving/progress-file.ts';
 import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
-import { type DoctorText, doctorText } from '../../../ui/tutor/text/doctor.ts';
-import { decideLanguage } from '../../../ui/tutor/text/language.ts';
+import { glyphs } from '../../../ui/words/health.ts';
 import { cacheFolder } from '../../nodejs/cache-folder.ts';
 import { terminalSize } from '../../nodejs/device.ts';
 import { openExamples } from '../../nodejs/examples.ts';
@@ -17,6 +16,7 @@ import { dropsMouseReports, otherRuntime } from '../../nodejs/runtime.ts';
 import { cachedFiles, MAX_CACHE_BYTES } from '../../nodejs/snapshots/snapshot-cache.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
+import { type DoctorText, doctorText } from './doctor-words.ts';
 
 interface Check {
   readonly name: string;

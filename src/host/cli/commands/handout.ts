@@ -4,7 +4,7 @@ import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
-import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
+import { decideLanguage, textFor } from '../../../ui/tutor/app/text/text.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
 import { withGivenDemoFolder } from '../demo-folders.ts';

@@ -6,9 +6,9 @@ import { isOtherMark } from '../../../lessons/incidents/drawing/catalogue-mark.t
 import { freshSeed, type IncidentPlan, incidentId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import type { Preview } from '../../../lessons/texts/preview.ts';
 import { firstPreview } from '../../../ui/ink/first-preview.ts';
-import { newIncident, unfinishedIncident } from '../../../ui/tutor/lessons/incident-choice.ts';
+import { textFor } from '../../../ui/tutor/app/text/text.ts';
+import { newIncident, unfinishedIncident } from '../../../ui/tutor/modes/incident/incident-choice.ts';
 import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
-import { textFor } from '../../../ui/tutor/text/language.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';

@@ -12,11 +12,11 @@ import { describeFolderProblem } from '../../../platform/shared-folder.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { firstPreview } from '../../../ui/ink/first-preview.ts';
-import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
-import { previewOfLesson } from '../../../ui/tutor/lessons/lesson-preview.ts';
-import type { SavedTalk } from '../../../ui/tutor/present/saved-talk.ts';
+import { textFor } from '../../../ui/tutor/app/text/text.ts';
+import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
+import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
+import type { SavedTalk } from '../../../ui/tutor/modes/talk/saved-talk.ts';
 import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
-import { textFor } from '../../../ui/tutor/text/language.ts';
 import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/link.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
@@ -274,7 +274,7 @@ async function talkToResume(
   { environment, platform, stderr }: CommandContext,
 ): Promise<SavedTalk | undefined> {
   const directory = progressDirectory(environment);
-  const { forgetTalk, readTalk } = await import('../../../ui/tutor/present/saved-talk.ts');
+  const { forgetTalk, readTalk } = await import('../../../ui/tutor/modes/talk/saved-talk.ts');
   const kept = readTalk(platform.files, directory, savedNamesOf(ids, lessonOf), Date.now());
   // With other `--lessons`, the saved id may be that of another demo with the same file name.
   const lesson = kept && ids.includes(kept.lesson) ? lessonOf(kept.lesson) : undefined;
@@ -283,9 +283,9 @@ async function talkToResume(
     stderr.write(`${textFor(language).learning.demoFiles.notResumed}\n`);
     return undefined;
   }
-  const { scriptOf } = await import('../../../ui/tutor/present/beats.ts');
-  const { readBoard } = await import('../../../ui/tutor/present/board.ts');
-  const { progressIn } = await import('../../../ui/tutor/present/resume.ts');
+  const { scriptOf } = await import('../../../ui/tutor/modes/talk/beats.ts');
+  const { readBoard } = await import('../../../ui/tutor/modes/talk/board.ts');
+  const { progressIn } = await import('../../../ui/tutor/modes/talk/resume.ts');
   const { createInterface } = await import('node:readline/promises');
   const { resume } = textFor(language).present;
   const minutes = Math.floor((Date.now() - kept.keptAtMs) / 60_000);

@@ -6,8 +6,8 @@ import { type SavedSession, withCredentials } from '../../../shell/laptop/sessio
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
 import { replayInPieces, SIMULATOR_ID } from '../../../sim/cluster/world.ts';
 import { parseDuration } from '../../../sim/lib/time/time.ts';
-import { formatMoment } from '../../../ui/tutor/format-time.ts';
-import { decideLanguage } from '../../../ui/tutor/text/language.ts';
+import { decideLanguage } from '../../../ui/tutor/app/text/text.ts';
+import { formatMoment } from '../../../ui/words/format-time.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
 import { withSession } from '../saved-session.ts';
 

@@ -10,7 +10,7 @@ import {
   type World,
   worldAfterBoot,
 } from '../../../sim/cluster/world.ts';
-import { reportCrashes } from '../../../ui/tutor/cluster/crash-report.ts';
+import { reportCrashes } from '../../../ui/cluster/crash-report.ts';
 import { progressDirectory, scratchFolder } from '../../nodejs/state-folder.ts';
 import { HELM, KUBECTL } from '../../serve/context-name.ts';
 import { isBun } from '../../serve/host.ts';

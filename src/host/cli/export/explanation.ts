@@ -7,7 +7,7 @@ import { solutionAt } from '../../../lessons/tasks.ts';
 import { commandsIn, withoutCommands } from '../../../lessons/texts/commands-in.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
-import { textFor } from '../../../ui/tutor/text/language.ts';
+import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { commands, html, inline } from './html.ts';
 import { printedStepsOf } from './printed-steps.ts';
 

@@ -3,7 +3,7 @@
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { partStepsOf } from '../../../lessons/texts/parts.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { textFor } from '../../../ui/tutor/text/language.ts';
+import { textFor } from '../../../ui/tutor/app/text/text.ts';
 
 export interface PrintedStep {
   /** Such as `step 2 of 6`. */

@@ -11,7 +11,7 @@ import { createGateway } from '../../../shell/laptop/gateway.ts';
 import { createShell } from '../../../shell/laptop/shell.lazy.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
-import { incidentEnglish } from '../../../ui/tutor/text/incident.ts';
+import { incidentEnglish } from '../../../ui/tutor/modes/incident/words.ts';
 import type { CommandContext } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { ownRoots } from '../lesson-roots.ts';

@@ -10,12 +10,12 @@ import { isObservable, type RealLesson } from '../../../lessons/real/real-lesson
 import type { Predicate } from '../../../lessons/task/goal.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
-import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
-import { textFor } from '../../../ui/tutor/text/language.ts';
-import { ON_CLUSTER_TEXT } from '../../../ui/tutor/text/on-cluster.ts';
+import { textFor } from '../../../ui/tutor/app/text/text.ts';
+import { composeMarkdown } from '../../../ui/words/markdown-lines.ts';
 import type { GoalWatch } from './goal-watch.ts';
 import type { LearnerShell, ShellPlace } from './learner-shell.ts';
 import { pollUntil } from './set-up.ts';
+import { ON_CLUSTER_TEXT } from './words.ts';
 
 export interface Dialogue extends RealLesson {
   readonly language: Language;

@@ -9,7 +9,6 @@ import { type RealLesson, realLessonOf } from '../../../lessons/real/real-lesson
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { ON_CLUSTER_TEXT } from '../../../ui/tutor/text/on-cluster.ts';
 import { remove } from '../../nodejs/remove.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
 import { type CommandContext, complain, exitStatus } from '../command.ts';
@@ -25,6 +24,7 @@ import {
 } from './learner-shell.ts';
 import { connect, findContext, type RealCluster, type RealContext } from './real-cluster.ts';
 import { setUpOnCluster } from './set-up.ts';
+import { ON_CLUSTER_TEXT } from './words.ts';
 
 /** The flags of `learn` that have a meaning with `--on`. */
 const FLAGS = ['on', 'lang', 'lessons', 'screen-reader'];

@@ -3,10 +3,10 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
-import type { OnClusterText } from '../../../ui/tutor/text/on-cluster.ts';
 import { isSystemError } from '../../nodejs/system-error.ts';
 import type { CommandContext } from '../command.ts';
 import { lastLine, type RealContext } from './real-cluster.ts';
+import type { OnClusterText } from './words.ts';
 
 type Environment = CommandContext['environment'];
 

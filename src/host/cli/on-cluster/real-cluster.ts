@@ -3,8 +3,8 @@ import { execFile, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import type { Kubectl } from '../../../lessons/real/real-goals.ts';
 import { nameOf, objects, record, text } from '../../../sim/lib/fields.ts';
-import type { OnClusterText } from '../../../ui/tutor/text/on-cluster.ts';
 import type { CommandContext } from '../command.ts';
+import type { OnClusterText } from './words.ts';
 
 type Environment = CommandContext['environment'];
 

@@ -7,13 +7,13 @@ import type { Project } from '../../../lessons/projects/project.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { wholeNumber } from '../numbers.ts';
 import { goSolution } from './go-module.ts';
 import { folderProblem, folderToRunIn } from './program-folder.ts';
 import { starterOf } from './starter-files.ts';
+import { TRY_TEXT } from './words.ts';
 
 export interface ProjectRequest {
   readonly parsed: Parsed;

@@ -1,5 +1,5 @@
 /** The last line of a terminal, which says what a trial is doing and for how long it has run. */
-import { clip, neutraliseLine } from '../../../ui/tutor/line.ts';
+import { clip, neutraliseLine } from '../../../ui/words/line.ts';
 import type { CommandContext } from '../command.ts';
 
 const ERASE_LINE = '\r\x1b[K';

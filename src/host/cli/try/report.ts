@@ -8,14 +8,14 @@ import type { Project, Stage, StageResult } from '../../../lessons/projects/proj
 import { remarksOn } from '../../../lessons/projects/remarks.ts';
 import { longWaitText, type StartWait } from '../../../lessons/projects/start-wait.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { wrap } from '../../../ui/tutor/line.ts';
-import { composeMarkdown } from '../../../ui/tutor/medium/markdown-lines.ts';
-import { logLines } from '../../../ui/tutor/project/program-output.ts';
-import { withoutBash } from '../../../ui/tutor/project/without-bash.ts';
-import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
+import { logLines } from '../../../ui/tutor/modes/project/program-output.ts';
+import { withoutBash } from '../../../ui/tutor/modes/project/without-bash.ts';
+import { wrap } from '../../../ui/words/line.ts';
+import { composeMarkdown } from '../../../ui/words/markdown-lines.ts';
 import { suggestedCommand } from '../return-command.ts';
 import type { ProjectRequest } from './own-program.ts';
 import { terminalWidth } from './progress-line.ts';
+import { TRY_TEXT } from './words.ts';
 
 export interface Report extends ProjectRequest {
   readonly lesson: WrittenLesson;

@@ -7,8 +7,8 @@ import type { Project, ProjectFiles } from '../../../lessons/projects/project.ts
 import { folderOfProject } from '../../../lessons/projects/project-folder.ts';
 import { joinPath } from '../../../platform/path.ts';
 import { describeFolderProblem, isHidden, MAX_FILE_BYTES } from '../../../platform/shared-folder.ts';
-import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
 import { misuse, type ProjectRequest } from './own-program.ts';
+import { TRY_TEXT } from './words.ts';
 
 interface TriedFiles {
   readonly files: ProjectFiles;

@@ -9,8 +9,7 @@ import { WAITING, type WaitNews } from '../../../lessons/projects/start-wait.ts'
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
 import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
-import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
-import { TRY_TEXT } from '../../../ui/tutor/text/try.ts';
+import { decideLanguage, textFor } from '../../../ui/tutor/app/text/text.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { lessonRootsOf } from '../lesson-roots.ts';
@@ -20,6 +19,7 @@ import { ProgressLine } from './progress-line.ts';
 import { closingText, isPassed, jsonText, numberOf, type Report, verdictText, waitText } from './report.ts';
 import { writeStarter } from './starter.ts';
 import { readNamedManifests, readProject } from './tried-files.ts';
+import { TRY_TEXT } from './words.ts';
 
 export const runTry: CommandRun = async (parsed, context) => {
   const { environment, stdout } = context;

@@ -8,10 +8,10 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { mountApp } from '../../../ui/ink/mount.tsx';
 import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
-import { WorldProvider } from '../../../ui/tutor/cluster/provider.ts';
-import { emptyOverview } from '../../../ui/tutor/practice/empty-overview.ts';
-import { setUpTutor } from '../../../ui/tutor/set-up.ts';
-import type { ClusterProvider } from '../../../ui/tutor/view.ts';
+import { setUpTutor } from '../../../ui/tutor/app/set-up.ts';
+import type { ClusterProvider } from '../../../ui/tutor/app/view.ts';
+import { WorldProvider } from '../../../ui/tutor/live-cluster/provider.ts';
+import { emptyOverview } from '../../../ui/tutor/modes/practice/empty-overview.ts';
 import { createNodePlatform } from '../../nodejs/platform.ts';
 
 export const size = { width: 120, height: 40 };

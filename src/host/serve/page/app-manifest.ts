@@ -2,8 +2,9 @@
  * The web app manifest and the icons, with which browsers install the page. They keep the storage of an installed page.
  * @source https://www.w3.org/TR/appmanifest/
  */
-import { pageText } from '../../../ui/tutor/text/page.ts';
+
 import { logo } from '../../../ui/web/logo.ts';
+import { pageText } from '../../../ui/web/words/page-words.ts';
 import { pngOf } from './png.ts';
 
 /** iOS takes the first; the manifest lists the others. */

@@ -3,10 +3,10 @@
 import { createHash } from 'node:crypto';
 import { LANGUAGES } from '../../../sim/lib/language.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
-import { pageText } from '../../../ui/tutor/text/page.ts';
 import type { Frame, RenderPage } from '../../../ui/web/frame/frame.ts';
 import { lessonTitle } from '../../../ui/web/frame/title.ts';
 import { addressOf } from '../../../ui/web/link.ts';
+import { pageText } from '../../../ui/web/words/page-words.ts';
 
 export interface Page {
   readonly path: string;

@@ -6,12 +6,12 @@ import { createRun } from '../../../lessons/run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Bilingual, Language } from '../../../sim/lib/language.ts';
-import type { PictureControl } from '../../../ui/tutor/controls/control.ts';
-import { controlsOf } from '../../../ui/tutor/controls/controls-of.ts';
-import { focusOf } from '../../../ui/tutor/lessons/lesson-frame.ts';
-import type { CloseUpScene } from '../../../ui/tutor/scene/scene.ts';
-import { sceneOf } from '../../../ui/tutor/scene/scene-of.ts';
-import { subjectOf } from '../../../ui/tutor/scene/subject.ts';
+import type { PictureControl } from '../../../ui/pictures/controls/control.ts';
+import { controlsOf } from '../../../ui/pictures/controls/controls-of.ts';
+import type { CloseUpScene } from '../../../ui/pictures/scene/scene.ts';
+import { sceneOf } from '../../../ui/pictures/scene/scene-of.ts';
+import { subjectOf } from '../../../ui/pictures/scene/subject.ts';
+import { focusOf } from '../../../ui/tutor/modes/lesson/lesson-frame.ts';
 
 export interface FirstPicture {
   readonly scene: CloseUpScene;

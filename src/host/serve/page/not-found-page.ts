@@ -1,6 +1,7 @@
 /** The page for a wrong address. Static hosts look for it as `404.html`. */
-import { pageText } from '../../../ui/tutor/text/page.ts';
+
 import type { Button } from '../../../ui/web/frame/controls.ts';
+import { pageText } from '../../../ui/web/words/page-words.ts';
 import type { DocumentOptions, Page } from './document.ts';
 
 export const NOT_FOUND_PATH = '404.html';

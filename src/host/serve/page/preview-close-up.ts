@@ -4,8 +4,8 @@
  */
 import { drawScene } from '../../../ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
-import { withoutColours } from '../../../ui/tutor/line.ts';
-import type { CloseUpScene } from '../../../ui/tutor/scene/scene.ts';
+import type { CloseUpScene } from '../../../ui/pictures/scene/scene.ts';
+import { withoutColours } from '../../../ui/words/line.ts';
 import { type Polygon, placed } from './png.ts';
 import { type Font, written } from './preview-letters.ts';
 import { cellHeight, signs } from './preview-signs.ts';

@@ -1,9 +1,10 @@
 /** The image that chats and social networks show for a link: the page's title and its subject, with a picture of a cluster. */
-import { wrap } from '../../../ui/tutor/line.ts';
-import type { Panorama } from '../../../ui/tutor/panorama/panorama.ts';
-import type { CloseUpScene } from '../../../ui/tutor/scene/scene.ts';
+
+import type { Panorama } from '../../../ui/pictures/panorama/panorama.ts';
+import type { CloseUpScene } from '../../../ui/pictures/scene/scene.ts';
 import { drawPanorama } from '../../../ui/web/drawing/draw-panorama.ts';
 import { logo } from '../../../ui/web/logo.ts';
+import { wrap } from '../../../ui/words/line.ts';
 import { type Polygon, placed, pngOf } from './png.ts';
 import { closeUpPolygons } from './preview-close-up.ts';
 import { type Font, widthOf, written } from './preview-letters.ts';

@@ -14,8 +14,8 @@ import {
   SEARCH_ASSET,
 } from '../../../lessons/start/build-output.ts';
 import type { Files } from '../../../platform/files.ts';
-import type { DemoViews } from '../../../ui/tutor/demo/demo.ts';
-import { DEMO_ASSET } from '../../../ui/tutor/demo/demo-world.ts';
+import type { DemoViews } from '../../../ui/tutor/modes/home/website/website.ts';
+import { DEMO_ASSET } from '../../../ui/tutor/modes/home/website/website-world.ts';
 import type { RenderPage } from '../../../ui/web/frame/frame.ts';
 import { findCompressed, packagedSnapshots } from '../../nodejs/snapshots/snapshot-places.ts';
 import { appManifest, pngIcons, svgIcon } from './app-manifest.ts';

@@ -1,7 +1,7 @@
 /** What each component of Kubernetes does, for `explain kubelet` and for the lessons that include the same text. */
 import type { Bilingual } from '../../../sim/lib/language.ts';
-import { accountsEnglish } from './accounts-en.ts';
-import { accountsSpanish } from './accounts-es.ts';
+import { accountsEnglish } from './words-en.ts';
+import { accountsSpanish } from './words-es.ts';
 
 export const COMPONENTS = [
   'etcd',

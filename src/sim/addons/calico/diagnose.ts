@@ -2,8 +2,8 @@
 
 import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
 import { type Finding, finding, latest } from '../finding.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 export const calicoDiagnosis: Diagnosis = {
   words: { en: english, es: spanish },

@@ -4,8 +4,8 @@ import type { Pod } from '../../k8s/api/types.ts';
 import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
 import { type Finding, finding } from '../finding.ts';
 import type { ClusterAutoscaler } from './memory.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 const PROGRAM = 'cluster-autoscaler';
 

@@ -8,8 +8,8 @@ import { machineRef } from '../refs.ts';
 import type { CoreDns } from './coredns.machine.ts';
 import { blockFor, isInZone } from './corefile.ts';
 import { COREFILE, whyNotResolved } from './diagnose-query.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 export const corednsDiagnosis: Diagnosis = {
   words: { en: english, es: spanish },

@@ -6,8 +6,8 @@ import { accountOf, type Diagnosis, type DiagnosisContext, runsIn } from '../dia
 import { type Finding, finding } from '../finding.ts';
 import type { Dashboard } from './dashboard.machine.ts';
 import { PRODUCTS } from './products.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 interface ClusterRoleBinding extends KubeObject {
   readonly roleRef?: { readonly name?: string };

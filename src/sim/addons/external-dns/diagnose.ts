@@ -6,8 +6,8 @@ import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
 import { type Finding, finding } from '../finding.ts';
 import { readOptions } from './options.ts';
 import { isBelow } from './plan.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 const PROGRAM = 'external-dns';
 const HOSTNAME = 'external-dns.alpha.kubernetes.io/hostname';

@@ -6,8 +6,8 @@ import { type Finding, finding, latest } from '../finding.ts';
 import { objectRef } from '../refs.ts';
 import type { IngressNginx } from './controller.machine.ts';
 import { ingressClassOf } from './ingress-class.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 const RECENT_US = 300_000_000;
 

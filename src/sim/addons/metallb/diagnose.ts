@@ -8,8 +8,8 @@ import { findRoute } from '../../linux/network/routes.ts';
 import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
 import { type Finding, finding, latest } from '../finding.ts';
 import { isAdvertised, type Speaker } from './speaker.machine.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 const NAMESPACE = 'metallb-system';
 

@@ -6,8 +6,8 @@ import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
 import { type Finding, finding, latest } from '../finding.ts';
 import type { Monitor, PrometheusObject } from './objects.ts';
 import { selected } from './selection.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 export const prometheusOperatorDiagnosis: Diagnosis = {
   words: { en: english, es: spanish },

@@ -5,8 +5,8 @@ import { type Diagnosis, type DiagnosisContext, runsIn } from '../diagnosis.ts';
 import { type Finding, finding, latest } from '../finding.ts';
 import type { Prometheus } from './memory.ts';
 import { urlOf } from './scrape/targets.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 export const prometheusDiagnosis: Diagnosis = {
   words: { en: english, es: spanish },

@@ -6,8 +6,8 @@ import { type Finding, finding } from '../finding.ts';
 import { objectRef } from '../refs.ts';
 import { isOwnIngress } from './ingress-routers.ts';
 import type { Traefik } from './traefik.machine.ts';
-import { english } from './words.en.ts';
-import { spanish } from './words.es.ts';
+import { english } from './words-en.ts';
+import { spanish } from './words-es.ts';
 
 const TLS_ANNOTATION = 'traefik.ingress.kubernetes.io/router.tls';
 

@@ -1,7 +1,7 @@
 /** Paints blocks as the lines of a terminal. */
-import type { DataBlock, Definitions, Disclosure, Matrix, Table, TreeItem } from '../../tutor/blocks/data-blocks.ts';
-import { arrow, type Cell, type Span, strong, type Tone, textOfCell, textOfSpan } from '../../tutor/blocks/spans.ts';
-import { cells, clip, neutralise, toWidth, wrap } from '../../tutor/line.ts';
+import type { DataBlock, Definitions, Disclosure, Matrix, Table, TreeItem } from '../../words/data-blocks.ts';
+import { cells, clip, neutralise, toWidth, wrap } from '../../words/line.ts';
+import { arrow, type Cell, type Span, strong, type Tone, textOfCell, textOfSpan } from '../../words/spans.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';
 
 export interface PaintedLine {

@@ -1,8 +1,8 @@
 /** Draws a statechart in characters, below a caption: as a row of boxes if all fits, else as a column, else as a row of the states that matter most. */
-import { type Chart, isLit } from '../../tutor/charts/chart.ts';
-import { columnOf } from '../../tutor/charts/column.ts';
-import { asidesOf } from '../../tutor/charts/headline.ts';
-import { cells, clip, neutralise } from '../../tutor/line.ts';
+import { type Chart, isLit } from '../../pictures/charts/chart.ts';
+import { columnOf } from '../../pictures/charts/column.ts';
+import { asidesOf } from '../../pictures/charts/headline.ts';
+import { cells, clip, neutralise } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 import { drawColumn } from './draw-column.ts';
 import { boxRows, drawRow } from './draw-row.ts';

@@ -1,6 +1,6 @@
 /** Draws states from top to bottom, with their tokens beside them and a row for each arrow. */
-import { type Chart, isLit, tokensIn } from '../../tutor/charts/chart.ts';
-import { columnOf } from '../../tutor/charts/column.ts';
+import { type Chart, isLit, tokensIn } from '../../pictures/charts/chart.ts';
+import { columnOf } from '../../pictures/charts/column.ts';
 import { Canvas } from '../canvas.ts';
 import type { Theme } from '../theme.ts';
 import { arrowStyle, writeTokens } from './tokens.ts';

@@ -1,6 +1,6 @@
 /** Draws states side by side, with their tokens inside. Arrows that do not lead to the next box pass below. The last transition is thick. */
-import { type Arrow, type Chart, isLit, lanesOf, stateOf, tokensIn } from '../../tutor/charts/chart.ts';
-import { wrap } from '../../tutor/line.ts';
+import { type Arrow, type Chart, isLit, lanesOf, stateOf, tokensIn } from '../../pictures/charts/chart.ts';
+import { wrap } from '../../words/line.ts';
 import { Canvas, cellsAlong } from '../canvas.ts';
 import type { Theme } from '../theme.ts';
 import { type Box, type RowLayout, rowLayout } from './row-layout.ts';

@@ -1,5 +1,5 @@
 /** Places states side by side. The places do not depend on the tokens, so the boxes stand still while those move. */
-import { type Arrow, type Chart, isStraight } from '../../tutor/charts/chart.ts';
+import { type Arrow, type Chart, isStraight } from '../../pictures/charts/chart.ts';
 
 export interface Box {
   readonly x: number;

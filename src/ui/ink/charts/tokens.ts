@@ -1,6 +1,6 @@
 /** Writes the tokens of a state, and chooses the style of an arrow. */
-import { type Arrow, type Chart, healthOf, isLit, type Token, tokensIn } from '../../tutor/charts/chart.ts';
-import { glyphs } from '../../tutor/health.ts';
+import { type Arrow, type Chart, healthOf, isLit, type Token, tokensIn } from '../../pictures/charts/chart.ts';
+import { glyphs } from '../../words/health.ts';
 import type { Canvas, Point } from '../canvas.ts';
 import { type Area, fill, writeCentred } from '../panorama/blocks.ts';
 import { healthStyle, type Style, solidStyle } from '../theme.ts';

@@ -1,7 +1,7 @@
 /** Lays out a close-up in characters: its headline, its drawing, its notes and its links. */
-import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
-import type { Statement } from '../../tutor/close-ups/frame.ts';
-import { clip, neutralise, wrap } from '../../tutor/line.ts';
+import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
+import type { Statement } from '../../pictures/close-ups/frame.ts';
+import { clip, neutralise, wrap } from '../../words/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import type { TabLines } from '../parts/xray/tab-lines.ts';
 import { healthStyle, type Theme } from '../theme.ts';

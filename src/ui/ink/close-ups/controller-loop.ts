@@ -1,6 +1,6 @@
 /** Draws a controller's loop as a ring: the stations on its upper wire, and the API server on the way back. */
-import type { Cell, Loop } from '../../tutor/close-ups/controller/data.ts';
-import { cells, clip, ends, toWidth } from '../../tutor/line.ts';
+import type { Cell, Loop } from '../../pictures/close-ups/controller/data.ts';
+import { cells, clip, ends, toWidth } from '../../words/line.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { ink, podGlyph } from './shapes.ts';
 

@@ -1,7 +1,7 @@
 /** Draws a controller's loop in a large room: a box for each station, in a ring that the API server closes at the bottom. */
-import type { Cell, Loop, Station } from '../../tutor/close-ups/controller/data.ts';
-import { glyphs } from '../../tutor/health.ts';
-import { cells, neutraliseLine } from '../../tutor/line.ts';
+import type { Cell, Loop, Station } from '../../pictures/close-ups/controller/data.ts';
+import { glyphs } from '../../words/health.ts';
+import { cells, neutraliseLine } from '../../words/line.ts';
 import type { Canvas } from '../canvas.ts';
 import { type Area, columnsIn, middleOf, writeCentred, writeLabel } from '../panorama/blocks.ts';
 import { healthStyle, type Style } from '../theme.ts';

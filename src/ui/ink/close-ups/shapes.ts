@@ -1,7 +1,7 @@
 /** The shapes that the close-ups share. All take text from the cluster, and neutralise it. */
-import type { PodTile, Some, Statement } from '../../tutor/close-ups/frame.ts';
-import { glyphs } from '../../tutor/health.ts';
-import { cells, neutraliseLine, toWidth } from '../../tutor/line.ts';
+import type { PodTile, Some, Statement } from '../../pictures/close-ups/frame.ts';
+import { glyphs } from '../../words/health.ts';
+import { cells, neutraliseLine, toWidth } from '../../words/line.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';
 
 /** Paints text from the cluster on one line. */

@@ -2,7 +2,7 @@
 
 import { Box, Text } from 'ink';
 import { memo } from 'react';
-import { neutralise } from '../../tutor/line.ts';
+import { neutralise } from '../../words/line.ts';
 import type { Row } from '../rows.ts';
 
 export const Line = memo(function Line({ text }: { readonly text: string }) {

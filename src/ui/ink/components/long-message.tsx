@@ -4,8 +4,8 @@
  */
 
 import { Box } from 'ink';
-import { screenContextOf } from '../../tutor/input/key-context.ts';
-import { toWidth, wrap } from '../../tutor/line.ts';
+import { screenContextOf } from '../../tutor/app/input/key-context.ts';
+import { toWidth, wrap } from '../../words/line.ts';
 import { useTutor } from '../hooks/use-model.ts';
 import { isWorkScreen } from '../work/work-layout.ts';
 import { Lines } from './lines.tsx';

@@ -1,6 +1,6 @@
 /** Copies text with the terminal's OSC 52 sequence: it works over ssh without other programs, but not every terminal supports it. */
 import { bytesToBase64, utf8Bytes } from '../../../sim/lib/base64.ts';
-import { copyLimit } from '../../tutor/shell/shell-pane.ts';
+import { copyLimit } from '../../tutor/prompt/shell/shell-pane.ts';
 
 /** @returns the escape sequence; undefined if the text is too long */
 export function copySequence(text: string): string | undefined {

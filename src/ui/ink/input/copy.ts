@@ -1,9 +1,9 @@
 /** Copies the content in view to the clipboard. Nothing is ever copied automatically. */
 
-import { textInSight } from '../../tutor/input/text-in-sight.ts';
-import { withoutColours } from '../../tutor/line.ts';
-import { copyLimit } from '../../tutor/shell/shell-pane.ts';
-import type { Tutor } from '../../tutor/tutor.ts';
+import { textInSight } from '../../tutor/app/input/text-in-sight.ts';
+import type { Tutor } from '../../tutor/app/tutor.ts';
+import { copyLimit } from '../../tutor/prompt/shell/shell-pane.ts';
+import { withoutColours } from '../../words/line.ts';
 import { openTab } from '../parts/xray/open-tab.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { copySequence } from './clipboard.ts';

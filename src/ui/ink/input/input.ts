@@ -1,11 +1,11 @@
 /** Turns the terminal's keys, pastes and mouse reports into keys and actions for the tutor's dispatcher. */
 import type { Device } from '../../../platform/terminal.ts';
-import { Dispatcher } from '../../tutor/input/dispatcher.ts';
-import { keyContextOf } from '../../tutor/input/key-context.ts';
-import { formatSize, pasteTooLong } from '../../tutor/input/paste-size.ts';
-import { smallestScreen } from '../../tutor/state.ts';
-import { editorWords } from '../../tutor/text-editor/words.ts';
-import type { Tutor } from '../../tutor/tutor.ts';
+import { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
+import { keyContextOf } from '../../tutor/app/input/key-context.ts';
+import { formatSize, pasteTooLong } from '../../tutor/app/input/paste-size.ts';
+import { smallestScreen } from '../../tutor/app/state.ts';
+import type { Tutor } from '../../tutor/app/tutor.ts';
+import { editorWords } from '../../tutor/prompt/text-editor/words.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Input, pasteLimit } from './keys.ts';
 import { actionAt } from './pointer.ts';

@@ -1,9 +1,9 @@
 /** Finds what a click or a tap means, from the same layout that the screens are drawn from. */
 
-import type { Action } from '../../tutor/input/action.ts';
-import { firstAround } from '../../tutor/line.ts';
-import { menuRows } from '../../tutor/menu.ts';
-import { pagerViewOf } from '../../tutor/pager/pager-view.ts';
+import { menuRows } from '../../tutor/modes/sandbox/menu.ts';
+import { pagerViewOf } from '../../tutor/prompt/pager/pager-view.ts';
+import type { Action } from '../../words/action.ts';
+import { firstAround } from '../../words/line.ts';
 import { footerRow } from '../parts/footer.ts';
 import { listScreenRows } from '../parts/list.ts';
 import { pagerStatusRow } from '../parts/pager-status.ts';

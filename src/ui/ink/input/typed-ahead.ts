@@ -3,9 +3,9 @@
  * are short cuts.
  */
 
-import { screenContextOf } from '../../tutor/input/key-context.ts';
-import { bindingFor } from '../../tutor/input/keymap.ts';
-import { isAtPrompt, type ViewModel } from '../../tutor/view-model.ts';
+import { screenContextOf } from '../../tutor/app/input/key-context.ts';
+import { bindingFor } from '../../tutor/app/input/keymap.ts';
+import { isAtPrompt, type ViewModel } from '../../tutor/app/view-model.ts';
 import type { Input } from './keys.ts';
 
 export interface TypedAhead {

@@ -2,12 +2,12 @@
  * Notices a word that is typed on the first screen or in a list. Letters are short cuts there, so `help` would open the skills, change the language
  * and start an exercise. A short cut still acts at once; when its letter turns out to begin a word, the screen and the language are restored.
  */
-import { cancelInputLine, typeInInputLine } from '../../tutor/input/input-line.ts';
-import { keyContextOf } from '../../tutor/input/key-context.ts';
-import { bindingFor } from '../../tutor/input/keymap.ts';
-import { returnToList, showList } from '../../tutor/lists/show-list.ts';
-import type { Tutor } from '../../tutor/tutor.ts';
-import { readWord, type WordCommand } from '../../tutor/words.ts';
+import { cancelInputLine, typeInInputLine } from '../../tutor/app/input/input-line.ts';
+import { keyContextOf } from '../../tutor/app/input/key-context.ts';
+import { bindingFor } from '../../tutor/app/input/keymap.ts';
+import type { Tutor } from '../../tutor/app/tutor.ts';
+import { readWord, type WordCommand } from '../../tutor/core/tutor-words.ts';
+import { returnToList, showList } from '../../tutor/modes/home/lists/show-list.ts';
 
 interface Word {
   letters: string;

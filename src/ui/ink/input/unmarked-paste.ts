@@ -2,8 +2,9 @@
  * Recognizes a paste that has no markers, as on Windows before Node 22.17: text that goes on after a line break faster than anybody types.
  * Read as keys, each Tab would become spaces in the editor, or complete a command.
  */
-import { lineLimit } from '../../tutor/shell/shell-pane.ts';
-import { readWord } from '../../tutor/words.ts';
+
+import { readWord } from '../../tutor/core/tutor-words.ts';
+import { lineLimit } from '../../tutor/prompt/shell/shell-pane.ts';
 import { type Input, KeyReader, pasteLimit } from './keys.ts';
 
 /** Where text goes now; undefined where its characters are keys, as in a list or a search. */

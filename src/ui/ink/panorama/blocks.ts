@@ -1,6 +1,7 @@
 /** The shapes of the panorama. The subject and the trouble are solid, the rest is an outline, and what is absent leaves a dashed, empty place. */
-import { cells, clip } from '../../tutor/line.ts';
-import type { Thing } from '../../tutor/panorama/panorama.ts';
+
+import type { Thing } from '../../pictures/panorama/panorama.ts';
+import { cells, clip } from '../../words/line.ts';
 import type { Canvas } from '../canvas.ts';
 import { type Style, solidStyle } from '../theme.ts';
 import type { RowSpace } from './sketch.ts';

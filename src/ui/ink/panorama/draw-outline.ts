@@ -1,8 +1,6 @@
 /** Draws the panorama of the first screen, in thin lines and without solid blocks, so that the selected entry is the only thing that stands out. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { glyphs } from '../../tutor/health.ts';
-import { cells, clip } from '../../tutor/line.ts';
 import {
   type Component,
   isDown,
@@ -10,9 +8,11 @@ import {
   type NodeBox,
   type Panorama,
   type Thing,
-} from '../../tutor/panorama/panorama.ts';
-import { wordsIn } from '../../tutor/panorama/words.ts';
-import { textFor } from '../../tutor/text/language.ts';
+} from '../../pictures/panorama/panorama.ts';
+import { wordsIn } from '../../pictures/panorama/words.ts';
+import { textFor } from '../../tutor/app/text/text.ts';
+import { glyphs } from '../../words/health.ts';
+import { cells, clip } from '../../words/line.ts';
 import { Canvas } from '../canvas.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';
 import { type Area, columnsIn, drawEmptyPlace, middleOf, writeCentred } from './blocks.ts';

@@ -1,9 +1,9 @@
 /** Draws the panorama in characters. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
-import type { Panorama } from '../../tutor/panorama/panorama.ts';
-import { wordsIn } from '../../tutor/panorama/words.ts';
+import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import { wordsIn } from '../../pictures/panorama/words.ts';
 import { Canvas } from '../canvas.ts';
 import type { Theme } from '../theme.ts';
 import { drawStrip } from './draw-requests.ts';

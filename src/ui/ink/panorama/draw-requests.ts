@@ -1,7 +1,8 @@
 /** Draws a visitor's requests as a strip: a cell for each second, the newest at the right, and how many of these were lost. */
-import { cells, clip, neutralise } from '../../tutor/line.ts';
-import type { Panorama } from '../../tutor/panorama/panorama.ts';
-import { wordsIn } from '../../tutor/panorama/words.ts';
+
+import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import { wordsIn } from '../../pictures/panorama/words.ts';
+import { cells, clip, neutralise } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 
 /** Every so many answers have a smaller sign, so that the strip can be seen to move. */

@@ -1,8 +1,8 @@
 /** Draws what travels: a message or a request is a thick line with a head that moves from its sender to its receiver. */
 
-import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
-import { recentHops } from '../../tutor/panorama/messages.ts';
-import type { Trip } from '../../tutor/panorama/panorama.ts';
+import type { TrafficView } from '../../cluster/traffic-view.ts';
+import { recentHops } from '../../pictures/panorama/messages.ts';
+import type { Trip } from '../../pictures/panorama/panorama.ts';
 import { cellsAlong, type Point } from '../canvas.ts';
 import type { Style } from '../theme.ts';
 import type { Sketch } from './sketch.ts';

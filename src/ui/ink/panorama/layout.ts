@@ -1,9 +1,9 @@
 /** The layout of the panorama in characters. Its places depend only on its size, so nothing jumps when the cluster changes. */
 
-import { glyphs } from '../../tutor/health.ts';
-import { cells } from '../../tutor/line.ts';
-import type { Panorama } from '../../tutor/panorama/panorama.ts';
-import { captionsOfLinks, stationsOf } from '../../tutor/panorama/places.ts';
+import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import { captionsOfLinks, stationsOf } from '../../pictures/panorama/places.ts';
+import { glyphs } from '../../words/health.ts';
+import { cells } from '../../words/line.ts';
 import type { Point } from '../canvas.ts';
 import { solidStyle } from '../theme.ts';
 import { columnsIn, drawBlock, middleOf, writeLabel } from './blocks.ts';

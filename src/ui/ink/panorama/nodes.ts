@@ -1,9 +1,9 @@
 /** The nodes in the panorama, with their pods, their kubelet and their kube-proxy. */
 
-import { glyphs } from '../../tutor/health.ts';
-import { cells } from '../../tutor/line.ts';
-import { isTrouble, type NodeBox, type PodLifecycle, type PodTile } from '../../tutor/panorama/panorama.ts';
-import { captionsOfPods, worstCaptionOf } from '../../tutor/panorama/places.ts';
+import { isTrouble, type NodeBox, type PodLifecycle, type PodTile } from '../../pictures/panorama/panorama.ts';
+import { captionsOfPods, worstCaptionOf } from '../../pictures/panorama/places.ts';
+import { glyphs } from '../../words/health.ts';
+import { cells } from '../../words/line.ts';
 import type { Canvas } from '../canvas.ts';
 import { healthStyle, solidStyle } from '../theme.ts';
 import { type Area, columnsIn, drawBlock, drawEmptyPlace, middleOf, writeCentred, writeLabel } from './blocks.ts';

@@ -1,5 +1,5 @@
 /** The panorama while it is being drawn: the canvas, and the ways along which messages and requests travel. */
-import type { Words } from '../../tutor/panorama/words.ts';
+import type { Words } from '../../pictures/panorama/words.ts';
 import type { Canvas, Point } from '../canvas.ts';
 
 export interface Sketch {

@@ -1,8 +1,8 @@
 /** A component of the control plane in the panorama: a box with its copies, or with the pods that wait for it. */
 
-import { glyphs } from '../../tutor/health.ts';
-import { type Component, type Copy, isTrouble, type Link } from '../../tutor/panorama/panorama.ts';
-import type { Station } from '../../tutor/panorama/places.ts';
+import { type Component, type Copy, isTrouble, type Link } from '../../pictures/panorama/panorama.ts';
+import type { Station } from '../../pictures/panorama/places.ts';
+import { glyphs } from '../../words/health.ts';
 import type { Canvas } from '../canvas.ts';
 import { healthStyle, solidStyle } from '../theme.ts';
 import { type Area, columnsIn, drawBlock, drawEmptyPlace, fill, middleOf, writeCentred, writeLabel } from './blocks.ts';

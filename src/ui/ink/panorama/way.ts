@@ -1,6 +1,7 @@
 /** The top row of the panorama: the DNS, the visitor and the Service. */
-import { glyphs } from '../../tutor/health.ts';
-import { isDown, isFault, isTrouble, type Panorama, type Wire } from '../../tutor/panorama/panorama.ts';
+
+import { isDown, isFault, isTrouble, type Panorama, type Wire } from '../../pictures/panorama/panorama.ts';
+import { glyphs } from '../../words/health.ts';
 import type { Point } from '../canvas.ts';
 import { healthStyle, type Style } from '../theme.ts';
 import { type Area, drawBlock, writeLabel } from './blocks.ts';

@@ -1,5 +1,5 @@
 /** Draws a heading in letters that are five dots high. */
-import { wrap } from '../../tutor/line.ts';
+import { wrap } from '../../words/line.ts';
 
 /** Five rows of dots for each character. */
 const font: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 /** Paints the simulated time in a header. */
-import type { Text } from '../../tutor/text/en.ts';
-import type { ClockView } from '../../tutor/view.ts';
-import { clockCell } from '../../tutor/views/header.ts';
+import type { Text } from '../../tutor/app/text/words-en.ts';
+import type { ClockView } from '../../tutor/app/view.ts';
+import { clockCell } from '../../tutor/app/views/header.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
 import type { Theme } from '../theme.ts';
 

@@ -1,6 +1,7 @@
 /** The menu of completions below the command line; each Tab selects the next one. */
-import { cells, clip, neutralise, toWidth } from '../../tutor/line.ts';
-import type { CompletionMenu } from '../../tutor/shell/completion.ts';
+
+import type { CompletionMenu } from '../../tutor/prompt/shell/completion.ts';
+import { cells, clip, neutralise, toWidth } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 
 /** @returns at most `height` rows around the selected candidate; the last one says how many more there are */

@@ -1,8 +1,8 @@
 /** Narrows the tables of the shell's output by leaving out whole columns, and by shortening a wide one. A row always keeps its name, its status and what a flag has asked for. */
 
-import { cells, clip, columnsOf, toWidth, withoutColours } from '../../tutor/line.ts';
-import { askedColumns } from '../../tutor/shell/asked-columns.ts';
-import { isSentence } from '../../tutor/shell/tables.ts';
+import { askedColumns } from '../../tutor/prompt/shell/asked-columns.ts';
+import { isSentence } from '../../tutor/prompt/shell/tables.ts';
+import { cells, clip, columnsOf, toWidth, withoutColours } from '../../words/line.ts';
 
 type Cells = readonly string[];
 

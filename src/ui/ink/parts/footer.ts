@@ -1,11 +1,11 @@
 /** The last row of a screen without a prompt: an open filter, a message, or the most useful keys, always in the same order. */
 
-import { filterTarget } from '../../tutor/filtered-model.ts';
-import { keyContextOf } from '../../tutor/input/key-context.ts';
-import { footerBindings, type KeyContext } from '../../tutor/input/keymap.ts';
-import { cells, toWidth } from '../../tutor/line.ts';
-import type { Editor } from '../../tutor/shell/line-editor.ts';
-import { isHelpShort } from '../../tutor/view-model.ts';
+import { filterTarget } from '../../tutor/app/filtered-model.ts';
+import { keyContextOf } from '../../tutor/app/input/key-context.ts';
+import { footerBindings, type KeyContext } from '../../tutor/app/input/keymap.ts';
+import { isHelpShort } from '../../tutor/app/view-model.ts';
+import type { Editor } from '../../tutor/prompt/shell/line-editor.ts';
+import { cells, toWidth } from '../../words/line.ts';
 import { joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { withCursor } from '../work/output.ts';

@@ -1,5 +1,5 @@
 /** The first row of a screen. */
-import { cells, ends } from '../../tutor/line.ts';
+import { cells, ends } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 
 /** Space for the program's name and the clock. */

@@ -1,8 +1,9 @@
 /** Draws a slide with a link as text and QR code: the last one of a talk, or the one that invites the audience to its room. */
-import { beside, cells, neutralise, toWidth, wrap } from '../../tutor/line.ts';
-import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
-import type { LinkSlide } from '../../tutor/state.ts';
-import type { Text } from '../../tutor/text/en.ts';
+
+import type { LinkSlide } from '../../tutor/app/state.ts';
+import type { Text } from '../../tutor/app/text/words-en.ts';
+import { beside, cells, neutralise, toWidth, wrap } from '../../words/line.ts';
+import { composeMarkdown } from '../../words/markdown-lines.ts';
 import type { Style, Theme } from '../theme.ts';
 import { titleLetters } from './big-letters.ts';
 

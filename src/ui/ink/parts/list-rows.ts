@@ -1,8 +1,9 @@
 /** Paints the rows of the first screen and of the lists: a sign, a name, a note in its column, and a figure at the end. */
-import { cells, clip, ends, neutralise, toWidth, withoutColours } from '../../tutor/line.ts';
-import type { VisibleRow } from '../../tutor/lists/folding.ts';
-import type { Standing } from '../../tutor/view.ts';
-import { standingSigns } from '../../tutor/views/lesson-card.ts';
+
+import type { Standing } from '../../tutor/app/view.ts';
+import type { VisibleRow } from '../../tutor/modes/home/lists/folding.ts';
+import { standingSigns } from '../../tutor/modes/practice/skills/lesson-card.ts';
+import { cells, clip, ends, neutralise, toWidth, withoutColours } from '../../words/line.ts';
 import { button, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Style, Theme } from '../theme.ts';

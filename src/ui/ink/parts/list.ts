@@ -1,10 +1,10 @@
 /** Lays out a list: its rows, and the description of the selected one below or beside them. */
 
-import { cells, clip, firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
-import { visibleRows } from '../../tutor/lists/folding.ts';
-import { listViewOf } from '../../tutor/lists/list.ts';
-import type { ListRow } from '../../tutor/lists/row.ts';
-import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
+import { visibleRows } from '../../tutor/modes/home/lists/folding.ts';
+import { listViewOf } from '../../tutor/modes/home/lists/list.ts';
+import type { ListRow } from '../../tutor/modes/home/lists/row.ts';
+import { cells, clip, firstAround, neutralise, toWidth, wrap } from '../../words/line.ts';
+import { composeMarkdown } from '../../words/markdown-lines.ts';
 import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { headerLine } from './header.ts';

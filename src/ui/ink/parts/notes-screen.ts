@@ -1,10 +1,10 @@
 /** Draws the screen of the command `notes`: speaker notes, next beat and time. */
 
-import { block, neutralise, toWidth, wrap } from '../../tutor/line.ts';
-import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
-import type { Presentation } from '../../tutor/present/board.ts';
-import { notesClock } from '../../tutor/present/notes-clock.ts';
-import type { Text } from '../../tutor/text/en.ts';
+import type { Text } from '../../tutor/app/text/words-en.ts';
+import type { Presentation } from '../../tutor/modes/talk/board.ts';
+import { notesClock } from '../../tutor/modes/talk/notes-clock.ts';
+import { block, neutralise, toWidth, wrap } from '../../words/line.ts';
+import { composeMarkdown } from '../../words/markdown-lines.ts';
 import type { Theme } from '../theme.ts';
 import { headerLine } from './header.ts';
 import { inside, plainPane } from './pane.ts';

@@ -1,6 +1,7 @@
 /** The last row of the pager: where one is, and the keys that help now. */
-import { cells, clip, splitAt } from '../../tutor/line.ts';
-import type { PagerOffer, PagerView } from '../../tutor/pager/pager-view.ts';
+
+import type { PagerOffer, PagerView } from '../../tutor/prompt/pager/pager-view.ts';
+import { cells, clip, splitAt } from '../../words/line.ts';
 import { joined, type Row, rowsFrom } from '../rows.ts';
 import type { Theme } from '../theme.ts';
 

@@ -1,8 +1,8 @@
 /** Draws the palette: its input line and the matches. */
 
-import type { InputLine } from '../../tutor/find.ts';
-import { paletteRows } from '../../tutor/input/palette.ts';
-import { ends, firstAround } from '../../tutor/line.ts';
+import { paletteRows } from '../../tutor/app/input/palette.ts';
+import type { InputLine } from '../../tutor/prompt/find.ts';
+import { ends, firstAround } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { withCursor } from '../work/output.ts';
 import { inside, type PaneView } from './pane.ts';

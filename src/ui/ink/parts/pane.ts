@@ -1,5 +1,5 @@
 /** Draws a box with a title around lines. */
-import { block, cells, clip } from '../../tutor/line.ts';
+import { block, cells, clip } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 
 export interface PaneSize {

@@ -2,10 +2,10 @@
 
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
 import type { Preview, PreviewedStep } from '../../../lessons/texts/preview.ts';
-import { block, neutraliseLine, toWidth, wrap } from '../../tutor/line.ts';
-import { composeMarkdown } from '../../tutor/medium/markdown-lines.ts';
-import { firstLineOf } from '../../tutor/shell/long-commands.ts';
-import type { TutorState } from '../../tutor/state.ts';
+import type { TutorState } from '../../tutor/app/state.ts';
+import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
+import { block, neutraliseLine, toWidth, wrap } from '../../words/line.ts';
+import { composeMarkdown } from '../../words/markdown-lines.ts';
 import { sceneSize } from '../scene/sheet.ts';
 import type { Theme } from '../theme.ts';
 import { isSideBySide, layoutOf, type ScreenSize } from '../work/layout.ts';

@@ -1,9 +1,9 @@
 /** What the rule below a scene says about it: the thing that moves in a replay's step, or else the controls for the mouse. */
-import type { Move } from '../../tutor/close-ups/frame.ts';
-import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../tutor/controls/control.ts';
-import { offeredControls } from '../../tutor/controls/offered.ts';
-import { controlWords } from '../../tutor/controls/words.ts';
-import { cells, neutraliseLine } from '../../tutor/line.ts';
+import type { Move } from '../../pictures/close-ups/frame.ts';
+import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../pictures/controls/control.ts';
+import { controlWords } from '../../pictures/controls/words.ts';
+import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
+import { cells, neutraliseLine } from '../../words/line.ts';
 import { button, joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';

@@ -1,11 +1,11 @@
 /** Draws the timeline with its marks, the selected moment and the events around it. */
 
-import type { MarkKind } from '../../tutor/cluster/mark-kind.ts';
-import type { Span } from '../../tutor/commands/timeline.ts';
-import { formatTime } from '../../tutor/format-time.ts';
-import { clip, neutralise, neutraliseLine, toWidth } from '../../tutor/line.ts';
-import type { Text } from '../../tutor/text/en.ts';
-import type { DifferenceView, MarkView } from '../../tutor/view.ts';
+import type { MarkKind } from '../../cluster/mark-kind.ts';
+import type { Span } from '../../tutor/app/commands/timeline.ts';
+import type { Text } from '../../tutor/app/text/words-en.ts';
+import type { DifferenceView, MarkView } from '../../tutor/app/view.ts';
+import { formatTime } from '../../words/format-time.ts';
+import { clip, neutralise, neutraliseLine, toWidth } from '../../words/line.ts';
 import type { Style, Theme } from '../theme.ts';
 
 /** Symbols of the marks; if two share a cell, the later one in this list wins. */

@@ -1,9 +1,9 @@
 /** Draws the trace: messages between components, newest at the bottom. */
 
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
-import { type TraceWords, traceWords } from '../../tutor/cluster/trace-words.ts';
-import { cells, wrap } from '../../tutor/line.ts';
-import type { Text } from '../../tutor/text/en.ts';
+import { type TraceWords, traceWords } from '../../cluster/describe-trace.ts';
+import type { Text } from '../../tutor/app/text/words-en.ts';
+import { cells, wrap } from '../../words/line.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
 import type { Theme } from '../theme.ts';
 

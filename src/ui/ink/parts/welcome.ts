@@ -1,8 +1,9 @@
 /** Lays out the first screen: a website on a living cluster, the key that breaks it, and the entries. */
-import { demoKeyOf } from '../../tutor/demo/demo-key.ts';
-import { demoSpeed } from '../../tutor/demo/demo-world.ts';
-import { cells, neutralise, wrap } from '../../tutor/line.ts';
-import { rowsInSight } from '../../tutor/lists/list.ts';
+
+import { rowsInSight } from '../../tutor/modes/home/lists/list.ts';
+import { demoKeyOf } from '../../tutor/modes/home/website/website-key.ts';
+import { demoSpeed } from '../../tutor/modes/home/website/website-world.ts';
+import { cells, neutralise, wrap } from '../../words/line.ts';
 import { drawOutline } from '../panorama/draw-outline.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';

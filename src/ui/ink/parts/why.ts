@@ -1,7 +1,8 @@
 /** Draws the sentences that lead from a symptom to its cause. */
-import { formatTime } from '../../tutor/format-time.ts';
-import { toWidth, wrap } from '../../tutor/line.ts';
-import type { WhyLineView } from '../../tutor/view.ts';
+
+import type { WhyLineView } from '../../tutor/app/view.ts';
+import { formatTime } from '../../words/format-time.ts';
+import { toWidth, wrap } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
 /** @returns the lines of each sentence */

@@ -1,6 +1,7 @@
 /** Paints the help and the glossary in two columns. */
-import { cells, toWidth, wrap } from '../../tutor/line.ts';
-import { referenceOf } from '../../tutor/views/reference.ts';
+
+import { referenceOf } from '../../tutor/app/views/reference.ts';
+import { cells, toWidth, wrap } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { healthStyle } from '../theme.ts';
 import { inside, type PaneView } from './pane.ts';

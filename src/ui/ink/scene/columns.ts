@@ -1,8 +1,8 @@
 /** The columns of a path: the visitor, and each tier with its pill and its box. */
 import { STRIP_SIGNS } from '../../../lessons/texts/strip-block.ts';
-import type { Note, PathScene, Pill, Pods, Tier, Visitor, Workload } from '../../tutor/scene/scene.ts';
-import { placesOfTier } from '../../tutor/scene/scene.ts';
-import { podSigns, toneSigns } from '../../tutor/scene/signs.ts';
+import type { Note, PathScene, Pill, Pods, Tier, Visitor, Workload } from '../../pictures/scene/scene.ts';
+import { placesOfTier } from '../../pictures/scene/scene.ts';
+import { podSigns, toneSigns } from '../../pictures/scene/signs.ts';
 import { boxOf, jointOf, type Look, lookOf, nameOf, pillOf, signsOf, toneStyles } from './shapes.ts';
 import { type Phrase, separated, span, widthOf } from './sheet.ts';
 

@@ -1,8 +1,14 @@
 /** Lays out the machines: kubectl, the API server and etcd at the top, and below them the boxes that hang on the API server. */
 
-import { machineWordsIn } from '../../tutor/scene/machines/words.ts';
-import { type Component, isTrouble, type MachinesScene, type NodePlace, type Note } from '../../tutor/scene/scene.ts';
-import { toneSigns } from '../../tutor/scene/signs.ts';
+import { machineWordsIn } from '../../pictures/scene/machines/words.ts';
+import {
+  type Component,
+  isTrouble,
+  type MachinesScene,
+  type NodePlace,
+  type Note,
+} from '../../pictures/scene/scene.ts';
+import { toneSigns } from '../../pictures/scene/signs.ts';
 import { stripOf } from './columns.ts';
 import { withNotes } from './notes.ts';
 import { boxOf, figuresOf, jointOf, lookOf, nameOf, pillOf, signsOf, toneStyles, wireOf } from './shapes.ts';

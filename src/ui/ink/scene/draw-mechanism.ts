@@ -1,8 +1,9 @@
 /** Draws a close-up or a statechart, and below it its caption. */
-import { glyphs } from '../../tutor/health.ts';
-import { cells, neutralise, wrap } from '../../tutor/line.ts';
-import { headlineOf, type MechanismScene } from '../../tutor/scene/scene.ts';
-import { sceneWordsIn } from '../../tutor/scene/spoken-words.ts';
+
+import { headlineOf, type MechanismScene } from '../../pictures/scene/scene.ts';
+import { sceneWordsIn } from '../../pictures/scene/spoken-words.ts';
+import { glyphs } from '../../words/health.ts';
+import { cells, neutralise, wrap } from '../../words/line.ts';
 import { drawChart } from '../charts/draw-chart.ts';
 import { closeUpInScene } from '../close-ups/in-scene/close-up-in-scene.ts';
 import type { PaneSize } from '../parts/pane.ts';

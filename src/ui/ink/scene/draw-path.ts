@@ -1,6 +1,7 @@
 /** Lays out the paths of a scene from left to right. Of a path that is too long, it shows the tiers around the trouble. */
-import { cells } from '../../tutor/line.ts';
-import { isTrouble, type Path, type PathScene, placesOfTier, type Tier } from '../../tutor/scene/scene.ts';
+
+import { isTrouble, type Path, type PathScene, placesOfTier, type Tier } from '../../pictures/scene/scene.ts';
+import { cells } from '../../words/line.ts';
 import { type Column, tierColumn, visitorColumn } from './columns.ts';
 import { type Drawing, withNotes } from './notes.ts';
 import { pathInRow } from './one-row.ts';

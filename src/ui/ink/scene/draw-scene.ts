@@ -1,5 +1,5 @@
 /** Draws a scene in characters, whole or in one row. */
-import type { Scene } from '../../tutor/scene/scene.ts';
+import type { Scene } from '../../pictures/scene/scene.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import type { Row } from '../rows.ts';
 import type { Theme } from '../theme.ts';

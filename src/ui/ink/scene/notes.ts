@@ -1,8 +1,9 @@
 /** Places the notes of a scene: below their place if there is room, else with its name wherever they fit. A note that fits nowhere is dropped. */
-import { cells, wrap } from '../../tutor/line.ts';
-import { type Note, placesOf, type Scene } from '../../tutor/scene/scene.ts';
-import { signOfNote } from '../../tutor/scene/signs.ts';
-import { sceneWordsIn } from '../../tutor/scene/spoken-words.ts';
+
+import { type Note, placesOf, type Scene } from '../../pictures/scene/scene.ts';
+import { signOfNote } from '../../pictures/scene/signs.ts';
+import { sceneWordsIn } from '../../pictures/scene/spoken-words.ts';
+import { cells, wrap } from '../../words/line.ts';
 import { shortName, toneStyles } from './shapes.ts';
 import { type Cell, type Phrase, type Sheet, sceneSize, span, widthOf } from './sheet.ts';
 

@@ -10,9 +10,9 @@ import {
   type Scene,
   type Tier,
   type Visitor,
-} from '../../tutor/scene/scene.ts';
-import { podSigns, toneSigns } from '../../tutor/scene/signs.ts';
-import { sceneWordsIn } from '../../tutor/scene/spoken-words.ts';
+} from '../../pictures/scene/scene.ts';
+import { podSigns, toneSigns } from '../../pictures/scene/signs.ts';
+import { sceneWordsIn } from '../../pictures/scene/spoken-words.ts';
 import { stripOf } from './columns.ts';
 import { formerCause, isMoment, nameAt, phraseOfNote } from './notes.ts';
 import { figuresOf, lookOf, nameOf, signsOf, toneStyles, wireOf } from './shapes.ts';

@@ -1,7 +1,7 @@
 /** The shapes that both scenes share: names, pods, pills, boxes and wires. */
-import type { Load } from '../../tutor/close-ups/scheduler/data.ts';
-import { isTrouble, type Note, type Place, type Pods, type Tier, type Tone } from '../../tutor/scene/scene.ts';
-import { podSigns, toneSigns } from '../../tutor/scene/signs.ts';
+import type { Load } from '../../pictures/close-ups/scheduler/data.ts';
+import { isTrouble, type Note, type Place, type Pods, type Tier, type Tone } from '../../pictures/scene/scene.ts';
+import { podSigns, toneSigns } from '../../pictures/scene/signs.ts';
 import type { Style } from '../theme.ts';
 import { type Phrase, separated, span, widthOf } from './sheet.ts';
 

@@ -1,5 +1,5 @@
 /** The six rows of a scene, on which whole phrases are placed. Nothing is ever cut or overwritten. */
-import { cells, neutraliseLine } from '../../tutor/line.ts';
+import { cells, neutraliseLine } from '../../words/line.ts';
 import { joined, type Row } from '../rows.ts';
 import type { Style, Theme } from '../theme.ts';
 

@@ -1,5 +1,5 @@
 /** Chooses the tiers to show of a path that is too long. */
-import { isTrouble, type Note, type Path, placesOfTier } from '../../tutor/scene/scene.ts';
+import { isTrouble, type Note, type Path, placesOfTier } from '../../pictures/scene/scene.ts';
 
 /** @returns the index of the tier that matters most: that of the first note, else one that is in trouble, else the first */
 export function focusOfPath({ tiers }: Path, notes: readonly Note[]): number {

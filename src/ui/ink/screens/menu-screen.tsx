@@ -1,7 +1,7 @@
 /** A menu of the sandbox, with a description of each row. */
 
-import { firstAround, toWidth } from '../../tutor/line.ts';
-import { type MenuRow, menuRows } from '../../tutor/menu.ts';
+import { type MenuRow, menuRows } from '../../tutor/modes/sandbox/menu.ts';
+import { firstAround, toWidth } from '../../words/line.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';

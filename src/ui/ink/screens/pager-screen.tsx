@@ -1,6 +1,6 @@
 /** The pager, on the whole screen. */
 import { Box } from 'ink';
-import { type PagerRow, pagerViewOf } from '../../tutor/pager/pager-view.ts';
+import { type PagerRow, pagerViewOf } from '../../tutor/prompt/pager/pager-view.ts';
 import { Line, Lines } from '../components/lines.tsx';
 import { useTutor } from '../hooks/use-model.ts';
 import { pagerStatusRow } from '../parts/pager-status.ts';

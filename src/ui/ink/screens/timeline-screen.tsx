@@ -1,7 +1,7 @@
 /** The timeline screen: the cluster at the selected moment, with the timeline below. */
-import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
-import { shownSpan } from '../../tutor/commands/timeline.ts';
-import { formatTime } from '../../tutor/format-time.ts';
+import { clusterRemark } from '../../cluster/cluster-map.ts';
+import { shownSpan } from '../../tutor/app/commands/timeline.ts';
+import { formatTime } from '../../words/format-time.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';

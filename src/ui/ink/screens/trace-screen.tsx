@@ -1,5 +1,5 @@
 /** The messages between the components of the cluster, at the current scroll position. */
-import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
+import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';

@@ -1,5 +1,5 @@
 /** The `why` screen: explains each symptom by its causes. */
-import { firstAround, toWidth } from '../../tutor/line.ts';
+import { firstAround, toWidth } from '../../words/line.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';

@@ -1,7 +1,7 @@
 /** The X-ray of a part, a node or an object, above the prompt. */
 
 import { Box } from 'ink';
-import { cells, neutralise } from '../../tutor/line.ts';
+import { cells, neutralise } from '../../words/line.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Lines, textsOf } from '../components/lines.tsx';

@@ -2,8 +2,8 @@
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { neutralise } from '../../tutor/line.ts';
-import { composeTokens } from '../../tutor/medium/markdown-lines.ts';
+import { neutralise } from '../../words/line.ts';
+import { composeTokens } from '../../words/markdown-lines.ts';
 import type { Theme } from '../theme.ts';
 import type { Room } from './scenery.ts';
 import { tableLines } from './table.ts';

@@ -1,8 +1,8 @@
 /** The first and the last rows of the stage. */
-import { filterTarget } from '../../tutor/filtered-model.ts';
-import { cells, clip, neutralise, toWidth, withoutColours } from '../../tutor/line.ts';
-import { inlineLines } from '../../tutor/medium/markdown-lines.ts';
-import { type StageView, stageViewOf } from '../../tutor/present/stage-view.ts';
+import { filterTarget } from '../../tutor/app/filtered-model.ts';
+import { type StageView, stageViewOf } from '../../tutor/modes/talk/stage-view.ts';
+import { cells, clip, neutralise, toWidth, withoutColours } from '../../words/line.ts';
+import { inlineLines } from '../../words/markdown-lines.ts';
 import { footerRow } from '../parts/footer.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';

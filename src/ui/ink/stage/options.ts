@@ -1,7 +1,8 @@
 /** Draws the options of a vote with the room's bars, as large as the screen allows. */
-import { cells, toWidth, withoutColours } from '../../tutor/line.ts';
-import { inlineLines } from '../../tutor/medium/markdown-lines.ts';
-import type { StageOption, StageVerdict } from '../../tutor/present/stage-view.ts';
+
+import type { StageOption, StageVerdict } from '../../tutor/modes/talk/stage-view.ts';
+import { cells, toWidth, withoutColours } from '../../words/line.ts';
+import { inlineLines } from '../../words/markdown-lines.ts';
 import { bigLetters, lowLetters } from '../parts/big-letters.ts';
 import type { Style, Theme } from '../theme.ts';
 import { blank, type Room } from './scenery.ts';

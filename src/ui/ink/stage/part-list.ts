@@ -1,6 +1,7 @@
 /** Draws the parts of a talk, to jump to one. */
-import { firstAround, neutralise, toWidth } from '../../tutor/line.ts';
-import type { StageBody } from '../../tutor/present/stage-view.ts';
+
+import type { StageBody } from '../../tutor/modes/talk/stage-view.ts';
+import { firstAround, neutralise, toWidth } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 import type { Room } from './scenery.ts';
 

@@ -1,9 +1,9 @@
 /** What the stage draws below the headline: the panorama, a close-up or the scene; or only the visitor's strip, above something that needs the screen. */
 
-import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
-import { cells, neutralise, wrap } from '../../tutor/line.ts';
-import { sceneryOf } from '../../tutor/present/scenery.ts';
-import { replayFillsStage } from '../../tutor/present/stage-view.ts';
+import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
+import { sceneryOf } from '../../tutor/modes/talk/scenery.ts';
+import { replayFillsStage } from '../../tutor/modes/talk/stage-view.ts';
+import { cells, neutralise, wrap } from '../../words/line.ts';
 import { drawChart } from '../charts/draw-chart.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { drawStrip } from '../panorama/draw-requests.ts';

@@ -1,13 +1,13 @@
 /** Draws a command and its output on the stage. The output comes first, then the caption; the scene has the rest. */
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import { isTyping } from '../../tutor/input/key-context.ts';
-import { clip, withoutColours } from '../../tutor/line.ts';
-import { sceneryOf } from '../../tutor/present/scenery.ts';
-import { isLiveOutput, stageLinesOf } from '../../tutor/present/stage-output.ts';
-import { replayFillsStage } from '../../tutor/present/stage-view.ts';
-import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
-import type { ViewModel } from '../../tutor/view-model.ts';
+import { isTyping } from '../../tutor/app/input/key-context.ts';
+import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { sceneryOf } from '../../tutor/modes/talk/scenery.ts';
+import { isLiveOutput, stageLinesOf } from '../../tutor/modes/talk/stage-output.ts';
+import { replayFillsStage } from '../../tutor/modes/talk/stage-view.ts';
+import { createScrollback, type Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
+import { clip, withoutColours } from '../../words/line.ts';
 import { menuRows } from '../parts/completion-menu.ts';
 import { sceneLabel } from '../parts/scene-label.ts';
 import type { Row } from '../rows.ts';

@@ -1,7 +1,7 @@
 /** Draws a table that has the stage to itself. Cells wrap, and are never cut. */
 import type { Tokens } from 'marked';
-import { cells, toWidth, withoutColours } from '../../tutor/line.ts';
-import { inlineLines } from '../../tutor/medium/markdown-lines.ts';
+import { cells, toWidth, withoutColours } from '../../words/line.ts';
+import { inlineLines } from '../../words/markdown-lines.ts';
 import type { Theme } from '../theme.ts';
 import type { Room } from './scenery.ts';
 

@@ -1,7 +1,8 @@
 /** Draws a title slide: the heading in large letters, the text and the speaker, centred. */
-import { cells, neutralise, withoutColours, wrap } from '../../tutor/line.ts';
-import { composeMarkdown, inlineLines } from '../../tutor/medium/markdown-lines.ts';
-import type { StageBody } from '../../tutor/present/stage-view.ts';
+
+import type { StageBody } from '../../tutor/modes/talk/stage-view.ts';
+import { cells, neutralise, withoutColours, wrap } from '../../words/line.ts';
+import { composeMarkdown, inlineLines } from '../../words/markdown-lines.ts';
 import { titleLetters } from '../parts/big-letters.ts';
 import type { Theme } from '../theme.ts';
 import type { Room } from './scenery.ts';

@@ -1,8 +1,8 @@
 /** Draws the built-in editor: a title row, the text with kubectl's errors below their lines, and the keys at the foot. */
 import type { Language } from '../../../sim/lib/language.ts';
-import { block, cells, clip, ends, splitAt, wrap } from '../../tutor/line.ts';
-import { isModified, lineOf, lineStart, type TextDocument, topFor } from '../../tutor/text-editor/document.ts';
-import { aboutSaving, editorWords } from '../../tutor/text-editor/words.ts';
+import { isModified, lineOf, lineStart, type TextDocument, topFor } from '../../tutor/prompt/text-editor/document.ts';
+import { aboutSaving, editorWords } from '../../tutor/prompt/text-editor/words.ts';
+import { block, cells, clip, ends, splitAt, wrap } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 import { drawLine, visible, visibleGlyphs } from './draw-line.ts';
 

@@ -1,6 +1,7 @@
 /** One line of the built-in editor: colours, the cursor, and sideways scrolling. */
-import { cells, neutralise } from '../../tutor/line.ts';
-import { splitYamlLine } from '../../tutor/text-editor/yaml-lines.ts';
+
+import { splitYamlLine } from '../../tutor/prompt/text-editor/yaml-lines.ts';
+import { cells, neutralise } from '../../words/line.ts';
 import type { Style, Theme } from '../theme.ts';
 
 /** A character with its combining marks, as it is shown. */

@@ -1,8 +1,8 @@
 /** Folds the open page around its task. It loses its empty rows first, and then whole paragraphs, items and lines of code. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { withoutColours } from '../../tutor/line.ts';
-import { hasOpenTask, isLastPage } from '../../tutor/step.ts';
+import { hasOpenTask, isLastPage } from '../../tutor/modes/lesson/step.ts';
+import { withoutColours } from '../../words/line.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { markedPage } from './marked-page.ts';

@@ -1,6 +1,7 @@
 /** The first row of the working screen: the title at the left, and the place in the lesson and `help` at the right. */
-import { cells, clip, neutralise } from '../../tutor/line.ts';
-import { type HeaderItem, headerOf } from '../../tutor/views/header.ts';
+
+import { type HeaderItem, headerOf } from '../../tutor/app/views/header.ts';
+import { cells, clip, neutralise } from '../../words/line.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
 import { joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';

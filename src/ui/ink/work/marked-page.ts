@@ -1,9 +1,9 @@
 /** The open page with its marks: a sign before each command of the step, and a line under each new term. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { findTerm, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
-import { cells, splitAt, withoutColours } from '../../tutor/line.ts';
-import { dueCommand } from '../../tutor/step.ts';
+import { dueCommand } from '../../tutor/modes/lesson/step.ts';
+import { findTerm, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
+import { cells, splitAt, withoutColours } from '../../words/line.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';

@@ -1,8 +1,8 @@
 /** The output of the working screen, below a rule that says what is out of sight. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { cells } from '../../tutor/line.ts';
-import { createScrollback, type Note, type Scrollback } from '../../tutor/shell/scrollback.ts';
+import { createScrollback, type Note, type Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
+import { cells } from '../../words/line.ts';
 import { menuRows } from '../parts/completion-menu.ts';
 import { sceneLabel } from '../parts/scene-label.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';

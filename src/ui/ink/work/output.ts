@@ -1,12 +1,12 @@
 /** Draws the shell's output with the tutor's notes, and the prompt. */
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import { neutralise, withoutColours, wrap } from '../../tutor/line.ts';
-import { holds } from '../../tutor/matching.ts';
-import { type Editor, searchResult } from '../../tutor/shell/line-editor.ts';
-import { shellLine } from '../../tutor/shell/long-commands.ts';
-import type { Note, Scrollback } from '../../tutor/shell/scrollback.ts';
-import type { TerminalState } from '../../tutor/shell/shell-pane.ts';
+import { type Editor, searchResult } from '../../tutor/prompt/shell/line-editor.ts';
+import { shellLine } from '../../tutor/prompt/shell/long-commands.ts';
+import type { Note, Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
+import type { TerminalState } from '../../tutor/prompt/shell/shell-pane.ts';
+import { neutralise, withoutColours, wrap } from '../../words/line.ts';
+import { holds } from '../../words/matching.ts';
 import { breakAnywhere, fitLines, outputRows } from '../parts/wide-output.ts';
 import { joined, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';

@@ -1,5 +1,5 @@
 /** The horizontal lines above and below the output, which also carry short notices. */
-import { cells, clip } from '../../tutor/line.ts';
+import { cells, clip } from '../../words/line.ts';
 import { joined, type Row } from '../rows.ts';
 import type { Theme } from '../theme.ts';
 

@@ -1,10 +1,10 @@
 /** The scene of the working screen, in its two sizes. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
-import { cells } from '../../tutor/line.ts';
-import { drawnTrialOf, panoramaOfProject } from '../../tutor/present/scenery.ts';
-import { isMechanism, type Scene } from '../../tutor/scene/scene.ts';
+import { isMechanism, type Scene } from '../../pictures/scene/scene.ts';
+import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
+import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/scenery.ts';
+import { cells } from '../../words/line.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { composeTrace } from '../parts/trace.ts';

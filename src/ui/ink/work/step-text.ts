@@ -1,8 +1,8 @@
 /** The text of a step or of an exam's task, in pages that leave room for the scene, some output and what to do now. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { goalSigns, markdownOf } from '../../tutor/lessons/step-markdown.ts';
-import { cells, neutraliseLine, wrap } from '../../tutor/line.ts';
+import { goalSigns, markdownOf } from '../../tutor/modes/lesson/step-markdown.ts';
+import { cells, neutraliseLine, wrap } from '../../words/line.ts';
 import { button, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';

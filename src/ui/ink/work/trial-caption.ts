@@ -1,6 +1,7 @@
 /** The row above the scene that says that it shows a trial. */
-import { cells, clip } from '../../tutor/line.ts';
-import { drawnTrialOf } from '../../tutor/present/scenery.ts';
+
+import { drawnTrialOf } from '../../tutor/modes/talk/scenery.ts';
+import { cells, clip } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
 const styles = { running: 'bold', passed: 'good', failed: 'bad' } as const;

@@ -1,7 +1,7 @@
 /** The rows below the scene of a trial that list what the learner's program asks the API server. */
 import type { LoggedRequest } from '../../../shell/laptop/background/logged-request.ts';
-import { cells, clip } from '../../tutor/line.ts';
-import { drawnTrialOf } from '../../tutor/present/scenery.ts';
+import { drawnTrialOf } from '../../tutor/modes/talk/scenery.ts';
+import { cells, clip } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
 /** The header, the scene with its caption, some output, what to do, and the prompt. */

@@ -1,6 +1,7 @@
 /** The tutor's words that the working screen offers at the end of a row. A click on one does what typing it does. */
-import { decliningWordOf, projectWordsOf } from '../../tutor/project/to-do.ts';
-import { nameOf, type WordCommand } from '../../tutor/words.ts';
+
+import { nameOf, type WordCommand } from '../../tutor/core/tutor-words.ts';
+import { decliningWordOf, projectWordsOf } from '../../tutor/modes/project/to-do.ts';
 import { button, joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 

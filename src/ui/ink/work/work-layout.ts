@@ -1,11 +1,11 @@
 /** Measures the parts of the working screen, and lays them out. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { isTyping, screenContextOf } from '../../tutor/input/key-context.ts';
-import { withoutColours } from '../../tutor/line.ts';
-import { drawnTrialOf } from '../../tutor/present/scenery.ts';
-import { latestOutputOf } from '../../tutor/shell/folding.ts';
-import type { Note } from '../../tutor/shell/scrollback.ts';
+import { isTyping, screenContextOf } from '../../tutor/app/input/key-context.ts';
+import { drawnTrialOf } from '../../tutor/modes/talk/scenery.ts';
+import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
+import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
+import { withoutColours } from '../../words/line.ts';
 import { footerRow } from '../parts/footer.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';

@@ -1,9 +1,9 @@
 /** Statecharts as blocks of the page. */
-import type { Chart, Graph } from '../../tutor/charts/chart.ts';
-import { chartsOfTab } from '../../tutor/charts/chart-of.ts';
-import { describeChart } from '../../tutor/charts/describe-chart.ts';
-import { asidesOf } from '../../tutor/charts/headline.ts';
-import type { MachineTab } from '../../tutor/xray/machine.ts';
+import type { Chart, Graph } from '../../pictures/charts/chart.ts';
+import { chartsOfTab } from '../../pictures/charts/chart-of.ts';
+import { describeChart } from '../../pictures/charts/describe-chart.ts';
+import { asidesOf } from '../../pictures/charts/headline.ts';
+import type { MachineTab } from '../../pictures/xray/machine.ts';
 import type { Block } from '../frame/frame.ts';
 import { type PageModel, widePixels } from '../frame/parts.ts';
 import { columnLayout } from './column-layout.ts';

@@ -1,7 +1,7 @@
 /** Lays states out from top to bottom, with their tokens beside them. It suits a phone, and any number of arrows. */
-import { isLit, tokensIn } from '../../tutor/charts/chart.ts';
-import { columnOf } from '../../tutor/charts/column.ts';
-import { wrap } from '../../tutor/line.ts';
+import { isLit, tokensIn } from '../../pictures/charts/chart.ts';
+import { columnOf } from '../../pictures/charts/column.ts';
+import { wrap } from '../../words/line.ts';
 import {
   type ArrowShape,
   arrowPath,

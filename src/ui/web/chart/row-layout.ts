@@ -1,6 +1,6 @@
 /** Lays states out side by side, with their tokens inside. Arrows that do not lead to the next state pass below. */
-import { isLit, isStraight, lanesOf, tokensIn } from '../../tutor/charts/chart.ts';
-import { wrap } from '../../tutor/line.ts';
+import { isLit, isStraight, lanesOf, tokensIn } from '../../pictures/charts/chart.ts';
+import { wrap } from '../../words/line.ts';
 import {
   type ArrowShape,
   arrowPath,

@@ -1,8 +1,8 @@
 /** A statechart as shapes, in CSS pixels, and what both layouts share. */
-import { type Chart, healthOf, type Token, tokensIn } from '../../tutor/charts/chart.ts';
-import type { Statement } from '../../tutor/close-ups/frame.ts';
-import type { Health } from '../../tutor/health.ts';
-import { neutralise } from '../../tutor/line.ts';
+import { type Chart, healthOf, type Token, tokensIn } from '../../pictures/charts/chart.ts';
+import type { Statement } from '../../pictures/close-ups/frame.ts';
+import type { Health } from '../../words/health.ts';
+import { neutralise } from '../../words/line.ts';
 
 export type Drawn = Pick<Chart, 'actor' | 'arrows' | 'lit' | 'states' | 'tokens'>;
 export type Point = readonly [x: number, y: number];

@@ -1,5 +1,5 @@
 /** Draws a statechart. A token glides to its new place, because its element stays and only its transform changes. */
-import { glyphs } from '../../tutor/health.ts';
+import { glyphs } from '../../words/health.ts';
 import { type ArrowShape, type ChartBlock, lineHeight, nameHeight, tokenHeight } from './shapes.ts';
 
 export function ChartView({ block }: { readonly block: ChartBlock }) {

@@ -5,7 +5,7 @@ import {
   markSigns,
   type RequestRow,
   userGate,
-} from '../../tutor/close-ups/api-server/data.ts';
+} from '../../pictures/close-ups/api-server/data.ts';
 import { ControlsAt, ControlView, useControls } from '../view/picture-controls.tsx';
 import { Sign, variables } from './shapes.tsx';
 

@@ -1,8 +1,8 @@
 /** The close-ups, as blocks of the X-ray. */
-import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
-import type { PictureControl } from '../../tutor/controls/control.ts';
-import type { Text } from '../../tutor/text/en.ts';
-import type { TabView } from '../../tutor/xray/inspection.ts';
+import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
+import type { PictureControl } from '../../pictures/controls/control.ts';
+import type { TabView } from '../../pictures/xray/inspection.ts';
+import type { Text } from '../../tutor/app/text/words-en.ts';
 import type { SceneBlock } from '../scene/block.ts';
 
 export interface CloseUpBlock {

@@ -1,5 +1,5 @@
 /** Draws a controller's loop, the pods of each set, and its last actions. */
-import type { Cell, ControllerCloseUp, Loop } from '../../tutor/close-ups/controller/data.ts';
+import type { Cell, ControllerCloseUp, Loop } from '../../pictures/close-ups/controller/data.ts';
 import { ControlsAt, ControlView, useControls } from '../view/picture-controls.tsx';
 import { More, Pod, Sign } from './shapes.tsx';
 

@@ -5,8 +5,8 @@ import {
   committedColumns,
   marksOf,
   waitingColumn,
-} from '../../tutor/close-ups/etcd/columns.ts';
-import type { EntryState, EtcdCloseUp, Majority, Member, Revisions, Wire } from '../../tutor/close-ups/etcd/data.ts';
+} from '../../pictures/close-ups/etcd/columns.ts';
+import type { EntryState, EtcdCloseUp, Majority, Member, Revisions, Wire } from '../../pictures/close-ups/etcd/data.ts';
 import { ControlsAt } from '../view/picture-controls.tsx';
 import { Sign, signs, variables } from './shapes.tsx';
 

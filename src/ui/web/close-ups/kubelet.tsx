@@ -8,8 +8,8 @@ import {
   type Place,
   type PodRow,
   shownPods,
-} from '../../tutor/close-ups/kubelet/data.ts';
-import { buttonOf } from '../../tutor/controls/control.ts';
+} from '../../pictures/close-ups/kubelet/data.ts';
+import { buttonOf } from '../../pictures/controls/control.ts';
 import { ControlsAt, TouchButton, useControls } from '../view/picture-controls.tsx';
 import { Sign, signs } from './shapes.tsx';
 

@@ -1,6 +1,6 @@
 /** Draws the thing that travels in a step of a replay. It stops on its way, so that a still picture shows it too. */
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { Move } from '../../tutor/close-ups/frame.ts';
+import type { Move } from '../../pictures/close-ups/frame.ts';
 import { variables } from './shapes.tsx';
 
 interface Point {

@@ -14,7 +14,7 @@ import {
   placeKey,
   shownBranches,
   type Writer,
-} from '../../tutor/close-ups/packet/data.ts';
+} from '../../pictures/close-ups/packet/data.ts';
 import { ControlsAt, ControlView, useControls } from '../view/picture-controls.tsx';
 import { More, Opener, Sign, variables } from './shapes.tsx';
 

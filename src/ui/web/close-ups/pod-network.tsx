@@ -13,7 +13,7 @@ import {
   type PodNetworkCloseUp,
   type PodWay,
   type Wire,
-} from '../../tutor/close-ups/pod-network/data.ts';
+} from '../../pictures/close-ups/pod-network/data.ts';
 import { ControlsAt } from '../view/picture-controls.tsx';
 import { Opener, Sign } from './shapes.tsx';
 

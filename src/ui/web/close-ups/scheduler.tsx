@@ -1,6 +1,6 @@
 /** Draws the scheduler: nodes as containers, pods as blocks that fill them, and below them the decision about one pod. */
 import type { ReactNode } from 'react';
-import type { Load, PodBlock, SchedulerCloseUp } from '../../tutor/close-ups/scheduler/data.ts';
+import type { Load, PodBlock, SchedulerCloseUp } from '../../pictures/close-ups/scheduler/data.ts';
 import {
   decidersOf,
   listOf,
@@ -9,8 +9,8 @@ import {
   rowsOf,
   scaleOf,
   sizeOf,
-} from '../../tutor/close-ups/scheduler/rows.ts';
-import { glyphs } from '../../tutor/health.ts';
+} from '../../pictures/close-ups/scheduler/rows.ts';
+import { glyphs } from '../../words/health.ts';
 import { ControlsAt, ControlView, useControls } from '../view/picture-controls.tsx';
 import { More, Opener, variables } from './shapes.tsx';
 

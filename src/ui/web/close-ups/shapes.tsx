@@ -1,7 +1,7 @@
 /** The shapes that the close-ups share. */
 import type { CSSProperties, ReactNode } from 'react';
-import type { PodTile, Some } from '../../tutor/close-ups/frame.ts';
-import type { Health } from '../../tutor/health.ts';
+import type { PodTile, Some } from '../../pictures/close-ups/frame.ts';
+import type { Health } from '../../words/health.ts';
 import { Control } from '../view/controls.tsx';
 
 export const signs: Readonly<Record<Health, string>> = {

@@ -1,5 +1,5 @@
 /** Draws a close-up: its headline, its drawing, its notes and its links. */
-import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
+import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { TrialHeading } from '../scene/trial-heading.tsx';
 import { ControlsContext } from '../view/picture-controls.tsx';
 import { Scaled } from '../view/talk/fit.tsx';

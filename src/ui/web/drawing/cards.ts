@@ -1,5 +1,5 @@
 /** Lays out a visitor's requests, and chains of cards in rows. */
-import { isTrouble, type Outcome, type Requests, type Thing } from '../../tutor/panorama/panorama.ts';
+import { isTrouble, type Outcome, type Requests, type Thing } from '../../pictures/panorama/panorama.ts';
 import {
   arrowhead,
   bottomOf,

@@ -1,9 +1,9 @@
 /** Draws the panorama for SVG. */
 import type { Language } from '../../../sim/lib/language.ts';
-import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
-import type { Switch } from '../../tutor/controls/control.ts';
-import { describePanorama, describeRequests } from '../../tutor/panorama/describe-panorama.ts';
-import type { Panorama, Requests } from '../../tutor/panorama/panorama.ts';
+import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { Switch } from '../../pictures/controls/control.ts';
+import { describePanorama, describeRequests } from '../../pictures/panorama/describe-panorama.ts';
+import type { Panorama, Requests } from '../../pictures/panorama/panorama.ts';
 import { drawRequests } from './cards.ts';
 import type { Drawing, Shape } from './drawing.ts';
 import { drawWires, flightOfTrip, flightsOfMessages } from './flights.ts';

@@ -1,9 +1,9 @@
 /** A drawing as plain data, which one component turns into SVG. Text is fitted by the usual width of its letters, so that no browser is needed. */
 
-import type { Health } from '../../tutor/health.ts';
-import { glyphs } from '../../tutor/health.ts';
-import { clip, neutraliseLine } from '../../tutor/line.ts';
-import type { State } from '../../tutor/panorama/panorama.ts';
+import type { State } from '../../pictures/panorama/panorama.ts';
+import type { Health } from '../../words/health.ts';
+import { glyphs } from '../../words/health.ts';
+import { clip, neutraliseLine } from '../../words/line.ts';
 import type { PageAction } from '../frame/controls.ts';
 
 export interface Drawing {

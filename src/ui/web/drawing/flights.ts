@@ -1,7 +1,7 @@
 /** The wires from cards to pods, and what travels: real requests along these wires, and real messages between the components. */
-import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
-import { recentHops } from '../../tutor/panorama/messages.ts';
-import type { Panorama, Service, Trip } from '../../tutor/panorama/panorama.ts';
+import type { TrafficView } from '../../cluster/traffic-view.ts';
+import { recentHops } from '../../pictures/panorama/messages.ts';
+import type { Panorama, Service, Trip } from '../../pictures/panorama/panorama.ts';
 import { bottomOf, curveTo, type Flight, middleOf, type Point, pathOf, type Rectangle, topOf } from './drawing.ts';
 import type { Sketch } from './sketch.ts';
 

@@ -1,7 +1,8 @@
 /** The layout of the panorama for SVG. Its places depend only on its width, so nothing jumps when the cluster changes. */
-import type { Health } from '../../tutor/health.ts';
-import { isTrouble, type Panorama, type Thing } from '../../tutor/panorama/panorama.ts';
-import { stationsOf } from '../../tutor/panorama/places.ts';
+
+import { isTrouble, type Panorama, type Thing } from '../../pictures/panorama/panorama.ts';
+import { stationsOf } from '../../pictures/panorama/places.ts';
+import type { Health } from '../../words/health.ts';
 import { type Card, drawCards, drawRequests } from './cards.ts';
 import {
   arrowhead,

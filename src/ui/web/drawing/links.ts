@@ -1,7 +1,8 @@
 /** The faults of the network: a sign on each link, and their names below the panorama. */
-import { glyphs } from '../../tutor/health.ts';
-import type { Link, Panorama } from '../../tutor/panorama/panorama.ts';
-import { captionsOfLinks } from '../../tutor/panorama/places.ts';
+
+import type { Link, Panorama } from '../../pictures/panorama/panorama.ts';
+import { captionsOfLinks } from '../../pictures/panorama/places.ts';
+import { glyphs } from '../../words/health.ts';
 import { bottomOf, leftOf, lineHeight, middleOf, type Point, pathOf, stateWords } from './drawing.ts';
 import { centred, fontsOf } from './shapes.ts';
 import { plainShape, type Sketch } from './sketch.ts';

@@ -1,6 +1,7 @@
 /** The shapes of the panorama in SVG. A running component is solid, and an absent component is a dashed outline. */
-import { glyphs } from '../../tutor/health.ts';
-import { isTrouble, type PodLifecycle, type PodTile, type Thing } from '../../tutor/panorama/panorama.ts';
+
+import { isTrouble, type PodLifecycle, type PodTile, type Thing } from '../../pictures/panorama/panorama.ts';
+import { glyphs } from '../../words/health.ts';
 import { type Font, fitted, type Label, type Rectangle, type ShapeKind } from './drawing.ts';
 import { type Sketch, shapeOf, switchRoom, toggleOf } from './sketch.ts';
 

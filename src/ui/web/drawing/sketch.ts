@@ -1,8 +1,8 @@
 /** The panorama while it is being laid out from top to bottom. */
 import type { Language } from '../../../sim/lib/language.ts';
-import type { Switch } from '../../tutor/controls/control.ts';
-import { isTrouble, type Thing } from '../../tutor/panorama/panorama.ts';
-import { type Words, wordsIn } from '../../tutor/panorama/words.ts';
+import type { Switch } from '../../pictures/controls/control.ts';
+import { isTrouble, type Thing } from '../../pictures/panorama/panorama.ts';
+import { type Words, wordsIn } from '../../pictures/panorama/words.ts';
 import { xrayOf } from '../frame/parts.ts';
 import type { Label, Point, Rectangle, Shape, ShapeKind, Wire } from './drawing.ts';
 

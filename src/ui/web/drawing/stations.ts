@@ -1,7 +1,8 @@
 /** A component of the control plane in the panorama: a box with its copies, or with the pods that wait for it. */
-import { glyphs } from '../../tutor/health.ts';
-import { type Component, type Copy, isTrouble, type Link } from '../../tutor/panorama/panorama.ts';
-import type { Station } from '../../tutor/panorama/places.ts';
+
+import { type Component, type Copy, isTrouble, type Link } from '../../pictures/panorama/panorama.ts';
+import type { Station } from '../../pictures/panorama/places.ts';
+import { glyphs } from '../../words/health.ts';
 import { fitted, type Label, type Point, pathOf, type Rectangle, stateWords } from './drawing.ts';
 import { centred, drawPod, fontsOf, looksOf, tilesIn } from './shapes.ts';
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';

@@ -1,13 +1,13 @@
 /** The views of the scene, of the trace and of the causes of a problem. */
 
-import { line, table, tree } from '../../tutor/blocks/data-blocks.ts';
-import { type Content, dim, key, signed, strong } from '../../tutor/blocks/spans.ts';
-import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
-import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
-import { traceWords } from '../../tutor/cluster/trace-words.ts';
-import { formatTime } from '../../tutor/format-time.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import { paneText } from '../../tutor/text/pane.ts';
+import { clusterRemark } from '../../cluster/cluster-map.ts';
+import { traceWords } from '../../cluster/describe-trace.ts';
+import { paneText } from '../../pictures/xray/pane-words.ts';
+import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
+import { line, table, tree } from '../../words/data-blocks.ts';
+import { formatTime } from '../../words/format-time.ts';
+import { type Content, dim, key, signed, strong } from '../../words/spans.ts';
+import { pageText } from '../words/page-words.ts';
 import { sceneBlocks } from './figure.ts';
 import type { Block, Sheet } from './frame.ts';
 import { filterField, type PageModel } from './parts.ts';

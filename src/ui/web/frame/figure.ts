@@ -1,13 +1,13 @@
 /** The scene as blocks of the page. */
 
-import type { PictureControl } from '../../tutor/controls/control.ts';
-import { offeredControls } from '../../tutor/controls/offered.ts';
-import type { Panorama } from '../../tutor/panorama/panorama.ts';
-import { drawnTrialOf, panoramaOfProject } from '../../tutor/present/scenery.ts';
-import type { Drawings, TrialView } from '../../tutor/project/project-view.ts';
-import { describeScene } from '../../tutor/scene/describe-scene.ts';
-import type { Caption, CloseUpScene, MachinesScene, Note, Scene } from '../../tutor/scene/scene.ts';
-import { paneText } from '../../tutor/text/pane.ts';
+import type { PictureControl } from '../../pictures/controls/control.ts';
+import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import { describeScene } from '../../pictures/scene/describe-scene.ts';
+import type { Caption, CloseUpScene, MachinesScene, Note, Scene } from '../../pictures/scene/scene.ts';
+import { paneText } from '../../pictures/xray/pane-words.ts';
+import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
+import type { Drawings, TrialView } from '../../tutor/modes/project/project-view.ts';
+import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/scenery.ts';
 import { chartBlock } from '../chart/blocks.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';

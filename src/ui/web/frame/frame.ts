@@ -1,15 +1,15 @@
 /** All that the page shows, as plain data. The worker computes it from the tutor's actor, and the static pages are drawn from the same type. */
 
 import type { Language } from '../../../sim/lib/language.ts';
-import type { DataBlock } from '../../tutor/blocks/data-blocks.ts';
-import type { MarkKind } from '../../tutor/cluster/mark-kind.ts';
-import type { PictureControl } from '../../tutor/controls/control.ts';
-import type { PaneTab } from '../../tutor/input/action.ts';
-import type { PagerView } from '../../tutor/pager/pager-view.ts';
-import type { StageBody } from '../../tutor/present/stage-view.ts';
-import type { Note } from '../../tutor/shell/scrollback.ts';
-import type { GoalView } from '../../tutor/task-view.ts';
-import type { Header } from '../../tutor/views/header.ts';
+import type { MarkKind } from '../../cluster/mark-kind.ts';
+import type { PictureControl } from '../../pictures/controls/control.ts';
+import type { Header } from '../../tutor/app/views/header.ts';
+import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
+import type { StageBody } from '../../tutor/modes/talk/stage-view.ts';
+import type { PagerView } from '../../tutor/prompt/pager/pager-view.ts';
+import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
+import type { PaneTab } from '../../words/action.ts';
+import type { DataBlock } from '../../words/data-blocks.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';

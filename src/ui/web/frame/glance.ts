@@ -1,8 +1,8 @@
 /** A lesson in a low embed: its picture with the controls, and the last command. */
 import { isSlowly } from '../../../lessons/texts/slowly.ts';
-import { offeredControls } from '../../tutor/controls/offered.ts';
-import { withoutColours } from '../../tutor/line.ts';
-import { pageText } from '../../tutor/text/page.ts';
+import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
+import { withoutColours } from '../../words/line.ts';
+import { pageText } from '../words/page-words.ts';
 import type { Frame, Glance, OutputBlock } from './frame.ts';
 import type { PageModel } from './parts.ts';
 

@@ -1,14 +1,14 @@
 /** The first page. */
 
 import type { Language } from '../../../sim/lib/language.ts';
-import type { DemoView } from '../../tutor/demo/demo.ts';
-import { clip, withoutColours } from '../../tutor/line.ts';
-import { entriesOf } from '../../tutor/lists/entries.ts';
-import type { Learner } from '../../tutor/lists/row.ts';
-import { textFor } from '../../tutor/text/language.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import type { ClusterProvider } from '../../tutor/view.ts';
+import { textFor } from '../../tutor/app/text/text.ts';
+import type { ClusterProvider } from '../../tutor/app/view.ts';
+import { entriesOf } from '../../tutor/modes/home/lists/entries.ts';
+import type { Learner } from '../../tutor/modes/home/lists/row.ts';
+import type { DemoView } from '../../tutor/modes/home/website/website.ts';
+import { clip, withoutColours } from '../../words/line.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
+import { pageText } from '../words/page-words.ts';
 import type { Home } from './frame.ts';
 import { openerButton } from './opener.ts';
 import { linkRowOf } from './pages/list.ts';

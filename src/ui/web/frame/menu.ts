@@ -1,10 +1,10 @@
 /** The tutor's items in the page's menu. */
 
-import { capitalized } from '../../tutor/text/capitalized.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import { paneText } from '../../tutor/text/pane.ts';
-import type { Tutor } from '../../tutor/tutor.ts';
-import { type WordCommand, wordsOf } from '../../tutor/words.ts';
+import { paneText } from '../../pictures/xray/pane-words.ts';
+import type { Tutor } from '../../tutor/app/tutor.ts';
+import { type WordCommand, wordsOf } from '../../tutor/core/tutor-words.ts';
+import { capitalized } from '../../words/capitalized.ts';
+import { pageText } from '../words/page-words.ts';
 import type { Button } from './controls.ts';
 import { commandButton, type PageModel, wordButton } from './parts.ts';
 

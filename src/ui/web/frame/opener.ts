@@ -1,7 +1,7 @@
 /** The link from a component to the lesson that explains how it works. */
 import type { Language } from '../../../sim/lib/language.ts';
-import type { Learner } from '../../tutor/lists/row.ts';
-import { openerOf } from '../../tutor/scene/component-of.ts';
+import { openerOf } from '../../pictures/scene/component-of.ts';
+import type { Learner } from '../../tutor/modes/home/lists/row.ts';
 import { linkToLesson } from '../link.ts';
 import type { Button } from './controls.ts';
 

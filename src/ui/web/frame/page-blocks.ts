@@ -1,7 +1,6 @@
 /** The blocks that pages and menus are made of. */
 
-import type { ListRow } from '../../tutor/lists/row.ts';
-import type { Standing } from '../../tutor/view.ts';
+import type { Standing } from '../../tutor/app/view.ts';
 import type {
   EarlierScoresBlock,
   GradedBlock,
@@ -10,8 +9,9 @@ import type {
   ScoreBlock,
   TaskChip,
   TaskPart,
-} from '../../tutor/views/exam-blocks.ts';
-import type { SkillsView } from '../../tutor/views/skills.ts';
+} from '../../tutor/modes/exam/page-blocks.ts';
+import type { ListRow } from '../../tutor/modes/home/lists/row.ts';
+import type { SkillsView } from '../../tutor/modes/practice/skills/view.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
 import type { Button, Card, PageAction } from './controls.ts';
 import type { Rich } from './rich.ts';

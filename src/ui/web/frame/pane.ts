@@ -1,9 +1,9 @@
 /** The pane beside the shell. Its tabs are the tutor's overlays; without an overlay it shows the scene. */
 
-import { screenContextOf } from '../../tutor/input/key-context.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import { paneText } from '../../tutor/text/pane.ts';
-import { type ClusterOverlay, isClusterOverlay, type ViewModel } from '../../tutor/view-model.ts';
+import { paneText } from '../../pictures/xray/pane-words.ts';
+import { screenContextOf } from '../../tutor/app/input/key-context.ts';
+import { type ClusterOverlay, isClusterOverlay, type ViewModel } from '../../tutor/app/view-model.ts';
+import { pageText } from '../words/page-words.ts';
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
 import type { Clock, Pane, Sheet } from './frame.ts';
 import { keysIn } from './keys.ts';

@@ -5,8 +5,8 @@ import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-
 import { entriesOfCode, hasCommands } from '../../../lessons/texts/commands-in.ts';
 import { partsOfStrip, spokenStrip } from '../../../lessons/texts/strip-block.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
-import { decoded } from '../../tutor/medium/markdown-lines.ts';
-import { splitYamlLine } from '../../tutor/text-editor/yaml-lines.ts';
+import { splitYamlLine } from '../../tutor/prompt/text-editor/yaml-lines.ts';
+import { decoded } from '../../words/markdown-lines.ts';
 import { fileFor, meaningOf, type Use } from './code.ts';
 
 export type Rich = string | RichElement | { readonly command: string; readonly hasRun?: boolean };

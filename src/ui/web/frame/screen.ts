@@ -1,8 +1,8 @@
 /** Makes the frame for the state that the tutor's actor is in. */
 
-import { pagerViewOf } from '../../tutor/pager/pager-view.ts';
-import type { Tutor } from '../../tutor/tutor.ts';
-import { headerOf } from '../../tutor/views/header.ts';
+import type { Tutor } from '../../tutor/app/tutor.ts';
+import { headerOf } from '../../tutor/app/views/header.ts';
+import { pagerViewOf } from '../../tutor/prompt/pager/pager-view.ts';
 import { confirmButton } from './confirmation.ts';
 import { figureOf } from './figure.ts';
 import type { Frame, Home } from './frame.ts';

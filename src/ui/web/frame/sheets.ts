@@ -1,12 +1,12 @@
 /** The tutor's dialogs: search, help, glossary and menus. */
 
-import type { InputLine } from '../../tutor/find.ts';
-import { paletteRows } from '../../tutor/input/palette.ts';
-import { menuRows } from '../../tutor/menu.ts';
-import type { Window } from '../../tutor/state.ts';
-import { capitalized } from '../../tutor/text/capitalized.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import { referenceOf } from '../../tutor/views/reference.ts';
+import { paletteRows } from '../../tutor/app/input/palette.ts';
+import type { Window } from '../../tutor/app/state.ts';
+import { referenceOf } from '../../tutor/app/views/reference.ts';
+import { menuRows } from '../../tutor/modes/sandbox/menu.ts';
+import type { InputLine } from '../../tutor/prompt/find.ts';
+import { capitalized } from '../../words/capitalized.ts';
+import { pageText } from '../words/page-words.ts';
 import type { Card } from './controls.ts';
 import type { Sheet } from './frame.ts';
 import { pageKeymap } from './keys.ts';

@@ -2,17 +2,17 @@
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { canCompose } from '../../tutor/controls/compose.ts';
-import { filterTarget } from '../../tutor/filtered-model.ts';
-import { columnsOf, neutralise, withoutColours } from '../../tutor/line.ts';
-import { holds } from '../../tutor/matching.ts';
-import { stageLinesOf } from '../../tutor/present/stage-output.ts';
-import { withoutLastWord, withWord } from '../../tutor/shell/composing.ts';
-import { replaceWord, searchResult } from '../../tutor/shell/line-editor.ts';
-import { continuationAt } from '../../tutor/shell/long-commands.ts';
-import type { Note } from '../../tutor/shell/scrollback.ts';
-import type { ShellPane, TerminalState } from '../../tutor/shell/shell-pane.ts';
-import type { ViewModel } from '../../tutor/view-model.ts';
+import { filterTarget } from '../../tutor/app/filtered-model.ts';
+import { canCompose } from '../../tutor/app/input/compose.ts';
+import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { stageLinesOf } from '../../tutor/modes/talk/stage-output.ts';
+import { withoutLastWord, withWord } from '../../tutor/prompt/shell/composing.ts';
+import { replaceWord, searchResult } from '../../tutor/prompt/shell/line-editor.ts';
+import { continuationAt } from '../../tutor/prompt/shell/long-commands.ts';
+import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
+import type { ShellPane, TerminalState } from '../../tutor/prompt/shell/shell-pane.ts';
+import { columnsOf, neutralise, withoutColours } from '../../words/line.ts';
+import { holds } from '../../words/matching.ts';
 import type { Button } from './controls.ts';
 import type { OutputBlock, Prompt } from './frame.ts';
 import { filterField } from './parts.ts';

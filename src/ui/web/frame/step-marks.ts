@@ -1,5 +1,5 @@
 /** The marks in a step's text: a tick at each command that has run, and a line under each new term. */
-import { findTerm } from '../../tutor/lessons/step-markdown.ts';
+import { findTerm } from '../../tutor/modes/lesson/step-markdown.ts';
 import type { Rich } from './rich.ts';
 
 /** @param ran  indexes into `commands` */

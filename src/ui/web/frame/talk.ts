@@ -1,17 +1,17 @@
 /** The stage of a talk: on the projector, on a follower's phone, and the speaker's notes. */
 
 import type { Language } from '../../../sim/lib/language.ts';
-import type { PictureControl } from '../../tutor/controls/control.ts';
-import { offeredControls } from '../../tutor/controls/offered.ts';
-import type { Presentation } from '../../tutor/present/board.ts';
-import { notesClock } from '../../tutor/present/notes-clock.ts';
-import { type Scenery, sceneryOf } from '../../tutor/present/scenery.ts';
-import { isLiveOutput } from '../../tutor/present/stage-output.ts';
-import { type StageBody, type StageOption, stageViewOf } from '../../tutor/present/stage-view.ts';
-import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
-import { textFor } from '../../tutor/text/language.ts';
-import { pageText } from '../../tutor/text/page.ts';
+import type { PictureControl } from '../../pictures/controls/control.ts';
+import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
+import { textFor } from '../../tutor/app/text/text.ts';
+import type { Presentation } from '../../tutor/modes/talk/board.ts';
+import { notesClock } from '../../tutor/modes/talk/notes-clock.ts';
+import { type Scenery, sceneryOf } from '../../tutor/modes/talk/scenery.ts';
+import { isLiveOutput } from '../../tutor/modes/talk/stage-output.ts';
+import { type StageBody, type StageOption, stageViewOf } from '../../tutor/modes/talk/stage-view.ts';
+import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
 import { drawStrip } from '../drawing/draw-panorama.ts';
+import { pageText } from '../words/page-words.ts';
 import type { Button, PageAction } from './controls.ts';
 import { sceneBlocks, stageBlocks } from './figure.ts';
 import type { Block, Frame, Option, Sheet, Talk, Verdict } from './frame.ts';

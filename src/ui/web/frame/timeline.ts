@@ -1,15 +1,15 @@
 /** The timeline: a track with marks, and the cluster at the chosen moment or what has changed since. */
 
-import { type DataBlock, definitionList, disclosure, line, subtitle, table } from '../../tutor/blocks/data-blocks.ts';
-import { dim, key, strong } from '../../tutor/blocks/spans.ts';
-import type { MarkKind } from '../../tutor/cluster/mark-kind.ts';
-import { shownSpan } from '../../tutor/commands/timeline.ts';
-import { formatTime } from '../../tutor/format-time.ts';
-import { clip, neutraliseLine } from '../../tutor/line.ts';
-import { capitalized } from '../../tutor/text/capitalized.ts';
-import { paneText } from '../../tutor/text/pane.ts';
-import type { MarkView } from '../../tutor/view.ts';
-import { changeOf } from '../../tutor/xray/tabs/history.ts';
+import type { MarkKind } from '../../cluster/mark-kind.ts';
+import { paneText } from '../../pictures/xray/pane-words.ts';
+import { changeOf } from '../../pictures/xray/tabs/history.ts';
+import { shownSpan } from '../../tutor/app/commands/timeline.ts';
+import type { MarkView } from '../../tutor/app/view.ts';
+import { capitalized } from '../../words/capitalized.ts';
+import { type DataBlock, definitionList, disclosure, line, subtitle, table } from '../../words/data-blocks.ts';
+import { formatTime } from '../../words/format-time.ts';
+import { clip, neutraliseLine } from '../../words/line.ts';
+import { dim, key, strong } from '../../words/spans.ts';
 import { clusterFigure } from './cluster-sheets.ts';
 import type { Button } from './controls.ts';
 import type { Pin, Sheet, TrackBlock } from './frame.ts';

@@ -1,5 +1,5 @@
 /** The title of the browser's tab. A search engine may read it before or after the page's script has run, so both must agree for a lesson. */
-import { pageText } from '../../tutor/text/page.ts';
+import { pageText } from '../words/page-words.ts';
 import type { Frame } from './frame.ts';
 
 /** Most lessons have a playful title, so the subject and the word Kubernetes say what they are about. */

@@ -1,8 +1,11 @@
 /** The screen of a lesson, the sandbox and an exam's task: the text, and what to do now. */
 
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
-import { splitQuestion } from '../../tutor/lessons/sentences.ts';
-import { goalSigns, markdownOf, termsToExplain } from '../../tutor/lessons/step-markdown.ts';
+import type { LessonView } from '../../tutor/app/view.ts';
+import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
+import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
+import { goalSigns, markdownOf, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
+import type { QuestionView } from '../../tutor/modes/lesson/task-view.ts';
 import {
   isCommandInPrompt,
   nextActionOf,
@@ -10,16 +13,13 @@ import {
   statusOf,
   successOf,
   usualQuestion,
-} from '../../tutor/lessons/to-do.ts';
-import type { ProjectView } from '../../tutor/project/project-view.ts';
-import { asArgument, decliningWordOf, projectAdviceOf } from '../../tutor/project/to-do.ts';
-import { latestOutputOf } from '../../tutor/shell/folding.ts';
-import { firstLineOf } from '../../tutor/shell/long-commands.ts';
-import type { QuestionView } from '../../tutor/task-view.ts';
-import { capitalized } from '../../tutor/text/capitalized.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import type { LessonView } from '../../tutor/view.ts';
-import { shownAs, type WordCommand } from '../../tutor/words.ts';
+} from '../../tutor/modes/lesson/to-do.ts';
+import type { ProjectView } from '../../tutor/modes/project/project-view.ts';
+import { asArgument, decliningWordOf, projectAdviceOf } from '../../tutor/modes/project/to-do.ts';
+import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
+import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
+import { capitalized } from '../../words/capitalized.ts';
+import { pageText } from '../words/page-words.ts';
 import { confirmButton } from './confirmation.ts';
 import type { Button } from './controls.ts';
 import type { Goal, Option, Question, Verdict, Work } from './frame.ts';

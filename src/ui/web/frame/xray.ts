@@ -1,11 +1,11 @@
 /** The X-ray of a component, a node or an object. */
 
-import { line } from '../../tutor/blocks/data-blocks.ts';
-import { matching } from '../../tutor/blocks/filter.ts';
-import { dim } from '../../tutor/blocks/spans.ts';
-import { glyphs } from '../../tutor/health.ts';
-import type { TabView } from '../../tutor/xray/inspection.ts';
-import { type TabContent, tabContent } from '../../tutor/xray/tabs/tab-content.ts';
+import type { TabView } from '../../pictures/xray/inspection.ts';
+import { type TabContent, tabContent } from '../../pictures/xray/tabs/tab-content.ts';
+import { line } from '../../words/data-blocks.ts';
+import { matching } from '../../words/filter-blocks.ts';
+import { glyphs } from '../../words/health.ts';
+import { dim } from '../../words/spans.ts';
 import { chartBlocks } from '../chart/blocks.ts';
 import { closeUpBlocks } from '../close-ups/blocks.ts';
 import type { Block, Sheet } from './frame.ts';

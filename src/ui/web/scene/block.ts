@@ -1,5 +1,5 @@
 /** A scene as a block of the page. */
-import type { Caption, EmptyScene, MachinesScene, PathScene } from '../../tutor/scene/scene.ts';
+import type { Caption, EmptyScene, MachinesScene, PathScene } from '../../pictures/scene/scene.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Button } from '../frame/controls.ts';
 

@@ -1,6 +1,6 @@
 /** A dot for each request that a visitor sends while its path is on the screen. It travels on the wires only. */
 import { useState } from 'react';
-import type { Tier, Visitor } from '../../tutor/scene/scene.ts';
+import type { Tier, Visitor } from '../../pictures/scene/scene.ts';
 import { variables } from '../close-ups/shapes.tsx';
 import { lineOf, type SceneWire } from './wires.tsx';
 

@@ -1,7 +1,7 @@
 /** The machines: the panorama with the notes below their places, or cards where the panorama does not fit. */
 
-import { type Component, type MachinesScene, type NodePlace, type Note, placesOf } from '../../tutor/scene/scene.ts';
-import { toneSigns } from '../../tutor/scene/signs.ts';
+import { type Component, type MachinesScene, type NodePlace, type Note, placesOf } from '../../pictures/scene/scene.ts';
+import { toneSigns } from '../../pictures/scene/signs.ts';
 import { LoadBar } from '../close-ups/scheduler.tsx';
 import { Opener } from '../close-ups/shapes.tsx';
 import { bottomOf, type Drawing, elbow, topOf } from '../drawing/drawing.ts';

@@ -1,7 +1,7 @@
 /** The symptom, the cause and the repair, as labels at their place. */
 import type { ReactNode } from 'react';
-import type { Note, Place } from '../../tutor/scene/scene.ts';
-import { signOfNote } from '../../tutor/scene/signs.ts';
+import type { Note, Place } from '../../pictures/scene/scene.ts';
+import { signOfNote } from '../../pictures/scene/signs.ts';
 import { useSceneWords } from '../view/host.ts';
 
 interface NotesProps {

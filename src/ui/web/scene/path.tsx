@@ -1,5 +1,5 @@
 /** The path of a request: the visitor, then a column for each tier, with a pill above the card of its pods. */
-import { type Note, type Path, placesOfTier, type Tier } from '../../tutor/scene/scene.ts';
+import { type Note, type Path, placesOfTier, type Tier } from '../../pictures/scene/scene.ts';
 import { variables } from '../close-ups/shapes.tsx';
 import { useSceneWords } from '../view/host.ts';
 import { Dots } from './dots.tsx';

@@ -1,7 +1,7 @@
 /** The things of a scene that have a name: pills and cards. A click opens their X-ray. */
 import type { ReactNode } from 'react';
-import { isTrouble, type Note, type Place, type Workload } from '../../tutor/scene/scene.ts';
-import { toneSigns } from '../../tutor/scene/signs.ts';
+import { isTrouble, type Note, type Place, type Workload } from '../../pictures/scene/scene.ts';
+import { toneSigns } from '../../pictures/scene/signs.ts';
 import { Opener } from '../close-ups/shapes.tsx';
 import { useSceneWords } from '../view/host.ts';
 import { PodRows, PodSigns } from './pods.tsx';

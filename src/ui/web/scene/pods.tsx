@@ -1,5 +1,5 @@
 /** The pods of a card: as rows with their names, or as signs. */
-import { isTrouble, type Lifecycle, type Pod, type Pods } from '../../tutor/scene/scene.ts';
+import { isTrouble, type Lifecycle, type Pod, type Pods } from '../../pictures/scene/scene.ts';
 import { Opener } from '../close-ups/shapes.tsx';
 import { useSceneWords } from '../view/host.ts';
 

@@ -1,6 +1,6 @@
 /** Draws a scene in the form that fits its room. */
 import { useRef } from 'react';
-import { placesOf } from '../../tutor/scene/scene.ts';
+import { placesOf } from '../../pictures/scene/scene.ts';
 import { Control } from '../view/controls.tsx';
 import type { SceneBlock } from './block.ts';
 import { MachineCards, PanoramaView } from './machines.tsx';

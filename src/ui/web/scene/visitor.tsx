@@ -1,6 +1,6 @@
 /** Who sends the requests of a path, and what became of them. */
 import type { Visit } from '../../../lessons/texts/strip-block.ts';
-import type { Note, Visitor } from '../../tutor/scene/scene.ts';
+import type { Note, Visitor } from '../../pictures/scene/scene.ts';
 import { Opener } from '../close-ups/shapes.tsx';
 import { useSceneWords } from '../view/host.ts';
 import { looksOf } from './places.tsx';

@@ -1,6 +1,6 @@
 /** The wires of a scene. The browser lays out the places, and the wires are drawn where it has put them. */
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
-import type { Tier } from '../../tutor/scene/scene.ts';
+import type { Tier } from '../../pictures/scene/scene.ts';
 import { type Point, pathOf, type Rectangle } from '../drawing/drawing.ts';
 
 export interface SceneWire {

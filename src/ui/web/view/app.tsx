@@ -1,8 +1,8 @@
 /** The root component: the header, the screen of the frame, and the dialogs above it. */
 import { useEffect } from 'react';
-import { pageText } from '../../tutor/text/page.ts';
 import type { Frame } from '../frame/frame.ts';
 import { titleOf } from '../frame/title.ts';
+import { pageText } from '../words/page-words.ts';
 import { Control } from './controls.tsx';
 import { PageDialogView } from './dialogs.tsx';
 import { EditorSlot } from './editor-slot.tsx';

@@ -1,7 +1,7 @@
 /** Buttons, links and fields, which send their actions to the tutor. */
 
 import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
-import type { LessonOffer } from '../../tutor/views/offer.ts';
+import type { LessonOffer } from '../../words/offer.ts';
 import type { Button, Field, PageAction } from '../frame/controls.ts';
 import { addressOf, linkToLesson } from '../link.ts';
 import { withWholeFlags } from './flags.tsx';

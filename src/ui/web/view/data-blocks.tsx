@@ -1,7 +1,7 @@
 /** Paints blocks as HTML. */
 import { Fragment, type ReactNode } from 'react';
-import { type DataBlock, matrixAsList, type Table, type TreeItem } from '../../tutor/blocks/data-blocks.ts';
-import type { Cell, Span } from '../../tutor/blocks/spans.ts';
+import { type DataBlock, matrixAsList, type Table, type TreeItem } from '../../words/data-blocks.ts';
+import type { Cell, Span } from '../../words/spans.ts';
 import { Control } from './controls.tsx';
 
 export function DataBlockView({ block }: { readonly block: DataBlock }): ReactNode {

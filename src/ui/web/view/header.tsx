@@ -1,7 +1,7 @@
 /** The bar at the top, the line that says where the speaker is, and the links at the bottom. */
 import type { Language } from '../../../sim/lib/language.ts';
 import { PACKAGE_ADDRESS, PROJECT } from '../../../sim/lib/project-address.ts';
-import type { Countdown, HeaderItem } from '../../tutor/views/header.ts';
+import type { Countdown, HeaderItem } from '../../tutor/app/views/header.ts';
 import type { RoomBanner } from '../frame/frame.ts';
 import { addressOf, docsAddress } from '../link.ts';
 import { logo } from '../logo.ts';

@@ -1,12 +1,12 @@
 /** What the components get from the page around them. */
 import { createContext, useContext } from 'react';
-import { pageText } from '../../tutor/text/page.ts';
-import { pageSceneText } from '../../tutor/text/page-scene.ts';
-import { pageEditorWords } from '../../tutor/text-editor/page-words.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Frame } from '../frame/frame.ts';
 import type { Link } from '../link.ts';
 import type { Editing, ToWorker } from '../messages.ts';
+import { pageEditorWords } from '../words/editor-words.ts';
+import { pageText } from '../words/page-words.ts';
+import { pageSceneText } from '../words/scene-words.ts';
 
 export type PageDialog =
   | { readonly kind: 'import' | 'menu' }

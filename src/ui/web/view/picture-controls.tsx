@@ -1,7 +1,7 @@
 /** Draws the controls of a picture. A close-up puts each one at its place with `ControlsAt`. */
 import { createContext, type ReactNode, useContext } from 'react';
-import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../tutor/controls/control.ts';
-import { controlWords } from '../../tutor/controls/words.ts';
+import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../pictures/controls/control.ts';
+import { controlWords } from '../../pictures/controls/words.ts';
 import { keepFocus } from './controls.tsx';
 import { useHost, useLanguage } from './host.ts';
 

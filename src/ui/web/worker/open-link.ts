@@ -7,14 +7,14 @@ import { versionsFor } from '../../../lessons/texts/short-version.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
+import type { TutorOpening, TutorSettings } from '../../tutor/app/set-up.ts';
+import { textFor } from '../../tutor/app/text/text.ts';
 import { progressPath } from '../../tutor/saving/progress-file.ts';
 import { isLastMoment, lastMoment, sandboxDirectory, savedMoments } from '../../tutor/saving/sandbox-files.ts';
 import { keepLastAside } from '../../tutor/saving/unopened-session.ts';
-import type { TutorOpening, TutorSettings } from '../../tutor/set-up.ts';
-import { textFor } from '../../tutor/text/language.ts';
-import { pageText } from '../../tutor/text/page.ts';
 import { indexOfStep, isMinutes, isSpeaker, isWebAddress, type Link, themes } from '../link.ts';
 import type { Start } from '../messages.ts';
+import { pageText } from '../words/page-words.ts';
 import { leadRoom } from './room.ts';
 import { show } from './scope.ts';
 import { readMoment } from './transfer.ts';
@@ -88,9 +88,9 @@ async function openTalk(
   if (!isMinutes(asked ?? '1') || (link !== undefined && !isWebAddress(link)) || !isSpeaker(speaker))
     return pageText[language].badTalk;
   const [{ readTalk }, { invitationTo }, { beatsOf }] = await Promise.all([
-    import('../../tutor/present/saved-talk.ts'),
-    import('../../tutor/present/room-stage.ts'),
-    import('../../tutor/present/beats.ts'),
+    import('../../tutor/modes/talk/saved-talk.ts'),
+    import('../../tutor/modes/talk/room-stage.ts'),
+    import('../../tutor/modes/talk/beats.ts'),
   ]);
   const named = ids.flatMap((id) => lessonOf(id) ?? []);
   const versions = minutes === undefined ? named : versionsFor(named, minutes);

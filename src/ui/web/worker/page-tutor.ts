@@ -1,14 +1,14 @@
 /** Starts the tutor for the page, as HTML or as plain lines, and connects it to the course page and the room. */
 import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
-import { bugStatus } from '../../tutor/medium/bug-report.ts';
-import type { Remote } from '../../tutor/medium/remote.ts';
-import { readBoard } from '../../tutor/present/board.ts';
-import type { Follower } from '../../tutor/present/follow.ts';
-import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/set-up.ts';
-import { pageText } from '../../tutor/text/page.ts';
+import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
+import type { Remote } from '../../tutor/app/medium/remote.ts';
+import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/app/set-up.ts';
+import { readBoard } from '../../tutor/modes/talk/board.ts';
+import type { Follower } from '../../tutor/modes/talk/follow.ts';
 import { widePixels } from '../frame/parts.ts';
 import { notesOf } from '../frame/talk.ts';
 import type { Start } from '../messages.ts';
+import { pageText } from '../words/page-words.ts';
 import { draftsIn } from './drafts.ts';
 import { startHtmlTutor } from './html-tutor.ts';
 import { openLink, publicSite } from './open-link.ts';

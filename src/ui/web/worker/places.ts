@@ -3,14 +3,14 @@
 import { FIRST_STEPS } from '../../../lessons/course.ts';
 import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import { listNamed } from '../../tutor/lessons/arrangements.ts';
-import { chapterOfEnd } from '../../tutor/lessons/chapter-end.ts';
-import { showList, showRow } from '../../tutor/lists/show-list.ts';
-import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/practice/ids.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import type { Tutor } from '../../tutor/tutor.ts';
-import { openSeriesOf } from '../../tutor/view-model.ts';
+import type { Tutor } from '../../tutor/app/tutor.ts';
+import { openSeriesOf } from '../../tutor/app/view-model.ts';
+import { listNamed } from '../../tutor/modes/course/arrangements.ts';
+import { chapterOfEnd } from '../../tutor/modes/course/chapter-end.ts';
+import { showList, showRow } from '../../tutor/modes/home/lists/show-list.ts';
+import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/modes/practice/ids.ts';
 import { isMinutes, type Link, linkToList, websiteLink } from '../link.ts';
+import { pageText } from '../words/page-words.ts';
 import { send } from './scope.ts';
 
 export interface Places {

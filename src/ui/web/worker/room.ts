@@ -3,8 +3,9 @@
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { Remote } from '../../tutor/medium/remote.ts';
-import { Follower } from '../../tutor/present/follow.ts';
+import type { Remote } from '../../tutor/app/medium/remote.ts';
+import { textFor } from '../../tutor/app/text/text.ts';
+import { Follower } from '../../tutor/modes/talk/follow.ts';
 import {
   changeBetween,
   nameOfSeat,
@@ -13,11 +14,10 @@ import {
   type SpeakerMessage,
   type SpeakerPosition,
   type Tally,
-} from '../../tutor/present/room.ts';
-import { textFor } from '../../tutor/text/language.ts';
-import { type PageText, pageText } from '../../tutor/text/page.ts';
+} from '../../tutor/modes/talk/room.ts';
 import type { RoomBanner, Verdict } from '../frame/frame.ts';
 import { inlineOf } from '../frame/rich.ts';
+import { type PageText, pageText } from '../words/page-words.ts';
 import { onMessage, show } from './scope.ts';
 
 const reportEveryMs = 200;

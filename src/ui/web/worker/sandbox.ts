@@ -1,4 +1,4 @@
-import type { Remote } from '../../tutor/medium/remote.ts';
+import type { Remote } from '../../tutor/app/medium/remote.ts';
 import { isLastMoment } from '../../tutor/saving/sandbox-files.ts';
 import { type Link, websiteLink } from '../link.ts';
 

@@ -10,18 +10,18 @@ import {
   sessionToText,
 } from '../../../shell/laptop/sessions/session-text.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { noCluster } from '../../tutor/cluster/static-cluster.ts';
-import { type Remote, until } from '../../tutor/medium/remote.ts';
+import { type Remote, until } from '../../tutor/app/medium/remote.ts';
+import type { TutorSettings } from '../../tutor/app/set-up.ts';
+import { textFor } from '../../tutor/app/text/text.ts';
+import { noCluster } from '../../tutor/live-cluster/static-cluster.ts';
 import { packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
 import { progressPath } from '../../tutor/saving/progress-file.ts';
 import { ProgressStore, readProgress } from '../../tutor/saving/progress-store.ts';
 import { exportProjects, importProjects } from '../../tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotices } from '../../tutor/saving/projects/project-notices.ts';
 import { momentName, sandboxDirectory, saveMoment } from '../../tutor/saving/sandbox-files.ts';
-import type { TutorSettings } from '../../tutor/set-up.ts';
-import { textFor } from '../../tutor/text/language.ts';
-import { pageText } from '../../tutor/text/page.ts';
 import type { ToPage } from '../messages.ts';
+import { pageText } from '../words/page-words.ts';
 import { downloadOf, type OpenProject, takeDropped } from './project-transfer.ts';
 import { onMessage, send } from './scope.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createNodePlatform } from '../../../../src/host/nodejs/platform.ts';
 import { copySequence } from '../../../../src/ui/ink/input/clipboard.ts';
-import { copyLimit } from '../../../../src/ui/tutor/shell/shell-pane.ts';
+import { copyLimit } from '../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 
 test('text is copied with one OSC 52 sequence in UTF-8, within the length limit of terminals', () => {
   const sequence = copySequence('señal 👍\n') ?? '';

@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest';
 import { headOf } from '../../../../src/lessons/lesson.ts';
 import type { Language } from '../../../../src/sim/lib/language.ts';
-import { searchLessons } from '../../../../src/ui/tutor/lessons/lesson-search.ts';
-import { holds, rank } from '../../../../src/ui/tutor/matching.ts';
-import { textFor } from '../../../../src/ui/tutor/text/language.ts';
-import type { LessonSummary } from '../../../../src/ui/tutor/view.ts';
+import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
+import type { LessonSummary } from '../../../../src/ui/tutor/app/view.ts';
+import { searchLessons } from '../../../../src/ui/tutor/modes/course/lesson-search.ts';
+import { holds, rank } from '../../../../src/ui/words/matching.ts';
 import { lessons as written } from '../../../lessons/all-lessons.ts';
 import { fakeLesson } from '../fake-cluster.ts';
 import { openFake, openStep } from '../open-fake.ts';

@@ -2,12 +2,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { footerRow } from '../../../../src/ui/ink/parts/footer.ts';
-import { type ActionId, type KeyContext, keymap } from '../../../../src/ui/tutor/input/keymap.ts';
-import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
-import { OVERLAYS } from '../../../../src/ui/tutor/state.ts';
-import type { Text } from '../../../../src/ui/tutor/text/en.ts';
-import { decideLanguage, textFor } from '../../../../src/ui/tutor/text/language.ts';
-import { words } from '../../../../src/ui/tutor/words.ts';
+import { type ActionId, type KeyContext, keymap } from '../../../../src/ui/tutor/app/input/keymap.ts';
+import { OVERLAYS } from '../../../../src/ui/tutor/app/state.ts';
+import { decideLanguage, textFor } from '../../../../src/ui/tutor/app/text/text.ts';
+import type { Text } from '../../../../src/ui/tutor/app/text/words-en.ts';
+import { words } from '../../../../src/ui/tutor/core/tutor-words.ts';
+import { cells, withoutColours } from '../../../../src/ui/words/line.ts';
 import { fakeModel } from '../fake-cluster.ts';
 import { keysPage } from './keys-page.ts';
 

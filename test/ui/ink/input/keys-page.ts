@@ -1,11 +1,11 @@
 /** Writes the text of docs/KEYS.md and docs/KEYS.es.md from the tutor's words and the keymap. */
 
 import type { Language } from '../../../../src/sim/lib/language.ts';
-import { type KeyContext, keymap } from '../../../../src/ui/tutor/input/keymap.ts';
-import type { Screen } from '../../../../src/ui/tutor/machine.ts';
-import { POLICIES } from '../../../../src/ui/tutor/policy.ts';
-import { textFor } from '../../../../src/ui/tutor/text/language.ts';
-import { type Word, type WordCommand, words, wordsOf } from '../../../../src/ui/tutor/words.ts';
+import { type KeyContext, keymap } from '../../../../src/ui/tutor/app/input/keymap.ts';
+import type { Screen } from '../../../../src/ui/tutor/app/machine.ts';
+import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
+import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
+import { type Word, type WordCommand, words, wordsOf } from '../../../../src/ui/tutor/core/tutor-words.ts';
 
 type Place = KeyContext | Screen | 'project';
 

@@ -1,6 +1,6 @@
 /** Pasted text arrives as it was copied, with or without markers, and typing is not mistaken for it. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { openDocument } from '../../../../src/ui/tutor/text-editor/document.ts';
+import { openDocument } from '../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import { fakeLesson, fakeQuestion } from '../fake-cluster.ts';
 import { type OpenStep, openStep } from '../open-fake.ts';
 

@@ -1,7 +1,7 @@
 /** Which lesson is recommended after one. */
 import { expect, test } from 'vitest';
 import type { LessonHead } from '../../../../src/lessons/lesson.ts';
-import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
+import { listLessons } from '../../../../src/ui/tutor/modes/course/summaries.ts';
 
 const head = (id: string): LessonHead => {
   const words = { title: id, subject: '', summary: '' };

@@ -1,9 +1,9 @@
 /** Machines that are not a cluster yet are not shown as broken. */
 import { expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
-import { clusterRemark } from '../../../../src/ui/tutor/cluster/cluster-map.ts';
-import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
-import { textFor } from '../../../../src/ui/tutor/text/language.ts';
+import { clusterRemark } from '../../../../src/ui/cluster/cluster-map.ts';
+import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
+import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 
 test('bare machines are well although no kubelet runs', () => {
   const world = createWorld(NAMED_CLUSTERS.bare, 1);

@@ -1,6 +1,6 @@
 /** The first stage of the café from the screen. */
 import { expect, onTestFinished, test } from 'vitest';
-import { differenceOf } from '../../../../src/ui/tutor/project/solution.ts';
+import { differenceOf } from '../../../../src/ui/tutor/modes/project/solution.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { openTutor } from '../open-tutor.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { enter } from '../../../../src/lessons/start/prepare.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
-import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
+import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
 
 test('the map shows a machine of the cloud once it exists', async () => {
   const world = createWorld({ ...NAMED_CLUSTERS.cloud, addons: NAMED_CLUSTERS.single.addons }, 1);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { bootedWorld } from '../../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
-import type { TutorOpening } from '../../../../src/ui/tutor/set-up.ts';
+import type { TutorOpening } from '../../../../src/ui/tutor/app/set-up.ts';
 import { oneIn, sweep } from '../../../support/sweep.ts';
 import { openTutor } from '../open-tutor.ts';
 

@@ -9,9 +9,9 @@ import { createRun } from '../../../../src/lessons/run.ts';
 import { enter, type Prepared, prepare } from '../../../../src/lessons/start/prepare.ts';
 import { canBeSeen } from '../../../../src/lessons/verify/prove-texts.ts';
 import { typistsFor } from '../../../../src/lessons/verify/typist.ts';
-import { viewOf } from '../../../../src/ui/tutor/lessons/lesson-view.ts';
-import { notesOn } from '../../../../src/ui/tutor/notes.ts';
-import { textFor } from '../../../../src/ui/tutor/text/language.ts';
+import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
+import { viewOf } from '../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { notesOn } from '../../../../src/ui/tutor/modes/lesson/notes.ts';
 import { fakeLesson } from '../fake-cluster.ts';
 
 let lesson: WrittenLesson;

@@ -14,7 +14,7 @@ import {
   expectSceneHidesAnswer,
   expectSceneShowsRepair,
   expectSceneShowsSymptom,
-} from '../../tutor/scene/every-lesson.ts';
+} from '../../pictures/scene/every-lesson.ts';
 import { openTutor } from '../open-tutor.ts';
 import { playByScreen, playProjectByScreen } from '../screen-player.ts';
 import { expectWholeScreen } from '../work/whole-screen.ts';

@@ -9,8 +9,8 @@ import type { Language } from '../../../../src/sim/lib/language.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { stepPages } from '../../../../src/ui/ink/work/step-text.ts';
 import { spoken } from '../../../../src/ui/plain/plain-screen.ts';
-import { withoutColours } from '../../../../src/ui/tutor/line.ts';
 import { richOf, textOf } from '../../../../src/ui/web/frame/rich.ts';
+import { withoutColours } from '../../../../src/ui/words/line.ts';
 import { filesWith, fixedCatalogue, wholeCatalogue } from '../../../lessons/incidents/fixed-catalogue.ts';
 import { openTutor } from '../open-tutor.ts';
 

@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { sessionFromJson } from '../../../../src/shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../src/shell/laptop/sessions/try-session.ts';
-import { textInSight } from '../../../../src/ui/tutor/input/text-in-sight.ts';
-import { allNotes } from '../../../../src/ui/tutor/slowly/notes.ts';
+import { allNotes } from '../../../../src/ui/pictures/slowly/notes.ts';
+import { textInSight } from '../../../../src/ui/tutor/app/input/text-in-sight.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 

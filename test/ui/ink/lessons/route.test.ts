@@ -8,13 +8,13 @@ import type { Language } from '../../../../src/sim/lib/language.ts';
 import { skillRows } from '../../../../src/ui/ink/parts/skills/skills.ts';
 import { welcomeRows } from '../../../../src/ui/ink/parts/welcome.ts';
 import { skillLines } from '../../../../src/ui/plain/plain-screen.ts';
-import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
-import { routeOf } from '../../../../src/ui/tutor/lessons/route-progress.ts';
-import { withoutColours } from '../../../../src/ui/tutor/line.ts';
-import { overviewOf } from '../../../../src/ui/tutor/practice/overview.ts';
+import { routeOf } from '../../../../src/ui/tutor/modes/course/route-progress.ts';
+import { listLessons } from '../../../../src/ui/tutor/modes/course/summaries.ts';
+import { overviewOf } from '../../../../src/ui/tutor/modes/practice/overview.ts';
+import { skillMapOn } from '../../../../src/ui/tutor/modes/practice/skills/skill-map.ts';
 import { withAdvice, withAdviceBefore } from '../../../../src/ui/tutor/saving/advice.ts';
 import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
-import { skillMapOn } from '../../../../src/ui/tutor/skills/skill-map.ts';
+import { withoutColours } from '../../../../src/ui/words/line.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import {
   afterLesson,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { bootedWorld } from '../../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
-import type { TutorOpening } from '../../../../src/ui/tutor/set-up.ts';
+import type { TutorOpening } from '../../../../src/ui/tutor/app/set-up.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 let home = '';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { enter } from '../../../../src/lessons/start/prepare.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
-import { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
 
 test('undo removes a created directory together with its file', async () => {
   const world = createWorld(NAMED_CLUSTERS.single, 1);

@@ -4,7 +4,7 @@ import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import type { Hop, HopAct } from '../../../../src/sim/cluster/observe/hops.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
-import { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
+import { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
 
 const bootedUs = 60_000_000;
 const passMs = 50;

@@ -1,6 +1,6 @@
 /** `less`, `more` and PgUp, with a real shell and cluster. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { cells } from '../../../../src/ui/tutor/line.ts';
+import { cells } from '../../../../src/ui/words/line.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { outputOf } from '../../../../src/ui/ink/work/output.ts';
-import { createScrollback, print } from '../../../../src/ui/tutor/shell/scrollback.ts';
+import { createScrollback, print } from '../../../../src/ui/tutor/prompt/shell/scrollback.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 

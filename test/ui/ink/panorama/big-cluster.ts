@@ -1,7 +1,7 @@
 /** Test data: a cluster with many nodes and pods, some of them unhealthy. */
 
-import type { ClusterView, NodeView, PartView, PodView } from '../../../../src/ui/tutor/cluster/parts-view.ts';
-import type { Health } from '../../../../src/ui/tutor/health.ts';
+import type { ClusterView, NodeView, PartView, PodView } from '../../../../src/ui/cluster/parts-view.ts';
+import type { Health } from '../../../../src/ui/words/health.ts';
 
 const part = (host: string, name: string, state: string, health: Health = 'good', isLeader = false): PartView => ({
   id: `${host}/${name}`,

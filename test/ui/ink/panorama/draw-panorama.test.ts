@@ -1,14 +1,20 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Hop } from '../../../../src/sim/cluster/observe/hops.ts';
+import type { ClusterView } from '../../../../src/ui/cluster/parts-view.ts';
+import type { TrafficView } from '../../../../src/ui/cluster/traffic-view.ts';
 import { type DrawOptions, drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
-import type { ClusterView } from '../../../../src/ui/tutor/cluster/parts-view.ts';
-import type { TrafficView } from '../../../../src/ui/tutor/cluster/traffic-view.ts';
-import { cells } from '../../../../src/ui/tutor/line.ts';
-import { withBeat } from '../../../../src/ui/tutor/panorama/lighting.ts';
-import { panoramaOfView } from '../../../../src/ui/tutor/panorama/machines.ts';
-import { broken, good, type Panorama, type PodTile, unrevealed } from '../../../../src/ui/tutor/panorama/panorama.ts';
+import { withBeat } from '../../../../src/ui/pictures/panorama/lighting.ts';
+import { panoramaOfView } from '../../../../src/ui/pictures/panorama/machines.ts';
+import {
+  broken,
+  good,
+  type Panorama,
+  type PodTile,
+  unrevealed,
+} from '../../../../src/ui/pictures/panorama/panorama.ts';
+import { cells } from '../../../../src/ui/words/line.ts';
 import { expectGolden } from '../golden.ts';
 import { bigCluster } from './big-cluster.ts';
 

@@ -1,12 +1,12 @@
 /** The two scenes in characters, from data that is written by hand. */
 import { expect, test } from 'vitest';
+import { podHealth } from '../../../../src/ui/cluster/cluster-view.ts';
 import { drawScene, drawSceneRow } from '../../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import { podHealth } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
-import { cells } from '../../../../src/ui/tutor/line.ts';
-import { describeScene } from '../../../../src/ui/tutor/scene/describe-scene.ts';
-import { podOf, podsOf } from '../../../../src/ui/tutor/scene/pods.ts';
-import type { MachinesScene, Note, PathScene, Scene, Tier } from '../../../../src/ui/tutor/scene/scene.ts';
+import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
+import { podOf, podsOf } from '../../../../src/ui/pictures/scene/pods.ts';
+import type { MachinesScene, Note, PathScene, Scene, Tier } from '../../../../src/ui/pictures/scene/scene.ts';
+import { cells } from '../../../../src/ui/words/line.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 const drawn = (scene: Scene) => ['', ...drawScene(scene, theme).map(({ text }) => text.trimEnd())].join('\n');

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { paginate } from '../../../../src/ui/ink/work/pages.ts';
-import { splitQuestion } from '../../../../src/ui/tutor/lessons/sentences.ts';
-import { cells } from '../../../../src/ui/tutor/line.ts';
-import { composeMarkdown } from '../../../../src/ui/tutor/medium/markdown-lines.ts';
+import { splitQuestion } from '../../../../src/ui/tutor/modes/lesson/sentences.ts';
+import { cells } from '../../../../src/ui/words/line.ts';
+import { composeMarkdown } from '../../../../src/ui/words/markdown-lines.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 const pagesOf = (markdown: string, rows: number, lastRows = rows, width = 40) =>

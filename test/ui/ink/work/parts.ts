@@ -6,7 +6,7 @@ import { edgeOf, outputPaneRows } from '../../../../src/ui/ink/work/output-pane.
 import { sceneRows } from '../../../../src/ui/ink/work/scene.ts';
 import { toDoRows } from '../../../../src/ui/ink/work/to-do.ts';
 import { inputRows, workLayout } from '../../../../src/ui/ink/work/work-layout.ts';
-import { withoutColours } from '../../../../src/ui/tutor/line.ts';
+import { withoutColours } from '../../../../src/ui/words/line.ts';
 
 const plain = (rows: readonly Row[]) => rows.map(({ text }) => withoutColours(text).trimEnd());
 

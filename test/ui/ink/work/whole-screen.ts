@@ -5,11 +5,11 @@ import type { Shape } from '../../../../src/ui/ink/work/layout.ts';
 import { wholeSceneOf } from '../../../../src/ui/ink/work/scene.ts';
 import { openPage } from '../../../../src/ui/ink/work/step-text.ts';
 import { openGoals } from '../../../../src/ui/ink/work/task.ts';
-import { splitQuestion } from '../../../../src/ui/tutor/lessons/sentences.ts';
-import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
-import { composeMarkdown } from '../../../../src/ui/tutor/medium/markdown-lines.ts';
-import { latestOutputOf } from '../../../../src/ui/tutor/shell/folding.ts';
-import { commandOnOffer, isLastPage } from '../../../../src/ui/tutor/step.ts';
+import { splitQuestion } from '../../../../src/ui/tutor/modes/lesson/sentences.ts';
+import { commandOnOffer, isLastPage } from '../../../../src/ui/tutor/modes/lesson/step.ts';
+import { latestOutputOf } from '../../../../src/ui/tutor/prompt/shell/folding.ts';
+import { cells, withoutColours } from '../../../../src/ui/words/line.ts';
+import { composeMarkdown } from '../../../../src/ui/words/markdown-lines.ts';
 import type { OpenTutor } from '../open-tutor.ts';
 import { partsOf } from './parts.ts';
 

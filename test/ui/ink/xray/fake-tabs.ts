@@ -1,5 +1,5 @@
 /** Fake data for each tab, small enough for one frame; some names contain escape sequences. */
-import type { TabView } from '../../../../src/ui/tutor/xray/inspection.ts';
+import type { TabView } from '../../../../src/ui/pictures/xray/inspection.ts';
 
 export const evil = 'evil\x1b]0;title\x07';
 

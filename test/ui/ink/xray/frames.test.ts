@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Language } from '../../../../src/sim/lib/language.ts';
-import { cells } from '../../../../src/ui/tutor/line.ts';
-import type { TabView } from '../../../../src/ui/tutor/xray/inspection.ts';
+import type { TabView } from '../../../../src/ui/pictures/xray/inspection.ts';
+import { cells } from '../../../../src/ui/words/line.ts';
 import { fakeModel, fakeProvider } from '../fake-cluster.ts';
 import { expectGolden, onTerminal } from '../golden.ts';
 import { frameOfModel } from '../open-fake.ts';

@@ -2,8 +2,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
-import { closeUpsEnglish } from '../../../../src/ui/tutor/close-ups/words.ts';
-import { WorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
+import { closeUpsEnglish } from '../../../../src/ui/pictures/close-ups/words.ts';
+import { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
 import { fakeLesson, fakeProvider } from '../fake-cluster.ts';
 import { openFake, openStep } from '../open-fake.ts';
 

@@ -3,9 +3,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import { createWorld, type Fault, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
-import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
-import type { TabId, TabView } from '../../../../src/ui/tutor/xray/inspection.ts';
-import { subjectsOf } from '../../../../src/ui/tutor/xray/subjects.ts';
+import { inspect } from '../../../../src/ui/pictures/xray/inspect.ts';
+import type { TabId, TabView } from '../../../../src/ui/pictures/xray/inspection.ts';
+import { subjectsOf } from '../../../../src/ui/pictures/xray/subjects.ts';
 
 const SECOND = 1_000_000;
 let world: World;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { fold } from '../../../../src/ui/ink/parts/xray/fold.ts';
 import { foldLines, moveBy, type TabLines, windowOf } from '../../../../src/ui/ink/parts/xray/tab-lines.ts';
-import { cells } from '../../../../src/ui/tutor/line.ts';
-import { beginning, type TabPosition } from '../../../../src/ui/tutor/state.ts';
+import { beginning, type TabPosition } from '../../../../src/ui/tutor/app/state.ts';
+import { cells } from '../../../../src/ui/words/line.ts';
 
 const lines = Array.from({ length: 100 }, (_, row) => `row ${row}`);
 

@@ -1,6 +1,7 @@
-/** The format of the progress, and what is recorded in it. `../progress-store.test.ts` has failing disks and wrong clocks. */
+/** The format of the progress, and what is recorded in it. `./progress-store.test.ts` has failing disks and wrong clocks. */
 import { expect, test } from 'vitest';
 import type { Attempt } from '../../../../src/lessons/skills/attempt.ts';
+import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { adviceIn, visitedIn } from '../../../../src/ui/tutor/saving/advice.ts';
 import { joinProgress } from '../../../../src/ui/tutor/saving/join-progress.ts';
 import { hasOpenHelp, wasHelpedAt, wasHelpedToday } from '../../../../src/ui/tutor/saving/open-help.ts';
@@ -17,7 +18,6 @@ import { ProgressRecorder } from '../../../../src/ui/tutor/saving/progress-recor
 import { ProgressStore, readProgress } from '../../../../src/ui/tutor/saving/progress-store.ts';
 import { progressWords } from '../../../../src/ui/tutor/saving/progress-words.ts';
 import { salvageProgress } from '../../../../src/ui/tutor/saving/salvage-progress.ts';
-import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { diskThatFills } from './disk.ts';
 
 const PATH = '/state/progress.json';

@@ -2,10 +2,10 @@
 
 import { posix } from 'node:path';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../../../ui/tutor/text/language.ts';
-import { pageText } from '../../../../ui/tutor/text/page.ts';
+import { textFor } from '../../../../ui/tutor/app/text/text.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import { richOf } from '../../../../ui/web/frame/rich.ts';
+import { pageText } from '../../../../ui/web/words/page-words.ts';
 import type { Chapter } from './docs-index.ts';
 import { docsWords } from './words.ts';
 

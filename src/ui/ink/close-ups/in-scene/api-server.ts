@@ -11,9 +11,9 @@ import {
   markSigns,
   type RequestRow,
   userGate,
-} from '../../../tutor/close-ups/api-server/data.ts';
-import { cells, clip, neutraliseLine, toWidth, wrap } from '../../../tutor/line.ts';
-import { shortened } from '../../../tutor/shortened.ts';
+} from '../../../pictures/close-ups/api-server/data.ts';
+import { cells, clip, neutraliseLine, toWidth, wrap } from '../../../words/line.ts';
+import { shortened } from '../../../words/shortened.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
 import { ink } from '../shapes.ts';

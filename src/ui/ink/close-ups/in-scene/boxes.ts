@@ -1,7 +1,7 @@
 /** The boxes and wires of the kubelet's and the packet's drawings in a large room. */
-import type { Move, Statement } from '../../../tutor/close-ups/frame.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
+import type { Move, Statement } from '../../../pictures/close-ups/frame.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells } from '../../../words/line.ts';
 import type { Canvas, Point } from '../../canvas.ts';
 import { type Area, drawEmptyPlace } from '../../panorama/blocks.ts';
 import { healthStyle, type Style } from '../../theme.ts';

@@ -1,6 +1,6 @@
 /** A controller's loop. A larger room adds the stations' captions, and as much of the pods and the Events as fits whole. The largest draws a ring of boxes. */
-import type { ControllerCloseUp } from '../../../tutor/close-ups/controller/data.ts';
-import { clip } from '../../../tutor/line.ts';
+import type { ControllerCloseUp } from '../../../pictures/close-ups/controller/data.ts';
+import { clip } from '../../../words/line.ts';
 import { Canvas } from '../../canvas.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import type { Theme } from '../../theme.ts';

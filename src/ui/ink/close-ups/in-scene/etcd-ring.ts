@@ -5,10 +5,10 @@ import {
   marksInRun,
   marksOf,
   waitingColumn,
-} from '../../../tutor/close-ups/etcd/columns.ts';
-import type { EtcdCloseUp, Majority, Member, Wire } from '../../../tutor/close-ups/etcd/data.ts';
-import type { Move } from '../../../tutor/close-ups/frame.ts';
-import { cells } from '../../../tutor/line.ts';
+} from '../../../pictures/close-ups/etcd/columns.ts';
+import type { EtcdCloseUp, Majority, Member, Wire } from '../../../pictures/close-ups/etcd/data.ts';
+import type { Move } from '../../../pictures/close-ups/frame.ts';
+import { cells } from '../../../words/line.ts';
 import { Canvas, cellsAlong, type Point } from '../../canvas.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, type Theme } from '../../theme.ts';

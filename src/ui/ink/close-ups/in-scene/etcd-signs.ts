@@ -1,7 +1,7 @@
 /** The signs and styles that all of etcd's drawings in a terminal share. */
-import type { Caption, EntryState, Member, Wire } from '../../../tutor/close-ups/etcd/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells, neutraliseLine, splitAt } from '../../../tutor/line.ts';
+import type { Caption, EntryState, Member, Wire } from '../../../pictures/close-ups/etcd/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells, neutraliseLine, splitAt } from '../../../words/line.ts';
 import { healthStyle, type Style } from '../../theme.ts';
 
 const longestName = 10;

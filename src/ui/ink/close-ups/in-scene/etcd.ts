@@ -15,9 +15,9 @@ import {
   marksInRun,
   marksOf,
   waitingColumn,
-} from '../../../tutor/close-ups/etcd/columns.ts';
-import type { Caption, EntryState, EtcdCloseUp, Member } from '../../../tutor/close-ups/etcd/data.ts';
-import { cells, clip, ends, splitAt, toWidth, wrap } from '../../../tutor/line.ts';
+} from '../../../pictures/close-ups/etcd/columns.ts';
+import type { Caption, EntryState, EtcdCloseUp, Member } from '../../../pictures/close-ups/etcd/data.ts';
+import { cells, clip, ends, splitAt, toWidth, wrap } from '../../../words/line.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, type Theme } from '../../theme.ts';
 import { flow, ink, statementLine, widthOf } from '../shapes.ts';

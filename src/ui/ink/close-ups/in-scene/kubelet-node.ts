@@ -5,9 +5,9 @@ import {
   otherPods,
   type PodRow,
   shownPods,
-} from '../../../tutor/close-ups/kubelet/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
+} from '../../../pictures/close-ups/kubelet/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells } from '../../../words/line.ts';
 import { Canvas } from '../../canvas.ts';
 import type { Area } from '../../panorama/blocks.ts';
 import type { PaneSize } from '../../parts/pane.ts';

@@ -5,10 +5,10 @@ import {
   otherPods,
   type PodRow,
   shownPods,
-} from '../../../tutor/close-ups/kubelet/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells, clip, ends, toWidth, wrap } from '../../../tutor/line.ts';
-import { shortPodName } from '../../../tutor/pod-name.ts';
+} from '../../../pictures/close-ups/kubelet/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells, clip, ends, toWidth, wrap } from '../../../words/line.ts';
+import { shortPodName } from '../../../words/pod-name.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
 import { ink } from '../shapes.ts';

@@ -1,6 +1,6 @@
 /** The packet in a large room: the caller, kube-proxy and the EndpointSlice in a row, and below them the kernel's chains and rules, and the pods. */
 import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
-import type { Move } from '../../../tutor/close-ups/frame.ts';
+import type { Move } from '../../../pictures/close-ups/frame.ts';
 import {
   type Branch,
   hasReached,
@@ -10,8 +10,8 @@ import {
   placeKey,
   shownBranches,
   type Writer,
-} from '../../../tutor/close-ups/packet/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
+} from '../../../pictures/close-ups/packet/data.ts';
+import { glyphs } from '../../../words/health.ts';
 import { Canvas, cellsAlong, type Point } from '../../canvas.ts';
 import { type Area, writeCentred } from '../../panorama/blocks.ts';
 import type { PaneSize } from '../../parts/pane.ts';

@@ -7,8 +7,8 @@ import {
   hasReached,
   type PacketCloseUp,
   type PacketWay,
-} from '../../../tutor/close-ups/packet/data.ts';
-import { cells, clip, ends, toWidth, wrap } from '../../../tutor/line.ts';
+} from '../../../pictures/close-ups/packet/data.ts';
+import { cells, clip, ends, toWidth, wrap } from '../../../words/line.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { ink, more, podTile, statementLine, widthOf } from '../shapes.ts';

@@ -1,5 +1,5 @@
 /** The scheduler beside a lesson and in the X-ray. Its nodes stand upright if the room is high enough. */
-import type { SchedulerCloseUp } from '../../../tutor/close-ups/scheduler/data.ts';
+import type { SchedulerCloseUp } from '../../../pictures/close-ups/scheduler/data.ts';
 import { Canvas } from '../../canvas.ts';
 import type { PaneSize } from '../../parts/pane.ts';
 import type { Theme } from '../../theme.ts';

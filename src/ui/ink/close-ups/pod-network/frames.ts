@@ -1,7 +1,7 @@
 /** The frame of a machine, and the style of a part. */
-import type { Machine, Part, PodWay } from '../../../tutor/close-ups/pod-network/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
+import type { Machine, Part, PodWay } from '../../../pictures/close-ups/pod-network/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells } from '../../../words/line.ts';
 import type { Canvas, Point } from '../../canvas.ts';
 import type { Area } from '../../panorama/blocks.ts';
 import type { Style } from '../../theme.ts';

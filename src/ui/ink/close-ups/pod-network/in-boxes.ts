@@ -1,7 +1,7 @@
 /** The large form: pods and bridges are boxes, a veth is the cable between them, and each machine lists its routes. */
-import type { Machine, Part, Place, PodWay, RouteLine } from '../../../tutor/close-ups/pod-network/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
+import type { Machine, Part, Place, PodWay, RouteLine } from '../../../pictures/close-ups/pod-network/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, drawEmptyPlace, fill, writeCentred } from '../../panorama/blocks.ts';
 import type { Style } from '../../theme.ts';

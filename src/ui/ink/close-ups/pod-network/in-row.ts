@@ -5,9 +5,9 @@ import {
   type Part,
   type Place,
   type PodWay,
-} from '../../../tutor/close-ups/pod-network/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
+} from '../../../pictures/close-ups/pod-network/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import type { Area } from '../../panorama/blocks.ts';
 import { drawMachine, labelOf, styleOf, titlesOf } from './frames.ts';

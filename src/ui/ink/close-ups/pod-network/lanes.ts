@@ -1,7 +1,7 @@
 /** The lines on which the request runs to the right and its answer to the left. What a packet has passed is thick. */
-import { hasReached, type Leg, type Place, type PodWay } from '../../../tutor/close-ups/pod-network/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
+import { hasReached, type Leg, type Place, type PodWay } from '../../../pictures/close-ups/pod-network/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import type { RowSpace } from '../../panorama/sketch.ts';
 import type { Style } from '../../theme.ts';

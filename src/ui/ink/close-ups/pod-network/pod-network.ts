@@ -1,7 +1,7 @@
 /** Draws the way from one pod to another: the machines with their cables, and below them a line for each direction and the packet. */
-import type { Leg, PodNetworkCloseUp, PodWay } from '../../../tutor/close-ups/pod-network/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells, wrap } from '../../../tutor/line.ts';
+import type { Leg, PodNetworkCloseUp, PodWay } from '../../../pictures/close-ups/pod-network/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells, wrap } from '../../../words/line.ts';
 import { Canvas } from '../../canvas.ts';
 import type { Area } from '../../panorama/blocks.ts';
 import type { PaneSize } from '../../parts/pane.ts';

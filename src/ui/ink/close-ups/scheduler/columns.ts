@@ -1,5 +1,5 @@
 /** The scheduler in many rows: the nodes stand side by side, their pods fill them from the floor, and the decision is a table below them. */
-import type { PodBlock, SchedulerCloseUp } from '../../../tutor/close-ups/scheduler/data.ts';
+import type { PodBlock, SchedulerCloseUp } from '../../../pictures/close-ups/scheduler/data.ts';
 import {
   decidersOf,
   listOf,
@@ -7,9 +7,9 @@ import {
   type NodeRow,
   rowsOf,
   scaleOf,
-} from '../../../tutor/close-ups/scheduler/rows.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { wrap } from '../../../tutor/line.ts';
+} from '../../../pictures/close-ups/scheduler/rows.ts';
+import { glyphs } from '../../../words/health.ts';
+import { wrap } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, columnsIn, drawEmptyPlace, fill, writeCentred, writeLabel } from '../../panorama/blocks.ts';
 import type { RowSpace } from '../../panorama/sketch.ts';

@@ -1,9 +1,9 @@
 /** What the two drawings of the scheduler share: the lengths of the blocks, and the words of the decision. */
-import type { PodBlock, SchedulerCloseUp } from '../../../tutor/close-ups/scheduler/data.ts';
-import { type NodeRow, sizeOf } from '../../../tutor/close-ups/scheduler/rows.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
-import { shortened } from '../../../tutor/shortened.ts';
+import type { PodBlock, SchedulerCloseUp } from '../../../pictures/close-ups/scheduler/data.ts';
+import { type NodeRow, sizeOf } from '../../../pictures/close-ups/scheduler/rows.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells } from '../../../words/line.ts';
+import { shortened } from '../../../words/shortened.ts';
 import type { Canvas } from '../../canvas.ts';
 import type { RowSpace } from '../../panorama/sketch.ts';
 import { healthStyle, type Style, solidStyle } from '../../theme.ts';

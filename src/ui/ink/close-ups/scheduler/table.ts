@@ -1,9 +1,9 @@
 /** The scheduler in few rows: each node lies on its side, and the decision stands apart at the right. Spare rows get details. */
-import type { PodBlock, SchedulerCloseUp } from '../../../tutor/close-ups/scheduler/data.ts';
-import { decidersOf, listOf, type NodeRow, rowsOf, scaleOf } from '../../../tutor/close-ups/scheduler/rows.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells, toWidth, wrap } from '../../../tutor/line.ts';
-import { shortened } from '../../../tutor/shortened.ts';
+import type { PodBlock, SchedulerCloseUp } from '../../../pictures/close-ups/scheduler/data.ts';
+import { decidersOf, listOf, type NodeRow, rowsOf, scaleOf } from '../../../pictures/close-ups/scheduler/rows.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells, toWidth, wrap } from '../../../words/line.ts';
+import { shortened } from '../../../words/shortened.ts';
 import type { Canvas } from '../../canvas.ts';
 import type { Area } from '../../panorama/blocks.ts';
 import type { RowSpace } from '../../panorama/sketch.ts';

@@ -1,4 +1,4 @@
-import { cells } from '../../../tutor/line.ts';
+import { cells } from '../../../words/line.ts';
 
 /** A word of the shell with its quotes. The last quote may close on a later line. */
 const WORD = /(?:\\.|'[^']*'?|"(?:\\.|[^"])*"?|\S)+/g;

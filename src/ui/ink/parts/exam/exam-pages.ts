@@ -1,8 +1,15 @@
 /** Paints the blocks of a practice exam's pages as lines, for the tutor's screen and for the plain shell. */
 
-import { cells, clip, neutraliseLine, toWidth, wrap } from '../../../tutor/line.ts';
-import { composeMarkdown } from '../../../tutor/medium/markdown-lines.ts';
-import type { Bars, ExamBlock, ExamPage, PlanBlock, ScoreBlock, TaskPart } from '../../../tutor/views/exam-blocks.ts';
+import type {
+  Bars,
+  ExamBlock,
+  ExamPage,
+  PlanBlock,
+  ScoreBlock,
+  TaskPart,
+} from '../../../tutor/modes/exam/page-blocks.ts';
+import { cells, clip, neutraliseLine, toWidth, wrap } from '../../../words/line.ts';
+import { composeMarkdown } from '../../../words/markdown-lines.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { bigLetters } from '../big-letters.ts';
 import { breakCommands } from './break-commands.ts';

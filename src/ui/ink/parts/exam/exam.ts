@@ -1,7 +1,8 @@
 /** Lays out the page before a practice exam, and its result beside or below the list of its tasks. */
-import { cells, clip, firstAround, toWidth } from '../../../tutor/line.ts';
-import { type ExamResultView, examResultOf, examStartOf } from '../../../tutor/views/exam.ts';
-import type { ExamPage } from '../../../tutor/views/exam-blocks.ts';
+
+import type { ExamPage } from '../../../tutor/modes/exam/page-blocks.ts';
+import { type ExamResultView, examResultOf, examStartOf } from '../../../tutor/modes/exam/pages.ts';
+import { cells, clip, firstAround, toWidth } from '../../../words/line.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import type { Style, Theme } from '../../theme.ts';
 import { inside, type PaneView, scrolled } from '../pane.ts';

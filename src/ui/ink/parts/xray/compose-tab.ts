@@ -1,10 +1,10 @@
 /** Draws any X-ray tab: a close-up, or the tab's statecharts and blocks. */
-import { chartsOfTab } from '../../../tutor/charts/chart-of.ts';
-import type { Text } from '../../../tutor/text/en.ts';
-import { languageOf } from '../../../tutor/text/language.ts';
-import type { TabView } from '../../../tutor/xray/inspection.ts';
-import type { MachineTab } from '../../../tutor/xray/machine.ts';
-import { tabContent } from '../../../tutor/xray/tabs/tab-content.ts';
+import { chartsOfTab } from '../../../pictures/charts/chart-of.ts';
+import type { TabView } from '../../../pictures/xray/inspection.ts';
+import type { MachineTab } from '../../../pictures/xray/machine.ts';
+import { tabContent } from '../../../pictures/xray/tabs/tab-content.ts';
+import { languageOf } from '../../../tutor/app/text/text.ts';
+import type { Text } from '../../../tutor/app/text/words-en.ts';
 import { type PaintedLine, terminalLines } from '../../blocks/terminal-lines.ts';
 import { drawChart } from '../../charts/draw-chart.ts';
 import { composeCloseUp } from '../../close-ups/compose-close-up.ts';

@@ -1,10 +1,10 @@
 /** The lines of the X-ray's open tab. */
 
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { holds } from '../../../tutor/matching.ts';
-import type { Text } from '../../../tutor/text/en.ts';
-import type { Inspection } from '../../../tutor/xray/inspection.ts';
-import { withMemoryAsAsked } from '../../../tutor/xray/tabs/tab-content.ts';
+import type { Inspection } from '../../../pictures/xray/inspection.ts';
+import { withMemoryAsAsked } from '../../../pictures/xray/tabs/tab-content.ts';
+import type { Text } from '../../../tutor/app/text/words-en.ts';
+import { holds } from '../../../words/matching.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import type { Theme } from '../../theme.ts';
 import type { PaneSize } from '../pane.ts';

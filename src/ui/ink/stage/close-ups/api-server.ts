@@ -1,7 +1,7 @@
 /** The gates as a row of blocks, which are solid as far as one request has come. */
-import { type ApiServerCloseUp, markSigns, userGate } from '../../../tutor/close-ups/api-server/data.ts';
-import { labelOf } from '../../../tutor/close-ups/api-server/row.ts';
-import { cells, neutraliseLine, wrap } from '../../../tutor/line.ts';
+import { type ApiServerCloseUp, markSigns, userGate } from '../../../pictures/close-ups/api-server/data.ts';
+import { labelOf } from '../../../pictures/close-ups/api-server/row.ts';
+import { cells, neutraliseLine, wrap } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, columnsIn, drawBlock, middleOf, writeCentred, writeLabel } from '../../panorama/blocks.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';

@@ -1,6 +1,6 @@
 /** A controller's stations, its subtraction in large digits, and below it the pods. */
-import type { Cell, ControllerCloseUp, Loop } from '../../../tutor/close-ups/controller/data.ts';
-import { neutraliseLine } from '../../../tutor/line.ts';
+import type { Cell, ControllerCloseUp, Loop } from '../../../pictures/close-ups/controller/data.ts';
+import { neutraliseLine } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, columnsIn, fill, writeCentred } from '../../panorama/blocks.ts';
 import { bigLetters } from '../../parts/big-letters.ts';

@@ -1,5 +1,5 @@
 /** Draws a close-up for the back row of a room: its point in one sentence, and below it a few large shapes. */
-import type { CloseUp } from '../../../tutor/close-ups/close-up.ts';
+import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
 import { Canvas } from '../../canvas.ts';
 import { hanging } from '../../close-ups/compose-close-up.ts';
 import type { Area } from '../../panorama/blocks.ts';

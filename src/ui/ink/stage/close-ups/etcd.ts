@@ -7,8 +7,8 @@ import {
   marksInRun,
   marksOf,
   waitingColumn,
-} from '../../../tutor/close-ups/etcd/columns.ts';
-import type { EtcdCloseUp, Member } from '../../../tutor/close-ups/etcd/data.ts';
+} from '../../../pictures/close-ups/etcd/columns.ts';
+import type { EtcdCloseUp, Member } from '../../../pictures/close-ups/etcd/data.ts';
 import type { Canvas } from '../../canvas.ts';
 import { captionText, markOf, titleOf, wireStyles } from '../../close-ups/in-scene/etcd-signs.ts';
 import { type Area, columnsIn, drawBlock, fill, middleOf, writeCentred, writeLabel } from '../../panorama/blocks.ts';

@@ -1,7 +1,7 @@
 /** The stations as a row of blocks for each of a few pods, and the node's Lease below them. */
-import { type KubeletCloseUp, type PodRow, shownPods } from '../../../tutor/close-ups/kubelet/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
+import { type KubeletCloseUp, type PodRow, shownPods } from '../../../pictures/close-ups/kubelet/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { joinFitting, trackSigns } from '../../close-ups/in-scene/kubelet.ts';
 import { type Area, columnsIn, drawBlock, writeCentred } from '../../panorama/blocks.ts';

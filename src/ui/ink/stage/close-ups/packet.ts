@@ -6,9 +6,9 @@ import {
   hasReached,
   type PacketCloseUp,
   type PacketWay,
-} from '../../../tutor/close-ups/packet/data.ts';
-import { glyphs } from '../../../tutor/health.ts';
-import { cells } from '../../../tutor/line.ts';
+} from '../../../pictures/close-ups/packet/data.ts';
+import { glyphs } from '../../../words/health.ts';
+import { cells } from '../../../words/line.ts';
 import { type Canvas, cellsAlong, type Point } from '../../canvas.ts';
 import { type Area, drawBlock, writeLabel } from '../../panorama/blocks.ts';
 import { healthStyle, type Style, solidStyle } from '../../theme.ts';

@@ -1,6 +1,6 @@
 /** A pod in a large close-up. */
-import type { PodTile } from '../../../tutor/close-ups/frame.ts';
-import { glyphs } from '../../../tutor/health.ts';
+import type { PodTile } from '../../../pictures/close-ups/frame.ts';
+import { glyphs } from '../../../words/health.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, drawBlock, drawEmptyPlace, writeLabel } from '../../panorama/blocks.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';

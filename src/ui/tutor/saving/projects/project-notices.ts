@@ -5,7 +5,7 @@ import { describeFolderProblem, type FolderProblem, MAX_BINARY_BYTES } from '../
 import { describeFolderNotice, type FolderNotice } from '../../../../shell/laptop/home/folder-reader.ts';
 import { fileList } from '../../../../shell/laptop/home/name-list.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../text/language.ts';
+import { textFor } from '../../app/text/text.ts';
 import type { Refusal } from './changes.ts';
 
 export type ProjectNotice =

@@ -1,10 +1,10 @@
 /** Turns the pages of a practice exam into sheets. The worker parses their Markdown, so that the page needs no parser. */
 import type { Language } from '../../../../sim/lib/language.ts';
-import { pageText } from '../../../tutor/text/page.ts';
-import type { ViewModel } from '../../../tutor/view-model.ts';
-import { examResultOf, examStartOf } from '../../../tutor/views/exam.ts';
-import type { ExamBlock, ExamPage } from '../../../tutor/views/exam-blocks.ts';
+import type { ViewModel } from '../../../tutor/app/view-model.ts';
+import type { ExamBlock, ExamPage } from '../../../tutor/modes/exam/page-blocks.ts';
+import { examResultOf, examStartOf } from '../../../tutor/modes/exam/pages.ts';
 import { linkToLesson } from '../../link.ts';
+import { pageText } from '../../words/page-words.ts';
 import type { Card } from '../controls.ts';
 import type { Block, Sheet } from '../frame.ts';
 import { element, inlineOf, richOf } from '../rich.ts';

@@ -1,13 +1,13 @@
 /** Puts a list on a sheet, with a link for each row. */
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { Arrangement } from '../../../tutor/lessons/arrangements.ts';
-import { pathTo, type RowPath, visibleRows } from '../../../tutor/lists/folding.ts';
-import { type ListSource, listAbove, listViewOf } from '../../../tutor/lists/list.ts';
-import type { Choice, Destination, ListRow } from '../../../tutor/lists/row.ts';
-import type { TutorState } from '../../../tutor/state.ts';
-import { textFor } from '../../../tutor/text/language.ts';
-import { pageText } from '../../../tutor/text/page.ts';
+import type { TutorState } from '../../../tutor/app/state.ts';
+import { textFor } from '../../../tutor/app/text/text.ts';
+import type { Arrangement } from '../../../tutor/modes/course/arrangements.ts';
+import { pathTo, type RowPath, visibleRows } from '../../../tutor/modes/home/lists/folding.ts';
+import { type ListSource, listAbove, listViewOf } from '../../../tutor/modes/home/lists/list.ts';
+import type { Choice, Destination, ListRow } from '../../../tutor/modes/home/lists/row.ts';
 import { type Link, linkToLesson, linkToList, websiteLink } from '../../link.ts';
+import { pageText } from '../../words/page-words.ts';
 import type { Button, PageAction } from '../controls.ts';
 import type { Sheet } from '../frame.ts';
 import type { LinkRow, PageRow } from '../page-blocks.ts';

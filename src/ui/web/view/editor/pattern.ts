@@ -1,5 +1,5 @@
 /** Compares a lesson's pattern with the file that it is for. */
-import { splitYamlLine } from '../../../tutor/text-editor/yaml-lines.ts';
+import { splitYamlLine } from '../../../tutor/prompt/text-editor/yaml-lines.ts';
 
 /** Other patterns are a few fields, which belong into an object. */
 export function isWhole(pattern: string): boolean {

@@ -1,8 +1,8 @@
 /** The pager as a dialog. The worker decides which rows it shows, as in the terminal. */
 import { type KeyboardEvent, useRef } from 'react';
-import type { PagerRow, PagerView } from '../../../tutor/pager/pager-view.ts';
-import { pagerWords } from '../../../tutor/pager/words.ts';
-import { capitalized } from '../../../tutor/text/capitalized.ts';
+import type { PagerRow, PagerView } from '../../../tutor/prompt/pager/pager-view.ts';
+import { pagerWords } from '../../../tutor/prompt/pager/words.ts';
+import { capitalized } from '../../../words/capitalized.ts';
 import { useHost, useLanguage } from '../host.ts';
 import { keyName } from '../key-name.ts';
 import { Dialog } from '../sheet.tsx';

@@ -1,7 +1,7 @@
 /** Draws the blocks of a practice exam's pages, and the numbered tasks, which the header also has. */
 import { useEffect, useRef } from 'react';
-import type { Bars, TaskChip } from '../../../tutor/views/exam-blocks.ts';
-import type { Offer } from '../../../tutor/views/offer.ts';
+import type { Bars, TaskChip } from '../../../tutor/modes/exam/page-blocks.ts';
+import type { Offer } from '../../../words/offer.ts';
 import type { BlockOf } from '../../frame/page-blocks.ts';
 import { Control, keepFocus, LessonLink } from '../controls.tsx';
 import { useHost } from '../host.ts';

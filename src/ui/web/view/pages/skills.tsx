@@ -1,6 +1,7 @@
 /** Draws the map of skills. A state has a shape as well as a colour. */
-import { capitalized } from '../../../tutor/text/capitalized.ts';
-import type { AreaView, SkillsView, SkillView } from '../../../tutor/views/skills.ts';
+
+import type { AreaView, SkillsView, SkillView } from '../../../tutor/modes/practice/skills/view.ts';
+import { capitalized } from '../../../words/capitalized.ts';
 import type { BlockOf, LinkRow } from '../../frame/page-blocks.ts';
 import { linkToLesson } from '../../link.ts';
 import { LessonLink } from '../controls.tsx';

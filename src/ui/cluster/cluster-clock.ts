@@ -1,0 +1,307 @@
+/** Lets real time pass in a simulated world: at a speed, paused, in slow motion, during the boot, or up to the next mark of the timeline. */
+
+import { isUp } from '../../shell/boot/booted-world.ts';
+import type { Gateway } from '../../shell/laptop/gateway.ts';
+import { wordsFor } from '../../sim/cluster/observe/trace.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import type { MarkView } from '../tutor/app/view.ts';
+import type { History } from './history.ts';
+import type { Traffic } from './traffic.ts';
+
+/** Virtual time that a command may use at once; ordinary commands finish within it. */
+const freeUs = 2_000_000;
+/** Minimum speed while a command waits, so that a paused clock does not block it. */
+const slowestWaitingSpeed = 1;
+/** A single step runs to the next event worth showing, but at most this far. */
+const longestStepUs = 1_000_000;
+/** `seek` gives up after this virtual time without a mark: nothing more will happen. */
+const longestSeekUs = 600_000_000;
+/** Take a keyframe for rewinding after this virtual time, and after `keyframeShare` times the real time that the last keyframe took. */
+const keyframeEveryUs = 10_000_000;
+const keyframeShare = 30;
+/** A boot, a seek or a replay may use this many times the normal time budget, because there are few keys to handle. */
+export const hurriedShare = 2;
+/** Virtual time after which a boot counts as failed. */
+const bootLimitUs = 300_000_000;
+/** Virtual time between two checks while a command waits for the boot. */
+const bootStepMs = 250;
+
+export interface ClockParts {
+  readonly world: World;
+  readonly gateway: Gateway;
+  readonly history: History;
+  readonly traffic: Traffic;
+}
+
+/** State of a running `seek`. */
+interface Seeking {
+  readonly untilUs: number;
+  readonly onArrival: (mark: MarkView | undefined) => void;
+}
+
+export class ClusterClock {
+  readonly #parts: ClockParts;
+  readonly #world: World;
+  #speed: number;
+  #hasBooted: boolean;
+  #isPaused = false;
+  /** The clock was paused while a command was running, so the command waits too. Commands typed later still get the time they need. */
+  #isHeld = false;
+  #runningCommands = 0;
+  #seeking: Seeking | undefined;
+  /** Virtual time at which the clock pauses automatically. */
+  #stopAtUs: number | undefined;
+  /** Virtual time up to which the world runs at full speed. */
+  #skipToUs = 0;
+  /** Target of the virtual clock; a busy world may lag behind it. A skipped wait takes the world past it, and the clock then counts from there. */
+  #targetUs: number;
+  #keyframeAtUs = 0;
+  #untilKeyframeMs = 0;
+  #revision = 0;
+  #hasBackground = false;
+  /** Set while the gateway runs the world to the target. */
+  #runningOn: AbortController | undefined;
+
+  constructor(parts: ClockParts, speed: number, hasBooted: boolean) {
+    this.#parts = parts;
+    this.#world = parts.world;
+    this.#speed = speed;
+    this.#hasBooted = hasBooted;
+    this.#targetUs = parts.world.now;
+    parts.gateway.pace = {
+      // In slow motion, commands run slowly too, so that their messages are visible.
+      limit: (from, until) => {
+        if (this.#isSlowMotion || this.#isHeld) return 0;
+        // An interrupted command leaves the world at this time, which must be a whole number of microseconds.
+        return until < Number.MAX_SAFE_INTEGER ? until : Math.max(from + freeUs, Math.floor(this.#targetUs));
+      },
+      turn: () => new Promise((resolve) => setTimeout(resolve, 15)),
+    };
+  }
+
+  get speed(): number {
+    return this.#speed;
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  get isSeeking(): boolean {
+    return this.#seeking !== undefined;
+  }
+
+  /** Paused, but running for a command that needs time. */
+  get isLent(): boolean {
+    return this.#isPaused && this.#runningCommands > 0 && !this.#isHeld;
+  }
+
+  get hasCommand(): boolean {
+    return this.#runningCommands > 0;
+  }
+
+  /** Counts the changes of the clock that a screen may show. */
+  get revision(): number {
+    return this.#revision;
+  }
+
+  /** A user who has paused the boot wants to look at it, so commands then run at once. */
+  get mustWaitForBoot(): boolean {
+    return !this.#isPaused && this.#isBooting();
+  }
+
+  async finishBoot(signal: AbortSignal): Promise<void> {
+    while (this.mustWaitForBoot && !signal.aborted) await this.#parts.gateway.skip(bootStepMs, signal);
+  }
+
+  /** Runs a command of the shell, which advances the world itself. */
+  async lendTo(command: () => Promise<number>): Promise<number> {
+    this.#runningOn?.abort();
+    this.#skipToUs = 0;
+    this.#runningCommands++;
+    try {
+      return await command();
+    } finally {
+      this.#runningCommands--;
+      this.#isHeld &&= this.#runningCommands > 0;
+      // A paused clock stops where the command has ended.
+      if (this.#isPaused) this.#targetUs = this.#world.now;
+    }
+  }
+
+  /** @param startMs  when this pass began, by `performance.now()`; the budget counts from there */
+  pass(elapsedMs: number, startMs: number, budgetMs: number): void {
+    const world = this.#world;
+    const mark = this.#parts.history.catchUp();
+    const hurriedEndMs = startMs + budgetMs * hurriedShare;
+    this.#hasBackground = this.#parts.gateway.wakeBackground();
+    if (this.#isBooting() && !this.#isPaused) {
+      // A booting cluster is shown at full speed.
+      runFor(world, Number.MAX_SAFE_INTEGER, hurriedEndMs, () => world.now - this.#targetUs > 1_000_000);
+      this.#targetUs = world.now;
+      return;
+    }
+    this.#takeKeyframe(elapsedMs);
+    if (this.#seeking) this.#seekOn(this.#seeking, hurriedEndMs, mark);
+    else if (this.#isSlowMotion) {
+      this.#parts.traffic.live(elapsedMs, this.#speed);
+      this.#pauseIfArrived();
+      this.#continueFromNow();
+    } else this.#runAtSpeed(elapsedMs, startMs + budgetMs);
+  }
+
+  setPaused(isPaused: boolean): void {
+    this.#seeking = undefined;
+    this.#stopAtUs = undefined;
+    this.#isHeld = isPaused && this.#runningCommands > 0 && (this.#isHeld || !this.#isPaused);
+    this.#isPaused = isPaused;
+    this.#continueFromNow();
+  }
+
+  setSpeed(speed: number): void {
+    this.#speed = speed;
+    this.#continueFromNow();
+  }
+
+  step(): void {
+    const world = this.#world;
+    this.#isPaused = true;
+    const beforeUs = world.now;
+    while ((world.kernel.nextAt() ?? Number.POSITIVE_INFINITY) <= beforeUs + longestStepUs && world.step()) {
+      const newest = world.kernel.trace.rows.at(-1);
+      if (this.#parts.traffic.hasArrived() || (newest && wordsFor(newest, world.kernel.state))) break;
+    }
+    if (world.now === beforeUs) world.advance(longestStepUs);
+    this.#continueFromNow();
+  }
+
+  seek(onArrival: Seeking['onArrival']): void {
+    this.#parts.history.catchUp();
+    this.#isPaused = false;
+    this.#seeking = { untilUs: this.#world.now + longestSeekUs, onArrival };
+  }
+
+  letPass(us: number): void {
+    this.#seeking = undefined;
+    this.#isPaused = false;
+    this.#stopAtUs = this.#world.now + us;
+    this.#continueFromNow();
+  }
+
+  /** Asks for the time until then to pass at once, unless the clock is paused. `skipOn` does the work. */
+  skipTo(atUs: number): void {
+    this.#skipToUs = atUs;
+  }
+
+  /** Works until `endMs` at most. @returns false if no time is left to skip */
+  skipOn(endMs: number): boolean {
+    if (this.#isPaused) this.#skipToUs = 0;
+    if (this.#skipToUs <= this.#world.now) return false;
+    if (this.#parts.gateway.wakeBackground()) void this.#runWithBackground(this.#skipToUs);
+    else runFor(this.#world, this.#skipToUs, endMs, () => false);
+    return true;
+  }
+
+  arrive(): void {
+    if (this.#stopAtUs === undefined) return;
+    this.#world.runUntil(this.#stopAtUs);
+    this.#pauseIfArrived();
+    this.#continueFromNow();
+  }
+
+  /** Call after the world was rewound or replaced. */
+  pauseAfterJump(): void {
+    this.#isPaused = true;
+    this.#seeking = undefined;
+    this.#stopAtUs = undefined;
+    this.#skipToUs = 0;
+    this.#keyframeAtUs = this.#world.now;
+    this.#continueFromNow();
+  }
+
+  get #isSlowMotion(): boolean {
+    return !this.#isPaused && this.#speed < 1;
+  }
+
+  #isBooting(): boolean {
+    this.#hasBooted ||= this.#world.now >= bootLimitUs || isUp(this.#world);
+    return !this.#hasBooted;
+  }
+
+  /** Drops the time that the world still had to catch up. */
+  #continueFromNow(): void {
+    this.#runningOn?.abort();
+    this.#targetUs = this.#world.now;
+    this.#revision++;
+  }
+
+  #runAtSpeed(elapsedMs: number, endMs: number): void {
+    const world = this.#world;
+    const rate = this.#isPaused ? (this.isLent ? slowestWaitingSpeed : 0) : this.#speed;
+    // If the cluster is busy, let it fall behind instead of blocking the screen.
+    this.#targetUs = Math.min(
+      Math.max(this.#targetUs, world.now) + elapsedMs * 1_000 * rate,
+      world.now + 1_000_000 * Math.max(1, rate),
+      this.#stopAtUs ?? Number.POSITIVE_INFINITY,
+    );
+    if (this.#runningCommands > 0 || this.#targetUs <= world.now) return;
+    if (this.#hasBackground) void this.#runWithBackground(this.#targetUs);
+    else {
+      runFor(world, Math.floor(this.#targetUs), endMs, () => false);
+      this.#afterRun();
+    }
+  }
+
+  /** Only the gateway stops the world each time that a program in the background has something to do. */
+  async #runWithBackground(untilUs: number): Promise<void> {
+    if (this.#runningOn) return;
+    this.#runningOn = new AbortController();
+    await this.#parts.gateway.skip((untilUs - this.#world.now) / 1_000, this.#runningOn.signal);
+    this.#runningOn = undefined;
+    this.#afterRun();
+  }
+
+  #afterRun(): void {
+    this.#pauseIfArrived();
+    if (this.#isPaused) this.#revision++;
+  }
+
+  /** @param found  the first new mark since the last pass */
+  #seekOn({ untilUs, onArrival }: Seeking, endMs: number, found: MarkView | undefined): void {
+    let mark = found;
+    const hasMark = () => {
+      mark ??= this.#parts.history.catchUp();
+      return mark !== undefined;
+    };
+    if (!hasMark()) {
+      if (this.#hasBackground) void this.#runWithBackground(this.#world.now + longestStepUs);
+      else runFor(this.#world, untilUs, endMs, hasMark);
+    }
+    this.#revision++;
+    if (mark === undefined && this.#world.now < untilUs) return;
+    this.#seeking = undefined;
+    this.#isPaused = true;
+    this.#continueFromNow();
+    onArrival(mark);
+  }
+
+  #pauseIfArrived(): void {
+    if (this.#stopAtUs === undefined || this.#world.now < this.#stopAtUs) return;
+    this.#stopAtUs = undefined;
+    this.#isPaused = true;
+  }
+
+  /** Takes keyframes regularly, so that a rewind has little to replay. */
+  #takeKeyframe(elapsedMs: number): void {
+    this.#untilKeyframeMs -= elapsedMs;
+    if (this.#world.now - this.#keyframeAtUs < keyframeEveryUs || this.#untilKeyframeMs > 0) return;
+    const startMs = performance.now();
+    this.#world.keyframe();
+    this.#keyframeAtUs = this.#world.now;
+    this.#untilKeyframeMs = keyframeShare * (performance.now() - startMs);
+  }
+}
+
+function runFor(world: World, untilUs: number, endMs: number, isEnough: () => boolean): void {
+  world.runUntil(untilUs, () => performance.now() > endMs || isEnough());
+}

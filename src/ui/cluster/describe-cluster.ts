@@ -1,0 +1,60 @@
+/** Describes the cluster and its changes in sentences, for screen readers. */
+
+import type { Text } from '../tutor/app/text/words-en.ts';
+import { isPlain } from '../words/health.ts';
+import { neutraliseLine } from '../words/line.ts';
+import type { ClusterView } from './parts-view.ts';
+import { stateIn, withStatesIn } from './translate-state.ts';
+
+/** If more things change at once, only their number is given. */
+const maxChanges = 8;
+
+/** @returns a summary, then each unhealthy item; with `isWhole`, also the healthy ones */
+export function describeCluster(view: ClusterView, text: Text, isWhole: boolean): string[] {
+  const { words } = text;
+  const nodes = view.nodes.filter(({ health }) => isWhole || !isPlain(health));
+  const parts = view.nodes
+    .flatMap((node) => node.parts)
+    .filter(({ health }) => (isWhole && health !== 'unrevealed') || health === 'broken');
+  const pods = view.pods.filter(({ health }) => isWhole || (!isPlain(health) && health !== 'off'));
+  const isWell = view.task?.isOpen !== true && nodes.length + parts.length + pods.length === 0;
+  return [
+    words.size(view.nodes.length, view.pods.length, view.services),
+    ...(isWell ? [words.allWell] : []),
+    ...nodes.map(({ name, state }) => words.node(name, stateIn(text, state))),
+    ...parts.map(({ id, state }) => words.part(id, stateIn(text, state))),
+    ...pods.map((pod) => words.pod(nameOf(pod), pod.node, pod.state, pod.ready)),
+  ];
+}
+
+/** @returns a sentence for each node, part and pod that changed its state, appeared or disappeared */
+export function describeChanges(before: ClusterView, after: ClusterView, text: Text): string[] {
+  const { words } = text;
+  const was = statesOf(withStatesIn(text, before));
+  const is = statesOf(withStatesIn(text, after));
+  const changes: string[] = [];
+  for (const [name, state] of is) {
+    const old = was.get(name);
+    if (old === undefined) changes.push(words.came(name, state));
+    else if (old !== state) changes.push(words.changed(name, old, state));
+  }
+  for (const name of was.keys()) if (!is.has(name)) changes.push(words.went(name));
+  return changes.length > maxChanges
+    ? [...changes.slice(0, maxChanges - 1), words.moreChanges(changes.length - maxChanges + 1)]
+    : changes;
+}
+
+function statesOf(view: ClusterView): Map<string, string> {
+  const states = new Map<string, string>();
+  for (const node of view.nodes) {
+    states.set(node.name, node.state);
+    // Parts change between working states all the time, so report only when one breaks or recovers.
+    for (const part of node.parts) states.set(part.id, part.health === 'broken' ? part.state : '');
+  }
+  for (const pod of view.pods) states.set(nameOf(pod), pod.state);
+  return states;
+}
+
+function nameOf({ namespace, name }: { readonly namespace: string; readonly name: string }): string {
+  return neutraliseLine(`${namespace}/${name}`);
+}

@@ -1,0 +1,56 @@
+import { type EtcdCluster, etcdClusterOf } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
+import { lastWatchedRevision, userWritesIn } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { textFor } from '../../../tutor/app/text/text.ts';
+import type { PictureControl } from '../../controls/control.ts';
+import { hostsOf } from '../../scene/hosts.ts';
+import type { Subject } from '../../scene/subject.ts';
+import type { Mechanism } from '../../slowly/narrator.ts';
+import { etcdControls } from './controls.ts';
+import type { EtcdCloseUp } from './data.ts';
+import { pictureOfCluster, pictureWithoutData, type Step } from './etcd.ts';
+import { createNarrator, type Viewer } from './narrator.ts';
+import { aboutRevisions } from './revisions.ts';
+
+const writesShown = 6;
+
+/**
+ * An entry `machine/HOST` chooses the etcd cluster of that machine. Without one, it is that of the control plane.
+ * The entry `revisions` asks for the history of the keys in place of the members.
+ */
+export const etcdMechanism: Mechanism<EtcdCloseUp> = {
+  pictureOf(subject) {
+    const { read, draw, words } = viewerOf(subject);
+    const cluster = read();
+    const picture = draw(cluster);
+    if (!cluster || !subject.entries.includes('revisions')) return picture;
+    const watched = lastWatchedRevision(subject.world.inputs, subject.focus?.beganAtUs ?? 0);
+    return aboutRevisions(picture, cluster, watched, words);
+  },
+  narrate: (subject, change) => createNarrator(viewerOf(subject), change),
+  controlsOf: (subject) => (subject.entries.includes('revisions') ? [] : controlsOfEtcd(subject)),
+};
+
+/** The statechart of etcd has the same controls. */
+export function controlsOfEtcd(subject: Subject): PictureControl[] {
+  const { read, words } = viewerOf(subject);
+  const cluster = read();
+  return cluster ? etcdControls(cluster, subject, words) : [];
+}
+
+const lastControlPlane = memoizeLast<string[]>();
+
+function viewerOf({ world, language, entries, focus }: Subject): Viewer {
+  const { state } = world.kernel;
+  const words = textFor(language).xray.closeUps.etcd;
+  const named = entries.flatMap((entry) => /^machine\/(.+)/.exec(entry)?.[1] ?? []);
+  const hosts = named.length > 0 ? named : lastControlPlane([world.spec], () => hostsOf(world, 'controlPlane'));
+  const writes = () => userWritesIn(world.inputs, writesShown).filter(({ atUs }) => atUs >= (focus?.beganAtUs ?? 0));
+  return {
+    state,
+    words,
+    read: () => etcdClusterOf(state, hosts),
+    draw: (cluster: EtcdCluster | undefined, step?: Step) =>
+      cluster ? pictureOfCluster(cluster, writes(), words, step) : pictureWithoutData(hosts[0] ?? '', words),
+  };
+}

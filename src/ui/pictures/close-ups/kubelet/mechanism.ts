@@ -1,0 +1,30 @@
+import { textFor } from '../../../tutor/app/text/text.ts';
+import { standInOn } from '../../scene/programs.ts';
+import type { Mechanism } from '../../slowly/narrator.ts';
+import { choiceOf } from './choice.ts';
+import { controlsOfNode } from './controls.ts';
+import type { KubeletCloseUp } from './data.ts';
+import { pictureOfNode } from './kubelet.ts';
+import { KubeletNarrator } from './narrator.ts';
+import { readNode } from './node.ts';
+import { pictureOfStandIn } from './stand-in.ts';
+
+export const kubeletMechanism: Mechanism<KubeletCloseUp> = {
+  pictureOf(subject) {
+    const { host, chosen } = choiceOf(subject);
+    const words = textFor(subject.language).xray.closeUps.kubelet;
+    if (host === undefined) return undefined;
+    const node = readNode(subject.world.kernel.state, host);
+    const standIn = node.kubelet ? undefined : standInOn(host, 'kubelet', subject);
+    return standIn
+      ? pictureOfStandIn(node, standIn, { chosen }, words, subject.language)
+      : pictureOfNode(node, { chosen }, words);
+  },
+  controlsOf(subject) {
+    const { language, world } = subject;
+    const { host, chosen } = choiceOf(subject);
+    const words = textFor(language).xray.closeUps.kubelet;
+    return host === undefined ? [] : controlsOfNode(readNode(world.kernel.state, host), chosen, language, words);
+  },
+  narrate: (subject, change) => new KubeletNarrator(subject, change),
+};

@@ -1,0 +1,67 @@
+import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { type Input, isChange, type World } from '../../../../sim/cluster/world.ts';
+import { text } from '../../../../sim/lib/fields.ts';
+import { textFor } from '../../../tutor/app/text/text.ts';
+import { standInOn, statusOfProgram } from '../../scene/programs.ts';
+import type { Subject } from '../../scene/subject.ts';
+import type { Mechanism } from '../../slowly/narrator.ts';
+import { choose, type PacketWish } from './choice.ts';
+import { controlsOfChoice } from './controls.ts';
+import type { PacketCloseUp } from './data.ts';
+import { narrateRequests } from './narrate-requests.ts';
+import { narrateRules } from './narrate-rules.ts';
+import { closeUpOfChoice } from './packet.ts';
+
+const inputsSearched = 200;
+
+export const packetMechanism: Mechanism<PacketCloseUp> = {
+  followsReads: true,
+  pictureOf(subject) {
+    const { state } = subject.world.kernel;
+    const choice = choose(state, wishOf(subject));
+    const program = standInOn(choice.host, 'kube-proxy', subject);
+    const standIn = program && statusOfProgram(program, subject.language);
+    return closeUpOfChoice(state, choice, textFor(subject.language).xray.closeUps.packet, standIn);
+  },
+  controlsOf(subject) {
+    const { language, world } = subject;
+    const choice = choose(world.kernel.state, wishOf(subject));
+    return controlsOfChoice(world, choice, language, textFor(language).xray.closeUps.packet);
+  },
+  narrate(subject, change) {
+    const { state } = subject.world.kernel;
+    const words = textFor(subject.language).xray.closeUps.packet;
+    const wish = wishOf(subject, [...subject.world.inputs.slice(-inputsSearched), ...change.inputs]);
+    const narrators = [narrateRequests(state, wish, change, words), narrateRules(state, wish, change, words)];
+    return {
+      after: (event) => narrators.flatMap((narrator) => narrator.after(event)),
+      patienceUs: () => Math.max(...narrators.map((narrator) => narrator.patienceUs())),
+      end: () => narrators.flatMap((narrator) => narrator.end?.() ?? []),
+    };
+  },
+};
+
+function wishOf(
+  { entries, world }: Subject,
+  inputs: World['inputs'] = world.inputs.slice(-inputsSearched),
+): PacketWish {
+  const named = (kind: string) => entries.map(fullTarget).find((target) => target.startsWith(`${kind}/`));
+  const node = named('node') ?? named('machine');
+  const last = inputs.findLast(({ input }) => hostTouchedBy(input) !== '');
+  const ping = inputs.findLast(({ input }) => isChange(input) || text(input, 'protocol') === 'icmp');
+  return {
+    service: named('service')?.slice('service/'.length),
+    host: node && partsOfTarget(node).name,
+    caller: named('pod') ?? entries.find((entry) => entry === 'laptop'),
+    touched: last && { host: hostTouchedBy(last.input), atUs: last.at },
+    ping: ping?.input.type === 'packet' ? { host: ping.input.host, ip: ping.input.to, atUs: ping.at } : undefined,
+  };
+}
+
+/** @returns the machine whose rules the input reads or writes, or whose kube-proxy it stops; else '' */
+function hostTouchedBy(input: Input): string {
+  if (input.type === 'run') return /^(iptables|nft|conntrack)/.test(input.program) ? input.host : '';
+  const process = text(input.type === 'fault' ? input.fault : input, 'process');
+  return process.includes('/kube-proxy') ? process.slice(0, process.indexOf('/')) : '';
+}

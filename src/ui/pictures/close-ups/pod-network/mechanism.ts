@@ -1,0 +1,79 @@
+import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { namesMechanism } from '../../../../lessons/pictures.ts';
+import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import type { Pod } from '../../../../sim/k8s/api/types.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { textFor } from '../../../tutor/app/text/text.ts';
+import { selectionOf } from '../../scene/path/services.ts';
+import type { Subject } from '../../scene/subject.ts';
+import { podsOfEntry } from '../../scene/workloads.ts';
+import type { Mechanism } from '../../slowly/narrator.ts';
+import { callerOn, choose, type Wish } from './choice.ts';
+import { controlsOfCrossing } from './controls.ts';
+import type { Crossing } from './crossing.ts';
+import type { PodNetworkCloseUp } from './data.ts';
+import { narratePodNetwork } from './narrator.ts';
+import { closeUpOfCrossing } from './pod-network.ts';
+
+const inputsSearched = 200;
+
+const lastCrossing = memoizeLast<Crossing | undefined>();
+const lastPicture = memoizeLast<PodNetworkCloseUp>();
+
+export const podNetworkMechanism: Mechanism<PodNetworkCloseUp> = {
+  followsReads: true,
+  pictureOf(subject) {
+    const { state } = subject.world.kernel;
+    const [crossing, words] = [crossingNow(subject), wordsOf(subject)];
+    return lastPicture([crossing, words], () => closeUpOfCrossing(state, crossing, words));
+  },
+  controlsOf(subject) {
+    const crossing = crossingNow(subject);
+    return crossing ? controlsOfCrossing(subject.world, crossing, subject.language, wordsOf(subject)) : [];
+  },
+  narrate: (subject, change) =>
+    narratePodNetwork(subject.world.kernel.state, () => wishOf(subject), change, wordsOf(subject)),
+};
+
+function wordsOf({ language }: Subject) {
+  return textFor(language).xray.closeUps.podNetwork;
+}
+
+/** A key that is pressed redraws the screen, but changes nothing in the cluster. */
+function crossingNow(subject: Subject): Crossing | undefined {
+  const { entries, world } = subject;
+  const { state } = world.kernel;
+  return lastCrossing([state, state.now, state.steps, world.inputs.at(-1), ...entries], () =>
+    choose(state, wishOf(subject)),
+  );
+}
+
+/** The first pod or `laptop` calls the next pod or the Service. A workload or a node stands for one of its pods. */
+function wishOf({ entries, focus, world }: Subject): Wish {
+  const named = entries.filter((entry) => entry === 'laptop' || (entry.includes('/') && !namesMechanism(entry)));
+  const service = named.map(fullTarget).find((target) => target.startsWith('service/'));
+  const [caller, target] = named
+    .filter((entry) => fullTarget(entry) !== service)
+    .map((entry) => endNamed(world, entry));
+  const selected = service && selectionOf(world, service);
+  return {
+    caller,
+    target: selected ? podOf(world, selected) : typeof target === 'object' ? target : undefined,
+    service: service?.slice('service/'.length),
+    inputs: world.inputs.slice(-inputsSearched),
+    sinceUs: focus?.beganAtUs,
+  };
+}
+
+function endNamed(world: World, entry: string): Pod | string | undefined {
+  if (entry === 'laptop') return entry;
+  return /^(node|machine)\//.test(entry)
+    ? callerOn(world.kernel.state, partsOfTarget(entry).name)
+    : podOf(world, entry);
+}
+
+function podOf(world: World, entry: string): Pod | undefined {
+  const pods = podsOfEntry(world, entry);
+  return pods.find(({ metadata }) => metadata.deletionTimestamp === undefined) ?? pods[0];
+}

@@ -1,0 +1,30 @@
+/** The facts about a lesson that its scene depends on. */
+import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Moment } from '../../../lessons/moments/moment.ts';
+import type { RunState } from '../../../lessons/run-state.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import type { ProgramView } from '../../cluster/parts-view.ts';
+
+/** A lesson at one of its steps, as far as its scene depends on it. */
+export interface Focus {
+  readonly lesson: Pick<Lesson, 'demo' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
+  /** The lesson's own picture, which that of a step replaces. */
+  readonly firstPicture?: readonly string[];
+  /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */
+  readonly isSecret: boolean;
+  /** The commands before this time have set up the lesson. */
+  readonly beganAtUs?: number;
+  readonly goals: RunState['goals'];
+  /** The causes and the repairs that belong to this step. */
+  readonly moments?: readonly Moment[];
+  /** The learner has named a suspect and seen the evidence, or has asked for the solution. */
+  readonly showsCauses?: boolean;
+  /** The task tests the learner, who gets no scene until it is solved. */
+  readonly isWithheld?: boolean;
+  /** A statechart shows the states that this text names. */
+  readonly stepText?: string;
+  /** The programs of a project, in the cluster that is open. */
+  readonly programs?: readonly ProgramView[];
+  /** A close-up shows the real components, so it needs a cluster that has them. `world` is undefined until that has started. */
+  readonly real?: { readonly names: readonly string[]; readonly world: World | undefined } | undefined;
+}

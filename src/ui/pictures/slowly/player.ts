@@ -1,0 +1,320 @@
+/**
+ * Plays a replay hop by hop at reading speed, whether the user or a lesson's step has asked for it. The cluster stands still meanwhile.
+ * A film then rests on its last hop until the mechanism has news, and ← opens the last replay again.
+ */
+
+import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
+import { runAllSteps } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import type { TrafficView } from '../../cluster/traffic-view.ts';
+import { DrawingMemo } from '../drawing-memo.ts';
+import { sceneAtBeat } from '../scene/machines/beat.ts';
+import { mechanismOf, sceneWith } from '../scene/mechanism-of.ts';
+import type { Scene } from '../scene/scene.ts';
+import type { Subject } from '../scene/subject.ts';
+import type { Typed } from './change.ts';
+import { Playback } from './playback.ts';
+import { filmOfLast, findReplay, mayHaveFilm, type Replay, sentenceOf } from './replay.ts';
+import { flightMs, trafficAt } from './traffic.ts';
+
+export interface ReplayRequest {
+  language(): Language;
+  /** A lesson's step asks for the film of the last command. The user has not seen its outcome, so the cluster follows the hops. */
+  readonly isOfStep?: boolean;
+  /** The script of a talk moves the cluster, so the replay neither holds nor advances it. */
+  readonly leavesClock?: boolean;
+  /** Each hop waits for a key, because new output would interrupt a screen reader. */
+  readonly waitsForKeys?: boolean;
+  /** These replace the entries of the lesson's picture. */
+  readonly entries?: readonly string[] | undefined;
+  /** Called whenever `isPlaying` changes. */
+  onPlaying?(isPlaying: boolean): void;
+  /** Called when a beat is shown for the first time. */
+  onBeat?(replay: Replay, index: number): void;
+  /** Called once, when the last beat is over. @param replay  undefined if there was nothing to play */
+  onEnd?(replay: Replay | undefined): void;
+}
+
+/** What the tutor sees of the player. */
+export type Slowly = Omit<SlowlyPlayer, 'holdsClock' | 'pass' | 'revision' | 'scene' | 'shown' | 'traffic'>;
+
+interface Source {
+  subject(language: Language): Subject;
+  scene(language: Language): Scene;
+  typed(): readonly Typed[];
+  isSecret(): boolean;
+  /** Lets the cluster's time pass at once. */
+  skipTo(atUs: number): void;
+}
+
+/** A step's command that is running, with the picture from before it. */
+interface Expected {
+  readonly subject: Subject;
+  readonly scene: Scene;
+  readonly typedBefore: number;
+}
+
+interface Play {
+  readonly request: ReplayRequest;
+  readonly subject: Subject;
+  readonly search: Generator<number, Replay | undefined, void>;
+  playback?: Playback;
+  farthest: number;
+  /** `resting` shows the last hop of a film, and `closed` the present. */
+  state: 'closed' | 'playing' | 'resting';
+  /** It has ended or was skipped before, so the user knows the outcome. */
+  isRepeated: boolean;
+  /** A step's film was skipped, and the cluster has yet to reach its last hop. */
+  isBehind?: boolean;
+  /** The headline that the live picture had when the rest began. */
+  atRest?: { readonly headline: string | undefined } | undefined;
+}
+
+/** The time to read a sentence. */
+const readingMs = { least: 1_200, perCharacter: 45 };
+
+export class SlowlyPlayer {
+  /** Grows with each visible change. */
+  revision = 0;
+  readonly #source: Source;
+  readonly #headline = new DrawingMemo<string | undefined>();
+  #expected: Expected | undefined;
+  #play: Play | undefined;
+
+  constructor(source: Source) {
+    this.#source = source;
+  }
+
+  get isPlaying(): boolean {
+    return this.#play?.state === 'playing';
+  }
+
+  /** The next hop, or the end, is being prepared. */
+  get isMoving(): boolean {
+    const { shown } = this;
+    return this.isPlaying && (!shown || shown.isMoving || shown.isOver);
+  }
+
+  get isAtLastHop(): boolean {
+    const { shown } = this;
+    return shown !== undefined && shown.index === shown.replay.beats.length - 1;
+  }
+
+  /** Whether `step` has a replay to go through, also a closed one. */
+  get hasHops(): boolean {
+    return (this.#play?.playback?.index ?? -1) >= 0;
+  }
+
+  get isOfStep(): boolean {
+    return this.#play?.request.isOfStep === true;
+  }
+
+  /** From the first effect of a step's command until its film has ended or was skipped. */
+  get isBeforeOutcome(): boolean {
+    return this.heldScene !== undefined || (this.isOfStep && this.isPlaying && !this.#play?.isRepeated);
+  }
+
+  /** The picture from before a step's command, until the first hop. A command without a film, such as a watch, leaves the picture alive. */
+  get heldScene(): Scene | undefined {
+    if (!this.#expected) return undefined;
+    const { scene, subject, typedBefore } = this.#expected;
+    return mayHaveFilm(subject, this.#source.typed().slice(typedBefore)) ? scene : undefined;
+  }
+
+  get isExpected(): boolean {
+    return this.#expected !== undefined;
+  }
+
+  get holdsClock(): boolean {
+    return this.isPlaying && !this.#play?.request.leavesClock;
+  }
+
+  /** The playback, while it has a beat on screen. */
+  get shown(): Playback | undefined {
+    return this.hasHops && this.#play?.state !== 'closed' ? this.#play?.playback : undefined;
+  }
+
+  get shownKind(): Replay['kind'] | undefined {
+    return this.shown?.replay.kind;
+  }
+
+  /** Call before a command whose film a step will ask for. */
+  expect(language: Language): void {
+    const source = this.#source;
+    this.stop();
+    const [subject, scene] = [source.subject(language), source.scene(language)];
+    this.#expected = { subject, scene, typedBefore: source.typed().length };
+  }
+
+  /** @returns the whole replay at once, for a view that cannot go through it */
+  find(request: ReplayRequest): Replay | undefined {
+    this.stop();
+    return runAllSteps(this.#playOf(request).search);
+  }
+
+  play(request: ReplayRequest): void {
+    const play = this.#playOf(request);
+    const isEmpty = request.isOfStep && !mayHaveFilm(play.subject, this.#source.typed());
+    if (isEmpty || !request.isOfStep) this.stop();
+    if (isEmpty) return;
+    this.#play = play;
+    this.#enter(play, 'playing');
+  }
+
+  /** Goes on to the next beat at once, or ends after the last. A key that is pressed before the first beat shows does not skip it. */
+  next(): void {
+    if (this.isPlaying) this.shown?.move(1);
+  }
+
+  /** Goes to a neighbouring beat, and waits there. After the end, ← opens the replay again. @returns false if there is no such beat */
+  step(by: -1 | 1): boolean {
+    const play = this.#play;
+    if (!play?.playback || !this.hasHops || (play.state !== 'playing' && by > 0)) return false;
+    const { playback, state } = play;
+    if (state === 'resting' && playback.index === 0) return false;
+    playback.isStepped = true;
+    if (state === 'closed') playback.stay();
+    const hasMoved = state === 'closed' || playback.move(by);
+    this.#enter(play, 'playing');
+    return hasMoved;
+  }
+
+  /** Shows the present again. @returns false if it was shown already */
+  skip(): boolean {
+    const play = this.#play;
+    if (!play || play.state === 'closed') return false;
+    play.isBehind ||= play.state === 'playing' && movesClock(play.request) && !play.isRepeated;
+    this.#enter(play, 'closed');
+    return true;
+  }
+
+  /** Forgets the replay, because the user has gone on to something else. */
+  stop(): void {
+    const play = this.#play;
+    if (this.#expected) this.revision++;
+    this.#expected = undefined;
+    this.#play = undefined;
+    if (play) this.#enter(play, 'closed');
+  }
+
+  scene(subject: Omit<Subject, 'entries'>): Scene | undefined {
+    if (!this.shown) return undefined;
+    const { index, replay } = this.shown;
+    if (replay.kind === 'story') return sceneAtBeat(subject, replay, index);
+    const still = replay.beats[index];
+    if (!still) return undefined;
+    return {
+      ...sceneWith(still.picture, subject),
+      // The visitor's strip is that of the present.
+      visits: [],
+      replayed: { index, count: replay.beats.length, sentence: still.sentence },
+    };
+  }
+
+  traffic(): TrafficView | undefined {
+    const [{ shown }, play] = [this, this.#play];
+    return play && shown?.replay.kind === 'story' ? trafficAt(shown.replay, shown, play.request.language()) : undefined;
+  }
+
+  /** Works until `endMs` at most (`performance.now()`). */
+  pass(elapsedMs: number, endMs: number): void {
+    const play = this.#play;
+    if (!play) return;
+    const { replay } = play.playback ?? {};
+    // A film has its words in one language.
+    if (replay?.kind === 'film' && replay.language !== play.request.language()) this.stop();
+    else if (play.state === 'playing') this.#playOn(play, elapsedMs, endMs);
+    else if (play.isBehind) this.#catchUp(play, endMs);
+    else if (play.state === 'resting' && this.#hasNews(play)) this.#enter(play, 'closed');
+  }
+
+  #playOf(request: ReplayRequest): Play {
+    const source = this.#source;
+    const shown = source.subject(request.language());
+    const subject = { ...shown, entries: request.entries ?? shown.entries };
+    const search = request.isOfStep
+      ? filmOfLast(subject, source.typed())
+      : findReplay(subject, source.typed(), source.isSecret());
+    return { request, subject, search, farthest: -1, state: 'closed', isRepeated: false };
+  }
+
+  #playOn(play: Play, elapsedMs: number, endMs: number): void {
+    const playback = play.playback ?? this.#search(play, endMs);
+    if (!playback) return;
+    const { request } = play;
+    if (this.shownKind === 'story' && playback.shownMs < flightMs) this.revision++;
+    playback.shownMs += elapsedMs;
+    if (isNextDue(playback, request)) playback.move(1);
+    if (playback.travel(endMs)) this.revision++;
+    if (playback.index > play.farthest) {
+      this.#expected = undefined;
+      if (movesClock(request)) this.#source.skipTo(timeOfHop(play));
+      request.onBeat?.(playback.replay, ++play.farthest);
+    }
+    if (playback.isOver) this.#end(play);
+  }
+
+  /** The cluster, and so the goals, get where the whole film would have brought them. */
+  #catchUp(play: Play, endMs: number): void {
+    const { done, value } = play.playback ? { done: true, value: play.playback.replay } : oneSlice(play.search, endMs);
+    if (!done) return;
+    play.isBehind = false;
+    const last = value?.beats.at(-1);
+    if (last) this.#source.skipTo(last.atUs);
+  }
+
+  #search(play: Play, endMs: number): Playback | undefined {
+    const { done, value } = oneSlice(play.search, endMs);
+    if (done && value) play.playback = new Playback(value);
+    else if (done) this.#end(play);
+    return play.playback;
+  }
+
+  #end(play: Play): void {
+    const replay = play.playback?.replay;
+    if (!play.isRepeated) play.request.onEnd?.(replay);
+    this.#enter(play, replay?.kind === 'film' && !play.request.waitsForKeys ? 'resting' : 'closed');
+  }
+
+  #enter(play: Play, state: Play['state']): void {
+    const wasPlaying = play.state === 'playing';
+    play.state = state;
+    play.atRest = undefined;
+    this.revision++;
+    if (wasPlaying === (state === 'playing')) return;
+    if (wasPlaying) {
+      play.isRepeated = true;
+      this.#expected = undefined;
+    }
+    play.request.onPlaying?.(!wasPlaying);
+  }
+
+  /** What the cluster does on its way to the last hop of a step's film is no news. */
+  #hasNews(play: Play): boolean {
+    const { request, subject } = play;
+    if (request.isOfStep && subject.world.now < timeOfHop(play)) return false;
+    const headline = this.#headline.read(
+      subject.world,
+      [subject],
+      () => mechanismOf(subject.entries)?.pictureOf(subject)?.headline.text,
+    );
+    play.atRest ??= { headline };
+    return play.atRest.headline !== headline;
+  }
+}
+
+function movesClock({ isOfStep, leavesClock }: ReplayRequest): boolean {
+  return isOfStep === true && !leavesClock;
+}
+
+function timeOfHop({ playback }: Play): number {
+  return playback?.replay.beats[playback.index]?.atUs ?? 0;
+}
+
+function isNextDue(playback: Playback, { language, waitsForKeys }: ReplayRequest): boolean {
+  const { index, isMoving, isOver, isStepped, replay, shownMs } = playback;
+  if (isMoving || isOver) return false;
+  if (index < 0) return true;
+  if (isStepped || waitsForKeys) return false;
+  return shownMs >= readingMs.least + sentenceOf(replay, index, language()).length * readingMs.perCharacter;
+}

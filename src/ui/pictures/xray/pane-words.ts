@@ -1,0 +1,58 @@
+/** Texts of the page's pane: its tabs, and the heads of its tables. */
+
+import { languageOf } from '../../tutor/app/text/text.ts';
+import type { Text } from '../../tutor/app/text/words-en.ts';
+
+const english = {
+  tabs: { scene: 'Scene', xray: 'X-ray', timeline: 'Timeline', trace: 'Trace', why: 'Why?' },
+  showMachines: 'show the machines',
+  showPath: 'show the path',
+  withheld: 'The scene is hidden while you work on an exercise.',
+  clock: 'Clock',
+  moment: 'Moment',
+  plugins: 'Filters and scores, one by one',
+  allMarks: (count: number) => `What happened (${count})`,
+  andMore: (count: number) => `and ${count} more`,
+  columns: {
+    time: 'Time',
+    who: 'From → to',
+    message: 'Message',
+    state: 'State',
+    name: 'Name',
+    reason: 'Reason',
+    resource: 'Resource',
+    queue: 'Queue',
+    event: 'Event',
+    filters: 'filters',
+  },
+};
+
+const spanish: typeof english = {
+  tabs: { scene: 'Escena', xray: 'Radiografía', timeline: 'Cronología', trace: 'Traza', why: '¿Por qué?' },
+  showMachines: 'ver las máquinas',
+  showPath: 'ver el camino',
+  withheld: 'La escena se oculta mientras haces un ejercicio.',
+  clock: 'Reloj',
+  moment: 'Momento',
+  plugins: 'Filtros y puntuaciones, uno por uno',
+  allMarks: (count) => `Lo que pasó (${count})`,
+  andMore: (count) => `y ${count} más`,
+  columns: {
+    time: 'Hora',
+    who: 'De → a',
+    message: 'Mensaje',
+    state: 'Estado',
+    name: 'Nombre',
+    reason: 'Motivo',
+    resource: 'Recurso',
+    queue: 'Cola',
+    event: 'Evento',
+    filters: 'filtros',
+  },
+};
+
+export const paneText = { en: english, es: spanish };
+
+export function paneTextOf(text: Text): typeof english {
+  return paneText[languageOf(text)];
+}

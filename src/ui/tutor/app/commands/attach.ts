@@ -1,0 +1,32 @@
+/** Gives the user's own kubectl access to the cluster on screen. */
+import { folderOf } from '../../../../platform/path.ts';
+import type { Tutor } from '../tutor.ts';
+import type { Attached, ClusterProvider } from '../view.ts';
+
+export function attachCommands(tutor: Tutor) {
+  let open: { readonly to: ClusterProvider; readonly attached: Attached } | undefined;
+
+  async function attach(): Promise<void> {
+    const { cluster } = tutor;
+    const { attach: text } = tutor.text();
+    if (!cluster.attach) return tutor.say(text.notHere);
+    if (open?.to !== cluster) {
+      open?.attached.close();
+      open = undefined;
+      const attached = await cluster.attach(folderOf(tutor.options.progressPath), () => tutor.cluster === cluster);
+      if (attached === undefined) return tutor.say(text.needsNode);
+      if (typeof attached === 'string') return tutor.say(text.failed(attached));
+      open = { to: cluster, attached };
+    }
+    const { setUp, example } = open.attached;
+    const lines = setUp.flatMap(({ shell, commands }, index) => [text.inTerminal(shell, index === 0), ...commands]);
+    const [heading = '', ...rest] = [...lines, text.next, example];
+    // Markdown would join the lines, and break a command that has to be copied.
+    if (tutor.shell && tutor.model().policy.hasNotes)
+      tutor.folding.reply({ tone: 'info', markdown: heading, output: rest });
+    else tutor.say([heading, ...rest].join('\n'));
+    tutor.project?.noteAttach();
+  }
+
+  return { attach: () => void attach() };
+}

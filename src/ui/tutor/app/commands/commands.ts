@@ -1,0 +1,49 @@
+/** The effects that the machine emits: they read or change the cluster, the lesson, the shell or files. Each file beside this one has those of one subject. */
+
+import { examCommands } from '../../modes/exam/commands.ts';
+import { homeCommands } from '../../modes/home/commands.ts';
+import { skillCommands } from '../../modes/practice/skills/commands.ts';
+import { projectCommands } from '../../modes/project/commands.ts';
+import { menuCommands } from '../../modes/sandbox/commands.ts';
+import { presentCommands } from '../../modes/talk/commands.ts';
+import { editorCommands } from '../../prompt/commands/editor.ts';
+import { pagerCommands } from '../../prompt/commands/pager.ts';
+import type { DecidedCommand } from '../decisions/decide.ts';
+import type { Tutor } from '../tutor.ts';
+import { attachCommands } from './attach.ts';
+import { clockCommands } from './clock.ts';
+import { lessonCommands } from './lesson.ts';
+import { slowlyCommands } from './slowly.ts';
+import { timelineCommands } from './timeline.ts';
+import { viewCommands } from './views.ts';
+import { whyCommands } from './why.ts';
+
+/**
+ * @param how       the word, or the key as the keymap names it
+ * @param argument  what followed the word
+ */
+export type Command = (how: string, argument: string) => void;
+
+/** Everything that the tutor can be asked to do, by a word, a key, a click or the machine. */
+export type CommandId = DecidedCommand | keyof ReturnType<typeof createCommands>;
+export type Commands = Readonly<Record<CommandId, Command>>;
+
+export function createCommands(tutor: Tutor) {
+  return {
+    ...attachCommands(tutor),
+    ...clockCommands(tutor),
+    ...editorCommands(tutor),
+    ...examCommands(tutor),
+    ...homeCommands(tutor),
+    ...lessonCommands(tutor),
+    ...menuCommands(tutor),
+    ...pagerCommands(tutor),
+    ...presentCommands(tutor),
+    ...projectCommands(tutor),
+    ...skillCommands(tutor),
+    ...slowlyCommands(tutor),
+    ...timelineCommands(tutor),
+    ...viewCommands(tutor),
+    ...whyCommands(tutor),
+  };
+}

@@ -1,0 +1,50 @@
+/** Commands of the `why` overlay, which explains a problem, and the jump to the moment it began. */
+
+import { nextTurn } from '../../../../platform/next-turn.ts';
+import type { Tutor } from '../tutor.ts';
+import type { WhyAnswer } from '../view.ts';
+
+export function whyCommands(tutor: Tutor) {
+  let newest: WhyAnswer | undefined;
+
+  /** Adds each line as it comes, until the overlay is closed or shows another answer. */
+  async function show(answer: WhyAnswer): Promise<void> {
+    newest = answer;
+    for (const line of answer.lines) {
+      if (line === undefined) {
+        await nextTurn();
+        if (newest !== answer || !tutor.state.overlays.includes('why')) return;
+        continue;
+      }
+      if (line.isRoot && !tutor.state.why.lines.some(({ isRoot }) => isRoot)) tutor.run?.nameCause(line.text);
+      tutor.send({ type: 'why.continued', line });
+      tutor.view.onChange();
+    }
+    tutor.send({ type: 'why.ended' });
+    tutor.view.onChange();
+  }
+
+  return {
+    why(key: string) {
+      const { cluster, lesson, overlay, policy, state, text } = tutor.model();
+      const isOpen = lesson !== undefined && !lesson.isSolved && !policy.isAfterExam;
+      if (isOpen && !tutor.confirms('why', text.time.why.answerAhead(key))) return;
+      const id = overlay === 'xray' ? cluster.inspect(state.partId)?.id : undefined;
+      const marked = id === undefined ? [] : [id, id.split('/')[0] ?? ''];
+      const answer = cluster.why(marked, text.why);
+      if (isOpen) tutor.run?.nameCause('');
+      tutor.send({ type: 'overlay.opened', overlay: 'why', name: answer.name });
+      show(answer).catch(tutor.options.onBug);
+    },
+    toRoot() {
+      const { lines, row } = tutor.state.why;
+      // A symptom has no time of its own: use the first cause below it that has a time.
+      const atUs = lines.slice(row).find((line) => line.atUs !== undefined)?.atUs;
+      if (atUs === undefined) return;
+      if (atUs < tutor.cluster.clock().earliestUs) return tutor.say(tutor.text().time.why.beforeYou);
+      tutor.send({ type: 'overlay.closed' });
+      tutor.send({ type: 'overlay.opened', overlay: 'timeline' });
+      tutor.cluster.history.look(atUs);
+    },
+  };
+}

@@ -1,0 +1,37 @@
+/** Actions of the pane, which shows a view of the cluster beside the shell, and of the dialogs above it. */
+
+import { paneText } from '../../../pictures/xray/pane-words.ts';
+import type { PaneTab } from '../../../words/action.ts';
+import { textFor } from '../text/text.ts';
+import type { Tutor } from '../tutor.ts';
+import { cancelInputLine, clearFilter } from './input-line.ts';
+
+export function selectPaneTab(tutor: Tutor, tab: PaneTab): void {
+  const { overlay, state } = tutor.model();
+  // Only the timeline shows the past, and `why` would explain the past.
+  tutor.cluster.history.look(undefined);
+  // The X-ray returns to its last subject.
+  if (tab === 'xray' && state.partId !== '' && !state.lesson?.areViewsHelp)
+    tutor.send({ type: 'overlay.opened', overlay: 'xray', partId: state.partId });
+  else if (tab !== 'scene') tutor.give(tab, textFor(state.language).inQuotes(paneText[state.language].tabs[tab]));
+  else {
+    tutor.send({ type: 'overlays.closed' });
+    if (tutor.view.showsTraceAsScene?.() && overlay !== 'map') tutor.give('map');
+  }
+}
+
+/** A command is about to run, so the view beside the shell leaves the past. */
+export function showPresent(tutor: Tutor): void {
+  if (!tutor.state.hasViewsBeside) return;
+  tutor.cluster.history.look(undefined);
+  if (tutor.model().overlay === 'trace') tutor.send({ type: 'trace.scrolled', top: undefined });
+}
+
+/** Closes the palette or the question for a name; without one, the view on top with its filter. */
+export function closeTopView(tutor: Tutor): void {
+  const { overlay, state, window } = tutor.model();
+  cancelInputLine(tutor);
+  if (state.find.asking && state.find.asking.kind !== 'filter') return;
+  clearFilter(tutor);
+  tutor.give(overlay === 'menu' && !window ? 'menuBack' : 'close');
+}

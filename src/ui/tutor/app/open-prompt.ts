@@ -1,0 +1,119 @@
+/** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
+
+import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
+import { readWord, type WordCommand, wordsOf } from '../core/tutor-words.ts';
+import { commandRunBy } from '../modes/lesson/step.ts';
+import { continuedPrompt } from '../prompt/coach/place.ts';
+import { endPagedInput, pressInPager, takePaged } from '../prompt/commands/pager.ts';
+import { ShellPane } from '../prompt/shell/shell-pane.ts';
+import { expectReplayIfStepAsks, replayIfExpected } from './commands/slowly.ts';
+import type { Tutor } from './tutor.ts';
+import type { ClockView, TutorShell } from './view.ts';
+
+export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly string[]): ShellPane {
+  let clockBefore: ClockView | undefined;
+  /** The step's command that is running. */
+  let running: { readonly step: number | undefined; readonly index: number | undefined } | undefined;
+
+  /** The step names it in one language, and the learner may type it in the other. */
+  const onOffer = (command: WordCommand) =>
+    tutor.state.lesson?.commands.find((line) => readWord(line, [command])?.word.command === command);
+
+  /** `exit` leaves the cluster of a trial or of a graded task, as it leaves `ssh`. */
+  const isVisit = () => tutor.project?.isLooking || tutor.model().policy.isAfterExam;
+
+  const obey = (line: string): boolean => {
+    const { lesson, policy, text, textPage } = tutor.model();
+    const typed = line.trim();
+    if (typed === '') {
+      tutor.send({ type: 'enter.pressed' });
+      return !policy.isScripted;
+    }
+    tutor.cluster.slowly?.stop();
+    if (/^\d$/.test(typed) && (lesson || textPage)) {
+      tutor.give('answer', typed);
+      return true;
+    }
+    if (isVisit() && /^(exit|logout)$/.test(typed) && !shell.isNested?.()) {
+      tutor.give(policy.isAfterExam ? 'endReview' : 'endLook');
+      return true;
+    }
+    if (policy.isAfterExam && /^exam(\s|$)/.test(typed)) {
+      tutor.say(text.review.examIsOver);
+      return true;
+    }
+    const { word, argument = '' } = readWord(line, policy.words) ?? {};
+    if (!word) return false;
+    const [name = ''] = typed.split(/\s/, 1);
+    // A step may offer these words like commands.
+    if (word.command === 'slowly' || word.command === 'try')
+      tutor.send({ type: 'command.entered', line: onOffer(word.command) ?? line });
+    if (policy.words.includes(word.command)) tutor.give(word.command, name, argument);
+    else tutor.say(text.prompt.notHere(name));
+    return true;
+  };
+
+  const pane: ShellPane = new ShellPane(withHelp(shell), history, {
+    text: () => tutor.text(),
+    echo: tutor.view.echo,
+    onChange: tutor.view.onChange,
+    obey,
+    available: () => tutor.model().policy.words,
+    page: (piece) => takePaged(tutor, pane, piece),
+    pressInPager: (key, text) => pressInPager(tutor, key, text),
+    onCancel() {
+      const wasPlaying = tutor.cluster.slowly?.skip() === true;
+      if (wasPlaying || !tutor.project?.isTrying) return wasPlaying;
+      tutor.give('stopTry');
+      return true;
+    },
+    onLeave() {
+      if (tutor.model().policy.grading === 'atEnd' || isVisit()) pane.submit('exit');
+      else tutor.give('quit', 'ctrl+d');
+    },
+    words: (start) =>
+      wordsOf(tutor.model().policy).flatMap(
+        (word) =>
+          [word[tutor.state.language], word.en].find((name) => plainLetters(name).startsWith(plainLetters(start))) ??
+          [],
+      ),
+    onRun(line) {
+      clockBefore = tutor.cluster.clock();
+      // The choices come from the lesson's solutions too.
+      if (pane.terminal.choices) tutor.run?.noteOffer?.(line);
+      tutor.coach?.beforeLine();
+      expectReplayIfStepAsks(tutor);
+      // A line within an unfinished command does not run.
+      const isRead = pane.terminal.prompt !== continuedPrompt;
+      const { commands, stepIndex } = tutor.state.lesson ?? {};
+      const index = isRead ? commandRunBy(tutor.state, line, tutor.cluster.facts) : undefined;
+      running = { step: stepIndex, index };
+      // The statechart cannot look into the cluster, so it gets the line in the step's spelling.
+      tutor.send({ type: 'command.entered', line: isRead ? (commands?.[index ?? -1] ?? line) : '' });
+    },
+    onEnd(ended) {
+      endPagedInput(tutor, pane);
+      if (tutor.shell !== pane) return;
+      replayIfExpected(tutor);
+      const { atUs, isPaused } = tutor.cluster.clock();
+      const ranUs = clockBefore?.isPaused && isPaused ? atUs - clockBefore.atUs : 0;
+      // A paused clock runs for a command that needs time. The usual milliseconds are not worth a line.
+      if (ranUs >= 1_000_000 && tutor.model().policy.hasNotes)
+        tutor.say(tutor.text().clock.ranFor((ranUs / 1_000_000).toFixed(1)));
+      const index = running?.step === tutor.state.lesson?.stepIndex ? running?.index : undefined;
+      if (tutor.coach) tutor.coach.afterLine(ended, index);
+      else tutor.refresh();
+      tutor.folding.makeRoomForLastCommand();
+    },
+  });
+  return pane;
+}
+
+/** `help` alone is the tutor's word, so the shell's own list needs another line. */
+function withHelp(shell: TutorShell): TutorShell {
+  return {
+    ...shell,
+    run: (line, write, signal) =>
+      shell.run(/^\s*(help commands|ayuda comandos)\s*$/.test(line) ? 'help' : line, write, signal),
+  };
+}

@@ -1,0 +1,297 @@
+/**
+ * Runs the tutor's machine: carries out the effects that it emits, and reports back what they changed. Its parts hold what is not plain data, such as
+ * the clusters and the shells. README.md follows a key through it.
+ */
+
+import { type Actor, createActor } from 'xstate';
+import { InputError } from '../../../platform/input-error.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import { policyOf } from '../core/policy.ts';
+import { noCluster } from '../live-cluster/static-cluster.ts';
+import { lastChange } from '../live-cluster/trace-scroll.ts';
+import { OpenExam } from '../modes/exam/open-exam.ts';
+import { WelcomeDemo } from '../modes/home/website/welcome-website.ts';
+import type { Coach } from '../modes/lesson/coach.ts';
+import { withOutcomeOf } from '../modes/lesson/held-outcome.ts';
+import { LessonAnnouncer } from '../modes/lesson/lesson-announcer.ts';
+import { isOtherStep } from '../modes/lesson/step.ts';
+import type { ProjectControls } from '../modes/project/project-view.ts';
+import { Sandbox } from '../modes/sandbox/sandbox.ts';
+import type { TalkActor } from '../modes/talk/talk.machine.ts';
+import { LessonList } from '../modes/workspaces/lesson-list.ts';
+import { Workspaces } from '../modes/workspaces/workspaces.ts';
+import { Folding } from '../prompt/shell/folding.ts';
+import type { ShellPane } from '../prompt/shell/shell-pane.ts';
+import { type CommandId, type Commands, createCommands } from './commands/commands.ts';
+import { say } from './decisions/outcome.ts';
+import { filteredModel } from './filtered-model.ts';
+import { activeStatesOf, type EffectEvent, type TutorEvent, type TutorSnapshot, tutorMachine } from './machine.ts';
+import type { TutorOptions, ViewPort } from './options.ts';
+import { createState, type TutorState } from './state.ts';
+import { textFor } from './text/text.ts';
+import type { Text } from './text/words-en.ts';
+import type { ClusterProvider, LessonRun, LessonView } from './view.ts';
+import type { ViewModel } from './view-model.ts';
+
+export class Tutor {
+  readonly view: ViewPort;
+  readonly actor: Actor<typeof tutorMachine>;
+  readonly lessonList: LessonList;
+  readonly sandbox: Sandbox;
+  readonly demo: WelcomeDemo | undefined;
+  readonly workspaces: Workspaces = new Workspaces(this);
+  readonly exam: OpenExam = new OpenExam(this);
+  /** Replaces the options during a talk from the list. Its lessons neither read nor write the learner's progress. */
+  chosenTalk: TutorOptions | undefined;
+  readonly folding: Folding = new Folding({
+    shell: () => this.shell,
+    textTurn: () => (this.model().isLoading ? undefined : this.state.textTurn),
+    hasRoomFor: (lines) => this.view.hasRoomFor?.(this.model(), lines) !== false,
+    isBriefing: () => this.state.band === 'briefing',
+    endBriefing: () => this.send({ type: 'band.changed', band: 'step' }),
+    redraw: () => this.view.hasRoomFor && this.#dispatch({ type: 'frame.requested' }),
+  });
+  readonly announcer: LessonAnnouncer = new LessonAnnouncer(this);
+  readonly coach: Coach | undefined;
+  readonly #options: TutorOptions;
+  readonly #commands: Partial<Commands>;
+  readonly #pendingEffects: EffectEvent[] = [];
+  /** True from an event until its result is reported; events that are sent meanwhile report on its effects. */
+  #isInTurn = false;
+  readonly #models = new WeakMap<TutorSnapshot, ViewModel>();
+  readonly #lastHeldLesson = memoizeLast<LessonView>();
+  readonly #lastPages = memoizeLast<readonly number[]>();
+
+  constructor(options: TutorOptions, view: ViewPort) {
+    this.#options = options;
+    this.view = view;
+    this.lessonList = new LessonList(options.lessons);
+    this.sandbox = new Sandbox(options);
+    this.demo = options.openDemo && new WelcomeDemo(options.openDemo, () => this.#showDemo());
+    this.actor = createActor(tutorMachine, {
+      input: {
+        ...createState(options.language),
+        isLarge: options.isLarge === true,
+        hasViewsBeside: view.hasViewsBeside === true,
+        viewCommands: Object.keys(view.commands ?? {}),
+      },
+    });
+    this.actor.on('effect', (effect) => this.#pendingEffects.push(effect));
+    this.actor.subscribe({ error: options.onBug });
+    this.actor.start();
+    this.#commands = { ...createCommands(this), ...view.commands };
+    this.coach = options.createCoach?.(this);
+  }
+
+  get options(): TutorOptions {
+    return this.chosenTalk ?? this.#options;
+  }
+
+  get state(): TutorState {
+    return this.actor.getSnapshot().context;
+  }
+
+  /** The cluster of the open workspace, or of the first screen, or else of the sandbox. */
+  get cluster(): ClusterProvider {
+    if (this.workspaces.open) return (this.run ?? this.workspaces.open).cluster;
+    const { overlay, screen } = this.actor.getSnapshot().value;
+    // The menu saves and shares the sandbox, also from the first screen.
+    if (!this.demo || screen !== 'welcome' || overlay === 'menu') return this.sandbox.cluster;
+    return this.demo.opened?.cluster ?? this.view.demoStandIn ?? noCluster;
+  }
+
+  /** Undefined unless a lesson or an exercise is open. */
+  get run(): LessonRun | undefined {
+    return this.workspaces.open?.run;
+  }
+
+  /** Undefined unless a project is open. */
+  get project(): ProjectControls | undefined {
+    return this.run?.project;
+  }
+
+  get shell(): ShellPane | undefined {
+    return this.exam.shell ?? this.workspaces.open?.shell;
+  }
+
+  /** Undefined unless a talk is given. */
+  get talk(): TalkActor | undefined {
+    return this.actor.getSnapshot().children.talk;
+  }
+
+  text(): Text {
+    return textFor(this.state.language);
+  }
+
+  /** @returns the same object for the same snapshot */
+  model(snapshot: TutorSnapshot = this.actor.getSnapshot()): ViewModel {
+    const model = this.#models.get(snapshot) ?? this.#modelOf(snapshot);
+    this.#models.set(snapshot, model);
+    return model;
+  }
+
+  /** Sends an event to the machine, carries out the effects that it emits, and reports their result. */
+  send(event: TutorEvent): void {
+    if (this.#isInTurn) {
+      this.#dispatch(event);
+      return;
+    }
+    this.#isInTurn = true;
+    try {
+      const hadEffects = this.#dispatch(event);
+      if (!this.refresh() && hadEffects) this.#dispatch({ type: 'frame.requested' });
+    } finally {
+      this.#isInTurn = false;
+    }
+  }
+
+  /** @param how  the key or word that gave the command */
+  give(command: CommandId, how = '', argument = ''): void {
+    this.send({ type: 'command.given', command, how, argument });
+  }
+
+  /** Opens a lesson, an incident or a series of exercises; without an id, the sandbox. */
+  begin(id: string | undefined, sharedMark?: string): void {
+    this.workspaces.begin(id, sharedMark);
+  }
+
+  /** Starts a lesson as a talk, as `learn ID --present --minutes N` does. Call it from the list, to which the speaker returns. */
+  present(id: string, minutes?: number): void {
+    this.options.present?.(this, id, minutes).catch((error) => this.fail(error));
+  }
+
+  /** For an effect: asks to give the same command again before something is lost. @returns true the second time */
+  confirms(command: CommandId, warning: string): boolean {
+    if (this.state.askedBefore === command) return true;
+    this.askFor(command, warning);
+    return false;
+  }
+
+  /** Asks a question that this command confirms, if it is the next one. */
+  askFor(command: CommandId, question: string): void {
+    this.send({ type: 'confirmation.asked', command });
+    this.say(question);
+  }
+
+  /** Tells the user something: above the prompt if there is one, else in the last row. Backticks mark what can be typed. */
+  say(sentence: string): void {
+    const outcome = say(this.model(), sentence);
+    if (outcome.type === 'effect') this.#carryOut(outcome);
+    else this.send(outcome);
+  }
+
+  /** Tells the user about bad input, and reports any other error as a bug. */
+  fail(error: unknown): void {
+    if (error instanceof InputError) this.say(error.message);
+    else this.options.onBug(error);
+  }
+
+  /** Runs a long operation; until it is done, nothing else can be opened. */
+  load(work: Promise<void>, sticky: string = this.text().lesson.preparing): Promise<void> {
+    this.send({ type: 'loading.began', sticky });
+    return work
+      .catch((error) => this.fail(error))
+      .finally(() => {
+        this.send({ type: 'loading.ended' });
+        this.view.onLoaded?.();
+      });
+  }
+
+  /** Sends `lesson.changed` if the lesson or its pages have changed, as they do while the cluster runs. @returns whether it did */
+  refresh(): boolean {
+    this.folding.followOutput();
+    const before = this.model();
+    const lesson = this.#lessonAfter(before);
+    const pages = this.#pagesOf({ ...before, lesson });
+    if (lesson === before.lesson && pages.join() === before.state.reading.pages.join()) return false;
+    const isStagePassed = lesson?.project && lesson.isStepDone && !before.lesson?.isStepDone;
+    if (isStagePassed || (lesson?.isFinished && !before.lesson?.isFinished)) this.lessonList.invalidate();
+    // A step about the trace shows it from the learner's last change on.
+    const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
+    this.#dispatch({ type: 'lesson.changed', lesson, pages, trace: opensTrace ? lastChange(this.cluster) : undefined });
+    this.announcer.announce(isOtherStep(before.lesson, lesson));
+    this.coach?.afterChange();
+    return true;
+  }
+
+  /** Stops a try and the learner's program, saves the sandbox if the user changed something, and prints the sentences of `takeCopies`. Call it after the open lesson is saved. */
+  keepAtExit(): void {
+    this.project?.stopTry();
+    this.project?.setShown(false);
+    this.sandbox.saveIfChanged();
+    for (const sentence of this.takeCopies()) this.options.platform.program.complain(`${sentence}\n`);
+  }
+
+  /** @returns a sentence for each cluster that was saved under another name since the last call, because of another tutor */
+  takeCopies(): readonly string[] {
+    const { otherTutor } = this.text().save;
+    const aboutLesson = (name: string) =>
+      this.run?.isContinuedElsewhere?.() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
+    const lessonCopies = this.options.lessons.takeCopies?.() ?? [];
+    return [...lessonCopies.map(aboutLesson), ...this.sandbox.takeCopies().map(otherTutor.sandbox)];
+  }
+
+  /** A view model keeps its cluster until the next event. */
+  #showDemo(): void {
+    this.send({ type: 'frame.requested' });
+    this.view.onChange();
+  }
+
+  /** @returns whether the event had effects */
+  #dispatch(event: TutorEvent): boolean {
+    const { language } = this.state;
+    this.actor.send(event);
+    if (this.state.language !== language) this.options.onLanguage?.(this.state.language);
+    const effects = this.#pendingEffects.splice(0);
+    for (const effect of effects) this.#carryOut(effect);
+    return effects.length > 0;
+  }
+
+  #carryOut({ effect, how, argument }: EffectEvent): void {
+    this.#commands[effect]?.(how, argument);
+  }
+
+  #lessonAfter({ lesson: before, state }: ViewModel): LessonView | undefined {
+    const view = this.run?.view(state.language);
+    if (!view || !before || isOtherStep(before, view) || !this.cluster.slowly?.isBeforeOutcome) return view;
+    return this.#lastHeldLesson([view], () => withOutcomeOf(before, view));
+  }
+
+  #pagesOf(model: ViewModel): readonly number[] {
+    const { band, height, isLarge, isZoomed, language, stage, width } = model.state;
+    const content = [model.screen, model.lesson, model.textPage?.text, model.exam?.openTask?.task, stage, language];
+    return this.#lastPages([...content, width, height, isLarge, isZoomed, band], () => this.view.pages(model));
+  }
+
+  #modelOf(snapshot: TutorSnapshot): ViewModel {
+    const { lessonList, options } = this;
+    const { context: state } = snapshot;
+    const { language, lesson } = state;
+    const text = textFor(language);
+    const where = activeStatesOf(snapshot);
+    const textPage = this.workspaces.open?.page?.view(language);
+    const turn = lesson && !options.isOnlyLesson ? lessonList.turnAfter(lesson, state) : undefined;
+    return filteredModel({
+      ...where,
+      policy: policyOf(where.screen, lesson),
+      state,
+      text,
+      cluster: this.cluster,
+      found: () => lessonList.found(state),
+      allLessons: lessonList.all(language),
+      overview: () => options.lessons.overview(),
+      lesson,
+      textPage,
+      following: turn ?? (lesson?.isFinished ? lessonList.after(lesson, state) : textPage?.following),
+      terminal: this.shell?.terminal,
+      exam: this.exam.viewOf(state.exam),
+      unfinishedExam: options.exams?.unfinished,
+      unfinishedIncidents: options.lessons.unfinishedIncidents?.(),
+      savedExams: () => options.exams?.saved,
+      progressPath: options.platform.download ? text.help.browser : options.progressPath,
+      examEditor: () => options.editors?.examEditor(),
+      lastFlip: () => this.demo?.opened?.lastFlip(),
+      savedMoments: () => this.sandbox.savedMoments(),
+    });
+  }
+}

@@ -1,0 +1,86 @@
+/** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
+
+import type { Policy } from '../core/policy.ts';
+import type { ExamView } from '../modes/exam/exam-view.ts';
+import type { Flip } from '../modes/home/website/website-key.ts';
+import type { UnfinishedIncident } from '../modes/incident/incident-choice.ts';
+import type { SkillsOverview } from '../modes/practice/overview.ts';
+import type { TextPageView } from '../modes/practice/practice-view.ts';
+import type { TerminalState } from '../prompt/shell/shell-pane.ts';
+import type { SavedExams } from '../saving/exam/exam-store.ts';
+import type { UnfinishedExam } from '../saving/exam/sitting-file.ts';
+import type { SavedMoment } from '../saving/sandbox-files.ts';
+import type { ActiveStates } from './machine.ts';
+import type { Overlay, TutorState } from './state.ts';
+import type { Text } from './text/words-en.ts';
+import type { ClusterProvider, LessonSummary, LessonView } from './view.ts';
+
+export interface ViewModel extends ActiveStates {
+  readonly policy: Policy;
+  readonly state: TutorState;
+  readonly text: Text;
+  readonly cluster: ClusterProvider;
+  /** @returns the lessons that match the search of a list, best first */
+  found(): readonly LessonSummary[];
+  /** All lessons, unfiltered, in the order of the tracks. */
+  readonly allLessons: readonly LessonSummary[];
+  /** The learner's skills and today's exercises. */
+  overview(): SkillsOverview;
+  readonly lesson: LessonView | undefined;
+  /** The page of text before or after exercises. */
+  readonly textPage?: TextPageView | undefined;
+  /** The lesson or series that Enter opens at the end of the lesson, the stage or the page. */
+  readonly following?: Onward | undefined;
+  /** The shell of the lesson, the sandbox or the exam's task. */
+  readonly terminal?: TerminalState | undefined;
+  /** The practice exam, from its start until its result is closed. */
+  readonly exam?: ExamView | undefined;
+  readonly unfinishedExam?: UnfinishedExam | undefined;
+  readonly unfinishedIncidents?: readonly UnfinishedIncident[] | undefined;
+  savedExams?(): SavedExams | undefined;
+  /** Where progress is kept. */
+  readonly progressPath: string;
+  /** @returns the command that `kubectl edit` opens in an exam; undefined for the built-in editor */
+  examEditor?(): string | undefined;
+  /** @returns what was last switched off or on in the cluster of the first screen */
+  lastFlip?(): Flip | undefined;
+  /** @returns the clusters saved in the sandbox */
+  savedMoments(): readonly SavedMoment[];
+}
+
+export interface Onward extends Pick<LessonSummary, 'id' | 'title'> {
+  /** Set where the route turns to a project, or back from it: the word with which the learner stays on their way. */
+  readonly declinedBy?: 'next' | 'skip';
+}
+
+/** The fields that decide which view the user sees. */
+export type OnScreen = Pick<ViewModel, 'isImprovising' | 'overlay' | 'policy' | 'screen' | 'state' | 'window'>;
+
+/** @returns the id of the series whose exercise or page is open */
+export function openSeriesOf({ lesson, textPage }: ViewModel): string | undefined {
+  return (lesson?.place ?? textPage)?.series;
+}
+
+/** A lesson of level 1 has a shorter help, and fewer controls in the page. */
+export function isBeginnerLesson({ allLessons, lesson }: ViewModel): boolean {
+  return allLessons.find(({ id }) => id === lesson?.id)?.level === 1;
+}
+
+/** The overlays that show the cluster. */
+export type ClusterOverlay = Exclude<Overlay, 'editor' | 'menu' | 'pager'>;
+
+export function isClusterOverlay(overlay: Overlay | undefined): overlay is ClusterOverlay {
+  return overlay !== undefined && overlay !== 'editor' && overlay !== 'menu' && overlay !== 'pager';
+}
+
+/** Whether the help shows only what matters on this screen. A filter always searches the full help. */
+export function isHelpShort({ state, window }: OnScreen): boolean {
+  return window === 'help' && !state.isHelpFull && !state.find.filters.help;
+}
+
+/** Whether the user sees a prompt and types in it. */
+export function isAtPrompt({ overlay, policy, window, isImprovising, state }: OnScreen): boolean {
+  const isBeside = overlay === 'map' || overlay === 'xray' || (state.hasViewsBeside && isClusterOverlay(overlay));
+  if (window || (overlay && !isBeside)) return false;
+  return policy.isScripted ? isImprovising : policy.words.length > 0;
+}

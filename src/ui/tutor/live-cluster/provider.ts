@@ -1,0 +1,363 @@
+/** Connects a simulated world to the screens: advances its clock in real time and provides views and a shell. */
+
+import { createGateway, type Gateway } from '../../../shell/laptop/gateway.ts';
+import { copiedFilesIn, realFilesIn } from '../../../shell/laptop/home/real-files.ts';
+import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
+import { isResumed, type KeyFolder, sessionWithState } from '../../../shell/laptop/sessions/exact-state.ts';
+import { sessionWithJobs } from '../../../shell/laptop/sessions/save-session.ts';
+import { firstTroubled, why, whyAnything } from '../../../shell/why/why.lazy.ts';
+import { nextFaultWord } from '../../../sim/cluster/faults/choices.ts';
+import { compareStates } from '../../../sim/cluster/observe/compare.ts';
+import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
+import { describeFault, FAULTS, type World } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import { ClusterClock, hurriedShare } from '../../cluster/cluster-clock.ts';
+import { type ClusterFacts, factsOf } from '../../cluster/cluster-facts.ts';
+import { createClusterReader } from '../../cluster/cluster-view.ts';
+import { reproOf } from '../../cluster/crash-report.ts';
+import { History, type TypedCommand } from '../../cluster/history.ts';
+import type { Leader, SpeakerMoment } from '../../cluster/leader.ts';
+import { Mirror } from '../../cluster/mirror.ts';
+import { Recorder } from '../../cluster/recorder.ts';
+import { Traffic } from '../../cluster/traffic.ts';
+import type { PictureControl } from '../../pictures/controls/control.ts';
+import { controlsOf } from '../../pictures/controls/controls-of.ts';
+import { DrawingMemo } from '../../pictures/drawing-memo.ts';
+import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import { panoramaOf } from '../../pictures/panorama/panorama-of.ts';
+import type { Focus } from '../../pictures/scene/focus.ts';
+import type { ClusterSceneKind, Scene } from '../../pictures/scene/scene.ts';
+import { sceneOf } from '../../pictures/scene/scene-of.ts';
+import { subjectOf } from '../../pictures/scene/subject.ts';
+import { SlowlyPlayer } from '../../pictures/slowly/player.ts';
+import { copyThatMatters } from '../../pictures/xray/copy-that-matters.ts';
+import { inspect } from '../../pictures/xray/inspect.ts';
+import type { TabId } from '../../pictures/xray/inspection.ts';
+import { xrayViewOf } from '../../pictures/xray/machine.ts';
+import { subjectsOf } from '../../pictures/xray/subjects.ts';
+import type { Text } from '../app/text/words-en.ts';
+import type { Attached, ClockView, ClusterProvider, FaultProvider, Moment, TutorShell } from '../app/view.ts';
+import type { TaskView } from '../modes/lesson/task-view.ts';
+
+const interruptedStatus = 130;
+const noReplay = { heldScene: undefined, shown: undefined };
+
+/** Gives real clients access to the cluster. @returns an error message if that fails; undefined on Bun, which cannot */
+export type Attach = (
+  gateway: Gateway,
+  directory: string,
+  isShown: () => boolean,
+) => Promise<Attached | string | undefined>;
+
+export interface WorldProviderOptions {
+  readonly world: World;
+  /** An existing gateway, such as that of a prepared lesson; otherwise one is created. */
+  readonly gateway?: Gateway | undefined;
+  /** Called when the user first types. */
+  readonly openShell: (gateway: Gateway) => TutorShell;
+  readonly speed: number;
+  /** True for a restored cluster: it is not fast-forwarded until it is up. */
+  readonly hasBooted?: boolean;
+  /** Earliest moment to rewind to. */
+  readonly earliestUs: number;
+  /** Commands typed before the world was saved. */
+  readonly commands?: readonly TypedCommand[] | undefined;
+  /** Gives real clients access to the cluster; absent in a browser. */
+  readonly attach?: Attach | undefined;
+  /** The open task, in a lesson. */
+  readonly task?: (() => TaskView) | undefined;
+  /** What the scene is about, in a lesson. */
+  readonly focus?: ((language: Language) => Focus) | undefined;
+}
+
+/** `ClusterProvider` describes the public members. */
+export class WorldProvider implements ClusterProvider {
+  readonly world: World;
+  readonly gateway: Gateway;
+  readonly history: History;
+  readonly slowly: SlowlyPlayer;
+  readonly facts: ClusterFacts;
+  readonly faults: FaultProvider;
+  readonly cluster: ClusterProvider['cluster'];
+  readonly attach: ClusterProvider['attach'];
+  readonly #options: WorldProviderOptions;
+  readonly #clock: ClusterClock;
+  readonly #traffic: Traffic;
+  readonly #recorder: Recorder;
+  readonly #scene = new DrawingMemo<Scene>();
+  readonly #presentScene = new DrawingMemo<Scene>();
+  readonly #controls = new DrawingMemo<readonly PictureControl[]>();
+  readonly #panorama = new DrawingMemo<Panorama>();
+  readonly #wholePanorama = new DrawingMemo<Panorama>();
+  readonly #pastFocus = memoizeLast<Focus>();
+  /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
+  readonly #missingPast: ReturnType<World['rebuildPast']> | undefined;
+  #shell: TutorShell | undefined;
+  #chosenScene: ClusterSceneKind | undefined;
+  #mirror: Mirror | undefined;
+  /** Set while the speaker's cluster moves this one, instead of the clock. */
+  #mirrored: SpeakerMoment | undefined;
+  /** Counts the jumps in time, and the passes that have replayed the past. */
+  #timeTravels = 0;
+  /** The last trace rows, kept because a quiet cluster may send nothing for minutes. */
+  #recentTrace: { readonly of: World; readonly byCount: Map<number, readonly TraceRow[]> } | undefined;
+
+  constructor(options: WorldProviderOptions) {
+    const { attach, earliestUs, world, gateway = createGateway(world) } = options;
+    this.#options = options;
+    this.world = world;
+    this.gateway = gateway;
+    this.slowly = new SlowlyPlayer({
+      subject: (language) => subjectOf(world, options.focus?.(language), language),
+      scene: (language) => this.scene(language),
+      typed: () => this.history.commands,
+      isSecret: () => this.#isSecret,
+      skipTo: (atUs) => {
+        // A follower's cluster gets its time from the speaker.
+        if (!this.#mirror) this.#clock.skipTo(atUs);
+      },
+    });
+    const history = new History(world, {
+      earliestUs,
+      onBranchChange: () => this.#afterJump(),
+      playedWorld: () => this.slowly.shown?.world,
+      commands: options.commands,
+    });
+    this.history = history;
+    this.#recorder = new Recorder(world, history);
+    this.#missingPast = isResumed(world) ? world.rebuildPast(earliestUs) : undefined;
+    this.#traffic = new Traffic(() => history.shown);
+    // A lesson's cluster has always booted, even if it is broken by now.
+    const hasBooted = options.hasBooted === true || earliestUs > 0;
+    this.#clock = new ClusterClock({ world, gateway, history, traffic: this.#traffic }, options.speed, hasBooted);
+    this.cluster = createClusterReader(() => history.shown, options.task);
+    this.facts = factsOf(world);
+    this.faults = faultsOf(world);
+    this.attach = attach && ((directory, isShown) => attach(gateway, directory, isShown));
+  }
+
+  get revision(): number {
+    const { kernel, now } = this.world;
+    // Heartbeats, probes and leases change nothing on the screen that cannot wait for the clock's next second.
+    const ofWorld = Math.floor(now / 1_000_000) + kernel.trace.notableCount;
+    return ofWorld + this.#timeTravels + this.#clock.revision + this.slowly.revision;
+  }
+
+  get repro(): string {
+    return reproOf(this.world);
+  }
+
+  get realFiles() {
+    return realFilesIn(this.world);
+  }
+
+  get crashes() {
+    return this.world.crashes;
+  }
+
+  panorama(language: Language, isWhole = false): Panorama {
+    const [{ shown }, view, focus] = [this.history, this.cluster(), this.#focus(language)];
+    const memo = isWhole ? this.#wholePanorama : this.#panorama;
+    return memo.read(shown, [view, focus, language], () => panoramaOf(shown, view, focus, language, isWhole));
+  }
+
+  scene(language: Language, isSwitched = false): Scene {
+    const [{ lookingAtUs, shown: world }, focus] = [this.history, this.#focus(language)];
+    const { heldScene, shown: played } = isSwitched || lookingAtUs !== undefined ? noReplay : this.slowly;
+    if (heldScene) return heldScene;
+    if (!played && world === this.world) return this.#sceneOfPresent(language, isSwitched);
+    return this.#scene.read(
+      world,
+      [focus, language, isSwitched, this.#chosenScene, played, played?.index],
+      () =>
+        (played && this.slowly.scene({ world, language, focus })) ??
+        sceneOf(world, focus, language, isSwitched, this.#chosenScene),
+    );
+  }
+
+  chooseScene(kind: ClusterSceneKind): void {
+    this.#chosenScene = kind;
+  }
+
+  controls(language: Language, isSwitched = false): readonly PictureControl[] {
+    const [{ world }, focus] = [this, this.#options.focus?.(language)];
+    const scene = this.#sceneOfPresent(language, isSwitched);
+    return this.#controls.read(world, [focus, scene], () => controlsOf(subjectOf(world, focus, language), scene));
+  }
+
+  trace(count: number): readonly TraceRow[] {
+    const { shown } = this.history;
+    if (this.#recentTrace?.of !== shown) this.#recentTrace = { of: shown, byCount: new Map() };
+    const rows = traceRowsOf(shown, count);
+    const before = this.#recentTrace.byCount.get(count);
+    const [newest, known] = [rows.at(-1), before?.at(-1)];
+    if (before && (!newest || (newest.atUs === known?.atUs && newest.what === known.what))) return before;
+    this.#recentTrace.byCount.set(count, rows);
+    return rows;
+  }
+
+  traffic() {
+    return this.slowly.traffic() ?? this.#traffic.view(this.#clock.isPaused ? 0 : this.#clock.speed);
+  }
+
+  clock(): ClockView {
+    const { isLent, isSeeking, speed } = this.#clock;
+    const { isPaused } = this.#mirrored ?? this.#clock;
+    const atUs = this.history.lookingAtUs ?? this.history.shown.now;
+    const earliestUs = Math.max(this.#options.earliestUs, this.world.forgotten?.untilUs ?? 0);
+    return { atUs, isPaused, isSeeking, isLent, speed, earliestUs };
+  }
+
+  xray(partId: string) {
+    return xrayViewOf(this.history.shown, partId);
+  }
+
+  inspect(id: string, tab?: TabId) {
+    const { shown } = this.history;
+    const copy = id.includes('/') ? undefined : copyThatMatters(id, this.cluster(), shown.kernel.state);
+    return inspect(shown, copy ?? id, tab, this.#isSecret);
+  }
+
+  subjects(like?: string) {
+    return subjectsOf(this.history.shown, like);
+  }
+
+  why(names: readonly string[], words: Text['why']) {
+    const { shown } = this.history;
+    const name = firstTroubled(shown, names);
+    return { name: name ?? '', lines: name === undefined ? whyAnything(shown, words) : why(shown, name, words) };
+  }
+
+  save(keyFolder?: KeyFolder): string {
+    return JSON.stringify(keyFolder ? sessionWithState(this.world, keyFolder) : sessionWithJobs(this.world));
+  }
+
+  recording() {
+    return this.#recorder.recording();
+  }
+
+  shell(): TutorShell {
+    this.#shell ??= this.#openShell();
+    return this.#shell;
+  }
+
+  pass(elapsedMs: number, budgetMs: number): void {
+    const startMs = performance.now();
+    const hurriedEndMs = startMs + budgetMs * hurriedShare;
+    const { holdsClock } = this.slowly;
+    this.slowly.pass(elapsedMs, hurriedEndMs);
+    if (this.#clock.skipOn(hurriedEndMs) || holdsClock) return;
+    if (this.history.travel(hurriedEndMs)) this.#timeTravels++;
+    else {
+      if (this.#missingPast) oneSlice(this.#missingPast, startMs + budgetMs / 2);
+      if (!this.#passWithSpeaker(hurriedEndMs)) this.#clock.pass(elapsedMs, startMs, budgetMs);
+    }
+  }
+
+  /** @param demonstrate  runs a replay of the speaker's inputs */
+  follow(leader: Leader, demonstrate: (replay: () => void) => void): void {
+    const { earliestUs, world } = this.#options;
+    this.#mirror = new Mirror({ world, earliestUs, leader, demonstrate, returnTo: (moment) => this.returnTo(moment) });
+  }
+
+  readonly setPaused = (isPaused: boolean) => this.#clock.setPaused(isPaused);
+  readonly setSpeed = (speed: number) => this.#clock.setSpeed(speed);
+  readonly step = () => this.#clock.step();
+  readonly seek: ClusterProvider['seek'] = (onArrival) => this.#clock.seek(onArrival);
+  readonly letPass = (us: number) => this.#clock.letPass(us);
+  readonly arrive = () => this.#clock.arrive();
+
+  rewind(byUs: number): void {
+    this.#rewindTo(Math.max(this.#options.earliestUs, this.world.now - byUs));
+  }
+
+  moment(): Moment {
+    return { atUs: this.world.now, inputs: this.world.inputCount };
+  }
+
+  returnTo({ atUs, inputs }: Moment): void {
+    if (atUs === this.world.now && inputs === this.world.inputCount) this.#afterJump();
+    else this.#rewindTo(atUs, inputs);
+  }
+
+  undo() {
+    const command = this.history.lastChange();
+    if (!command) return undefined;
+    const { state } = this.world.kernel;
+    // The next command brings the files of `--files` back.
+    const copied = new Set(copiedFilesIn(this.world.inputsSince(command.inputs)));
+    this.#rewindTo(command.atUs, command.inputs);
+    const changes = compareStates(state, this.world.kernel.state).filter(({ subject }) => !copied.has(subject));
+    return { line: command.line, changes };
+  }
+
+  get #isSecret(): boolean {
+    return this.#options.task?.().isSecret === true;
+  }
+
+  /** A follower's own command gets the time that it needs. @returns false if the clock must move the cluster */
+  #passWithSpeaker(endMs: number): boolean {
+    const before = this.#mirrored;
+    this.#mirrored = this.#clock.hasCommand ? undefined : this.#mirror?.pass(endMs);
+    if (this.#mirrored?.isPaused !== before?.isPaused) this.#clock.setPaused(false);
+    if (this.#mirrored) this.history.catchUp();
+    return this.#mirrored !== undefined;
+  }
+
+  #sceneOfPresent(language: Language, isSwitched: boolean): Scene {
+    const [{ world }, focus] = [this, this.#options.focus?.(language)];
+    return this.#presentScene.read(world, [focus, language, isSwitched, this.#chosenScene], () =>
+      sceneOf(world, focus, language, isSwitched, this.#chosenScene),
+    );
+  }
+
+  /** The goals' requests were sent in the present, and say nothing about an earlier moment. */
+  #focus(language: Language): Focus | undefined {
+    const focus = this.#options.focus?.(language);
+    return focus && this.history.shown !== this.world
+      ? this.#pastFocus([focus], () => ({ ...focus, goals: {} }))
+      : focus;
+  }
+
+  #rewindTo(atUs: number, inputs?: number): void {
+    this.world.rewind(atUs, inputs);
+    this.history.wentBack();
+    this.#afterJump();
+  }
+
+  /** Call after the world was rewound or replaced. */
+  #afterJump(): void {
+    this.slowly.stop();
+    this.#recentTrace = undefined;
+    this.#clock.pauseAfterJump();
+    // More than the world's part of the revision can have shrunk, so that no earlier revision returns.
+    this.#timeTravels += 1_000_000;
+  }
+
+  #openShell(): TutorShell {
+    const opened = this.#options.openShell(this.gateway);
+    const isBare = this.world.spec.machines === 'bare';
+    return {
+      ...(isBare && { firstCommand: 'ssh cp-1 kubeadm init --pod-network-cidr=10.244.0.0/16' }),
+      ...opened,
+      run: async (line, write, signal) => {
+        if (this.#clock.mustWaitForBoot) {
+          await this.#clock.finishBoot(signal);
+          if (signal.aborted) return interruptedStatus;
+        }
+        // A follower who has just arrived must not query a cluster that is still catching up.
+        this.#passWithSpeaker(Number.POSITIVE_INFINITY);
+        return this.#recorder.record(line, opened, () => this.#clock.lendTo(() => opened.run(line, write, signal)));
+      },
+    };
+  }
+}
+
+function faultsOf(world: World): FaultProvider {
+  return {
+    broken: () => world.broken().map(({ fault, number }) => ({ number, name: describeFault(fault) })),
+    next: (words) => nextFaultWord(world.kernel.state, words),
+    about: (kind, language) => FAULTS.find((fault) => fault.kind === kind)?.words[language].what ?? '',
+  };
+}

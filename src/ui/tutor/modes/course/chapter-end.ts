@@ -1,0 +1,111 @@
+/** The page that ends a chapter: what to keep, and the choice between the next chapter, a project and more cases. */
+
+import {
+  BY_HAND,
+  byChapter,
+  CHAPTERS,
+  type Chapter,
+  chapterOf,
+  inCourse,
+  LAST_CHAPTER,
+  MECHANISMS,
+  placeInCourse,
+} from '../../../../lessons/course.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { capitalized } from '../../../words/capitalized.ts';
+import { textFor } from '../../app/text/text.ts';
+import type { Text } from '../../app/text/words-en.ts';
+import type { LessonSummary } from '../../app/view.ts';
+import type { Following, TextPageView } from '../practice/practice-view.ts';
+import { isOpen, minutesLeftIn } from './lesson-order.ts';
+import { missedOpener } from './next-lesson.ts';
+import { routeOf } from './route-progress.ts';
+
+/** The page is opened in the place of a lesson, whose id cannot have a colon. */
+function idOfEnd({ id }: Chapter): string {
+  return `chapter:${id}`;
+}
+
+/** @returns undefined unless this is the id of a chapter's last page */
+export function chapterOfEnd(id: string): Chapter | undefined {
+  return CHAPTERS.find((chapter) => idOfEnd(chapter) === id);
+}
+
+/** @returns the last page of the lesson's chapter, unless a later lesson of the chapter is still open */
+export function chapterEndAfter(
+  lessons: readonly LessonSummary[],
+  id: string,
+  { course }: Text,
+): Following | undefined {
+  const lesson = lessons.find((each) => each.id === id);
+  const chapter = lesson && placeInCourse(lesson)?.chapter;
+  if (!chapter || chapter.build.length === 0) return undefined;
+  const own = inCourse(lessons, chapter);
+  if (own.slice(own.indexOf(lesson) + 1).some(isOpen)) return undefined;
+  return { id: idOfEnd(chapter), title: chapter === LAST_CHAPTER ? course.toLastEnd : course.toEnd };
+}
+
+/** @param keepOf  gives a lesson's sentence to keep. The chapter's are those of its opener and its two cases */
+export function chapterEndOf(
+  chapter: Chapter,
+  lessons: readonly LessonSummary[],
+  keepOf: (id: string) => string,
+  language: Language,
+): TextPageView {
+  const text = textFor(language);
+  const { course } = text;
+  const own = inCourse(lessons, chapter);
+  const isLast = chapter === LAST_CHAPTER;
+  const sentences = isLast
+    ? MECHANISMS.map(({ idea, title }) => `**${title[language]}.** ${idea[language]}.`)
+    : own.slice(0, -1).map(({ id }) => keepOf(id));
+  const options = [
+    ...nextChapter(chapter, lessons, text),
+    ...thingsToBuild(chapter, lessons, text),
+    ...moreCases(chapter, lessons, text),
+  ];
+  const paragraphs = [
+    isLast ? course.lastKeep : `**${course.keep}**`,
+    sentences.map((sentence) => `- ${sentence}`).join('\n'),
+    `**${routeOf(lessons, text, own[0]?.id)?.label}.** ${own.every(isOpen) ? '' : course.comesBack}`,
+  ];
+  return {
+    series: idOfEnd(chapter),
+    title: isLast ? course.lastTitle : `${course.title(chapter)} · ${course.idea(chapter)}`,
+    text: paragraphs.join('\n\n'),
+    choices:
+      options.length > 1
+        ? { question: course.choose, options: options.map(({ id, title }) => ({ id, title: capitalized(title) })) }
+        : undefined,
+    following: options[0],
+  };
+}
+
+function nextChapter(chapter: Chapter, lessons: readonly LessonSummary[], { course }: Text): Following[] {
+  for (const later of CHAPTERS.slice(CHAPTERS.indexOf(chapter) + 1)) {
+    const next = inCourse(lessons, later).find(isOpen);
+    if (next) return [{ id: next.id, title: course.nextChapter(later) }];
+  }
+  const missed = missedOpener(lessons);
+  const place = missed && placeInCourse(missed);
+  return place ? [{ id: missed.id, title: course.nextChapter(place.chapter) }] : [];
+}
+
+/** "By hand" is a series of lessons, and goes on at its first open one. */
+function thingsToBuild({ build }: Chapter, lessons: readonly LessonSummary[], text: Text): Following[] {
+  return build.flatMap((id) => {
+    const lesson = lessons.find((each) => each.id === id && !each.isFromPack);
+    const whole = lesson && (id === BY_HAND ? routeOf(lessons, text, id) : { name: lesson.title, lessons: [lesson] });
+    const next = whole?.lessons.find(isOpen);
+    if (!whole || !next) return [];
+    return {
+      id: next.id,
+      title: text.course.build(whole.name, text.home.minutes(minutesLeftIn(whole.lessons))),
+    };
+  });
+}
+
+function moreCases(chapter: Chapter, lessons: readonly LessonSummary[], { course }: Text): Following[] {
+  const open = byChapter(lessons).filter((each) => chapterOf(each) === chapter && !placeInCourse(each) && isOpen(each));
+  return open.slice(0, 1).map(({ id }) => ({ id, title: course.optional(open.length) }));
+}

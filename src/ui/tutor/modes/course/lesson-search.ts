@@ -1,0 +1,29 @@
+/** The search for lessons: `/` in the terminal and on the page, and the error of `learn` for a word that is no id. */
+import { placeInCourse } from '../../../../lessons/course.ts';
+import { holds, holdsPhrase } from '../../../words/matching.ts';
+import type { LessonSummary } from '../../app/view.ts';
+
+/** A lesson that scores less than this share of the best one is left out. */
+const minShare = 0.25;
+/** A lesson of the course explains its subject, so it comes before a case that fits about as well. */
+const courseFactor = 1.4;
+
+/** @returns the lessons that match a subject, a term or an error message, best first */
+export function searchLessons(lessons: readonly LessonSummary[], query: string): readonly LessonSummary[] {
+  const scored = lessons
+    .map((lesson) => ({ lesson, score: (lesson.relevance?.(query) ?? 0) * (placeInCourse(lesson) ? courseFactor : 1) }))
+    .sort((a, b) => b.score - a.score);
+  const limit = minShare * (scored[0]?.score ?? 0);
+  const ranked = scored.map(({ lesson }) => lesson);
+  const typed = query.trim().toLowerCase().split(/\s+/);
+  const byId = ranked.filter(({ id }) => id === typed.join('-'));
+  const byPhrase = ranked.filter(
+    ({ title, words = '' }) => typed.length > 1 && holdsPhrase(`${title} ${words}`, query),
+  );
+  const byScore = scored.filter(({ score }) => score > limit).map(({ lesson }) => lesson);
+  // The index has no parts of words and no stop words.
+  const byLetters = ranked.filter(({ id, track, title, summary, words = '', terms = '' }) =>
+    holds(`${title} ${summary} ${track} ${id} ${words} ${terms}`, query),
+  );
+  return [...new Set([...byId, ...byPhrase, ...byScore, ...byLetters])];
+}

@@ -1,0 +1,41 @@
+/** Adds the command `exam` to the shell of a task. */
+import type { Tutor } from '../../app/tutor.ts';
+import type { TutorShell } from '../../app/view.ts';
+import type { ExamView } from './exam-view.ts';
+import { endCommandOf, endWarning, examWordOf, taskListLines } from './typed-commands.ts';
+
+export function withExamCommand(shell: TutorShell, tutor: Tutor): TutorShell {
+  /** `exam end` asks first, and ends the exam when it is the next line too. */
+  let hasAskedToEnd = false;
+  return {
+    ...shell,
+    async run(line, write, signal) {
+      const word = examWordOf(line, shell.isNested?.() !== true && shell.prompt() !== '> ');
+      const isConfirmed = hasAskedToEnd;
+      hasAskedToEnd = word === 'end';
+      if (word === undefined)
+        return shell.run(line, write, signal).finally(() => tutor.exam.run?.saver.noticeCommand());
+      const { exam, text } = tutor.model();
+      if (!exam) return 0;
+      const answers =
+        word === 'end' && !isConfirmed ? [endWarning(exam.tasks, endCommandOf(line), text)] : obey(word, exam, tutor);
+      for (const answer of answers) write(`${answer}\n`);
+      return 0;
+    },
+  };
+}
+
+/** @returns the lines to print */
+function obey(word: string, { tasks }: ExamView, tutor: Tutor): readonly string[] {
+  const { page } = tutor.state.exam;
+  const text = tutor.text();
+  if (word === '') return taskListLines(tasks, page, text);
+  if (word === 'end') tutor.send({ type: 'exam.handedIn' });
+  else if (word === 'flag') tutor.send({ type: 'exam.flagged' });
+  else if (word === 'task') tutor.send({ type: 'zoom.changed', isZoomed: false });
+  else if (word === 'next') tutor.send({ type: 'exam.turned', page: page + 1 });
+  else if (word === 'back') tutor.send({ type: 'exam.turned', page: page - 1 });
+  else if (tasks[Number(word) - 1]) tutor.send({ type: 'exam.turned', page: Number(word) - 1 });
+  else return [text.exam.noTask(tasks.length)];
+  return [];
+}

@@ -1,0 +1,252 @@
+/** The pages of a practice exam: the plan before it, the score, and the debrief of each task. */
+
+import { curricula } from '../../../../lessons/exam/certificates.ts';
+import { EXAMS, type ExamPlan, minutesOf } from '../../../../lessons/exam/plan.ts';
+import type { ExamResult, GradedTask, Score } from '../../../../lessons/exam/result.ts';
+import { dayOf } from '../../../../lessons/skills/memory.ts';
+import { capitalized } from '../../../words/capitalized.ts';
+import { formatCountdown } from '../../../words/format-time.ts';
+import { neutraliseLine } from '../../../words/line.ts';
+import { lessonOffer, type Offer } from '../../../words/offer.ts';
+import type { CommandId } from '../../app/commands/commands.ts';
+import type { Text } from '../../app/text/words-en.ts';
+import type { LessonSummary } from '../../app/view.ts';
+import type { ViewModel } from '../../app/view-model.ts';
+import type { ExamScore } from '../../saving/exam/scores.ts';
+import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
+import { literal } from '../lesson/notes.ts';
+import { practiceOf } from '../practice/ids.ts';
+import type {
+  Advice,
+  Bars,
+  EarlierScoresBlock,
+  ExamPage,
+  GradedRow,
+  LastExamBlock,
+  PlanBlock,
+  ScoreBlock,
+  TaskPart,
+} from './page-blocks.ts';
+import { describeSitting } from './typed-commands.ts';
+
+export interface ExamResultView {
+  /** `Practice for CKA` */
+  readonly title: string;
+  /** `40 %`; empty while the tasks are graded. */
+  readonly score: string;
+  readonly tasksTitle: string;
+  readonly tasks: readonly GradedRow[];
+  readonly toScore: Offer;
+  /** Undefined while the tasks are graded. */
+  readonly close: Offer | undefined;
+  /** The score, or the debrief of the current task. */
+  readonly page: ExamPage;
+}
+
+/** A longer list of skills would no longer say where to begin. */
+const costlySkillsShown = 6;
+const earlierScoresShown = 20;
+const DAY_MS = 86_400_000;
+
+export function examStartOf({ examEditor, savedExams, state, text }: ViewModel): ExamPage {
+  const { last, scores = [] } = savedExams?.() ?? {};
+  const { howItWorks, isPractice, rules, title } = text.exam;
+  return {
+    id: 'exam',
+    title,
+    remark: isPractice,
+    blocks: [
+      ...(last ? [lastExamBlock(last, text)] : []),
+      planBlock(state.exam.plan, last, text),
+      ...earlierScoresOf(scores, text),
+      { kind: 'rules', title: howItWorks, text: `${text.exam.editor(examEditor?.())} ${rules}` },
+    ],
+  };
+}
+
+export function examResultOf({ allLessons, exam, state, text }: ViewModel): ExamResultView {
+  const { closeResult, grading, practiceFor, score, tasks } = text.exam;
+  const title = practiceFor(state.exam.plan.certificate);
+  const result = exam?.result(state.language);
+  const current = result?.tasks[state.exam.page - 1];
+  const progress = `${grading} ${exam?.gradedCount() ?? 0} / ${state.exam.marks.length}`;
+  const waiting: ExamPage = { id: 'result', title: score, remark: title, blocks: [{ kind: 'notice', text: progress }] };
+  return {
+    title,
+    score: result ? `${result.percent} %` : '',
+    tasksTitle: tasks,
+    tasks: result?.tasks.map((task) => gradedRow(task, task === current, text)) ?? [],
+    toScore: { label: score, action: { kind: 'examPage', index: 0 } },
+    close: result && commandOffer('examClose', closeResult),
+    page: current ? debriefOf(current, text, allLessons) : result ? scoreOf(result, text) : waiting,
+  };
+}
+
+/** @param howToRepeat  Markdown for a task that lost points */
+export function scoreOf(
+  result: ExamResult,
+  text: Text,
+  howToRepeat = (task: GradedTask) => nameOf(task, text),
+): ExamPage {
+  const { certificate, competences, minutes, needed, seed, skills, tasks } = result;
+  const { exam } = text;
+  const costly = skills.slice(0, costlySkillsShown).map(
+    ({ id, lost, name }): Advice => ({
+      ...lessonOffer(name, practiceOf(id)),
+      about: `${exam.pointsLost(lost)} · ${exam.practise}`,
+      line: `${literal(name)}: ${exam.pointsLost(lost)} (\`practice ${id}\`)`,
+    }),
+  );
+  const again = `k8s-descompuesto exam ${certificate.toLowerCase()} --tasks ${tasks.length} --minutes ${minutes} --seed ${seed}`;
+  return {
+    id: 'result',
+    title: exam.score,
+    remark: exam.practiceFor(certificate),
+    blocks: [
+      scoreBlock(result, text),
+      { kind: 'advice', title: exam.bySkill, items: costly },
+      {
+        kind: 'gradedTasks',
+        title: exam.tasks,
+        tasks: tasks.map((task) => gradedRow(task, false, text)),
+        competences: scoreBars(exam.byCompetence, competences, needed),
+        repeat: { title: exam.repeat, items: tasks.filter(({ credit }) => credit < 1).map(howToRepeat) },
+      },
+      { kind: 'command', title: exam.again, text: again },
+    ],
+  };
+}
+
+/** The task again with the parts that were missed, a solution, and the lessons to study. */
+export function debriefOf(task: GradedTask, text: Text, lessons: readonly LessonSummary[] = []): ExamPage {
+  const { credit, isBegun, note, shortCut, situation, solution, weight } = task;
+  const { exam, review } = text;
+  const debrief = ['```sh', ...solution.map((command) => `$ ${command}`), '```', '', note].join('\n').trim();
+  const reason = isBegun ? '' : exam.notBegun;
+  const parts = task.parts.map(
+    ({ found, isMet, text: goal }): TaskPart<string> => ({
+      text: goal,
+      tone: isMet ? 'good' : 'broken',
+      sign: isMet ? '✓' : '✗',
+      found: found && review.found(found),
+    }),
+  );
+  if (shortCut) parts.unshift({ text: exam.shortCut, tone: 'broken', sign: '✗', found: review.found(shortCut) });
+  const study = task.study.map(
+    ({ id, title }): Advice => ({
+      ...lessonOffer(title, id),
+      about: lessons.find((lesson) => lesson.id === id)?.subject ?? '',
+      line: `${literal(title)} (\`learn ${id}\`)`,
+    }),
+  );
+  return {
+    id: `result ${task.task}`,
+    title: nameOf(task, text),
+    remark: `${exam.earned(credit * weight, weight)} ${reason}`.trim(),
+    blocks: [
+      { kind: 'parts', situation, parts },
+      { kind: 'buttons', buttons: [{ ...commandOffer('examReview', text.keys.examReview), isPrimary: true }] },
+      { kind: 'markdown', title: exam.solution, text: debrief },
+      { kind: 'advice', title: exam.study, items: study },
+    ],
+  };
+}
+
+/** @returns no block before the first score */
+export function earlierScoresOf(scores: readonly ExamScore[], { exam }: Text): EarlierScoresBlock[] {
+  const exams = scores.slice(0, earlierScoresShown).map((score) => {
+    const day = new Date(dayOf(score.at) * DAY_MS).toISOString().slice(0, 10);
+    const facts = [day, exam.shortSize(score.certificate, score.tasks), `${score.percent} %`];
+    const title = [...facts, ...(score.interruptions ? [exam.wasInterrupted] : [])].join(' · ');
+    // Imported progress may come from a stranger.
+    const domains = score.domains.map(({ name, percent }) => ({ name: neutraliseLine(name), percent }));
+    return scoreBars(neutraliseLine(title), domains, score.needed);
+  });
+  return exams.length === 0 ? [] : [{ kind: 'earlierScores', title: exam.earlierScores, exams }];
+}
+
+function lastExamBlock(last: SavedSitting, text: Text): LastExamBlock {
+  const { continueIt, openResult } = text.exam;
+  const isUnfinished = !isGraded(last);
+  const open = { ...commandOffer('examLast', isUnfinished ? continueIt : openResult), isPrimary: isUnfinished };
+  return { kind: 'lastExam', text: describeSitting(last, text), open, key: isUnfinished ? '⏎' : 'r' };
+}
+
+function waysToBegin(last: SavedSitting | undefined, { exam, keys }: Text) {
+  return last && !isGraded(last)
+    ? { begin: commandOffer('discard', exam.replaceIt), key: 'D', warn: exam.pressToReplace }
+    : { begin: { ...commandOffer('examBegin', keys.examBegin), isPrimary: true }, key: '⏎', warn: exam.pressToBegin };
+}
+
+function planBlock(plan: ExamPlan, last: SavedSitting | undefined, text: Text): PlanBlock {
+  const { exam, keys } = text;
+  const { begin, key, warn } = waysToBegin(last, text);
+  const { certificate, tasks } = plan;
+  const choices = EXAMS.map((name) => ({ ...commandOffer('examOther', name), isPrimary: name === certificate }));
+  const bars = curricula[certificate].map(({ name, weight }) => ({ name, percent: weight, tone: 'working' }) as const);
+  return {
+    kind: 'examPlan',
+    summary: exam.size(certificate, tasks, minutesOf(plan)),
+    certificates: { label: exam.certificate, name: exam.names[certificate], choices },
+    tasks: {
+      label: exam.tasks,
+      value: String(tasks),
+      fewer: commandOffer('examShorter', keys.examShorter),
+      more: commandOffer('examLonger', keys.examLonger),
+    },
+    time: { label: exam.time, value: formatCountdown(minutesOf(plan) * 60_000) },
+    begin,
+    warning: { forKey: warn(key), forButton: warn(text.inQuotes(begin.label)) },
+    weights: { title: exam.weights, bars, full: Math.max(...bars.map(({ percent }) => percent)) },
+  };
+}
+
+function scoreBlock({ domains, interruptions, needed, percent }: ExamResult, { exam }: Text): ScoreBlock {
+  return {
+    kind: 'score',
+    percent,
+    needed,
+    tone: toneOf(percent, needed),
+    mark: exam.passMark(needed),
+    distance: `${percent >= needed ? '✓' : '▲'} ${exam.distance(percent - needed)}`,
+    summary: exam.result(percent, needed),
+    remark: interruptions ? `${exam.interrupted(interruptions)} ${exam.onlyPractice}` : exam.onlyPractice,
+    domains: scoreBars(exam.byDomain, domains, needed),
+  };
+}
+
+function scoreBars(title: string, scores: readonly Score[], needed: number): Bars {
+  const bars = scores.map(({ name, percent }) => ({ name, percent, tone: toneOf(percent, needed) }));
+  return { title, bars, full: 100, needed };
+}
+
+function gradedRow(task: GradedTask, isCurrent: boolean, { exam }: Text): GradedRow {
+  const { credit, domain, isBegun, task: number, title, weight } = task;
+  const [lesson] = task.study;
+  const percent = Math.round(100 * credit);
+  return {
+    number,
+    state: credit === 1 ? 'good' : credit > 0 ? 'warning' : 'broken',
+    sign: credit === 1 ? '✓' : credit > 0 ? '◐' : '✗',
+    label: `${exam.taskNumber(number)}: ${percent} %`,
+    isCurrent,
+    action: { kind: 'examPage', index: number },
+    percent,
+    title,
+    domain: isBegun ? domain : `${domain} · ${exam.state.new}`,
+    points: exam.points(credit * weight, weight),
+    lesson: lesson && lessonOffer(exam.lesson(lesson.title), lesson.id),
+  };
+}
+
+function toneOf(percent: number, needed: number): 'good' | 'warning' {
+  return percent >= needed ? 'good' : 'warning';
+}
+
+function nameOf({ task, title }: GradedTask, { exam }: Text): string {
+  return `${exam.taskNumber(task)}: ${title}`;
+}
+
+function commandOffer(command: CommandId, label: string): Offer {
+  return { label: capitalized(label), action: { kind: 'command', command } };
+}

@@ -1,0 +1,101 @@
+/** Texts of the practice exam. */
+
+import { MODELLED_RELEASE } from '../../../../sim/cluster/spec/releases.ts';
+import { counted } from '../../../../sim/lib/language.ts';
+
+export const examEnglish = {
+  title: 'Practice exam',
+  about:
+    'Tasks for CKA or CKAD against the clock, without hints: create, change, find and repair. At the end you get a score and a solution of each task. It is practice, not the real exam.',
+  practiceFor: (name: string) => `Practice for ${name}`,
+  size: (name: string, tasks: number, minutes: number) =>
+    `Practice for ${name}: ${tasks === 1 ? '1 task' : `${tasks} tasks`}, ${minutes} min`,
+  certificate: 'Exam',
+  names: { CKA: 'Certified Kubernetes Administrator', CKAD: 'Certified Kubernetes Application Developer' },
+  time: 'Time',
+  timeLeft: 'Time left',
+  howItWorks: 'How it works',
+  isPractice: `This is not the real exam: the tasks are our own. It models Kubernetes ${MODELLED_RELEASE}; the real exam uses a newer version.`,
+  rules:
+    'Each task has its own cluster and says where to work; ssh takes you to a node. Your aliases, variables and functions on the laptop stay from task to task. Solve them in any order, and flag those that you want to come back to. Each part of a task earns its share of the task’s weight. Nothing tells you how you are doing until the end.',
+  /** @param command  undefined for the built-in editor */
+  editor: (command: string | undefined) =>
+    `kubectl edit opens ${command ?? 'the built-in editor; in the real exam it opens vi'}.`,
+  noEditor: 'kubectl edit needs an editor: install vi, or set EDITOR before you start.',
+  pressToBegin: (key: string) => `${key} starts the clock. If you quit, the exam is saved and its clock stops.`,
+  weights: 'The tasks follow the weights of the exam',
+  commands: 'Type next · back · exam (list) · exam 3 · exam flag · exam task · exam end',
+  preparing: 'The cluster of this task is starting …',
+  tasks: 'Tasks',
+  task: (number: number, count: number) => `Task ${number} of ${count}`,
+  taskNumber: (number: number) => `Task ${number}`,
+  context: (number: number, context: string) => `Cluster ${number} · context ${context === '' ? 'not set' : context}`,
+  lately: 'Recent changes:',
+  /** Markdown. */
+  place: (weight: number, host: string, namespace: string) =>
+    `**Weight ${weight} %** · on host \`${host}\`${namespace === '' ? '' : ` · in namespace \`${namespace}\``}`,
+  left: (minutes: number) => `${minutes} min left`,
+  clock: (time: string) => `${time} left`,
+  state: { new: 'not begun', open: 'begun', flagged: 'flagged' },
+  flagged: 'Flagged: exam shows it.',
+  unflag: 'Remove the flag',
+  unflagged: 'No longer flagged.',
+  noTask: (count: number) =>
+    `There are tasks 1 to ${count}. Type exam 3, next, back, exam flag, exam task or exam end.`,
+  noAid: (command: string) => `${command} is not available in an exam, because no real cluster has it.`,
+  noSearch: 'The search is not available in an exam.',
+  /** @param how  the key or command that was used; empty for a button of the page */
+  endAgain: (untouched: number, flagged: number, how: string) =>
+    `${untouched + flagged > 0 ? `Not begun: ${untouched}. Flagged: ${flagged}. ` : ''}${how === '' ? 'End the exam?' : `${how} again ends the exam.`}`,
+  quitAgain: (how: string) => `${how} again quits. The exam is saved, and its clock stops.`,
+  quitUnsaved: (how: string) => `${how} again quits. The exam is not saved.`,
+  shortSize: (name: string, tasks: number) => `${name}, ${tasks === 1 ? '1 task' : `${tasks} tasks`}`,
+  unfinished: (exam: string, minutes: number) => `You have an unfinished exam: ${exam}, ${minutes} min left.`,
+  aboutUnfinished: 'Your unfinished exam continues with its clusters, its files and the time that was left.',
+  lastResult: (exam: string, percent: number) =>
+    `Your last exam: ${exam}, ${percent} %. A new exam replaces it; its score stays.`,
+  continueKey: 'continue',
+  continueIt: 'Continue the exam',
+  openResult: 'Open its result',
+  replaceIt: 'Replace the exam',
+  pressToReplace: (key: string) => `${key} begins a new exam, which deletes your unfinished one.`,
+  askToDiscard: 'Delete your unfinished exam and begin a new one? D confirms it.',
+  askToReplace: 'Enter continues it. Delete it and begin a new one instead? [y/N] ',
+  askToOpen: 'Open its result instead of beginning a new exam? [y/N] ',
+  toContinue: (command: string) => `The exam is saved. To continue it: ${command}`,
+  continued: 'Your exam continues. The shell is back on the laptop, in its home directory.',
+  interrupted: (times: number) =>
+    `The exam was interrupted ${times === 1 ? 'once' : `${times} times`}, and its clock stopped meanwhile.`,
+  wasInterrupted: 'interrupted',
+  earlierScores: 'Earlier scores',
+  noneSaved: 'No exam is saved yet.',
+  taken: 'Another tutor has continued or replaced this exam, so it is closed here.',
+  unopened: 'Your last exam cannot be opened.',
+  taskUnopened: (number: number) => `Task ${number} starts again with a new cluster.`,
+  timeIsUp: 'Time is up.',
+  grading: 'Grading …',
+  score: 'Result',
+  result: (percent: number, needed: number) => `${percent} %. The real exam asks for ${needed} %.`,
+  onlyPractice: 'Practice says how you do here, not how you would do in the real exam.',
+  passMark: (needed: number) => `pass mark ${needed} %`,
+  /** @param lead  percentage points above the pass mark */
+  distance: (lead: number): string =>
+    lead >= 0 ? 'You reached the pass mark' : `${-lead} ${lead === -1 ? 'point' : 'points'} below the pass mark`,
+  points: (points: number, weight: number) => `${Number(points.toFixed(1))} / ${weight}`,
+  lesson: (title: string) => `Lesson: ${title}`,
+  closeResult: 'Close the result',
+  byDomain: 'By domain',
+  byCompetence: 'By competence, weakest first',
+  bySkill: 'Skills that cost the most points',
+  pointsLost: (points: number) => counted(points, 'point'),
+  practise: 'Practise it now',
+  earned: (points: number, weight: number) => `${Number(points.toFixed(1))} of ${weight} points.`,
+  solution: 'One solution',
+  study: 'To study',
+  shortCut: 'A short cut that the task does not allow.',
+  notBegun: 'Not begun.',
+  repeat: 'To repeat',
+  chooseTask: 'Choose a task with → first.',
+  closeAgain: (key: string) => `The result is not saved. ${key === '' ? 'Close it?' : `${key} again closes it.`}`,
+  again: 'The same exam again',
+};

@@ -1,0 +1,67 @@
+/** The six entries of the first screen. The first is what to do now, and the others say what waits behind them. */
+
+import { FIRST_STEPS, inCourse } from '../../../../../lessons/course.ts';
+import type { Text } from '../../../app/text/words-en.ts';
+import type { LessonSummary } from '../../../app/view.ts';
+import type { ListName } from '../../course/arrangements.ts';
+import { countDone } from '../../course/lesson-order.ts';
+import { lessonToContinue, projectUnderWay } from '../../project/route.ts';
+import { titleWithStage } from './lesson-label.ts';
+import { progressIn } from './lesson-rows.ts';
+import { incidentRow, sizeOfToday, todayRow, unfinishedExamRow } from './practice-rows.ts';
+import type { Choice, Learner } from './row.ts';
+
+export function entriesOf(learner: Learner, text: Text): Choice[] {
+  const { allLessons } = learner;
+  const { home } = text;
+  const entry = (list: ListName, waiting?: string): Choice => ({
+    kind: 'choice',
+    ...home.lists[list],
+    ...(waiting && { note: waiting }),
+    leadsTo: { kind: 'list', list },
+  });
+  const project = projectUnderWay(allLessons);
+  const today = sizeOfToday(learner, text);
+  return [
+    firstEntry(learner, text),
+    { ...entry('course'), figure: progressOf(allLessons, text) },
+    entry('projects', project && titleWithStage(project, text)),
+    entry('practice', today && home.dueToday(today)),
+    entry('present'),
+    {
+      kind: 'choice',
+      name: home.sandbox,
+      note: home.sandboxNote,
+      about: home.sandboxAbout,
+      leadsTo: { kind: 'sandbox' },
+    },
+  ];
+}
+
+/** The exam, the incident, the lesson or the stage at which the learner has stopped. After the last lesson, practice is left. */
+export function firstEntry(learner: Learner, text: Text): Choice {
+  const { allLessons } = learner;
+  const { home } = text;
+  const exam = unfinishedExamRow(learner, text);
+  if (exam && learner.unfinishedExam?.isLatest) return exam;
+  const incident = learner.unfinishedIncidents?.find(({ isLatest }) => isLatest);
+  if (incident) return { ...incidentRow(incident.level, learner, text), name: home.goOn };
+  const lesson = lessonToContinue(allLessons);
+  if (!lesson) return { ...todayRow(learner, text), name: home.goOn, note: home.today.name };
+  const isBeginning =
+    lesson.standing === 'new' && (lesson.isLatest || allLessons.every(({ standing }) => standing === 'new'));
+  return {
+    kind: 'choice',
+    name: isBeginning ? home.begin : home.goOn,
+    note: isBeginning && lesson.id === FIRST_STEPS.lessons[0] ? home.firstRepair : titleWithStage(lesson, text),
+    about: lesson.summary,
+    figure: lesson.stages ? '' : home.minutes(lesson.minutes),
+    leadsTo: { kind: 'lesson', id: lesson.id },
+  };
+}
+
+/** @returns `27 of 53`, and nothing before the first lesson is done */
+function progressOf(allLessons: readonly LessonSummary[], text: Text): string {
+  const course = inCourse(allLessons);
+  return countDone(course) > 0 ? progressIn(course, text) : '';
+}

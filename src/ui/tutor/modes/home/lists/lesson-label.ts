@@ -1,0 +1,28 @@
+/** A lesson as the lists and the map of skills name it. */
+import { FIRST_STEPS } from '../../../../../lessons/course.ts';
+import type { Text } from '../../../app/text/words-en.ts';
+import type { LessonSummary } from '../../../app/view.ts';
+import { taughtStage } from '../../project/route.ts';
+
+/** @returns its title and its subject, in the order in which lists show them */
+export function namesOf({ leadsWithSubject, subject, title }: LessonSummary): [string, string] {
+  return leadsWithSubject ? [subject, title] : [title, subject];
+}
+
+/** @returns `start here` or `continue here` for the recommended lesson, `ready for stage 2` for a project, and nothing for the others */
+export function adviceOn(lesson: LessonSummary, { home, project }: Text): string {
+  const isBeginning = lesson.standing === 'new' && (lesson.isLatest || lesson.id === FIRST_STEPS.lessons[0]);
+  if (lesson.isNext) return isBeginning ? home.startHere : home.continueHere;
+  const stage = taughtStage(lesson);
+  return stage ? project.isTaught(stage.number) : '';
+}
+
+/** @returns `2 of 6 stages`, and nothing for a lesson that is no project */
+export function stagesOf({ stages }: Pick<LessonSummary, 'stages'>, { project }: Text): string {
+  return stages ? project.stages(stages.passed, stages.count) : '';
+}
+
+/** @returns the title of a lesson, or `My café, stage 2` */
+export function titleWithStage({ stages, title }: LessonSummary, { project }: Text): string {
+  return stages ? project.atStage(title, stages.route?.number ?? Math.min(stages.count, stages.passed + 1)) : title;
+}

@@ -1,0 +1,12 @@
+/** Keeps the outcome of a command out of the lesson's view until the step's replay has shown it. */
+import type { LessonView } from '../../app/view.ts';
+
+/** @returns the view, with the goals, verdicts and remarks that it had before the command */
+export function withOutcomeOf(before: LessonView, view: LessonView): LessonView {
+  // What a goal found before the command is out of date.
+  const goals = before.goals.map((goal) => (goal.state === 'open' ? { ...goal, detail: '' } : goal));
+  const { isFinished, isSolved, isStepDone, stepAfterRepair } = before;
+  const { difference, remarks, setback, shortCut, verdicts } = before;
+  const progress = { goals, isFinished, isSolved, isStepDone, stepAfterRepair };
+  return { ...view, ...progress, difference, remarks, setback, shortCut, verdicts };
+}

@@ -1,0 +1,84 @@
+/** The cluster of an open lesson, with a shell that reports to the lesson. */
+
+import { shellMovesUpTo } from '../../../../lessons/demonstration.ts';
+import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
+import type { Prepared } from '../../../../lessons/start/prepare.ts';
+import type { Gateway } from '../../../../shell/laptop/gateway.ts';
+import type { Shell } from '../../../../shell/laptop/shell.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import type { Focus } from '../../../pictures/scene/focus.ts';
+import type { TutorShell } from '../../app/view.ts';
+import { type Attach, WorldProvider } from '../../live-cluster/provider.ts';
+import type { ProgressStore } from '../../saving/progress-store.ts';
+import type { OpenedLesson } from '../../saving/saved-lesson.ts';
+import type { TaskView } from './task-view.ts';
+import { guardWhy, type WhyGuard } from './why-guard.ts';
+
+interface ClusterOptions {
+  readonly attach?: Attach | undefined;
+  readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
+  readonly speed: number;
+  readonly store: ProgressStore | undefined;
+}
+
+/** Callbacks from the cluster to its lesson. */
+interface LessonHooks {
+  readonly task: () => TaskView;
+  readonly focus: ((language: Language) => Focus) | undefined;
+  readonly whyGuard: WhyGuard;
+  readonly onCommandBegin: (line: string) => void;
+  readonly onOutput: () => void;
+  /** @param inputsBefore  number of inputs before the command */
+  readonly onCommandEnd: (inputsBefore: number) => void;
+}
+
+export function clusterOf(
+  { lesson, prepared, state }: LessonPlay,
+  options: ClusterOptions,
+  left: OpenedLesson | undefined,
+  { task, focus, whyGuard, onCommandBegin, onOutput, onCommandEnd }: LessonHooks,
+): WorldProvider {
+  const { world, gateway } = prepared;
+  const beganAtUs = left?.lesson.beganAtUs ?? world.now;
+  const lastFocus = memoizeLast<Focus>();
+  const cluster = new WorldProvider({
+    attach: options.attach,
+    world,
+    gateway,
+    openShell() {
+      const shell = guardWhy(options.openShell(gateway, prepared), whyGuard);
+      return {
+        ...shell,
+        lost: left?.lost,
+        returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
+        run(line, write, signal) {
+          onCommandBegin(line);
+          const before = world.inputCount;
+          const print: typeof write = (output, paged) => {
+            onOutput();
+            write(output, paged);
+          };
+          return shell.run(line, print, signal).finally(() => onCommandEnd(before));
+        },
+      };
+    },
+    speed: options.speed,
+    earliestUs: beganAtUs,
+    commands: left?.lesson.commands,
+    task,
+    focus:
+      focus &&
+      ((language) => {
+        const ofStep = focus(language);
+        return lastFocus([ofStep], () => ({ ...ofStep, beganAtUs }));
+      }),
+  });
+  // In a presentation, time is paused until the presenter continues.
+  if (options.store === undefined) cluster.setPaused(true);
+  return cluster;
+}
+
+async function typeQuietly(shell: Pick<Shell, 'run'>, lines: readonly string[]): Promise<void> {
+  for (const line of lines) await shell.run(line, () => {}, new AbortController().signal);
+}

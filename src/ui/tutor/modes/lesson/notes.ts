@@ -1,0 +1,96 @@
+/** What the tutor says between the lines of the shell: hints, replies to answers, remarks. Every view prints the same notes. */
+import type { Cure } from '../../../../lessons/cure.ts';
+import { neutralise } from '../../../words/line.ts';
+import type { Text } from '../../app/text/words-en.ts';
+import type { LessonView } from '../../app/view.ts';
+import type { Note } from '../../prompt/shell/scrollback.ts';
+import type { QuestionView, VerdictView } from './task-view.ts';
+
+/** @returns all that there is to say about the lesson now, oldest first; a note's key tells whether it was said already */
+export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
+  const { hints, question, remarks, solution, ticket, verdicts } = lesson;
+  const { learning } = text;
+  return [
+    ...(lesson.holdsClock ? [{ key: 'clock', tone: 'info', markdown: learning.clockHeld } as const] : []),
+    ...hints.map((hint): Note => ({ key: `hint ${hint}`, tone: 'hint', markdown: titled(text.lesson.hint, hint) })),
+    ...(solution.length > 0 ? [solutionNote(lesson, text)] : []),
+    ...verdicts.map((verdict) => verdictNote(verdict, text)),
+    ...(question ? replyNotes(question, lesson.stepIndex, text) : []),
+    ...(ticket?.news ? [{ key: `news ${ticket.news}`, tone: 'right', markdown: ticket.news } as const] : []),
+    ...remarks.map(
+      (remark): Note => ({ key: `remark ${remark}`, tone: 'remark', markdown: titled(learning.remark, remark) }),
+    ),
+  ];
+}
+
+/** Whether a note is taken off the screen when it no longer applies, as after `undo`. */
+export function isTakenBack(key: string): boolean {
+  return /^(remark|doubt|cure)/.test(key);
+}
+
+export function changesNote(entries: readonly string[], { lesson }: Text): Note {
+  const list = entries.map(literal).join('  \n');
+  return {
+    key: 'changes',
+    tone: 'info',
+    markdown: `**${lesson.changeLog}:**${entries.length > 1 ? '  \n' : ' '}${list}`,
+  };
+}
+
+export function solutionNote({ offersRestart, solution: commands }: LessonView, { learning, review }: Text): Note {
+  if (offersRestart) return { key: 'solution after restart', tone: 'hint', markdown: review.needsRestart };
+  const markdown = `**${learning.solution}:**\n\n${commandBlock(commands)}`;
+  return { key: `solution ${commands.join('; ')}`, tone: 'hint', markdown };
+}
+
+/** The command that shows the outcome, with what it prints now. It says "change", because a last task may break something. */
+export function cureNote({ command, output }: Cure, { lesson }: Text): Note {
+  return {
+    key: 'cure',
+    tone: 'right',
+    markdown: `**${lesson.afterChange}** ${quoted(`$ ${command}`)}`,
+    output: output.trimEnd().split('\n'),
+  };
+}
+
+/** @returns Markdown that shows exactly this text */
+export function literal(text: string): string {
+  return neutralise(text).replace(/[\\`*_[\]<>&~#|]|^[-+]|(?<=^\d+)[.)]/g, '\\$&');
+}
+
+function commandBlock(commands: readonly string[]): string {
+  return `\`\`\`\`sh\n${commands.map((command) => `$ ${command}`).join('\n')}\n\`\`\`\``;
+}
+
+function titled(title: string, markdown: string): string {
+  return `**${title}:**${/^(```|~~~|[-*>] |\d+\. )/.test(markdown) ? '\n\n' : ' '}${markdown}`;
+}
+
+function verdictNote(verdict: VerdictView, { learning }: Text): Note {
+  const { isPrediction, chosen, answer, isRight, question, reply, seen, step, unmarked } = verdict;
+  const key = `verdict ${step} ${chosen} ${answer}`;
+  const asked = question === undefined ? '' : `${question}  \n`;
+  if (unmarked) return { key, tone: 'info', markdown: `${asked}${learning.unmarked[unmarked](answer)}` };
+  const words = learning.verdict[isPrediction ? 'prediction' : 'hypothesis'];
+  const correction = reply === undefined ? words.wrong(chosen, answer) : learning.reply(chosen, reply);
+  const marked = isRight ? `✓ ${words.right(chosen)}` : `✗ ${correction}`;
+  const evidence = seen === '' || reply !== undefined ? '' : `  \n${learning.inOutput} ${quoted(seen)}`;
+  return { key, tone: isRight ? 'right' : 'wrong', markdown: `${asked}${marked}${evidence}` };
+}
+
+function replyNotes({ answer, chosen, options, reply, seen }: QuestionView, step: number, text: Text): readonly Note[] {
+  const { learning } = text;
+  const textOf = (option: string) => options.find(({ id }) => id === option)?.text ?? '';
+  if (chosen === undefined) return [];
+  if (answer !== undefined) {
+    const verdict = { step, isPrediction: seen === undefined, chosen: textOf(chosen), answer: textOf(answer) };
+    return [verdictNote({ ...verdict, isRight: chosen === answer, reply, seen: seen ?? '' }, text)];
+  }
+  if (seen === undefined) return [];
+  const markdown = seen === '' ? learning.noWitness : `${reply ? `${reply} ` : ''}${learning.doubt} ${quoted(seen)}`;
+  return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', markdown }];
+}
+
+export function quoted(line: string): string {
+  return `\`${neutralise(line).replaceAll('`', "'")}\``;
+}

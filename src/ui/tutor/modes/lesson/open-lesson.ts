@@ -1,0 +1,588 @@
+/** An open lesson, incident or exercise: its run and its cluster. It carries out the effects of `lesson.machine.ts`, and saves after each of them. */
+
+import { showCure } from '../../../../lessons/cure.ts';
+import { commandsBeforeAnswer } from '../../../../lessons/demonstration.ts';
+import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
+import { PremiseWatch } from '../../../../lessons/premises/premise-watch.ts';
+import type { RunState } from '../../../../lessons/run-state.ts';
+import { savedNameOf } from '../../../../lessons/saved-name.ts';
+import { seedOf } from '../../../../lessons/seeds.ts';
+import type { Attempt } from '../../../../lessons/skills/attempt.ts';
+import type { SkillStanding } from '../../../../lessons/skills/learner.ts';
+import { addNewFiles } from '../../../../lessons/start/new-files.ts';
+import { savedStep } from '../../../../lessons/step-after-edit.ts';
+import { standaloneTask } from '../../../../lessons/tasks.ts';
+import { newTermsByStep } from '../../../../lessons/texts/terms.ts';
+import { type Tried, tryInCopy } from '../../../../lessons/try-in-copy.ts';
+import type { SaveProblem } from '../../../../platform/save-problem.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import type { Leader } from '../../../cluster/leader.ts';
+import { componentOf } from '../../../pictures/scene/component-of.ts';
+import type { Focus } from '../../../pictures/scene/focus.ts';
+import type { Autoplay, LessonRun, LessonSummary, LessonView } from '../../app/view.ts';
+import { POLICIES, type Policy } from '../../core/policy.ts';
+import type { WorldProvider } from '../../live-cluster/provider.ts';
+import { commandsOfLesson } from '../../prompt/shell/composing.ts';
+import { ClusterSaver, hashOfWorld } from '../../saving/cluster-saver.ts';
+import { ProgressRecorder, progressOf } from '../../saving/progress-recorder.ts';
+import { type LessonFile, type OpenedLesson, openSavedLesson, shareLessonFile } from '../../saving/saved-lesson.ts';
+import type { KeptAside } from '../../saving/unopened-session.ts';
+import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
+import type { OpenProject } from '../project/open-project.ts';
+import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
+import { ClusterExchange } from './cluster-exchange.ts';
+import { GoalPredictor } from './goal-predictor.ts';
+import { clusterOf } from './lesson-cluster.ts';
+import { describeEnd } from './lesson-end.ts';
+import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
+import { LessonReload } from './lesson-reload.ts';
+import type { LessonServices } from './lesson-services.ts';
+import { progressOfCheck, taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
+import { playedUpTo } from './linked-step.ts';
+import { commandsRunAt } from './own-demo.ts';
+import { ReadingClock } from './reading-clock.ts';
+import { SetbackWatch } from './setback-watch.ts';
+
+export interface OpenLessonOptions extends LessonServices {
+  /** Called with the progress of restoring a saved cluster, 0…1. */
+  readonly onShare: (share: number) => void;
+  /** The glossary's terms in the lessons that the learner has solved or may skip. */
+  readonly knownTerms: ReadonlySet<string>;
+  /** Called with the name of this cluster in the sandbox's menu, if another tutor has continued the lesson. */
+  readonly onCopy: (name: string) => void;
+  /** Set for an exercise: the facts that its result records, and the words of its series. */
+  readonly exercise?: PlayedExercise | undefined;
+  readonly frame?: ExerciseFrame | undefined;
+  /** Set for a task that is opened before its proof has ended. */
+  readonly isRefused?: (() => boolean) | undefined;
+  /** Whether this tutor has opened the lesson again. A long check that ends after that must not save over the new run. */
+  readonly isReopened?: () => boolean;
+  /** The index of the step at which a link opens the lesson. */
+  readonly linkedStep?: number | undefined;
+  /** Set for a project. */
+  readonly project?: OpenProject | undefined;
+  readonly standings?: () => readonly SkillStanding[];
+  readonly list?: (language: Language) => readonly LessonSummary[];
+}
+
+/** The results of opening a lesson. */
+interface Opened {
+  readonly policy: Policy;
+  readonly run: LessonPlay;
+  readonly seed: number;
+  /** The lesson's entry in the progress. */
+  readonly known: ReturnType<typeof progressOf>;
+  readonly file: LessonFile | undefined;
+  /** The saved lesson that is continued, or else the saved file that could not be opened. */
+  readonly left: OpenedLesson | undefined;
+  readonly keptAside: KeptAside | undefined;
+}
+
+/** A check of the goals may run a copy of the cluster. Afterwards, wait this many times as long before the next check. */
+const restingShare = 4;
+/** The night of an incident is one long check, and the learner's next repair must not wait four times as long. */
+const longestRestMs = 3_000;
+
+export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
+  const name = savedNameOf(lesson);
+  const { files, linkedStep, onCopy, onShare, progressPath, startsAnew } = options;
+  const policy = policyFor(lesson, options);
+  const store = policy.isSaved ? options.store : undefined;
+  const known = progressOf(store, name);
+  // The file counts as read from now on, so a save of another tutor during the opening is noticed.
+  const file = store && shareLessonFile(files, progressPath, name, onCopy);
+  const saved = store && !startsAnew ? await openSavedLesson(files, progressPath, name, onShare) : undefined;
+  const played = linkedStep === undefined ? undefined : await playedUpTo(lesson, linkedStep, options.begin);
+  const left = saved && 'world' in saved ? saved : played;
+  const keptAside = saved && 'file' in saved ? saved : undefined;
+  const seed = left?.lesson.seed ?? seedOf(lesson, startsAnew ? undefined : known);
+  // Once the run has begun, a new file would count as the learner's change.
+  if (left && left.lesson.describedAs !== hashOfWorld(lesson)) addNewFiles(lesson, left.world);
+  const run = await options.begin(lesson, seed, left);
+  return new OpenLesson(lesson, options, { policy, run, seed, known, file, left, keptAside });
+}
+
+function policyFor({ review }: Lesson, { exercise, linkedStep, project }: OpenLessonOptions): Policy {
+  if (linkedStep !== undefined) return POLICIES.linked;
+  if (review) return POLICIES.review;
+  return POLICIES[project ? 'project' : (exercise?.mode ?? 'lesson')];
+}
+
+/** `LessonRun` describes the methods that the tutor calls. */
+export class OpenLesson implements LessonRun {
+  readonly id: string;
+  readonly typedBefore: readonly string[];
+  readonly arrivalNotes: NonNullable<LessonRun['arrivalNotes']>;
+  arrival: LessonRun['arrival'];
+  readonly project: OpenProject | undefined;
+  #cluster: WorldProvider;
+  #run: LessonPlay;
+  #seed: number;
+  #setbacks: SetbackWatch | undefined;
+  #premises: PremiseWatch | undefined;
+  #readingClock: ReadingClock;
+  /** The lines from before this visit, or from before the last edit of the lesson. */
+  #typedEarlier: readonly string[];
+  #isCommandRunning = false;
+  readonly #exchange = new ClusterExchange();
+  readonly #options: OpenLessonOptions;
+  readonly #policy: Policy;
+  readonly #reload: LessonReload;
+  readonly #saver: ClusterSaver;
+  readonly #progress: ProgressRecorder;
+  readonly #attempts: AttemptKeeper;
+  readonly #predictor = new GoalPredictor(() => this.#run);
+  readonly #newTerms: readonly (readonly string[])[];
+  /** The goals that have a mark on the timeline. */
+  #markedGoals: Set<string>;
+  /** The language of the last view, which the shell and the timeline use too. */
+  #language: Language = 'en';
+  #showsMore = false;
+  #leader: Leader | undefined;
+  /** Counts the pieces of output and the ends of commands, because each may be the evidence for a question. */
+  #shellRevision = 0;
+  /** Infinite while the goals are being checked. */
+  #restUntilMs = 0;
+  /** The state at the end of the last `observe`. */
+  #observed: RunState;
+  /** The progress of the goals' long checks at the last `observe`. */
+  #observedPercents = '';
+  readonly #lastView = memoizeLast<LessonView>();
+  readonly #lastFocus = memoizeLast<Focus>();
+  readonly #lastEnding = memoizeLast<string>();
+
+  constructor(lesson: Lesson, options: OpenLessonOptions, opened: Opened) {
+    const { exercise, linkedStep, now, project, store } = options;
+    const { demo } = lesson;
+    const { file, keptAside, known, left, policy, run, seed } = opened;
+    this.id = options.frame?.place.series ?? lesson.id;
+    this.project = project;
+    this.#run = run;
+    this.#seed = seed;
+    this.#options = options;
+    this.#policy = policy;
+    this.#reload = new LessonReload(lesson, (rewritten) => this.#rewrite(rewritten), options.watch);
+    this.#cluster = this.#openCluster(left);
+    this.#readingClock = new ReadingClock(this.#cluster);
+    this.#setbacks = this.#watchSetbacks();
+    this.#observed = run.state;
+    // Without its cluster, a task that needs the earlier steps has nothing to build on.
+    const isUnfinished = !left && !options.startsAnew && known && !known.done;
+    const resumeAt = isUnfinished && !demo && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
+    for (let step = 0; step < resumeAt; step++) run.next();
+    this.#premises = this.#watchPremises();
+    // A file that does not open because of our bug stays, so that a later version can continue from it.
+    this.#saver = new ClusterSaver(keptAside?.bug === undefined ? file : undefined, run, left?.lesson);
+    const progressStore = policy.isSaved || project ? store : undefined;
+    this.#progress = new ProgressRecorder(savedNameOf(lesson), progressStore, now, left?.lesson);
+    const { isCounted } = this.#progress;
+    this.#attempts = createAttemptKeeper(lesson, {
+      exercise,
+      now,
+      solvedAt: left?.lesson.solvedAt ?? (isCounted ? known?.finishedAt : undefined),
+      isRecorded: isCounted,
+      // A project is made over many visits, so the help of one visit rates no skill.
+      store: project || policy.isAfterExam || linkedStep !== undefined ? undefined : store,
+    });
+    this.#markedGoals = new Set(left ? run.state.solved : []);
+    this.#newTerms = policy.explainsTerms ? newTermsByStep(lesson, options.knownTerms) : [];
+    this.arrival = linkedStep !== undefined ? 'linked' : left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
+    this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster: this.#saver.hasOtherCluster(lesson), demo };
+    this.typedBefore = left?.lesson.run.typed ?? [];
+    this.#typedEarlier = this.typedBefore;
+    this.#recordProgress();
+  }
+
+  get cluster(): WorldProvider {
+    return this.project?.trialCluster ?? this.#cluster;
+  }
+
+  get isFinished(): boolean {
+    return this.#policy.canSkip ? this.#stepKind() === 'debrief' : this.#run.isFinished();
+  }
+
+  get autoplay(): Autoplay {
+    const { lesson, state } = this.#run;
+    const answer = lesson.steps[state.stepIndex]?.ask?.answer;
+    return { answer, commands: commandsBeforeAnswer(lesson, state.stepIndex, this.#language) };
+  }
+
+  get saveProblem(): SaveProblem | undefined {
+    return this.#saver.problem;
+  }
+
+  /** The recorded result. An exercise has a result once it is solved or answered, or its solution is shown. */
+  get attempt(): Attempt | undefined {
+    return this.#attempts.attempt;
+  }
+
+  isContinuedElsewhere(): boolean {
+    return this.#saver.isTaken();
+  }
+
+  /** A task that has a result stays. */
+  isRefused(): boolean {
+    return !this.attempt && !this.#run.isSolved() && this.#options.isRefused?.() === true;
+  }
+
+  view(language: Language): LessonView {
+    this.#language = language;
+    const run = this.#run;
+    // The pause between two hints passes in real time.
+    const hintInSeconds = run.state.hints.length > 0 && Math.ceil(run.hintInMs() / 1_000);
+    const ofLesson = [run.state, this.#reload.revision, language, this.#showsMore, hintInSeconds, this.attempt];
+    const changes = [this.cluster.revision, this.#shellRevision, this.project?.revision, this.#setbacks?.revision];
+    const isFollowing = this.#leader?.step() === run.state.stepIndex;
+    const { hasUsedView = false } = this.#attempts.help;
+    const holdsClock = this.#readingClock.isHeld;
+    return this.#lastView(
+      [...ofLesson, isFollowing, hasUsedView, holdsClock, this.#checkedPercents(), ...changes],
+      () => {
+        const ofRun = viewOf(run, run.state.farthest, language, this.#setbacks?.solution);
+        const step = {
+          ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
+          ...(holdsClock && { holdsClock }),
+          ...(ofRun.isDemo && !ofRun.ranBefore?.length && { ranBefore: commandsRunAt(run, this.#typedEarlier) }),
+          ...(this.#options.linkedStep !== undefined && { isLinked: true }),
+          newTerms: this.#newTerms[run.state.stepIndex] ?? [],
+        };
+        const view = this.#reload.withRemark(
+          framed(isFollowing ? withoutAnswers(step) : step, run, language, this.#showsMore, this.#ending(language)),
+          language,
+        );
+        const { frame } = this.#options;
+        const hasBegun = run.prepared.shell.history().length > 0 || run.hasOwnChange();
+        if (frame)
+          return exerciseView(view, run.lesson, { result: this.attempt, hasBegun, hasUsedView }, frame, language);
+        return this.project?.viewOf(view, language) ?? view;
+      },
+    );
+  }
+
+  next(): void {
+    // The next step shows the commands that answer the question, so leaving it unanswered skips the exercise.
+    if (this.#policy.canSkip && !this.attempt && this.#stepKind() !== 'read') this.skip();
+    else this.#openNextStep();
+  }
+
+  back(): void {
+    this.#showsMore = false;
+    this.#run.back();
+  }
+
+  skip(): void {
+    this.giveUp();
+    while (this.#run.state.stepIndex < this.#run.lesson.steps.length - 1) this.#openNextStep();
+  }
+
+  /** Call when the learner moves on: an exercise without a result is recorded as skipped. */
+  giveUp(): Attempt {
+    return this.#attempts.giveUp(this.#run);
+  }
+
+  showMore(isShown = true): void {
+    this.#showsMore = isShown;
+  }
+
+  answer(option: string): void {
+    this.#attempts.notice(this.#run);
+    this.#run.answer(option);
+    this.#recordProgress();
+  }
+
+  prepareHint(): Promise<void> | undefined {
+    return this.#run.prepareHint()?.then(() => void this.#shellRevision++);
+  }
+
+  hint(): void {
+    this.#run.hint();
+    this.#attempts.notice(this.#run);
+  }
+
+  noteAdvice(): void {
+    this.#run.noteAdvice();
+    this.#attempts.notice(this.#run);
+  }
+
+  commands(language: Language): readonly string[] {
+    return commandsOfLesson(this.#run.lesson, language);
+  }
+
+  noteOffer(line: string): void {
+    this.#run.noteOffer(line);
+  }
+
+  noteView(): void {
+    this.#attempts.noteView(this.#run);
+  }
+
+  prepareSolution(): Promise<void> | undefined {
+    return this.#setbacks?.fitSolution();
+  }
+
+  async findSetback(): Promise<boolean> {
+    const revision = this.#setbacks?.revision;
+    if (this.#policy.offersHelp && !this.#isCommandRunning) await this.#setbacks?.check();
+    return this.#setbacks?.revision !== revision;
+  }
+
+  checkPremises(): Promise<void> | undefined {
+    return this.#premises?.checkPremises();
+  }
+
+  peek(): void {
+    this.#attempts.notice(this.#run);
+    this.#run.peek();
+    this.#attempts.notice(this.#run);
+    // The solution of an exercise's question stands on the step after it.
+    if (this.#policy.canSkip && this.#stepKind() === 'predict') this.#openNextStep();
+  }
+
+  tryInCopy(lines: readonly string[]): Promise<Tried | undefined> {
+    return tryInCopy(this.#run, lines, (copy) => this.#setbacks?.goalLostIn(copy));
+  }
+
+  nameCause(cause: string): void {
+    this.#run.nameCause(cause);
+    this.#attempts.notice(this.#run);
+  }
+
+  component(): string | undefined {
+    return componentOf(this.#run.prepared.world, this.#run.lesson);
+  }
+
+  linksFound(): readonly number[] {
+    return this.#run.linksFound?.() ?? [];
+  }
+
+  cure(language: Language): ReturnType<LessonRun['cure']> {
+    return showCure(this.#run.lesson, this.#run.prepared.world, language);
+  }
+
+  follow(leader: Leader): void {
+    this.#leader = leader;
+    this.#setbacks = undefined;
+    this.#premises = undefined;
+    this.cluster.follow(leader, (replay) => this.#run.demonstrate(replay));
+  }
+
+  async restart(): Promise<void> {
+    const { begin, startsAnew, store, watch } = this.#options;
+    const { lesson } = this.#reload;
+    // With --watch, the author continues at the same step. A demo's step needs the commands before it.
+    const stepIndex = watch && !(lesson.demo && this.isFinished) ? this.#run.state.stepIndex : 0;
+    const played = lesson.demo && (await playedUpTo(lesson, stepIndex, begin));
+    this.#attempts.notice(this.#run);
+    this.#seed = seedOf(lesson, startsAnew ? undefined : progressOf(store, lesson.id));
+    this.#continueIn(await begin(lesson, this.#seed, played), played);
+    this.#reload.restart();
+    this.#attempts.restart();
+    this.#progress.restart();
+    this.#exchange.forget();
+    for (let step = this.#run.state.stepIndex; step < stepIndex; step++) this.#run.next();
+  }
+
+  async takeExpectedCluster(): Promise<void> {
+    const [run, { begin }] = [this.#run, this.#options];
+    const { world } = (await begin(run.lesson, this.#seed)).prepared;
+    await this.#continueFrom(await this.#exchange.toExpected(run, this.#saver.lessonOf(this.#toSave()), world));
+  }
+
+  returnToOwnCluster(): Promise<void> | undefined {
+    const own = this.#exchange.toOwn(this.#run);
+    return own && this.#continueFrom(own);
+  }
+
+  goToGoal(): Promise<void> {
+    return this.#predictor.skipToGoals();
+  }
+
+  async observe(): Promise<boolean> {
+    const beganMs = performance.now();
+    if (beganMs < this.#restUntilMs) return this.#hasCheckAdvanced();
+    this.#restUntilMs = Number.POSITIVE_INFINITY;
+    try {
+      const run = this.#run;
+      await run.observe();
+      this.#premises?.followTask();
+      this.#holdClock();
+      // `goToGoal` also checks goals, so compare with the last observed state.
+      const hasChanged = this.#run.state !== this.#observed;
+      this.#observed = this.#run.state;
+      if (run === this.#run && !this.#options.isReopened?.()) this.#afterCheck(hasChanged);
+      return this.#reload.takeChange() || hasChanged || this.#hasCheckAdvanced();
+    } finally {
+      const nowMs = performance.now();
+      this.#restUntilMs = nowMs + Math.min(restingShare * (nowMs - beganMs), longestRestMs);
+    }
+  }
+
+  /** Saves the result and the cluster now. @returns the problem if the cluster cannot be saved */
+  keep(): SaveProblem | undefined {
+    this.#recordResult();
+    this.#options.store?.save();
+    if (this.#progress.needsCluster) this.#saveCluster();
+    else this.#saver.remove();
+    return this.project?.keep() ?? this.saveProblem;
+  }
+
+  #rewrite(lesson: Lesson): void {
+    this.#typedEarlier = [...this.#run.prepared.shell.history()];
+    this.#run.rewrite(lesson);
+    this.#recordProgress();
+  }
+
+  async #continueFrom(left: OpenedLesson): Promise<void> {
+    this.#continueIn(await this.#options.begin(this.#run.lesson, this.#seed, left), left);
+    this.#attempts.notice(this.#run);
+    if (this.#progress.needsCluster) this.#saveCluster();
+  }
+
+  /** Replaces the run and its cluster. */
+  #continueIn(run: LessonPlay, left?: OpenedLesson): void {
+    this.#run = run;
+    this.#saver.restart(run, left?.lesson);
+    this.#cluster = this.#openCluster(left);
+    this.#readingClock = new ReadingClock(this.#cluster);
+    this.#setbacks = this.#watchSetbacks();
+    this.#premises = this.#watchPremises();
+    if (this.#leader) this.follow(this.#leader);
+    this.#showsMore = false;
+    this.arrival = 'new';
+    this.#typedEarlier = [];
+    this.#markedGoals = new Set(run.state.solved);
+  }
+
+  #holdClock(): void {
+    const isWanted = this.#premises?.holdsClock === true;
+    if (!isWanted || !this.#isCommandRunning) this.#readingClock.hold(isWanted);
+  }
+
+  #checkedPercents(): string {
+    return Object.keys(this.#run.lesson.goals)
+      .flatMap((id) => progressOfCheck(this.#run, id)?.percent ?? [])
+      .join();
+  }
+
+  #hasCheckAdvanced(): boolean {
+    const before = this.#observedPercents;
+    this.#observedPercents = this.#checkedPercents();
+    return this.#observedPercents !== before;
+  }
+
+  #afterCheck(hasChanged: boolean): void {
+    if (hasChanged) this.#markGoals();
+    this.#recordResult();
+    if (this.#progress.needsCluster && this.#saver.isDue()) this.#saveCluster();
+    // The audience of a talk sees no goals, and each of its beats takes time back.
+    const { mode, requests } = this.#run.lesson;
+    if (this.#options.store !== undefined || requests === undefined || mode === 'incident') this.#predictor.predict();
+  }
+
+  #stepKind(): LessonView['kind'] {
+    return this.view(this.#language).kind;
+  }
+
+  #openNextStep(): void {
+    this.#run.next();
+    this.#holdClock();
+    this.#recordProgress();
+  }
+
+  /** An exercise may have a result before it is solved. */
+  #recordResult(): void {
+    if (this.#options.exercise || (!this.#progress.isCounted && this.#run.isSolved())) this.#recordProgress();
+  }
+
+  #recordProgress(): void {
+    this.#attempts.notice(this.#run);
+    // A finished project opens at its end, which is no new success.
+    if (this.project && this.#options.store?.progress.lessons[this.id]?.done) this.#progress.isCounted = true;
+    this.#progress.record({
+      run: this.#run,
+      seed: this.#seed,
+      attempt: this.attempt,
+      ownsFile: !this.#saver.isTaken(),
+    });
+    if (!this.#progress.needsCluster) this.#saver.remove();
+  }
+
+  #saveCluster(): void {
+    this.#saver.save(this.#toSave());
+  }
+
+  #toSave() {
+    return { seed: this.#seed, commands: this.cluster.history.commands, solvedAt: this.attempt?.at };
+  }
+
+  /** Adds a mark to the timeline for each goal that is met. */
+  #markGoals(): void {
+    const { goals: texts } = this.#run.lesson.texts[this.#language];
+    for (const [id, { met }] of Object.entries(this.#run.state.goals)) {
+      if (met && !this.#markedGoals.has(id)) this.cluster.history.note('goal', (texts[id] ?? id).replaceAll('`', ''));
+      if (met) this.#markedGoals.add(id);
+      else this.#markedGoals.delete(id);
+    }
+  }
+
+  /** @returns the paragraph of the last page about this play, Markdown */
+  #ending(language: Language): string {
+    const { attempt } = this;
+    const { list, standings, store } = this.#options;
+    if (!store || !this.#policy.isSaved || !attempt || !this.#run.isFinished()) return '';
+    return this.#lastEnding([attempt, language], () =>
+      describeEnd(this.#run.lesson, attempt, standings?.() ?? [], list?.(language) ?? [], language),
+    );
+  }
+
+  #focus(language: Language): Focus {
+    const [run, { project }] = [this.#run, this];
+    const ofProject = [project?.revision, JSON.stringify(project?.programs)];
+    return this.#lastFocus([run.state, run.lesson, run.moments(), hasSeenCause(run), language, ...ofProject], () => {
+      const isWithheld = this.#policy.withholdsScene && !run.isSolved() && !run.isFinished();
+      const focus = { ...focusOf(run, language), isWithheld };
+      return project?.focusOf(focus) ?? focus;
+    });
+  }
+
+  /** A talk, which has no store, breaks things on purpose. */
+  #watchSetbacks(): SetbackWatch | undefined {
+    return this.#options.store && new SetbackWatch(this.#run, () => this.#cluster.history.undoPoints());
+  }
+
+  /** A talk returns to its script by itself, and the stages of a project are tried in fresh clusters. */
+  #watchPremises(): PremiseWatch | undefined {
+    return this.#options.store && !this.project ? new PremiseWatch(this.#run) : undefined;
+  }
+
+  #openCluster(left: OpenedLesson | undefined): WorldProvider {
+    // Without a picture, the scene of a project shows what the learner has made.
+    const hasFocus = !this.project || this.#run.lesson.picture.length > 0;
+    const focus = hasFocus ? (language: Language) => this.#focus(language) : undefined;
+    return clusterOf(this.#run, this.#options, left, {
+      task: () => taskOf(this.#run, this.#run.state.farthest),
+      focus,
+      whyGuard: {
+        isOpen: () => !this.project && !this.#policy.isAfterExam && !this.#run.isSolved(),
+        onCause: (cause) => this.nameCause(cause),
+        language: () => this.#language,
+      },
+      onCommandBegin: (line) => {
+        this.#isCommandRunning = true;
+        this.#premises?.beginCommand(line);
+        this.#setbacks?.followTask();
+      },
+      onOutput: () => this.#shellRevision++,
+      onCommandEnd: (inputsBefore) => {
+        this.#isCommandRunning = false;
+        this.#premises?.endCommand();
+        this.#shellRevision++;
+        this.#saver.noticeCommand();
+        this.#attempts.notice(this.#run);
+        this.#predictor.noticeCommand(inputsBefore);
+      },
+    });
+  }
+}

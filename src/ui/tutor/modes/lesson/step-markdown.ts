@@ -1,0 +1,36 @@
+/** What a step says in every medium: its text, its question, its new terms and the signs of its goals. */
+import { withoutCommands } from '../../../../lessons/texts/commands-in.ts';
+import { mentions, withoutCodeSpans } from '../../../../lessons/texts/terms.ts';
+import type { ViewModel } from '../../app/view-model.ts';
+import { taskMarkdown } from '../exam/typed-commands.ts';
+import { splitQuestion } from './sentences.ts';
+import type { GoalView } from './task-view.ts';
+
+export const goalSigns: Readonly<Record<GoalView['state'], string>> = { open: '○', holding: '◐', kept: '=', met: '✓' };
+
+/** @returns the text of the open step without its question, or of the open task or page */
+export function markdownOf(model: ViewModel): string {
+  const { exam, lesson, state, text, textPage } = model;
+  const task = exam?.openTask;
+  if (task) return taskMarkdown(task, state.language, text);
+  return lesson?.question ? splitQuestion(lesson.text)[0] : ((lesson ?? textPage)?.text ?? '');
+}
+
+/** @returns the terms that the learner meets for the first time here. A term in bold is explained by the text itself */
+export function termsToExplain({ lesson, policy, text: { glossary } }: ViewModel): string[] {
+  const prose = withoutCommands(lesson?.text ?? '');
+  const bold = prose.match(/\*\*[^*]+\*\*/g)?.join(' ') ?? '';
+  const isUnexplained = (term: string) =>
+    mentions(withoutCodeSpans(prose), glossary.nameOf(term)) && !mentions(bold, glossary.nameOf(term));
+  return policy.explainsTerms ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
+}
+
+/** Finds the first mention of a term as whole words, also in the plural and across lines. `end` is the index after it. */
+export function findTerm(text: string, term: string): { readonly start: number; readonly end: number } | undefined {
+  const wordsOf = (prose: string) => [...prose.matchAll(/[\p{L}\d]+(?:-[\p{L}\d]+)*/gu)];
+  const [words, wanted] = [wordsOf(text), wordsOf(term.toLowerCase())];
+  const isForm = (word = '', singular = '') => ['', 's', 'es'].some((end) => word.toLowerCase() === singular + end);
+  const at = words.findIndex((_, first) => wanted.every(([word], next) => isForm(words[first + next]?.[0], word)));
+  const [first, last] = [words[at], words[at + wanted.length - 1]];
+  return first && last && { start: first.index, end: last.index + last[0].length };
+}

@@ -1,0 +1,127 @@
+/** The learner's place at a step, and the work that is left there. The guards of the lesson's machine and the views ask the same questions. */
+import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
+import { isSlowly } from '../../../../lessons/texts/slowly.ts';
+import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
+import type { ClusterProvider, LessonView } from '../../app/view.ts';
+import { placeOf, wayTo } from '../../prompt/coach/place.ts';
+
+/** The learner's place within a step. */
+export interface Reading {
+  /** For each page, how many of the step's commands stand on it and before it. */
+  readonly pages: readonly number[];
+  readonly page: number;
+  /** Indexes of the step's commands that have run. */
+  readonly ran: readonly number[];
+  /** Index of the command that Enter put into the prompt: it counts as run even if the learner edits it. */
+  readonly offered: number | undefined;
+}
+
+/** The context of the lesson's machine. */
+export interface AtStep {
+  readonly lesson: LessonView | undefined;
+  readonly reading: Reading;
+}
+
+export const NO_LESSON: AtStep = { lesson: undefined, reading: { pages: [0], page: 0, ran: [], offered: undefined } };
+
+/** What stands above the output in a terminal: the step's text and the scene, and after `goal` also the recent changes. */
+export type Band = 'briefing' | 'step';
+
+/** The states of the lesson's machine that say what Enter does. */
+export type StepState =
+  | 'command'
+  | 'different'
+  | 'finished'
+  | 'question'
+  | 'read'
+  | 'reading'
+  | 'repairedEarly'
+  | 'skippedTask'
+  | 'slowly'
+  | 'solved'
+  | 'task'
+  | 'waiting';
+
+export function isOtherStep(a: LessonView | undefined, b: LessonView | undefined): boolean {
+  return a?.id !== b?.id || a?.stepIndex !== b?.stepIndex;
+}
+
+/** A text that was only broken into other pages is the same. */
+export function isOtherText(before: AtStep, now: AtStep): boolean {
+  const isTurned = before.reading.page !== now.reading.page && before.reading.pages.join() === now.reading.pages.join();
+  return isTurned || isOtherStep(before.lesson, now.lesson) || before.lesson?.showsMore !== now.lesson?.showsMore;
+}
+
+export function isLastPage({ reading }: AtStep): boolean {
+  return reading.page >= reading.pages.length - 1;
+}
+
+/** @returns the index of the first command up to this page that has not run; undefined if there is none */
+export function dueCommand(state: AtStep): number | undefined {
+  const { faultyLine, stageId } = state.lesson?.project ?? {};
+  // In a project's stage, a faulty file is corrected before the next draft is written.
+  if (faultyLine && stageId !== undefined) return undefined;
+  const { page, pages, ran } = state.reading;
+  const commands = state.lesson?.commands ?? [];
+  const [first, end] = [pages[page - 1] ?? 0, isLastPage(state) ? commands.length : (pages[page] ?? 0)];
+  // The commands of a solution stand on no page.
+  const from = state.lesson?.solution.length ? 0 : first;
+  const index = commands.findIndex((_, at) => at >= from && at < end && !ran.includes(at));
+  return index < 0 ? undefined : index;
+}
+
+/**
+ * @param cluster  without it, lines that are equal only in this cluster differ
+ * @returns        the index of the step's command that this line runs, if any
+ */
+export function commandRunBy({ lesson, reading }: AtStep, line: string, cluster?: ClusterFacts): number | undefined {
+  const commands = lesson?.commands ?? [];
+  const equal = cluster?.commandsEqualTo(line, commands) ?? commandsEqualTo(line, commands);
+  const index = commands.findIndex((each, at) => !reading.ran.includes(at) && equal.includes(each));
+  if (index >= 0) return index;
+  // An edited command still begins with the same two words.
+  const start = (text = '') => text.trim().split(/\s+/, 2).join(' ');
+  return reading.offered !== undefined && start(commands[reading.offered]) === start(line)
+    ? reading.offered
+    : undefined;
+}
+
+export function isUnanswered(lesson: LessonView | undefined): boolean {
+  return lesson?.question?.isOpen === true && lesson.question.chosen === undefined;
+}
+
+/** Whether a goal of this page is not met yet. */
+export function hasOpenTask(lesson: LessonView | undefined): boolean {
+  if (lesson?.kind === 'do') return !lesson.isStepDone;
+  return lesson?.kind === 'debrief' && !lesson.isFinished;
+}
+
+/** Whether the open goals will be met without further action. */
+export function needsOnlyTime(lesson: LessonView | undefined): boolean {
+  if (!lesson || !hasOpenTask(lesson) || lesson.shortCut !== '') return false;
+  const coming = lesson.goals.filter(
+    ({ comesInSeconds, state }) => state === 'holding' || comesInSeconds !== undefined,
+  );
+  return coming.length > 0 && lesson.goals.every((goal) => goal.state !== 'open' || coming.includes(goal));
+}
+
+/** The parts of the `ViewModel` that `commandOnOffer` reads. */
+interface AtPrompt {
+  readonly screen: string;
+  readonly state: AtStep;
+  readonly lesson: LessonView | undefined;
+  readonly cluster: ClusterProvider;
+  readonly terminal?: { readonly prompt: string; readonly lastOutput?: string | undefined } | undefined;
+}
+
+/** @returns the command that Enter offers: the step's next command or the way to its machine, or a first command in an unused sandbox */
+export function commandOnOffer({ cluster, lesson, screen, state, terminal }: AtPrompt): string | undefined {
+  if (screen === 'lesson') {
+    const index = dueCommand(state) ?? -1;
+    const command = lesson?.commands[index];
+    if (command === undefined || command === 'exit' || isSlowly(command) || !terminal || !cluster.facts) return command;
+    return wayTo(lesson?.hosts?.[index], placeOf(terminal.prompt, cluster.facts.machines())) ?? command;
+  }
+  const isFirst = screen === 'sandbox' && terminal?.lastOutput === undefined;
+  return isFirst ? (cluster.shell().firstCommand ?? 'kubectl get nodes') : undefined;
+}

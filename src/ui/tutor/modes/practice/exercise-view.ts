@@ -1,0 +1,49 @@
+/** The view of an exercise: it offers no command before it has a result, its goals report nothing before the first command, and it ends with how the result counted. */
+
+import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { Attempt } from '../../../../lessons/skills/attempt.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { textFor } from '../../app/text/text.ts';
+import type { LessonView } from '../../app/view.ts';
+import type { Following, SeriesPlace } from './practice-view.ts';
+
+/** The words of a series about its open exercise. */
+export interface ExerciseFrame {
+  readonly place: SeriesPlace;
+  /** The id of the lesson that explains the exercise. */
+  readonly explainedBy: string | undefined;
+  /** The last step begins with how the result counted, and ends with the way to the lesson. Both are Markdown. */
+  end(result: Attempt, language: Language): { counted: string; study: string; following: Following };
+}
+
+/** How far the learner is in an exercise. */
+interface ExercisePlay {
+  readonly result: Attempt | undefined;
+  /** The learner has run a command. */
+  readonly hasBegun: boolean;
+  /** The learner has opened a view such as the X-ray. */
+  readonly hasUsedView: boolean;
+}
+
+export function exerciseView(
+  step: LessonView,
+  lesson: Lesson,
+  { result, hasBegun, hasUsedView }: ExercisePlay,
+  { end, explainedBy, place }: ExerciseFrame,
+  language: Language,
+): LessonView {
+  const goals = hasBegun ? step.goals : step.goals.map((goal) => ({ ...goal, detail: '' }));
+  const view = { ...step, goals, place };
+  if (!result) return { ...view, commands: [], areViewsHelp: !hasUsedView };
+  const ask = lesson.steps[0]?.ask;
+  const settled = ask ? { ...view, needsHelp: false, canHint: false } : view;
+  const answer = textFor(language).practice.answer(lesson.texts[language].options[`task/${ask?.answer}`] ?? '');
+  if (view.kind !== 'debrief') {
+    const showsAnswer = ask !== undefined && result.outcome === 'solution' && view.stepIndex > 0;
+    return showsAnswer ? { ...settled, text: `${answer}\n\n${view.text}` } : settled;
+  }
+  const { counted, following, study } = end(result, language);
+  const hasMissed = ask !== undefined && result.outcome !== 'unaided' && result.outcome !== 'hint';
+  const text = [counted, hasMissed ? `${answer} ${view.text}` : view.text, study].join('\n\n').trim();
+  return { ...settled, text, goals: [], shortCut: '', setback: undefined, isFinished: true, explainedBy, following };
+}

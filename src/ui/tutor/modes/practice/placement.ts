@@ -1,0 +1,123 @@
+/** “I know some Kubernetes”: tasks that find the learner's level, as a series. */
+
+import type { LessonHead } from '../../../../lessons/lesson.ts';
+import type { Attempt } from '../../../../lessons/skills/attempt.ts';
+import { DAY_MINUTES } from '../../../../lessons/skills/day.ts';
+import {
+  nextPlacementTask,
+  PLACEMENT_TASKS,
+  type PlacementOutcome,
+  placementOutcome,
+} from '../../../../lessons/skills/placement.ts';
+import type { Skill } from '../../../../lessons/skills/skill.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { textFor } from '../../app/text/text.ts';
+import type { LessonSummary } from '../../app/view.ts';
+import type { Advice } from '../../saving/advice.ts';
+import { isOpen } from '../course/lesson-order.ts';
+import { routeOf } from '../course/route-progress.ts';
+import { PLACEMENT } from './ids.ts';
+import type { Following } from './practice-view.ts';
+import type { Page, Series } from './series.ts';
+
+export interface PlacementOptions {
+  readonly skills: readonly Skill[];
+  readonly heads: readonly LessonHead[];
+  readonly nowMs: () => number;
+  readonly list: (language: Language) => readonly LessonSummary[];
+  /** @returns the id of the incident that the first screen offers */
+  readonly nextIncident: () => string;
+  /** Saves the ids of lessons that may be skipped, and where to begin. */
+  readonly place: (lessons: readonly string[], advice: Advice | undefined) => void;
+}
+
+const MINUTE_MS = 60_000;
+
+export function placementSeries({ heads, list, nextIncident, nowMs, place, skills }: PlacementOptions): Series {
+  const beganAtMs = nowMs();
+  const without = (unproved: ReadonlySet<string>) =>
+    skills.map((skill) => ({ ...skill, exercises: skill.exercises.filter(({ id }) => !unproved.has(id)) }));
+  return {
+    mode: 'placement',
+    opening(language) {
+      const { begin, opening, title } = textFor(language).practice.placement;
+      return { title, paragraphs: opening(PLACEMENT_TASKS), following: { id: PLACEMENT, title: begin } };
+    },
+    leadsToLessons: false,
+    next(done, unproved) {
+      const task = nextPlacementTask(without(unproved), done, beganAtMs);
+      return task && minutesSpent(done, nowMs()) + task.minutes <= DAY_MINUTES ? task : undefined;
+    },
+    count: () => PLACEMENT_TASKS,
+    counted({ outcome }, language) {
+      const { outcomes, placement } = textFor(language).practice;
+      if (outcome === 'unaided') return outcomes.unaided;
+      return outcome === 'skipped' ? placement.skipped : placement.helped;
+    },
+    keep(done) {
+      const { beginWith, isExperienced, placed } = placementOutcome(skills, heads, done);
+      place(placed, beginWith === undefined ? undefined : { lesson: beginWith, isExperienced });
+    },
+    lastPage(done) {
+      const outcome = placementOutcome(skills, heads, done);
+      const incident = nextIncident();
+      return (language) =>
+        outcome.isExperienced
+          ? endForExperienced(outcome, list(language), incident, language)
+          : endForBeginner(outcome, list(language), language);
+    },
+  };
+}
+
+/** The learner may stay on the opening page, so the clock starts with the first task. */
+function minutesSpent([first]: readonly Attempt[], nowMs: number): number {
+  return first ? (first.minutes ?? 0) + Math.floor((nowMs - Date.parse(first.at)) / MINUTE_MS) : 0;
+}
+
+/** The advice is saved by now, so the recommended lesson is the one that the first screen offers too. */
+function endForBeginner({ shown }: PlacementOutcome, lessons: readonly LessonSummary[], language: Language): Page {
+  const text = textFor(language);
+  const words = text.practice.placement;
+  const first = lessons.find(({ isNext }) => isNext);
+  const route = routeOf(lessons, text);
+  const list = shown.map((skill) => `- ${skill.title[language]}`).join('\n');
+  return {
+    title: words.result,
+    paragraphs: [
+      ...(first ? [words.beginWith(first.title)] : []),
+      shown.length === 0 ? words.noneShown : `${words.shown}\n\n${list}`,
+      route && shown.length > 0 ? `${words.placed(route.label)} ${words.nothingLocked}` : words.nothingLocked,
+    ],
+    following: first && { id: first.id, title: text.home.beginWith(first.title) },
+  };
+}
+
+function endForExperienced(
+  { gaps, shown }: PlacementOutcome,
+  lessons: readonly LessonSummary[],
+  incident: string,
+  language: Language,
+): Page {
+  const { home, inQuotes, practice } = textFor(language);
+  const words = practice.placement;
+  const titles = shown.map(({ title }) => inQuotes(title[language]));
+  const inside = lessons.find(({ isNext }) => isNext);
+  const project = lessons.find((lesson) => lesson.stages !== undefined && lesson.level > 1 && isOpen(lesson));
+  const review = lessons.filter((lesson) => isOpen(lesson) && gaps.some((skill) => skill.lessons[0] === lesson.id));
+  const choice = (lesson: LessonSummary | undefined, describe: (title: string) => string): Following[] =>
+    lesson ? [{ id: lesson.id, title: describe(lesson.title) }] : [];
+  return {
+    title: words.result,
+    paragraphs: [words.experienced, `${words.shown} ${titles.join(', ')}.`],
+    choices: {
+      question: words.choose,
+      options: [
+        ...choice(inside, words.inside),
+        { id: incident, title: words.incident },
+        ...choice(project, words.project),
+        ...review.flatMap((lesson) => choice(lesson, words.review)),
+      ],
+    },
+    following: inside && { id: inside.id, title: home.beginWith(inside.title) },
+  };
+}

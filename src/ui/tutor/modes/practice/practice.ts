@@ -1,0 +1,155 @@
+/** Plays a series of exercises one after the other, and proves the next exercise in the background. */
+
+import type { Attempt, Outcome } from '../../../../lessons/skills/attempt.ts';
+import type { PlannedExercise } from '../../../../lessons/skills/day.ts';
+import { type Depth, type DrawnExercise, drawExercise } from '../../../../lessons/skills/draw.ts';
+import { previewOfExercise } from '../../../../lessons/skills/preview.ts';
+import type { Skill } from '../../../../lessons/skills/skill.ts';
+import type { OnPreview } from '../../../../lessons/texts/preview.ts';
+import { InputError } from '../../../../platform/input-error.ts';
+import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { textFor } from '../../app/text/text.ts';
+import type { ClusterProvider, LessonRun, SeriesRequest, TextPage } from '../../app/view.ts';
+import type { OpenLesson } from '../lesson/open-lesson.ts';
+import type { Practice, PracticeOptions } from '../workspaces/lesson-provider.ts';
+import type { ExerciseFrame } from './exercise-view.ts';
+import { PLACEMENT } from './ids.ts';
+import { placementSeries } from './placement.ts';
+import { plannedSeries, planOf, whyNoPlan } from './plans.ts';
+import type { TextPageView } from './practice-view.ts';
+import { type ChooseExercise, createProofs, type ProvedExercise } from './proofs.ts';
+import type { PageIn, Series } from './series.ts';
+
+/** A series that is being played. */
+interface Sitting {
+  readonly id: string;
+  readonly series: Series;
+  /** The results of the exercises before the open exercise. */
+  readonly done: Attempt[];
+  open?: OpenLesson | undefined;
+}
+
+const FAILED_STATUS = 1;
+
+export class PracticeSeries implements Practice {
+  readonly #options: PracticeOptions;
+  readonly #shellOptions: ShellOptions;
+  readonly #skills: readonly Skill[];
+  readonly #proofs = createProofs((planned, depth) => this.#draw(planned, depth));
+  #sitting: Sitting | undefined;
+  #onPreview: OnPreview | undefined;
+
+  constructor(options: PracticeOptions, shellOptions: ShellOptions) {
+    this.#options = options;
+    this.#shellOptions = shellOptions;
+    this.#skills = options.overview().skills;
+  }
+
+  async next(id: string, { cluster, isContinued, language, onPreview }: SeriesRequest): Promise<LessonRun | TextPage> {
+    this.#onPreview = onPreview;
+    if (!isContinued || this.#sitting?.id !== id) {
+      const overview = this.#options.overview();
+      if (id !== PLACEMENT && planOf(id, overview).length === 0)
+        throw new InputError(whyNoPlan(id, overview, language), FAILED_STATUS);
+      const series = this.#seriesOf(id);
+      this.#sitting = { id, series, done: [] };
+      if (series.opening) {
+        this.#proofs.prepare([after(series, [])]);
+        return textPage(this.#sitting, series.opening, cluster());
+      }
+    }
+    const sitting = this.#sitting;
+    const { done, open, series } = sitting;
+    if (open) {
+      done.push(open.giveUp());
+      series.keep?.(done);
+    }
+    sitting.open = undefined;
+    // If its late proof fails, the sitting begins again, which must lose nothing.
+    const isFirst = done.length === 0 && !series.opening;
+    const exercise = await this.#proofs[isFirst ? 'firstPlayable' : 'first'](after(series, done));
+    if (exercise) return this.#play(sitting, exercise);
+    this.#sitting = undefined;
+    if (!open) throw new InputError(textFor(language).practice.nothing.proved, FAILED_STATUS);
+    return textPage(sitting, series.lastPage(done), open.cluster);
+  }
+
+  prepare(id: string): void {
+    this.#proofs.prepare([after(this.#seriesOf(id), [])]);
+  }
+
+  #seriesOf(id: string): Series {
+    const options = this.#options;
+    if (id === PLACEMENT) return placementSeries({ ...options, skills: this.#skills });
+    return plannedSeries(id, options);
+  }
+
+  async #draw(planned: PlannedExercise, depth: Depth): Promise<DrawnExercise> {
+    const { id, seed, skill: skillId } = planned;
+    const { files } = this.#options;
+    const skill = this.#skills.find((each) => each.id === skillId);
+    if (!skill) throw new InputError(`there is no skill ${skillId}`, FAILED_STATUS);
+    if (depth === 'playable') this.#onPreview?.(previewOfExercise(files, skill, planned));
+    return drawExercise(files, skill, id, seed, depth);
+  }
+
+  async #play(sitting: Sitting, { begin, isRefused, lesson, planned }: ProvedExercise): Promise<LessonRun> {
+    const { done, series } = sitting;
+    const { nowMs, open } = this.#options;
+    sitting.open = await open(lesson, {
+      begin: async () => begin(this.#shellOptions),
+      exercise: { ...planned, mode: series.mode },
+      frame: this.#frameOf(sitting, planned),
+      isRefused,
+    });
+    const outcomes = likelyOutcomes(done);
+    const following = outcomes.map((outcome) => after(series, [...done, imagined(planned, outcome, nowMs())]));
+    this.#proofs.prepare([(unproved) => (unproved.has(planned.id) ? undefined : planned), ...following]);
+    return sitting.open;
+  }
+
+  #frameOf({ done, id, series }: Sitting, planned: PlannedExercise): ExerciseFrame {
+    const { unproved } = this.#proofs;
+    const lesson = series.leadsToLessons ? this.#options.heads.find((head) => head.id === planned.lesson) : undefined;
+    return {
+      place: { series: id, mode: series.mode, index: done.length, count: series.count(done, unproved) },
+      explainedBy: lesson?.id,
+      end(result, language) {
+        const words = textFor(language).practice;
+        const isLast = series.next([...done, result], unproved) === undefined;
+        return {
+          counted: series.counted(result, language),
+          study: lesson ? words.study(lesson.texts[language].title) : '',
+          following: { id, title: isLast ? words.toEnd : words.next },
+        };
+      },
+    };
+  }
+}
+
+function after(series: Series, done: readonly Attempt[]): ChooseExercise {
+  return (unproved) => series.next(done, unproved);
+}
+
+function textPage({ id }: Sitting, pageIn: PageIn, cluster: ClusterProvider): TextPage {
+  const lastView = memoizeLast<TextPageView>();
+  return {
+    series: id,
+    cluster,
+    view: (language) =>
+      lastView([language], () => {
+        const { paragraphs, ...page } = pageIn(language);
+        return { ...page, series: id, text: paragraphs.join('\n\n') };
+      }),
+  };
+}
+
+/** A learner who has missed the last exercise will more likely miss this exercise too. */
+function likelyOutcomes(done: readonly Attempt[]): Outcome[] {
+  return (done.at(-1)?.outcome ?? 'unaided') === 'unaided' ? ['unaided', 'skipped'] : ['skipped', 'unaided'];
+}
+
+function imagined({ id, kind, minutes, skill }: PlannedExercise, outcome: Outcome, nowMs: number): Attempt {
+  return { id, kind, minutes, outcome, skills: [skill], at: new Date(nowMs).toISOString() };
+}

@@ -1,0 +1,29 @@
+/** A series of exercises: which exercise comes next, and the pages before and after them. */
+
+import type { Attempt } from '../../../../lessons/skills/attempt.ts';
+import type { PlannedExercise } from '../../../../lessons/skills/day.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import type { ExerciseMode, TextPageView } from './practice-view.ts';
+
+export interface Page extends Pick<TextPageView, 'choices' | 'following' | 'title'> {
+  /** Markdown. */
+  readonly paragraphs: readonly string[];
+}
+
+export type PageIn = (language: Language) => Page;
+
+/** `done` has the results of this series so far, and `unproved` the ids of the exercises to pass over. */
+export interface Series {
+  readonly mode: ExerciseMode;
+  readonly opening?: PageIn;
+  /** Whether the end of an exercise leads to the lesson that explains it. */
+  readonly leadsToLessons: boolean;
+  /** @returns undefined when the series is over */
+  next(done: readonly Attempt[], unproved: ReadonlySet<string>): PlannedExercise | undefined;
+  count(done: readonly Attempt[], unproved: ReadonlySet<string>): number;
+  /** @returns how the result counted, Markdown */
+  counted(result: Attempt, language: Language): string;
+  /** Called after each exercise, to save the conclusions from the results. */
+  keep?(done: readonly Attempt[]): void;
+  lastPage(done: readonly Attempt[]): PageIn;
+}

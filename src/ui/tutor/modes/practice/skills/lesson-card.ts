@@ -1,0 +1,34 @@
+/** A lesson in the map of skills, and the signs for the learner's standing in it. */
+
+import { capitalized } from '../../../../words/capitalized.ts';
+import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
+import type { Text } from '../../../app/text/words-en.ts';
+import type { LessonSummary, Standing } from '../../../app/view.ts';
+import { adviceOn, namesOf, stagesOf } from '../../home/lists/lesson-label.ts';
+
+export interface LessonCard extends LessonOffer {
+  /** Of its title and its subject, the one that is not its label. */
+  readonly otherName: string;
+  /** `Start here · Services · level 1 · 4 min` */
+  readonly remark: string;
+  readonly standing: Standing;
+}
+
+export const standingSigns: Readonly<Record<Standing, string>> = { new: '○', started: '◐', solved: '✓', placed: '»' };
+
+export function lessonCardOf(lesson: LessonSummary, text: Text): LessonCard {
+  const { id, isNext, level, minutes, standing } = lesson;
+  const [name, otherName] = namesOf(lesson);
+  const progress = standing === 'new' ? '' : text.learning.standing[standing];
+  const size = [stagesOf(lesson, text), text.home.level(level), text.home.minutes(minutes)].map((fact) =>
+    fact.replaceAll(' ', '\u00a0'),
+  );
+  const facts = [capitalized(adviceOn(lesson, text) || progress), otherName, ...size];
+  return {
+    ...lessonOffer(name, id),
+    otherName,
+    remark: facts.filter(Boolean).join(' · '),
+    standing,
+    isPrimary: isNext,
+  };
+}

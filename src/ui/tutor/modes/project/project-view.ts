@@ -1,0 +1,126 @@
+/** What the screens and the commands know of an open project. */
+
+import type { LineMessage, ProjectFiles } from '../../../../lessons/projects/project.ts';
+import type { SaveProblem } from '../../../../platform/save-problem.ts';
+import type { LoggedRequest } from '../../../../shell/laptop/background/logged-request.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import type { Panorama } from '../../../pictures/panorama/panorama.ts';
+import type { Scene } from '../../../pictures/scene/scene.ts';
+import type { Note } from '../../prompt/shell/scrollback.ts';
+
+/** A stage is named by its number and title: `2 Settings`. */
+export interface ProjectView {
+  /** The id of the open stage; undefined on a page of text. */
+  readonly stageId: string | undefined;
+  /** The file that the learner is most likely to edit next; undefined if that is the program of `--run`. */
+  readonly file: string | undefined;
+  /** That file is in the folder of `--run`, where the tutor's editor cannot reach it. */
+  readonly isFileOutside: boolean;
+  /** The picture shows this trial in the place of the learner's own cluster. */
+  readonly drawnTrial: TrialView | undefined;
+  /** The editor opens that file at this line. */
+  readonly faultyLine: LineMessage | undefined;
+  /** The project can be written in any language, with `--run`. */
+  readonly takesCommand: boolean;
+  readonly hasCommand: boolean;
+  /** That command is the program of the open stage. */
+  readonly runsCommand: boolean;
+  /** The learner edits the files in a folder of their own machine. */
+  readonly hasFolder: boolean;
+  /** The tutor has offered the folder that the project remembers, and waits for the answer. */
+  readonly offersFolder: boolean;
+  readonly hasPrograms: boolean;
+  /** The text tells only the stage's story. Its explanation follows the first try. */
+  readonly isBeforeTry: boolean;
+  /** The step's `picture` asks for the panorama. */
+  readonly showsPanorama: boolean;
+  /** The trial that is running, and the part of its story. */
+  readonly trying: { readonly stage: string; readonly doing: string } | undefined;
+  /** The last try has failed at this step. */
+  readonly hasFailed: boolean;
+  /** A trial has left a cluster for `look`. */
+  readonly canLook: boolean;
+  /** That cluster is open. */
+  readonly isLooking: boolean;
+  readonly isSolutionShown: boolean;
+}
+
+export interface TrialView {
+  readonly stage: string;
+  readonly state: 'failed' | 'passed' | 'running';
+  readonly drawings: Drawings;
+  /** Of its programs, oldest first. Undefined without programs, and after a failure, whose verdict quotes them. */
+  readonly requests: (() => readonly LoggedRequest[]) | undefined;
+}
+
+export interface Drawings {
+  scene(language: Language, isSwitched?: boolean): Scene;
+  panorama(language: Language, isWhole?: boolean): Panorama;
+}
+
+export interface TryViewer {
+  /** Called whenever there is something new to tell. */
+  readonly onNews: () => void;
+  /** Undefined in a medium without a picture, where the trials run at full speed. `speed` is that of the tutor's clock. */
+  readonly picture: { readonly speed: number; readonly redraw: () => void } | undefined;
+}
+
+/** How far the learner is in a project, for the lists. */
+export interface StagesSummary {
+  readonly count: number;
+  readonly passed: number;
+  /** The first stage that is not passed, if the lessons have led the learner to it or to the stage before. */
+  readonly route?: {
+    readonly number: number;
+    readonly title: string;
+    /** The id of the stage before it. */
+    readonly after: string | undefined;
+    /** The id of the first lesson that it needs and that is still open. */
+    readonly missing: string | undefined;
+    /** The lessons at whose end it is offered: its own, and once more those of the last stage. */
+    readonly offeredBy: readonly string[];
+    /** No stage needs another lesson. */
+    readonly isAllTaught: boolean;
+  };
+}
+
+/** The paths of the files that an undone command had overwritten or removed. */
+export interface UndoneFiles {
+  readonly restored: readonly string[];
+  /** Something newer is in their place, and stays. */
+  readonly edited: readonly string[];
+  /** They hold the texts that the command had written. */
+  readonly copies: readonly string[];
+}
+
+export interface ProjectControls {
+  /** Grows whenever the view may have changed, or there is a note. */
+  readonly revision: number;
+  /** Only the project's. */
+  readonly files: ProjectFiles;
+  readonly isTrying: boolean;
+  readonly isLooking: boolean;
+  /** The command of `--run` runs in the learner's own cluster only while the project is on the screen. */
+  setShown(isShown: boolean): void;
+  /** Call it after `attach`. In turn, it leaves the command of `--run` to the learner, and takes it back. */
+  noteAttach(): void;
+  /** Runs the trial of this stage, then the earlier ones. */
+  try(viewer: TryViewer): Promise<void>;
+  /** @returns whether a try was running */
+  stopTry(): boolean;
+  /** Opens the cluster of the trial that has failed, or else of this stage's. */
+  look(): void;
+  /** Returns to the learner's own cluster. */
+  endLook(): Promise<void>;
+  /** Prints what the programs have printed in the cluster that is open. */
+  showOutput(): void;
+  showSolution(): void;
+  /** Replaces the project's files with the solution, and keeps a copy of each. @param line  as the learner has typed it */
+  takeSolution(line: string): Promise<void>;
+  /** Saves the files now. @returns the problem if they cannot be saved */
+  keep(): SaveProblem | undefined;
+  /** Call it after the cluster has undone a command. */
+  undoFiles(): Promise<void>;
+  /** @returns what there is to tell since the last call */
+  takeNotes(language: Language): readonly Note[];
+}

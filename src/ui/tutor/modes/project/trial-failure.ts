@@ -1,0 +1,102 @@
+/** Turns the picture of a failed trial to the failure: chooses its moment and its subject, and marks the place. */
+
+import type { FailurePoint } from '../../../../lessons/projects/project.ts';
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import { sentPacketsOf } from '../../../../sim/cluster/observe/packets/connections.ts';
+import { serviceCalledBy, serviceIndexOf } from '../../../../sim/cluster/observe/packets/services.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { isFailure } from '../../../pictures/close-ups/packet/branches.ts';
+import type { Focus } from '../../../pictures/scene/focus.ts';
+import { placeFor } from '../../../pictures/scene/moments/places.ts';
+import { targetOf } from '../../../pictures/scene/objects.ts';
+import { type CloseUpScene, isTrouble, type Note, type Path, type Scene } from '../../../pictures/scene/scene.ts';
+import { sceneOf } from '../../../pictures/scene/scene-of.ts';
+import { textFor } from '../../app/text/text.ts';
+
+/** Of the objects with one name, the first kind is meant. */
+const kinds = ['pod', 'deployment', 'replicaset', 'service', 'node'];
+const mostServices = 4;
+/** By then the request's first packet has met the rules. */
+const routedUs = 1_000;
+
+/** The cause of a lost request is often gone by the end of the trial. @returns the cluster at the first loss, if the trial failed by one */
+export function worldOfFailure(world: World, { firstLoss }: FailurePoint, focus: Focus | undefined): World {
+  if (!firstLoss) return world;
+  return world.fork(showsRules(focus) ? firstLoss.sentUs + routedUs : firstLoss.endUs);
+}
+
+/** @param world  from `worldOfFailure` */
+export function sceneOfFailure(
+  world: World,
+  failure: FailurePoint,
+  focus: Focus | undefined,
+  language: Language,
+  isSwitched = false,
+): Scene {
+  const object = objectOf(world, failure);
+  const scenes = subjectsOf(world, failure, focus, object).map((entry) => {
+    const about = focus && { ...focus, lesson: { ...focus.lesson, picture: [...focus.lesson.picture, entry] } };
+    return sceneOf(world, about, language, isSwitched);
+  });
+  const scene = scenes.find(showsTrouble) ?? scenes[0] ?? sceneOf(world, focus, language, isSwitched);
+  const words = textFor(language).project.drawnTrial;
+  const text = failure.firstLoss
+    ? words.firstLoss
+    : object && !showsRules(focus)
+      ? words.failsAt(`${object.kind} ${object.metadata.name}`)
+      : words.failsWhen(failure.doing?.[language]);
+  const mark: Note = { moment: 'cause', tone: 'failing', at: undefined, text };
+  // In one row, the notes go before the headline, and a mere fact must not push it out.
+  if (scene.kind === 'closeUp')
+    return {
+      ...withFailingHeadline(scene, text),
+      notes: [...(failure.firstLoss ? [mark] : []), ...scene.notes.filter(isTrouble)],
+    };
+  const notes = [{ ...mark, at: object && placeFor(scene, targetOf(object))?.key }, ...scene.notes];
+  return scene.kind === 'path' ? { ...scene, notes, paths: scene.paths.map(withoutSuccess) } : { ...scene, notes };
+}
+
+function showsRules(focus: Focus | undefined): boolean {
+  return focus?.lesson.picture.includes('close-up/packet') === true;
+}
+
+function objectOf({ kernel }: World, { names, subject }: FailurePoint): KubeObject | undefined {
+  const targets = [...(subject ? [subject] : []), ...names.flatMap((name) => kinds.map((kind) => `${kind}/${name}`))];
+  return targets.map((target) => objectNamed(kernel.state, target)).find(Boolean);
+}
+
+/** @returns entries of `picture`, one of which may show the failure; the most likely first */
+function subjectsOf(world: World, failure: FailurePoint, focus: Focus | undefined, object: KubeObject | undefined) {
+  if (showsRules(focus)) return calledServices(world, failure.firstLoss?.sentUs ?? failure.sinceUs);
+  // The machines would leave out the other pods, which may be the reason why this one does not belong there.
+  const isOneOfMany = object?.kind === 'Pod' && !focus?.lesson.picture.includes('close-up/kubelet');
+  return object && object.kind !== 'Node' && !isOneOfMany ? [targetOf(object)] : [];
+}
+
+/** The latest first. The name server's Service counts only for a lookup that has failed. */
+function calledServices({ kernel: { state } }: World, sinceUs: number): string[] {
+  const index = serviceIndexOf(state);
+  const services = sentPacketsOf(state)
+    .filter((sent) => sent.isOfCommand && sent.atUs >= sinceUs && (!sent.isLookup || isFailure(sent)))
+    .flatMap(({ attempt }) => serviceCalledBy(state, index, attempt).service ?? []);
+  return [...new Set(services.reverse())].slice(0, mostServices).map((service) => `service/${service}`);
+}
+
+function showsTrouble(scene: Scene): boolean {
+  return scene.kind === 'closeUp' && scene.closeUp.headline.health !== 'good';
+}
+
+/** A headline that finds nothing wrong would contradict the verdict. */
+function withFailingHeadline(scene: CloseUpScene, otherwise: string): CloseUpScene {
+  const text = showsTrouble(scene) ? scene.closeUp.headline.text : otherwise;
+  return { ...scene, closeUp: { ...scene.closeUp, headline: { health: 'broken', text } } };
+}
+
+/** An answered request was not what the trial failed at, or its answer was the wrong one. */
+function withoutSuccess(path: Path): Path {
+  const { visitor } = path;
+  if (!visitor || isTrouble(visitor)) return path;
+  return { ...path, visitor: { ...visitor, tone: 'plain', visits: [], request: '', result: '' } };
+}

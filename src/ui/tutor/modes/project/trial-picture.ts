@@ -1,0 +1,76 @@
+/** Draws a trial's cluster in the place of the learner's own. It only reads the world, which the trial may still be running. */
+
+import type { Lesson } from '../../../../lessons/lesson.ts';
+import { namesMechanism } from '../../../../lessons/pictures.ts';
+import type { FailurePoint } from '../../../../lessons/projects/project.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { createClusterReader } from '../../../cluster/cluster-view.ts';
+import type { ProgramView } from '../../../cluster/parts-view.ts';
+import { DrawingMemo } from '../../../pictures/drawing-memo.ts';
+import type { Panorama } from '../../../pictures/panorama/panorama.ts';
+import { panoramaOf } from '../../../pictures/panorama/panorama-of.ts';
+import { isOfMachines } from '../../../pictures/scene/entries.ts';
+import type { Focus } from '../../../pictures/scene/focus.ts';
+import type { Path, Scene, Tier } from '../../../pictures/scene/scene.ts';
+import { sceneOf } from '../../../pictures/scene/scene-of.ts';
+import type { Drawings } from './project-view.ts';
+import { sceneOfFailure, worldOfFailure } from './trial-failure.ts';
+
+/** @param end  of a trial that has ended */
+export function drawingsOfTrial(
+  world: World,
+  lesson: Lesson,
+  programs: () => readonly ProgramView[],
+  end?: FailurePoint | 'passed',
+): Drawings {
+  const [scenes, panoramas] = [new DrawingMemo<Scene>(), new DrawingMemo<Panorama>()];
+  const view = createClusterReader(() => world);
+  const focus = () => focusOfTrial(lesson, programs());
+  let failed: World | undefined;
+  const sceneIn = (language: Language, isSwitched: boolean | undefined) => {
+    if (!end) return sceneOf(world, focus(), language, isSwitched);
+    if (end === 'passed') return withoutLostRequests(sceneOf(world, focus(), language, isSwitched));
+    failed ??= worldOfFailure(world, end, focus());
+    return sceneOfFailure(failed, end, focus(), language, isSwitched);
+  };
+  return {
+    scene: (language, isSwitched) =>
+      scenes.read(world, [JSON.stringify(programs()), language, isSwitched], () =>
+        withoutIds(sceneIn(language, isSwitched)),
+      ),
+    panorama: (language, isWhole) =>
+      panoramas.read(world, [JSON.stringify(programs()), language, isWhole], () =>
+        withoutIds(panoramaOf(world, view(), focus(), language, isWhole)),
+      ),
+  };
+}
+
+/**
+ * A trial has other objects than those that the lesson's picture names, but it keeps a close-up, which follows what happens.
+ * @returns undefined without programs: the scene shows what the learner has made
+ */
+export function focusOfTrial(lesson: Lesson, programs: readonly ProgramView[]): Focus | undefined {
+  if (programs.length === 0) return undefined;
+  const showsMachines = isOfMachines(lesson.picture) || programs.some(({ replaces }) => replaces === 'kube-scheduler');
+  return {
+    lesson: lesson.picture.some(namesMechanism)
+      ? lesson
+      : { ...lesson, picture: [showsMachines ? 'machines' : 'path'] },
+    isSecret: false,
+    goals: {},
+    programs,
+  };
+}
+
+/** A trial also checks that some requests fail. In red, such a request would contradict the pass. */
+function withoutLostRequests(scene: Scene): Scene {
+  const whole = (tier: Tier): Tier => (tier.wire === 'broken' ? { ...tier, wire: 'meant' } : tier);
+  const calm = (path: Path): Path => (path.visitor?.tone === 'failing' ? { tiers: path.tiers.map(whole) } : path);
+  return scene.kind === 'path' ? { ...scene, paths: scene.paths.map(calm) } : scene;
+}
+
+/** A click on a thing with an id would open the X-ray of the learner's own cluster. */
+function withoutIds<Drawing>(drawing: Drawing): Drawing {
+  return JSON.parse(JSON.stringify(drawing, (key, value) => (key === 'id' ? undefined : value)));
+}

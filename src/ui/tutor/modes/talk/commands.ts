@@ -1,0 +1,56 @@
+/** Commands of `learn --present`. They become events of the talk's machine, and do nothing without a talk. */
+
+import { STAGE_PANES } from '../../app/state.ts';
+import type { Tutor } from '../../app/tutor.ts';
+import type { TalkEvent } from './talk-state.ts';
+
+export function presentCommands(tutor: Tutor) {
+  const send = (event: TalkEvent) => tutor.talk?.send(event);
+  return {
+    // These keys go through a replay first.
+    beatForward(key: string) {
+      if (tutor.state.isSlowly) tutor.give(key === 'right' ? 'stepReplay' : 'nextHop', key);
+      else send({ type: 'forward.pressed' });
+    },
+    beatBack(key: string) {
+      const { slowly } = tutor.cluster;
+      if (key !== 'left' || !slowly?.shownKind || !slowly.step(-1)) send({ type: 'back.pressed' });
+    },
+    stopCommand: () => send({ type: 'stop.pressed' }),
+    checkpoint: () => send({ type: 'nextPart.pressed' }),
+    previousPart: () => send({ type: 'previousPart.pressed' }),
+    parts: () => send({ type: 'parts.pressed' }),
+    markPart: (key: string) => send({ type: 'mark.moved', by: ['up', 'left', 'pageup'].includes(key) ? -1 : 1 }),
+    /** A digit or the argument is the number of the part; any other key takes the marked part. */
+    goToPart(key: string, argument: string) {
+      const number = Number(argument || key);
+      send({ type: 'part.chosen', index: number > 0 ? number - 1 : undefined });
+    },
+    blank: () => send({ type: 'blank.pressed' }),
+    encore: () => send({ type: 'encore.pressed' }),
+    vote: (key: string) => send({ type: 'hand.counted', option: Number(key) - 1 }),
+    invite: () => send({ type: 'invite.pressed' }),
+    /** `v` shows the next pane except the shell, a key with a digit the pane of that number, and any other key the shell. */
+    stagePane(key: string) {
+      const next = (STAGE_PANES.indexOf(tutor.state.stage.pane) + 1) % STAGE_PANES.indexOf('shell');
+      const pane = STAGE_PANES[key === 'v' ? next : Number(key.slice(-1)) - 1] ?? 'shell';
+      if (pane !== 'shell') send({ type: 'pane.chosen', pane });
+      else if (interruptTalk(tutor)) send({ type: 'shell.opened' });
+    },
+    leaveShell: () => (tutor.state.isSlowly ? tutor.give('endSlowly') : send({ type: 'shell.closed' })),
+    leaveTalk() {
+      const { endAgain, leaveAgain } = tutor.text().present;
+      if (!tutor.confirms('leaveTalk', tutor.chosenTalk ? endAgain : leaveAgain)) return;
+      if (tutor.chosenTalk) tutor.talk?.getSnapshot().context.presenter.forget();
+      tutor.workspaces.leave();
+    },
+    /** The tutor's machine emits this effect whenever it opens a screen during a talk. */
+    updateStage: () => send({ type: 'screen.changed' }),
+  };
+}
+
+/** Call before the speaker types or injects a fault. @returns false without a talk, and while its commands run unseen */
+export function interruptTalk({ talk }: Tutor): boolean {
+  talk?.send({ type: 'speaker.interrupted' });
+  return talk?.getSnapshot().hasTag('offstage') === false;
+}

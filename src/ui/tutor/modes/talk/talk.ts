@@ -1,0 +1,39 @@
+/** The options of a talk of one or more lessons. `talk.machine.ts` says how a talk goes. */
+import type { WrittenLesson } from '../../../../lessons/lesson.ts';
+import type { LinkSlide } from '../../app/state.ts';
+import type { Watch } from '../lesson/lesson-reload.ts';
+import type { Room } from './room.ts';
+import type { SavedTalk } from './saved-talk.ts';
+
+export interface Talk {
+  /** Lesson ids in order. */
+  readonly lessons: readonly string[];
+  /** Length of the talk in minutes. */
+  readonly minutes?: number | undefined;
+  /** URL for the last slide (default: that of this program). */
+  readonly link?: string | undefined;
+  /** Name and contact for the first and the last slide, as plain text. */
+  readonly speaker?: string | undefined;
+  /** The browsers of the audience. */
+  readonly room?: Room | undefined;
+  /** Covers the screen until the first lesson is ready (default: black). */
+  readonly firstSlide?: LinkSlide | undefined;
+  /** What to tell the speaker first. */
+  readonly notice?: string | undefined;
+  /** Go on without keys, with time to read. */
+  readonly isAuto: boolean;
+  /** Also finds lessons outside the talk, which the speaker may open from the list. */
+  readonly lessonOf: (id: string) => WrittenLesson | undefined;
+  /** For `--watch`. After a change, `lessonOf` gives the new version. */
+  readonly watch?: Watch;
+  /** Directory of the progress file, where `notes` reads. */
+  readonly directory: string;
+  /** Real time in epoch milliseconds. */
+  readonly now: () => number;
+  /** An interrupted talk to continue. */
+  readonly resumed?: SavedTalk | undefined;
+  /** The beat of the first lesson that is opened at which the talk begins (default 0). */
+  readonly firstBeat?: number | undefined;
+  /** This talk must not replace the file of an interrupted one: it begins where a link says, or that file does not open because of our bug. */
+  readonly isUnsaved?: boolean;
+}

@@ -1,0 +1,118 @@
+/**
+ * Composes a command word by word, for a learner without a keyboard. The choices for the next word come from the commands that the lesson has
+ * in any step, right or wrong, and from the shell's completion. They are sorted, so their order tells nothing.
+ */
+
+import type { Lesson } from '../../../../lessons/lesson.ts';
+import { commandsIn, withoutCommands } from '../../../../lessons/texts/commands-in.ts';
+import { beforePlaceholder, isCommand, isPlaceholder } from '../../../../lessons/texts/commands-in-prose.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { commandsOf } from '../coach/split-line.ts';
+
+export interface Choices {
+  /** They hold only while the prompt has this line. */
+  readonly line: string;
+  readonly words: readonly string[];
+}
+
+export interface Sources {
+  /** The commands of the lesson. */
+  readonly commands: readonly string[];
+  /** The shell's candidates for the word after the line. */
+  readonly completions: readonly string[];
+  readonly lastOutput: string;
+}
+
+/** More of the shell's candidates would bury the words of the lesson. */
+const mostAlternatives = 10;
+const mostChoices = 60;
+const digits = [...'0123456789'];
+const computed = '$COMPUTED';
+
+/** The debrief is left out, because its commands are about real clusters. */
+export function commandsOfLesson({ steps, texts }: Lesson, language: Language): string[] {
+  const { hints, steps: stepTexts } = texts[language];
+  const markdown = [...steps.slice(0, -1).map(({ id }) => stepTexts[id] ?? ''), ...Object.values(hints)];
+  const inProse = markdown.flatMap((text) =>
+    [...withoutCommands(text).matchAll(/`([^`\n]+)`/g)].map(([, code = '']) => code).filter(isCommand),
+  );
+  const fixes = steps.flatMap(({ decoys = [], solution = [] }) => [...solution, ...decoys.flat()]);
+  return [...markdown.flatMap(commandsIn), ...inProse, ...fixes];
+}
+
+/** @returns the line at which composing goes on after a tap on this command */
+export function startOf(command: string): string {
+  return beforePlaceholder(command) ?? (/(^|[ =/])$/.test(command) ? command : `${command} `);
+}
+
+export function withWord(line: string, word: string): string {
+  return line + (/[=/]$/.test(word) ? word : `${word} `);
+}
+
+export function withoutLastWord(line: string): string {
+  const last = wordsOf(commandsOf(line).at(-1)?.words ?? []).at(-1) ?? '';
+  return line.slice(0, line.lastIndexOf(last));
+}
+
+export function choicesAfter(line: string, { commands, completions, lastOutput }: Sources): string[] {
+  const typed = wordsOf(commandsOf(line).at(-1)?.words ?? []);
+  const forms = formsLike(typed, commands.flatMap(formsOf));
+  const next = forms.flatMap((form) => form[typed.length] ?? []);
+  const literal = next.filter((word) => !isOpen(word));
+  const hasOpenWord = literal.length < next.length;
+  if (literal.some((word) => digits.includes(word)) && line.endsWith('=')) return sorted([...digits, ...literal]);
+  // The shell completes on the laptop, also after `ssh MACHINE`.
+  const local = typed[0] === 'ssh' && typed.length > 1 ? [] : completions;
+  if (forms.length === 0) return sorted(local);
+  if (literal.length === 0) return sorted(!hasOpenWord ? [] : local.length > 0 ? local : firstColumnOf(lastOutput));
+  // Where the shell knows no candidates, it offers files.
+  const areAlternatives = local.length <= mostAlternatives && local.some((word) => literal.includes(word));
+  return sorted(areAlternatives ? [...literal, ...local] : literal);
+}
+
+function sorted(words: readonly string[]): string[] {
+  return [...new Set(words)].sort().slice(0, mostChoices);
+}
+
+/** The learner must find this word out. */
+function isOpen(word: string): boolean {
+  return word.startsWith('$') || isPlaceholder(word);
+}
+
+/** A flag's value is a word of its own: `--replicas=` and `3`. */
+function wordsOf(words: readonly string[]): string[] {
+  return words.flatMap((word) => (/^['"]/.test(word) ? word : word.split(/(?<==)(?=[^=]+$)/)));
+}
+
+/** @returns the words of each command in the line, without those that only filter its output */
+function formsOf(line: string): string[][] {
+  const plain = line.replace(/\$\([^)]*\)/g, () => computed).replace(/^(ssh \S+) '([^']*)'$/, '$1 $2');
+  return commandsOf(plain)
+    .filter(({ before, words }) => isCommand(words.join(' ')) && !before.trimEnd().endsWith('|'))
+    .map(({ words }) => wordsOf(withNamespaceLast(words)));
+}
+
+function withNamespaceLast(words: readonly string[]): readonly string[] {
+  return words[1] === '-n' ? [...words.slice(0, 1), ...words.slice(3), ...words.slice(1, 3)] : words;
+}
+
+/** @returns the forms that begin with these words; else those that differ in one operand, such as the machine or the object's name */
+function formsLike(typed: readonly string[], forms: readonly string[][]): string[][] {
+  const differences = (form: readonly string[]) =>
+    typed.flatMap((word, index) => (word === form[index] || isOpen(form[index] ?? '') ? [] : index));
+  const firstOperand = typed[0] === 'ssh' ? 1 : 2;
+  const isNear = (form: readonly string[]) => {
+    const [index = 0, ...others] = differences(form);
+    return others.length === 0 && index >= firstOperand && index < form.length;
+  };
+  const same = forms.filter((form) => differences(form).length === 0);
+  return same.some((form) => form.length > typed.length) ? same : [...same, ...forms.filter(isNear)];
+}
+
+/** A name or an ID that the last command has listed below the head of its table. */
+function firstColumnOf(output: string): string[] {
+  return output
+    .split('\n')
+    .slice(1)
+    .flatMap((row) => /^\w[\w.-]*(?= {2})/.exec(row) ?? []);
+}

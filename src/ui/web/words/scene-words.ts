@@ -1,0 +1,27 @@
+/** The words that the page adds to a scene. */
+import { counted } from '../../../sim/lib/language.ts';
+import { sceneWordsIn } from '../../pictures/scene/spoken-words.ts';
+
+const english = {
+  ...sceneWordsIn.en,
+  ready: (ready: string, wanted: string, failing: number) =>
+    failing > 0 ? `${ready} Ready, ${failing} failing` : `${ready} of ${wanted} Ready`,
+  answered: (count: number) => `${count} answered`,
+  slow: (count: number) => `${count} slow`,
+  lost: (count: number) => `${count} lost`,
+  replay: { left: 'Previous step of the replay', right: 'Next step of the replay' },
+  oneThen: (first: string, second: string) => `${first}, then ${second}`,
+};
+
+const spanish: typeof english = {
+  ...sceneWordsIn.es,
+  ready: (ready, wanted, failing) =>
+    failing > 0 ? `${ready} Ready, ${counted(failing, 'falla', 'fallan')}` : `${ready} de ${wanted} Ready`,
+  answered: (count) => counted(count, 'respondida'),
+  slow: (count) => counted(count, 'lenta'),
+  lost: (count) => counted(count, 'perdida'),
+  replay: { left: 'Paso anterior de la repetición', right: 'Paso siguiente de la repetición' },
+  oneThen: (first, second) => `${first}, luego ${second}`,
+};
+
+export const pageSceneText = { en: english, es: spanish };

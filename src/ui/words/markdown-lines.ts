@@ -1,0 +1,243 @@
+/** Renders Markdown as lines of text, for the terminal and for screen readers. */
+
+import type { Token, Tokens } from 'marked';
+import { blockTokensOf } from '../../lessons/schema/markdown-tokens.ts';
+import { entriesOfCode } from '../../lessons/texts/commands-in.ts';
+import { spokenStrip } from '../../lessons/texts/strip-block.ts';
+import { plainText } from '../../sim/lib/schema/plain-text.ts';
+import { cells, neutralise, splitAt, toWidth, wrap } from './line.ts';
+
+type MarkdownStyle = 'accent' | 'bold' | 'border' | 'code' | 'dim' | 'heading' | 'italic';
+
+/** Gives a text its style. The terminal's theme is a painter; plain lines have a painter that changes nothing. */
+export interface Painter {
+  paint(style: MarkdownStyle, text: string): string;
+}
+
+interface Span {
+  readonly text: string;
+  readonly style: MarkdownStyle | undefined;
+}
+
+const narrowestColumn = 4;
+
+/** @returns the lines at `width` cells; none for empty text */
+export function composeMarkdown(markdown: string, width: number, painter: Painter): string[] {
+  return composeTokens(blockTokensOf(neutralise(markdown)), width, painter);
+}
+
+/** For text without blocks, in which `1.` or `#` at the start is no mark. @returns at least one line */
+export function inlineLines(markdown: string, width: number, painter: Painter): string[] {
+  const escaped = neutralise(markdown).replace(/^(\d*)([#>+.)-])(?= |$)/, '$1\\$2');
+  const spans = blockTokensOf(escaped).flatMap((token) => spansOf([token]));
+  return wrapSpans(spans, width, painter);
+}
+
+export function composeTokens(tokens: readonly Token[], width: number, painter: Painter): string[] {
+  return withoutLastBlank(blockLines(tokens, width, painter));
+}
+
+function blockLines(tokens: readonly Token[], width: number, painter: Painter): string[] {
+  return tokens.flatMap((token) => oneBlock(token, Math.max(8, width), painter));
+}
+
+function oneBlock(token: Token, width: number, painter: Painter): string[] {
+  switch (token.type) {
+    case 'heading':
+      return [...wrapSpans(spansOf(token.tokens, 'heading'), width, painter), ''];
+    case 'paragraph':
+      return [...wrapSpans(spansOf(token.tokens), width, painter), ''];
+    case 'text':
+      return wrapSpans(spansOf(token.tokens ?? [token]), width, painter);
+    case 'code': {
+      const { lang, text } = token as Tokens.Code;
+      const spoken = spokenStrip(lang);
+      const lines = entriesOfCode(text, lang).flatMap((entry) => entry.split('\n'));
+      return [...(spoken ? wrap(spoken, width) : lines.flatMap((line) => codeLines(line, width, painter))), ''];
+    }
+    case 'html':
+      return token.raw.startsWith('<!--')
+        ? []
+        : [...wrapSpans([{ text: token.raw.trim(), style: undefined }], width, painter), ''];
+    case 'blockquote':
+      return [
+        ...withoutLastBlank(blockLines(trimmed(token.tokens), width - 2, painter)).map((line) =>
+          line === '' ? line : `${painter.paint('border', '▌')} ${line}`,
+        ),
+        '',
+      ];
+    case 'list':
+      return [...listLines(token as Tokens.List, width, painter), ''];
+    case 'table':
+      return [...tableLines(token as Tokens.Table, width, painter), ''];
+    case 'hr':
+      return [painter.paint('border', '─'.repeat(width)), ''];
+    default:
+      return [];
+  }
+}
+
+/** Long commands are wrapped and indented, never cut, because the learner has to type them. A line of YAML keeps its indentation. */
+export function codeLines(code: string, width: number, painter: Painter): string[] {
+  const line = neutralise(code);
+  const indent = ' '.repeat(Math.min(line.length - line.trimStart().length, width / 3));
+  const rows = cells(line) <= width - 2 ? [line] : wrap(line, width - 4 - indent.length).map((row) => indent + row);
+  return rows.map((row, index) => `${index === 0 ? '  ' : '    '}${painter.paint('code', row)}`);
+}
+
+function listLines(list: Tokens.List, width: number, painter: Painter): string[] {
+  const start = Number(list.start) || 1;
+  return list.items.flatMap((item, index) => {
+    const mark = list.ordered ? `${start + index}. ` : '• ';
+    const lines = blockLines(trimmed(item.tokens), width - cells(mark), painter).filter(
+      (line, row, all) => line !== '' || row < all.length - 1,
+    );
+    return lines.map((line, row) => (row === 0 ? painter.paint('accent', mark) : ' '.repeat(cells(mark))) + line);
+  });
+}
+
+function tableLines(table: Tokens.Table, width: number, painter: Painter): string[] {
+  const plain = (cell: Tokens.TableCell) =>
+    spansOf(cell.tokens)
+      .map((span) => span.text)
+      .join('');
+  const rows = [table.header.map(plain), ...table.rows.map((row) => row.map(plain))];
+  const widths = table.header.map((_, column) => Math.max(...rows.map((row) => cells(row[column] ?? ''))));
+  const shown = narrowed(widths, width - 2 * (widths.length - 1));
+  return rows.flatMap((row, index) => {
+    const wrapped = shown.map((columnWidth, column) => wrap(row[column] ?? '', columnWidth));
+    return Array.from({ length: Math.max(...wrapped.map(({ length }) => length)) }, (_, at) => {
+      const line = shown.map((columnWidth, column) => toWidth(wrapped[column]?.[at] ?? '', columnWidth)).join('  ');
+      return index === 0 ? painter.paint('bold', line) : line;
+    });
+  });
+}
+
+/** Takes cells from the widest columns until all fit. */
+function narrowed(widths: readonly number[], room: number): number[] {
+  const upTo = (limit: number) => widths.map((width) => Math.min(width, limit));
+  let limit = Math.min(room, Math.max(...widths));
+  while (limit > narrowestColumn && upTo(limit).reduce((sum, width) => sum + width, 0) > room) limit--;
+  return upTo(Math.max(narrowestColumn, limit));
+}
+
+function withoutLastBlank(lines: string[]): string[] {
+  return lines.at(-1) === '' ? lines.slice(0, -1) : lines;
+}
+
+function trimmed(tokens: readonly Token[] | undefined): readonly Token[] {
+  return (tokens ?? []).filter((token) => token.type !== 'space');
+}
+
+function spansOf(tokens: readonly Token[] | undefined, style?: MarkdownStyle): Span[] {
+  return (tokens ?? []).flatMap((token): Span[] => {
+    switch (token.type) {
+      case 'strong':
+        return spansOf(token.tokens, 'bold');
+      case 'em':
+        return spansOf(token.tokens, 'italic');
+      case 'codespan':
+        return [{ text: decoded(token.text), style: 'code' }];
+      case 'link':
+        if (token.raw === token.text) return spansOf(token.tokens, style);
+        return [...spansOf(token.tokens, style), { text: ` (${decoded(token.href)})`, style: 'dim' }];
+      case 'br':
+        return [{ text: '\n', style: undefined }];
+      default:
+        if ('tokens' in token && token.tokens) return spansOf(token.tokens, style);
+        return [{ text: decoded('text' in token ? String(token.text) : token.raw), style }];
+    }
+  });
+}
+
+/** The parser has turned references such as `&#27;` into characters, so the text is cleaned after it. */
+export function decoded(text: string): string {
+  return plainText(text)
+    .replaceAll('\t', ' ')
+    .replaceAll('&lt;', '<')
+    .replaceAll('&gt;', '>')
+    .replaceAll('&quot;', '"')
+    .replaceAll('&#39;', "'")
+    .replaceAll('&amp;', '&');
+}
+
+/** Wraps styled text between words; words longer than a line are split. */
+export function wrapSpans(spans: readonly Span[], width: number, painter: Painter): string[] {
+  const lines: string[] = [];
+  let line = '';
+  let filled = 0;
+  let gap = false;
+  const endLine = () => {
+    lines.push(line);
+    line = '';
+    filled = 0;
+    gap = false;
+  };
+  for (const word of wordsOf(spans)) {
+    if (word.isBreak) {
+      endLine();
+      continue;
+    }
+    if (word.isSpace) {
+      gap = filled > 0;
+      continue;
+    }
+    const size = word.pieces.reduce((sum, piece) => sum + cells(piece.text), 0);
+    if (filled > 0 && filled + (gap ? 1 : 0) + size > width) endLine();
+    if (gap) {
+      line += ' ';
+      filled++;
+      gap = false;
+    }
+    for (const piece of word.pieces) {
+      let rest = piece.text;
+      while (filled + cells(rest) > width) {
+        const [head, tail] = splitAt(rest, width - filled);
+        if (head === '' && filled === 0) break;
+        line += painted(head, piece.style, painter);
+        endLine();
+        rest = tail;
+      }
+      line += painted(rest, piece.style, painter);
+      filled += cells(rest);
+    }
+  }
+  if (line !== '' || lines.length === 0) lines.push(line);
+  return lines;
+}
+
+interface Word {
+  readonly pieces: Span[];
+  readonly isSpace: boolean;
+  readonly isBreak: boolean;
+}
+
+/** Splits spans into words; a word may have several styles, such as `**kube**let.`. */
+function wordsOf(spans: readonly Span[]): Word[] {
+  const words: Word[] = [];
+  let isOpen = false;
+  for (const span of spans) {
+    if (span.text === '\n' && span.style === undefined) {
+      words.push({ pieces: [], isSpace: false, isBreak: true });
+      isOpen = false;
+      continue;
+    }
+    for (const part of span.text.split(/([ \n]+)/)) {
+      if (part === '') continue;
+      if (/^[ \n]/.test(part)) {
+        words.push({ pieces: [], isSpace: true, isBreak: false });
+        isOpen = false;
+      } else if (isOpen) {
+        words.at(-1)?.pieces.push({ text: part, style: span.style });
+      } else {
+        words.push({ pieces: [{ text: part, style: span.style }], isSpace: false, isBreak: false });
+        isOpen = true;
+      }
+    }
+  }
+  return words;
+}
+
+function painted(text: string, style: MarkdownStyle | undefined, painter: Painter): string {
+  return style ? painter.paint(style, text) : text;
+}

@@ -1,0 +1,149 @@
+/** What a room may ask a speaker to break, on the cluster of the talk. The cases follow each other on one cluster. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { enter, type Prepared, prepare } from '../../../../src/lessons/start/prepare.ts';
+import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
+import { drawPanorama as drawInTerminal } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
+import { createTheme } from '../../../../src/ui/ink/theme.ts';
+import { describePanorama } from '../../../../src/ui/pictures/panorama/describe-panorama.ts';
+import type { Panorama } from '../../../../src/ui/pictures/panorama/panorama.ts';
+import { panoramaOf } from '../../../../src/ui/pictures/panorama/panorama-of.ts';
+import { drawPanorama } from '../../../../src/ui/web/drawing/draw-panorama.ts';
+import { lessons } from '../../../lessons/all-lessons.ts';
+import { lessonOf } from '../scene/path-cluster.ts';
+
+const signs = { answered: '#', failed: 'x', silent: '.' };
+const stripOf = ({ requests }: Panorama, seconds: number) =>
+  (requests?.seconds ?? [])
+    .slice(-seconds)
+    .map((outcome) => signs[outcome])
+    .join('');
+const textsOf = (picture: Panorama) =>
+  drawPanorama(picture, { width: 800, isStage: true }).shapes.flatMap(({ labels }) => labels.map(({ text }) => text));
+const theme = createTheme({ hasColour: false, isPlain: true, isAscii: false });
+const terminalOf = (picture: Panorama) => drawInTerminal(picture, { width: 78, height: 16, theme }).join('\n');
+const wiresOf = ({ service }: Panorama) => service?.wires.map(({ health }) => health).sort();
+
+describe('the panorama of a talk', { timeout: 60_000 }, () => {
+  let cluster: Prepared;
+  /** The step is about etcd, so all else is lit only by its trouble. */
+  const look = (requests = 'visitor') => {
+    const lesson = lessonOf(['stage', 'etcd'], [], { requests });
+    const focus = { lesson, firstPicture: ['service/web'], isSecret: false, goals: {} };
+    const { world } = cluster;
+    return panoramaOf(world, createClusterReader(() => world)(), focus, 'en');
+  };
+  const run = async (line: string, seconds: number) => {
+    expect(await cluster.shell.runScript(line), line).toMatchObject({ exitCode: 0 });
+    cluster.world.advance(seconds * 1_000_000);
+    return look();
+  };
+
+  beforeAll(async () => {
+    const talk = lessons.find(({ id }) => id === 'descomponiendo');
+    if (talk) cluster = await prepare(talk);
+  }, 120_000);
+
+  it("shows a demo's own pods in kube-system, and not a new pod of CoreDNS", async () => {
+    const { shell, world } = enter(cluster.world.fork(), {});
+    const demo = { file: 'talk.md', commandLines: {}, warnings: [] };
+    const focus = { lesson: { ...lessonOf(['stage']), demo }, isSecret: false, goals: {}, beganAtUs: world.now };
+    await shell.runScript(`kubectl -n kube-system run alone --image=nginx
+      kubectl -n kube-system create deployment agent --image=nginx
+      kubectl -n kube-system scale deployment coredns --replicas=3`);
+    world.advance(3_000_000);
+    const { nodes } = panoramaOf(world, createClusterReader(() => world)(), focus, 'en');
+    const keys = nodes.flatMap(({ pods }) => pods.map(({ key }) => key)).filter((key) => key.includes('kube-system'));
+    expect(keys.sort()).toEqual([expect.stringContaining('/agent-'), 'pod/kube-system/alone']);
+  });
+
+  it('shows a worker without power at once, and the visitor goes on', async () => {
+    const before = look();
+    const picture = await run('fault inject power node-1', 0);
+    expect(picture.nodes[0]).toMatchObject({ isRemoved: true, isLit: true, parts: [], pods: [{ lifecycle: 'gone' }] });
+    expect(wiresOf(picture)).toEqual(['broken', 'good', 'good']);
+    const later = await run('true', 20);
+    expect(stripOf(later, 20)).toMatch(/^(?=.*x)(?=.*#)[x#]{20}$/);
+    expect(later.requests?.count).toBe((before.requests?.count ?? 0) + 20);
+    expect(wiresOf(await run('fault heal all', 30))).toEqual(['good', 'good', 'good']);
+  });
+
+  it('shows a cut on the link, and the containers go on', async () => {
+    const picture = await run('fault inject partition node-2', 1);
+    expect(picture.links.map(({ from, to }) => `${from} ${to}`)).toContain('node/node-2 kube-apiserver');
+    expect(picture.nodes[1]).toMatchObject({ health: 'good', pods: [{ word: 'still running' }] });
+    expect(wiresOf(picture)).toEqual(['broken', 'good', 'good']);
+    expect(textsOf(picture)).toContain('✗ node-2 – all: cut');
+    expect(terminalOf(picture).match(/node-2 – all: cut/g)).toHaveLength(1);
+    expect(describePanorama(picture)).toContain('node-2 – all: cut.');
+    expect((await run('fault heal all', 1)).links).toEqual([]);
+  });
+
+  it('leaves gaps while the visitor is frozen, also when they are long past', async () => {
+    const signal = (name: string) => `ssh cp-2 pkill -${name} -f state/begun`;
+    const picture = await run(`sleep 3; ${signal('STOP')}`, 6);
+    expect(picture.visitor).toMatchObject({ word: 'frozen', isLit: true });
+    expect(stripOf(picture, 8)).toMatch(/^#+\.{4,6}$/);
+    expect(textsOf(picture)).toContain('silence');
+    expect(describePanorama(picture)).toContain('No requests are sent.');
+    expect(stripOf(await run(signal('CONT'), 15), 23)).toMatch(/^#+\.{4,6}#+$/);
+  });
+
+  it('shows no silence for a client that is slow, or waits for its timeout', async () => {
+    const loop = 'while true; do wget -q -T 8 -O /dev/null 10.96.0.80 && echo ok || echo failed; sleep 3; done';
+    await run(
+      `kubectl run slow --image=busybox:1.37 --overrides='{"spec":{"nodeName":"cp-1"}}' -- sh -c '${loop}'`,
+      20,
+    );
+    expect(stripOf(look('slow'), 10)).toBe('##########');
+    expect(look().nodes.at(-1)).toMatchObject({ name: 'cp-1', pods: [{ name: 'slow' }] });
+    await run('ssh cp-1 iptables -I FORWARD -p tcp --dport 80 -j DROP', 7);
+    expect(stripOf(look('slow'), 10)).toMatch(/^#+x+$/);
+    await run('true', 12);
+    expect(stripOf(look('slow'), 25)).toMatch(/^#+x+$/);
+    await run('kubectl delete pod slow --now', 0);
+  });
+
+  it('knows that kubectl needs its kubeconfig', async () => {
+    expect((await run('mv ~/.kube/config /tmp/config', 0)).plane.you.health).toBe('broken');
+    expect((await run('mv /tmp/config ~/.kube/config', 0)).plane.you.health).toBe('good');
+  });
+
+  it('shows a stopped containerd in a narrow node', async () => {
+    expect(terminalOf(await run('ssh node-3 systemctl stop containerd', 1))).toContain('✗containerd');
+    await run('ssh node-3 systemctl start containerd', 2);
+  });
+
+  it('draws no wires once the rules are flushed', async () => {
+    const picture = await run('ssh cp-2 iptables -t nat -F', 2);
+    expect(picture.service).toMatchObject({ word: 'no rule', wires: [] });
+    await run('kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName=cp-2', 5);
+  });
+
+  it('keeps the place of a deleted Service, and tells a new one from the old', async () => {
+    const picture = await run('kubectl delete service web', 4);
+    expect(picture.service).toMatchObject({ isRemoved: true, word: 'missing · no rule', wires: [] });
+    expect(stripOf(picture, 2)).toBe('xx');
+    expect((await run('kubectl expose deployment web --port=80', 3)).service?.word).toBe('has another IP');
+  });
+
+  it('counts all pods, also those that have no tile', async () => {
+    const picture = await run('kubectl scale deployment web --replicas=78', 8);
+    expect(picture.nodes.map(({ podCount, pods }) => [podCount, pods.length])).toEqual(Array(3).fill([26, 24]));
+    expect(textsOf(picture).filter((text) => text.startsWith('26 pods'))).toHaveLength(3);
+  });
+
+  it('knows that kubectl depends on the load balancer, and on each server behind it', async () => {
+    expect((await run('fault inject pause cp-3/etcd', 12)).plane.you.word).toBe('sometimes fails');
+    const picture = await run('fault inject power lb', 0);
+    expect(picture.plane.you.health).toBe('broken');
+    expect(textsOf(picture)).toContain('✗ lb: no power');
+  });
+
+  it('falls silent with the machine of the visitor, and counts no votes of members without power', async () => {
+    const picture = await run('fault inject power cp-2', 6);
+    expect(picture.visitor).toMatchObject({ isRemoved: true, word: 'no power' });
+    expect(stripOf(picture, 4)).toBe('....');
+    expect(picture.plane.scheduler).toMatchObject({ word: 'cp-2 no power', isLit: true });
+    expect((await run('fault inject power cp-1', 0)).plane.etcd.word).toBe('no majority');
+  });
+});

@@ -1,0 +1,120 @@
+/** The scene shows a cause once it is no secret, and then what the learner has really changed. */
+import { beforeAll, expect, test } from 'vitest';
+
+import type { LessonPlay } from '../../../../src/lessons/lesson-play.ts';
+import { createRun } from '../../../../src/lessons/run.ts';
+import type { SavedRun } from '../../../../src/lessons/run-state.ts';
+import { enter, prepare } from '../../../../src/lessons/start/prepare.ts';
+import { typeLine } from '../../../../src/lessons/type-line.ts';
+import type { World } from '../../../../src/sim/cluster/world.ts';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
+import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
+import { focusOf } from '../../../../src/ui/tutor/modes/lesson/lesson-frame.ts';
+import { lessons } from '../../../lessons/all-lessons.ts';
+
+const selector = lessons.find(({ id }) => id === 'service-selector')!;
+const twoOfEight = lessons.find(({ id }) => id === 'two-of-eight')!;
+const CAUSE = 'cause: no pod has the label app=wbe';
+const FIX = 'kubectl set selector service web app=web';
+const MENDED = 'mended: selector app=wbe → app=web';
+
+let broken: World;
+beforeAll(async () => {
+  broken = (await prepare(selector)).world;
+}, 60_000);
+
+async function atTheTask(lesson = selector, world = broken.fork(), kept?: SavedRun): Promise<LessonPlay> {
+  const run = createRun(lesson, enter(world), undefined, kept);
+  while (lesson.steps[run.state.stepIndex]?.goals.length === 0) run.next();
+  await run.observe();
+  return run;
+}
+
+async function type(run: LessonPlay, ...lines: string[]): Promise<void> {
+  for (const line of lines) expect(await typeLine(run.prepared, line)).toMatchObject({ exitCode: 0 });
+  await run.observe();
+}
+
+async function waitFor(run: LessonPlay, isDone = () => run.isSolved()): Promise<void> {
+  for (let turn = 0; turn < 60 && !isDone(); turn++) {
+    run.prepared.world.advance((1 + turn) * SECOND);
+    await run.observe();
+  }
+  expect(isDone()).toBe(true);
+}
+
+function sceneAt(run: LessonPlay, world = run.prepared.world) {
+  return sceneOf(world, focusOf(run, 'en'), 'en');
+}
+
+function notesOf(run: LessonPlay, world?: World): string[] {
+  const { notes } = sceneAt(run, world);
+  return notes.flatMap(({ moment, text }) => (moment === 'cause' || moment === 'mended' ? `${moment}: ${text}` : []));
+}
+
+test('the cause follows the solution, and the repair takes its place and stays, but not in the past or after an undo', async () => {
+  const run = await atTheTask();
+  const { world } = run.prepared;
+  expect(notesOf(run)).toEqual([]);
+  expect(JSON.stringify(sceneAt(run))).not.toContain('broken');
+  run.peek();
+  expect(notesOf(run)).toEqual([CAUSE]);
+  const { now, inputCount } = world;
+  await type(run, FIX);
+  await waitFor(run);
+  expect(sceneAt(run)).toMatchObject({
+    notes: [{ moment: 'mended', at: 'service/default/web', was: 'no pod has the label app=wbe' }],
+    paths: [{ tiers: [{ wire: 'mended' }] }],
+  });
+  await type(run, 'kubectl label service web team=shop');
+  expect(notesOf(run)).toEqual([MENDED]);
+  expect(notesOf(run, world.fork(now))).toEqual([CAUSE]);
+  world.rewind(now, inputCount);
+  await run.observe();
+  expect(notesOf(run)).toEqual([CAUSE]);
+}, 60_000);
+
+test('changes that mend nothing get no mark, and a resumed lesson remembers the first value', async () => {
+  const first = await atTheTask();
+  await type(first, 'kubectl scale deployment web --replicas=2', 'kubectl set selector service web app=wed');
+  expect(notesOf(first)).toEqual([]);
+  const run = await atTheTask(selector, first.prepared.world, JSON.parse(JSON.stringify(first.keep())));
+  await type(run, FIX, 'kubectl annotate service web owner=me', 'kubectl run test --image=nginx:1.27');
+  await waitFor(run);
+  expect(notesOf(run)).toEqual([MENDED]);
+  const { moments: _moments, ...ofOldRelease } = run.keep();
+  expect(notesOf(await atTheTask(selector, run.prepared.world, ofOldRelease))).toEqual(['mended: Fixed']);
+}, 60_000);
+
+test('a task without marks gets its repair too, and the value of a Secret is neither shown nor saved', async () => {
+  const goal = { predicate: { kind: 'exists', target: 'secret/db' }, stableForSeconds: 0 } as const;
+  const goals = Object.fromEntries(Object.keys(selector.goals).map((id) => [id, goal]));
+  const run = await atTheTask({ ...selector, marks: undefined, goals });
+  await type(run, 'kubectl create secret generic db --from-literal=url=espresso');
+  await waitFor(run);
+  expect(notesOf(run)).toEqual(['mended: Secret db created']);
+  expect(JSON.stringify(run.keep().moments)).not.toMatch(new RegExp(`espresso|${btoa('espresso')}`));
+}, 60_000);
+
+test('of two causes, each is mended by its own change, also by another one than that of the solution', async () => {
+  const run = await atTheTask(twoOfEight, (await prepare(twoOfEight)).world);
+  run.peek();
+  expect(notesOf(run)).toEqual(['cause: quota is full', 'cause: exits: unknown flag --policy-config-file']);
+  await type(run, 'ssh cp-1 sed -i /policy-config-file/d /etc/kubernetes/manifests/kube-scheduler.yaml');
+  await waitFor(run, () => run.state.goals['scheduler']?.met === true);
+  expect(notesOf(run)).toEqual(['cause: quota is full', 'mended: --policy-config-file removed']);
+  await type(run, `kubectl patch quota fair-share -n shop -p '{"spec":{"hard":{"pods":"12"}}}'`);
+  await waitFor(run);
+  expect(notesOf(run)).toEqual(['mended: pods 5 → 12', 'mended: --policy-config-file removed']);
+  expect(JSON.stringify(sceneAt(run))).not.toContain('failing');
+}, 60_000);
+
+test('what the learner has built loses its tick when it is deleted', async () => {
+  const firstPod = lessons.find(({ id }) => id === 'first-pod')!;
+  const run = await atTheTask(firstPod, (await prepare(firstPod)).world);
+  await type(run, 'kubectl run web --image=nginx:1.27');
+  await waitFor(run, () => notesOf(run).length > 0);
+  expect(notesOf(run)).toEqual(['mended: Pod web created']);
+  await type(run, 'kubectl delete pod web');
+  expect(notesOf(run)).toEqual([]);
+}, 60_000);

@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest';
+import { literal } from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
+import { fakeLesson } from '../../../ink/fake-cluster.ts';
+import { type Parts, type Spy, saveProblem, text } from '../../stub-tutor.ts';
+import { callsOf, type Row, spies } from './give.ts';
+
+const { learning } = text;
+
+const base = (spy: Spy): Parts => ({
+  state: { lesson: fakeLesson },
+  run: {
+    ...spies(spy, 'next back skip answer hint peek showMore noteView'),
+    cluster: {},
+    view: () => ({ ...fakeLesson, solution: ['fix'] }),
+  },
+  shell: {
+    ...spies(spy, 'interrupt suggest takeBack'),
+    tell: (note: { markdown: string }) => spy('tell')(note.markdown),
+  },
+  cluster: { ...spies(spy, 'setPaused'), clock: () => ({ isPaused: false }), undo: () => undefined },
+  workspaces: { ...spies(spy, 'leave'), returnToOwnCluster: () => false },
+  announcer: { reply: (note: { key: string }) => spy('reply')(note.key) },
+  lessonList: { after: () => ({ id: 'after' }) },
+});
+
+const step = (changes: object, state: object = {}) => ({ state: { lesson: { ...fakeLesson, ...changes }, ...state } });
+const following = { model: { following: { id: 'other' } } };
+const choices = { model: { textPage: { choices: { options: [{ id: 'a' }, { id: 'b' }] } } } };
+const unsaved = `say ${text.save.problem(saveProblem)}`;
+const ready = () => Promise.resolve();
+const goals = (...lines: string[]) => `tell **${text.lesson.goals}:**\n${lines.join('\n')}`;
+
+test.each<Row>([
+  ['nextStep', {}, ['next']],
+  ['previousStep', {}, ['back']],
+  ['nextStep', { run: undefined }, []],
+  ['nextStep', { run: { saveProblem } }, ['next', unsaved]],
+  ['goToTask', step({ taskStep: 0 }), ['back', 'back']],
+  ['skipRepaired', step({ stepAfterRepair: 4 }), ['next', 'next']],
+  ['skipRepaired', { run: { saveProblem } }, []],
+  ['goOn', {}, ['next']],
+  ['goOn', following, ['begin other']],
+  ['nextLesson', {}, ['leave']],
+  ['skipToLesson', following, ['begin after']],
+  ['takeChoice - 2', choices, ['begin b']],
+  ['takeChoice - 3', choices, [`say ${text.lesson.chooseFrom(2)}`]],
+  ['takeChoice - 1', {}, [`say ${text.lesson.noQuestion}`]],
+  ['skipExercise', {}, ['interrupt', 'skip']],
+  ['tellPause - Paused.', {}, ['takeBack pause', 'tell Paused.']],
+  ['takeCommand', {}, ['suggest kubectl get endpointslices']],
+  ['takeCommand', step({ commands: [] }), [`say ${text.lesson.noCommand}`]],
+  ['takeCommand', { ...step({ commands: [] }), run: undefined }, []],
+  ['showHint', {}, ['hint']],
+  ['showHint', { run: { prepareHint: ready } }, [`load ${learning.setback.examining}`, 'hint']],
+  [
+    'showHint f5',
+    { ...step({ ticket: {} }), run: { prepareHint: ready, view: () => ({}) } },
+    [`load ${text.incident.examining}`, 'hint', 'give hint f5'],
+  ],
+  ['showSolution', {}, ['peek']],
+  ['showSolution', { run: { prepareSolution: ready } }, [`load ${learning.setback.trying}`, 'peek']],
+  ['printSolution', {}, ['reply solution fix']],
+  ['printSolution', { run: undefined }, []],
+  ['showLess', {}, ['showMore false']],
+  ['printGoals', step({ allGoals: [], changeLog: [] }), [`tell ${text.lesson.noGoal}`]],
+  [
+    'printGoals',
+    step({
+      changeLog: ['new'],
+      allGoals: ['A', 'B', 'C', 'D'],
+      goals: [
+        { text: 'B', state: 'open', detail: 'none' },
+        { text: 'C', state: 'holding', detail: 'soon' },
+        { text: 'D', state: 'open', detail: '' },
+      ],
+    }),
+    [`tell **${text.lesson.changeLog}:** new`, goals('- A', `- B ${text.lesson.now} ${literal('none')}`, '- C', '- D')],
+  ],
+  [
+    'printGoals',
+    { ...step({ allGoals: ['A'] }), view: { hasPageOfChanges: true } },
+    [{ type: 'zoom.changed', isZoomed: false }, { type: 'band.changed', band: 'briefing' }, goals('- A')],
+  ],
+  ['undo', {}, ['interrupt', `say ${learning.nothingToUndo}`]],
+  ['undo', { workspaces: { returnToOwnCluster: () => true } }, ['interrupt']],
+])('%s acts on the lesson (%#)', async (line, parts, calls) => {
+  expect(await callsOf(line, base, parts)).toEqual(calls);
+});
+
+const undoing = (line: string, ...changes: object[]) => ({
+  cluster: { undo: () => ({ line, changes }) },
+  workspaces: { returnToOwnCluster: () => true },
+});
+const removed = (subject: string, kind = 'object') => ({ kind, subject, change: 'removed', fields: [] });
+const project = { keep: () => {}, undoFiles: ready };
+
+test.each<[Parts, string]>([
+  [undoing('x'), ''],
+  [undoing('x', removed('pod a'), removed('pod b')), ' (−pod a)'],
+  [undoing('x', { subject: 'web', fields: [{ path: 'replicas', before: '0', after: '3' }] }), ' (web replicas 0 → 3)'],
+  [undoing('x', removed('a'.repeat(59))), ` (−${'a'.repeat(59)})`],
+  [undoing('x', removed('a'.repeat(60))), ''],
+  [undoing('x', removed('laptop a', 'file')), ' (−laptop a)'],
+  [{ ...undoing('x', removed('laptop a', 'file'), removed('node-1 a', 'file')), project }, ' (−node-1 a)'],
+  [{ ...undoing('x', removed('pod laptop')), project }, ' (−pod laptop)'],
+])('undo names the first change if it is short, but no file of a project (%#)', async (parts, change) => {
+  const said = `say ${learning.undone('x')}${change}`;
+  expect(await callsOf('undo', base, parts)).toEqual(['interrupt', 'setPaused false', said]);
+});
+
+const script = ['touch a', 'touch b', 'ssh node-1', 'touch c'];
+
+test.each([
+  ['touch b', { solution: script }, [1, 3]],
+  ['touch a', { isDemo: true, commands: script }, [0, 1, 3]],
+  ['touch a', { commands: script }, []],
+  ['touch z', { solution: script }, []],
+])('after undoing %s, the commands of a script from there on are due again (%#)', async (line, lesson, indexes) => {
+  const calls = await callsOf('undo', base, { ...undoing(line), ...step(lesson, { reading: { ran: [0, 1, 2, 3] } }) });
+  expect(calls.slice(2, -1)).toEqual(indexes.map((index) => ({ type: 'command.failed', index })));
+});

@@ -1,0 +1,145 @@
+import { expect, test } from 'vitest';
+import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
+import {
+  debriefOf,
+  earlierScoresOf,
+  examResultOf,
+  examStartOf,
+  scoreOf,
+} from '../../../../../src/ui/tutor/modes/exam/pages.ts';
+import { summary } from '../lesson/summaries.ts';
+
+const text = textFor('en');
+const { exam, review } = text;
+const plan = { certificate: 'CKAD', tasks: 2, minutes: 3 };
+const taskOf = (task: number, credit: number, more = {}) => ({
+  ...{ task, credit, title: 'Title', domain: 'Domain', weight: 4, isBegun: true, situation: 'Situation.' },
+  ...{ parts: [], study: [], solution: ['ls'], note: '', ...more },
+});
+const tasks = [
+  taskOf(1, 1),
+  taskOf(2, 0.5, { study: [{ id: 'etcd', title: 'Raft' }] }),
+  taskOf(3, 0, { isBegun: false }),
+];
+const resultOf = (more = {}) =>
+  ({ ...plan, seed: 7, percent: 50, needed: 66, domains: [], competences: [], skills: [], tasks, ...more }) as never;
+const startWith = (last?: object) =>
+  examStartOf({ text, state: { exam: { plan } }, savedExams: () => ({ last }) } as never).blocks;
+
+test("the plan has its certificate, its time and the domains' weights", () => {
+  expect(startWith()).toMatchObject([
+    {
+      certificates: {
+        choices: [
+          { label: 'CKA', isPrimary: false },
+          { label: 'CKAD', isPrimary: true },
+        ],
+      },
+      time: { value: expect.stringMatching(/^(0:0)?3:00$/) },
+      weights: { full: 25 },
+    },
+    { kind: 'rules' },
+  ]);
+});
+
+test.each([
+  [undefined, '⏎', exam.continueIt, 'discard', undefined, exam.pressToReplace('D')],
+  [40, 'r', exam.openResult, 'examBegin', true, exam.pressToBegin('⏎')],
+])(
+  'with a last exam whose score is %s, Enter never discards work',
+  (percent, key, label, command, isPrimary, forKey) => {
+    const [last, planned] = startWith({ certificate: 'CKA', tasks: [], leftMs: 0, percent });
+    expect(last).toMatchObject({
+      key,
+      open: { label: expect.stringMatching(new RegExp(label, 'i')), isPrimary: !isPrimary },
+    });
+    expect(planned).toMatchObject({
+      begin: { action: { command }, ...(isPrimary && { isPrimary }) },
+      warning: { forKey },
+    });
+  },
+);
+
+test('earlier scores have their day and their interruptions, twenty at most', () => {
+  const score = {
+    at: new Date(2027, 0, 4, 9).toISOString(),
+    certificate: 'CKA',
+    tasks: 2,
+    percent: 50,
+    needed: 66,
+    domains: [],
+  };
+  const [block] = earlierScoresOf([{ ...score, interruptions: 1 }, ...Array(20).fill(score)] as never, text);
+  const title = `2027-01-04 · ${exam.shortSize('CKA', 2)} · 50 %`;
+  expect(block?.exams.map((each) => each.title)).toEqual([
+    `${title} · ${exam.wasInterrupted}`,
+    ...Array(19).fill(title),
+  ]);
+});
+
+test.each([
+  [65, undefined, 'warning', `▲ ${exam.distance(-1)}`, exam.onlyPractice],
+  [66, 2, 'good', `✓ ${exam.distance(0)}`, `${exam.interrupted(2)} ${exam.onlyPractice}`],
+])('a score of %i is compared with the pass mark', (percent, interruptions, tone, distance, remark) => {
+  const [score] = scoreOf(resultOf({ percent, interruptions, domains: [{ name: 'Domain', percent }] }), text).blocks;
+  expect(score).toMatchObject({ tone, distance, remark, domains: { bars: [{ percent, tone }], needed: 66 } });
+});
+
+test('the score lists six skills, each task with its points, the tasks to repeat, and the command for the same exam', () => {
+  const skills = Array(7).fill({ id: 'pods', name: 'Pods', lost: 2 });
+  const [, advice, graded, again] = scoreOf(resultOf({ skills }), text).blocks;
+  expect(advice).toMatchObject({ items: Array(6).fill({ action: { id: 'practice:pods' } }) });
+  expect(graded).toMatchObject({
+    tasks: [
+      { state: 'good', sign: '✓', percent: 100, domain: 'Domain', lesson: undefined, isCurrent: false },
+      { state: 'warning', sign: '◐', percent: 50, points: exam.points(2, 4), lesson: { action: { id: 'etcd' } } },
+      { state: 'broken', sign: '✗', percent: 0, domain: `Domain · ${exam.state.new}` },
+    ],
+    repeat: { items: [2, 3].map((number) => `${exam.taskNumber(number)}: Title`) },
+  });
+  expect(again).toMatchObject({ text: 'k8s-descompuesto exam ckad --tasks 3 --minutes 3 --seed 7' });
+});
+
+test('a debrief begins with the short cut, marks each part, and names the lessons to study', () => {
+  const parts = [
+    { text: 'One.', isMet: true },
+    { text: 'Two.', isMet: false, found: 'less' },
+  ];
+  const task = { ...tasks[1], parts, shortCut: 'deleted' } as never;
+  expect(debriefOf(task, text, [summary('other'), summary('etcd')])).toMatchObject({
+    remark: exam.earned(2, 4),
+    blocks: [
+      {
+        parts: [
+          { text: exam.shortCut, found: review.found('deleted') },
+          { tone: 'good', sign: '✓', found: undefined },
+          { tone: 'broken', sign: '✗', found: review.found('less') },
+        ],
+      },
+      { buttons: [{ isPrimary: true }] },
+      { text: '```sh\n$ ls\n```' },
+      { items: [{ label: 'Raft', about: 'Subject etcd' }] },
+    ],
+  });
+  expect(debriefOf(tasks[2] as never, text)).toMatchObject({
+    remark: `${exam.earned(0, 4)} ${exam.notBegun}`,
+    blocks: [{ parts: [] }, {}, {}, {}],
+  });
+});
+
+test.each([
+  [undefined, 0, { score: '', close: undefined, tasks: [], page: { blocks: [{ text: `${exam.grading} 1 / 2` }] } }],
+  [
+    resultOf(),
+    0,
+    { score: '50 %', close: { action: { command: 'examClose' } }, page: { id: 'result', blocks: [{}, {}, {}, {}] } },
+  ],
+  [resultOf(), 2, { tasks: [false, true, false].map((isCurrent) => ({ isCurrent })), page: { id: 'result 2' } }],
+])('the result shows the progress of grading, the score, or a debrief (%#)', (result, page, expected) => {
+  const model = {
+    text,
+    state: { exam: { plan, page, marks: [{}, {}] } },
+    exam: { result: () => result, gradedCount: () => 1 },
+  };
+  expect(examResultOf(model as never)).toMatchObject(expected);
+});

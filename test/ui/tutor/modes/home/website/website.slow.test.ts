@@ -1,0 +1,127 @@
+/** The switches of the first screen and of the site's first page, and what follows from them. */
+import { expect, test, vi } from 'vitest';
+import { type Demo, openDemo } from '../../../../../../src/ui/tutor/modes/home/website/website.ts';
+import { oneIn, sweep, VARIATION } from '../../../../../support/sweep.ts';
+import { openFake } from '../../../../ink/open-fake.ts';
+
+function after(seconds: number, { cluster, view }: Demo) {
+  cluster.letPass(seconds * 1_000_000);
+  cluster.arrive();
+  const { pods, nodes } = cluster.cluster();
+  return {
+    pods: pods.flatMap(({ name, state }) => (name.startsWith('web-') ? state : [])).sort(),
+    fails: view('en').picture.requests?.seconds.slice(-12).includes('failed'),
+    healthOf: (id: string) => nodes.flatMap(({ parts }) => parts).find((part) => part.id === id)?.health,
+  };
+}
+
+const running = ['Running', 'Running', 'Running'];
+
+test.each(
+  sweep(
+    [
+      'cp-1/etcd',
+      'cp-1/kube-apiserver',
+      'cp-1/kube-scheduler',
+      'cp-1/kube-controller-manager',
+      'cp-1/kube-proxy',
+      'node-1/kubelet',
+    ],
+    oneIn(6),
+  ),
+)('%s stays off while the website answers, and comes back', async (id) => {
+  const demo = await openDemo();
+  await demo.flip(id);
+  const off = after(120, demo);
+  expect([off.fails, off.healthOf(id)]).toEqual([false, id.endsWith('proxy') ? 'warning' : 'broken']);
+  await demo.flip(id);
+  const on = after(120, demo);
+  expect([on.pods, on.healthOf(id)]).toEqual([running, 'good']);
+});
+
+test.each([
+  ['cp-1/kube-scheduler', { pods: ['Pending', 'Running', 'Running'], fails: false }],
+  ['cp-1/kube-controller-manager', { pods: ['Running', 'Running'], fails: true }],
+  ['cp-1/kube-proxy', { pods: running, fails: true }],
+])('a deleted pod shows what %s is for', async (id, outcome) => {
+  const demo = await openDemo();
+  await demo.flip(id);
+  after(10, demo);
+  await demo.deletePod();
+  expect(after(40, demo)).toMatchObject(outcome);
+});
+
+test('requests fail until the cluster notices a lost machine, and each switch powers its own machine on', async () => {
+  const demo = await openDemo();
+  await Promise.all([demo.flip('node-1'), demo.flip('node-2')]);
+  expect([after(30, demo).fails, after(90, demo).fails]).toEqual([true, false]);
+  await demo.flip('node-2');
+  expect(demo.cluster.faults.broken()).toEqual([{ number: 1, name: 'power node-1' }]);
+  demo.cluster.rewind(10_000_000);
+  const off = demo.view('en').switches.flatMap(({ at, isOn }) => (isOn ? [] : at));
+  expect([off, demo.lastFlip()]).toEqual([['node-1', 'node-2'], undefined]);
+});
+
+test('an API server without etcd never looks well until etcd is back', VARIATION, async () => {
+  const demo = await openDemo();
+  await demo.flip('cp-1/etcd');
+  after(30, demo);
+  const seen = Array.from({ length: 90 }, () => after(1, demo).healthOf('cp-1/kube-apiserver'));
+  expect(seen).not.toContain('good');
+});
+
+test("without kube-proxy a wire stays on a deleted pod, and the visitor's requests die there", async () => {
+  const demo = await openDemo();
+  await demo.flip('cp-1/kube-proxy');
+  await demo.deletePod();
+  after(40, demo);
+  const { nodes, service } = demo.view('en').picture;
+  const pods = nodes.flatMap((node) => node.pods);
+  const gone = pods.filter(({ lifecycle }) => lifecycle === 'gone').map(({ key }) => key);
+  const wires = service?.wires ?? [];
+  expect([pods.length, gone.length, wires.length]).toEqual([4, 1, 3]);
+  expect(wires.filter(({ health }) => health === 'broken').map(({ to }) => to)).toEqual(gone);
+
+  const trips = Array.from({ length: 60 }, () => after(1, demo) && demo.view('en').picture.trips).flat();
+  const endsOf = (isAnswered: boolean) =>
+    new Set(trips.filter((trip) => trip.isAnswered === isAnswered).map(({ to }) => to));
+  expect([...endsOf(false)]).toEqual(gone);
+  expect(endsOf(true)).toEqual(new Set(wires.filter(({ health }) => health === 'good').map(({ to }) => to)));
+  expect(demo.view('en').picture.proxy).toMatchObject({ id: 'cp-1/kube-proxy', word: 'old rules', detail: 'frozen' });
+});
+
+test("the terminal's first screen serves the website, and one key breaks and fixes a node and the API server", async () => {
+  const demo = await openDemo();
+  // Only the test lets time pass, and only after a command has ended, so that the machine's load cannot change the run.
+  vi.spyOn(demo.cluster, 'pass').mockReturnValue();
+  const flipNext = vi.spyOn(demo, 'flipNext');
+  after(10, demo);
+  const app = openFake({ openDemo: async () => demo });
+  await app.sees(/^ visitors .*■ ─▸ \( Service web \)[\s\S]*Press x to switch a node off/m);
+  const press = async (sentence: RegExp, seconds: number) => {
+    app.press('x');
+    await flipNext.mock.results.at(-1)?.value;
+    await app.sees(sentence);
+    const { fails, healthOf } = after(seconds, demo);
+    return [fails, demo.cluster.faults.broken().length, healthOf('cp-1/kube-apiserver')];
+  };
+  expect(await press(/\$ fault inject power (node-\d) *\n \1 has no power/, 20)).toEqual([true, 1, 'good']);
+  expect(await press(/\$ fault heal power (node-\d) *\n \1 has power again/, 90)).toEqual([false, 0, 'good']);
+  expect(await press(/The API server is removed/, 40)).toEqual([false, 0, 'broken']);
+  expect(await press(/The manifest is back.*\n Press x to switch a node off/, 40)).toEqual([false, 0, 'good']);
+});
+
+test('the menu and the sandbox never get the cluster of the first screen', async () => {
+  const demo = await openDemo();
+  const { press, tutor } = openFake({ openDemo: async () => demo });
+  await tutor.demo?.open();
+  const names = new Map([
+    [demo.cluster, 'demo'],
+    [tutor.sandbox.cluster, 'sandbox'],
+  ]);
+  const clusters = ['S', 'q', 's'].map((key) => {
+    press(key);
+    return names.get(tutor.model().cluster);
+  });
+  expect(clusters).toEqual(['sandbox', 'demo', 'sandbox']);
+});

@@ -1,0 +1,153 @@
+import { expect, test } from 'vitest';
+import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/app/view.ts';
+import type { ViewModel } from '../../../../../src/ui/tutor/app/view-model.ts';
+import { NO_LESSON } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
+import {
+  nextActionOf,
+  obstaclesOf,
+  positionOf,
+  statusOf,
+  successOf,
+  usualQuestion,
+} from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';
+import { fakeLesson, fakeModel, fakeProvider, fakeQuestion } from '../../../ink/fake-cluster.ts';
+import { project } from './summaries.ts';
+
+const text = textFor('en');
+const words = text.prompt;
+const enter = (label: string, more = {}) => ({ kind: 'enter', label, ...more });
+const advice = (markdown: string) => ({ kind: 'advice', markdown });
+const typing = (line: string) => ({ terminal: { prompt: 'root@laptop:~$ ', editor: { line } } });
+const reading = (more: object) => ({ reading: { ...NO_LESSON.reading, ...more } });
+const following = (id: string, more = {}) => ({ following: { id, title: 'Next', ...more } });
+const exercise = (mode = 'exercise') => ({ place: { mode, index: 1, count: 3 } });
+
+function modelOf({ lesson, state, ...more }: { lesson?: object; state?: object; [field: string]: unknown }): ViewModel {
+  return fakeModel(state, { screen: 'lesson', lesson: { ...fakeLesson, ...lesson }, ...typing(''), ...more } as never);
+}
+
+test.each<[string, Parameters<typeof modelOf>[0], object | undefined]>([
+  ['no step', {}, undefined],
+  ['a command', { step: 'command' }, { kind: 'command', line: fakeLesson.commands[0] }],
+  ['an offered command', { step: 'solved', state: reading({ offered: 0 }), ...typing('ls') }, enter(words.runIt)],
+  [
+    'an offered command that was erased',
+    { step: 'waiting', state: reading({ offered: 0 }) },
+    enter(words.step.waiting),
+  ],
+  ['a typed line', { step: 'different', ...typing('ls') }, enter(words.step.different)],
+  ['a first page', { step: 'reading', state: reading({ pages: [0, 0] }) }, enter(words.readOn(1, 2))],
+  ['a question', { step: 'question', lesson: fakeQuestion }, advice(words.answer(3))],
+  ['a task', { step: 'task' }, advice(words.yourTurn)],
+  ['an exercise', { step: 'task', lesson: exercise() }, advice(text.practice.yourTurn)],
+  ['the placement', { step: 'task', lesson: exercise('placement') }, advice(text.practice.placement.yourTurn)],
+  ['a stage', { step: 'task', lesson: { project: { isBeforeTry: true } } }, advice(text.project.tryFirst)],
+  ['a solved task', { step: 'solved' }, enter(words.step.solved)],
+  ['a solved stage', { step: 'solved', ...following('lesson') }, enter(words.nextLesson('Next'))],
+  ['a step that is read', { step: 'read' }, enter(words.step.read)],
+  ['a skipped question', { step: 'read', lesson: fakeQuestion }, enter(words.step.read)],
+  ['a hypothesis', { step: 'read', lesson: { question: { isOpen: true, chosen: 'dns' } } }, enter(words.goOnOrChange)],
+  ['the last lesson', { step: 'finished' }, enter(words.toList)],
+  ['a lesson', { step: 'finished', ...following('first-look') }, enter(words.nextLesson('Next'))],
+  [
+    'a lesson before a project',
+    { step: 'finished', allLessons: [project('mine'), project('a')], ...following('mine') },
+    enter(text.project.nextProject('Next')),
+  ],
+  ['a lesson before a stage', { step: 'finished', ...following('mine', { declinedBy: 'skip' }) }, enter('Next')],
+  ["a chapter's last lesson", { step: 'finished', ...following('chapter:etcd') }, enter('Next')],
+  ['an incident', { step: 'finished', ...following('incident-1-1') }, enter('Next')],
+  ['a finished exercise', { step: 'finished', lesson: following('practice'), ...following('practice') }, enter('Next')],
+  ['a review', { step: 'finished', lesson: { isReview: true } }, enter(text.review.toResult)],
+  ['a replay', { state: { isSlowly: true } }, enter(words.step.slowly, { onEsc: words.skipReplay })],
+  [
+    'a line during a replay',
+    { state: { isSlowly: true }, ...typing('ls') },
+    enter(words.runIt, { onEsc: words.skipReplay }),
+  ],
+  [
+    'the last hop',
+    { cluster: { ...fakeProvider(), slowly: { heldScene: {}, isAtLastHop: true } } },
+    enter(words.endReplay, { onEsc: words.skipReplay }),
+  ],
+  ['a new sandbox', { screen: 'sandbox' }, { kind: 'command', line: 'kubectl get nodes' }],
+  [
+    'a used sandbox',
+    { screen: 'sandbox', step: 'task', terminal: { ...typing('').terminal, lastOutput: '' } },
+    undefined,
+  ],
+  ["an exam's short task", { screen: 'exam', step: 'task', exam: { openTask: {} } }, undefined],
+  [
+    "an exam's long task",
+    { screen: 'exam', exam: { openTask: {} }, state: reading({ pages: [0, 0] }) },
+    enter(words.otherPage(1, 2)),
+  ],
+  ['a long page of text', { screen: 'textPage', state: reading({ pages: [0, 0] }) }, enter(words.readOn(1, 2))],
+  ['a page of text', { screen: 'textPage', ...following('practice') }, enter('Next')],
+  ['a last page of text', { screen: 'textPage' }, enter(words.toList)],
+  [
+    'a command that waits',
+    { step: 'task', terminal: { isBusy: true, isWaiting: true } },
+    expect.objectContaining({ kind: 'wayOut' }),
+  ],
+])('the next action at %s', (_, model, action) => {
+  expect(nextActionOf(modelOf(model))).toEqual(action);
+});
+
+const finished = { isFinished: true, isSolved: true };
+
+test.each<[string | undefined, object, string | undefined]>([
+  ['task', {}, undefined],
+  ['solved', {}, text.lesson.goalMet],
+  ['repairedEarly', { isSolved: true }, text.lesson.solved],
+  ['read', { isSolved: true }, undefined],
+  ['finished', finished, text.lesson.complete],
+  ['finished', { isFinished: true }, undefined],
+  ['finished', { ...finished, result: 'Shared.' }, text.incident.solved],
+  ['finished', { ...finished, isReview: true }, text.lesson.solved],
+  ['task', { isReview: true }, undefined],
+  ['finished', { ...finished, ...exercise() }, undefined],
+  ['solved', { isSolved: true, ...exercise() }, text.lesson.solved],
+  ['task', { project: {} }, undefined],
+  ['solved', { project: {} }, text.project.stagePassed],
+  ['finished', { ...finished, project: {} }, text.project.complete],
+  ['solved', { project: { hasFailed: true } }, undefined],
+  ['solved', { project: { isLooking: true } }, undefined],
+  ['solved', { project: { trying: {} } }, undefined],
+])('the success in the state %s with %j is %s', (step, lesson, success) => {
+  expect(successOf(modelOf({ step, lesson }))).toBe(success && `✓ ${success}`);
+});
+
+test.each([
+  [{}, { index: 2, count: 4, label: text.lesson.step(3, 4) }],
+  [exercise(), { index: 1, count: 3, label: '2 of 3' }],
+  [{ isReview: true }, undefined],
+])('the position of %j is %j', (lesson, position) => {
+  expect(positionOf(modelOf({ lesson }))).toEqual(position);
+});
+
+test.each([
+  [{ state: 'holding' }, `${text.lesson.goal.holding}: found`],
+  [{ state: 'met' }, ''],
+  [{ comesInSeconds: 3 }, text.lesson.comes(3)],
+  [{}, `${text.lesson.now} found`],
+  [{ detail: '' }, ''],
+  [{ reason: 'Weak.' }, ''],
+] as const)('the status of the goal %j is %j', (goal, status) => {
+  expect(statusOf({ text: '', state: 'open', detail: 'found', ...goal }, modelOf({}))).toBe(status);
+});
+
+test.each([
+  [{}, []],
+  [{ goals: [{ reason: 'Weak.' }, {}, { reason: 'Weak.' }], setback: 'Lost.' }, ['Weak.', 'Lost.']],
+  [{ shortCut: 'No.' }, [`No. ${text.lesson.shortCut}`]],
+  [{ shortCut: 'No.', isReview: true }, [`No. ${text.review.takeBack}`]],
+])('the obstacles of %j are %j', (lesson, obstacles) => {
+  expect(obstaclesOf({ ...fakeLesson, ...lesson } as LessonView, modelOf({ lesson }))).toEqual(obstacles);
+});
+
+test('a step without a question of its own asks for an expectation or a suspect', () => {
+  const asked = [undefined, ''].map((seen) => usualQuestion({ ...fakeQuestion.question!, seen }, modelOf({})));
+  expect(asked).toEqual([text.learning.expect, text.learning.suspect]);
+});

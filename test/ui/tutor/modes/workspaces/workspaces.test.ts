@@ -1,0 +1,364 @@
+import { expect, test, vi } from 'vitest';
+import { nextTurn } from '../../../../../src/platform/next-turn.ts';
+import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
+import { emptyOverview } from '../../../../../src/ui/tutor/modes/practice/empty-overview.ts';
+import { Sandbox } from '../../../../../src/ui/tutor/modes/sandbox/sandbox.ts';
+import { LessonList } from '../../../../../src/ui/tutor/modes/workspaces/lesson-list.ts';
+import { Workspaces } from '../../../../../src/ui/tutor/modes/workspaces/workspaces.ts';
+import { memoryPlatform } from '../../../../support/memory-platform.ts';
+import { fakeLessons } from '../../../ink/fake-cluster.ts';
+
+const text = textFor('en');
+const LAST = '/state/sandbox/last-cluster.k8sd';
+
+function toyCluster(marks: object[] = []) {
+  return { marks, shell: () => ({ prompt: () => '$ ' }), history: { marks: () => marks }, save: () => 'a session' };
+}
+
+/** A tutor without machines and lists. It notes the screens that it opens, the lessons that it loads, and what it says. */
+function start(more: object = {}, runs: object = {}) {
+  const calls: string[] = [];
+  const note = (call: string) => void calls.push(call);
+  const runOf = (id: string) => ({
+    id,
+    arrival: 'new',
+    cluster: toyCluster(),
+    view: () => ({ catalogueMark: 'ours' }),
+    restart: async () => {},
+    ...runs,
+  });
+  const load = (verb: string) => async (id: string) =>
+    note(`${verb} ${id}`) ?? (id === 'missing' ? undefined : runOf(id));
+  const lessons = {
+    keep: () => {},
+    start: load('start'),
+    review: async () => runOf('task'),
+    practise: async (id: string, { isContinued }: { isContinued: boolean }) =>
+      id === 'placement' ? { series: id, cluster: toyCluster() } : load(isContinued ? 'continue' : 'practise')(id),
+  };
+  const options = {
+    platform: memoryPlatform(),
+    progressPath: '/state/progress.json',
+    lessons,
+    openCluster: () => toyCluster(),
+    ...more,
+  };
+  const model = { allLessons: [], isLoading: false, policy: {}, screen: 'list', text };
+  const state = { arrangement: 'present', language: 'en', exam: { page: 0 }, lesson: undefined as object | undefined };
+  const tutor = {
+    options,
+    state,
+    chosenTalk: undefined as object | undefined,
+    sandbox: new Sandbox(options as never),
+    lessonList: new LessonList({ list: () => [] } as never),
+    view: {},
+    get run(): unknown {
+      return workspaces.open?.run;
+    },
+    model: () => model,
+    text: () => text,
+    say: note,
+    give: note,
+    load: (work: Promise<void>) => work,
+    begin: (id: string | undefined): void => workspaces.begin(id),
+    send({ screen, sticky, type }: { type: string; screen?: string; sticky?: string }) {
+      if (screen) model.screen = screen;
+      if (type !== 'filter.changed') note(screen ?? sticky ?? type);
+    },
+  };
+  const workspaces: Workspaces = new Workspaces(tutor as never);
+  const after = async (action: () => unknown) => {
+    await action();
+    await nextTurn();
+    return calls.splice(0);
+  };
+  return {
+    after,
+    begin: (id?: string, mark?: string) => after(() => workspaces.begin(id, mark)),
+    model,
+    state,
+    tutor,
+    workspaces,
+  };
+}
+
+test.each<[string | undefined, object, string[]]>([
+  ['one', {}, ['start one', 'lesson']],
+  ['missing', {}, ['start missing']],
+  ['one', { talk: { lessonOf: () => ({}) } }, ['start one', 'talk']],
+  ['practice', { talk: { lessonOf: () => undefined } }, ['practise practice', 'lesson']],
+  ['placement', {}, ['textPage']],
+  ['incident-1-1', {}, ['start incident-1-1', 'loading.previewed', text.incident.preparing(0), 'lesson']],
+  [undefined, {}, ['sandbox']],
+])('%s with %j opens by %j', async (id, options, calls) => {
+  expect(await start(options).begin(id)).toEqual(calls);
+});
+
+test.each<[object, string[]]>([
+  [{}, ['lesson']],
+  [{ isFinished: true }, ['start one', 'lesson']],
+  [{ isContinuedElsewhere: () => true }, ['start one', 'lesson']],
+  [{ view: () => ({ isLinked: true }) }, ['start one', 'lesson']],
+])('the last lesson with %j is opened again by %j', async (run, calls) => {
+  const { begin } = start({}, run);
+  await begin('one');
+  await begin();
+  expect(await begin('one')).toEqual(calls);
+});
+
+test('a talk from the list neither takes nor replaces the last lesson, and ends when it is left', async () => {
+  const { after, begin, tutor, workspaces } = start();
+  await begin('one');
+  const { run } = tutor;
+  tutor.chosenTalk = {};
+  expect(await begin('one')).toEqual(['start one', 'lesson']);
+  expect(await after(() => workspaces.leave())).toEqual(['list', 'talk.ended']);
+  await begin('one');
+  expect(tutor.run).toBe(run);
+});
+
+test('a series is continued from its own exercise, and a lesson of that name is no series', async () => {
+  const { begin, model } = start({}, { isFinished: true });
+  await begin('practice');
+  expect(await begin('practice')).toEqual(['continue practice', 'lesson']);
+  Object.assign(model, { allLessons: [{ id: 'practice' }] });
+  expect(await begin('practice')).toEqual(['start practice', 'lesson']);
+});
+
+test('a shared incident from another catalogue gets a remark', async () => {
+  const { begin } = start();
+  expect([await begin('one', 'ours'), await begin('one', 'theirs')]).toEqual([
+    ['start one', 'lesson'],
+    ['lesson', text.incident.otherCatalogue],
+  ]);
+});
+
+test('a tutor with only one lesson stays in it', async () => {
+  const { after, begin, workspaces } = start({ isOnlyLesson: true });
+  await begin('one');
+  expect([await begin('two'), await after(() => workspaces.leave())]).toEqual([
+    [text.lesson.onlyLesson],
+    [text.lesson.onlyLesson],
+  ]);
+});
+
+test('nothing opens or restarts while a lesson loads', async () => {
+  const exchange = async () => {};
+  const { after, begin, model, workspaces } = start(
+    {},
+    { takeExpectedCluster: exchange, returnToOwnCluster: exchange },
+  );
+  await begin('one');
+  model.isLoading = true;
+  expect(
+    await after(() => [
+      workspaces.begin('two'),
+      workspaces.restart(),
+      workspaces.takeExpectedCluster(),
+      workspaces.returnToOwnCluster(),
+    ]),
+  ).toEqual([]);
+});
+
+test.each<[string, Partial<Record<'run' | 'model' | 'state', object>>, string[]]>([
+  ['one', {}, ['lesson', text.lesson.restarted]],
+  ['one', { run: { project: {} } }, ['lesson', text.project.restarted]],
+  ['one', { model: { policy: { isAfterExam: true } } }, ['lesson', text.review.asItStarts]],
+  ['one', { state: { lesson: { offersRestart: true } } }, ['lesson', text.lesson.restarted, 'solution']],
+  ['placement', {}, ['textPage', text.lesson.restarted]],
+])('%s with %j restarts by %j', async (id, given, calls) => {
+  const { after, begin, model, state, workspaces } = start({}, given.run);
+  await begin(id);
+  Object.assign(model, given.model);
+  Object.assign(state, given.state);
+  expect(await after(() => workspaces.restart())).toEqual(calls);
+});
+
+test('the cluster is exchanged if the lesson has another, unless the learner has left meanwhile', async () => {
+  const { after, begin, workspaces } = start({}, { takeExpectedCluster: async () => {} });
+  await begin('one');
+  expect(workspaces.returnToOwnCluster()).toBe(false);
+  expect(await after(() => workspaces.takeExpectedCluster())).toEqual(['lesson', text.learning.difference.taken]);
+  Object.assign(workspaces.open?.run ?? {}, { returnToOwnCluster: async () => {} });
+  expect(
+    await after(() => [expect(workspaces.returnToOwnCluster()).toBe(true), workspaces.restart(), workspaces.leave()]),
+  ).toEqual(['list']);
+});
+
+test.each<[string, Partial<Record<'model' | 'terminal' | 'options' | 'run', object>>, string[]]>([
+  ['one', {}, ['list', 'start one', 'lesson', text.incident.redrawn]],
+  ['practice', {}, ['list', 'practise practice', 'lesson', text.incident.redrawn]],
+  ['one', { options: { isOnlyLesson: true } }, ['start one', 'lesson', text.incident.redrawn]],
+  ['one', { options: { isOnlyLesson: true }, run: { id: 'missing' } }, ['start missing']],
+  ['one', { run: { isRefused: () => false } }, []],
+  ['one', { model: { isLoading: true } }, []],
+  ['one', { model: { overlay: 'help' } }, []],
+  ['one', { model: { screen: 'talk' } }, []],
+  ['one', { terminal: { isBusy: true } }, []],
+  ['one', { terminal: { editor: { line: 'k' } } }, []],
+])('a refused task %s with %j is replaced by %j', async (id, given, calls) => {
+  const { after, begin, model, workspaces } = start(given.options, { isRefused: () => true, ...given.run });
+  await begin(id);
+  Object.assign(model, given.model);
+  Object.assign(workspaces.open?.shell.terminal ?? {}, given.terminal);
+  expect(await after(() => [workspaces.replaceIfRefused(), workspaces.replaceIfRefused()])).toEqual(calls);
+});
+
+test.each([
+  ['examResult', 0, true, ['lesson', text.review.asLeft]],
+  ['examResult', 0, false, ['lesson', text.review.asItStarts]],
+  ['examResult', 1, true, []],
+  ['list', 0, true, []],
+])(
+  'a review that has loaded at %s, page %i, of a begun task (%s) opens by %j',
+  async (screen, page, isBegun, calls) => {
+    const { after, model, state, workspaces } = start();
+    const loading = workspaces.loadReview({ isBegun } as never);
+    model.screen = screen;
+    state.exam.page = page;
+    expect(await after(() => loading)).toEqual(calls);
+    state.lesson = { isReview: true };
+    expect(await after(() => workspaces.leave())).toEqual(['examResult']);
+  },
+);
+
+test('the first visit of the sandbox names the last cluster, and says if that is damaged', async () => {
+  const { begin, tutor } = start();
+  tutor.options.platform.files.save(LAST, '{');
+  expect(await begin()).toEqual(['sandbox', expect.stringContaining('last-cluster.k8sd.damaged-1')]);
+  tutor.sandbox.save();
+  expect(await begin()).toEqual(['sandbox']);
+  for (const isSandbox of [false, true]) {
+    const other = start({ isSandbox });
+    vi.spyOn(other.tutor.sandbox, 'hasLastCluster', 'get').mockReturnValue(true);
+    expect(await other.begin()).toEqual(isSandbox ? ['sandbox'] : ['sandbox', text.sandbox.lastKept]);
+  }
+});
+
+test.each<[object, boolean, boolean]>([
+  [{}, false, true],
+  [{}, true, false],
+  [{ isSandbox: true }, false, false],
+  [{ isOnlyLesson: true }, false, false],
+  [{ openWebsite: undefined }, false, false],
+])('with %j, after a visit (%s), the sandbox begins with the website: %s', async (options, isVisited, isWebsite) => {
+  const { after, begin, tutor, workspaces } = start({ openWebsite: async () => toyCluster(), ...options });
+  if (isVisited) await begin();
+  expect(await after(() => workspaces.beginWithWebsite())).toEqual(
+    isWebsite ? ['sandbox', text.sandbox.invitation] : ['sandbox'],
+  );
+  expect([tutor.sandbox.isWebsite, tutor.sandbox.isUnchangedWebsite]).toEqual([isWebsite, isWebsite]);
+});
+
+test.each([
+  ['command', true],
+  ['fault', true],
+  ['goal', false],
+])('the mark of a %s is a change of the sandbox: %s', async (kind, isChange) => {
+  const website = toyCluster();
+  const { options, sandbox } = start({ openWebsite: async () => website }).tutor;
+  expect(sandbox.isWebsite).toBe(false);
+  await sandbox.replaceByWebsite();
+  sandbox.claimFile();
+  website.marks.push({ kind, atUs: 1 });
+  sandbox.saveIfChanged();
+  expect([sandbox.hasUnsavedChanges, !sandbox.isUnchangedWebsite, sandbox.hasLastCluster]).toEqual([
+    isChange,
+    isChange,
+    isChange,
+  ]);
+  sandbox.markAsSaved();
+  expect([sandbox.hasUnsavedChanges, sandbox.file?.isReplaced()]).toEqual([false, false]);
+  options.platform.files.save(LAST, 'of another tutor');
+  expect(sandbox.file?.isReplaced()).toBe(true);
+  sandbox.save();
+  expect([sandbox.file?.isReplaced(), sandbox.file?.name, sandbox.takeCopies()]).toEqual([
+    false,
+    'last-cluster-2',
+    ['last-cluster-2'],
+  ]);
+  sandbox.replaceCluster({} as never, false, []);
+  expect(sandbox.isWebsite).toBe(false);
+});
+
+const route = { number: 2, title: 'Door', after: 's1', offeredBy: ['one'] };
+const listWith = (missing?: string) =>
+  new LessonList({
+    list: () => [
+      { id: 'cafe', title: 'Café', stages: { route: { ...route, missing } } },
+      { id: 'two', title: 'Two' },
+    ],
+  } as never);
+
+test.each([
+  [{ id: 'one', isFinished: true }, undefined, { id: 'cafe', title: 'Café, stage 2: Door', declinedBy: 'skip' }],
+  [{ id: 'one', isFinished: true }, 'two', undefined],
+  [{ id: 'one', isStepDone: true }, undefined, undefined],
+  [
+    { id: 'cafe', isStepDone: true, project: { stageId: 's1' } },
+    'two',
+    { id: 'two', title: 'Two', declinedBy: 'next' },
+  ],
+  [{ id: 'cafe', isStepDone: false, project: { stageId: 's1' } }, 'two', undefined],
+])('after %j, with the lesson %s missing, the route turns to %j', (view, missing, turn) => {
+  expect(listWith(missing).turnAfter(view as never, { language: 'en' } as never)).toEqual(turn);
+});
+
+test.each([
+  [{ id: 'incident-1-1', following: { id: 'own' } }, 'own'],
+  [{ id: 'incident-1-1', isReview: true }, undefined],
+  [{ id: 'incident-1-1' }, expect.stringMatching(/^incident-/)],
+])('%j is followed by %s', (view, id) => {
+  expect(listWith().after(view as never, { language: 'en' } as never)?.id).toEqual(id);
+});
+
+test('the list is read again only in another language, or after the progress has changed', () => {
+  const list = vi.fn((_language: string) => []);
+  const lessons = new LessonList({ list } as never);
+  for (const language of ['en', 'en', 'es'] as const) lessons.all(language);
+  lessons.invalidate();
+  lessons.all('es');
+  expect(list.mock.calls.flat()).toEqual(['en', 'es', 'es']);
+});
+
+test("leaving a project stops its try and its command, and keeps the learner's work", async () => {
+  const { begin, tutor, workspaces } = start();
+  await begin('one');
+  const project = { setShown: vi.fn(), stopTry: vi.fn() };
+  const keep = vi.spyOn(Object.assign(tutor, { project }).options.lessons, 'keep');
+  workspaces.leave();
+  expect([project.stopTry.mock.calls.length, keep.mock.calls.length, project.setShown.mock.calls[0]]).toEqual([
+    1,
+    1,
+    [false],
+  ]);
+});
+
+test.each([
+  [undefined, ['start one', 'loading.previewed', 'lesson', text.incident.otherCatalogue]],
+  [2, ['start one', 'lesson', text.incident.otherCatalogue]],
+])('a lesson that is linked at step %s loads by %j', async (step, calls) => {
+  const { after, tutor, workspaces } = start();
+  Object.assign(tutor.options.lessons, { previewOf: () => ({}) });
+  expect(await after(() => workspaces.loadLesson('one', 'theirs', step))).toEqual(calls);
+});
+
+test.each([
+  ['projects', 'a', false, 'a'],
+  ['projects', 'a', true, 'b'],
+  ['projects', 'unlisted', false, undefined],
+  ['practice', 'unlisted', true, undefined],
+  ['present', 'a', false, undefined],
+])('the list %s, after the lesson %s (finished: %s), selects %s', (arrangement, id, isFinished, selected) => {
+  const { model, state, tutor, workspaces } = start();
+  const ids = ['a', 'b'];
+  const list = () =>
+    ids.map((each) => ({ ...fakeLessons[0], id: each, track: 'projects', standing: 'new', isNext: false, stages: {} }));
+  const send = vi.fn();
+  Object.assign(tutor, { send, lessonList: new LessonList({ list } as never) });
+  Object.assign(model, { overview: () => emptyOverview });
+  Object.assign(state, { arrangement, lesson: { id, isFinished } });
+  workspaces.leave();
+  const arranged = send.mock.calls.flat().find(({ type }) => type === 'list.arranged');
+  expect(arranged).toEqual(selected && expect.objectContaining({ arrangement, row: ids.indexOf(selected) }));
+});

@@ -1,0 +1,222 @@
+import { describe, expect, test } from 'vitest';
+import { correctionsEnglish as said } from '../../../../../../src/ui/tutor/prompt/coach/correction-words-en.ts';
+import type { Comparison } from '../../../../../../src/ui/tutor/prompt/coach/kubectl/call.ts';
+import {
+  containerCommand,
+  fieldPath,
+  fillerWord,
+  kindAfterRun,
+  kindOperand,
+  newName,
+  pairOperands,
+  permission,
+  podOperand,
+  splitKind,
+  typeOperand,
+} from '../../../../../../src/ui/tutor/prompt/coach/kubectl/operands.ts';
+import { notFound, object } from '../situations.ts';
+import { compared, having, type Row, searching } from './compare.ts';
+
+const noPod = notFound('pods', 'x');
+const widgets = having(object('crd', 'widgets.a.io', undefined, { names: { plural: 'widgets', shortNames: ['wg'] } }));
+const twoContainers = having(object('pod', 'two', 'default', { containers: [{ name: 'a' }, { name: 'b' }] }));
+
+describe.each<[string, Comparison, Row[]]>([
+  [
+    'a kind in two words',
+    splitKind,
+    [
+      ['get Replica Set x', 'get replicaset x', said.straySpace],
+      ['get replica -A set', ''],
+      ['get pod s', ''],
+      ['get config', ''],
+      ['get a b', ''],
+      ['exec config map', ''],
+    ],
+  ],
+  [
+    'the pod of logs and exec',
+    podOperand,
+    [
+      ['logs pods', 'logs POD', said.needsPod],
+      ['logs POD x', ''],
+      ['logs -l a=b', ''],
+      ['logs deployment', ''],
+      ['logs menu x', ''],
+      ['logs container x y', 'logs x y', said.noKind('`logs`')],
+      ['logs job x', 'logs job/x', said.slash],
+    ],
+  ],
+  [
+    'a word of plain speech',
+    fillerWord,
+    [
+      ['get the pods', 'get pods', said.tooMany('`the`')],
+      ['scale deploy x a 3', 'scale deploy x 3', said.tooMany('`a`')],
+      ['scale a 3', ''],
+      ['scale deploy b 3', ''],
+      ['get pods a b', ''],
+      ['get pod the', ''],
+      ['exec x in y', ''],
+      ['the pods', ''],
+    ],
+  ],
+  [
+    'a type between the kind and the name',
+    typeOperand,
+    [
+      ['get secret tls db', 'get secret db', said.onlyForCreate('`tls`'), notFound('secrets', 'tls')],
+      ['get secret tls db', ''],
+      ['get secret tls', '', '', notFound('secrets', 'tls')],
+      ['get secret x db', '', '', notFound('secrets', 'x')],
+      ['get pod tls db', '', '', notFound('pods', 'tls')],
+    ],
+  ],
+  [
+    'the command for a container',
+    containerCommand,
+    [
+      ['exec x sh -it', 'exec x -it -- sh', said.dashes],
+      ['exec sh sh', 'exec sh -- sh', said.dashes],
+      ['exec pod x', ''],
+      ['exec x --zzz', ''],
+      ['exec x -n a -i', 'exec -i x -n a -- sh', said.dashes],
+      ['exec x -n a --', 'exec x -n a -- COMMAND', said.dashes],
+      ['exec pod x -- "ls /"', 'exec pod x -- sh -c "ls /"', said.quotedCommand],
+      ['exec x -- "my tool" a', ''],
+      ['exec x -- cd /', '', said.noCd('`kubectl exec -it POD -- sh`')],
+      ['exec x -- /bin/bash -l', 'exec x -- sh -l', said.noBash, 'exec: "/bin/bash": not found'],
+      ['exec x -- bash', ''],
+      ['exec x -- ls', '', '', '"bash" (NotFound)'],
+      ['exec x -- ls -n a /', 'exec x -n a -- ls /', said.flagAfterDashes, noPod],
+      ['exec x -- -n a ls', 'exec x -n a -- ls', said.flagAfterDashes, noPod],
+      ['exec x -- ls -n a', ''],
+    ],
+  ],
+  [
+    'a kind after run',
+    kindAfterRun,
+    [
+      ['run container x', 'run x', said.noKind('`run`')],
+      ['run pod', ''],
+      ['run job x', ''],
+      ['get pod x', ''],
+    ],
+  ],
+  [
+    'the name of a new object',
+    newName,
+    [
+      ['create cm', 'create configmap NAME', said.needsName],
+      ['create secret', ''],
+      ['create token', ''],
+      ['run job x', 'run x', said.noKind('`run`')],
+      ['run job', ''],
+      ['run x y', ''],
+      ['create cm job x', '', said.oneName('`x`')],
+      ['create cm x -n a --from-literal=A=b c d', "create configmap x -n a --from-literal='A=b c d'", said.quotes],
+      ['create cm x --from-literal A b', 'create configmap x --from-literal=A=b', said.pairs],
+      ['create cronjob x --schedule=1 2', "create cronjob x --schedule='1 2'", said.quotes],
+      ['create job x --image=a sleep 1', 'create job x --image=a -- sleep 1', said.dashes],
+      ['create job x y --image=a', '', said.oneName('`y`')],
+      ['create job x --image=a y -- ls', '', said.oneName('`y`')],
+      ['create cm x -n a y', '', said.oneName('`y`')],
+      ['run "Mi Menú_"', 'run mi-menu', said.validName, 'RFC 1123'],
+      ['run My_Pod', ''],
+      ...['NAME', '$X', 'web', '_'].map((name): Row => [`run ${name}`, '', '', 'RFC 1123']),
+    ],
+  ],
+  [
+    'the kind and the name',
+    kindOperand,
+    [
+      ['get', 'get KIND', said.needsKind('`pod`')],
+      ['delete --all', 'delete KIND --all', said.needsKind('`pod`')],
+      ['label a=b', 'label KIND NAME a=b', said.needsKind('`pod`')],
+      ...['get --raw /', 'delete -f a', 'delete KIND', 'delete $X', 'delete pod/x', 'get all', 'get pods nodes'].map(
+        (line): Row => [line, ''],
+      ),
+      ['get pod pod/x', 'get pod/x'],
+      ['get pod a/x', ''],
+      ['get pods pod x', 'get pods x', '', '"pod"'],
+      ['get pods nodes', 'get pods,nodes', said.comma, '"nodes"'],
+      ['get pods x', '', '', '"x"'],
+      ['delete pods nodes', '', '', '"nodes"'],
+      ['delete pod', 'delete pod NAME', said.needsName],
+      ['label pod a=b', 'label pod NAME a=b', said.needsName],
+      ['scale service', 'scale deployment', said.needsDeployment('`scale`')],
+      ['scale deploy', 'scale deploy NAME', said.needsName],
+      ['scale pod x', ''],
+      ['get x pod y', 'get pod x y', said.kindFirst],
+      ['get x/pod job', 'get pod/x job', said.kindFirst],
+      ['get hours', 'get configmap hours', said.kindFirst],
+      ['get nodes,servicios', 'get nodes,services'],
+      ['get servicio/api', 'get service/api'],
+      ['get pod-xyzzy', 'get pod xyzzy'],
+      ['get xyzzy-abc', ''],
+      ['delete xyzzy', 'delete KIND xyzzy', said.kindFirst],
+      ['label xyzzy a=b', 'label KIND xyzzy a=b', said.kindFirst],
+      ['delete xyzzy y', ''],
+      ['delete xyzzy/y', ''],
+      ['delete wg/x', '', '', widgets],
+      ['delete widgets', 'delete widgets NAME', said.needsName, widgets],
+      ['delete xyzzy.io', 'delete xyzzy.io NAME', said.needsName],
+      ['delete xyzzy.io', 'delete KIND xyzzy.io', said.kindFirst, 'no resource type'],
+    ],
+  ],
+  [
+    'the pairs at the end',
+    pairOperands,
+    [
+      ['label pod x a=1,b=2 c=3', 'label pod x a=1 b=2 c=3', said.spaceBetween],
+      ['annotate pod x a=1,b=2', ''],
+      ['label pod x a=1', 'label pod x a=1 --overwrite', said.overwrite, '--overwrite is false'],
+      ['label pod x a=1 --overwrite', '', '', '--overwrite is false'],
+      ...['label pod x a- b', 'label pod x --list', 'label pod x --all', 'label pod', 'get pod x'].map(
+        (line): Row => [line, ''],
+      ),
+      ['label pod/x a b', 'label pod/x a=b', said.pairs],
+      ['set env deploy x A', 'set env deploy x A=VALUE', said.pairs],
+      ['annotate pod x', 'annotate pod x KEY=VALUE', said.pairs],
+      ['set image pod menu', 'set image pod menu menu=IMAGE', said.containerFirst],
+      ['set image pod two x', 'set image pod two CONTAINER=x', said.containerFirst, twoContainers],
+      ['set image pod gone x', 'set image pod gone CONTAINER=x', said.containerFirst],
+      ['set image deploy till x', 'set image deploy till CONTAINER=x', said.containerFirst, searching()],
+      ['set image deploy till a=x', 'set image deploy till nginx=x', said.containerFirst, 'container named "a"'],
+      ['set image deploy till a=x', ''],
+      ['set image deploy gone a=x', '', '', 'container named "a"'],
+    ],
+  ],
+  [
+    'the field of explain',
+    fieldPath,
+    [
+      ['explain pod.containers', ''],
+      ['get pod.containers', '', '', 'does not exist'],
+      ...[
+        ['pod.containers', 'explain pod.spec.containers'],
+        ['deploy.spec.replica', 'explain deployment.spec.replicas'],
+        ['pod.spec.volumes.name', ''],
+        ['pod.status.restartPolicy', 'explain pod.spec.restartPolicy'],
+        ['despliegue', 'explain deployment'],
+        ['containers', 'explain pod.spec.containers'],
+        ['pod.xyzzyxyzzy', ''],
+      ].map(([typed, meant]): Row => [`explain ${typed}`, meant!, '', 'does not exist']),
+    ],
+  ],
+  [
+    'the verb of auth can-i',
+    permission,
+    [
+      ['auth can-i pods list', 'auth can-i list pods', said.verbFirst],
+      ['auth can-i delte pods', 'auth can-i delete pods'],
+      ['auth can-i get list', ''],
+      ['auth can-i xyzzy pods', ''],
+      ['get pods list', ''],
+    ],
+  ],
+])('%s', (_, comparison, rows) => {
+  test.each(rows)('kubectl %s becomes %j (%#)', (...row) => {
+    expect(compared(comparison, row)).toEqual([row[1], row[2] ?? '']);
+  });
+});
