@@ -8,8 +8,8 @@ import { nodeFiles } from '../../src/host/nodejs/files.ts';
 import type { Lesson, WrittenLesson } from '../../src/lessons/lesson.ts';
 import { loadLessons } from '../../src/lessons/load.ts';
 import { formatSchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
-import type { LessonView } from '../../src/ui/tutor/app/view.ts';
 import { LessonReload } from '../../src/ui/tutor/modes/lesson/lesson-reload.ts';
+import type { LessonView } from '../../src/ui/tutor/modes/lesson/step-view.ts';
 import { fakeLesson } from '../ui/ink/fake-cluster.ts';
 import { lessons as builtIn } from './all-lessons.ts';
 

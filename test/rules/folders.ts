@@ -109,6 +109,13 @@ export const PORTABLE: readonly Folder[] = [
   },
   { path: 'shell/boot', content: 'provides a booted cluster: from a snapshot, or by booting it', imports: READER },
   { path: 'lessons', content: 'schema, goals, hints, `verify`, the exam', imports: [...READER, 'k8s/kubectl'] },
+  { path: 'ui/words', content: 'lines, times, spans and blocks; no sentence of a feature', imports: READER },
+  {
+    path: 'ui/cluster',
+    content: 'a running world as data: its clock, history and traffic',
+    imports: [...READER, 'k8s/kubectl'],
+  },
+  { path: 'ui/pictures', content: 'a world as plain data to draw', imports: [...READER, 'k8s/kubectl'] },
   {
     path: 'ui/tutor',
     content: 'the tutor without a screen: statechart, texts, scenes',

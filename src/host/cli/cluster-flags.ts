@@ -1,7 +1,7 @@
 /** Reads `--cluster` and `--with-secrets`. */
 
 import type { ClusterSpec } from '../../sim/cluster/world.ts';
-import { decideLanguage } from '../../ui/tutor/app/text/text.ts';
+import { decideLanguage } from '../../ui/words/decide-language.ts';
 import { clusterFor } from '../library/cluster-for.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';

@@ -11,8 +11,8 @@ import type { World } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { examPageLines, type PageLook } from '../../ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../ui/ink/theme.ts';
+import type { Text } from '../../ui/tutor/app/text/text.ts';
 import { textFor } from '../../ui/tutor/app/text/text.ts';
-import type { Text } from '../../ui/tutor/app/text/words-en.ts';
 import { examTaskItems } from '../../ui/tutor/app/views/header.ts';
 import { debriefOf, earlierScoresOf, scoreOf } from '../../ui/tutor/modes/exam/pages.ts';
 import {

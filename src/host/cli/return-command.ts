@@ -3,7 +3,7 @@
 import { basename, delimiter, dirname, join, resolve, sep } from 'node:path';
 import { quotePath } from '../../platform/path.ts';
 import type { Language } from '../../sim/lib/language.ts';
-import { decideLanguage } from '../../ui/tutor/app/text/text.ts';
+import { decideLanguage } from '../../ui/words/decide-language.ts';
 import { chosenLanguage } from './chosen-language.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';

@@ -3,7 +3,7 @@
 import type { ExamLibrary } from '../../lessons/exam/library.ts';
 import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import { enter } from '../../lessons/start/prepare.ts';
-import type { Text } from '../../ui/tutor/app/text/words-en.ts';
+import type { Text } from '../../ui/tutor/app/text/text.ts';
 import { readWord } from '../../ui/tutor/core/tutor-words.ts';
 import { describeExamNotice, describeSitting } from '../../ui/tutor/modes/exam/typed-commands.ts';
 import type { ExamStore } from '../../ui/tutor/saving/exam/exam-store.ts';

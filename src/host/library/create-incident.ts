@@ -7,7 +7,7 @@ import { solutionOf } from '../../lessons/incidents/draft.ts';
 import { AREAS, isCatalogueMark, MAX_LEVEL } from '../../lessons/incidents/plan.ts';
 import { createReferee } from '../../lessons/incidents/referee.ts';
 import { ticketOf } from '../../lessons/incidents/steps.ts';
-import { incidentEnglish, incidentSpanish } from '../../ui/tutor/modes/incident/words.ts';
+import { onCallWords } from '../../ui/tutor/modes/incident/words.ts';
 import { nodeFiles } from '../nodejs/files.ts';
 import type { Incident, IncidentOptions } from './api.ts';
 import { checkOptions, shown } from './arguments.ts';
@@ -29,7 +29,7 @@ export async function drawnIncident(options: IncidentOptions = {}): Promise<Inci
   const [incident, world] = [proved.incident, proved.world()];
   const { catalogueMark = '' } = incident;
   if (catalogue !== undefined && catalogue !== catalogueMark)
-    process.emitWarning((lang === 'es' ? incidentSpanish : incidentEnglish).otherCatalogue);
+    process.emitWarning(onCallWords[lang ?? 'en'].otherCatalogue);
   const referee = createReferee(incident, world.now, nodeFiles);
   const cluster = clusterOf(world, undefined, { replacements: without(ALL_AIDS), onRun: referee.count });
   await sparePortOpened();

@@ -4,8 +4,8 @@ import { isUp } from '../../shell/boot/booted-world.ts';
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import { wordsFor } from '../../sim/cluster/observe/trace.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { MarkView } from '../tutor/app/view.ts';
 import type { History } from './history.ts';
+import type { MarkView } from './history-view.ts';
 import type { Traffic } from './traffic.ts';
 
 /** Virtual time that a command may use at once; ordinary commands finish within it. */
@@ -304,4 +304,17 @@ export class ClusterClock {
 
 function runFor(world: World, untilUs: number, endMs: number, isEnough: () => boolean): void {
   world.runUntil(untilUs, () => performance.now() > endMs || isEnough());
+}
+
+export interface ClockView {
+  readonly atUs: number;
+  readonly isPaused: boolean;
+  /** Running at full speed to the next mark. */
+  readonly isSeeking?: boolean;
+  /** Paused, but temporarily running for a command. */
+  readonly isLent?: boolean;
+  /** Simulated seconds per real second. */
+  readonly speed: number;
+  /** Earliest time to rewind to. */
+  readonly earliestUs: number;
 }

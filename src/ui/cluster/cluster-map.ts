@@ -1,6 +1,6 @@
 /** Summary of the cluster, and lists of its nodes and parts. */
 
-import type { Text } from '../tutor/app/text/words-en.ts';
+import type { Text } from '../tutor/app/text/text.ts';
 import type { Health } from '../words/health.ts';
 import type { ClusterView, NodeView, PartView, PodView } from './parts-view.ts';
 

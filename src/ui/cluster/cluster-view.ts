@@ -9,9 +9,9 @@ import type { KernelState, Process } from '../../sim/cluster/world.ts';
 import { allHostsOf, type World } from '../../sim/cluster/world.ts';
 import { summarizePod } from '../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, Node, Pod } from '../../sim/k8s/api/types.ts';
-import type { TaskView } from '../tutor/modes/lesson/task-view.ts';
 import type { Health } from '../words/health.ts';
 import type { ClusterView, LinkView, NodeView, PartView, PodView } from './parts-view.ts';
+import type { TaskView } from './task-view.ts';
 
 /** Programs shown as parts of a machine, in display order. */
 const controlPlaneParts = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];

@@ -1,6 +1,6 @@
 /** Describes the cluster and its changes in sentences, for screen readers. */
 
-import type { Text } from '../tutor/app/text/words-en.ts';
+import type { Text } from '../tutor/app/text/text.ts';
 import { isPlain } from '../words/health.ts';
 import { neutraliseLine } from '../words/line.ts';
 import type { ClusterView } from './parts-view.ts';

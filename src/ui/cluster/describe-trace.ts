@@ -1,6 +1,6 @@
 /** What a row of the trace says. */
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
-import type { Text } from '../tutor/app/text/words-en.ts';
+import type { Text } from '../tutor/app/text/text.ts';
 import { formatMoment } from '../words/format-time.ts';
 import { neutraliseLine } from '../words/line.ts';
 import { type Span, type Tone, toned } from '../words/spans.ts';

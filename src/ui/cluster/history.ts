@@ -6,7 +6,7 @@ import { compareStates } from '../../sim/cluster/observe/compare.ts';
 import { milestonesOf } from '../../sim/cluster/observe/milestones.ts';
 import { createTraceReader } from '../../sim/cluster/observe/trace.ts';
 import { describeFault, type World, type WorldInSteps } from '../../sim/cluster/world.ts';
-import type { BranchView, DifferenceView, HistoryProvider, MarkView } from '../tutor/app/view.ts';
+import type { BranchView, DifferenceView, HistoryProvider, MarkView } from './history-view.ts';
 
 /** Maximum number of marks; those about pods are dropped first. */
 const markLimit = 2_000;

@@ -1,6 +1,6 @@
 /** Describes the network faults of a machine. */
 
-import type { Text } from '../tutor/app/text/words-en.ts';
+import type { Text } from '../tutor/app/text/text.ts';
 import type { ClusterView, LinkView } from './parts-view.ts';
 
 /** @returns one sentence per kind of fault: cut, slow and lossy links */

@@ -1,8 +1,8 @@
 /** The machines, components and pods of a cluster, and a component's statechart, as the screens show them. */
 import type { ProgramCopy } from '../../lessons/projects/project.ts';
 import type { TakenTransition } from '../../sim/cluster/observe/transitions.ts';
-import type { TaskView } from '../tutor/modes/lesson/task-view.ts';
 import type { Health } from '../words/health.ts';
+import type { TaskView } from './task-view.ts';
 
 /** A program of the learner on one of its machines. */
 export interface ProgramView extends Omit<ProgramCopy, 'state'> {

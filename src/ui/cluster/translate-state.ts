@@ -1,5 +1,5 @@
 /** Translates states on the map. Kubernetes' own terms, such as Ready, Pending and leader, are not translated. */
-import type { Text } from '../tutor/app/text/words-en.ts';
+import type { Text } from '../tutor/app/text/text.ts';
 import type { ClusterView, NodeView } from './parts-view.ts';
 
 export function stateIn({ map }: Text, state: string): string {

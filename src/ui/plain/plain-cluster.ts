@@ -6,7 +6,7 @@ import type { ClusterView } from '../cluster/parts-view.ts';
 import { tabContent } from '../pictures/xray/tabs/tab-content.ts';
 import { subjectNamed } from '../tutor/app/commands/views.ts';
 import type { Tutor } from '../tutor/app/tutor.ts';
-import type { ClusterProvider } from '../tutor/app/view.ts';
+import type { ClusterProvider } from '../tutor/live-cluster/cluster-provider.ts';
 import { formatMoment, formatTime } from '../words/format-time.ts';
 import { holds } from '../words/matching.ts';
 import { plainLines } from './plain-lines.ts';

@@ -1,7 +1,7 @@
 /** What a line means to the plain tutor: a key of the first screen, a command after a colon, or a line for the prompt. */
 
 import { commandWordsOf } from '../../lessons/exam/plan.ts';
-import type { CommandId, Commands } from '../tutor/app/commands/commands.ts';
+import type { Commands } from '../tutor/app/commands/commands.ts';
 import type { Tutor } from '../tutor/app/tutor.ts';
 import { mainWordsOf, promptEntries } from '../tutor/app/views/help.ts';
 import { readWord, wordsOf } from '../tutor/core/tutor-words.ts';
@@ -9,6 +9,7 @@ import { rowsInSight } from '../tutor/modes/home/lists/list.ts';
 import { showList } from '../tutor/modes/home/lists/show-list.ts';
 import { commandOnOffer } from '../tutor/modes/lesson/step.ts';
 import { isGraded, planToContinue } from '../tutor/saving/exam/sitting-file.ts';
+import type { CommandId } from '../words/command-id.ts';
 import type { ClusterAnnouncer } from './plain-cluster.ts';
 import type { News } from './plain-news.ts';
 import { atResult } from './plain-review.ts';

@@ -3,8 +3,8 @@
  * `ink/blocks/terminal-lines.ts`, `plain/plain-lines.ts` and `web/view/data-blocks.tsx`.
  */
 
-import type { Action } from './action.ts';
 import { neutralise } from './line.ts';
+import type { OfferedAction } from './offer.ts';
 import { type Cell, type Content, cellOf, dim, key } from './spans.ts';
 
 export type DataBlock = (Line | Table | Definitions | Tree | Code | Disclosure | Matrix) & Placement;
@@ -86,7 +86,7 @@ export interface Disclosure {
   readonly blocks: readonly DataBlock[];
   readonly isOpen: boolean;
   /** Opens and closes the disclosure in the terminal. Without this action, the terminal always shows the blocks. */
-  readonly toggle?: Action;
+  readonly toggle?: OfferedAction;
 }
 
 /** A table of short values under long column names. */

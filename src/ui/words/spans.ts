@@ -1,8 +1,8 @@
 /** The words of a block: runs of text with a tone, which each medium turns into its own colours. */
 
-import type { Action } from './action.ts';
 import { glyphs, type Health } from './health.ts';
 import { neutralise } from './line.ts';
+import type { OfferedAction } from './offer.ts';
 
 /** `key` is the accent, for the names of fields, flags and events. */
 export type Tone = Health | 'dim' | 'key' | 'strong';
@@ -12,7 +12,7 @@ export interface Span {
   readonly tone?: Tone | undefined;
   /** A glyph before the text, so that colour is never the only signal. */
   readonly sign?: string;
-  readonly action?: Action | undefined;
+  readonly action?: OfferedAction | undefined;
   /** Draws a bar before the text; 1 fills it. */
   readonly share?: number;
 
@@ -70,6 +70,6 @@ export function linked(label: Span | string, id: string): Span {
   return id === '' ? span : { ...span, action: xrayAction(id) };
 }
 
-export function xrayAction(id: string): Action {
+export function xrayAction(id: string): OfferedAction {
   return { kind: 'command', command: 'xray', argument: id };
 }

@@ -6,7 +6,7 @@ import { isSkipped } from '../../../src/host/cli/manifest-files.ts';
 import { setPathVariable, setVariables, withSystemLocale } from '../../../src/host/cli/user-system.ts';
 import { renameWhenFree } from '../../../src/host/nodejs/save-file.ts';
 import { fileNameOf, folderOf } from '../../../src/platform/path.ts';
-import { decideLanguage } from '../../../src/ui/tutor/app/text/text.ts';
+import { decideLanguage } from '../../../src/ui/words/decide-language.ts';
 
 test.each([
   ['Chart.yaml', 'apiVersion: v2\nname: shop\nversion: 1.0.0\n'],

@@ -14,7 +14,7 @@ import { SECOND } from '../../../src/sim/lib/units.ts';
 import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { openWebsite } from '../../../src/ui/tutor/modes/home/website/website.ts';
 import { demoLesson, visitFromLaptop } from '../../../src/ui/tutor/modes/home/website/website-world.ts';
-import { sandboxEnglish } from '../../../src/ui/tutor/modes/sandbox/words-en.ts';
+import { sandboxWords } from '../../../src/ui/tutor/modes/sandbox/words.ts';
 import { saveDemo } from '../../../src/ui/tutor/saving/sandbox-files.ts';
 import { folderWith, textsIn } from '../../support/folders.ts';
 import { VARIATION } from '../../support/sweep.ts';
@@ -44,7 +44,7 @@ function sandbox(world: World, options: ShellOptions = {}) {
     }
     return output;
   };
-  const write = (start?: RecordedStart) => writeDemo(cluster.recording(), sandboxEnglish.inDemo, start);
+  const write = (start?: RecordedStart) => writeDemo(cluster.recording(), sandboxWords.en.inDemo, start);
   return { cluster, type, wait, write };
 }
 
@@ -132,7 +132,7 @@ test('editors, random names, ssh and waits work without the person', VARIATION, 
   await type('kubectl get node node-3 --no-headers', 'kubectl get deploy web -o jsonpath={.spec.replicas}');
   const demo = write();
   expect(demo?.markdown.match(/^## .*/gm)).toEqual(['## Files', '## Pods']);
-  expect(demo?.gaps).toEqual([sandboxEnglish.inDemo.leftOut('systemctl edit kubelet')]);
+  expect(demo?.gaps).toEqual([sandboxWords.en.inDemo.leftOut('systemctl edit kubelet')]);
   const typed = await play(demo?.markdown);
   const outputsOf = (start: string) => typed.filter(({ line }) => line.startsWith(start)).map(({ output }) => output);
   expect(typed.filter(({ exitCode }) => exitCode !== 0)).toEqual([]);
@@ -160,7 +160,7 @@ test('the website is set up offstage, and any other start is named', VARIATION, 
   expect(write()).toBeUndefined();
   const request = 'curl -s node-1:30080';
   expect(await type(request)).toMatch(/^web-/);
-  expect(write()?.gaps).toEqual([sandboxEnglish.inDemo.unknownStart]);
+  expect(write()?.gaps).toEqual([sandboxWords.en.inDemo.unknownStart]);
   const demo = write({ world: demoLesson.world, script: visitFromLaptop });
   expect([demo?.gaps, read(demo?.markdown).shown]).toEqual([[], [request]]);
   expect((await play(demo?.markdown)).at(-1)?.output).toMatch(/^web-/);
@@ -170,7 +170,7 @@ test.each(['ha', 'workers: 5\nimages: {example.com/shop: {}}'])('the front matte
   const parsed = parseClusterSpec(text);
   if (!parsed.ok) throw new Error(parsed.errors.join());
   const lines = [{ line: 'ls', atUs: 0, inputs: 0, prompt: '$ ', pods: [] }];
-  const demo = writeDemo({ world: createWorld(parsed.spec), lines, eventsUs: [] }, sandboxEnglish.inDemo);
+  const demo = writeDemo({ world: createWorld(parsed.spec), lines, eventsUs: [] }, sandboxWords.en.inDemo);
   expect(demo?.markdown).not.toContain('capacity');
   expect(parseClusterSpec(read(demo?.markdown).lesson.world.cluster)).toMatchObject({ spec: parsed.spec });
 });

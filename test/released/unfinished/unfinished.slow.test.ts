@@ -13,8 +13,8 @@ import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text
 import { tryToOpen } from '../../../src/shell/laptop/sessions/try-session.ts';
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
-import type { LessonRun } from '../../../src/ui/tutor/app/view.ts';
 import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/arrival.ts';
+import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/lesson-run.ts';
 import { scriptOf } from '../../../src/ui/tutor/modes/talk/beats.ts';
 import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/modes/talk/resume.ts';
 import { readTalk } from '../../../src/ui/tutor/modes/talk/saved-talk.ts';

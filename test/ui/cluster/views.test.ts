@@ -8,7 +8,9 @@ import { linkTroubles } from '../../../src/ui/cluster/link-faults.ts';
 import type { ClusterView } from '../../../src/ui/cluster/parts-view.ts';
 import { withStandIns } from '../../../src/ui/cluster/stand-ins.ts';
 import { DrawingMemo } from '../../../src/ui/pictures/drawing-memo.ts';
-import { en } from '../../../src/ui/tutor/app/text/words-en.ts';
+import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
+
+const en = textFor('en');
 
 test.each([
   [{ state: 'leader' }, false, true, 'off off'],

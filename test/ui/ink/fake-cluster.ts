@@ -4,24 +4,22 @@ import type { Hop } from '../../../src/sim/cluster/observe/hops.ts';
 import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';
 import type { Language } from '../../../src/sim/lib/language.ts';
+import type { HistoryProvider } from '../../../src/ui/cluster/history-view.ts';
 import type { ClusterView, NodeView, XRayView } from '../../../src/ui/cluster/parts-view.ts';
 import type { TrafficView } from '../../../src/ui/cluster/traffic-view.ts';
+import type { WhyLineView } from '../../../src/ui/cluster/why-view.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { createState, type TutorState } from '../../../src/ui/tutor/app/state.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
-import type {
-  ClusterProvider,
-  HistoryProvider,
-  LessonProvider,
-  LessonRun,
-  LessonSummary,
-  LessonView,
-  WhyLineView,
-} from '../../../src/ui/tutor/app/view.ts';
 import { policyOf } from '../../../src/ui/tutor/core/policy.ts';
+import type { ClusterProvider } from '../../../src/ui/tutor/live-cluster/cluster-provider.ts';
 import { staticCluster } from '../../../src/ui/tutor/live-cluster/static-cluster.ts';
+import type { LessonSummary } from '../../../src/ui/tutor/modes/course/lesson-summary.ts';
+import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/lesson-run.ts';
+import type { LessonView } from '../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { emptyOverview } from '../../../src/ui/tutor/modes/practice/empty-overview.ts';
+import type { LessonProvider } from '../../../src/ui/tutor/modes/workspaces/provider-types.ts';
 import { createEditor } from '../../../src/ui/tutor/prompt/shell/line-editor.ts';
 import { createScrollback, print } from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import type { Health } from '../../../src/ui/words/health.ts';

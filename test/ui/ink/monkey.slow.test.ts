@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { KeyReader } from '../../../src/ui/ink/input/keys.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
-import { isAtPrompt } from '../../../src/ui/tutor/app/view-model.ts';
+import { isAtPrompt } from '../../../src/ui/tutor/core/common-state.ts';
 import { cells } from '../../../src/ui/words/line.ts';
 import { isSampling, VARIATION } from '../../support/sweep.ts';
 import { bytesOf, createMonkey, createWanderer, type MonkeyAction } from './monkey.ts';

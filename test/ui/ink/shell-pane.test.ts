@@ -1,7 +1,7 @@
 /** Typing in the shell: completion, unfinished commands and input typed ahead. */
 import { expect, test, vi } from 'vitest';
+import type { TutorShell } from '../../../src/ui/cluster/tutor-shell.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
-import type { TutorShell } from '../../../src/ui/tutor/app/view.ts';
 import { ShellPane } from '../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { fakeModel } from './fake-cluster.ts';
 import { partsOf } from './work/parts.ts';

@@ -39,6 +39,8 @@ export function stubTutor(partsOf: (spy: Spy) => Parts = () => ({})) {
     shell: undefined as { terminal?: object } | undefined,
     view: { onChange: () => {}, ...view },
     options: { progressPath: '/state/progress.json', platform: {}, lessons: {}, onBug: spy('bug'), ...options },
+    onChange: () => stub.view.onChange(),
+    onBug: (error: unknown) => stub.options.onBug(error),
     text: () => text,
     model: (): object => ({
       screen: 'lesson',

@@ -1,6 +1,6 @@
 /** The views of the cluster as blocks, without a browser. */
 import { expect, test } from 'vitest';
-import type { MarkView } from '../../../src/ui/tutor/app/view.ts';
+import type { MarkView } from '../../../src/ui/cluster/history-view.ts';
 import { timelineSheet } from '../../../src/ui/web/frame/timeline.ts';
 import { xraySheet } from '../../../src/ui/web/frame/xray.ts';
 import { disclosure, line, table, tree } from '../../../src/ui/words/data-blocks.ts';

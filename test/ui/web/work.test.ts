@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { timeOfChange } from '../../../src/lessons/texts/logged-change.ts';
 import { emptyScene } from '../../../src/ui/pictures/scene/scene.ts';
-import type { LessonView } from '../../../src/ui/tutor/app/view.ts';
 import { POLICIES } from '../../../src/ui/tutor/core/policy.ts';
+import type { LessonView } from '../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { createScrollback } from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import { figureOf } from '../../../src/ui/web/frame/figure.ts';
 import { glanceFrame } from '../../../src/ui/web/frame/glance.ts';

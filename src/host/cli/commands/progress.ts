@@ -3,7 +3,7 @@
 import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
 import type { Projects } from '../../../lessons/projects/project.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { decideLanguage, textFor } from '../../../ui/tutor/app/text/text.ts';
+import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { solvedCounts } from '../../../ui/tutor/modes/incident/incident-choice.ts';
 import { packProgress, unpackProgress } from '../../../ui/tutor/saving/portable-progress.ts';
 import { isEmpty, type Progress } from '../../../ui/tutor/saving/progress-file.ts';
@@ -13,6 +13,7 @@ import { progressWords } from '../../../ui/tutor/saving/progress-words.ts';
 import { exportProjects, importProjects } from '../../../ui/tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotices } from '../../../ui/tutor/saving/projects/project-notices.ts';
 import { recordedProjects } from '../../../ui/tutor/saving/projects/record-file.ts';
+import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { readText } from '../../nodejs/read-text.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';

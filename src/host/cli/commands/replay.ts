@@ -6,7 +6,7 @@ import { type SavedSession, withCredentials } from '../../../shell/laptop/sessio
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
 import { replayInPieces, SIMULATOR_ID } from '../../../sim/cluster/world.ts';
 import { parseDuration } from '../../../sim/lib/time/time.ts';
-import { decideLanguage } from '../../../ui/tutor/app/text/text.ts';
+import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { formatMoment } from '../../../ui/words/format-time.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
 import { withSession } from '../saved-session.ts';

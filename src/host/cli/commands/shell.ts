@@ -7,7 +7,7 @@ import { sessionWithState } from '../../../shell/laptop/sessions/exact-state.ts'
 import type { Shell } from '../../../shell/laptop/shell.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { reportCrashes } from '../../../ui/cluster/crash-report.ts';
-import { decideLanguage } from '../../../ui/tutor/app/text/text.ts';
+import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { readText } from '../../nodejs/read-text.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';

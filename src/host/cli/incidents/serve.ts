@@ -11,7 +11,7 @@ import { createGateway } from '../../../shell/laptop/gateway.ts';
 import { createShell } from '../../../shell/laptop/shell.lazy.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
-import { incidentEnglish } from '../../../ui/tutor/modes/incident/words.ts';
+import { onCallWords } from '../../../ui/tutor/modes/incident/words.ts';
 import type { CommandContext } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { ownRoots } from '../lesson-roots.ts';
@@ -40,7 +40,7 @@ export async function openServedIncident(parsed: Parsed, context: CommandContext
   const { files } = context.platform;
   const catalogue = openCatalogue(files, ownRoots(context.environment));
   if (isOtherMark(parsed.values.get('catalogue'), catalogue, plan))
-    context.stderr.write(`${incidentEnglish.otherCatalogue}\n`);
+    context.stderr.write(`${onCallWords.en.otherCatalogue}\n`);
   const proved = await provedIncident(catalogue, plan, files);
   const [incident, world] = [proved.incident, proved.world()];
   const referee = createReferee(incident, world.now, files);

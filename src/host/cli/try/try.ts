@@ -9,7 +9,8 @@ import { WAITING, type WaitNews } from '../../../lessons/projects/start-wait.ts'
 import { tryStages } from '../../../lessons/projects/try-stages.ts';
 import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
 import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
-import { decideLanguage, textFor } from '../../../ui/tutor/app/text/text.ts';
+import { textFor } from '../../../ui/tutor/app/text/text.ts';
+import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
 import { lessonRootsOf } from '../lesson-roots.ts';

@@ -9,7 +9,7 @@ import { mountApp } from '../../../ui/ink/mount.tsx';
 import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { setUpTutor } from '../../../ui/tutor/app/set-up.ts';
-import type { ClusterProvider } from '../../../ui/tutor/app/view.ts';
+import type { ClusterProvider } from '../../../ui/tutor/live-cluster/cluster-provider.ts';
 import { WorldProvider } from '../../../ui/tutor/live-cluster/provider.ts';
 import { emptyOverview } from '../../../ui/tutor/modes/practice/empty-overview.ts';
 import { createNodePlatform } from '../../nodejs/platform.ts';

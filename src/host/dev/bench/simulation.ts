@@ -5,7 +5,7 @@ import { enter } from '../../../lessons/start/prepare.ts';
 import { bootUntilReady } from '../../../shell/boot/booted-world.ts';
 import { createGateway } from '../../../shell/laptop/gateway.ts';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../../../sim/cluster/world.ts';
-import type { TutorShell } from '../../../ui/tutor/app/view.ts';
+import type { TutorShell } from '../../../ui/cluster/tutor-shell.ts';
 import { WorldProvider } from '../../../ui/tutor/live-cluster/provider.ts';
 import { fuzzSeed } from '../fuzz/fuzzer.ts';
 import { atLeast, atMost, type Benchmark, cpuMs, median, round, withoutGoal } from './benchmark.ts';

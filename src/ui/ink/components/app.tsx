@@ -2,8 +2,8 @@
 
 import { Box } from 'ink';
 import type { ComponentType } from 'react';
-import type { Screen } from '../../tutor/app/machine.ts';
-import { type Overlay, smallestScreen } from '../../tutor/app/state.ts';
+import { smallestScreen } from '../../tutor/app/state.ts';
+import type { Overlay, Screen } from '../../tutor/core/screens.ts';
 import { AppContext, useTutor } from '../hooks/use-model.ts';
 import { EditorScreen } from '../screens/editor-screen.tsx';
 import { ExamPageScreen } from '../screens/exam-screen.tsx';

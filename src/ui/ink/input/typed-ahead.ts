@@ -5,7 +5,8 @@
 
 import { screenContextOf } from '../../tutor/app/input/key-context.ts';
 import { bindingFor } from '../../tutor/app/input/keymap.ts';
-import { isAtPrompt, type ViewModel } from '../../tutor/app/view-model.ts';
+import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { isAtPrompt } from '../../tutor/core/common-state.ts';
 import type { Input } from './keys.ts';
 
 export interface TypedAhead {

@@ -1,6 +1,7 @@
 /** Paints the simulated time in a header. */
-import type { Text } from '../../tutor/app/text/words-en.ts';
-import type { ClockView } from '../../tutor/app/view.ts';
+
+import type { ClockView } from '../../cluster/cluster-clock.ts';
+import type { Text } from '../../tutor/app/text/text.ts';
 import { clockCell } from '../../tutor/app/views/header.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
 import type { Theme } from '../theme.ts';

@@ -5,9 +5,9 @@ import { roomPostMortem } from '../../../lessons/incidents/post-mortem/post-mort
 import { LINKS, linkNumber } from '../../../lessons/incidents/trail.ts';
 import { incidentWords } from '../../../lessons/incidents/words.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { LinkSlide } from '../../tutor/app/state.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
 import type { Tally } from '../../tutor/modes/talk/room.ts';
+import type { LinkSlide } from '../../tutor/modes/talk/stage-state.ts';
 import { block, cells, ends, toWidth, wrap } from '../../words/line.ts';
 import { composeMarkdown } from '../../words/markdown-lines.ts';
 import type { Theme } from '../theme.ts';

@@ -1,6 +1,6 @@
 /** Paints the rows of the first screen and of the lists: a sign, a name, a note in its column, and a figure at the end. */
 
-import type { Standing } from '../../tutor/app/view.ts';
+import type { Standing } from '../../tutor/modes/course/lesson-summary.ts';
 import type { VisibleRow } from '../../tutor/modes/home/lists/folding.ts';
 import { standingSigns } from '../../tutor/modes/practice/skills/lesson-card.ts';
 import { cells, clip, ends, neutralise, toWidth, withoutColours } from '../../words/line.ts';

@@ -1,6 +1,6 @@
 /** Draws the screen of the command `notes`: speaker notes, next beat and time. */
 
-import type { Text } from '../../tutor/app/text/words-en.ts';
+import type { Text } from '../../tutor/app/text/text.ts';
 import type { Presentation } from '../../tutor/modes/talk/board.ts';
 import { notesClock } from '../../tutor/modes/talk/notes-clock.ts';
 import { block, neutralise, toWidth, wrap } from '../../words/line.ts';

@@ -1,9 +1,9 @@
 /** Draws the timeline with its marks, the selected moment and the events around it. */
 
+import type { DifferenceView, MarkView } from '../../cluster/history-view.ts';
 import type { MarkKind } from '../../cluster/mark-kind.ts';
 import type { Span } from '../../tutor/app/commands/timeline.ts';
-import type { Text } from '../../tutor/app/text/words-en.ts';
-import type { DifferenceView, MarkView } from '../../tutor/app/view.ts';
+import type { Text } from '../../tutor/app/text/text.ts';
 import { formatTime } from '../../words/format-time.ts';
 import { clip, neutralise, neutraliseLine, toWidth } from '../../words/line.ts';
 import type { Style, Theme } from '../theme.ts';

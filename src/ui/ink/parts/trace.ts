@@ -2,7 +2,7 @@
 
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import { type TraceWords, traceWords } from '../../cluster/describe-trace.ts';
-import type { Text } from '../../tutor/app/text/words-en.ts';
+import type { Text } from '../../tutor/app/text/text.ts';
 import { cells, wrap } from '../../words/line.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
 import type { Theme } from '../theme.ts';

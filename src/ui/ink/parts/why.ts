@@ -1,6 +1,6 @@
 /** Draws the sentences that lead from a symptom to its cause. */
 
-import type { WhyLineView } from '../../tutor/app/view.ts';
+import type { WhyLineView } from '../../cluster/why-view.ts';
 import { formatTime } from '../../words/format-time.ts';
 import { toWidth, wrap } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';

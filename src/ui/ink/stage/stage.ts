@@ -1,8 +1,8 @@
 /** Lays out the projector of a talk: the headline, the scene below it, what the beat adds, and a line with the progress. */
 
+import type { Action } from '../../tutor/app/input/action.ts';
 import { sceneryOf } from '../../tutor/modes/talk/scenery.ts';
 import { type StageView, stageViewOf } from '../../tutor/modes/talk/stage-view.ts';
-import type { Action } from '../../words/action.ts';
 import { composeLastSlide } from '../parts/last-slide.ts';
 import { clickAt, type Row } from '../rows.ts';
 import { sceneSize } from '../scene/draw-scene.ts';

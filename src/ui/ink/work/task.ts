@@ -1,13 +1,13 @@
 /** The rows of a step's task: its question, its goals, its next command, and the sentence to keep. */
 
-import { literal } from '../../tutor/modes/lesson/notes.ts';
+import type { Action } from '../../tutor/app/input/action.ts';
 import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
 import { statusOf, usualQuestion } from '../../tutor/modes/lesson/to-do.ts';
 import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
-import type { Action } from '../../words/action.ts';
 import { cells, neutralise, wrap } from '../../words/line.ts';
+import { literal } from '../../words/markdown.ts';
 import { composeMarkdown, inlineLines } from '../../words/markdown-lines.ts';
 import { type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';

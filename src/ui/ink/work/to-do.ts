@@ -1,12 +1,12 @@
 /** What to do now, which stands directly above the prompt: the next command, the open question, or the first open goal. */
 
-import { literal } from '../../tutor/modes/lesson/notes.ts';
+import type { Action } from '../../tutor/app/input/action.ts';
 import { hasOpenTask, isLastPage } from '../../tutor/modes/lesson/step.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
 import { type NextAction, nextActionOf, obstaclesOf, statusOf, successOf } from '../../tutor/modes/lesson/to-do.ts';
-import type { Action } from '../../words/action.ts';
 import { cells, clip, wrap } from '../../words/line.ts';
+import { literal } from '../../words/markdown.ts';
 import { button, joined, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Shape } from './layout.ts';

@@ -1,8 +1,8 @@
 /** The notes in which a replay stays in the scrollback, as Markdown. */
 
 import type { Language } from '../../../sim/lib/language.ts';
-import { literal } from '../../tutor/modes/lesson/notes.ts';
 import { clip } from '../../words/line.ts';
+import { literal } from '../../words/markdown.ts';
 import { type Replay, sentenceOf } from './replay.ts';
 import { slowlyWords } from './words.ts';
 

@@ -1,7 +1,6 @@
 /** Texts of the page's pane: its tabs, and the heads of its tables. */
 
-import { languageOf } from '../../tutor/app/text/text.ts';
-import type { Text } from '../../tutor/app/text/words-en.ts';
+import type { Text } from '../../tutor/app/text/text.ts';
 
 const english = {
   tabs: { scene: 'Scene', xray: 'X-ray', timeline: 'Timeline', trace: 'Trace', why: 'Why?' },
@@ -54,5 +53,5 @@ const spanish: typeof english = {
 export const paneText = { en: english, es: spanish };
 
 export function paneTextOf(text: Text): typeof english {
-  return paneText[languageOf(text)];
+  return paneText[text.language];
 }

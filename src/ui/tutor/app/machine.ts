@@ -8,65 +8,35 @@
 
 import { castDraft, type Draft, produce } from 'immer';
 import { assertEvent, assign, emit, enqueueActions, forwardTo, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
-import type { Preview } from '../../../lessons/texts/preview.ts';
+import type { CommandId } from '../../words/command-id.ts';
+import type { CommonEvent } from '../core/common-events.ts';
 import type { EffectRequest } from '../core/effect-request.ts';
 import { policyOf } from '../core/policy.ts';
+import type { ActiveStates, Screen } from '../core/screens.ts';
+import { OVERLAYS, type Overlay, SCREENS, WINDOWS } from '../core/screens.ts';
 import type { TraceTop } from '../live-cluster/trace-scroll.ts';
 import { type ExamEffect, type ExamEvent, examMachine } from '../modes/exam/exam.machine.ts';
 import { type LessonEffect, type LessonEvent, lessonMachine, stepStateOf } from '../modes/lesson/lesson.machine.ts';
 import { isLastPage, isOtherStep, isOtherText, type StepState } from '../modes/lesson/step.ts';
+import { emptyStage, type StageState } from '../modes/talk/stage-state.ts';
 import { stageStateOf, talkMachine } from '../modes/talk/talk.machine.ts';
 import type { TalkInput } from '../modes/talk/talk-state.ts';
-import type { CommandId } from './commands/commands.ts';
 import { decide } from './decisions/decide.ts';
 import { effect } from './decisions/outcome.ts';
 import { applyViewEvent, isViewEvent, type ViewEvent } from './input/view-events.ts';
-import {
-  emptyStage,
-  isXRayInTheWay,
-  OVERLAYS,
-  type Overlay,
-  type StageState,
-  type TutorState,
-  WINDOWS,
-  type Window,
-} from './state.ts';
+import { isXRayInTheWay, type TutorState } from './state.ts';
 import { textFor } from './text/text.ts';
 
-const SCREENS = [
-  'welcome',
-  'list',
-  'skills',
-  'sandbox',
-  'lesson',
-  'textPage',
-  'talk',
-  'examStart',
-  'exam',
-  'examResult',
-] as const;
-export type Screen = (typeof SCREENS)[number];
-
 export type TutorEvent =
-  /** `how` is the word, or the key as the keymap names it; `argument` is what followed the word. */
-  | { readonly type: 'command.given'; readonly command: CommandId; readonly how: string; readonly argument: string }
-  | { readonly type: 'loading.began' | 'loading.progressed'; readonly sticky: string }
-  | { readonly type: 'loading.previewed'; readonly preview: Preview }
-  | { readonly type: 'loading.ended' }
-  | { readonly type: 'screen.opened'; readonly screen: Screen }
-  /** Opens a screen with another cluster and shell. */
-  | { readonly type: 'workspace.opened'; readonly screen: Screen }
+  | CommonEvent
   /** `trace` is where the trace begins, if this is another step. */
   | (LessonEvent & { readonly trace?: TraceTop | undefined })
   | ExamEvent
   | EffectRequest<ExamEffect | LessonEffect>
-  | { readonly type: 'enter.pressed' }
-  | { readonly type: 'slowly.began' | 'slowly.ended' }
   /** `cover` hides the screen until the talk's code is loaded. */
   | { readonly type: 'talk.requested'; readonly cover: StageState['cover'] }
   | { readonly type: 'talk.loaded'; readonly talk: TalkInput }
   | { readonly type: 'talk.ended' }
-  | { readonly type: 'overlay.closed' | 'overlays.closed' | 'window.closed' }
   | ViewEvent;
 
 /** Asks `Tutor` to carry out a command of `commands/`, or of the view. */
@@ -425,18 +395,10 @@ export const tutorMachine = tutor.createMachine({
 
 export type TutorSnapshot = SnapshotFrom<typeof tutorMachine>;
 
-/** Where the machine is, by region. */
-export interface ActiveStates {
-  readonly screen: Screen;
-  /** Set in a lesson that is not being presented. */
-  readonly step: StepState | undefined;
-  readonly isImprovising: boolean;
-  readonly overlay: Overlay | undefined;
-  readonly window: Window | undefined;
-  readonly isLoading: boolean;
-}
-
-export function activeStatesOf({ context, value: { screen, overlay, window, loading } }: TutorSnapshot): ActiveStates {
+export function activeStatesOf({
+  context,
+  value: { screen, overlay, window, loading },
+}: TutorSnapshot): ActiveStates & { readonly step: StepState | undefined } {
   return {
     screen,
     step: screen === 'lesson' ? context.step : undefined,

@@ -1,6 +1,8 @@
 /** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
 
 import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
+import type { ClockView } from '../../cluster/cluster-clock.ts';
+import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { readWord, type WordCommand, wordsOf } from '../core/tutor-words.ts';
 import { commandRunBy } from '../modes/lesson/step.ts';
 import { continuedPrompt } from '../prompt/coach/place.ts';
@@ -8,7 +10,6 @@ import { endPagedInput, pressInPager, takePaged } from '../prompt/commands/pager
 import { ShellPane } from '../prompt/shell/shell-pane.ts';
 import { expectReplayIfStepAsks, replayIfExpected } from './commands/slowly.ts';
 import type { Tutor } from './tutor.ts';
-import type { ClockView, TutorShell } from './view.ts';
 
 export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly string[]): ShellPane {
   let clockBefore: ClockView | undefined;

@@ -5,18 +5,19 @@ import type { TutorPlatform } from '../../../platform/platform.ts';
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
+import type { TabPosition } from '../../pictures/xray/position.ts';
+import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
 import type { ExamRun } from '../modes/exam/exam-run.ts';
 import type { Demo } from '../modes/home/website/website.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
 import type { Talk } from '../modes/talk/talk.ts';
+import type { LessonProvider } from '../modes/workspaces/provider-types.ts';
 import type { InputLine } from '../prompt/find.ts';
 import type { Note } from '../prompt/shell/scrollback.ts';
 import type { Editors } from '../prompt/text-editor/editors.ts';
 import type { ExamStore } from '../saving/exam/exam-store.ts';
 import type { Commands } from './commands/commands.ts';
-import type { TabPosition } from './state.ts';
 import type { Tutor } from './tutor.ts';
-import type { ClusterProvider, LessonProvider } from './view.ts';
 import type { ViewModel } from './view-model.ts';
 
 export interface TutorOptions {

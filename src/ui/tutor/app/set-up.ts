@@ -29,6 +29,7 @@ import { startChosenTalk } from '../modes/talk/chosen-talk.ts';
 import type { OpenedTalk } from '../modes/talk/saved-talk.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import { createLessonProvider } from '../modes/workspaces/lesson-provider.ts';
+import type { LessonProvider } from '../modes/workspaces/provider-types.ts';
 import { laptopShell } from '../prompt/shell/laptop-shell.ts';
 import { Editors } from '../prompt/text-editor/editors.ts';
 import { ExamStore } from '../saving/exam/exam-store.ts';
@@ -40,7 +41,6 @@ import type { KeptAside } from '../saving/unopened-session.ts';
 import { farewellLines } from './farewell/farewell.ts';
 import type { TutorOptions } from './options.ts';
 import { textFor } from './text/text.ts';
-import type { LessonProvider } from './view.ts';
 
 /** Time spent booting the cluster before the first frame; the rest of the boot is visible. */
 const bootBeforeFirstFrameMs = 1;

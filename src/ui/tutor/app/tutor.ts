@@ -6,7 +6,10 @@
 import { type Actor, createActor } from 'xstate';
 import { InputError } from '../../../platform/input-error.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import type { CommandId } from '../../words/command-id.ts';
+import type { Channel } from '../core/channel.ts';
 import { policyOf } from '../core/policy.ts';
+import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
 import { noCluster } from '../live-cluster/static-cluster.ts';
 import { lastChange } from '../live-cluster/trace-scroll.ts';
 import { OpenExam } from '../modes/exam/open-exam.ts';
@@ -14,7 +17,9 @@ import { WelcomeDemo } from '../modes/home/website/welcome-website.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
 import { withOutcomeOf } from '../modes/lesson/held-outcome.ts';
 import { LessonAnnouncer } from '../modes/lesson/lesson-announcer.ts';
+import type { LessonRun } from '../modes/lesson/lesson-run.ts';
 import { isOtherStep } from '../modes/lesson/step.ts';
+import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { ProjectControls } from '../modes/project/project-view.ts';
 import { Sandbox } from '../modes/sandbox/sandbox.ts';
 import type { TalkActor } from '../modes/talk/talk.machine.ts';
@@ -22,18 +27,17 @@ import { LessonList } from '../modes/workspaces/lesson-list.ts';
 import { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { Folding } from '../prompt/shell/folding.ts';
 import type { ShellPane } from '../prompt/shell/shell-pane.ts';
-import { type CommandId, type Commands, createCommands } from './commands/commands.ts';
+import { type Commands, createCommands } from './commands/commands.ts';
 import { say } from './decisions/outcome.ts';
 import { filteredModel } from './filtered-model.ts';
 import { activeStatesOf, type EffectEvent, type TutorEvent, type TutorSnapshot, tutorMachine } from './machine.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
 import { createState, type TutorState } from './state.ts';
+import type { Text } from './text/text.ts';
 import { textFor } from './text/text.ts';
-import type { Text } from './text/words-en.ts';
-import type { ClusterProvider, LessonRun, LessonView } from './view.ts';
 import type { ViewModel } from './view-model.ts';
 
-export class Tutor {
+export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly view: ViewPort;
   readonly actor: Actor<typeof tutorMachine>;
   readonly lessonList: LessonList;
@@ -53,6 +57,8 @@ export class Tutor {
   });
   readonly announcer: LessonAnnouncer = new LessonAnnouncer(this);
   readonly coach: Coach | undefined;
+  readonly onChange = (): void => this.view.onChange();
+  readonly onBug = (error: unknown): void => this.options.onBug(error);
   readonly #options: TutorOptions;
   readonly #commands: Partial<Commands>;
   readonly #pendingEffects: EffectEvent[] = [];
@@ -91,7 +97,6 @@ export class Tutor {
     return this.actor.getSnapshot().context;
   }
 
-  /** The cluster of the open workspace, or of the first screen, or else of the sandbox. */
   get cluster(): ClusterProvider {
     if (this.workspaces.open) return (this.run ?? this.workspaces.open).cluster;
     const { overlay, screen } = this.actor.getSnapshot().value;
@@ -130,7 +135,6 @@ export class Tutor {
     return model;
   }
 
-  /** Sends an event to the machine, carries out the effects that it emits, and reports their result. */
   send(event: TutorEvent): void {
     if (this.#isInTurn) {
       this.#dispatch(event);
@@ -145,12 +149,10 @@ export class Tutor {
     }
   }
 
-  /** @param how  the key or word that gave the command */
   give(command: CommandId, how = '', argument = ''): void {
     this.send({ type: 'command.given', command, how, argument });
   }
 
-  /** Opens a lesson, an incident or a series of exercises; without an id, the sandbox. */
   begin(id: string | undefined, sharedMark?: string): void {
     this.workspaces.begin(id, sharedMark);
   }
@@ -160,33 +162,28 @@ export class Tutor {
     this.options.present?.(this, id, minutes).catch((error) => this.fail(error));
   }
 
-  /** For an effect: asks to give the same command again before something is lost. @returns true the second time */
   confirms(command: CommandId, warning: string): boolean {
     if (this.state.askedBefore === command) return true;
     this.askFor(command, warning);
     return false;
   }
 
-  /** Asks a question that this command confirms, if it is the next one. */
   askFor(command: CommandId, question: string): void {
     this.send({ type: 'confirmation.asked', command });
     this.say(question);
   }
 
-  /** Tells the user something: above the prompt if there is one, else in the last row. Backticks mark what can be typed. */
   say(sentence: string): void {
     const outcome = say(this.model(), sentence);
     if (outcome.type === 'effect') this.#carryOut(outcome);
     else this.send(outcome);
   }
 
-  /** Tells the user about bad input, and reports any other error as a bug. */
   fail(error: unknown): void {
     if (error instanceof InputError) this.say(error.message);
     else this.options.onBug(error);
   }
 
-  /** Runs a long operation; until it is done, nothing else can be opened. */
   load(work: Promise<void>, sticky: string = this.text().lesson.preparing): Promise<void> {
     this.send({ type: 'loading.began', sticky });
     return work
@@ -197,7 +194,6 @@ export class Tutor {
       });
   }
 
-  /** Sends `lesson.changed` if the lesson or its pages have changed, as they do while the cluster runs. @returns whether it did */
   refresh(): boolean {
     this.folding.followOutput();
     const before = this.model();

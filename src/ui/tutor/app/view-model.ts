@@ -1,25 +1,26 @@
 /** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
 
-import type { Policy } from '../core/policy.ts';
+import type { CommonModel } from '../core/common-state.ts';
+import type { LessonSummary } from '../modes/course/lesson-summary.ts';
 import type { ExamView } from '../modes/exam/exam-view.ts';
 import type { Flip } from '../modes/home/website/website-key.ts';
 import type { UnfinishedIncident } from '../modes/incident/incident-choice.ts';
+import type { StepState } from '../modes/lesson/step.ts';
+import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { SkillsOverview } from '../modes/practice/overview.ts';
 import type { TextPageView } from '../modes/practice/practice-view.ts';
 import type { TerminalState } from '../prompt/shell/shell-pane.ts';
 import type { SavedExams } from '../saving/exam/exam-store.ts';
 import type { UnfinishedExam } from '../saving/exam/sitting-file.ts';
 import type { SavedMoment } from '../saving/sandbox-files.ts';
-import type { ActiveStates } from './machine.ts';
-import type { Overlay, TutorState } from './state.ts';
-import type { Text } from './text/words-en.ts';
-import type { ClusterProvider, LessonSummary, LessonView } from './view.ts';
+import type { TutorState } from './state.ts';
+import type { Text } from './text/text.ts';
 
-export interface ViewModel extends ActiveStates {
-  readonly policy: Policy;
+export interface ViewModel extends CommonModel {
+  /** Set in a lesson that is not being presented. */
+  readonly step: StepState | undefined;
   readonly state: TutorState;
   readonly text: Text;
-  readonly cluster: ClusterProvider;
   /** @returns the lessons that match the search of a list, best first */
   found(): readonly LessonSummary[];
   /** All lessons, unfiltered, in the order of the tracks. */
@@ -53,9 +54,6 @@ export interface Onward extends Pick<LessonSummary, 'id' | 'title'> {
   readonly declinedBy?: 'next' | 'skip';
 }
 
-/** The fields that decide which view the user sees. */
-export type OnScreen = Pick<ViewModel, 'isImprovising' | 'overlay' | 'policy' | 'screen' | 'state' | 'window'>;
-
 /** @returns the id of the series whose exercise or page is open */
 export function openSeriesOf({ lesson, textPage }: ViewModel): string | undefined {
   return (lesson?.place ?? textPage)?.series;
@@ -66,21 +64,7 @@ export function isBeginnerLesson({ allLessons, lesson }: ViewModel): boolean {
   return allLessons.find(({ id }) => id === lesson?.id)?.level === 1;
 }
 
-/** The overlays that show the cluster. */
-export type ClusterOverlay = Exclude<Overlay, 'editor' | 'menu' | 'pager'>;
-
-export function isClusterOverlay(overlay: Overlay | undefined): overlay is ClusterOverlay {
-  return overlay !== undefined && overlay !== 'editor' && overlay !== 'menu' && overlay !== 'pager';
-}
-
 /** Whether the help shows only what matters on this screen. A filter always searches the full help. */
-export function isHelpShort({ state, window }: OnScreen): boolean {
+export function isHelpShort({ state, window }: Pick<ViewModel, 'state' | 'window'>): boolean {
   return window === 'help' && !state.isHelpFull && !state.find.filters.help;
-}
-
-/** Whether the user sees a prompt and types in it. */
-export function isAtPrompt({ overlay, policy, window, isImprovising, state }: OnScreen): boolean {
-  const isBeside = overlay === 'map' || overlay === 'xray' || (state.hasViewsBeside && isClusterOverlay(overlay));
-  if (window || (overlay && !isBeside)) return false;
-  return policy.isScripted ? isImprovising : policy.words.length > 0;
 }

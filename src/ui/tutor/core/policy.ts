@@ -2,8 +2,9 @@
  * The modes of the tutor, as data: which aids, clock, scene and grading apply. Screens and commands read the policy, and never ask which mode is open.
  * A new mode is a new entry here.
  */
-import type { Screen } from '../app/machine.ts';
-import type { LessonView } from '../app/view.ts';
+
+import type { LessonView } from '../modes/lesson/step-view.ts';
+import type { Screen } from './screens.ts';
 import type { WordCommand } from './tutor-words.ts';
 
 export interface Policy {

@@ -2,7 +2,7 @@
 
 import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
 import type { Bilingual, Language } from '../../../sim/lib/language.ts';
-import type { CommandId } from '../app/commands/commands.ts';
+import type { CommandId } from '../../words/command-id.ts';
 
 export interface Word extends Bilingual<string> {
   readonly command: CommandId;

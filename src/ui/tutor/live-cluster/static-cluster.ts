@@ -4,7 +4,7 @@ import type { ClusterView } from '../../cluster/parts-view.ts';
 import { panoramaOfView } from '../../pictures/panorama/machines.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { emptyScene, type Scene } from '../../pictures/scene/scene.ts';
-import type { ClusterProvider } from '../app/view.ts';
+import type { ClusterProvider } from './cluster-provider.ts';
 
 export function staticCluster(view: () => ClusterView): ClusterProvider {
   const lastPanorama = memoizeLast<Panorama>();

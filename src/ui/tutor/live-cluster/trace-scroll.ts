@@ -1,7 +1,7 @@
 /** Scrolling in the trace. The visible rows stay in place while new ones are added below. */
 
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
-import type { ClusterProvider } from '../app/view.ts';
+import type { ClusterProvider } from './cluster-provider.ts';
 
 /** Number of rows that can be scrolled back. */
 const reach = 2_000;

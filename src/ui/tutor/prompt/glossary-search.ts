@@ -1,7 +1,8 @@
 /** Finds terms in the glossary. */
+
 import { holds, rank } from '../../words/matching.ts';
-import { textFor } from '../app/text/text.ts';
-import type { Text } from '../app/text/words-en.ts';
+import type { Text } from '../app/text/text.ts';
+import { glossaryWords } from './glossary-words.ts';
 
 interface Term {
   readonly name: string;
@@ -14,7 +15,7 @@ export function findTerms({ glossary }: Text, query: string): readonly Term[] {
     .map(([term, about]) => ({
       name: glossary.nameOf(term),
       about,
-      names: `${term} ${textFor('es').glossary.nameOf(term)}`,
+      names: `${term} ${glossaryWords['es'].nameOf(term)}`,
     }))
     .filter(({ names }) => holds(names, query.replace(/(?<=...)s$/, '')))
     .sort((a, b) => a.name.length - b.name.length);

@@ -1,7 +1,7 @@
 /** Saves the sandbox's cluster without being asked, so that `menu` opens it the next time. */
 import type { Files } from '../../../platform/files.ts';
 import { keyFolderBeside } from '../../../shell/laptop/sessions/exact-state.ts';
-import type { ClusterProvider } from '../app/view.ts';
+import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
 import { lastMoment, momentPath, sandboxDirectory } from './sandbox-files.ts';
 import { shareFile } from './shared-file.ts';
 

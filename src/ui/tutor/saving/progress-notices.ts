@@ -1,5 +1,5 @@
 /** Tells the learner what has happened to the progress file. */
-import type { Text } from '../app/text/words-en.ts';
+import type { Text } from '../app/text/text.ts';
 import { packProgress } from './portable-progress.ts';
 import { isEmpty } from './progress-file.ts';
 import type { ProgressNotice, ProgressStore } from './progress-store.ts';

@@ -2,7 +2,7 @@
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
 import type { TabView } from '../../pictures/xray/inspection.ts';
-import type { Text } from '../../tutor/app/text/words-en.ts';
+import type { Text } from '../../tutor/app/text/text.ts';
 import type { SceneBlock } from '../scene/block.ts';
 
 export interface CloseUpBlock {

@@ -3,12 +3,12 @@
 import type { Language } from '../../../sim/lib/language.ts';
 import type { MarkKind } from '../../cluster/mark-kind.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
+import type { PaneTab } from '../../tutor/app/input/action.ts';
 import type { Header } from '../../tutor/app/views/header.ts';
 import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
 import type { StageBody } from '../../tutor/modes/talk/stage-view.ts';
 import type { PagerView } from '../../tutor/prompt/pager/pager-view.ts';
 import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
-import type { PaneTab } from '../../words/action.ts';
 import type { DataBlock } from '../../words/data-blocks.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';

@@ -2,7 +2,7 @@
 
 import type { Language } from '../../../sim/lib/language.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
-import type { ClusterProvider } from '../../tutor/app/view.ts';
+import type { ClusterProvider } from '../../tutor/live-cluster/cluster-provider.ts';
 import { entriesOf } from '../../tutor/modes/home/lists/entries.ts';
 import type { Learner } from '../../tutor/modes/home/lists/row.ts';
 import type { DemoView } from '../../tutor/modes/home/website/website.ts';

@@ -1,6 +1,6 @@
 /** The blocks that pages and menus are made of. */
 
-import type { Standing } from '../../tutor/app/view.ts';
+import type { Standing } from '../../tutor/modes/course/lesson-summary.ts';
 import type {
   EarlierScoresBlock,
   GradedBlock,

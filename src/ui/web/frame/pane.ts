@@ -2,7 +2,8 @@
 
 import { paneText } from '../../pictures/xray/pane-words.ts';
 import { screenContextOf } from '../../tutor/app/input/key-context.ts';
-import { type ClusterOverlay, isClusterOverlay, type ViewModel } from '../../tutor/app/view-model.ts';
+import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { type ClusterOverlay, isClusterOverlay } from '../../tutor/core/screens.ts';
 import { pageText } from '../words/page-words.ts';
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
 import type { Clock, Pane, Sheet } from './frame.ts';

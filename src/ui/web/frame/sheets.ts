@@ -1,8 +1,8 @@
 /** The tutor's dialogs: search, help, glossary and menus. */
 
 import { paletteRows } from '../../tutor/app/input/palette.ts';
-import type { Window } from '../../tutor/app/state.ts';
 import { referenceOf } from '../../tutor/app/views/reference.ts';
+import type { Window } from '../../tutor/core/screens.ts';
 import { menuRows } from '../../tutor/modes/sandbox/menu.ts';
 import type { InputLine } from '../../tutor/prompt/find.ts';
 import { capitalized } from '../../words/capitalized.ts';

@@ -1,10 +1,10 @@
 /** The timeline: a track with marks, and the cluster at the chosen moment or what has changed since. */
 
+import type { MarkView } from '../../cluster/history-view.ts';
 import type { MarkKind } from '../../cluster/mark-kind.ts';
 import { paneText } from '../../pictures/xray/pane-words.ts';
 import { changeOf } from '../../pictures/xray/tabs/history.ts';
 import { shownSpan } from '../../tutor/app/commands/timeline.ts';
-import type { MarkView } from '../../tutor/app/view.ts';
 import { capitalized } from '../../words/capitalized.ts';
 import { type DataBlock, definitionList, disclosure, line, subtitle, table } from '../../words/data-blocks.ts';
 import { formatTime } from '../../words/format-time.ts';

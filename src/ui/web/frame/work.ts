@@ -1,10 +1,10 @@
 /** The screen of a lesson, the sandbox and an exam's task: the text, and what to do now. */
 
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
-import type { LessonView } from '../../tutor/app/view.ts';
 import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
 import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
 import { goalSigns, markdownOf, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
+import type { LessonView } from '../../tutor/modes/lesson/step-view.ts';
 import type { QuestionView } from '../../tutor/modes/lesson/task-view.ts';
 import {
   isCommandInPrompt,

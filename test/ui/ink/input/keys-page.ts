@@ -2,9 +2,9 @@
 
 import type { Language } from '../../../../src/sim/lib/language.ts';
 import { type KeyContext, keymap } from '../../../../src/ui/tutor/app/input/keymap.ts';
-import type { Screen } from '../../../../src/ui/tutor/app/machine.ts';
 import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
+import type { Screen } from '../../../../src/ui/tutor/core/screens.ts';
 import { type Word, type WordCommand, words, wordsOf } from '../../../../src/ui/tutor/core/tutor-words.ts';
 
 type Place = KeyContext | Screen | 'project';

@@ -1,7 +1,7 @@
 /** A page of scrolling is at most the rows in view, so that paging skips nothing. */
 import { describe, expect, test } from 'vitest';
 import type { TutorOptions } from '../../../../src/ui/tutor/app/options.ts';
-import type { ClusterProvider } from '../../../../src/ui/tutor/app/view.ts';
+import type { ClusterProvider } from '../../../../src/ui/tutor/live-cluster/cluster-provider.ts';
 import { openDocument } from '../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import { oneIn, sweep } from '../../../support/sweep.ts';
 import { fakeLessonProvider, fakeLessons, fakeProvider } from '../fake-cluster.ts';

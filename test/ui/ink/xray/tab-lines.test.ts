@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fold } from '../../../../src/ui/ink/parts/xray/fold.ts';
 import { foldLines, moveBy, type TabLines, windowOf } from '../../../../src/ui/ink/parts/xray/tab-lines.ts';
-import { beginning, type TabPosition } from '../../../../src/ui/tutor/app/state.ts';
+import { beginning, type TabPosition } from '../../../../src/ui/pictures/xray/position.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
 
 const lines = Array.from({ length: 100 }, (_, row) => `row ${row}`);

@@ -2,9 +2,11 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { tabContent, withMemoryAsAsked } from '../../../../src/ui/pictures/xray/tabs/tab-content.ts';
-import { en } from '../../../../src/ui/tutor/app/text/words-en.ts';
+import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import type { DataBlock, Row, TreeItem } from '../../../../src/ui/words/data-blocks.ts';
 import type { Cell } from '../../../../src/ui/words/spans.ts';
+
+const en = textFor('en');
 
 /** A span is `text`, or `tone(text)`; a link has `@id` after it. */
 function written(cell: Cell): string {

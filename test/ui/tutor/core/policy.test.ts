@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { LessonView } from '../../../../src/ui/tutor/app/view.ts';
 import { POLICIES, type Policy, policyOf } from '../../../../src/ui/tutor/core/policy.ts';
+import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
 
 type Mode = keyof typeof POLICIES;
 type Flag = { [Key in keyof Policy]: Policy[Key] extends boolean ? Key : never }[keyof Policy];

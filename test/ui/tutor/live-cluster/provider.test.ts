@@ -5,9 +5,11 @@ import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
 import { textOfInput } from '../../../../src/ui/cluster/mirror.ts';
 import type { ClusterView } from '../../../../src/ui/cluster/parts-view.ts';
-import { en } from '../../../../src/ui/tutor/app/text/words-en.ts';
+import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
 import { webCluster } from '../../cluster/web-cluster.ts';
+
+const en = textFor('en');
 
 const AMPLE_MS = 60_000;
 const partsOf = ({ nodes }: ClusterView) => nodes.flatMap(({ parts }) => parts);

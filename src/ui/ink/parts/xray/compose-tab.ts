@@ -3,8 +3,7 @@ import { chartsOfTab } from '../../../pictures/charts/chart-of.ts';
 import type { TabView } from '../../../pictures/xray/inspection.ts';
 import type { MachineTab } from '../../../pictures/xray/machine.ts';
 import { tabContent } from '../../../pictures/xray/tabs/tab-content.ts';
-import { languageOf } from '../../../tutor/app/text/text.ts';
-import type { Text } from '../../../tutor/app/text/words-en.ts';
+import type { Text } from '../../../tutor/app/text/text.ts';
 import { type PaintedLine, terminalLines } from '../../blocks/terminal-lines.ts';
 import { drawChart } from '../../charts/draw-chart.ts';
 import { composeCloseUp } from '../../close-ups/compose-close-up.ts';
@@ -37,7 +36,7 @@ export function composeTab(view: TabView, width: number, theme: Theme, text: Tex
 }
 
 function chartLines(tab: MachineTab, width: number, theme: Theme, text: Text): PaintedLine[] {
-  const lines = chartsOfTab(tab, languageOf(text)).flatMap((chart) => [
+  const lines = chartsOfTab(tab, text.language).flatMap((chart) => [
     ...drawChart(chart, width, Number.POSITIVE_INFINITY, theme),
     '',
   ]);

@@ -3,7 +3,7 @@
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { Inspection } from '../../../pictures/xray/inspection.ts';
 import { withMemoryAsAsked } from '../../../pictures/xray/tabs/tab-content.ts';
-import type { Text } from '../../../tutor/app/text/words-en.ts';
+import type { Text } from '../../../tutor/app/text/text.ts';
 import { holds } from '../../../words/matching.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import type { Theme } from '../../theme.ts';

@@ -1,5 +1,5 @@
 /** The X-ray takes the rows of the text and the scene. Below it stay the last rows of the output, what to do now, and the prompt. */
-import { isAtPrompt } from '../../../tutor/app/view-model.ts';
+import { isAtPrompt } from '../../../tutor/core/common-state.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import { toDoRows } from '../../work/to-do.ts';
 import { inputRows, isWorkScreen } from '../../work/work-layout.ts';

@@ -1,6 +1,6 @@
-import { textFor } from '../../../tutor/app/text/text.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
+import { xrayWords } from '../../xray/words.ts';
 import { apiServerCloseUp } from './api-server.ts';
 import { apiServerControls } from './controls.ts';
 import type { ApiServerCloseUp } from './data.ts';
@@ -13,6 +13,6 @@ export const apiServerMechanism: Mechanism<ApiServerCloseUp> = {
   followsReads: true,
 };
 
-const wordsOf = ({ language }: Subject) => textFor(language).xray.closeUps.apiServer;
+const wordsOf = ({ language }: Subject) => xrayWords[language].closeUps.apiServer;
 
 const choiceOf = ({ focus }: Subject) => ({ sinceUs: focus?.beganAtUs ?? 0 });

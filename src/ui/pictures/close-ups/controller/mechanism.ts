@@ -1,11 +1,12 @@
 /** The entries of `picture` choose a workload, even a deleted one, or else a namespace. Without them, the picture follows the latest round. */
+
 import { workloadKindIn } from '../../../../sim/cluster/observe/close-ups/tally.ts';
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
-import { textFor } from '../../../tutor/app/text/text.ts';
 import { deletionOf as podDeletionOf, replicasOf } from '../../controls/objects.ts';
 import type { Subject } from '../../scene/subject.ts';
 import { workloadNamed } from '../../scene/workloads.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
+import { xrayWords } from '../../xray/words.ts';
 import { copySwitchesOf } from '../copy-switches.ts';
 import { correctionCloseUp, workloadCloseUp } from './controller.ts';
 import type { ControllerCloseUp } from './data.ts';
@@ -54,5 +55,5 @@ function choiceOf({ entries, language, world }: Subject) {
   });
   const id = ids.find((each) => objectNamed(state, each)) ?? ids[0];
   const namespace = id ? undefined : entries.map(partsOfTarget).find(({ kind }) => kind === 'namespace')?.name;
-  return { state, words: textFor(language).xray.closeUps, id, namespace };
+  return { state, words: xrayWords[language].closeUps, id, namespace };
 }

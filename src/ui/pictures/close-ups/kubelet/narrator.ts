@@ -1,13 +1,14 @@
 /** Replays a command on one node: what stops or starts there, what becomes of its Lease, and the first pod that the command moves. */
+
 import { uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
-import { textFor } from '../../../tutor/app/text/text.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Change } from '../../slowly/change.ts';
 import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
+import { xrayWords } from '../../xray/words.ts';
 import { storedPods } from '../pieces.ts';
 import { addressedPods, candidateHosts, choiceOf, touchedHosts } from './choice.ts';
 import type { KubeletCloseUp } from './data.ts';
@@ -45,7 +46,7 @@ export class KubeletNarrator implements Narrator<KubeletCloseUp> {
 
   constructor(subject: Subject, { inputs, direct }: Change) {
     this.#state = subject.world.kernel.state;
-    this.#words = textFor(subject.language).xray.closeUps.kubelet;
+    this.#words = xrayWords[subject.language].closeUps.kubelet;
     this.#hosts = candidateHosts(subject);
     this.#compared = storedPods(this.#state);
     this.#stored = new Map(this.#compared.map((pod) => [uidOnNode(pod), pod]));

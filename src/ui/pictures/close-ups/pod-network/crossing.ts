@@ -1,10 +1,10 @@
 /** The facts about a call: its two ends, and the round trip that the kernel's own code finds between them now. */
 import { listenerOf, sandboxAddressOf } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
+import type { RoundTrip } from '../../../../sim/cluster/observe/packets/round-trips.ts';
 import {
   type Endpoint,
   type Failure,
   failureOf,
-  type RoundTrip,
   roundTripOf,
 } from '../../../../sim/cluster/observe/packets/round-trips.ts';
 import type { Attempt } from '../../../../sim/cluster/observe/packets/rules.ts';

@@ -4,11 +4,11 @@ import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { textFor } from '../../../tutor/app/text/text.ts';
 import { selectionOf } from '../../scene/path/services.ts';
 import type { Subject } from '../../scene/subject.ts';
 import { podsOfEntry } from '../../scene/workloads.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
+import { xrayWords } from '../../xray/words.ts';
 import { callerOn, choose, type Wish } from './choice.ts';
 import { controlsOfCrossing } from './controls.ts';
 import type { Crossing } from './crossing.ts';
@@ -37,7 +37,7 @@ export const podNetworkMechanism: Mechanism<PodNetworkCloseUp> = {
 };
 
 function wordsOf({ language }: Subject) {
-  return textFor(language).xray.closeUps.podNetwork;
+  return xrayWords[language].closeUps.podNetwork;
 }
 
 /** A key that is pressed redraws the screen, but changes nothing in the cluster. */

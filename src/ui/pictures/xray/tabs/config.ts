@@ -1,7 +1,7 @@
 /** The tab of a component's configuration: its flags, the files that they name, and when each certificate expires. */
 
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
-import type { Text } from '../../../tutor/app/text/words-en.ts';
+import type { Text } from '../../../tutor/app/text/text.ts';
 import {
   type Blocks,
   blank,

@@ -1,7 +1,7 @@
 /** The tab of the scheduler's decisions: a row per node, a column per filter and score, and the reason why a node was rejected. */
 
 import type { DecisionsView, DecisionView, NodeRating } from '../../../../sim/cluster/observe/scheduler.ts';
-import type { Text } from '../../../tutor/app/text/words-en.ts';
+import type { Text } from '../../../tutor/app/text/text.ts';
 import {
   type Blocks,
   blank,

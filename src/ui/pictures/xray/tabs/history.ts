@@ -1,6 +1,6 @@
 /** The tabs of an object's past: the changes between its revisions, and who set each field. */
 
-import type { Text } from '../../../tutor/app/text/words-en.ts';
+import type { Text } from '../../../tutor/app/text/text.ts';
 import {
   type Blocks,
   blank,

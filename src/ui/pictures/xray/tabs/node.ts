@@ -1,7 +1,7 @@
 /** The tabs of a node: its conditions, resources and pods, and the path of a packet through its iptables rules. */
 
 import type { EndpointRules, IptablesView, ServiceRules } from '../../../../sim/cluster/observe/netfilter.ts';
-import type { Text } from '../../../tutor/app/text/words-en.ts';
+import type { Text } from '../../../tutor/app/text/text.ts';
 import {
   type Blocks,
   blank,

@@ -1,7 +1,7 @@
 /** The tabs of an object: its YAML, the tree of its owners, and its Events. */
 
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
-import type { Text } from '../../../tutor/app/text/words-en.ts';
+import type { Text } from '../../../tutor/app/text/text.ts';
 import { type Blocks, line, row, type TreeRow, table, tree, yaml } from '../../../words/data-blocks.ts';
 import { formatMoment } from '../../../words/format-time.ts';
 import { apart, dim, key, linked, signed, strong } from '../../../words/spans.ts';

@@ -6,7 +6,7 @@ import type { QueueItem, QueuesView } from '../../../../sim/cluster/observe/queu
 import type { TraceRow } from '../../../../sim/cluster/observe/trace.ts';
 import type { TakenTransition } from '../../../../sim/cluster/observe/transitions.ts';
 import type { WatchersView } from '../../../../sim/cluster/observe/watchers.ts';
-import type { Text } from '../../../tutor/app/text/words-en.ts';
+import type { Text } from '../../../tutor/app/text/text.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import {
   type Blocks,

@@ -1,7 +1,7 @@
 /** The tab of etcd's raft logs: the members, and then a column per member and a row per entry. */
 
 import type { RaftCell, RaftMember, RaftView } from '../../../../sim/cluster/observe/raft.ts';
-import type { Text } from '../../../tutor/app/text/words-en.ts';
+import type { Text } from '../../../tutor/app/text/text.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import { type Blocks, definitionList, pinned, table } from '../../../words/data-blocks.ts';
 import {

@@ -1,7 +1,7 @@
 /** Gives the user's own kubectl access to the cluster on screen. */
 import { folderOf } from '../../../../platform/path.ts';
+import type { Attached, ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { Tutor } from '../tutor.ts';
-import type { Attached, ClusterProvider } from '../view.ts';
 
 export function attachCommands(tutor: Tutor) {
   let open: { readonly to: ClusterProvider; readonly attached: Attached } | undefined;

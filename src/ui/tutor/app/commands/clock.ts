@@ -1,9 +1,9 @@
 /** Commands of the cluster's clock: speed, pause, single step, rewind. */
 import { formatMoment, formatTime } from '../../../words/format-time.ts';
+import { isAtPrompt } from '../../core/common-state.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { needsOnlyTime } from '../../modes/lesson/step.ts';
 import type { Tutor } from '../tutor.ts';
-import type { ClusterProvider } from '../view.ts';
-import { isAtPrompt } from '../view-model.ts';
 
 const rewindUs = 10_000_000;
 /** Speeds selected with `+` and `-`, in simulated seconds per real second. */

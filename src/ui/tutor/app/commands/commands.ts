@@ -1,5 +1,6 @@
 /** The effects that the machine emits: they read or change the cluster, the lesson, the shell or files. Each file beside this one has those of one subject. */
 
+import type { CommandId } from '../../../words/command-id.ts';
 import { examCommands } from '../../modes/exam/commands.ts';
 import { homeCommands } from '../../modes/home/commands.ts';
 import { skillCommands } from '../../modes/practice/skills/commands.ts';
@@ -24,11 +25,9 @@ import { whyCommands } from './why.ts';
  */
 export type Command = (how: string, argument: string) => void;
 
-/** Everything that the tutor can be asked to do, by a word, a key, a click or the machine. */
-export type CommandId = DecidedCommand | keyof ReturnType<typeof createCommands>;
 export type Commands = Readonly<Record<CommandId, Command>>;
 
-export function createCommands(tutor: Tutor) {
+export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedCommand, 'takeCommand'>> {
   return {
     ...attachCommands(tutor),
     ...clockCommands(tutor),

@@ -2,13 +2,14 @@
 
 import { movesShell } from '../../../../lessons/demonstration.ts';
 import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
+import type { DifferenceView, UndoneCommand } from '../../../cluster/history-view.ts';
 import { clip } from '../../../words/line.ts';
-import { changesNote, literal, solutionNote } from '../../modes/lesson/notes.ts';
+import { literal } from '../../../words/markdown.ts';
+import { changesNote, solutionNote } from '../../modes/lesson/notes.ts';
 import { commandOnOffer } from '../../modes/lesson/step.ts';
 import { firstLineOf } from '../../prompt/shell/long-commands.ts';
-import type { Text } from '../text/words-en.ts';
+import type { Text } from '../text/text.ts';
 import type { Tutor } from '../tutor.ts';
-import type { DifferenceView, UndoneCommand } from '../view.ts';
 
 /** Enough of a command to recognise it. */
 const longestQuote = 60;

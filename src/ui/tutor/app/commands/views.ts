@@ -2,12 +2,12 @@
 
 import { partsInOrder } from '../../../cluster/cluster-map.ts';
 import { memoryLink } from '../../../pictures/xray/machine.ts';
+import { isAtPrompt } from '../../core/common-state.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { lastChange } from '../../live-cluster/trace-scroll.ts';
 import { findTerms } from '../../prompt/glossary-search.ts';
 import { filterTarget } from '../filtered-model.ts';
 import type { Tutor } from '../tutor.ts';
-import type { ClusterProvider } from '../view.ts';
-import { isAtPrompt } from '../view-model.ts';
 
 export function viewCommands(tutor: Tutor) {
   return {

@@ -1,8 +1,8 @@
 /** Commands of the `why` overlay, which explains a problem, and the jump to the moment it began. */
 
 import { nextTurn } from '../../../../platform/next-turn.ts';
+import type { WhyAnswer } from '../../../cluster/why-view.ts';
 import type { Tutor } from '../tutor.ts';
-import type { WhyAnswer } from '../view.ts';
 
 export function whyCommands(tutor: Tutor) {
   let newest: WhyAnswer | undefined;

@@ -2,7 +2,7 @@
  * The commands that the machine decides from its own state. Each decision is a pure function. All other commands need the cluster, the shell or a
  * file, so the machine emits them as they are.
  */
-import type { CommandId } from '../commands/commands.ts';
+import type { CommandId } from '../../../words/command-id.ts';
 import { ask, type LessonCommand, lessonDecisions, textPageDecisions } from './lesson.ts';
 import { type Decision, effect, type Outcome, type Situation } from './outcome.ts';
 import { type ViewCommand, viewDecisions } from './views.ts';

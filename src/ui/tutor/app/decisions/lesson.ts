@@ -1,9 +1,9 @@
 /** What the words of a lesson do at the current step: turn pages, answer, get help. */
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
+import type { CommandId } from '../../../words/command-id.ts';
 import { shownAs } from '../../core/tutor-words.ts';
 import { dueCommand, hasOpenTask, isLastPage, isUnanswered, needsOnlyTime } from '../../modes/lesson/step.ts';
-import type { CommandId } from '../commands/commands.ts';
-import type { LessonView } from '../view.ts';
+import type { LessonView } from '../../modes/lesson/step-view.ts';
 import { type Decision, effect, type Outcome, type Situation, say } from './outcome.ts';
 
 const turnPage = (page: number): Outcome => ({ type: 'page.turned', page });

@@ -1,11 +1,11 @@
 /** The input of the statechart's decision about a command, and the possible outcomes. */
 
-import { literal } from '../../modes/lesson/notes.ts';
-import type { CommandId } from '../commands/commands.ts';
+import type { CommandId } from '../../../words/command-id.ts';
+import { literal } from '../../../words/markdown.ts';
+import { isAtPrompt, type OnScreen } from '../../core/common-state.ts';
 import type { EffectEvent, TutorEvent } from '../machine.ts';
 import type { TutorState } from '../state.ts';
-import type { Text } from '../text/words-en.ts';
-import { isAtPrompt, type OnScreen } from '../view-model.ts';
+import type { Text } from '../text/text.ts';
 
 export interface Situation extends OnScreen {
   readonly state: TutorState;

@@ -5,6 +5,7 @@ import { savedNameOf } from '../../../../lessons/saved-name.ts';
 import { attemptsIn, isMiss, keyOf } from '../../../../lessons/skills/attempt.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { neutraliseLine } from '../../../words/line.ts';
+import type { LessonSummary } from '../../modes/course/lesson-summary.ts';
 import { titleWithStage } from '../../modes/home/lists/lesson-label.ts';
 import { unfinishedIncidents } from '../../modes/incident/incident-choice.ts';
 import { overviewOf, type SkillsOverview } from '../../modes/practice/overview.ts';
@@ -12,7 +13,6 @@ import { lessonToContinue, projectUnderWay } from '../../modes/project/route.ts'
 import type { UnfinishedExam } from '../../saving/exam/sitting-file.ts';
 import { type Progress, passedIn } from '../../saving/progress-file.ts';
 import { textFor } from '../text/text.ts';
-import type { LessonSummary } from '../view.ts';
 import { farewellWords } from './words.ts';
 
 /** One run of the tutor, as it is at its end. */

@@ -1,15 +1,15 @@
 /** Carries out keys and actions. A medium decodes its bytes or DOM events into them, and supplies its measures through `ViewPort`. */
 
-import type { Action } from '../../../words/action.ts';
+import type { CommandId } from '../../../words/command-id.ts';
+import { isAtPrompt } from '../../core/common-state.ts';
 import { changePager, pressInPager } from '../../prompt/commands/pager.ts';
 import { pasteInPager } from '../../prompt/pager/keys.ts';
 import { scrollColumns, scrollRows, searchFor } from '../../prompt/pager/pager.ts';
 import { lineLimit } from '../../prompt/shell/shell-pane.ts';
 import { moveCursor, pasteInDocument, pressInDocument, type TextDocument } from '../../prompt/text-editor/document.ts';
-import type { CommandId } from '../commands/commands.ts';
 import { filterTarget } from '../filtered-model.ts';
 import type { Tutor } from '../tutor.ts';
-import { isAtPrompt } from '../view-model.ts';
+import type { Action } from './action.ts';
 import { compose } from './compose.ts';
 import { cancelInputLine, clearFilter, replaceInputLine, togglePalette, typeInInputLine } from './input-line.ts';
 import { hasViewBeside, isTyping, keyContextOf, screenContextOf } from './key-context.ts';

@@ -1,5 +1,8 @@
 /** Says which place of the keymap applies, and whether typed text goes to the shell. */
-import { isAtPrompt, isClusterOverlay, type ViewModel } from '../view-model.ts';
+
+import { isAtPrompt } from '../../core/common-state.ts';
+import { isClusterOverlay } from '../../core/screens.ts';
+import type { ViewModel } from '../view-model.ts';
 import type { KeyContext } from './keymap.ts';
 
 /** @returns the place of the view on top, whether or not an input line is open */

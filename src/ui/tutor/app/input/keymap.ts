@@ -4,8 +4,8 @@
  * The X-ray and a replay stand beside the prompt, so they have no letters, and get their keys only while the line is empty.
  * Alt is never the only way, because a Mac's terminal types characters with it.
  */
-import type { CommandId } from '../commands/commands.ts';
-import type { Text } from '../text/words-en.ts';
+import type { CommandId } from '../../../words/command-id.ts';
+import type { Text } from '../text/text.ts';
 
 export type KeyContext = keyof Text['places'];
 type Label = keyof Text['keys'];

@@ -1,15 +1,15 @@
 /** The search for anything: the tutor's words and keys, lessons, the glossary's terms, and parts and objects of the cluster. */
 import { partsInOrder } from '../../../cluster/cluster-map.ts';
 import { stateIn } from '../../../cluster/translate-state.ts';
-import type { Action } from '../../../words/action.ts';
 import { neutralise } from '../../../words/line.ts';
 import { rank } from '../../../words/matching.ts';
+import { isAtPrompt } from '../../core/common-state.ts';
 import { wordsOf } from '../../core/tutor-words.ts';
 import type { InputLine } from '../../prompt/find.ts';
 import { findTerms } from '../../prompt/glossary-search.ts';
 import { textFor } from '../text/text.ts';
 import type { ViewModel } from '../view-model.ts';
-import { isAtPrompt } from '../view-model.ts';
+import type { Action } from './action.ts';
 import { screenContextOf } from './key-context.ts';
 import { keymap } from './keymap.ts';
 

@@ -1,9 +1,9 @@
 /** Actions of the pane, which shows a view of the cluster beside the shell, and of the dialogs above it. */
 
 import { paneText } from '../../../pictures/xray/pane-words.ts';
-import type { PaneTab } from '../../../words/action.ts';
 import { textFor } from '../text/text.ts';
 import type { Tutor } from '../tutor.ts';
+import type { PaneTab } from './action.ts';
 import { cancelInputLine, clearFilter } from './input-line.ts';
 
 export function selectPaneTab(tutor: Tutor, tab: PaneTab): void {

@@ -1,6 +1,6 @@
 /** The words for a paste that is too long. */
 import { lineLimit } from '../../prompt/shell/shell-pane.ts';
-import type { Text } from '../text/words-en.ts';
+import type { Text } from '../text/text.ts';
 
 /** @param size  of the paste, in characters */
 export function pasteTooLong(size: number, { shell }: Text): string {

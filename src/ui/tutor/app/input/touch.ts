@@ -2,9 +2,9 @@
 
 import { buttonsOf } from '../../../pictures/controls/control.ts';
 import { controlWords } from '../../../pictures/controls/words.ts';
+import { isAtPrompt } from '../../core/common-state.ts';
 import { interruptTalk } from '../../modes/talk/commands.ts';
 import type { Tutor } from '../tutor.ts';
-import { isAtPrompt } from '../view-model.ts';
 import { offeredControls } from './offered-controls.ts';
 
 /** The command is chosen when the shell is free, so it fits the cluster that the earlier commands have left. */

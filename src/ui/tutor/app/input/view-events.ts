@@ -1,56 +1,27 @@
 /** The events that change a setting, a selection or a scroll position, and the fields of the context that each of them changes. */
 
 import { castDraft, type Draft } from 'immer';
-import type { Language } from '../../../../sim/lib/language.ts';
+import type { WhyLineView } from '../../../cluster/why-view.ts';
 import type { TabId } from '../../../pictures/xray/inspection.ts';
+import { beginning, type TabPosition } from '../../../pictures/xray/position.ts';
+import type { CommonViewEvents, EventOf } from '../../core/common-events.ts';
 import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
-import type { Arrangement } from '../../modes/course/arrangements.ts';
-import type { Band } from '../../modes/lesson/step.ts';
-import { createInputLine, type FilterTarget, type InputLine } from '../../prompt/find.ts';
-import type { TextDocument } from '../../prompt/text-editor/document.ts';
-import type { MenuKind } from '../state.ts';
-import { beginning, type TabPosition, type TutorState, type Window, wholeTimeline } from '../state.ts';
-import type { WhyLineView } from '../view.ts';
-
-/** An overlay, with what it shows first. */
-export type OverlayOpening =
-  | { overlay: 'editor' | 'map' | 'pager' | 'timeline' }
-  | { overlay: 'menu'; kind: MenuKind }
-  | { overlay: 'trace'; top: TraceTop | undefined }
-  | { overlay: 'why'; name: string }
-  | { overlay: 'xray'; partId: string };
+import type { ListEvents } from '../../modes/course/list-state.ts';
+import type { MenuEvents } from '../../modes/sandbox/menu-state.ts';
+import { createInputLine } from '../../prompt/find.ts';
+import type { PromptEvents } from '../../prompt/prompt-state.ts';
+import { type TutorState, wholeTimeline } from '../state.ts';
 
 /** The data of each event; `unknown` stands for none. */
-interface EventData {
-  'terminal.resized': { width: number; height: number };
-  'language.chosen': { language: Language };
-  'printSize.chosen': { isLarge: boolean };
-  'zoom.changed': { isZoomed: boolean };
-  'band.changed': { band: Band };
-  'mouse.switched': { hasMouse: boolean };
-
-  /** The cluster or the shell has changed, so views read them again. */
-  'frame.requested': unknown;
-  'message.shown': { message: string };
-  'message.dismissed': unknown;
-  'confirmation.asked': { command: string };
-  'confirmation.dropped': unknown;
-
-  'overlay.opened': OverlayOpening;
-  /** `query` filters the window. */
-  'window.opened': { window: Window; query?: string };
+interface EventData extends CommonViewEvents, ListEvents, MenuEvents, PromptEvents {
   'help.expanded': unknown;
-  'list.arranged': { arrangement: Arrangement; unfolded: readonly number[]; row: number };
-  'row.selected': { list: 'lessons' | 'menu' | 'palette' | 'skills' | 'why'; row: number };
   'window.scrolled': { top: number };
   /** Undefined follows the newest rows. */
   'trace.scrolled': { top: TraceTop | undefined };
-  'menu.navigated': { path: readonly string[] };
   'timeline.zoomed': { spanUs: number };
   'comparison.toggled': unknown;
   'why.continued': { line: WhyLineView };
   'why.ended': unknown;
-  'document.changed': { document: TextDocument };
 
   'part.selected': { id: string };
   'tab.chosen': { tab: TabId; id?: string };
@@ -59,20 +30,10 @@ interface EventData {
   'link.followed': { id: string };
   /** The X-ray has gone back to the subject whose link was followed last. */
   'link.left': unknown;
-
-  'inputLine.opened': { kind: InputLine['kind']; proposal?: string };
-  'inputLine.edited': { line: InputLine };
-  'inputLine.closed': unknown;
-  'search.began': { startRow: number };
-  'filter.changed': { target: FilterTarget; query: string };
-  /** The user has typed in a filter, so the view goes to the first match. */
-  'filter.typed': { target: FilterTarget; query: string };
 }
 
 type EventType = keyof EventData;
-export type ViewEvent<Type extends EventType = EventType> = {
-  [Each in Type]: { readonly type: Each } & EventData[Each];
-}[Type];
+export type ViewEvent<Type extends EventType = EventType> = EventOf<EventData, Type>;
 
 const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event: ViewEvent<Type>) => void } = {
   'terminal.resized'(draft, { width, height }) {

@@ -1,33 +1,77 @@
-import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
-import { en, type Text } from './words-en.ts';
-import { es } from './words-es.ts';
+/** The words of all features in one language, for the views that put features together and for the media. A feature reads its own words instead. */
 
-const dictionaries: Bilingual<Text> = { en, es };
+import { whyWords } from '../../../../shell/why/print/words.ts';
+import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
+import { clockWords } from '../../../cluster/clock-words.ts';
+import { machineWords } from '../../../cluster/machine-words.ts';
+import { spokenWords } from '../../../cluster/spoken-words.ts';
+import { stateWords } from '../../../cluster/state-words.ts';
+import { timelineWords } from '../../../cluster/timeline-words.ts';
+import { traceWords } from '../../../cluster/trace-words.ts';
+import { xrayWords } from '../../../pictures/xray/words.ts';
+import { aboutWords } from '../../core/about-words.ts';
+import { trackWords } from '../../modes/course/track-words.ts';
+import { courseWords } from '../../modes/course/words.ts';
+import { examWords } from '../../modes/exam/words.ts';
+import { homeWords } from '../../modes/home/lists/words.ts';
+import { websiteWords } from '../../modes/home/website/words.ts';
+import { onCallWords } from '../../modes/incident/words.ts';
+import { learningWords } from '../../modes/lesson/learning-words.ts';
+import { reviewWords } from '../../modes/lesson/review-words.ts';
+import { lessonWords } from '../../modes/lesson/words.ts';
+import { skillsWords } from '../../modes/practice/skills/words.ts';
+import { practiceWords } from '../../modes/practice/words.ts';
+import { projectWords } from '../../modes/project/words.ts';
+import { sandboxWords } from '../../modes/sandbox/words.ts';
+import { talkWords } from '../../modes/talk/words.ts';
+import { glossaryWords } from '../../prompt/glossary-words.ts';
+import { shellWords } from '../../prompt/shell/words.ts';
+import { outsideEditorWords } from '../../prompt/text-editor/outside-words.ts';
+import { promptWords } from '../../prompt/words.ts';
+import { saveWords } from '../../saving/save-words.ts';
+import { helpWords } from './help-words.ts';
+import { appWords } from './words.ts';
+
+function collect(language: Language) {
+  return {
+    language,
+    ...appWords[language],
+    ...helpWords[language],
+    clock: clockWords[language],
+    cluster: stateWords[language],
+    course: courseWords[language],
+    demo: websiteWords[language],
+    exam: examWords[language],
+    glossary: glossaryWords[language],
+    home: homeWords[language],
+    incident: onCallWords[language],
+    learning: learningWords[language],
+    lesson: lessonWords[language],
+    map: machineWords[language],
+    outsideEditor: outsideEditorWords[language],
+    practice: practiceWords[language],
+    present: talkWords[language],
+    project: projectWords[language],
+    prompt: promptWords[language],
+    review: reviewWords[language],
+    sandbox: sandboxWords[language],
+    save: saveWords[language],
+    shell: shellWords[language],
+    skills: skillsWords[language],
+    time: timelineWords[language],
+    trace: traceWords[language],
+    tracks: trackWords[language],
+    why: whyWords[language],
+    words: spokenWords[language],
+    wordsAbout: aboutWords[language],
+    xray: xrayWords[language],
+  };
+}
+
+export type Text = ReturnType<typeof collect>;
+
+const texts: Bilingual<Text> = { en: collect('en'), es: collect('es') };
 
 export function textFor(language: Language): Text {
-  return dictionaries[language];
-}
-
-/**
- * Chooses the language: the flag, else K8SD_LANG, else the one last `chosen` in the tutor, else the first supported one in LANGUAGE and the
- * locale, else English. LANGUAGE is ignored in the locale C, as in GNU gettext.
- * @returns undefined if the flag or K8SD_LANG names an unsupported language
- */
-export function decideLanguage(
-  flag: string | undefined,
-  environment: Readonly<Record<string, string | undefined>>,
-  chosen?: Language,
-): Language | undefined {
-  const asked = flag ?? environment['K8SD_LANG'];
-  if (asked !== undefined && asked !== '') return asked === 'en' || asked === 'es' ? asked : undefined;
-  if (chosen) return chosen;
-  const locale = environment['LC_ALL'] || environment['LC_MESSAGES'] || environment['LANG'] || '';
-  const isPlain = /^(C|POSIX)?(\.|$)/.test(locale);
-  const wanted = [...(isPlain ? [] : (environment['LANGUAGE'] ?? '').split(':')), locale];
-  const known = wanted.map((name) => /^(en|es)([_.@]|$)/i.exec(name)?.[1]?.toLowerCase()).find(Boolean);
-  return known === 'es' ? 'es' : 'en';
-}
-
-export function languageOf(text: Text): Language {
-  return text === textFor('es') ? 'es' : 'en';
+  return texts[language];
 }

@@ -1,12 +1,13 @@
 /** The header of a lesson, the sandbox and an exam's task, as a list of items. The terminal, the page and the screen reader paint an item by its role. */
 
+import type { ClockView } from '../../../cluster/cluster-clock.ts';
 import { formatCountdown, formatTime } from '../../../words/format-time.ts';
 import { type Cell, dim, key, textOfCell, toned } from '../../../words/spans.ts';
 import { type ExamView, stateOfTask } from '../../modes/exam/exam-view.ts';
 import type { TaskChip } from '../../modes/exam/page-blocks.ts';
+import type { LessonView } from '../../modes/lesson/step-view.ts';
 import { positionOf } from '../../modes/lesson/to-do.ts';
-import type { Text } from '../text/words-en.ts';
-import type { ClockView, LessonView } from '../view.ts';
+import type { Text } from '../text/text.ts';
 import type { ViewModel } from '../view-model.ts';
 
 export interface Header {

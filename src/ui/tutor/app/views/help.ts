@@ -7,7 +7,7 @@ import { goalSigns } from '../../modes/lesson/step-markdown.ts';
 import { standingSigns } from '../../modes/practice/skills/lesson-card.ts';
 import { hasViewBeside, screenContextOf } from '../input/key-context.ts';
 import type { Binding, KeyContext } from '../input/keymap.ts';
-import type { Text } from '../text/words-en.ts';
+import type { Text } from '../text/text.ts';
 import { isBeginnerLesson, type ViewModel } from '../view-model.ts';
 
 export type Section = readonly [title: string, entries: readonly Entry[]];

@@ -13,11 +13,11 @@ import {
 } from '../../../../lessons/course.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { capitalized } from '../../../words/capitalized.ts';
+import type { Text } from '../../app/text/text.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { Text } from '../../app/text/words-en.ts';
-import type { LessonSummary } from '../../app/view.ts';
 import type { Following, TextPageView } from '../practice/practice-view.ts';
 import { isOpen, minutesLeftIn } from './lesson-order.ts';
+import type { LessonSummary } from './lesson-summary.ts';
 import { missedOpener } from './next-lesson.ts';
 import { routeOf } from './route-progress.ts';
 

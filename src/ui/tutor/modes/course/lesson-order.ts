@@ -1,9 +1,9 @@
 /** The order of the lessons on each path. */
 
 import { type Certificate, domainOf } from '../../../../lessons/exam/certificates.ts';
-import type { Text } from '../../app/text/words-en.ts';
-import type { LessonSummary } from '../../app/view.ts';
+import type { Text } from '../../app/text/text.ts';
 import type { Path } from './arrangements.ts';
+import type { LessonSummary } from './lesson-summary.ts';
 
 export function arrange(lessons: readonly LessonSummary[], path: Path, text: Text): readonly LessonSummary[] {
   switch (path) {

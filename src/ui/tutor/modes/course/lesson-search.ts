@@ -1,7 +1,7 @@
 /** The search for lessons: `/` in the terminal and on the page, and the error of `learn` for a word that is no id. */
 import { placeInCourse } from '../../../../lessons/course.ts';
 import { holds, holdsPhrase } from '../../../words/matching.ts';
-import type { LessonSummary } from '../../app/view.ts';
+import type { LessonSummary } from './lesson-summary.ts';
 
 /** A lesson that scores less than this share of the best one is left out. */
 const minShare = 0.25;

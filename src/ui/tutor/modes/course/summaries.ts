@@ -5,11 +5,11 @@ import type { LessonHead } from '../../../../lessons/lesson.ts';
 import { savedNameOf } from '../../../../lessons/saved-name.ts';
 import type { Relevance } from '../../../../lessons/search/search-index.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { LessonSummary, Standing } from '../../app/view.ts';
 import { adviceIn, visitedIn } from '../../saving/advice.ts';
 import { type Progress, passedIn } from '../../saving/progress-file.ts';
 import { countStages, summarizeStages } from '../project/route.ts';
 import { isOpen } from './lesson-order.ts';
+import type { LessonSummary, Standing } from './lesson-summary.ts';
 import { latestLesson, nextLesson } from './next-lesson.ts';
 
 export function listLessons(

@@ -1,7 +1,9 @@
 /** The words of the course's headings, and of the page that ends a chapter. */
-import type { Chapter } from '../../../../lessons/course.ts';
 
-export const courseEnglish = {
+import type { Chapter } from '../../../../lessons/course.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
+const english = {
   idea: ({ idea }: Chapter) => idea.en,
   moreCases: 'More cases (optional)',
   toBuild: (what: string) => `Build: ${what}`,
@@ -21,7 +23,9 @@ export const courseEnglish = {
   optional: (count: number) => `more cases (${count}, optional)`,
 };
 
-export const courseSpanish: typeof courseEnglish = {
+export type CourseWords = typeof english;
+
+const spanish: CourseWords = {
   idea: ({ idea }) => idea.es,
   moreCases: 'Más casos (opcionales)',
   toBuild: (what) => `Construye: ${what}`,
@@ -41,3 +45,5 @@ export const courseSpanish: typeof courseEnglish = {
   build: (what, minutes) => `construir: ${what} (${minutes})`,
   optional: (count) => `más casos (${count}, opcionales)`,
 };
+
+export const courseWords: Bilingual<CourseWords> = { en: english, es: spanish };

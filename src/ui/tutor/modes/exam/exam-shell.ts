@@ -1,6 +1,7 @@
 /** Adds the command `exam` to the shell of a task. */
+
+import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { Tutor } from '../../app/tutor.ts';
-import type { TutorShell } from '../../app/view.ts';
 import type { ExamView } from './exam-view.ts';
 import { endCommandOf, endWarning, examWordOf, taskListLines } from './typed-commands.ts';
 

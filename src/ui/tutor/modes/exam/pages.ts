@@ -5,16 +5,16 @@ import { EXAMS, type ExamPlan, minutesOf } from '../../../../lessons/exam/plan.t
 import type { ExamResult, GradedTask, Score } from '../../../../lessons/exam/result.ts';
 import { dayOf } from '../../../../lessons/skills/memory.ts';
 import { capitalized } from '../../../words/capitalized.ts';
+import type { CommandId } from '../../../words/command-id.ts';
 import { formatCountdown } from '../../../words/format-time.ts';
 import { neutraliseLine } from '../../../words/line.ts';
+import { literal } from '../../../words/markdown.ts';
 import { lessonOffer, type Offer } from '../../../words/offer.ts';
-import type { CommandId } from '../../app/commands/commands.ts';
-import type { Text } from '../../app/text/words-en.ts';
-import type { LessonSummary } from '../../app/view.ts';
+import type { Text } from '../../app/text/text.ts';
 import type { ViewModel } from '../../app/view-model.ts';
 import type { ExamScore } from '../../saving/exam/scores.ts';
 import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
-import { literal } from '../lesson/notes.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
 import { practiceOf } from '../practice/ids.ts';
 import type {
   Advice,

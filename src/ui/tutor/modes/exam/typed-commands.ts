@@ -3,11 +3,11 @@
 import type { ReviewRequest } from '../../../../lessons/exam/review.ts';
 import { fail, type ShellCommand } from '../../../../shell/laptop/command.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { Text } from '../../app/text/words-en.ts';
+import { literal } from '../../../words/markdown.ts';
+import type { Text } from '../../app/text/text.ts';
 import { readWord } from '../../core/tutor-words.ts';
 import type { ExamNotice } from '../../saving/exam/exam-store.ts';
 import type { SavedSitting } from '../../saving/exam/sitting-file.ts';
-import { literal } from '../lesson/notes.ts';
 import { type ExamTaskView, stateOfTask } from './exam-view.ts';
 
 /**

@@ -1,6 +1,8 @@
 /** The tutor's words around incidents. Those of an incident itself are in `src/lessons/incidents`. */
 
-export const incidentEnglish = {
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
+const english = {
   level: (level: number) => `Incident with ${['one cause', 'two causes', 'three causes'][level - 1]}`,
   about: (level: number): string =>
     level === 1
@@ -31,7 +33,9 @@ export const incidentEnglish = {
   },
 };
 
-export const incidentSpanish: typeof incidentEnglish = {
+export type OnCallWords = typeof english;
+
+const spanish: OnCallWords = {
   level: (level) => `Incidente con ${['una causa', 'dos causas', 'tres causas'][level - 1]}`,
   about: (level) =>
     level === 1
@@ -61,3 +65,5 @@ export const incidentSpanish: typeof incidentEnglish = {
     you: (name) => `En esta sala eres ${name}`,
   },
 };
+
+export const onCallWords: Bilingual<OnCallWords> = { en: english, es: spanish };

@@ -2,8 +2,8 @@
 
 import type { Language } from '../../../../sim/lib/language.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { LessonRun } from '../../app/view.ts';
 import { nameOf } from '../../core/tutor-words.ts';
+import type { LessonRun } from './lesson-run.ts';
 import { aboutWarnings } from './own-demo.ts';
 
 /** @returns '' if there is nothing to say */

@@ -3,7 +3,7 @@
 import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
 import { differenceOf } from '../../../../lessons/premises/premise-watch.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../app/text/text.ts';
+import { learningWords } from './learning-words.ts';
 
 /** @returns Markdown; undefined if nothing differs */
 export function describeDifference(run: LessonPlay, language: Language): string | undefined {
@@ -11,7 +11,7 @@ export function describeDifference(run: LessonPlay, language: Language): string 
   if (!difference) return undefined;
   const { steps, texts } = run.lesson;
   const { goals, premises } = texts[language];
-  const words = textFor(language).learning.difference;
+  const words = learningWords[language].difference;
   if (difference.kind === 'ahead') return words.ahead(goals[steps[run.state.stepIndex]?.goals[0] ?? ''] ?? '');
   // The lesson may have lost this premise since the run was saved.
   const assumed = premises?.[difference.name] ?? goals[difference.name];

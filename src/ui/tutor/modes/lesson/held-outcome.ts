@@ -1,5 +1,5 @@
 /** Keeps the outcome of a command out of the lesson's view until the step's replay has shown it. */
-import type { LessonView } from '../../app/view.ts';
+import type { LessonView } from './step-view.ts';
 
 /** @returns the view, with the goals, verdicts and remarks that it had before the command */
 export function withOutcomeOf(before: LessonView, view: LessonView): LessonView {

@@ -7,12 +7,12 @@ import type { Gateway } from '../../../../shell/laptop/gateway.ts';
 import type { Shell } from '../../../../shell/laptop/shell.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import type { TaskView } from '../../../cluster/task-view.ts';
+import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { Focus } from '../../../pictures/scene/focus.ts';
-import type { TutorShell } from '../../app/view.ts';
 import { type Attach, WorldProvider } from '../../live-cluster/provider.ts';
 import type { ProgressStore } from '../../saving/progress-store.ts';
 import type { OpenedLesson } from '../../saving/saved-lesson.ts';
-import type { TaskView } from './task-view.ts';
 import { guardWhy, type WhyGuard } from './why-guard.ts';
 
 interface ClusterOptions {

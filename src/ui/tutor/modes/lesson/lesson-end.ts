@@ -5,7 +5,7 @@ import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../../lessons/skills/learner.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { LessonSummary } from '../../app/view.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';
 import { lessonEndWords } from './lesson-end-words.ts';
 

@@ -9,10 +9,10 @@ import { splitDebrief } from '../../../../lessons/texts/debrief.ts';
 import { isHypothesis, verdictOn } from '../../../../lessons/verdicts.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Focus } from '../../../pictures/scene/focus.ts';
-import { textFor } from '../../app/text/text.ts';
-import type { LessonView, StepView } from '../../app/view.ts';
 import { explanationOf, textBefore } from '../talk/text-before.ts';
+import { learningWords } from './learning-words.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';
+import type { LessonView, StepView } from './step-view.ts';
 
 /**
  * @param showsMore  the learner has asked for the whole debrief
@@ -35,7 +35,7 @@ export function framed(
   const [shown = [], more = []] = (
     appendix === undefined ? [[...essential, ending], parts] : [essential, [appendix, ending]]
   ).map((all) => all.filter((part) => part !== ''));
-  const remarks = isDebrief ? step.remarks.map((remark) => `**${textFor(language).learning.remark}:** ${remark}`) : [];
+  const remarks = isDebrief ? step.remarks.map((remark) => `**${learningWords[language].remark}:** ${remark}`) : [];
   const openStep = lesson.steps.findIndex(({ goals }) => goals.some((goal) => !state.solved.includes(goal)));
   return {
     ...step,

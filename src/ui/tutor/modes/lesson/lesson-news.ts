@@ -1,6 +1,5 @@
 /** Compares two views of a lesson: which events lie between them, and where the learner reads on. */
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
-import type { LessonView } from '../../app/view.ts';
 import {
   type AtStep,
   hasOpenTask,
@@ -10,6 +9,7 @@ import {
   needsOnlyTime,
   type Reading,
 } from './step.ts';
+import type { LessonView } from './step-view.ts';
 
 type GoalNews = 'goals.expected' | 'goals.met' | 'goals.reopened' | 'lesson.finished';
 

@@ -3,9 +3,9 @@
 import type { Lesson, WrittenLesson } from '../../../../lessons/lesson.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { formatSchemaError } from '../../../../sim/lib/schema/yaml-position.ts';
-import { textFor } from '../../app/text/text.ts';
-import type { LessonView } from '../../app/view.ts';
-import { literal } from './notes.ts';
+import { literal } from '../../../words/markdown.ts';
+import { learningWords } from './learning-words.ts';
+import type { LessonView } from './step-view.ts';
 
 /** Calls `onRead` after each change with the new lesson, or with its errors. */
 export type Watch = (lesson: Lesson, onRead: (read: WrittenLesson | string) => void) => void;
@@ -49,7 +49,7 @@ export class LessonReload {
 
   withRemark(view: LessonView, language: Language): LessonView {
     const isOld = JSON.stringify(this.lesson.world) !== this.#openWorld;
-    const remark = this.#errors || (isOld ? textFor(language).learning.otherWorld : '');
+    const remark = this.#errors || (isOld ? learningWords[language].otherWorld : '');
     return remark === '' ? view : { ...view, text: `> ${remark}\n\n${view.text}` };
   }
 }

@@ -4,7 +4,7 @@ import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
 import type { Prepared } from '../../../../lessons/start/prepare.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { Gateway } from '../../../../shell/laptop/gateway.ts';
-import type { TutorShell } from '../../app/view.ts';
+import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { Attach } from '../../live-cluster/provider.ts';
 import type { ProgressStore } from '../../saving/progress-store.ts';
 import type { OpenedLesson } from '../../saving/saved-lesson.ts';

@@ -25,14 +25,15 @@ import {
   verdictsAt,
 } from '../../../../lessons/verdicts.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import type { TaskView } from '../../../cluster/task-view.ts';
 import { clip } from '../../../words/line.ts';
-import { textFor } from '../../app/text/text.ts';
-import type { StepView } from '../../app/view.ts';
+import { literal, quoted } from '../../../words/markdown.ts';
 import { hostAfter } from '../../prompt/coach/place.ts';
 import { describeDifference } from './difference.ts';
-import { literal, quoted } from './notes.ts';
+import { learningWords } from './learning-words.ts';
 import { splitQuestion } from './sentences.ts';
-import type { GoalView, QuestionView, TaskView, VerdictView } from './task-view.ts';
+import type { StepView } from './step-view.ts';
+import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
 
 /** Enough of a command to recognise it. */
 const longestCommand = 70;
@@ -97,7 +98,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     shortCut: needsHelp || goals.length > 0 ? (state.shortCut?.[language] ?? '') : '',
     difference: describeDifference(run, language),
     remarks: [
-      ...(state.isMirrorDeleted && !asksForCause ? [textFor(language).learning.mirrorDeleted] : []),
+      ...(state.isMirrorDeleted && !asksForCause ? [learningWords[language].mirrorDeleted] : []),
       ...state.remarks.flatMap((key) => text.hints[key] ?? []),
       ...state.weak.flatMap((key) => text.weak?.[key] ?? []),
       ...(state.shortCutRemarks ?? []).map((remark) => literal(remark[language])),
@@ -150,7 +151,7 @@ function describeSkipped(objects: readonly string[], commands: readonly string[]
   if (objects.length === 0) return '';
   const names = objects.map((object) => `\`${object}\``).join(', ');
   const block = `\`\`\`sh\n${commands.map((command) => `$ ${command}`).join('\n')}\n\`\`\``;
-  return `${textFor(language).learning.skipped(names, block)}\n\n`;
+  return `${learningWords[language].skipped(names, block)}\n\n`;
 }
 
 /** The map must not reveal the cause while the learner can still choose another suspect, or until the learner has repaired what was given as a symptom alone. */
@@ -222,7 +223,7 @@ function optionOf({ lesson }: LessonPlay, stepId: string, option: string, langua
 function ownCauseHint(run: LessonPlay, language: Language): string[] {
   const cause = run.ownCause();
   if (!cause) return [];
-  const { ownCause, undo } = textFor(language).learning.setback;
+  const { ownCause, undo } = learningWords[language].setback;
   const effect = cause.effect[language].replace(/^(The|An?|El|La|Los|Las|Una?|No) /, (article) =>
     article.toLowerCase(),
   );

@@ -6,7 +6,6 @@
  */
 import { castDraft, produce } from 'immer';
 import { assertEvent, assign, enqueueActions, type SnapshotFrom, sendParent, setup } from 'xstate';
-import type { LessonView } from '../../app/view.ts';
 import { requestEffect } from '../../core/effect-request.ts';
 import { type LessonNews, newsBetween, readingAfter } from './lesson-news.ts';
 import {
@@ -20,6 +19,7 @@ import {
   needsOnlyTime,
   type StepState,
 } from './step.ts';
+import type { LessonView } from './step-view.ts';
 
 /** The events that the tutor passes on to the lesson. */
 export type LessonEvent =

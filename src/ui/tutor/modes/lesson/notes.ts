@@ -1,9 +1,10 @@
 /** What the tutor says between the lines of the shell: hints, replies to answers, remarks. Every view prints the same notes. */
+
 import type { Cure } from '../../../../lessons/cure.ts';
-import { neutralise } from '../../../words/line.ts';
-import type { Text } from '../../app/text/words-en.ts';
-import type { LessonView } from '../../app/view.ts';
+import { literal, quoted } from '../../../words/markdown.ts';
+import type { Text } from '../../app/text/text.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
+import type { LessonView } from './step-view.ts';
 import type { QuestionView, VerdictView } from './task-view.ts';
 
 /** @returns all that there is to say about the lesson now, oldest first; a note's key tells whether it was said already */
@@ -53,11 +54,6 @@ export function cureNote({ command, output }: Cure, { lesson }: Text): Note {
   };
 }
 
-/** @returns Markdown that shows exactly this text */
-export function literal(text: string): string {
-  return neutralise(text).replace(/[\\`*_[\]<>&~#|]|^[-+]|(?<=^\d+)[.)]/g, '\\$&');
-}
-
 function commandBlock(commands: readonly string[]): string {
   return `\`\`\`\`sh\n${commands.map((command) => `$ ${command}`).join('\n')}\n\`\`\`\``;
 }
@@ -89,8 +85,4 @@ function replyNotes({ answer, chosen, options, reply, seen }: QuestionView, step
   if (seen === undefined) return [];
   const markdown = seen === '' ? learning.noWitness : `${reply ? `${reply} ` : ''}${learning.doubt} ${quoted(seen)}`;
   return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', markdown }];
-}
-
-export function quoted(line: string): string {
-  return `\`${neutralise(line).replaceAll('`', "'")}\``;
 }

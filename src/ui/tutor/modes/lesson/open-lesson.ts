@@ -21,7 +21,6 @@ import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { Leader } from '../../../cluster/leader.ts';
 import { componentOf } from '../../../pictures/scene/component-of.ts';
 import type { Focus } from '../../../pictures/scene/focus.ts';
-import type { Autoplay, LessonRun, LessonSummary, LessonView } from '../../app/view.ts';
 import { POLICIES, type Policy } from '../../core/policy.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import { commandsOfLesson } from '../../prompt/shell/composing.ts';
@@ -29,6 +28,7 @@ import { ClusterSaver, hashOfWorld } from '../../saving/cluster-saver.ts';
 import { ProgressRecorder, progressOf } from '../../saving/progress-recorder.ts';
 import { type LessonFile, type OpenedLesson, openSavedLesson, shareLessonFile } from '../../saving/saved-lesson.ts';
 import type { KeptAside } from '../../saving/unopened-session.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
 import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
 import type { OpenProject } from '../project/open-project.ts';
 import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
@@ -38,12 +38,14 @@ import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
 import { LessonReload } from './lesson-reload.ts';
+import type { Autoplay, LessonRun } from './lesson-run.ts';
 import type { LessonServices } from './lesson-services.ts';
 import { progressOfCheck, taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
 import { playedUpTo } from './linked-step.ts';
 import { commandsRunAt } from './own-demo.ts';
 import { ReadingClock } from './reading-clock.ts';
 import { SetbackWatch } from './setback-watch.ts';
+import type { LessonView } from './step-view.ts';
 
 export interface OpenLessonOptions extends LessonServices {
   /** Called with the progress of restoring a saved cluster, 0…1. */

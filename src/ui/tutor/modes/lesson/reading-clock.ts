@@ -1,5 +1,5 @@
 /** Pauses the cluster while the learner reads a step about a timer. It acts only when that begins or ends, so `pause` still works. */
-import type { ClusterProvider } from '../../app/view.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 
 export class ReadingClock {
   readonly #cluster: Pick<ClusterProvider, 'clock' | 'setPaused'>;

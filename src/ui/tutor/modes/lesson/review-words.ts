@@ -1,11 +1,13 @@
 /** Texts of an exam's task that is opened again after grading. */
 
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
 const helpEnglish: readonly (readonly [string, string])[] = [
   ['exit', 'go back to the result; your score stays as it is'],
   ['why', 'explain what is wrong in the cluster'],
 ];
 
-export const reviewEnglish = {
+const english = {
   found: (finding: string) => `Found: ${finding}`,
   title: (number: number) => `Review of task ${number}`,
   asLeft: 'The cluster is as you left it in the exam. Your score stays. `exit` goes back.',
@@ -23,7 +25,9 @@ export const reviewEnglish = {
   },
 };
 
-export const reviewSpanish: typeof reviewEnglish = {
+export type ReviewWords = typeof english;
+
+const spanish: ReviewWords = {
   found: (finding) => `Al calificar: ${finding}`,
   title: (number) => `Revisión de la tarea ${number}`,
   asLeft: 'Todo está como lo dejaste en el examen. Tu nota no cambia. Vuelve con `exit`.',
@@ -43,3 +47,5 @@ export const reviewSpanish: typeof reviewEnglish = {
     study: 'abrir la lección para estudiar',
   },
 };
+
+export const reviewWords: Bilingual<ReviewWords> = { en: english, es: spanish };

@@ -16,10 +16,10 @@ import { isTooLargeToFork } from '../../../../shell/why/finding.ts';
 import { isChange, type World } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { clip } from '../../../words/line.ts';
-import { textFor } from '../../app/text/text.ts';
-import type { StepView } from '../../app/view.ts';
+import { quoted } from '../../../words/markdown.ts';
 import { nameOf } from '../../core/tutor-words.ts';
-import { quoted } from './notes.ts';
+import { learningWords } from './learning-words.ts';
+import type { StepView } from './step-view.ts';
 
 /** Enough of a command to recognise it. */
 const longestName = 60;
@@ -135,7 +135,7 @@ export class SetbackWatch {
     // The learner may have found a way that no solution takes.
     const isStuck = state.shortCut !== undefined || Object.keys(this.#run.focus().goals).some(isOpen);
     if (!step.needsHelp || !isStuck) return step;
-    const words = textFor(language).learning.setback;
+    const words = learningWords[language].setback;
     const loss = this.#current(this.#setback);
     const wayBack = this.#current(this.#fitted)?.wayBack ?? loss?.wayBack;
     // If no line of the solution is left, the learner only has to wait.

@@ -2,8 +2,9 @@
 import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
-import type { ClusterProvider, LessonView } from '../../app/view.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { placeOf, wayTo } from '../../prompt/coach/place.ts';
+import type { LessonView } from './step-view.ts';
 
 /** The learner's place within a step. */
 export interface Reading {
@@ -23,9 +24,6 @@ export interface AtStep {
 }
 
 export const NO_LESSON: AtStep = { lesson: undefined, reading: { pages: [0], page: 0, ran: [], offered: undefined } };
-
-/** What stands above the output in a terminal: the step's text and the scene, and after `goal` also the recent changes. */
-export type Band = 'briefing' | 'step';
 
 /** The states of the lesson's machine that say what Enter does. */
 export type StepState =

@@ -1,12 +1,12 @@
 /** What the learner is to do now, in words. The terminal pins it above the prompt, and the web page makes buttons of it. */
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import { neutralise } from '../../../words/line.ts';
-import type { LessonView } from '../../app/view.ts';
+import { literal } from '../../../words/markdown.ts';
 import type { ViewModel } from '../../app/view-model.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
 import { projectAdviceOf } from '../project/to-do.ts';
-import { literal } from './notes.ts';
 import { commandOnOffer, isLastPage, isUnanswered } from './step.ts';
+import type { LessonView } from './step-view.ts';
 import type { GoalView, QuestionView } from './task-view.ts';
 import { type WayOut, wayOutOf } from './way-out.ts';
 

@@ -1,7 +1,7 @@
 /** Guards the command `why` in a lesson: it reveals the answer, so the first use only warns, and the second counts as help. */
 import type { Language } from '../../../../sim/lib/language.ts';
+import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { TutorShell } from '../../app/view.ts';
 
 export interface WhyGuard {
   /** False once the lesson is solved; then `why` is not guarded. */

@@ -3,9 +3,9 @@
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../app/text/text.ts';
-import type { LessonView } from '../../app/view.ts';
+import type { LessonView } from '../lesson/step-view.ts';
 import type { Following, SeriesPlace } from './practice-view.ts';
+import { practiceWords } from './words.ts';
 
 /** The words of a series about its open exercise. */
 export interface ExerciseFrame {
@@ -37,7 +37,7 @@ export function exerciseView(
   if (!result) return { ...view, commands: [], areViewsHelp: !hasUsedView };
   const ask = lesson.steps[0]?.ask;
   const settled = ask ? { ...view, needsHelp: false, canHint: false } : view;
-  const answer = textFor(language).practice.answer(lesson.texts[language].options[`task/${ask?.answer}`] ?? '');
+  const answer = practiceWords[language].answer(lesson.texts[language].options[`task/${ask?.answer}`] ?? '');
   if (view.kind !== 'debrief') {
     const showsAnswer = ask !== undefined && result.outcome === 'solution' && view.stepIndex > 0;
     return showsAnswer ? { ...settled, text: `${answer}\n\n${view.text}` } : settled;

@@ -12,13 +12,14 @@ import {
 import type { Skill } from '../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { LessonSummary } from '../../app/view.ts';
 import type { Advice } from '../../saving/advice.ts';
 import { isOpen } from '../course/lesson-order.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';
 import { PLACEMENT } from './ids.ts';
 import type { Following } from './practice-view.ts';
 import type { Page, Series } from './series.ts';
+import { practiceWords } from './words.ts';
 
 export interface PlacementOptions {
   readonly skills: readonly Skill[];
@@ -40,7 +41,7 @@ export function placementSeries({ heads, list, nextIncident, nowMs, place, skill
   return {
     mode: 'placement',
     opening(language) {
-      const { begin, opening, title } = textFor(language).practice.placement;
+      const { begin, opening, title } = practiceWords[language].placement;
       return { title, paragraphs: opening(PLACEMENT_TASKS), following: { id: PLACEMENT, title: begin } };
     },
     leadsToLessons: false,
@@ -50,7 +51,7 @@ export function placementSeries({ heads, list, nextIncident, nowMs, place, skill
     },
     count: () => PLACEMENT_TASKS,
     counted({ outcome }, language) {
-      const { outcomes, placement } = textFor(language).practice;
+      const { outcomes, placement } = practiceWords[language];
       if (outcome === 'unaided') return outcomes.unaided;
       return outcome === 'skipped' ? placement.skipped : placement.helped;
     },

@@ -8,8 +8,8 @@ import { type PractisedSkill, practisedToday, SUCCESSES, type Success } from '..
 import type { Language } from '../../../../sim/lib/language.ts';
 import { similarTo } from '../../../../sim/lib/schema/did-you-mean.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { LessonSummary } from '../../app/view.ts';
 import type { Progress } from '../../saving/progress-file.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';
 import { titleWithStage } from '../home/lists/lesson-label.ts';
 import { lessonToContinue } from '../project/route.ts';
@@ -17,6 +17,7 @@ import type { PracticeOptions } from '../workspaces/lesson-provider.ts';
 import { HARDENING, skillOfPractice, TODAY } from './ids.ts';
 import type { SkillsOverview } from './overview.ts';
 import type { Page, Series } from './series.ts';
+import { practiceWords } from './words.ts';
 
 /** A link may name anything. */
 const LONGEST_NAME = 60;
@@ -29,7 +30,7 @@ export function planOf(id: string, { learner, nowMs, today }: SkillsOverview): r
 
 /** @returns one sentence on why the plan is empty, and what to do instead */
 export function whyNoPlan(id: string, { learner, nowMs, skills }: SkillsOverview, language: Language): string {
-  const { nothing, when } = textFor(language).practice;
+  const { nothing, when } = practiceWords[language];
   if (id === HARDENING) return nothing.hardening;
   const name = skillOfPractice(id)?.slice(0, LONGEST_NAME);
   if (name === undefined) {
@@ -56,7 +57,7 @@ export function plannedSeries(
     next: (done, unproved) => left(done, unproved)[0],
     count: (done, unproved) => done.length + left(done, unproved).length,
     counted(attempt, language) {
-      const words = textFor(language).practice;
+      const words = practiceWords[language];
       const result = verdictOn(attempt, language);
       const { dueInDays, skill, state } =
         overview().standings.find((each) => each.skill.id === attempt.skills[0]) ?? {};
@@ -78,7 +79,7 @@ function beforeToday(progress: Progress, { learner, nowMs, skills }: SkillsOverv
 }
 
 function verdictOn({ isCauseNamed, kind, outcome }: Attempt, language: Language): string {
-  const words = textFor(language).practice;
+  const words = practiceWords[language];
   if (kind === 'prediction') return outcome === 'unaided' ? words.rightAnswer : words.outcomes[outcome];
   return outcome === 'solution' && isCauseNamed ? words.causeNamed : words.outcomes[outcome];
 }

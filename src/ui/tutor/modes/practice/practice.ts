@@ -9,8 +9,8 @@ import type { OnPreview } from '../../../../lessons/texts/preview.ts';
 import { InputError } from '../../../../platform/input-error.ts';
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { textFor } from '../../app/text/text.ts';
-import type { ClusterProvider, LessonRun, SeriesRequest, TextPage } from '../../app/view.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
+import type { LessonRun } from '../lesson/lesson-run.ts';
 import type { OpenLesson } from '../lesson/open-lesson.ts';
 import type { Practice, PracticeOptions } from '../workspaces/lesson-provider.ts';
 import type { ExerciseFrame } from './exercise-view.ts';
@@ -19,7 +19,8 @@ import { placementSeries } from './placement.ts';
 import { plannedSeries, planOf, whyNoPlan } from './plans.ts';
 import type { TextPageView } from './practice-view.ts';
 import { type ChooseExercise, createProofs, type ProvedExercise } from './proofs.ts';
-import type { PageIn, Series } from './series.ts';
+import type { PageIn, Series, SeriesRequest, TextPage } from './series.ts';
+import { practiceWords } from './words.ts';
 
 /** A series that is being played. */
 interface Sitting {
@@ -71,7 +72,7 @@ export class PracticeSeries implements Practice {
     const exercise = await this.#proofs[isFirst ? 'firstPlayable' : 'first'](after(series, done));
     if (exercise) return this.#play(sitting, exercise);
     this.#sitting = undefined;
-    if (!open) throw new InputError(textFor(language).practice.nothing.proved, FAILED_STATUS);
+    if (!open) throw new InputError(practiceWords[language].nothing.proved, FAILED_STATUS);
     return textPage(sitting, series.lastPage(done), open.cluster);
   }
 
@@ -116,7 +117,7 @@ export class PracticeSeries implements Practice {
       place: { series: id, mode: series.mode, index: done.length, count: series.count(done, unproved) },
       explainedBy: lesson?.id,
       end(result, language) {
-        const words = textFor(language).practice;
+        const words = practiceWords[language];
         const isLast = series.next([...done, result], unproved) === undefined;
         return {
           counted: series.counted(result, language),

@@ -2,7 +2,9 @@
 
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { PlannedExercise } from '../../../../lessons/skills/day.ts';
+import type { OnPreview } from '../../../../lessons/texts/preview.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { ExerciseMode, TextPageView } from './practice-view.ts';
 
 export interface Page extends Pick<TextPageView, 'choices' | 'following' | 'title'> {
@@ -26,4 +28,22 @@ export interface Series {
   /** Called after each exercise, to save the conclusions from the results. */
   keep?(done: readonly Attempt[]): void;
   lastPage(done: readonly Attempt[]): PageIn;
+}
+
+/** A page of text before or after the exercises of a series, or at the end of a chapter. */
+export interface TextPage {
+  readonly series: string;
+  /** For the prompt below the page. */
+  readonly cluster: ClusterProvider;
+  view(language: Language): TextPageView;
+}
+
+export interface SeriesRequest {
+  /** The learner comes from an exercise or page of this series. Otherwise it is planned anew. */
+  readonly isContinued: boolean;
+  readonly language: Language;
+  /** @returns a cluster for the prompt below a page that comes before any exercise */
+  cluster(): ClusterProvider;
+  /** Called with what can be read of an exercise that is not prepared yet. */
+  readonly onPreview?: OnPreview;
 }

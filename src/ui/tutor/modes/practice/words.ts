@@ -1,8 +1,10 @@
 /** The tutor's words around exercises: practice and the placement. Those of an exercise itself are in its file. */
+
 import type { Outcome } from '../../../../lessons/skills/attempt.ts';
 import type { Success } from '../../../../lessons/skills/successes.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 
-export const practiceEnglish = {
+const english = {
   preparing: 'Preparing the exercise…',
   needsTerminal: (count: number, minutes: number) =>
     `Run this in a terminal to play ${count === 1 ? '1 exercise' : `${count} exercises`} (${minutes} min) on:`,
@@ -87,7 +89,9 @@ export const practiceEnglish = {
   },
 };
 
-export const practiceSpanish: typeof practiceEnglish = {
+export type PracticeWords = typeof english;
+
+const spanish: PracticeWords = {
   preparing: 'Preparando el ejercicio…',
   needsTerminal: (count, minutes) =>
     `Ejecuta esto en una terminal para hacer ${count === 1 ? '1 ejercicio' : `${count} ejercicios`} (${minutes} min) de:`,
@@ -169,3 +173,5 @@ export const practiceSpanish: typeof practiceEnglish = {
     beginWith: (lesson) => `**Empieza por «${lesson}».**`,
   },
 };
+
+export const practiceWords: Bilingual<PracticeWords> = { en: english, es: spanish };

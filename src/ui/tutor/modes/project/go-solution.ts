@@ -1,7 +1,8 @@
 /** `solution` for a learner with a program of their own. The one solution in Go passes all stages, so they are warned before they get it. */
+
 import type { GoSolution } from '../../../../lessons/projects/outside-command.ts';
-import { textFor } from '../../app/text/text.ts';
-import { literal } from '../lesson/notes.ts';
+import { literal } from '../../../words/markdown.ts';
+import { saveWords } from '../../saving/save-words.ts';
 import { fileNote, remark, type Telling } from './notes.ts';
 
 export class GoSolutionOffer {
@@ -22,7 +23,7 @@ export class GoSolutionOffer {
     const warning = this.#warning();
     if (warning) return warning;
     const { problem, subfolder } = this.#solution.write();
-    if (problem) return [(language) => ({ tone: 'wrong', markdown: literal(textFor(language).save.problem(problem)) })];
+    if (problem) return [(language) => ({ tone: 'wrong', markdown: literal(saveWords[language].problem(problem)) })];
     return [remark((words) => words.goWritten(subfolder, this.#solution.file))];
   }
 

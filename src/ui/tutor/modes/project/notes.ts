@@ -7,14 +7,14 @@ import type { Project, ProjectFiles, Stage, StageResult } from '../../../../less
 import type { LocalizedText } from '../../../../lessons/texts/localized-text.ts';
 import { fileList } from '../../../../shell/laptop/home/name-list.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../app/text/text.ts';
+import { literal } from '../../../words/markdown.ts';
 import type { OverwrittenFile } from '../../prompt/overwritten.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
 import { describeProjectNotice, type ProjectNotice } from '../../saving/projects/project-notices.ts';
-import { literal } from '../lesson/notes.ts';
 import type { UndoneFiles } from './project-view.ts';
 import { differenceOf } from './solution.ts';
-import type { projectEnglish } from './words.ts';
+import type { ProjectWords } from './words.ts';
+import { projectWords } from './words.ts';
 
 export type Telling = (language: Language) => Note;
 
@@ -29,8 +29,8 @@ export function stageName(stages: readonly Stage[], id: string, language: Langua
   return `${index + 1} ${stages[index]?.title[language] ?? id}`;
 }
 
-export function remark(sentence: (words: typeof projectEnglish, language: Language) => string): Telling {
-  return (language) => ({ tone: 'info', markdown: sentence(textFor(language).project, language) });
+export function remark(sentence: (words: ProjectWords, language: Language) => string): Telling {
+  return (language) => ({ tone: 'info', markdown: sentence(projectWords[language], language) });
 }
 
 export function noticeNote(notice: ProjectNotice): Telling {
@@ -39,7 +39,7 @@ export function noticeNote(notice: ProjectNotice): Telling {
 
 export function resultNote(stages: readonly Stage[], { detail, id, ok }: StageResult, effort?: LocalizedText): Telling {
   return (language) => {
-    const [stage, words] = [literal(stageName(stages, id, language)), textFor(language).project];
+    const [stage, words] = [literal(stageName(stages, id, language)), projectWords[language]];
     const passed = effort ? `${stage}: ${literal(effort[language])}` : stage;
     if (ok) return { tone: 'right', markdown: `✓ ${passed}`, spoken: words.passed(passed) };
     return {
@@ -76,7 +76,7 @@ export function startedNote(printed: string, { programs, start }: Project): Tell
 
 export function overwrittenNote({ isEmpty, lost, path }: OverwrittenFile): Telling {
   return (language) => {
-    const words = textFor(language).project;
+    const words = projectWords[language];
     const what = (isEmpty ? words.emptied : words.overwritten)(literal(path));
     const advice = lost.length > 0 ? words.lostObjects(literal(lost.join(', '))) : words.undoRestores;
     return { tone: 'wrong', markdown: `${what} ${advice}` };
@@ -94,7 +94,7 @@ export function excessNote(sentence: LocalizedText): Telling {
 /** The text of a stage, which has just replaced its story. */
 export function explanationNote({ texts }: Lesson, stageId: string): Telling {
   return (language) => {
-    const markdown = `**${textFor(language).project.explanation}**\n${texts[language].steps[stageId] ?? ''}`;
+    const markdown = `**${projectWords[language].explanation}**\n${texts[language].steps[stageId] ?? ''}`;
     return { key: 'explanation', tone: 'hint', markdown, repeatsText: true };
   };
 }
@@ -102,7 +102,7 @@ export function explanationNote({ texts }: Lesson, stageId: string): Telling {
 export function notStartedNote(problem: LocalizedText): Telling {
   return (language) => ({
     tone: 'wrong',
-    markdown: textFor(language).project.notStarted,
+    markdown: projectWords[language].notStarted,
     output: indented(problem[language]),
   });
 }
@@ -111,7 +111,7 @@ export function solutionNotes(files: ProjectFiles, solution: ProjectFiles): Tell
   const output = differenceOf(files, solution);
   if (output.length === 0) return [remark((words) => words.sameAsSolution)];
   return [
-    (language) => ({ tone: 'hint', markdown: textFor(language).project.solution, output }),
+    (language) => ({ tone: 'hint', markdown: projectWords[language].solution, output }),
     remark((words) => words.offerSolution),
   ];
 }

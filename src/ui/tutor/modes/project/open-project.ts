@@ -16,15 +16,14 @@ import type { Shell } from '../../../../shell/laptop/shell.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { ProgramView } from '../../../cluster/parts-view.ts';
 import type { Focus } from '../../../pictures/scene/focus.ts';
-import { textFor } from '../../app/text/text.ts';
-import type { LessonView } from '../../app/view.ts';
+import { literal } from '../../../words/markdown.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
 import { passedIn } from '../../saving/progress-file.ts';
 import { progressOf } from '../../saving/progress-recorder.ts';
 import type { ProgressStore } from '../../saving/progress-store.ts';
 import { openingStep } from '../lesson/lesson-preview.ts';
-import { literal } from '../lesson/notes.ts';
+import type { LessonView } from '../lesson/step-view.ts';
 import { withOurFiles } from './command-files.ts';
 import { writtenDrafts } from './drafts.ts';
 import { GoSolutionOffer } from './go-solution.ts';
@@ -51,6 +50,7 @@ import { changesToSolution, fileToEdit } from './solution.ts';
 import { finishedSources, ownersNotes, standInsToEdit } from './sources.ts';
 import { Trials, type TrialsOptions } from './trials.ts';
 import { Try } from './try.ts';
+import { projectWords } from './words.ts';
 
 export interface ProjectOptions extends TrialsOptions {
   readonly progress: ProgressStore;
@@ -276,7 +276,7 @@ export class OpenProject implements ProjectControls {
   viewOf(view: LessonView, language: Language): LessonView {
     if (!this.#open) return view;
     const { run } = this.#open;
-    const words = textFor(language).project;
+    const words = projectWords[language];
     const { firstOpenStage, stage, stages, stagesSoFar } = run;
     const project = this.#projectView(run, language);
     const story = this.#storyOf(run, language);

@@ -4,7 +4,7 @@ import { RequestLog } from '../../../../shell/laptop/background/request-log.ts';
 import { ScriptLog } from '../../../../shell/laptop/background/script-log.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { ProgramView } from '../../../cluster/parts-view.ts';
-import { literal } from '../lesson/notes.ts';
+import { literal } from '../../../words/markdown.ts';
 import { remark, type Telling } from './notes.ts';
 import { nameOfCommand } from './program-views.ts';
 

@@ -4,9 +4,9 @@ import { stopReasonOf } from '../../../../lessons/projects/program-mistakes.ts';
 import type { ScriptLogEntry } from '../../../../shell/laptop/background/script-log.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { formatTime } from '../../../words/format-time.ts';
-import { textFor } from '../../app/text/text.ts';
-import { literal } from '../lesson/notes.ts';
+import { literal } from '../../../words/markdown.ts';
 import { remark, type Telling } from './notes.ts';
+import { projectWords } from './words.ts';
 
 /** This many lines fit on a screen of 24 rows. */
 const mostLines = 15;
@@ -17,7 +17,7 @@ export function outputNote(entries: readonly ScriptLogEntry[], isOfTrial: boolea
   const files = [...new Set(log.map(({ file }) => file))];
   return (language) => ({
     tone: 'info',
-    markdown: textFor(language).project.outputOf(literal(files.join(', ')), isOfTrial),
+    markdown: projectWords[language].outputOf(literal(files.join(', ')), isOfTrial),
     output: logLines(log, language),
   });
 }
@@ -42,7 +42,7 @@ export function logLines(log: readonly ScriptLogEntry[], language: Language): st
 }
 
 function textOf(entry: ScriptLogEntry, language: Language): string {
-  const { events } = textFor(language).project;
+  const { events } = projectWords[language];
   // klog pads the process ID, and a wrapped line would be indented to that column.
   if (entry.kind === 'line') return `│ ${entry.text.replace(/^([IWEF]\d{4} \S+) +/, '$1 ')}`;
   if (entry.kind === 'excess' || entry.kind === 'unconnected') return `· ${stopReasonOf(entry)?.[language]}`;

@@ -2,7 +2,7 @@
 
 import type { LessonHead } from '../../../../lessons/lesson.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { LessonSummary } from '../../app/view.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
 import type { StagesSummary } from './project-view.ts';
 
 type Stages = NonNullable<LessonHead['stages']>;

@@ -13,7 +13,7 @@ import { placeFor } from '../../../pictures/scene/moments/places.ts';
 import { targetOf } from '../../../pictures/scene/objects.ts';
 import { type CloseUpScene, isTrouble, type Note, type Path, type Scene } from '../../../pictures/scene/scene.ts';
 import { sceneOf } from '../../../pictures/scene/scene-of.ts';
-import { textFor } from '../../app/text/text.ts';
+import { projectWords } from './words.ts';
 
 /** Of the objects with one name, the first kind is meant. */
 const kinds = ['pod', 'deployment', 'replicaset', 'service', 'node'];
@@ -41,7 +41,7 @@ export function sceneOfFailure(
     return sceneOf(world, about, language, isSwitched);
   });
   const scene = scenes.find(showsTrouble) ?? scenes[0] ?? sceneOf(world, focus, language, isSwitched);
-  const words = textFor(language).project.drawnTrial;
+  const words = projectWords[language].drawnTrial;
   const text = failure.firstLoss
     ? words.firstLoss
     : object && !showsRules(focus)

@@ -13,8 +13,8 @@ import type { ScriptLog, ScriptLogEntry } from '../../../../shell/laptop/backgro
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { ProgramView } from '../../../cluster/parts-view.ts';
+import { literal } from '../../../words/markdown.ts';
 import type { Attach } from '../../live-cluster/provider.ts';
-import { literal } from '../lesson/notes.ts';
 import type { FilesOptions, LearnerFiles } from './learner-files.ts';
 import { remark, stageName, type Telling } from './notes.ts';
 import { programViews } from './program-views.ts';

@@ -4,7 +4,7 @@ import type { Project, Stage, StageResult, TryNews } from '../../../../lessons/p
 import { remarksOn } from '../../../../lessons/projects/remarks.ts';
 import { longWaitText, type WaitNews } from '../../../../lessons/projects/start-wait.ts';
 import type { SharedFiles } from '../../../../platform/shared-folder.ts';
-import { literal } from '../lesson/notes.ts';
+import { literal } from '../../../words/markdown.ts';
 import { otherResultsNote, remark, resultNote, successNote, type Telling } from './notes.ts';
 
 export class Try {

@@ -1,7 +1,9 @@
 /** What the tutor says in a project, Markdown. A stage is named by its number and title. */
+
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 
-export const projectEnglish = {
+const english = {
   stage: (stage: number, title: string) => `stage ${stage}: ${title}`,
   atStage: (project: string, stage: number) => `${project}, stage ${stage}`,
   stages: (passed: number, count: number) => `${passed} of ${counted(count, 'stage')}`,
@@ -143,7 +145,9 @@ export const projectEnglish = {
   ] as readonly (readonly [string, string])[],
 };
 
-export const projectSpanish: typeof projectEnglish = {
+export type ProjectWords = typeof english;
+
+const spanish: ProjectWords = {
   stage: (stage, title) => `etapa ${stage}: ${title}`,
   atStage: (project, stage) => `${project}, etapa ${stage}`,
   stages: (passed, count) => `${passed} de ${counted(count, 'etapa')}`,
@@ -279,3 +283,5 @@ export const projectSpanish: typeof projectEnglish = {
     ['nano ARCHIVO', 'escribir; guardar un manifiesto ejecuta kubectl apply'],
   ],
 };
+
+export const projectWords: Bilingual<ProjectWords> = { en: english, es: spanish };

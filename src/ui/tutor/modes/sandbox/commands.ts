@@ -6,8 +6,8 @@ import { sessionFromText } from '../../../../shell/laptop/sessions/session-text.
 import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../../sim/cluster/world.ts';
 import { formatTime } from '../../../words/format-time.ts';
-import type { MenuKind } from '../../app/state.ts';
 import type { Tutor } from '../../app/tutor.ts';
+import type { MenuKind } from '../../core/screens.ts';
 import { lastMomentPath, momentName, sandboxDirectory, saveDemo, saveMoment } from '../../saving/sandbox-files.ts';
 import { keepLastAside } from '../../saving/unopened-session.ts';
 import { demoLesson, visitFromLaptop } from '../home/website/website-world.ts';

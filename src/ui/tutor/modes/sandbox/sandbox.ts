@@ -1,7 +1,7 @@
 /** The cluster of the sandbox, and its saved file. The cluster stands still while a lesson is open. */
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { TutorOptions } from '../../app/options.ts';
-import type { ClusterProvider } from '../../app/view.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { type LastCluster, openLastCluster } from '../../saving/last-cluster.ts';
 import {
   hasLastMoment,

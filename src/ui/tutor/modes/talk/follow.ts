@@ -11,7 +11,8 @@ import { stageVersionOf } from '../../../../lessons/texts/stage-version.ts';
 import type { Leader } from '../../../cluster/leader.ts';
 import type { Remote } from '../../app/medium/remote.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { LessonRun, LessonView } from '../../app/view.ts';
+import type { LessonRun } from '../lesson/lesson-run.ts';
+import type { LessonView } from '../lesson/step-view.ts';
 import {
   type FollowerReport,
   inputsAfter,

@@ -1,6 +1,8 @@
 /** What the speaker's notes say about the time and the audience. */
-import type { Text } from '../../app/text/words-en.ts';
+
+import type { Text } from '../../app/text/text.ts';
 import type { Presentation } from './board.ts';
+import type { TalkWords } from './words.ts';
 
 /** A line in pieces, which are drawn without space between them. */
 export type NotesLine = readonly {
@@ -16,7 +18,7 @@ export function notesClock(board: Presentation, nowMs: number, { present }: Text
   return [...lines, [{ text: audience, style: 'accent' }]];
 }
 
-function timeLines(board: Presentation, nowMs: number, words: Text['present']): NotesLine[] {
+function timeLines(board: Presentation, nowMs: number, words: TalkWords): NotesLine[] {
   const { plan, startedAtMs } = board;
   if (startedAtMs === undefined) return [[{ text: words.notStarted, style: 'dim' }]];
   const inStep = (nowMs - board.stepAtMs) / 1_000 + board.stepSeconds;

@@ -8,7 +8,7 @@ import { fileNameOf } from '../../../../platform/path.ts';
 import { PACKAGE_ADDRESS } from '../../../../sim/lib/project-address.ts';
 import { neutralise } from '../../../words/line.ts';
 import type { Tutor } from '../../app/tutor.ts';
-import type { ClusterProvider } from '../../app/view.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import { replaceLines } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';

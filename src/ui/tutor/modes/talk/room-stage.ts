@@ -7,15 +7,16 @@ import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { SpeakerMoment } from '../../../cluster/leader.ts';
 import { textOfInput } from '../../../cluster/mirror.ts';
 import { clip, withoutColours } from '../../../words/line.ts';
-import type { LinkSlide } from '../../app/state.ts';
 import type { Tutor } from '../../app/tutor.ts';
-import type { ClusterProvider, LessonView } from '../../app/view.ts';
 import type { ViewModel } from '../../app/view-model.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { WorldProvider } from '../../live-cluster/provider.ts';
+import type { LessonView } from '../lesson/step-view.ts';
 import type { Room, SpeakerBeat, SpeakerPosition } from './room.ts';
 import { type Scenery, sceneryOf } from './scenery.ts';
 import type { SpeakerNotes } from './speaker-notes.ts';
 import { stageLinesOf } from './stage-output.ts';
+import type { LinkSlide } from './stage-state.ts';
 import { stageViewOf } from './stage-view.ts';
 import type { Report } from './talk-state.ts';
 

@@ -1,5 +1,5 @@
 /** The context and the events of the talk's machine, and what the machine needs from the presenter. */
-import type { LinkSlide, StageState } from '../../app/state.ts';
+import type { LinkSlide, StageState } from './stage-state.ts';
 
 export type TalkEvent = SpeakerEvent | PlayerEvent | StageEvent;
 

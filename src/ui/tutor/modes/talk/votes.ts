@@ -3,9 +3,9 @@
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import { optionOrder } from '../../../../lessons/option-order.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { StageState } from '../../app/state.ts';
 import type { QuestionView } from '../lesson/task-view.ts';
 import { slideOf } from './slide.ts';
+import type { StageState } from './stage-state.ts';
 
 type Cast = Pick<StageState, 'guesses' | 'votes'>;
 

@@ -6,13 +6,18 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { TutorState } from '../../app/state.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { ClusterProvider, LessonProvider, LessonSummary, LessonView, TextPage } from '../../app/view.ts';
 import type { Onward } from '../../app/view-model.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { chapterEndAfter, chapterEndOf } from '../course/chapter-end.ts';
 import { searchLessons } from '../course/lesson-search.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
 import { chosenPath, lessonAfter } from '../course/next-lesson.ts';
+import type { LessonView } from '../lesson/step-view.ts';
 import type { TextPageView } from '../practice/practice-view.ts';
+import type { TextPage } from '../practice/series.ts';
 import { lessonAfterStage, projectAfter, taughtStage } from '../project/route.ts';
+import { projectWords } from '../project/words.ts';
+import type { LessonProvider } from './provider-types.ts';
 
 export class LessonList {
   readonly #provider: LessonProvider;
@@ -45,7 +50,7 @@ export class LessonList {
     if (isFinished) {
       const offered = projectAfter(this.all(language), id);
       const stage = offered && taughtStage(offered);
-      const { atStage } = textFor(language).project;
+      const { atStage } = projectWords[language];
       return (
         stage && {
           id: offered.id,

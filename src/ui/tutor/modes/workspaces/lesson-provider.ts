@@ -15,20 +15,23 @@ import type { Files } from '../../../../platform/files.ts';
 import { nextTurn } from '../../../../platform/next-turn.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { LessonProvider, LessonRun, LessonSummary, SeriesRequest, TextPage } from '../../app/view.ts';
 import type { Advice } from '../../saving/advice.ts';
 import { emptyProgress, explainedIn, type Progress } from '../../saving/progress-file.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
 import { listLessons } from '../course/summaries.ts';
 import { nextIncident, type UnfinishedIncident, unfinishedIncidents } from '../incident/incident-choice.ts';
 import type { Incidents, OpenedIncident } from '../incident/incidents.ts';
 import { previewOfLesson } from '../lesson/lesson-preview.ts';
 import type { Watch } from '../lesson/lesson-reload.ts';
+import type { LessonRun } from '../lesson/lesson-run.ts';
 import type { LessonServices } from '../lesson/lesson-services.ts';
 import { type OpenLesson, type OpenLessonOptions, openLesson } from '../lesson/open-lesson.ts';
 import { soloVersionOf } from '../lesson/own-demo.ts';
 import { isSeries } from '../practice/ids.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
+import type { SeriesRequest, TextPage } from '../practice/series.ts';
 import type { OpenProject } from '../project/open-project.ts';
+import type { LessonProvider } from './provider-types.ts';
 
 export interface LessonProviderOptions extends LessonServices {
   /** Metadata for the list of lessons. */

@@ -4,15 +4,18 @@ import { previewOfIncident } from '../../../../lessons/incidents/ahead/preview.t
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { OnPreview } from '../../../../lessons/texts/preview.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
+import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import { openPrompt } from '../../app/open-prompt.ts';
 import type { Tutor } from '../../app/tutor.ts';
-import type { ClusterProvider, LessonRun, TextPage, TutorShell } from '../../app/view.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
 import { lessonAfter } from '../course/next-lesson.ts';
 import { returnToList, showRow } from '../home/lists/show-list.ts';
 import { aboutArrival } from '../lesson/arrival.ts';
+import type { LessonRun } from '../lesson/lesson-run.ts';
 import { isSeries } from '../practice/ids.ts';
+import type { TextPage } from '../practice/series.ts';
 
 export interface Workspace {
   readonly cluster: ClusterProvider;

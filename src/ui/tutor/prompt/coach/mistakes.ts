@@ -1,9 +1,10 @@
 /** Chooses the remark on a line of the learner's own. The comparisons that know most about the line come first. */
 
 import { nearest } from '../../../../lessons/texts/nearest.ts';
-import { textFor } from '../../app/text/text.ts';
 import { readWord, wordsOf } from '../../core/tutor-words.ts';
 import { lessonIdIn } from '../../modes/course/learn-command.ts';
+import { projectWords } from '../../modes/project/words.ts';
+import { shellWords } from '../shell/words.ts';
 import { joined, type Remark, supplying } from './advice.ts';
 import { code, contentOf, mayName } from './evidence.ts';
 import { errorIn } from './explanations.ts';
@@ -77,7 +78,7 @@ function aboutRealTool({ course, hasFailed, language, line }: Situation): string
   if (!hasFailed) return undefined;
   const { id = '', project } = course?.open ?? {};
   const [program = ''] = line.split(' ');
-  const words = textFor(language).project;
+  const words = projectWords[language];
   if (program === 'git' && (project?.hasCommand || project?.hasFolder)) return words.otherTerminal(program);
   if (!project?.takesCommand || !runtimes.includes(program)) return undefined;
   if (project.hasCommand) return `${words.otherTerminal(program)} ${words.tutorRunsCommand}`;
@@ -186,7 +187,7 @@ const noCommand: Rule = (situation) => {
   if (hasFailed && /^(---|(- )?[a-z][\w./-]*:(\s|$))/.test(line) && !isSentence(line))
     return supplying(words.pastedYaml, forms.editFile, forms.apply);
   if (line === 'exit' && output === '' && targetOf(line, situation.place).host === LAPTOP)
-    return textFor(language).shell.howToQuit;
+    return shellWords[language].howToQuit;
   if (hasFailed && /^[\w./-]+\.(ya?ml|sh)$/.test(line) && /command not found|Permission denied/.test(output))
     return aboutBareFile(situation);
   // These are also programs or words of bash. `why` explains itself.

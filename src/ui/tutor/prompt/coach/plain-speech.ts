@@ -5,8 +5,9 @@ import { plainLetters } from '../../../../lessons/texts/plain-letters.ts';
 import { mentions } from '../../../../lessons/texts/terms.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../app/text/text.ts';
+import { aboutWords } from '../../core/about-words.ts';
 import { nameOf, type WordCommand, wordsOf } from '../../core/tutor-words.ts';
+import { glossaryWords } from '../glossary-words.ts';
 import type { Remark } from './advice.ts';
 import { stateNamedIn } from './explanations.ts';
 import { aboutUnknownWish, aboutWish } from './how-to/answer.ts';
@@ -78,11 +79,11 @@ export function aboutAnswer({ language, line, options }: Situation): string | un
 export function meaningIn(line: string, language: Language): string | undefined {
   const state = stateNamedIn(line, language);
   if (state !== undefined) return state;
-  const { glossary } = textFor(language);
+  const glossary = glossaryWords[language];
   const words = wordsIn(line).filter((word) => !sentenceWords.test(word));
   const text = `${plainLetters(line)} ${words.map((word) => findKind(word)?.kind ?? '').join(' ')}`;
   const entries = { ...glossary.explanations, ...coachWords[language].terms };
-  const namesOf = (term: string) => [term, textFor('es').glossary.nameOf(term)].map(plainLetters);
+  const namesOf = (term: string) => [term, glossaryWords['es'].nameOf(term)].map(plainLetters);
   const terms = Object.keys(entries).sort((a, b) => b.length - a.length);
   const misspelt = () =>
     asksForMeaning.test(plainLetters(line))
@@ -102,7 +103,7 @@ export function aboutPlainWords(
   const typed = wordsIn(line);
   const sentence = typed.join(' ');
   if (policy.grading === 'onTry' && (saysDone(line) || asksForTry.test(sentence)))
-    return words.tutorWord(nameOf('try', language), textFor(language).wordsAbout.try);
+    return words.tutorWord(nameOf('try', language), aboutWords[language].try);
   if (hasHints && saysDone(line)) return { markdown: words.checked, namesHintWord: true };
   const unknown = aboutUnknownWish(sentence, asking);
   const meaning = meaningIn(unknown === undefined ? line : sentence.replace(everydayTerms, ''), language);
@@ -123,7 +124,7 @@ export function aboutPlainWords(
     available.find(({ command, en, es }) => isNamed(en, command) || isNamed(es, command)) ??
     available.find(({ command }) => command === synonym);
   if (meant) {
-    const markdown = words.tutorWord(meant[language], textFor(language).wordsAbout[meant.command]);
+    const markdown = words.tutorWord(meant[language], aboutWords[language][meant.command]);
     return { markdown, namesHintWord: meant.command === 'hint' };
   }
   const scope = policy.grading === 'none' ? 'sandbox' : hasHints ? 'task' : 'step';

@@ -2,7 +2,7 @@
 
 import { InputError } from '../../../../platform/input-error.ts';
 import { laptopPrompt } from '../../../../shell/laptop/machine/laptop-prompt.ts';
-import type { TutorShell } from '../../app/view.ts';
+import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 
 /** Load the shell in the background after this delay, so that loading does not block the first keys. */
 const warmUpAfterMs = 400;

@@ -3,9 +3,9 @@
 import { CLEAR_SCREEN } from '../../../../shell/laptop/clean-text.ts';
 import type { KubectlFailure } from '../../../../sim/k8s/kubectl/client.ts';
 import type { PagedPiece } from '../../../../sim/lib/linux/paged-output.ts';
+import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import { withoutColours } from '../../../words/line.ts';
-import type { Text } from '../../app/text/words-en.ts';
-import type { TutorShell } from '../../app/view.ts';
+import type { Text } from '../../app/text/text.ts';
 import { commandsOfLine, type WordCommand } from '../../core/tutor-words.ts';
 import { continuedPrompt as continued, shellPrompt } from '../coach/place.ts';
 import type { Pager } from '../pager/pager.ts';

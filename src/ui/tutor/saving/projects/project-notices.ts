@@ -5,7 +5,7 @@ import { describeFolderProblem, type FolderProblem, MAX_BINARY_BYTES } from '../
 import { describeFolderNotice, type FolderNotice } from '../../../../shell/laptop/home/folder-reader.ts';
 import { fileList } from '../../../../shell/laptop/home/name-list.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../app/text/text.ts';
+import { saveWords } from '../save-words.ts';
 import type { Refusal } from './changes.ts';
 
 export type ProjectNotice =
@@ -118,7 +118,7 @@ export function describeProjectNotice(notice: ProjectNotice, language: Language)
     case 'unreadable':
       return describeFolderNotice(notice, language);
     case 'unsaved':
-      return textFor(language).save.problem(notice.problem);
+      return saveWords[language].problem(notice.problem);
     case 'conflict':
     case 'older':
       return words[notice.kind](name(notice.path), name(notice.keptAs));

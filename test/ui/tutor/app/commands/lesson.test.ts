@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { literal } from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
+import { literal } from '../../../../../src/ui/words/markdown.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
 import { type Parts, type Spy, saveProblem, text } from '../../stub-tutor.ts';
 import { callsOf, type Row, spies } from './give.ts';

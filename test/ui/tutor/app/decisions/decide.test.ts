@@ -1,12 +1,14 @@
 /** What the statechart decides for a command, in each situation. */
 import { describe, expect, test } from 'vitest';
-import type { CommandId } from '../../../../../src/ui/tutor/app/commands/commands.ts';
 import { decide } from '../../../../../src/ui/tutor/app/decisions/decide.ts';
 import { type Situation, say } from '../../../../../src/ui/tutor/app/decisions/outcome.ts';
 import { createState } from '../../../../../src/ui/tutor/app/state.ts';
-import { en } from '../../../../../src/ui/tutor/app/text/words-en.ts';
+import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
+import type { CommandId } from '../../../../../src/ui/words/command-id.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
+
+const en = textFor('en');
 
 interface Given extends Partial<Omit<Situation, 'state'>> {
   readonly lesson?: object;

@@ -1,5 +1,6 @@
 /** Who gets a key or an action, by what is on the screen. */
 import { expect, test } from 'vitest';
+import type { Action } from '../../../../../src/ui/tutor/app/input/action.ts';
 import { Dispatcher } from '../../../../../src/ui/tutor/app/input/dispatcher.ts';
 import { formatSize, pasteTooLong } from '../../../../../src/ui/tutor/app/input/paste-size.ts';
 import { textInSight } from '../../../../../src/ui/tutor/app/input/text-in-sight.ts';
@@ -9,7 +10,6 @@ import { createPagedText } from '../../../../../src/ui/tutor/prompt/pager/paged-
 import { createPager, rowsInView } from '../../../../../src/ui/tutor/prompt/pager/pager.ts';
 import { lineLimit } from '../../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { openDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
-import type { Action } from '../../../../../src/ui/words/action.ts';
 import { fakeLessons, fakeProvider } from '../../../ink/fake-cluster.ts';
 import { stubTutor, text } from '../../stub-tutor.ts';
 

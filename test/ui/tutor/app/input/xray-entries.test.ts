@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { entriesOfXRay } from '../../../../../src/ui/tutor/app/input/xray-entries.ts';
-import { en } from '../../../../../src/ui/tutor/app/text/words-en.ts';
+import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
+
+const en = textFor('en');
 
 // biome-ignore format: one line for each case
 test.each([

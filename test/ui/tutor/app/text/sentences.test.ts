@@ -6,10 +6,11 @@ import { ON_CLUSTER_TEXT } from '../../../../../src/host/cli/on-cluster/words.ts
 import type { Language } from '../../../../../src/sim/lib/language.ts';
 import { paneText, paneTextOf } from '../../../../../src/ui/pictures/xray/pane-words.ts';
 import { plainTexts } from '../../../../../src/ui/plain/words.ts';
-import { decideLanguage, languageOf, textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
+import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { pageText } from '../../../../../src/ui/web/words/page-words.ts';
 import { pageSceneText } from '../../../../../src/ui/web/words/scene-words.ts';
 import { capitalized } from '../../../../../src/ui/words/capitalized.ts';
+import { decideLanguage } from '../../../../../src/ui/words/decide-language.ts';
 
 const textsIn = (language: Language) => ({
   ...textFor(language),
@@ -140,7 +141,7 @@ test.each<[string | undefined, Record<string, string>, Language | undefined, Lan
 });
 
 test.each(['en', 'es'] as const)('the texts in %s know their language', (language) => {
-  expect([languageOf(textFor(language)), paneTextOf(textFor(language))]).toEqual([language, paneText[language]]);
+  expect([textFor(language).language, paneTextOf(textFor(language))]).toEqual([language, paneText[language]]);
 });
 
 test('the first letter is capitalized, unless a number comes before it', () => {

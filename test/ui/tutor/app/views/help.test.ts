@@ -4,9 +4,9 @@ import type { TerminalModel } from '../../../../../src/ui/ink/terminal-model.ts'
 import { asciiLine } from '../../../../../src/ui/ink/theme.ts';
 import { podSigns } from '../../../../../src/ui/pictures/scene/signs.ts';
 import { keymap } from '../../../../../src/ui/tutor/app/input/keymap.ts';
-import { OVERLAYS } from '../../../../../src/ui/tutor/app/state.ts';
 import { fullHelp, mainWordsOf } from '../../../../../src/ui/tutor/app/views/help.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
+import { OVERLAYS } from '../../../../../src/ui/tutor/core/screens.ts';
 import { words } from '../../../../../src/ui/tutor/core/tutor-words.ts';
 import { standingSigns } from '../../../../../src/ui/tutor/modes/practice/skills/lesson-card.ts';
 import { glyphs } from '../../../../../src/ui/words/health.ts';

@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { LAST_CHAPTER, MECHANISMS } from '../../../../../src/lessons/course.ts';
 import { headOf } from '../../../../../src/lessons/lesson.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import type { LessonSummary } from '../../../../../src/ui/tutor/app/view.ts';
 import { isPath, listNamed } from '../../../../../src/ui/tutor/modes/course/arrangements.ts';
 import { chapterEndAfter, chapterEndOf, chapterOfEnd } from '../../../../../src/ui/tutor/modes/course/chapter-end.ts';
 import { arrange, countDone, minutesLeftIn } from '../../../../../src/ui/tutor/modes/course/lesson-order.ts';
 import { searchLessons } from '../../../../../src/ui/tutor/modes/course/lesson-search.ts';
+import type { LessonSummary } from '../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import {
   latestLesson,
   lessonAfter,

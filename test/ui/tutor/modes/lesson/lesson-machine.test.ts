@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { createActor } from 'xstate';
 import { type TutorEvent, tutorMachine } from '../../../../../src/ui/tutor/app/machine.ts';
 import { createState } from '../../../../../src/ui/tutor/app/state.ts';
-import type { LessonView } from '../../../../../src/ui/tutor/app/view.ts';
 import { newsBetween } from '../../../../../src/ui/tutor/modes/lesson/lesson-news.ts';
 import { NO_LESSON } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
 
 function start(screen: 'lesson' | 'textPage') {

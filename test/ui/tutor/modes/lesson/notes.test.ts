@@ -1,12 +1,7 @@
 import { expect, test } from 'vitest';
-import type { LessonView } from '../../../../../src/ui/tutor/app/view.ts';
-import {
-  changesNote,
-  cureNote,
-  isTakenBack,
-  literal,
-  notesOn,
-} from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
+import { changesNote, cureNote, isTakenBack, notesOn } from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import { literal } from '../../../../../src/ui/words/markdown.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
 import { text } from '../../stub-tutor.ts';
 

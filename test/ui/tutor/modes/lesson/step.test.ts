@@ -1,6 +1,5 @@
 /** What is left to do at a step, and what lies between two views of it. */
 import { expect, test } from 'vitest';
-import type { LessonView } from '../../../../../src/ui/tutor/app/view.ts';
 import { newsBetween, readingAfter } from '../../../../../src/ui/tutor/modes/lesson/lesson-news.ts';
 import {
   type AtStep,
@@ -11,6 +10,7 @@ import {
   NO_LESSON,
   needsOnlyTime,
 } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { fakeLesson, fakeProvider } from '../../../ink/fake-cluster.ts';
 
 const commands = ['kubectl get pods', 'ls', 'kubectl get pods'];

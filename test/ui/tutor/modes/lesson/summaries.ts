@@ -1,5 +1,5 @@
 /** Entries of the list of lessons, for tests that need no real lesson. */
-import type { LessonSummary } from '../../../../../src/ui/tutor/app/view.ts';
+import type { LessonSummary } from '../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 
 export function summary(id: string, more: Partial<LessonSummary> = {}): LessonSummary {
   return {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import type { LessonView } from '../../../../../src/ui/tutor/app/view.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/view-model.ts';
 import { NO_LESSON } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import {
   nextActionOf,
   obstaclesOf,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TutorShell } from '../../../../../src/ui/tutor/app/view.ts';
+import type { TutorShell } from '../../../../../src/ui/cluster/tutor-shell.ts';
 import { guardWhy } from '../../../../../src/ui/tutor/modes/lesson/why-guard.ts';
 
 test.each([

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import type { LessonSummary } from '../../../../../src/ui/tutor/app/view.ts';
+import type { LessonSummary } from '../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import { placementSeries } from '../../../../../src/ui/tutor/modes/practice/placement.ts';
 import { project, solved, summary } from '../lesson/summaries.ts';
 import { attemptOn, nowMs, tinySkills } from './tiny-skills.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { headOf } from '../../../../../src/lessons/lesson.ts';
 import type { Attempt } from '../../../../../src/lessons/skills/attempt.ts';
-import type { LessonSummary } from '../../../../../src/ui/tutor/app/view.ts';
+import type { LessonSummary } from '../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
 import { HARDENING, isSeries, TODAY } from '../../../../../src/ui/tutor/modes/practice/ids.ts';
 import { overviewOf } from '../../../../../src/ui/tutor/modes/practice/overview.ts';

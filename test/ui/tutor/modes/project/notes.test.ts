@@ -21,8 +21,10 @@ import { decliningWordOf, projectAdviceOf, projectWordsOf } from '../../../../..
 import { Try } from '../../../../../src/ui/tutor/modes/project/try.ts';
 import { unappliedNote } from '../../../../../src/ui/tutor/modes/project/unapplied.ts';
 import { withoutBash } from '../../../../../src/ui/tutor/modes/project/without-bash.ts';
-import { projectEnglish as words } from '../../../../../src/ui/tutor/modes/project/words.ts';
+import { projectWords } from '../../../../../src/ui/tutor/modes/project/words.ts';
 import { createScrollback } from '../../../../../src/ui/tutor/prompt/shell/scrollback.ts';
+
+const words = projectWords.en;
 
 const said = (notes: readonly (Telling | undefined)[]) =>
   notes.flatMap((note) => note?.('en').markdown.replaceAll('\\', '') ?? []);

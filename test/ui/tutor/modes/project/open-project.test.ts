@@ -4,14 +4,16 @@ import { type Lesson, plainStep } from '../../../../../src/lessons/lesson.ts';
 import type { OutsideCommand } from '../../../../../src/lessons/projects/outside-command.ts';
 import type { Project, Stage } from '../../../../../src/lessons/projects/project.ts';
 import type { Focus } from '../../../../../src/ui/pictures/scene/focus.ts';
-import type { LessonView } from '../../../../../src/ui/tutor/app/view.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { OpenProject } from '../../../../../src/ui/tutor/modes/project/open-project.ts';
 import type { ProjectView } from '../../../../../src/ui/tutor/modes/project/project-view.ts';
-import { projectEnglish as words } from '../../../../../src/ui/tutor/modes/project/words.ts';
+import { projectWords } from '../../../../../src/ui/tutor/modes/project/words.ts';
 import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress-store.ts';
 import { both } from '../../../../support/both-languages.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
 import { manifest, smallestWorld } from './computer.ts';
+
+const words = projectWords.en;
 
 function stage(id: string, run: string, more: Partial<Stage>): Stage {
   const trial = [

@@ -1,6 +1,6 @@
 /** A cluster that only counts its time and its commands, with a shell pane. The timers are fake until the test ends. */
 import { vi } from 'vitest';
-import type { TutorShell } from '../../../../../src/ui/tutor/app/view.ts';
+import type { TutorShell } from '../../../../../src/ui/cluster/tutor-shell.ts';
 import type { WorldProvider } from '../../../../../src/ui/tutor/live-cluster/provider.ts';
 import { type ShellHost, ShellPane } from '../../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { fakeTimers } from '../../../../support/fake-timers.ts';

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { InputError } from '../../../../../src/platform/input-error.ts';
 import { CLEAR_SCREEN } from '../../../../../src/shell/laptop/clean-text.ts';
 import { laptopPrompt } from '../../../../../src/shell/laptop/machine/laptop-prompt.ts';
-import type { TutorShell } from '../../../../../src/ui/tutor/app/view.ts';
+import type { TutorShell } from '../../../../../src/ui/cluster/tutor-shell.ts';
 import { laptopShell } from '../../../../../src/ui/tutor/prompt/shell/laptop-shell.ts';
 import {
   copyLimit,

@@ -11,8 +11,8 @@ import {
   MECHANISMS,
 } from '../../../../../lessons/course.ts';
 import { CERTIFICATES } from '../../../../../lessons/exam/certificates.ts';
-import type { Text } from '../../../app/text/words-en.ts';
-import type { LessonSummary } from '../../../app/view.ts';
+import type { Text } from '../../../app/text/text.ts';
+import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { groupsByHeading, lessonGroup, lessonRow, pathRows, placementRow } from './lesson-rows.ts';
 import { type Choice, type Group, inSections, type ListRow } from './row.ts';
 

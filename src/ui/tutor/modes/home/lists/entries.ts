@@ -1,10 +1,10 @@
 /** The six entries of the first screen. The first is what to do now, and the others say what waits behind them. */
 
 import { FIRST_STEPS, inCourse } from '../../../../../lessons/course.ts';
-import type { Text } from '../../../app/text/words-en.ts';
-import type { LessonSummary } from '../../../app/view.ts';
+import type { Text } from '../../../app/text/text.ts';
 import type { ListName } from '../../course/arrangements.ts';
 import { countDone } from '../../course/lesson-order.ts';
+import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { lessonToContinue, projectUnderWay } from '../../project/route.ts';
 import { titleWithStage } from './lesson-label.ts';
 import { progressIn } from './lesson-rows.ts';

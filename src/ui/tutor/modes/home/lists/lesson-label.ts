@@ -1,7 +1,7 @@
 /** A lesson as the lists and the map of skills name it. */
 import { FIRST_STEPS } from '../../../../../lessons/course.ts';
-import type { Text } from '../../../app/text/words-en.ts';
-import type { LessonSummary } from '../../../app/view.ts';
+import type { Text } from '../../../app/text/text.ts';
+import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { taughtStage } from '../../project/route.ts';
 
 /** @returns its title and its subject, in the order in which lists show them */

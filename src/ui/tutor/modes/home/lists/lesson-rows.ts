@@ -1,9 +1,9 @@
 /** The rows for a lesson, a group of lessons and a path. */
 import { CERTIFICATES, coverage } from '../../../../../lessons/exam/certificates.ts';
-import type { Text } from '../../../app/text/words-en.ts';
-import type { LessonSummary } from '../../../app/view.ts';
+import type { Text } from '../../../app/text/text.ts';
 import type { Path } from '../../course/arrangements.ts';
 import { arrange, countDone, minutesLeftIn } from '../../course/lesson-order.ts';
+import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { PLACEMENT } from '../../practice/ids.ts';
 import { adviceOn, namesOf, stagesOf } from './lesson-label.ts';
 import type { Choice, Group, ListRow } from './row.ts';

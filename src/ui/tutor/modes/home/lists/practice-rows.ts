@@ -1,7 +1,7 @@
 /** The list behind "Practice": exercises, certifications and incidents. */
 import { CERTIFICATES } from '../../../../../lessons/exam/certificates.ts';
 import { LEVELS } from '../../../../../lessons/incidents/plan.ts';
-import type { Text } from '../../../app/text/words-en.ts';
+import type { Text } from '../../../app/text/text.ts';
 import { HARDENING, TODAY } from '../../practice/ids.ts';
 import { pathRows, placementRow } from './lesson-rows.ts';
 import { type Choice, inSections, type Learner, type ListRow } from './row.ts';

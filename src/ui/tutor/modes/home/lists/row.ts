@@ -1,9 +1,9 @@
 /** The first screen and the lists behind it as plain data: rows that lead somewhere, and groups of rows that unfold. */
 
 import type { ExamPlan } from '../../../../../lessons/exam/plan.ts';
-import type { LessonSummary } from '../../../app/view.ts';
 import type { UnfinishedExam } from '../../../saving/exam/sitting-file.ts';
 import type { ListName } from '../../course/arrangements.ts';
+import type { LessonSummary } from '../../course/lesson-summary.ts';
 import type { UnfinishedIncident } from '../../incident/incident-choice.ts';
 import type { SkillsOverview } from '../../practice/overview.ts';
 

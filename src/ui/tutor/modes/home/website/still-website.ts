@@ -4,7 +4,7 @@ import { readBuildOutput } from '../../../../../lessons/start/build-output.ts';
 import type { Files } from '../../../../../platform/files.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { Panorama } from '../../../../pictures/panorama/panorama.ts';
-import type { ClusterProvider } from '../../../app/view.ts';
+import type { ClusterProvider } from '../../../live-cluster/cluster-provider.ts';
 import { noCluster } from '../../../live-cluster/static-cluster.ts';
 
 export const STILL_DEMO_ASSET = 'first-screen.json';

@@ -1,5 +1,5 @@
 /** One key for the demo's switches, for the media without buttons: it breaks something, fixes it, and then breaks something else. */
-import type { Text } from '../../../app/text/words-en.ts';
+import type { Text } from '../../../app/text/text.ts';
 
 /** A switch that was flipped. */
 export interface Flip {

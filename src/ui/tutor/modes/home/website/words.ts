@@ -1,5 +1,8 @@
 /** What the first screen says about the key that breaks its cluster. Each sentence fits one row of 80 columns. */
-export const demoEnglish = {
+
+import type { Bilingual } from '../../../../../sim/lib/language.ts';
+
+const english = {
   preparing: 'Starting the website…',
   runs: (speed: number) => `This cluster is running, at ${speed}× speed.`,
   press: (key: string, offer: string) => `Press ${key} to ${offer}.`,
@@ -19,7 +22,9 @@ export const demoEnglish = {
   },
 };
 
-export const demoSpanish: typeof demoEnglish = {
+export type WebsiteWords = typeof english;
+
+const spanish: WebsiteWords = {
   preparing: 'Arrancando el sitio web…',
   runs: (speed) => `Este clúster está en marcha, a velocidad ${speed}×.`,
   press: (key, offer) => `Pulsa ${key} para ${offer}.`,
@@ -38,3 +43,5 @@ export const demoSpanish: typeof demoEnglish = {
     fixed: () => 'El manifiesto está de vuelta: mira cómo arranca de nuevo el API server.',
   },
 };
+
+export const websiteWords: Bilingual<WebsiteWords> = { en: english, es: spanish };

@@ -2,8 +2,8 @@
 
 import { capitalized } from '../../../../words/capitalized.ts';
 import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
-import type { Text } from '../../../app/text/words-en.ts';
-import type { LessonSummary, Standing } from '../../../app/view.ts';
+import type { Text } from '../../../app/text/text.ts';
+import type { LessonSummary, Standing } from '../../course/lesson-summary.ts';
 import { adviceOn, namesOf, stagesOf } from '../../home/lists/lesson-label.ts';
 
 export interface LessonCard extends LessonOffer {

@@ -6,8 +6,8 @@ import { SKILL_AREAS, type SkillArea } from '../../../../../lessons/skills/skill
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { TutorState } from '../../../app/state.ts';
 import { textFor } from '../../../app/text/text.ts';
-import type { LessonSummary } from '../../../app/view.ts';
 import { isOpen } from '../../course/lesson-order.ts';
+import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { type RouteProgress, routeOf } from '../../course/route-progress.ts';
 import { practiceOf } from '../ids.ts';
 import type { SkillsOverview } from '../overview.ts';

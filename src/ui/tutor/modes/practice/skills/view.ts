@@ -1,7 +1,7 @@
 /** The map of skills in words: the totals, the skills to work on next, and all skills by area. */
 import type { SkillState } from '../../../../../lessons/skills/learner.ts';
 import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
-import type { Text } from '../../../app/text/words-en.ts';
+import type { Text } from '../../../app/text/text.ts';
 import { practiceOf } from '../ids.ts';
 import { type LessonCard, lessonCardOf } from './lesson-card.ts';
 import { firstRowOf, type MappedSkill, SKILL_STATES, type SkillMap, type SolidCount } from './skill-map.ts';

@@ -2,9 +2,10 @@
 
 import type { SkillState } from '../../../../../lessons/skills/learner.ts';
 import type { SkillArea } from '../../../../../lessons/skills/skill.ts';
+import type { Bilingual } from '../../../../../sim/lib/language.ts';
 import { counted } from '../../../../../sim/lib/language.ts';
 
-export const skillsEnglish = {
+const english = {
   title: 'Skills',
   byArea: 'By area',
   weakest: 'What to do next',
@@ -35,7 +36,9 @@ export const skillsEnglish = {
   },
 };
 
-export const skillsSpanish: typeof skillsEnglish = {
+export type SkillsWords = typeof english;
+
+const spanish: SkillsWords = {
   title: 'Habilidades',
   byArea: 'Por área',
   weakest: 'Qué hacer ahora',
@@ -65,3 +68,5 @@ export const skillsSpanish: typeof skillsEnglish = {
     size: (exercises, minutes) => `${counted(exercises, 'ejercicio')}, ${counted(minutes, 'minuto')}`,
   },
 };
+
+export const skillsWords: Bilingual<SkillsWords> = { en: english, es: spanish };

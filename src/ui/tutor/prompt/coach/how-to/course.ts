@@ -4,11 +4,12 @@ import { FIRST_STEPS, inCourse } from '../../../../../lessons/course.ts';
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { mentions } from '../../../../../lessons/texts/terms.ts';
 import { steadyRegex } from '../../../../../sim/lib/regex/steady-regex.ts';
-import type { Text } from '../../../app/text/words-en.ts';
-import type { LessonSummary, LessonView } from '../../../app/view.ts';
+import type { Text } from '../../../app/text/text.ts';
 import type { Arrangement } from '../../../modes/course/arrangements.ts';
 import { isOpen } from '../../../modes/course/lesson-order.ts';
+import type { LessonSummary } from '../../../modes/course/lesson-summary.ts';
 import { chosenPath } from '../../../modes/course/next-lesson.ts';
+import type { LessonView } from '../../../modes/lesson/step-view.ts';
 
 export interface Course {
   readonly lessons: readonly LessonSummary[];

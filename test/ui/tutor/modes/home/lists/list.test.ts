@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { FIRST_STEPS } from '../../../../../../src/lessons/course.ts';
 import { textFor } from '../../../../../../src/ui/tutor/app/text/text.ts';
-import type { LessonSummary } from '../../../../../../src/ui/tutor/app/view.ts';
 import type { Arrangement } from '../../../../../../src/ui/tutor/modes/course/arrangements.ts';
+import type { LessonSummary } from '../../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import { positionOf, visibleRows } from '../../../../../../src/ui/tutor/modes/home/lists/folding.ts';
 import { titleWithStage } from '../../../../../../src/ui/tutor/modes/home/lists/lesson-label.ts';
 import { leadsToList, listAbove, listViewOf, rowsOf } from '../../../../../../src/ui/tutor/modes/home/lists/list.ts';

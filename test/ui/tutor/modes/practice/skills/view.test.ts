@@ -1,7 +1,7 @@
 /** The map of skills: its data, its words and its commands. */
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../../src/ui/tutor/app/text/text.ts';
-import type { LessonSummary } from '../../../../../../src/ui/tutor/app/view.ts';
+import type { LessonSummary } from '../../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import { skillCommands } from '../../../../../../src/ui/tutor/modes/practice/skills/commands.ts';
 import { lessonCardOf } from '../../../../../../src/ui/tutor/modes/practice/skills/lesson-card.ts';
 import { skillMapOf } from '../../../../../../src/ui/tutor/modes/practice/skills/skill-map.ts';

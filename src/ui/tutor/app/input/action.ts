@@ -1,20 +1,15 @@
 /** What a view offers the user to do: plain data, which `Dispatcher` carries out for every medium. */
 
-import type { TabId } from '../pictures/xray/inspection.ts';
-import type { CommandId } from '../tutor/app/commands/commands.ts';
+import type { TabId } from '../../../pictures/xray/inspection.ts';
+import type { OfferedAction } from '../../../words/offer.ts';
 
 /** The views of the cluster that can stand beside the shell. */
 export type PaneTab = 'scene' | 'timeline' | 'trace' | 'why' | 'xray';
 
 export type Action =
-  /** Does what the key does. */
-  | { readonly kind: 'key'; readonly name: string }
+  | OfferedAction
   /** A short cut of the view beside the shell. At the prompt, the same key would type. */
   | { readonly kind: 'viewKey'; readonly name: string }
-  /** `how` is the word or key for which the action stands; `argument` is what would follow the word. */
-  | { readonly kind: 'command'; readonly command: CommandId; readonly how?: string; readonly argument?: string }
-  /** Opens a lesson, an incident or a series of exercises. */
-  | { readonly kind: 'lesson'; readonly id: string }
   /** Does what Enter does on an empty prompt. */
   | { readonly kind: 'enter' }
   /** Runs a line in the shell. */
@@ -47,12 +42,7 @@ export type Action =
   | { readonly kind: 'pagerSearch'; readonly pattern: string; readonly step: 1 | -1 }
   /** The medium has measured how much text the pager can show. */
   | { readonly kind: 'pagerSize'; readonly columns: number; readonly rows: number }
-  /** Selects a row and chooses it. */
-  | { readonly kind: 'row'; readonly list: 'lessons' | 'menu' | 'palette' | 'why'; readonly index: number }
-  | { readonly kind: 'examPage'; readonly index: number }
   | { readonly kind: 'tab'; readonly tab: TabId }
   | { readonly kind: 'paneTab'; readonly tab: PaneTab }
   /** Follows the newest rows of the trace. */
-  | { readonly kind: 'newest' }
-  /** Shows the cluster as it was at this moment. */
-  | { readonly kind: 'lookAt'; readonly atUs: number };
+  | { readonly kind: 'newest' };

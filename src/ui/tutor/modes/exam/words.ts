@@ -1,9 +1,10 @@
 /** Texts of the practice exam. */
 
 import { MODELLED_RELEASE } from '../../../../sim/cluster/spec/releases.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted } from '../../../../sim/lib/language.ts';
 
-export const examEnglish = {
+const english = {
   title: 'Practice exam',
   about:
     'Tasks for CKA or CKAD against the clock, without hints: create, change, find and repair. At the end you get a score and a solution of each task. It is practice, not the real exam.',
@@ -99,3 +100,100 @@ export const examEnglish = {
   closeAgain: (key: string) => `The result is not saved. ${key === '' ? 'Close it?' : `${key} again closes it.`}`,
   again: 'The same exam again',
 };
+
+const decimal = (points: number) => String(Number(points.toFixed(1))).replace('.', ',');
+
+export type ExamWords = typeof english;
+
+const spanish: ExamWords = {
+  title: 'Examen de práctica',
+  about:
+    'Tareas para CKA o CKAD contra el reloj, sin pistas: crear, cambiar, buscar y reparar. Al final recibes una puntuación y una solución de cada tarea. Es una práctica, no el examen real.',
+  practiceFor: (name) => `Práctica para ${name}`,
+  size: (name, tasks, minutes) =>
+    `Práctica para ${name}: ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}, ${minutes} min`,
+  certificate: 'Examen',
+  names: { CKA: 'Certified Kubernetes Administrator', CKAD: 'Certified Kubernetes Application Developer' },
+  time: 'Tiempo',
+  timeLeft: 'Tiempo restante',
+  howItWorks: 'Cómo funciona',
+  isPractice: `No es el examen real: las tareas son nuestras. Simula Kubernetes ${MODELLED_RELEASE}; el examen real usa una versión más reciente.`,
+  rules:
+    'Cada tarea tiene su propio clúster y dice dónde trabajar; con ssh entras en un nodo. Tus alias, variables y funciones en laptop se conservan entre tareas. Resuelve las tareas en el orden que quieras y marca las que quieras retomar. Cada apartado vale su parte del peso de la tarea. Hasta el final, nada te dice cómo vas.',
+  editor: (command) => `kubectl edit abre ${command ?? 'el editor integrado; en el examen real abre vi'}.`,
+  noEditor: 'kubectl edit necesita un editor: instala vi o define EDITOR antes de empezar.',
+  pressToBegin: (key) => `${key} pone en marcha el reloj. Si sales, el examen se guarda y el reloj se para.`,
+  weights: 'Las tareas siguen los pesos del examen',
+  commands: 'Usa siguiente · atrás · exam (lista) · exam 3 · exam flag · exam task · exam end',
+  preparing: 'El clúster de esta tarea está arrancando …',
+  tasks: 'Tareas',
+  task: (number, count) => `Tarea ${number} de ${count}`,
+  taskNumber: (number) => `Tarea ${number}`,
+  context: (number, context) => `Clúster ${number} · contexto ${context === '' ? 'sin definir' : context}`,
+  lately: 'Cambios recientes:',
+  place: (weight, host, namespace) =>
+    `**Peso ${weight} %** · en el host \`${host}\`${namespace === '' ? '' : ` · en el namespace \`${namespace}\``}`,
+  left: (minutes) => `quedan ${minutes} min`,
+  clock: (time) => `quedan ${time}`,
+  state: { new: 'sin empezar', open: 'empezada', flagged: 'marcada' },
+  flagged: 'Marcada: la verás con exam.',
+  unflag: 'Quitar la marca',
+  unflagged: 'Ya no está marcada.',
+  noTask: (count) =>
+    `Hay tareas de la 1 a la ${count}. Escribe exam 3, siguiente, atrás, exam flag, exam task o exam end.`,
+  noAid: (command) => `${command} no está disponible en un examen, porque ningún clúster real lo tiene.`,
+  noSearch: 'La búsqueda no está disponible en un examen.',
+  endAgain: (untouched, flagged, how) =>
+    `${untouched + flagged > 0 ? `Sin empezar: ${untouched}. Marcadas: ${flagged}. ` : ''}${how === '' ? '¿Terminar el examen?' : `Repite ${how} para terminar el examen.`}`,
+  quitAgain: (how) => `Repite ${how} para cerrar. El examen está guardado y su reloj se para.`,
+  quitUnsaved: (how) => `Repite ${how} para cerrar. El examen no está guardado.`,
+  shortSize: (name, tasks) => `${name}, ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}`,
+  unfinished: (exam, minutes) => `Tienes un examen sin terminar: ${exam}, quedan ${minutes} min.`,
+  aboutUnfinished: 'Tu examen sin terminar continúa con sus clústeres, sus archivos y el tiempo que quedaba.',
+  lastResult: (exam, percent) => `Tu último examen: ${exam}, ${percent} %. Si empiezas otro, solo queda su nota.`,
+  continueKey: 'continuar',
+  continueIt: 'Continuar el examen',
+  openResult: 'Abrir su resultado',
+  replaceIt: 'Reemplazar el examen',
+  pressToReplace: (key) => `${key} empieza un examen nuevo y borra el que tienes sin terminar.`,
+  askToDiscard: '¿Borrar tu examen sin terminar y empezar uno nuevo? D lo confirma.',
+  askToReplace: 'Enter lo continúa. ¿Prefieres borrarlo y empezar uno nuevo? [s/N] ',
+  askToOpen: '¿Abrir su resultado en vez de empezar un examen nuevo? [s/N] ',
+  toContinue: (command) => `El examen está guardado. Para continuarlo: ${command}`,
+  continued: 'Tu examen continúa. La shell vuelve a laptop, a tu directorio de inicio.',
+  interrupted: (times) =>
+    `El examen se interrumpió ${times === 1 ? 'una vez' : `${times} veces`}, y mientras tanto su reloj estuvo parado.`,
+  wasInterrupted: 'interrumpido',
+  earlierScores: 'Notas anteriores',
+  noneSaved: 'Todavía no hay ningún examen guardado.',
+  taken: 'Otro tutor continuó o reemplazó este examen, así que aquí se cierra.',
+  unopened: 'No se puede abrir tu último examen.',
+  taskUnopened: (number) => `La tarea ${number} empieza otra vez con un clúster nuevo.`,
+  timeIsUp: 'Se acabó el tiempo.',
+  grading: 'Calificando …',
+  score: 'Resultado',
+  result: (percent, needed) => `${percent} %. El examen real pide un ${needed} %.`,
+  onlyPractice: 'Esta práctica dice cómo te va aquí, no cómo te iría en el examen real.',
+  passMark: (needed) => `mínimo: ${needed} %`,
+  distance: (lead) =>
+    lead >= 0 ? 'Alcanzaste el mínimo para aprobar' : `A ${-lead} ${lead === -1 ? 'punto' : 'puntos'} de aprobar`,
+  points: (points, weight) => `${decimal(points)} / ${weight}`,
+  lesson: (title) => `Lección: ${title}`,
+  closeResult: 'Cerrar el resultado',
+  byDomain: 'Por dominio',
+  byCompetence: 'Por competencia, de peor a mejor',
+  bySkill: 'Habilidades que costaron más puntos',
+  pointsLost: (points) => `${decimal(points)} ${points === 1 ? 'punto' : 'puntos'}`,
+  practise: 'Practícala ahora',
+  earned: (points, weight) => `${decimal(points)} de ${weight} puntos.`,
+  solution: 'Una solución',
+  study: 'Para estudiar',
+  shortCut: 'Un atajo que la tarea no permite.',
+  notBegun: 'Sin empezar.',
+  repeat: 'Para repetir',
+  chooseTask: 'Primero elige una tarea con →.',
+  closeAgain: (key) => `El resultado no está guardado. ${key === '' ? '¿Cerrarlo?' : `${key} otra vez lo cierra.`}`,
+  again: 'El mismo examen otra vez',
+};
+
+export const examWords: Bilingual<ExamWords> = { en: english, es: spanish };

@@ -1,0 +1,30 @@
+/** The shell of a cluster, as the prompt uses it. */
+
+import type { Write } from '../../shell/laptop/clean-text.ts';
+import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
+import type { Outlook } from '../../sim/lib/linux/outlook.ts';
+
+/** The laptop's shell. Output arrives in pieces, and simulated time passes while a command runs. */
+export interface TutorShell {
+  /** A command to begin with, other than `kubectl get nodes`. */
+  readonly firstCommand?: string;
+  /** The things that could not be carried over from the saved cluster. The status line has no room for a long list. */
+  readonly lost?: readonly string[] | undefined;
+  /** Resolves when a continued lesson's shell is back on its machine, and so has another prompt. */
+  readonly returning?: Promise<void> | undefined;
+  prompt(): string;
+  /** Whether `exit` would return to another shell. */
+  isNested?(): boolean;
+  /** Whether the running line will end by itself. */
+  outlook?(): Outlook;
+  /** What takes the next line instead of a machine's shell. */
+  inputReader?(): 'pod' | 'question' | undefined;
+  /** The last failure of kubectl in the latest typed line. */
+  kubectlFailure?(): KubectlFailure | undefined;
+  /** The first origin that `why` has named in the latest typed line. */
+  whyOrigin?(): string | undefined;
+  /** @returns the exit status; never rejects */
+  run(line: string, write: Write, signal: AbortSignal): Promise<number>;
+  /** @returns the start of the completed word in the line, and its candidates */
+  complete(line: string, cursor: number): Promise<{ readonly from: number; readonly candidates: readonly string[] }>;
+}

@@ -1,0 +1,111 @@
+/** The words that belong to no single feature: the frame of the screens, the search, quitting. */
+
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
+const english = {
+  name: 'English',
+  tagline: 'Kubernetes, taken apart',
+  inQuotes: (label: string) => `“${label}”`,
+  panes: { cluster: 'Cluster', shell: 'Shell', trace: 'Trace: who tells whom what' },
+  find: {
+    palette: 'Find anything: an action, a lesson, a part, a pod',
+    found: (count: number) => `${count} found`,
+    none: 'Nothing matches. Fewer letters find more.',
+    clear: 'shows all',
+    kinds: { lesson: 'lesson', word: 'glossary' },
+    filters: {
+      glossary: 'Glossary',
+      help: 'Help',
+      lessons: 'Lessons',
+      menu: 'Menu',
+      shell: 'Output',
+      trace: 'Trace',
+      xray: 'X-ray',
+    },
+  },
+  attach: {
+    inTerminal: (shell: string | undefined, isFirst: boolean) =>
+      isFirst ? `In another terminal${shell ? `, with ${shell}` : ''}:` : `Or with ${shell}:`,
+    next: 'Then always name the context, so that you cannot reach a real cluster:',
+    failed: (why: string) => `Your own kubectl cannot get in: ${why}`,
+    needsNode: 'Your own kubectl cannot get in on Bun: start the tutor with npx k8s-descompuesto.',
+    notHere: 'Your own kubectl cannot get in here: start the tutor in a terminal.',
+  },
+  copy: {
+    copied: (what: number | string) =>
+      `Copied ${typeof what === 'number' ? `${what} lines` : what}, if this terminal allows it.`,
+    done: 'Copied.',
+    nothing: 'There is nothing to copy yet: run a command first.',
+    refused: 'This terminal does not let programs copy: hold Shift and select with the mouse.',
+    tooLong: (kilobytes: number) => `Too long for the clipboard (${kilobytes} kB at most): use head or grep.`,
+  },
+  size: {
+    tooSmall: 'This window is too small.',
+    need: (width: number, height: number) => `At least ${width}×${height} is needed, 80×24 is good.`,
+    have: (width: number, height: number) => `Now it is ${width}×${height}.`,
+  },
+  noTerminal: `k8s-descompuesto is a tutor that fills a terminal, and there is none here
+(or one that cannot position text).
+
+  In a terminal:       npx k8s-descompuesto
+  What is missing:     k8s-descompuesto doctor
+  Every command:       k8s-descompuesto --help
+`,
+  quitAgain: (key: string) => `${key} again quits. Your progress is saved.`,
+  quitUnsaved: (key: string) => `${key} again quits. Your progress is not saved yet.`,
+};
+
+export type AppWords = typeof english;
+
+const spanish: AppWords = {
+  name: 'Español',
+  tagline: 'Kubernetes, descompuesto',
+  inQuotes: (label) => `«${label}»`,
+  panes: { cluster: 'Clúster', shell: 'Terminal', trace: 'Traza: quién le dice qué a quién' },
+  find: {
+    palette: 'Busca lo que sea: una acción, una lección, una pieza, un pod',
+    found: (count) => (count === 1 ? '1 resultado' : `${count} resultados`),
+    none: 'Nada coincide. Con menos letras aparece más.',
+    clear: 'muestra todo',
+    kinds: { lesson: 'lección', word: 'glosario' },
+    filters: {
+      glossary: 'Glosario',
+      help: 'Ayuda',
+      lessons: 'Lecciones',
+      menu: 'Menú',
+      shell: 'Salida',
+      trace: 'Traza',
+      xray: 'Radiografía',
+    },
+  },
+  attach: {
+    inTerminal: (shell, isFirst) => (isFirst ? `En otra terminal${shell ? `, con ${shell}` : ''}:` : `O con ${shell}:`),
+    next: 'Luego indica siempre el contexto, para no llegar a un clúster real:',
+    failed: (why) => `Tu propio kubectl no puede entrar: ${why}`,
+    needsNode: 'Tu propio kubectl no puede entrar con Bun: abre el tutor con npx k8s-descompuesto.',
+    notHere: 'Tu propio kubectl no puede entrar aquí: abre el tutor en una terminal.',
+  },
+  copy: {
+    copied: (what) => `Copiado: ${typeof what === 'number' ? `${what} líneas` : what}, si esta terminal lo permite.`,
+    done: 'Copiado.',
+    nothing: 'Todavía no hay nada que copiar: ejecuta antes un comando.',
+    refused: 'Esta terminal no deja copiar a los programas: mantén Mayús y selecciona con el ratón.',
+    tooLong: (kilobytes) => `Demasiado largo para copiarlo (${kilobytes} kB como mucho): usa head o grep.`,
+  },
+  size: {
+    tooSmall: 'Esta ventana es demasiado pequeña.',
+    need: (width, height) => `Hace falta al menos ${width}×${height}; con 80×24 va bien.`,
+    have: (width, height) => `Ahora mide ${width}×${height}.`,
+  },
+  noTerminal: `k8s-descompuesto es un tutor que ocupa una terminal, y aquí no hay ninguna
+(o no puede colocar texto).
+
+  En una terminal:            npx k8s-descompuesto
+  Qué falta aquí:             k8s-descompuesto doctor
+  Todos los comandos:         k8s-descompuesto --help
+`,
+  quitAgain: (key) => `Pulsa ${key} otra vez para salir. Tu progreso está guardado.`,
+  quitUnsaved: (key) => `Pulsa ${key} otra vez para salir. Tu progreso aún no está guardado.`,
+};
+
+export const appWords: Bilingual<AppWords> = { en: english, es: spanish };

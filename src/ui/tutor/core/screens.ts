@@ -1,0 +1,47 @@
+/** The screens, and the views that open over them. */
+
+export const SCREENS = [
+  'welcome',
+  'list',
+  'skills',
+  'sandbox',
+  'lesson',
+  'textPage',
+  'talk',
+  'examStart',
+  'exam',
+  'examResult',
+] as const;
+
+export type Screen = (typeof SCREENS)[number];
+
+/** Views that open over a screen. `map` only switches the screen's scene between the path and the machines. */
+export const OVERLAYS = ['map', 'xray', 'trace', 'timeline', 'why', 'menu', 'editor', 'pager'] as const;
+
+export type Overlay = (typeof OVERLAYS)[number];
+
+/** Reference pages, which also open over an overlay. */
+export const WINDOWS = ['glossary', 'help'] as const;
+
+export type Window = (typeof WINDOWS)[number];
+
+/** The overlays that show the cluster. */
+export type ClusterOverlay = Exclude<Overlay, 'editor' | 'menu' | 'pager'>;
+
+export function isClusterOverlay(overlay: Overlay | undefined): overlay is ClusterOverlay {
+  return overlay !== undefined && overlay !== 'editor' && overlay !== 'menu' && overlay !== 'pager';
+}
+
+/** Where the machine is, by region. */
+export interface ActiveStates {
+  readonly screen: Screen;
+  readonly isImprovising: boolean;
+  readonly overlay: Overlay | undefined;
+  readonly window: Window | undefined;
+  readonly isLoading: boolean;
+}
+
+/** What stands above the output in a terminal: the step's text and the scene, and after `goal` also the recent changes. */
+export type Band = 'briefing' | 'step';
+
+export type MenuKind = 'faults' | 'sandbox';

@@ -1,0 +1,121 @@
+/** What the tutor may ask of a running cluster. `provider.ts` implements it for a simulated world, and `static-cluster.ts` for a mere picture. */
+
+import type { Recording } from '../../../lessons/demo/record/commands.ts';
+import type { RealFiles } from '../../../shell/laptop/home/real-files.ts';
+import type { KeyFolder } from '../../../shell/laptop/sessions/exact-state.ts';
+import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
+import type { Crash } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import type { ClockView } from '../../cluster/cluster-clock.ts';
+import type { ClusterFacts } from '../../cluster/cluster-facts.ts';
+import type { HistoryProvider, MarkView, Moment, UndoneCommand } from '../../cluster/history-view.ts';
+import type { ClusterView, XRayView } from '../../cluster/parts-view.ts';
+import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { TutorShell } from '../../cluster/tutor-shell.ts';
+import type { WhyAnswer } from '../../cluster/why-view.ts';
+import type { PictureControl } from '../../pictures/controls/control.ts';
+import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import type { ClusterSceneKind, Scene } from '../../pictures/scene/scene.ts';
+import type { Slowly } from '../../pictures/slowly/player.ts';
+import type { Inspection, TabId } from '../../pictures/xray/inspection.ts';
+import type { Text } from '../app/text/text.ts';
+
+/** Available and active faults. */
+export interface FaultProvider {
+  /** Active faults injected by the user, with the numbers that the shell's `fault heal` takes. */
+  broken(): readonly { readonly number: number; readonly name: string }[];
+  /** Possible next words of a fault command: `cut`, `node-1`, … `asks` is empty if the command is complete; `words` is empty if the user must type. */
+  next(words: readonly string[]): { readonly asks: string; readonly words: readonly string[] };
+  /** @returns the description of a kind of fault */
+  about(kind: string, language: Language): string;
+}
+
+/** Access for real clients. */
+export interface Attached {
+  /** The commands that select the cluster's kubeconfig, for each shell that the user may have. */
+  readonly setUp: readonly ShellCommands[];
+  /** A command to try. It names the cluster's context, so that it cannot reach another cluster. */
+  readonly example: string;
+  close(): void;
+}
+
+export interface ShellCommands {
+  /** Absent if all shells of the system take the same commands. */
+  readonly shell?: string;
+  readonly commands: readonly string[];
+}
+
+/** A running cluster. All returned views are snapshots. */
+export interface ClusterProvider {
+  /** Changes whenever a view may have changed. */
+  readonly revision: number;
+  /** How to reproduce this run, such as the seed, in one line. */
+  readonly repro: string;
+  /** The user's files that a saved session may reveal. */
+  readonly realFiles?: RealFiles;
+  /** Simulated processes that crashed because of a bug in the simulator. */
+  readonly crashes: readonly Crash[];
+  cluster(): ClusterView;
+  /** @param isWhole  also shows what a lesson's subject leaves out, and dims nothing. @returns the same object until the picture changes */
+  panorama(language: Language, isWhole?: boolean): Panorama;
+  /** @param isSwitched  gives the other scene, as `map` does: the machines instead of the path, or the reverse. @returns the same object until it changes */
+  scene(language: Language, isSwitched?: boolean): Scene;
+  /** From now on, the switched scene is this one, whatever the cluster's own scene becomes. */
+  chooseScene?(kind: ClusterSceneKind): void;
+  /** What can be touched in the scene. They follow the present, also during a replay. @returns the same array until they change */
+  controls(language: Language, isSwitched?: boolean): readonly PictureControl[];
+  /** Newest last. */
+  trace(count: number): readonly TraceRow[];
+  traffic(): TrafficView;
+  clock(): ClockView;
+  xray(partId: string): XRayView | undefined;
+  /** An X-ray tab of a part (`cp-1/etcd`, or `etcd` for the copy that matters), a node (`node/node-1`) or an object (`pod/default/web-…`). */
+  inspect(id: string, tab?: TabId): Inspection | undefined;
+  /** Ids of all subjects of the same kind as `like`, or of all subjects that the X-ray can open. */
+  subjects(like?: string): readonly string[];
+  shell(): TutorShell;
+  /** Lets `elapsedMs` of real time pass at the clock's speed, working for at most `budgetMs`. */
+  pass(elapsedMs: number, budgetMs: number): void;
+  setPaused(isPaused: boolean): void;
+  setSpeed(speed: number): void;
+  /** Runs to the next event and pauses there. */
+  step(): void;
+  /** Explains the first of these subjects that has a problem, or else all problems, by their root causes. */
+  why(names: readonly string[], words: Text['why']): WhyAnswer;
+  /** Runs at full speed to the next mark and pauses there, or after ten simulated minutes without one. */
+  seek(onArrival: (mark: MarkView | undefined) => void): void;
+  readonly history: HistoryProvider;
+  /** While it plays, all views show the moment of its beat. Absent if the cluster has no past. */
+  readonly slowly?: Slowly;
+  readonly faults: FaultProvider;
+  /** What the coach may look up. Without it, the coach is silent. */
+  readonly facts?: ClusterFacts;
+  /**
+   * @param keyFolder  adds the exact state, with which this user opens it without a long replay
+   * @returns          the session as text, which `--state` can open from a file
+   */
+  save(keyFolder?: KeyFolder): string;
+  /**
+   * Gives real clients access; absent in a browser.
+   * @param directory  directory for the kubeconfig and certificates
+   * @param isShown    whether this cluster is on screen; otherwise clients are refused
+   * @returns an error message if it is not possible
+   */
+  readonly attach?: ((directory: string, isShown: () => boolean) => Promise<Attached | string | undefined>) | undefined;
+  /** What the user has typed, for writing a demo. Absent if the cluster is only a picture. */
+  recording?(): Recording;
+  /** Rewinds by this much virtual time and pauses. */
+  rewind(byUs: number): void;
+  moment(): Moment;
+  /** Rewinds to exactly this moment and pauses. */
+  returnTo(moment: Moment): void;
+  /** Runs for this much virtual time at the current speed, then pauses. */
+  letPass(us: number): void;
+  /** Finishes `letPass` immediately. */
+  arrive(): void;
+  /**
+   * Rewinds to before the last command that may have changed something, and pauses.
+   * @returns that command and the reverted changes; undefined if there was no such command
+   */
+  undo(): UndoneCommand | undefined;
+}

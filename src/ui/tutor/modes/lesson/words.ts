@@ -1,0 +1,93 @@
+/** The words around the steps of a lesson. */
+
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { counted } from '../../../../sim/lib/language.ts';
+
+const english = {
+  step: (index: number, count: number) => `step ${index} of ${count}`,
+  goals: 'Goals',
+  moreGoals: (count: number) => `${count} more ${count === 1 ? 'goal' : 'goals'}`,
+  changeLog: 'Recent changes',
+  laterChanges: (count: number) => `↓ ${count} later ${count === 1 ? 'change' : 'changes'} · Enter`,
+  wholeText: 'whole text:',
+  goal: { holding: 'checking', kept: 'must stay so', met: 'met', open: 'not yet' },
+  now: 'Now:',
+  comes: (seconds: number) => `expected in ${seconds} s`,
+  shortCut: 'Put that right, or take it back with `undo`.',
+  noGoal: 'This lesson has no goal to meet.',
+  goalMet: 'Goal met',
+  solved: 'Solved',
+  afterChange: 'After your change:',
+  complete: 'Lesson complete',
+  hint: 'Hint',
+  hintPause: (seconds: number) => `The next hint comes in ${seconds} s, or after your next command.`,
+  lastHint: '`solution` shows the way, command by command.',
+  wayBack: 'If it no longer fits your cluster, `undo` takes a command back and `restart` begins again.',
+  noHintNeeded: 'You need no hint: no task is open.',
+  noQuestion: 'No question is open.',
+  chooseFrom: (count: number) => `The options are 1 to ${count}.`,
+  firstStep: 'This is the first step.',
+  lastStep: 'This is the last step, and its task is still open.',
+  noMore: 'There is nothing more to read here.',
+  noSubject: (name: string) => `No component or object is called ${name}. F3 finds all of them by name.`,
+  restarted: 'The lesson starts over.',
+  comingBack: (percent: number) => `Your cluster is coming back as you left it: ${percent} %`,
+  arrival: {
+    back: 'Your cluster is as you left it.',
+    linked: 'A link has opened this step. Nothing here is saved, and your own progress stays as it is.',
+    lost: 'This is a fresh cluster: the one you left could not be brought back.',
+    fresh: 'This is a fresh cluster.',
+    partly: 'Your cluster is back.',
+    changed: (restart: string) =>
+      `The lesson has changed since; if the two no longer fit, \`${restart}\` starts it over.`,
+  },
+  noCommand: 'This page has no further command.',
+  onlyLesson: 'This page has only this lesson.',
+  preparing: 'Preparing the cluster of this lesson…',
+};
+
+export type LessonWords = typeof english;
+
+const spanish: LessonWords = {
+  step: (index, count) => `paso ${index} de ${count}`,
+  goals: 'Objetivos',
+  moreGoals: (count) => `${counted(count, 'objetivo')} más`,
+  changeLog: 'Cambios recientes',
+  laterChanges: (count) => `↓ ${counted(count, 'cambio posterior', 'cambios posteriores')} · Enter`,
+  wholeText: 'texto completo:',
+  goal: { holding: 'comprobando', kept: 'que siga así', met: 'cumplido', open: 'todavía no' },
+  now: 'Ahora:',
+  comes: (seconds) => `se espera en ${seconds} s`,
+  shortCut: 'Corrígelo, o reviértelo con `deshacer`.',
+  noGoal: 'Esta lección no tiene ningún objetivo que cumplir.',
+  goalMet: 'Objetivo cumplido',
+  solved: 'Resuelto',
+  afterChange: 'Tras tu cambio:',
+  complete: 'Lección completada',
+  hint: 'Pista',
+  hintPause: (seconds) => `La siguiente pista llega en ${seconds} s, o tras tu próximo comando.`,
+  lastHint: 'Con `solución` ves cómo se hace, comando a comando.',
+  wayBack: 'Si ya no encaja con tu clúster, `deshacer` anula un comando y `reiniciar` empieza de nuevo.',
+  noHintNeeded: 'No necesitas pistas: no hay ninguna tarea pendiente.',
+  noQuestion: 'No hay ninguna pregunta abierta.',
+  chooseFrom: (count) => `Las opciones van de 1 a ${count}.`,
+  firstStep: 'Este es el primer paso.',
+  lastStep: 'Este es el último paso, y su tarea sigue pendiente.',
+  noMore: 'Aquí no hay nada más que leer.',
+  noSubject: (name) => `Ningún componente ni objeto se llama ${name}. Con F3 los buscas por su nombre.`,
+  restarted: 'La lección empieza de nuevo.',
+  comingBack: (percent) => `Tu clúster vuelve tal como lo dejaste: ${percent} %`,
+  arrival: {
+    back: 'Tu clúster está tal como lo dejaste.',
+    linked: 'Un enlace abrió este paso. Aquí no se guarda nada, y tu progreso queda como estaba.',
+    lost: 'Este clúster es nuevo: el que dejaste no se pudo recuperar.',
+    fresh: 'Este clúster es nuevo.',
+    partly: 'Tu clúster ha vuelto.',
+    changed: (restart) => `La lección cambió desde entonces; si ya no encajan, \`${restart}\` la empieza de nuevo.`,
+  },
+  noCommand: 'Esta página no tiene más comandos.',
+  onlyLesson: 'Esta página solo tiene esta lección.',
+  preparing: 'Preparando el clúster de esta lección…',
+};
+
+export const lessonWords: Bilingual<LessonWords> = { en: english, es: spanish };
