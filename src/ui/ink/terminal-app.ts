@@ -21,7 +21,7 @@ import type { Input } from './input/keys.ts';
 import { terminalMeasures } from './input/measures.ts';
 import { createTypedAhead } from './input/typed-ahead.ts';
 import { detectUnmarkedPaste, type PasteTarget } from './input/unmarked-paste.ts';
-import { stageOf, stagePages } from './stage/stage.ts';
+import { bigScreenOf, bigScreenPages } from './stage/stage.ts';
 import type { TerminalModel } from './terminal-model.ts';
 import type { Theme } from './theme.ts';
 import { commandsByPage } from './work/step-text.ts';
@@ -59,10 +59,10 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     hasPager: true,
     measures: terminalMeasures(model),
     commands: { copy: () => copyInSight(tutor, model(), (sequence) => device?.write(sequence)) },
-    pages: (plain) => (plain.screen === 'talk' ? stagePages : commandsByPage)({ ...plain, theme }),
+    pages: (plain) => (plain.screen === 'talk' ? bigScreenPages : commandsByPage)({ ...plain, theme }),
     // A remark may fold the working screen, so it has the room of the folded screen.
     overflow: (plain) =>
-      plain.screen === 'talk' ? stageOf({ ...plain, theme }).scroll : foldedScroll({ ...plain, theme }),
+      plain.screen === 'talk' ? bigScreenOf({ ...plain, theme }).scroll : foldedScroll({ ...plain, theme }),
     hasRoomFor: (plain, lines) => hasRoomFor({ ...plain, theme }, lines),
     hasPageOfChanges: true,
     underlinesTerms: true,
@@ -110,5 +110,5 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
 
 /** The demo opens only when it is seen, so that it delays neither a lesson nor a talk. */
 function showsDemo({ isLoading, screen, state }: ViewModel): boolean {
-  return screen === 'welcome' && !isLoading && state.stage.cover === undefined;
+  return screen === 'welcome' && !isLoading && state.bigScreen.cover === undefined;
 }

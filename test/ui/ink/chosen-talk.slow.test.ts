@@ -82,5 +82,5 @@ test('the minutes choose the version of the talk', patience, async () => {
   await tutor.options.present?.(tutor, 'descomponiendo', 10);
   expect(load).toHaveBeenCalledWith('descomponiendo-short');
   // A lesson that does not open ends the talk.
-  expect([tutor.talk, tutor.options.talk, tutor.state.stage.cover]).toEqual([undefined, undefined, undefined]);
+  expect([tutor.talk, tutor.options.talk, tutor.state.bigScreen.cover]).toEqual([undefined, undefined, undefined]);
 });

@@ -110,12 +110,12 @@ test('--watch keeps the step, and the beat of a talk, and shows an error with it
   const file = write();
   const alone = await open(file, { isWatched: true });
   const home = newFolder();
-  const stage = await open(file, { isWatched: true, talk: { lessons: ['talk-md'] } }, home);
+  const speaker = await open(file, { isWatched: true, talk: { lessons: ['talk-md'] } }, home);
   await runOffered(alone, 'WORD=kept');
-  await stage.sees('A file remembers');
+  await speaker.sees('A file remembers');
   for (const shown of ['Write one', 'WORD=kept']) {
-    stage.press(' ');
-    await stage.sees(shown);
+    speaker.press(' ');
+    await speaker.sees(shown);
   }
   const interrupted = (path: string) =>
     readTalk(
@@ -127,13 +127,13 @@ test('--watch keeps the step, and the beat of a talk, and shows an error with it
   await expect.poll(() => interrupted(file)).toBeDefined();
   expect(interrupted(write())).toBeUndefined();
   writeFileSync(file, `---\ncluster: tiny\n---\n${talk}`);
-  for (const app of [alone, stage]) await app.sees('talk.md:2');
+  for (const app of [alone, speaker]) await app.sees('talk.md:2');
   writeFileSync(file, talk.replace('## Write', '## Before\n\nA new step.\n\n$&').replace('kept', 'edited'));
   await alone.sees(/talk\.md:19:[\s\S]*Write one[\s\S]*WORD=edited/);
-  await stage.sees(/Write one[\s\S]*\$ WORD=edited/);
+  await speaker.sees(/Write one[\s\S]*\$ WORD=edited/);
   for (const word of ['next', 'restart', 'restart', 'cat note']) await alone.run(word);
   expect([alone.tutor.state.lesson?.stepIndex, alone.tutor.shell?.terminal.lastOutput]).toEqual([2, 'edited\n']);
-  expect([alone.bug(), stage.bug()]).toEqual([undefined, undefined]);
+  expect([alone.bug(), speaker.bug()]).toEqual([undefined, undefined]);
 });
 
 const assets = lessonAssets(lessons);

@@ -9,7 +9,7 @@ import { beatsOf, scriptOf } from '../../../src/ui/tutor/modes/talk/beats.ts';
 import type { Presentation } from '../../../src/ui/tutor/modes/talk/board.ts';
 import { readBoard } from '../../../src/ui/tutor/modes/talk/board.ts';
 import type { Room } from '../../../src/ui/tutor/modes/talk/room.ts';
-import { stageViewOf } from '../../../src/ui/tutor/modes/talk/stage-view.ts';
+import { bigScreenViewOf } from '../../../src/ui/tutor/modes/talk/stage-view.ts';
 import { composeMarkdown } from '../../../src/ui/words/markdown-lines.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
@@ -110,7 +110,7 @@ describe('a talk', () => {
       }
       return screens;
     };
-    const layout = () => stageViewOf(app.app.model()).body.layout;
+    const layout = () => bigScreenViewOf(app.app.model()).body.layout;
     return { ...app, board, goTo, layout };
   }
 
@@ -222,7 +222,7 @@ describe('a talk', () => {
     const talk = await give('en');
     const paneAfter = (key: string) => {
       talk.press(key);
-      return talk.tutor.state.stage.pane;
+      return talk.tutor.state.bigScreen.pane;
     };
     expect(['v', 'v', 'v', 'alt+3', 'v'].map(paneAfter)).toEqual(['cluster', 'trace', 'lesson', 'trace', 'lesson']);
   });
@@ -257,7 +257,7 @@ describe('a talk', () => {
     const talk = await give('en', { lessonId: 'press-enter', talk: { lessons: ['press-enter'] } });
     const layouts = new Set<string>();
     const screens = await talk.goTo(() => {
-      if (talk.tutor.state.isSlowly) layouts.add(stageViewOf(talk.tutor.model()).body.layout);
+      if (talk.tutor.state.isSlowly) layouts.add(bigScreenViewOf(talk.tutor.model()).body.layout);
       return talk.tutor.state.lesson?.stepIndex === 3;
     });
     expect(screens.join()).toMatch(/1\/4 You ask[\s\S]*4\/4 The ReplicaSet controller/);

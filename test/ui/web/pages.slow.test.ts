@@ -74,7 +74,7 @@ inBrowser('released links open their lists, and rows lead to the right exam and 
   await sees('Next beat');
   // Like a lesson, a talk gets its entry in the history only when its cluster has started.
   await page.waitForURL(/present=scheduler/);
-  // A demo has no drawing of the cluster, so its close-up has the whole stage, and grows until it meets the stage's height.
+  // A demo has no drawing of the cluster, so its close-up has the whole canvas, and grows until it meets the canvas's height.
   const boxOf = (selector: string) => page.locator(selector).boundingBox();
   const shareOfHeight = async () => (await boxOf('.close-up'))!.height / (await boxOf('.figure'))!.height;
   await expect.poll(shareOfHeight, { timeout: 60_000 }).toBeGreaterThan(0.8);

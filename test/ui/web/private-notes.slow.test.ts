@@ -104,11 +104,11 @@ test("a site has the notes only in the demo's own lesson, and the command says s
 
 test('the followers of a terminal get no note', async () => {
   const words = ['learn', talk, '--lessons', pack, '--present', '--room', '--port', '0'];
-  const stage = openProgram(folderWith(), { width: 120, height: 40 }, ...words);
-  const address = `http://${/127\.0\.0\.1:\d+/.exec(await stage.sees(/127\.0\.0\.1:\d+/, 60_000))![0]}/`;
+  const program = openProgram(folderWith(), { width: 120, height: 40 }, ...words);
+  const address = `http://${/127\.0\.0\.1:\d+/.exec(await program.sees(/127\.0\.0\.1:\d+/, 60_000))![0]}/`;
   const messages = await follow(address);
   const afterClick = () => {
-    stage.type(' ');
+    program.type(' ');
     return messages();
   };
   await expect.poll(afterClick, { interval: 700, timeout: 60_000 }).toMatch(/"step":2/);

@@ -9,7 +9,7 @@ import { arrowStyle, fillWithTokens, writeTokens } from './tokens.ts';
 export const boxRows = 3;
 const mostLabelRows = 3;
 const mostTokenRows = 3;
-const tokenRowsOnStage = 7;
+const tokenRowsInLargePrint = 7;
 
 type Detour = ReturnType<typeof detourOf>;
 
@@ -27,7 +27,7 @@ export function drawRow(chart: Chart, width: number, height: number, theme: Them
   const top = Math.max(0, ...above.map(({ lines }) => lines.length));
   const all = layout.detours.map((arrow) => detourOf(arrow, boxOf(arrow.from), boxOf(arrow.to), width));
   const below = Math.min(lanesFor(all), height - top - boxRows);
-  const tokenRows = isLarge ? tokenRowsOnStage : Math.min(mostTokenRows, chart.tokens.length);
+  const tokenRows = isLarge ? tokenRowsInLargePrint : Math.min(mostTokenRows, chart.tokens.length);
   const bottom = top + 1 + Math.max(1, Math.min(tokenRows, height - top - below - 2));
   const canvas = new Canvas(width, bottom + 1 + below);
 

@@ -12,7 +12,7 @@ import { MenuScreen } from '../screens/menu-screen.tsx';
 import { PagerScreen } from '../screens/pager-screen.tsx';
 import { PreviewScreen } from '../screens/preview-screen.tsx';
 import { SkillsScreen } from '../screens/skills-screen.tsx';
-import { StageScreen } from '../screens/stage-screen.tsx';
+import { TalkScreen } from '../screens/stage-screen.tsx';
 import { TimelineScreen } from '../screens/timeline-screen.tsx';
 import { TraceScreen } from '../screens/trace-screen.tsx';
 import { WhyScreen } from '../screens/why-screen.tsx';
@@ -40,7 +40,7 @@ const views: Readonly<Record<Exclude<Overlay, 'map'> | Screen | 'preview' | 'too
   lesson: WorkScreen,
   textPage: WorkScreen,
   sandbox: WorkScreen,
-  talk: StageScreen,
+  talk: TalkScreen,
   examStart: ExamPageScreen,
   exam: WorkScreen,
   examResult: ExamPageScreen,
@@ -58,7 +58,7 @@ const views: Readonly<Record<Exclude<Overlay, 'map'> | Screen | 'preview' | 'too
 
 function viewOf({ isLoading, overlay, screen, state, window }: TerminalModel): keyof typeof views {
   if (state.width < smallestScreen.width || state.height < smallestScreen.height) return 'tooSmall';
-  const isCovered = isLoading && state.stage.cover !== undefined;
+  const isCovered = isLoading && state.bigScreen.cover !== undefined;
   if (state.preview) return 'preview';
   if (window) return 'window';
   if (overlay && overlay !== 'map') return overlay;

@@ -9,7 +9,7 @@ import { whyLines } from '../parts/why.ts';
 import { windowPane } from '../parts/window.ts';
 import { openTab } from '../parts/xray/open-tab.ts';
 import { moveBy, windowOf } from '../parts/xray/tab-lines.ts';
-import { stageOf } from '../stage/stage.ts';
+import { bigScreenOf } from '../stage/stage.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
@@ -34,7 +34,7 @@ export function terminalMeasures(look: () => TerminalModel): Measures {
       shown(listScreenRows({ ...look(), state: { ...look().state, homeRow } }).map(({ index }) => index)),
     whyHeights: () => heightsOf(whyLines(look(), paneOf(look()).width)),
     traceHeights: (rows) => heightsOf(traceLines(rows, paneOf(look()).width, look().theme, look().text)),
-    output: () => (look().policy.isScripted ? stageOf(look()).scroll : workScroll(look())),
+    output: () => (look().policy.isScripted ? bigScreenOf(look()).scroll : workScroll(look())),
     tabPositionAfter(distance) {
       const open = openTab(look());
       const { reading } = look().state.xray;

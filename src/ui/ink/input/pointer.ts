@@ -14,8 +14,8 @@ import { welcomeRows } from '../parts/welcome.ts';
 import { outputBelowXRay, xrayRows } from '../parts/xray/tab-pane.ts';
 import { xrayLayout } from '../parts/xray/xray-layout.ts';
 import { clickAt } from '../rows.ts';
-import { stageFooter } from '../stage/edges.ts';
-import { stageClick } from '../stage/stage.ts';
+import { bigScreenFooter } from '../stage/edges.ts';
+import { bigScreenClick } from '../stage/stage.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentClick } from '../text-editor/draw-document.ts';
 import { withoutTypedLine, workClick } from '../work/click.ts';
@@ -33,9 +33,9 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
   if (overlay === 'editor' && !window) return inEditor(model, row, column);
   if (overlay === 'pager' && !window) return inPager(model, row, column);
   if (screen === 'welcome' && !overlay && !window && !asking) return clickAt(welcomeRows(model)[row], column);
-  const isOnStage = screen === 'talk' && !overlay && !window;
+  const isOnBigScreen = screen === 'talk' && !overlay && !window;
   if (row === state.height - 1 && (asking || !isWorkScreen(model)))
-    return clickAt((isOnStage ? stageFooter : footerRow)(model), column);
+    return clickAt((isOnBigScreen ? bigScreenFooter : footerRow)(model), column);
   if (asking?.kind === 'palette') {
     const index = paletteLayout(model, asking).indexes[row - corner.row];
     return index === undefined ? undefined : { kind: 'row', list: 'palette', index };
@@ -52,7 +52,7 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
   if (overlay || screen === 'examStart' || screen === 'examResult') return undefined;
   if (screen === 'skills') return clickAt(skillRows(model)[row - 1], column);
   if (screen === 'list') return clickAt(listScreenRows(model)[row], column);
-  return (model.policy.isScripted ? stageClick : workClick)(model, row, column);
+  return (model.policy.isScripted ? bigScreenClick : workClick)(model, row, column);
 }
 
 function inXRay(model: TerminalModel, row: number, column: number): Action | undefined {

@@ -1,6 +1,6 @@
-/** The first and the last rows of the stage. */
+/** The first and the last rows of the big screen. */
 import { filterTarget } from '../../tutor/app/filtered-model.ts';
-import { type StageView, stageViewOf } from '../../tutor/modes/talk/stage-view.ts';
+import { type BigScreenView, bigScreenViewOf } from '../../tutor/modes/talk/stage-view.ts';
 import { cells, clip, neutralise, toWidth, withoutColours } from '../../words/line.ts';
 import { inlineLines } from '../../words/markdown-lines.ts';
 import { footerRow } from '../parts/footer.ts';
@@ -25,9 +25,9 @@ export function headlineLines(headline: string, { state: { height, width }, them
 }
 
 /** The progress. The keys take its place before the talk begins and while the speaker types, and so does the answer to a key. */
-export function stageFooter(model: TerminalModel): Row {
+export function bigScreenFooter(model: TerminalModel): Row {
   const { find, message, sticky } = model.state;
-  const view = stageViewOf(model);
+  const view = bigScreenViewOf(model);
   const { layout } = view.body;
   if (message || sticky || find.asking || find.filters[filterTarget(model)]) return footerRow(model);
   if (layout === 'black' || layout === 'link') return { text: '' };
@@ -35,7 +35,7 @@ export function stageFooter(model: TerminalModel): Row {
   return isAtStart || layout === 'improvise' ? footerRow(model) : { text: progressLine(view, model) };
 }
 
-function progressLine(view: StageView, model: TerminalModel): string {
+function progressLine(view: BigScreenView, model: TerminalModel): string {
   const { lesson, state, theme } = model;
   const { part, progress } = view;
   const name = part ? `${part.index + 1}/${part.count} ${part.title}` : (lesson?.title ?? '');
@@ -48,7 +48,7 @@ function progressLine(view: StageView, model: TerminalModel): string {
 }
 
 /** Empty while time runs as usual. */
-function paceOf({ isPaused, isWaiting }: StageView, { cluster, terminal, text, theme }: TerminalModel): string {
+function paceOf({ isPaused, isWaiting }: BigScreenView, { cluster, terminal, text, theme }: TerminalModel): string {
   if (terminal?.isWaiting) return ` ${theme.paint('warn', `▸ ${text.present.running}`)}`;
   if (isPaused) return ` ${theme.paint('warn', theme.paint('selected', ` ■ ${text.present.paused} `))}`;
   const clock = cluster.clock();

@@ -1,6 +1,6 @@
 /** Draws the options of a vote with the room's bars, as large as the screen allows. */
 
-import type { StageOption, StageVerdict } from '../../tutor/modes/talk/stage-view.ts';
+import type { VoteOption, VoteVerdict } from '../../tutor/modes/talk/stage-view.ts';
 import { cells, toWidth, withoutColours } from '../../words/line.ts';
 import { inlineLines } from '../../words/markdown-lines.ts';
 import { bigLetters, lowLetters } from '../parts/big-letters.ts';
@@ -13,14 +13,14 @@ type Size = (typeof SIZES)[number];
 
 const countWidth = 4;
 
-export function voteLines(caption: readonly string[], options: readonly StageOption[], room: Room, theme: Theme) {
+export function voteLines(caption: readonly string[], options: readonly VoteOption[], room: Room, theme: Theme) {
   const above = caption.length > 0 ? [...caption, ''] : [];
   // The requests go on above the vote.
   return [...above, ...largest(options, { ...room, height: room.height - above.length - 2 }, theme)];
 }
 
 export function answerLines(
-  { options, verdict }: { readonly options: readonly StageOption[]; readonly verdict: string },
+  { options, verdict }: { readonly options: readonly VoteOption[]; readonly verdict: string },
   room: Room,
   theme: Theme,
 ): string[] {
@@ -30,7 +30,7 @@ export function answerLines(
 }
 
 /** A solid band with the right option, and with the count beside it or below it. */
-export function verdictLines({ answer, count }: StageVerdict, width: number, theme: Theme): string[] {
+export function verdictLines({ answer, count }: VoteVerdict, width: number, theme: Theme): string[] {
   const words = inlineLines(answer, width - 4, theme).map(withoutColours);
   const lines = words.map((line, row) => `${row === 0 ? '✓' : ' '} ${line}`);
   const last = lines.pop() ?? '';
@@ -39,7 +39,7 @@ export function verdictLines({ answer, count }: StageVerdict, width: number, the
   return [...lines, ...end].map((line) => theme.paint('success', toWidth(` ${line}`, width)));
 }
 
-function largest(options: readonly StageOption[], { width, height }: Room, theme: Theme): string[] {
+function largest(options: readonly VoteOption[], { width, height }: Room, theme: Theme): string[] {
   let lines: string[] = [];
   for (const size of SIZES) {
     const gap = blank(Number(size === 'huge' || size === 'large'));
@@ -52,7 +52,7 @@ function largest(options: readonly StageOption[], { width, height }: Room, theme
   return lines;
 }
 
-function optionLines(options: readonly StageOption[], index: number, size: Size, width: number, theme: Theme) {
+function optionLines(options: readonly VoteOption[], index: number, size: Size, width: number, theme: Theme) {
   const { isRight, text = '', votes = 0 } = options[index] ?? {};
   const style: Style = isRight === undefined ? 'accent' : isRight ? 'good' : 'dim';
   const digit = digitLines(index + 1, size, theme);

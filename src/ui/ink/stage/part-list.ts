@@ -1,12 +1,12 @@
 /** Draws the parts of a talk, to jump to one. */
 
-import type { StageBody } from '../../tutor/modes/talk/stage-view.ts';
+import type { BigScreenBody } from '../../tutor/modes/talk/stage-view.ts';
 import { firstAround, neutralise, toWidth } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 import type { Room } from './scenery.ts';
 
 export function partLines(
-  { current, marked, parts }: Extract<StageBody, { layout: 'parts' }>,
+  { current, marked, parts }: Extract<BigScreenBody, { layout: 'parts' }>,
   { width, height }: Room,
   theme: Theme,
 ): string[] {

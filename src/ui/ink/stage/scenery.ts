@@ -1,8 +1,8 @@
-/** What the stage draws below the headline: the panorama, a close-up or the scene; or only the visitor's strip, above something that needs the screen. */
+/** What the big screen draws below the headline: the panorama, a close-up or the scene; or only the visitor's strip, above something that needs the screen. */
 
 import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
 import { sceneryOf } from '../../tutor/modes/talk/scenery.ts';
-import { replayFillsStage } from '../../tutor/modes/talk/stage-view.ts';
+import { replayFillsBigScreen } from '../../tutor/modes/talk/stage-view.ts';
 import { cells, neutralise, wrap } from '../../words/line.ts';
 import { drawChart } from '../charts/draw-chart.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
@@ -42,7 +42,7 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
   const { cluster, isImprovising, state, text, theme } = model;
   if (height <= 0) return [];
   const traffic = cluster.traffic();
-  if (state.stage.pane === 'trace' && !traffic.beat) {
+  if (state.bigScreen.pane === 'trace' && !traffic.beat) {
     const { rows } = traceInSight(cluster, state.trace, height);
     return composeTrace(rows, width, height, theme, text, state.trace !== undefined);
   }
@@ -71,7 +71,7 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
 
 /** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly has its own sentence */
 export function belowScene(caption: readonly string[], room: Room, model: TerminalModel): string[] {
-  const lines = replayFillsStage(model) ? beatLines(room, model) : caption;
+  const lines = replayFillsBigScreen(model) ? beatLines(room, model) : caption;
   const left = room.height - lines.length;
   const height = Math.min(usualSceneRows(room), left > 1 ? left - 1 : left);
   // Without its nodes, a panorama is a stray row of names.

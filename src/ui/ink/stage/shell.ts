@@ -1,11 +1,11 @@
-/** Draws a command and its output on the stage. The output comes first, then the caption; the scene has the rest. */
+/** Draws a command and its output on the big screen. The output comes first, then the caption; the scene has the rest. */
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { isTyping } from '../../tutor/app/input/key-context.ts';
 import type { ViewModel } from '../../tutor/app/view-model.ts';
 import { sceneryOf } from '../../tutor/modes/talk/scenery.ts';
-import { isLiveOutput, stageLinesOf } from '../../tutor/modes/talk/stage-output.ts';
-import { replayFillsStage } from '../../tutor/modes/talk/stage-view.ts';
+import { bigScreenLinesOf, isLiveOutput } from '../../tutor/modes/talk/stage-output.ts';
+import { replayFillsBigScreen } from '../../tutor/modes/talk/stage-view.ts';
 import { createScrollback, type Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
 import { clip, withoutColours } from '../../words/line.ts';
 import { menuRows } from '../parts/completion-menu.ts';
@@ -18,7 +18,7 @@ import { type Output, outputOf, promptRows } from '../work/output.ts';
 import { freeWidth, labelMargin, ruleRow } from '../work/rule.ts';
 import { beatLines, blank, type Room, sceneLines, stripLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 
-export interface StageScroll extends Pick<Output, 'offset'> {
+export interface OutputScroll extends Pick<Output, 'offset'> {
   /** Rows of output on the screen. */
   readonly height: number;
   /** Rows of the last command that do not fit. */
@@ -36,18 +36,18 @@ const failureWords = /\b(?:NotReady|\w+BackOff|Err(?:or|Image\w+)|OOMKilled|Forb
 const waitingWords = /\b(?:Pending|Terminating|ContainerCreating)\b/g;
 
 /** @returns the output of the current step; all output while the speaker improvises */
-export function stageScrollback({ isImprovising, state, terminal }: ViewModel): Scrollback {
+export function shownScrollback({ isImprovising, state, terminal }: ViewModel): Scrollback {
   const { scrollback = createScrollback() } = terminal ?? {};
-  const from = isImprovising ? 0 : (state.stage.firstLine ?? 0);
+  const from = isImprovising ? 0 : (state.bigScreen.firstLine ?? 0);
   // A command may have cleared the screen.
   const lines = scrollback.lines.slice(from < scrollback.lines.length ? from : 0);
-  return { ...scrollback, lines: isImprovising || state.isZoomed ? lines : stageLinesOf(lines) };
+  return { ...scrollback, lines: isImprovising || state.isZoomed ? lines : bigScreenLinesOf(lines) };
 }
 
 export function shellLayout(caption: readonly string[], room: Room, model: TerminalModel) {
   const { isImprovising, state, terminal, theme } = model;
   const { width } = room;
-  const scrollback = stageScrollback(model);
+  const scrollback = shownScrollback(model);
   const filter = state.find.filters.shell;
   const prompt = promptLines(room, model);
   const commands = isImprovising ? 'plain' : 'solid';
@@ -65,17 +65,19 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
   );
   const shared = room.height - prompt.length - ruleRows;
   const isReading = state.isZoomed || (isImprovising && (scrollback.offset > 0 || !!filter));
-  const isBetween = replayFillsStage(model) || (!isImprovising && terminal?.editor.line !== '');
+  const isBetween = replayFillsBigScreen(model) || (!isImprovising && terminal?.editor.line !== '');
   const needed = isReading ? shared : isBetween ? 0 : last;
 
-  const told = replayFillsStage(model) ? beatLines(room, model) : caption;
+  const told = replayFillsBigScreen(model) ? beatLines(room, model) : caption;
   const hasCaption = needed + told.length + 1 + Math.max(kept, foldedSceneRows) <= shared;
   const gap = blank(Number(shared - needed - told.length > usualSceneRows(room)));
   const words = hasCaption && told.length > 0 ? [...gap, ...told] : [];
   const free = shared - words.length;
   // The step's earlier commands stay beside a whole scene.
   const wanted =
-    isImprovising || replayFillsStage(model) ? needed : Math.max(needed, Math.min(rowsFrom(0), free - wholeSceneRows));
+    isImprovising || replayFillsBigScreen(model)
+      ? needed
+      : Math.max(needed, Math.min(rowsFrom(0), free - wholeSceneRows));
   const least = Number(!state.isZoomed && !isImprovising && free > foldedSceneRows);
   const sceneRows = Math.min(usualSceneRows(room), Math.max(least, isReading ? 0 : kept, free - wanted));
   // A script's long output has the screen to itself, because a folded panorama says nothing to the back row.

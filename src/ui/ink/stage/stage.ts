@@ -2,51 +2,51 @@
 
 import type { Action } from '../../tutor/app/input/action.ts';
 import { sceneryOf } from '../../tutor/modes/talk/scenery.ts';
-import { type StageView, stageViewOf } from '../../tutor/modes/talk/stage-view.ts';
+import { type BigScreenView, bigScreenViewOf } from '../../tutor/modes/talk/stage-view.ts';
 import { composeLastSlide } from '../parts/last-slide.ts';
 import { clickAt, type Row } from '../rows.ts';
 import { sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { captionPages, hasTable } from './caption.ts';
-import { headlineLines, stageFooter } from './edges.ts';
+import { bigScreenFooter, headlineLines } from './edges.ts';
 import { answerLines, verdictLines, voteLines } from './options.ts';
 import { partLines } from './part-list.ts';
 import { belowScene, belowStrip, blank, type Room, stripLines } from './scenery.ts';
-import { type StageScroll, shellLayout } from './shell.ts';
+import { type OutputScroll, shellLayout } from './shell.ts';
 import { titleLines } from './title.ts';
 
-export interface Stage {
+export interface BigScreen {
   /** As many as the screen has rows. */
   readonly lines: readonly string[];
-  readonly scroll: StageScroll;
+  readonly scroll: OutputScroll;
   /** The rule above the output, which may have the scene's controls. */
   readonly rule?: (Row & { readonly top: number }) | undefined;
 }
 
-const noOutput: StageScroll = { above: 0, height: 0, offset: 0 };
+const noOutput: OutputScroll = { above: 0, height: 0, offset: 0 };
 
-export function stageOf(model: TerminalModel): Stage {
-  const view = stageViewOf(model);
+export function bigScreenOf(model: TerminalModel): BigScreen {
+  const view = bigScreenViewOf(model);
   const { lines, rule, scroll } = layOut(view, model);
   const above = Array.from({ length: model.state.height - 1 }, (_, row) => lines[row] ?? '');
-  return { lines: [...above, stageFooter(model).text], rule, scroll };
+  return { lines: [...above, bigScreenFooter(model).text], rule, scroll };
 }
 
 /** Only the scene's controls answer a click, because a speaker's stray click must not change the cluster. */
-export function stageClick(model: TerminalModel, row: number, column: number): Action | undefined {
-  const { rule } = stageOf(model);
+export function bigScreenClick(model: TerminalModel, row: number, column: number): Action | undefined {
+  const { rule } = bigScreenOf(model);
   return rule?.top === row ? clickAt(rule, column - 1) : undefined;
 }
 
 /** @returns an entry for each page of the caption. There are several only on a screen that is smaller than a projector's */
-export function stagePages(model: TerminalModel): number[] {
-  const view = stageViewOf(model);
+export function bigScreenPages(model: TerminalModel): number[] {
+  const view = bigScreenViewOf(model);
   const { layout } = view.body;
   return layout === 'command' ? [0] : pagesOf(view, roomBelow(headOf(view, model), model), model).map(() => 0);
 }
 
 /** A verdict takes the gap below the headline. */
-function headOf({ headline, verdict }: StageView, model: TerminalModel): string[] {
+function headOf({ headline, verdict }: BigScreenView, model: TerminalModel): string[] {
   const head = headlineLines(headline, model);
   if (!verdict) return head;
   return [...(head.at(-1) === '' ? head.slice(0, -1) : head), ...verdictLines(verdict, model.state.width, model.theme)];
@@ -56,14 +56,14 @@ function roomBelow(head: readonly string[], { state }: TerminalModel): Room {
   return { width: state.width - 2, height: state.height - 1 - head.length };
 }
 
-function pagesOf({ body }: StageView, room: Room, { theme }: TerminalModel): string[][] {
+function pagesOf({ body }: BigScreenView, room: Room, { theme }: TerminalModel): string[][] {
   const pages = captionPages('text' in body ? body.text : '', room, theme);
   if (body.layout !== 'vote') return pages;
   const fits = (pages.at(-1)?.length ?? 0) + 1 + 2 * body.options.length <= room.height;
   return fits || pages[0]?.length === 0 ? pages : [...pages, []];
 }
 
-function layOut(view: StageView, model: TerminalModel): Stage {
+function layOut(view: BigScreenView, model: TerminalModel): BigScreen {
   const { body, headline } = view;
   const { state, text, theme } = model;
   const head = headOf(view, model);

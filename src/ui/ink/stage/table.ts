@@ -1,4 +1,4 @@
-/** Draws a table that has the stage to itself. Cells wrap, and are never cut. */
+/** Draws a table that has the big screen to itself. Cells wrap, and are never cut. */
 import type { Tokens } from 'marked';
 import { cells, toWidth, withoutColours } from '../../words/line.ts';
 import { inlineLines } from '../../words/markdown-lines.ts';

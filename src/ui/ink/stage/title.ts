@@ -1,6 +1,6 @@
 /** Draws a title slide: the heading in large letters, the text and the speaker, centred. */
 
-import type { StageBody } from '../../tutor/modes/talk/stage-view.ts';
+import type { BigScreenBody } from '../../tutor/modes/talk/stage-view.ts';
 import { cells, neutralise, withoutColours, wrap } from '../../words/line.ts';
 import { composeMarkdown, inlineLines } from '../../words/markdown-lines.ts';
 import { titleLetters } from '../parts/big-letters.ts';
@@ -12,7 +12,7 @@ const widestText = 76;
 /** @returns undefined if large letters do not fit */
 export function titleLines(
   headline: string,
-  { speaker, text }: Extract<StageBody, { layout: 'title' }>,
+  { speaker, text }: Extract<BigScreenBody, { layout: 'title' }>,
   { width, height }: Room,
   theme: Theme,
 ): string[] | undefined {

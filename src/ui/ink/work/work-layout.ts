@@ -28,7 +28,7 @@ const lastNeeds = memoizeLast<OutputNeeds>();
 /** Also true while the X-ray takes the rows of the text and the scene. */
 export function isWorkScreen(model: TerminalModel): boolean {
   const place = screenContextOf(model.overlay === 'xray' ? { ...model, overlay: undefined } : model);
-  return (place === 'prompt' || place === 'exam') && model.state.stage.cover === undefined;
+  return (place === 'prompt' || place === 'exam') && model.state.bigScreen.cover === undefined;
 }
 
 export function workLayout(model: TerminalModel): Layout {

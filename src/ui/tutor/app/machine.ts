@@ -18,8 +18,8 @@ import type { TraceTop } from '../live-cluster/trace-scroll.ts';
 import { type ExamEffect, type ExamEvent, examMachine } from '../modes/exam/exam.machine.ts';
 import { type LessonEffect, type LessonEvent, lessonMachine, stepStateOf } from '../modes/lesson/lesson.machine.ts';
 import { isLastPage, isOtherStep, isOtherText, type StepState } from '../modes/lesson/step.ts';
-import { emptyStage, type StageState } from '../modes/talk/stage-state.ts';
-import { stageStateOf, talkMachine } from '../modes/talk/talk.machine.ts';
+import { type BigScreenState, emptyBigScreen } from '../modes/talk/stage-state.ts';
+import { bigScreenStateOf, talkMachine } from '../modes/talk/talk.machine.ts';
 import type { TalkInput } from '../modes/talk/talk-state.ts';
 import { decide } from './decisions/decide.ts';
 import { effect } from './decisions/outcome.ts';
@@ -34,7 +34,7 @@ export type TutorEvent =
   | ExamEvent
   | EffectRequest<ExamEffect | LessonEffect>
   /** `cover` hides the screen until the talk's code is loaded. */
-  | { readonly type: 'talk.requested'; readonly cover: StageState['cover'] }
+  | { readonly type: 'talk.requested'; readonly cover: BigScreenState['cover'] }
   | { readonly type: 'talk.loaded'; readonly talk: TalkInput }
   | { readonly type: 'talk.ended' }
   | ViewEvent;
@@ -186,7 +186,7 @@ export const tutorMachine = tutor.createMachine({
           },
         },
         talk: {
-          description: 'The stage. The region `talk` says what it shows.',
+          description: 'The big screen. The region `talk` says what it shows.',
           on: {
             'enter.pressed': nextHop,
           },
@@ -300,7 +300,7 @@ export const tutorMachine = tutor.createMachine({
             const outcomes = decide(command, argument, {
               screen,
               policy: policyOf(screen, state.lesson),
-              isImprovising: screen === 'talk' && state.stage.isImprovising,
+              isImprovising: screen === 'talk' && state.bigScreen.isImprovising,
               overlay: state.overlays.at(-1),
               window: WINDOWS.find((window) => check(stateIn({ window }))),
               state,
@@ -362,14 +362,14 @@ export const tutorMachine = tutor.createMachine({
     },
     talk: {
       initial: 'none',
-      on: { 'talk.ended': { target: '.none', actions: assign({ stage: emptyStage }) } },
+      on: { 'talk.ended': { target: '.none', actions: assign({ bigScreen: emptyBigScreen }) } },
       states: {
         none: {
           on: {
             'talk.requested': {
               target: 'loading',
-              actions: change<'talk.requested'>(({ stage }, { cover }) => {
-                stage.cover = castDraft(cover);
+              actions: change<'talk.requested'>(({ bigScreen }, { cover }) => {
+                bigScreen.cover = castDraft(cover);
               }),
             },
           },
@@ -384,9 +384,9 @@ export const tutorMachine = tutor.createMachine({
               assertEvent(event, 'talk.loaded');
               return event.talk;
             },
-            onSnapshot: { actions: assign({ stage: ({ event }) => stageStateOf(event.snapshot) }) },
+            onSnapshot: { actions: assign({ bigScreen: ({ event }) => bigScreenStateOf(event.snapshot) }) },
           },
-          on: { 'screen.opened': { actions: run('updateStage') } },
+          on: { 'screen.opened': { actions: run('updateBigScreen') } },
         },
       },
     },
@@ -402,7 +402,7 @@ export function activeStatesOf({
   return {
     screen,
     step: screen === 'lesson' ? context.step : undefined,
-    isImprovising: screen === 'talk' && context.stage.isImprovising,
+    isImprovising: screen === 'talk' && context.bigScreen.isImprovising,
     overlay: overlay === 'closed' ? undefined : overlay,
     window: window === 'closed' ? undefined : window,
     isLoading: loading === 'busy',

@@ -10,8 +10,8 @@ import type { ListState } from '../modes/course/list-state.ts';
 import { type ExamState, NO_EXAM } from '../modes/exam/exam-view.ts';
 import { type AtStep, NO_LESSON, type StepState } from '../modes/lesson/step.ts';
 import type { MenuState } from '../modes/sandbox/menu-state.ts';
-import type { StageState } from '../modes/talk/stage-state.ts';
-import { emptyStage } from '../modes/talk/stage-state.ts';
+import type { BigScreenState } from '../modes/talk/stage-state.ts';
+import { emptyBigScreen } from '../modes/talk/stage-state.ts';
 import type { PromptState } from '../prompt/prompt-state.ts';
 
 /** The timeline as it opens. */
@@ -50,7 +50,7 @@ export interface TutorState extends AtStep, CommonState, ListState, Positions, P
   readonly step: StepState | undefined;
   /** Only the exam's machine changes it. */
   readonly exam: ExamState;
-  readonly stage: StageState;
+  readonly bigScreen: BigScreenState;
 }
 
 /** Whether the X-ray has the rows of the text and the output, so that it must close when the learner asks for those. */
@@ -98,7 +98,7 @@ export function createState(language: Language): TutorState {
     ...NO_LESSON,
     step: undefined,
     overlays: [],
-    stage: emptyStage,
+    bigScreen: emptyBigScreen,
     document: undefined,
   };
 }

@@ -254,8 +254,8 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   }
 
   #pagesOf(model: ViewModel): readonly number[] {
-    const { band, height, isLarge, isZoomed, language, stage, width } = model.state;
-    const content = [model.screen, model.lesson, model.textPage?.text, model.exam?.openTask?.task, stage, language];
+    const { band, height, isLarge, isZoomed, language, bigScreen, width } = model.state;
+    const content = [model.screen, model.lesson, model.textPage?.text, model.exam?.openTask?.task, bigScreen, language];
     return this.#lastPages([...content, width, height, isLarge, isZoomed, band], () => this.view.pages(model));
   }
 

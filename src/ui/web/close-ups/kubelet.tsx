@@ -13,7 +13,7 @@ import { buttonOf } from '../../pictures/controls/control.ts';
 import { ControlsAt, TouchButton, useControls } from '../view/picture-controls.tsx';
 import { Sign, signs } from './shapes.tsx';
 
-/** The style sheet hides the others on the narrow stage. */
+/** The style sheet hides the others on the narrow canvas. */
 const narrowPods = 2;
 
 const at = (place: Place) => ({ 'data-place': place });

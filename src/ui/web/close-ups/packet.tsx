@@ -18,7 +18,7 @@ import {
 import { ControlsAt, ControlView, useControls } from '../view/picture-controls.tsx';
 import { More, Opener, Sign, variables } from './shapes.tsx';
 
-/** With more rows, the narrow stage has no room for a finger on each. */
+/** With more rows, the narrow canvas has no room for a finger on each. */
 const roomyRows = 4;
 
 const at = (place: Place) => ({ 'data-place': placeKey(place) });

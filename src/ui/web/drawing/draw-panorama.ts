@@ -13,7 +13,7 @@ import { createSketch } from './sketch.ts';
 export interface DrawOptions {
   readonly width: number;
   /** The panorama is drawn for a talk, where it is scaled to its place. */
-  readonly isStage?: boolean;
+  readonly isBigScreen?: boolean;
   /** Without it nothing travels. */
   readonly traffic?: TrafficView | undefined;
   readonly switches?: readonly Switch[] | undefined;
@@ -30,9 +30,9 @@ export function drawStrip(requests: Requests, width: number, language: Language)
 }
 
 export function drawPanorama(panorama: Panorama, options: DrawOptions): Drawing {
-  const { isStage = false, marks, switches, traffic, width } = options;
+  const { isBigScreen = false, marks, switches, traffic, width } = options;
   const { beat, language, plane, service, trips } = panorama;
-  const sketch = createSketch(width, language, isStage, switches);
+  const sketch = createSketch(width, language, isBigScreen, switches);
   const { height, nodesTop } = layOut(sketch, panorama);
   if (service) drawWires(sketch, service, nodesTop);
 

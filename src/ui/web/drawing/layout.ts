@@ -28,10 +28,10 @@ const cardHeight = 40;
 
 /** @returns the y at which the nodes begin, and the whole height */
 export function layOut(sketch: Sketch, panorama: Panorama): { readonly nodesTop: number; readonly height: number } {
-  const { isNarrow, isStage, width } = sketch;
+  const { isNarrow, isBigScreen, width } = sketch;
   const { nodes, requests } = panorama;
-  const cardsTop = requests ? drawRequests(sketch, requests, isStage && !isNarrow) - 4 : 0;
-  const cardsBottom = isStage ? drawWay(sketch, panorama, cardsTop) : drawWayAsCards(sketch, panorama, cardsTop);
+  const cardsTop = requests ? drawRequests(sketch, requests, isBigScreen && !isNarrow) - 4 : 0;
+  const cardsBottom = isBigScreen ? drawWay(sketch, panorama, cardsTop) : drawWayAsCards(sketch, panorama, cardsTop);
   const nodesTop = cardsBottom > cardsTop ? cardsBottom + 26 : cardsTop;
   const nodeHeight = nodeHeightOf(sketch);
   for (const [index, node] of nodes.entries()) {
@@ -39,7 +39,7 @@ export function layOut(sketch: Sketch, panorama: Panorama): { readonly nodesTop:
     drawNode(sketch, node, { ...place, y: nodesTop, height: nodeHeight });
   }
   const bottom = drawLinks(sketch, panorama, drawPlane(sketch, panorama, nodesTop + nodeHeight));
-  const others = isStage ? panorama.addons.map((addon): Card[] => [{ ...addon, shape: 'tag', kind: '' }]) : [];
+  const others = isBigScreen ? panorama.addons.map((addon): Card[] => [{ ...addon, shape: 'tag', kind: '' }]) : [];
   return { nodesTop, height: others.length === 0 ? bottom : drawCards(sketch, others, bottom + 12) };
 }
 
@@ -127,7 +127,7 @@ function drawPlane(sketch: Sketch, panorama: Panorama, nodesBottom: number): num
   const { apiServer, controllers, etcd, scheduler, you } = plane;
   const [busY, top, gap] = [nodesBottom + 17, nodesBottom + 34, 14];
   const inRow = isNarrow ? 2 : 4;
-  const stationHeight = sketch.isStage ? 100 : 88;
+  const stationHeight = sketch.isBigScreen ? 100 : 88;
   for (const [index, station] of stationsOf(panorama).entries()) {
     const y = top + (isNarrow && index < 2 ? stationHeight + gap : 0);
     drawStation(

@@ -10,13 +10,13 @@ const leastTileStep = 24;
 const mostInOneRow = 7;
 const mostWithOwnCaption = 2;
 
-export function nodeHeightOf({ isNarrow, isStage, switches }: Sketch): number {
-  if (isStage) return isNarrow ? 172 : 134;
+export function nodeHeightOf({ isNarrow, isBigScreen, switches }: Sketch): number {
+  if (isBigScreen) return isNarrow ? 172 : 134;
   return switches ? 158 : isNarrow ? 188 : 146;
 }
 
 export function drawNode(sketch: Sketch, node: NodeBox, area: Rectangle): void {
-  const { isNarrow, isStage, shapes, switches } = sketch;
+  const { isNarrow, isBigScreen, shapes, switches } = sketch;
   const { health, key, name } = node;
   const { x, y, width } = area;
   const [nameFont, stateFont] = fontsOf(sketch);
@@ -36,8 +36,12 @@ export function drawNode(sketch: Sketch, node: NodeBox, area: Rectangle): void {
   sketch.places.set(key, area);
 
   const inner = { x: x + 6, width: width - 12 };
-  const row = { ...inner, y: y + (isStateBelow ? 38 : isStage ? 24 : 28), height: isStage && !isNarrow ? 60 : 50 };
-  if (isStage) drawPods(sketch, node, row);
+  const row = {
+    ...inner,
+    y: y + (isStateBelow ? 38 : isBigScreen ? 24 : 28),
+    height: isBigScreen && !isNarrow ? 60 : 50,
+  };
+  if (isBigScreen) drawPods(sketch, node, row);
   else drawWorkloads(sketch, node, row);
   drawParts(sketch, node, { ...area, ...inner });
 }

@@ -17,14 +17,14 @@ const fills: Readonly<Record<PodLifecycle, number>> = {
 };
 
 /** For names and for states. Only a projector is read from afar. */
-export function fontsOf({ isNarrow, isStage }: Sketch): readonly [name: Font, state: Font] {
-  return isNarrow || !isStage ? ['title', 'text'] : ['large', 'medium'];
+export function fontsOf({ isNarrow, isBigScreen }: Sketch): readonly [name: Font, state: Font] {
+  return isNarrow || !isBigScreen ? ['title', 'text'] : ['large', 'medium'];
 }
 
-/** On the stage the subject is lit. Elsewhere only trouble stands out. */
-export function looksOf({ isStage }: Sketch, thing: Thing): string {
+/** On the big screen the subject is lit. Elsewhere only trouble stands out. */
+export function looksOf({ isBigScreen }: Sketch, thing: Thing): string {
   if (thing.isRemoved) return 'panoramic removed';
-  if (!isStage) return isTrouble(thing) ? 'panoramic troubled' : 'panoramic';
+  if (!isBigScreen) return isTrouble(thing) ? 'panoramic troubled' : 'panoramic';
   return thing.isLit ? 'panoramic lit' : 'panoramic dimmed';
 }
 
@@ -59,13 +59,13 @@ export function tilesIn({ x, y, width, height }: Rectangle, count: number, gap =
 export function drawPod(sketch: Sketch, pod: PodTile, area: Rectangle, isNamedBelow = false): void {
   const { group, health, name, lifecycle } = pod;
   const sign = centred(area, 'large', health === 'good' ? '' : glyphs[health]);
-  const named = centred(area, area.width < 50 || !sketch.isStage ? 'text' : 'medium', name);
-  const isTooSmall = area.width < 40 || (named.text !== name && !sketch.isStage);
+  const named = centred(area, area.width < 50 || !sketch.isBigScreen ? 'text' : 'medium', name);
+  const isTooSmall = area.width < 40 || (named.text !== name && !sketch.isBigScreen);
   const label = lifecycle === 'gone' || isTooSmall || isNamedBelow ? sign : named;
   const shape = shapeOf(sketch, pod, 'pod', area, [label], `pod ${group === '' ? name : `${group}-${name}`}`);
   sketch.shapes.push({
     ...shape,
     fill: fills[lifecycle],
-    looks: `${sketch.isStage ? shape.looks : ''} panoramic ${lifecycle}`,
+    looks: `${sketch.isBigScreen ? shape.looks : ''} panoramic ${lifecycle}`,
   });
 }

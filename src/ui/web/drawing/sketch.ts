@@ -10,7 +10,7 @@ export interface Sketch {
   readonly width: number;
   readonly isNarrow: boolean;
   /** The panorama is drawn for a talk. Elsewhere its font is smaller, and its pods carry the name of their workload. */
-  readonly isStage: boolean;
+  readonly isBigScreen: boolean;
   readonly words: Words;
   /** Only the first page has any. */
   readonly switches: readonly Switch[] | undefined;
@@ -29,11 +29,11 @@ const smallestTarget = 28;
 export function createSketch(
   width: number,
   language: Language,
-  isStage: boolean,
+  isBigScreen: boolean,
   switches?: readonly Switch[],
 ): Sketch {
   const empty = { frames: [], wires: [], shapes: [], places: new Map(), ways: new Map() };
-  return { ...empty, width, isNarrow: width < narrowBelow, isStage, words: wordsIn[language], switches };
+  return { ...empty, width, isNarrow: width < narrowBelow, isBigScreen, words: wordsIn[language], switches };
 }
 
 /** The room that a switch takes from a line of text. */

@@ -33,7 +33,7 @@ export function figureOf(model: PageModel): Block[] {
   const isSwitched = state.overlays.includes('map');
   if (!policy.hasScene && !isSwitched && !state.isSlowly) return [];
   const speakers = isSwitched ? undefined : follower?.scenery();
-  if (speakers?.panorama) return stageBlocks(model, speakers.panorama, widthOf(model));
+  if (speakers?.panorama) return bigScreenBlocks(model, speakers.panorama, widthOf(model));
   if (speakers?.scene) return sceneBlocks(model, speakers.scene, { hasPanorama: false });
   const trial = drawnTrialOf(model);
   const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
@@ -81,7 +81,7 @@ export function sceneBlocks(
         : [{ kind: 'scene', scene, description, link, heading }, ...bar];
     case 'machines': {
       const panorama = panoramaOfProject(model);
-      if (panorama) return stageBlocks(model, panorama, width);
+      if (panorama) return bigScreenBlocks(model, panorama, width);
       const drawing =
         hasPanorama && width >= narrowestPanorama ? machinesDrawing(model, scene, width, trial?.drawings) : undefined;
       return [{ kind: 'scene', scene, description, drawing, link, heading }, ...bar];
@@ -131,11 +131,14 @@ function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: nu
   return drawPanorama(panorama, { width, marks, traffic: ofTrial ? undefined : cluster.traffic() });
 }
 
-/** The stage of a talk, with the close-up of its step. */
-export function stageBlocks(model: PageModel, panorama: Panorama, width = widthOf(model)): Block[] {
+/** The big screen of a talk, with the close-up of its step. */
+export function bigScreenBlocks(model: PageModel, panorama: Panorama, width = widthOf(model)): Block[] {
   const { closeUp } = panorama;
   return [
-    { kind: 'drawing', drawing: drawPanorama(panorama, { width, isStage: true, traffic: model.cluster.traffic() }) },
+    {
+      kind: 'drawing',
+      drawing: drawPanorama(panorama, { width, isBigScreen: true, traffic: model.cluster.traffic() }),
+    },
     ...(closeUp ? [{ kind: 'closeUp', closeUp, isCompact: true } as const] : []),
   ];
 }

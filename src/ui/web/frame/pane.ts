@@ -34,11 +34,11 @@ function shownView(model: PageModel): ClusterOverlay | undefined {
 
 export function asksForTrace({ lesson, pixels, policy, state }: PageModel): boolean {
   if (state.isSlowly) return false;
-  if (policy.isScripted && state.stage.pane === 'trace') return true;
+  if (policy.isScripted && state.bigScreen.pane === 'trace') return true;
   return pixels >= widePixels && lesson?.show.includes('trace') === true;
 }
 
-/** @returns undefined while a pane or a stage shows the scene, which `map` switches in place */
+/** @returns undefined while a pane or the big screen shows the scene, which `map` switches in place */
 export function viewBesideShell(model: PageModel): Sheet | undefined {
   return shownView(model) === 'map' ? undefined : viewOf(model);
 }

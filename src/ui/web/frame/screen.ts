@@ -69,7 +69,7 @@ function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial
   const followed = followedTalkOf(model);
   if (followed) return followed;
   // The room's invitation is shown while the cluster starts.
-  if (screen === 'talk' || (model.isLoading && model.state.stage.cover)) return talkOf(model, shell);
+  if (screen === 'talk' || (model.isLoading && model.state.bigScreen.cover)) return talkOf(model, shell);
   switch (screen) {
     case 'welcome':
       return { home: home() };

@@ -5,7 +5,7 @@ import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { filterTarget } from '../../tutor/app/filtered-model.ts';
 import { canCompose } from '../../tutor/app/input/compose.ts';
 import type { ViewModel } from '../../tutor/app/view-model.ts';
-import { stageLinesOf } from '../../tutor/modes/talk/stage-output.ts';
+import { bigScreenLinesOf } from '../../tutor/modes/talk/stage-output.ts';
 import { withoutLastWord, withWord } from '../../tutor/prompt/shell/composing.ts';
 import { replaceWord, searchResult } from '../../tutor/prompt/shell/line-editor.ts';
 import { continuationAt } from '../../tutor/prompt/shell/long-commands.ts';
@@ -32,9 +32,9 @@ export function outputOf({ isImprovising, policy, state, terminal }: ViewModel, 
   const query = state.find.filters.shell ?? '';
   // A command may have cleared the screen.
   const from = firstLine < lines.length ? firstLine : 0;
-  const isOnStage = policy.isScripted && !isImprovising;
-  return lastOutput([terminal, revision, lines.length, from, query, isOnStage], () =>
-    blocksOf(isOnStage ? stageLinesOf(lines.slice(from)) : lines.slice(from), query),
+  const isOnBigScreen = policy.isScripted && !isImprovising;
+  return lastOutput([terminal, revision, lines.length, from, query, isOnBigScreen], () =>
+    blocksOf(isOnBigScreen ? bigScreenLinesOf(lines.slice(from)) : lines.slice(from), query),
   );
 }
 

@@ -1,4 +1,4 @@
-/** The stage of a talk: on the projector, on a follower's phone, and the speaker's notes. */
+/** The big screen of a talk: on the projector, on a follower's phone, and the speaker's notes. */
 
 import type { Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
@@ -8,12 +8,12 @@ import type { Presentation } from '../../tutor/modes/talk/board.ts';
 import { notesClock } from '../../tutor/modes/talk/notes-clock.ts';
 import { type Scenery, sceneryOf } from '../../tutor/modes/talk/scenery.ts';
 import { isLiveOutput } from '../../tutor/modes/talk/stage-output.ts';
-import { type StageBody, type StageOption, stageViewOf } from '../../tutor/modes/talk/stage-view.ts';
+import { type BigScreenBody, bigScreenViewOf, type VoteOption } from '../../tutor/modes/talk/stage-view.ts';
 import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
 import { drawStrip } from '../drawing/draw-panorama.ts';
 import { pageText } from '../words/page-words.ts';
 import type { Button, PageAction } from './controls.ts';
-import { sceneBlocks, stageBlocks } from './figure.ts';
+import { bigScreenBlocks, sceneBlocks } from './figure.ts';
 import type { Block, Frame, Option, Sheet, Talk, Verdict } from './frame.ts';
 import { viewBesideShell } from './pane.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
@@ -27,7 +27,7 @@ const widths = { alone: 800, beside: 600 };
 
 export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<Frame> {
   const { state, text } = model;
-  const { body, headline, isPaused, isWaiting, part, progress, verdict } = stageViewOf(model);
+  const { body, headline, isPaused, isWaiting, part, progress, verdict } = bigScreenViewOf(model);
   const { layout } = body;
   const hasShell = layout === 'command' || layout === 'improvise';
   const view = viewBesideShell(model);
@@ -43,7 +43,7 @@ export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<
     },
     view,
     figure: view ? undefined : figureFor(layout, sceneryOf(model), model, offeredControls(model)),
-    output: hasShell ? outputOf(model, layout === 'command' ? state.stage.firstLine : 0) : undefined,
+    output: hasShell ? outputOf(model, layout === 'command' ? state.bigScreen.firstLine : 0) : undefined,
     prompt: hasShell && shell ? promptOf(shell, model) : undefined,
   };
 }
@@ -78,7 +78,7 @@ export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
 }
 
 function figureFor(
-  layout: StageBody['layout'],
+  layout: BigScreenBody['layout'],
   { panorama, scene }: Scenery,
   model: PageModel,
   controls: readonly PictureControl[] = [],
@@ -93,15 +93,15 @@ function figureFor(
   const { language, requests } = panorama;
   const hasCloseUp = panorama.closeUp !== undefined && (layout === 'scene' || layout === 'command');
   const shown = hasCloseUp ? panorama : { ...panorama, closeUp: undefined };
-  if (!isProjected) return stageBlocks(model, shown);
+  if (!isProjected) return bigScreenBlocks(model, shown);
   if (layout === 'vote')
     return requests ? [{ kind: 'drawing', drawing: drawStrip(requests, widths.alone, language) }] : [];
   const isBeside = hasCloseUp || layout === 'answer' || layout === 'parts' || layout === 'table';
-  return stageBlocks(model, shown, isBeside ? widths.beside : widths.alone);
+  return bigScreenBlocks(model, shown, isBeside ? widths.beside : widths.alone);
 }
 
 function contentOf(
-  body: StageBody,
+  body: BigScreenBody,
   { text: { present } }: PageModel,
 ): Pick<Talk, 'code' | 'options' | 'text' | 'verdicts'> {
   const signed = (speaker: string | undefined) => (speaker ? [element('address', speaker)] : []);
@@ -170,13 +170,13 @@ function captionOf(markdown: string): Rich[] {
   return richOf(markdown).map(inert);
 }
 
-function countOf(options: readonly StageOption[]): number {
+function countOf(options: readonly VoteOption[]): number {
   return options.reduce((sum, { votes }) => sum + votes, 0);
 }
 
 /** @param chosen  a follower's own vote */
 function optionsOf(
-  options: readonly StageOption[],
+  options: readonly VoteOption[],
   chosen?: string,
   voteFor?: (id: string, digit: string) => PageAction,
 ): Option[] {
@@ -197,7 +197,7 @@ function optionsOf(
 function buttonsOf({ isImprovising, state, text: { keys, present } }: PageModel): Button[] {
   const forward = isImprovising ? pageText[state.language].toScript : keys.beatForward;
   return [
-    ...(state.stage.parts ? [commandButton('parts', present.parts)] : []),
+    ...(state.bigScreen.parts ? [commandButton('parts', present.parts)] : []),
     commandButton('beatBack', keys.beatBack),
     { ...commandButton('beatForward', forward), isPrimary: true },
   ];

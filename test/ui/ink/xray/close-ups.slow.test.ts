@@ -314,7 +314,7 @@ describe('in the terminal', () => {
     }
   });
 
-  test('on the stage, every close-up keeps to its rows, and is harmless', () => {
+  test('on the big screen, every close-up keeps to its rows, and is harmless', () => {
     for (const closeUp of seen) {
       const evil: CloseUp = JSON.parse(JSON.stringify(closeUp).replace(/web|cp-|node-/g, '$&\\u001b]0;\\u0007'));
       for (const size of [

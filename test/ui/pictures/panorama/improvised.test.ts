@@ -18,7 +18,9 @@ const stripOf = ({ requests }: Panorama, seconds: number) =>
     .map((outcome) => signs[outcome])
     .join('');
 const textsOf = (picture: Panorama) =>
-  drawPanorama(picture, { width: 800, isStage: true }).shapes.flatMap(({ labels }) => labels.map(({ text }) => text));
+  drawPanorama(picture, { width: 800, isBigScreen: true }).shapes.flatMap(({ labels }) =>
+    labels.map(({ text }) => text),
+  );
 const theme = createTheme({ hasColour: false, isPlain: true, isAscii: false });
 const terminalOf = (picture: Panorama) => drawInTerminal(picture, { width: 78, height: 16, theme }).join('\n');
 const wiresOf = ({ service }: Panorama) => service?.wires.map(({ health }) => health).sort();

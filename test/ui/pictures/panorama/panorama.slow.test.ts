@@ -13,7 +13,7 @@ const theme = createTheme({ hasColour: false, isPlain: true, isAscii: false });
 const linesOf = (picture: Panorama, height = 15) => drawPanorama(picture, { width: 78, height, theme });
 const textOf = (picture: Panorama, height?: number) => linesOf(picture, height).join('\n');
 const placesOf = (picture: Panorama) =>
-  drawSvg(picture, { width: 800, isStage: true }).frames.map(({ key, x, y, width, height }) => [
+  drawSvg(picture, { width: 800, isBigScreen: true }).frames.map(({ key, x, y, width, height }) => [
     key,
     x,
     y,
@@ -56,7 +56,7 @@ describe('the panorama', () => {
   });
 
   it.each(['etcd', 'kubelet', 'pod-network', 'packet', 'scheduler', 'controller'])(
-    'has the close-up %s, which fits the stage',
+    'has the close-up %s, which fits the big screen',
     async (name) => {
       const picture = await panorama(`close-up/${name}`);
       expect(picture.closeUp?.of.toLowerCase()).toBe(name.replace('-', ''));

@@ -66,12 +66,12 @@ const talkWith = (session: string): SavedTalk => ({
 
 test("the talk that went on last can continue, and the other's cluster is in the sandbox", () => {
   const { files, menu, present, told } = computer();
-  const [stage, rehearsal] = [present(), present()];
+  const [speaker, rehearsal] = [present(), present()];
   rehearsal.save(talkWith('rehearsal'));
-  stage.save(talkWith('beat 1'));
-  stage.save(talkWith('beat 2'));
+  speaker.save(talkWith('beat 1'));
+  speaker.save(talkWith('beat 2'));
   rehearsal.forget();
-  expect(stage.keepIfReplaced()).toBeUndefined();
+  expect(speaker.keepIfReplaced()).toBeUndefined();
   expect(readTalk(files, '/kept', ['first-look'], 0)?.session).toBe('beat 2');
   expect([menu(), told]).toEqual([{ talk: 'rehearsal' }, ['talk']]);
 });

@@ -10,7 +10,7 @@ export interface XRayLayout {
   readonly output: number;
   readonly toDo: number;
   readonly prompt: number;
-  /** On the stage and on the screens without a prompt. */
+  /** On the big screen and on the screens without a prompt. */
   readonly footer: number;
 }
 

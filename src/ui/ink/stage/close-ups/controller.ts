@@ -13,7 +13,7 @@ const loopRows = 5;
 
 export function drawController(canvas: Canvas, closeUp: ControllerCloseUp, area: Area): void {
   const { loop, sum } = closeUp;
-  // A low stage has room for one of the two. A replay needs the stations, and otherwise the digits carry further.
+  // A low screen has room for one of the two. A replay needs the stations, and otherwise the digits carry further.
   const hasBoth = area.height >= loopRows + digitRows + 2;
   const hasLoop = hasBoth || loop.lit !== undefined || sum.length === 0;
   const used = hasLoop ? loopRows + Number(area.height > 12) : 0;

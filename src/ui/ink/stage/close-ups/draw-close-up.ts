@@ -13,7 +13,7 @@ import { drawPacket } from './packet.ts';
 import { drawPodNetwork } from './pod-network.ts';
 import { drawScheduler } from './scheduler.ts';
 
-/** The shapes do not grow beyond this, and stand in the middle of a larger stage. */
+/** The shapes do not grow beyond this, and stand in the middle of a larger screen. */
 const largest: PaneSize = { width: 120, height: 19 };
 
 /** @returns exactly `height` lines */

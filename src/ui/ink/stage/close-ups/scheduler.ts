@@ -1,4 +1,4 @@
-/** The scheduler for the back row of a room. Its nodes stand upright even on a low stage, because solid blocks carry further. */
+/** The scheduler for the back row of a room. Its nodes stand upright even on a low screen, because solid blocks carry further. */
 import type { SchedulerCloseUp } from '../../../pictures/close-ups/scheduler/data.ts';
 import type { Canvas } from '../../canvas.ts';
 import { drawColumns } from '../../close-ups/scheduler/columns.ts';

@@ -10,7 +10,7 @@ export function screenContextOf({ isImprovising, overlay, screen, state, window 
   if (window) return 'window';
   if (overlay && overlay !== 'map') return overlay;
   if (isImprovising) return 'improvising';
-  if (screen === 'talk') return state.stage.markedPart === undefined ? 'presented' : 'talkParts';
+  if (screen === 'talk') return state.bigScreen.markedPart === undefined ? 'presented' : 'talkParts';
   return screen === 'lesson' || screen === 'textPage' || screen === 'sandbox' ? 'prompt' : screen;
 }
 

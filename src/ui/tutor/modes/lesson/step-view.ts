@@ -93,9 +93,9 @@ export interface LessonView extends StepView {
   /** The debrief goes on, with history and real cases, if the learner asks for it. */
   readonly hasMore: boolean;
   readonly showsMore?: boolean;
-  /** On the stage, the text before its question has a slide of its own. */
+  /** On the big screen, the text before its question has a slide of its own. */
   readonly hasExplanation?: boolean;
-  /** The stage keeps this text until a replay has shown the step's result. */
+  /** The big screen keeps this text until a replay has shown the step's result. */
   readonly textBefore?: string | undefined;
   /** The sentences of all goals, Markdown. */
   readonly allGoals: readonly string[];

@@ -13,7 +13,7 @@ interface Played {
   readonly step: number;
   /** Time then runs until the step's goals and its `waitFor` hold, or a demo's pods have settled. */
   readonly awaits?: true;
-  /** The step's result is still `ahead`, or it `arrives` during this beat. Until it is there, the stage has the text `before`. */
+  /** The step's result is still `ahead`, or it `arrives` during this beat. Until it is there, the big screen has the text `before`. */
   readonly result?: 'ahead' | 'arrives';
   /** The earlier step whose question the result answers. */
   readonly question?: number;

@@ -29,7 +29,7 @@ export async function startChosenTalk(
   if (isPlain) tutor.say(needsScreen);
   // A talk of `learn --present` takes every lesson that is opened.
   if (isPlain || tutor.options.talk) return tutor.begin(lesson.id);
-  await tutor.load(setStage(tutor, lesson.id, minutes, source));
+  await tutor.load(prepareTalk(tutor, lesson.id, minutes, source));
   if (!tutor.chosenTalk) return;
   const { message, talk } = tutor.chosenTalk;
   await tutor.workspaces.loadLesson(lesson.id);
@@ -38,7 +38,7 @@ export async function startChosenTalk(
 }
 
 /** Continues this talk if it was interrupted. Only one talk is saved, so another one must be discarded first. */
-async function setStage(tutor: Tutor, id: string, minutes: number | undefined, source: TalkSource): Promise<void> {
+async function prepareTalk(tutor: Tutor, id: string, minutes: number | undefined, source: TalkSource): Promise<void> {
   const { recentTalk } = await import('./saved-talk.ts');
   const saved = recentTalk(tutor.options.platform.files, source.directory, Date.now());
   const isSame = saved?.lesson === id && saved.lessons.join() === savedNamesOf([id], source.lessonOf).join();

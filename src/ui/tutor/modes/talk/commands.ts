@@ -1,7 +1,7 @@
 /** Commands of `learn --present`. They become events of the talk's machine, and do nothing without a talk. */
 
 import type { Tutor } from '../../app/tutor.ts';
-import { STAGE_PANES } from './stage-state.ts';
+import { BIG_SCREEN_PANES } from './stage-state.ts';
 import type { TalkEvent } from './talk-state.ts';
 
 export function presentCommands(tutor: Tutor) {
@@ -31,9 +31,9 @@ export function presentCommands(tutor: Tutor) {
     vote: (key: string) => send({ type: 'hand.counted', option: Number(key) - 1 }),
     invite: () => send({ type: 'invite.pressed' }),
     /** `v` shows the next pane except the shell, a key with a digit the pane of that number, and any other key the shell. */
-    stagePane(key: string) {
-      const next = (STAGE_PANES.indexOf(tutor.state.stage.pane) + 1) % STAGE_PANES.indexOf('shell');
-      const pane = STAGE_PANES[key === 'v' ? next : Number(key.slice(-1)) - 1] ?? 'shell';
+    bigScreenPane(key: string) {
+      const next = (BIG_SCREEN_PANES.indexOf(tutor.state.bigScreen.pane) + 1) % BIG_SCREEN_PANES.indexOf('shell');
+      const pane = BIG_SCREEN_PANES[key === 'v' ? next : Number(key.slice(-1)) - 1] ?? 'shell';
       if (pane !== 'shell') send({ type: 'pane.chosen', pane });
       else if (interruptTalk(tutor)) send({ type: 'shell.opened' });
     },
@@ -45,7 +45,7 @@ export function presentCommands(tutor: Tutor) {
       tutor.workspaces.leave();
     },
     /** The tutor's machine emits this effect whenever it opens a screen during a talk. */
-    updateStage: () => send({ type: 'screen.changed' }),
+    updateBigScreen: () => send({ type: 'screen.changed' }),
   };
 }
 

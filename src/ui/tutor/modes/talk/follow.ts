@@ -22,14 +22,14 @@ import {
 } from './room.ts';
 import type { Scenery } from './scenery.ts';
 import { slideOf } from './slide.ts';
-import type { StageOption } from './stage-view.ts';
+import type { VoteOption } from './stage-view.ts';
 import { textBefore } from './text-before.ts';
 
 /** The speaker's beat in the follower's language. Its texts are Markdown. */
 export interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {
   readonly headline: string;
   readonly text: string;
-  readonly options: readonly StageOption[];
+  readonly options: readonly VoteOption[];
   /** The option that the follower has chosen. */
   readonly vote: string | undefined;
   readonly scenery: Scenery;

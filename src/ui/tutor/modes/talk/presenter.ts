@@ -1,4 +1,4 @@
-/** Connects the talk's machine to the tutor: puts each lesson on the stage with a player and a projector, and saves the talk between beats. */
+/** Connects the talk's machine to the tutor: puts each lesson on the big screen with a player and a projector, and saves the talk between beats. */
 
 import { encode } from 'uqr';
 import type { WrittenLesson } from '../../../../lessons/lesson.ts';
@@ -45,7 +45,7 @@ export function present(tutor: Tutor, talk: Talk): void {
     },
   });
   let page = tutor.talk?.getSnapshot().context.page;
-  // The view divides the stage's page into pieces that fit, so a piece can be chosen only after the tutor has the new stage.
+  // The view divides the big screen's page into pieces that fit, so a piece can be chosen only after the tutor has the new big screen.
   tutor.talk?.subscribe(({ context }) => {
     tutor.refresh();
     if (context.page === page) return;
@@ -79,7 +79,7 @@ class Presenter implements PresenterPort {
   readonly #program: string[];
   /** A lesson that is opened again with the same cluster continues where it was. */
   readonly #lessons = new WeakMap<ClusterProvider, OpenedLesson>();
-  /** The lesson on the stage, or the last one that was. */
+  /** The lesson on the big screen, or the last one that was. */
   #last: OpenedLesson | undefined;
   /** The ids of the lessons whose files are watched. */
   readonly #watched = new Set<string>();
@@ -168,7 +168,7 @@ class Presenter implements PresenterPort {
     return this.#program[this.#program.indexOf(id) + 1];
   }
 
-  /** @returns undefined if the lesson on the stage is still the same */
+  /** @returns undefined if the lesson on the big screen is still the same */
   #lessonOnScreen(): TalkEvent | undefined {
     const { cluster, run, shell } = this.#tutor;
     const lesson = this.#tutor.model().screen === 'talk' && run ? this.#talk.lessonOf(run.id) : undefined;

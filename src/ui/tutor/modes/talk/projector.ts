@@ -37,9 +37,9 @@ export class Projector implements ProjectorPort {
   /** @param firstLine  of the step's output. @returns the event `beat.shown` */
   show(beat: number, isAtEnd: boolean, firstLine: number): TalkEvent {
     const tutor = this.#tutor;
-    const { lesson: left, stage } = tutor.state;
-    if (this.#shown && left?.question && stage.answer === undefined)
-      this.#ballots.keep(left.stepIndex, left.question, stage);
+    const { lesson: left, bigScreen } = tutor.state;
+    if (this.#shown && left?.question && bigScreen.answer === undefined)
+      this.#ballots.keep(left.stepIndex, left.question, bigScreen);
     this.#shown = { beat, firstLine };
     this.#openStep();
     tutor.cluster.slowly?.stop();
@@ -109,11 +109,11 @@ export class Projector implements ProjectorPort {
 
   get #pages() {
     const model = this.#tutor.model();
-    return pagesOfStep(model, model.state.stage.before);
+    return pagesOfStep(model, model.state.bigScreen.before);
   }
 
   get #page(): number {
-    return Math.min(this.#tutor.state.stage.page ?? 0, this.#pages.length - 1);
+    return Math.min(this.#tutor.state.bigScreen.page ?? 0, this.#pages.length - 1);
   }
 
   get #overflow() {
@@ -162,7 +162,7 @@ export class Projector implements ProjectorPort {
   #nextTurn(): Turn | undefined {
     const { shell, state } = this.#tutor;
     const below = shell?.terminal.scrollback.offset ?? 0;
-    if (below > 0 && state.stage.pane === 'shell')
+    if (below > 0 && state.bigScreen.pane === 'shell')
       return () => shell?.scrollTo(Math.max(0, below - Math.max(1, this.#overflow?.height ?? below)));
     if (!this.#isText) return undefined;
     if (!isLastPage(state)) return () => this.#turnWithinPage(1);

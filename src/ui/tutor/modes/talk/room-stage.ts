@@ -15,9 +15,9 @@ import type { LessonView } from '../lesson/step-view.ts';
 import type { Room, SpeakerBeat, SpeakerPosition } from './room.ts';
 import { type Scenery, sceneryOf } from './scenery.ts';
 import type { SpeakerNotes } from './speaker-notes.ts';
-import { stageLinesOf } from './stage-output.ts';
+import { bigScreenLinesOf } from './stage-output.ts';
 import type { LinkSlide } from './stage-state.ts';
-import { stageViewOf } from './stage-view.ts';
+import { bigScreenViewOf } from './stage-view.ts';
 import type { Report } from './talk-state.ts';
 
 /** Count the audience twice a second, however many messages it sends. */
@@ -58,7 +58,7 @@ export class RoomLink {
   }
 
   tick(report: Report): void {
-    const { guesses } = this.#tutor.state.stage;
+    const { guesses } = this.#tutor.state.bigScreen;
     // Each beat clears the guesses, so the followers learn of a new beat at once.
     if (this.#ticks++ % ticksPerCount !== 0 && guesses) return;
     const model = this.#tutor.model();
@@ -72,7 +72,7 @@ export class RoomLink {
   }
 
   #sendPosition(model: ViewModel, { id, question, stepCount, stepIndex }: LessonView): void {
-    const { answer, cover, reveal } = model.state.stage;
+    const { answer, cover, reveal } = model.state.bigScreen;
     const position: SpeakerPosition = {
       lesson: id,
       step: stepIndex,
@@ -98,7 +98,7 @@ export class RoomLink {
     const hasChanged = counted !== this.#counted;
     this.#counted = counted;
     if (hasChanged) this.#notes.showAudience(audience);
-    if (hasChanged || !this.#tutor.state.stage.guesses) report({ type: 'vote.counted', guesses, followers });
+    if (hasChanged || !this.#tutor.state.bigScreen.guesses) report({ type: 'vote.counted', guesses, followers });
   }
 }
 
@@ -115,8 +115,8 @@ function historyOf(cluster: ClusterProvider): Omit<ShownCluster, 'scenery'> | un
 
 /** Followers keep the step while an invitation, the list of parts or a black screen covers it. */
 function beatOf(model: ViewModel): SpeakerBeat {
-  const stage = { ...model.state.stage, cover: undefined, markedPart: undefined };
-  const { body, isPaused, verdict } = stageViewOf({ ...model, state: { ...model.state, stage } });
+  const bigScreen = { ...model.state.bigScreen, cover: undefined, markedPart: undefined };
+  const { body, isPaused, verdict } = bigScreenViewOf({ ...model, state: { ...model.state, bigScreen } });
   const options = ('options' in body ? body.options : (verdict?.options ?? [])).map(({ id, isRight, votes }) => ({
     id,
     isRight,
@@ -124,8 +124,8 @@ function beatOf(model: ViewModel): SpeakerBeat {
   }));
   return {
     layout: body.layout,
-    page: stage.page ?? 0,
-    isBefore: stage.before !== undefined,
+    page: bigScreen.page ?? 0,
+    isBefore: bigScreen.before !== undefined,
     isBeforeOutcome: model.cluster.slowly?.isBeforeOutcome,
     options,
     isPaused,
@@ -134,9 +134,9 @@ function beatOf(model: ViewModel): SpeakerBeat {
 
 function outputOfStep({ shell, state }: Tutor): string[] {
   const { lines = [] } = shell?.terminal.scrollback ?? {};
-  const { firstLine = 0 } = state.stage;
+  const { firstLine = 0 } = state.bigScreen;
   // A command may have cleared the screen. The last line is unfinished.
-  return stageLinesOf(lines.slice(firstLine < lines.length ? firstLine : 0, -1))
+  return bigScreenLinesOf(lines.slice(firstLine < lines.length ? firstLine : 0, -1))
     .slice(-maxLines)
     .filter((line) => typeof line === 'string')
     .map((line) => clip(withoutColours(line).replace(laptopPrompt, '$ '), maxColumns));

@@ -3,19 +3,19 @@ import { NAMES } from '../../../../lessons/task/values.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
 import type { SpeakerMoment } from '../../../cluster/leader.ts';
 import type { Scenery } from './scenery.ts';
-import type { StageBody, StageOption } from './stage-view.ts';
+import type { BigScreenBody, VoteOption } from './stage-view.ts';
 
 export interface SpeakerPosition {
   readonly lesson: string;
   /** From 0. */
   readonly step: number;
   readonly stepCount: number;
-  /** The last slide is on the stage. */
+  /** The last slide is on the big screen. */
   readonly isOver: boolean;
   /** The last lines of this step's output. */
   readonly output?: readonly string[] | undefined;
   readonly scenery?: Scenery | undefined;
-  /** The step whose question is answered on the stage now. */
+  /** The step whose question is answered on the big screen now. */
   readonly revealed?: number | undefined;
   readonly beat?: SpeakerBeat | undefined;
   /** Absent if followers cannot repeat the speaker's cluster. */
@@ -45,20 +45,20 @@ export function inputsAfter(before: readonly string[], change: InputsChange | un
   return change ? [...before.slice(0, change.kept), ...change.added] : before;
 }
 
-/** The beat on the stage, without its texts: followers take the texts from the lesson in their own language. */
+/** The beat on the big screen, without its texts: followers take the texts from the lesson in their own language. */
 export interface SpeakerBeat {
-  readonly layout: StageBody['layout'];
+  readonly layout: BigScreenBody['layout'];
   /** Of the step's caption, from 0. */
   readonly page: number;
-  /** The stage has the step's text `before`. */
+  /** The big screen has the step's text `before`. */
   readonly isBefore?: boolean | undefined;
-  /** The step's film has not ended yet, so the stage does not show the answer. */
+  /** The step's film has not ended yet, so the big screen does not show the answer. */
   readonly isBeforeOutcome?: boolean | undefined;
   /**
-   * The options of the step's question, or of the answered question, in the stage's order. Votes come only with the answer, so that nobody copies the
+   * The options of the step's question, or of the answered question, in the big screen's order. Votes come only with the answer, so that nobody copies the
    * majority from their phone.
    */
-  readonly options: readonly Omit<StageOption, 'text'>[];
+  readonly options: readonly Omit<VoteOption, 'text'>[];
   readonly isPaused: boolean;
 }
 

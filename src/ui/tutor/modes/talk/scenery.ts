@@ -1,4 +1,4 @@
-/** What the stage draws above a beat. */
+/** What the big screen draws above a beat. */
 
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { withBeat } from '../../../pictures/panorama/lighting.ts';
@@ -30,13 +30,13 @@ export function drawnTrialOf({ cluster, lesson, state }: ViewModel): TrialView |
 
 /** A step with `stage` has the panorama, and so has a speaker who asks for the whole cluster. */
 export function sceneryOf({ cluster, state }: ViewModel): Scenery {
-  const isWhole = state.stage.pane === 'cluster' || state.overlays.includes('map');
+  const isWhole = state.bigScreen.pane === 'cluster' || state.overlays.includes('map');
   const panorama = cluster.panorama(state.language, isWhole);
   const isFilm = cluster.slowly?.shownKind === 'film' || cluster.slowly?.isBeforeOutcome;
   if (!isWhole && (!panorama.isAskedFor || isFilm)) return { scene: cluster.scene(state.language) };
   const { beat } = cluster.traffic();
   if (beat) return { panorama: withBeat(panorama, beat) };
   // The question stands over the whole cluster. The close-up comes with the command.
-  const isAsking = state.stage.before !== undefined && state.stage.pane === 'lesson' && panorama.closeUp;
+  const isAsking = state.bigScreen.before !== undefined && state.bigScreen.pane === 'lesson' && panorama.closeUp;
   return { panorama: isAsking ? lastQuestion([panorama], () => ({ ...panorama, closeUp: undefined })) : panorama };
 }

@@ -5,11 +5,11 @@ import { withShortCommands } from '../../prompt/shell/long-commands.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
 import type { TerminalState } from '../../prompt/shell/shell-pane.ts';
 
-export function stageLinesOf(lines: readonly (Note | string)[]): (Note | string)[] {
+export function bigScreenLinesOf(lines: readonly (Note | string)[]): (Note | string)[] {
   return withRepeatsFolded(withShortCommands(lines));
 }
 
-/** The last command keeps running, or was stopped. Its newest lines matter, so the stage does not page through it. */
+/** The last command keeps running, or was stopped. Its newest lines matter, so the big screen does not page through it. */
 export function isLiveOutput(terminal: TerminalState | undefined): boolean {
   return terminal?.isWaiting === true || terminal?.scrollback.lines.at(-2) === STOPPED_MARK;
 }

@@ -14,10 +14,10 @@ export interface LinkSlide {
   readonly code: readonly (readonly boolean[])[];
 }
 
-export const STAGE_PANES = ['lesson', 'cluster', 'trace', 'shell'] as const;
+export const BIG_SCREEN_PANES = ['lesson', 'cluster', 'trace', 'shell'] as const;
 
 /** An option of a vote. `isRight` is undefined until the answer is shown. */
-export interface StageOption {
+export interface VoteOption {
   readonly id: string;
   /** Inline Markdown. */
   readonly text: string;
@@ -25,8 +25,8 @@ export interface StageOption {
   readonly isRight: boolean | undefined;
 }
 
-/** What the audience of a talk sees. `stageStateOf` derives it from the talk's machine, and views read it through `stageViewOf`. */
-export interface StageState {
+/** What the audience of a talk sees. `bigScreenStateOf` derives it from the talk's machine, and views read it through `bigScreenViewOf`. */
+export interface BigScreenState {
   /** The titles of the lesson's parts, and the index of the current one. */
   readonly parts?: { readonly titles: readonly string[]; readonly current: number } | undefined;
   /** The marked row, while the list of parts is open. */
@@ -48,7 +48,7 @@ export interface StageState {
     | {
         readonly step: number;
         readonly question: string;
-        readonly options: readonly StageOption[];
+        readonly options: readonly VoteOption[];
         readonly isWithResult?: boolean;
       }
     | undefined;
@@ -57,7 +57,7 @@ export interface StageState {
   /** What the last slide offers the room, Markdown. */
   readonly encore?: string | undefined;
   /** The pane of the current beat, which gets the most space. */
-  readonly pane: (typeof STAGE_PANES)[number];
+  readonly pane: (typeof BIG_SCREEN_PANES)[number];
   /** Hands in the room, by option id. */
   readonly votes: Readonly<Record<string, number>>;
   /** Guesses from the audience's browsers, by the option's place in the lesson's file. */
@@ -70,7 +70,7 @@ export interface StageState {
   readonly cover: 'black' | LinkSlide | undefined;
 }
 
-export const emptyStage: StageState = {
+export const emptyBigScreen: BigScreenState = {
   pane: 'lesson',
   isImprovising: false,
   votes: {},

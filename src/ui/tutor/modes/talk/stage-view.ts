@@ -1,16 +1,16 @@
-/** The content of the stage at this moment of a talk. The terminal and the page only draw it. */
+/** The content of the big screen at this moment of a talk. The terminal and the page only draw it. */
 import { debriefParts } from '../../../../lessons/texts/debrief.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { ViewModel } from '../../app/view-model.ts';
 import { splitQuestion } from '../lesson/sentences.ts';
 import { type Slide, type SlidePage, slideOf } from './slide.ts';
-import type { LinkSlide, StageOption } from './stage-state.ts';
+import type { LinkSlide, VoteOption } from './stage-state.ts';
 import { votesOn } from './votes.ts';
 
-export type { StageOption };
+export type { VoteOption };
 
 /** Each `text` is Markdown, without the headline and the commands. */
-export type StageBody =
+export type BigScreenBody =
   /** Big letters; the scene stays, smaller. `speaker` is plain text. */
   | { readonly layout: 'title'; readonly text: string; readonly speaker: string | undefined }
   /** The scene has most of the screen. */
@@ -20,9 +20,9 @@ export type StageBody =
   /** The prompt and this step's output; the text stays while it fits. */
   | { readonly layout: 'command'; readonly text: string }
   /** The headline is the question. */
-  | { readonly layout: 'vote'; readonly text: string; readonly options: readonly StageOption[] }
+  | { readonly layout: 'vote'; readonly text: string; readonly options: readonly VoteOption[] }
   /** The question again. `verdict` is empty if nobody voted. */
-  | { readonly layout: 'answer'; readonly options: readonly StageOption[]; readonly verdict: string }
+  | { readonly layout: 'answer'; readonly options: readonly VoteOption[]; readonly verdict: string }
   /** Output takes all the room that it needs. */
   | { readonly layout: 'improvise' }
   | { readonly layout: 'parts'; readonly parts: readonly string[]; readonly marked: number; readonly current: number }
@@ -36,15 +36,15 @@ export type StageBody =
   | { readonly layout: 'black' };
 
 /** The answer to an earlier vote, on the screen whose picture or output shows it. */
-export interface StageVerdict {
+export interface VoteVerdict {
   /** The right option, inline Markdown. */
   readonly answer: string;
   /** How many were right; empty if nobody voted. */
   readonly count: string;
-  readonly options: readonly StageOption[];
+  readonly options: readonly VoteOption[];
 }
 
-export interface StageView {
+export interface BigScreenView {
   /** `index` counts from 0. */
   readonly part: { readonly title: string; readonly index: number; readonly count: number } | undefined;
   /** 0…1 */
@@ -55,14 +55,14 @@ export interface StageView {
   readonly isPaused: boolean;
   /** Time runs until the step's state is reached. */
   readonly isWaiting: boolean;
-  readonly body: StageBody;
-  readonly verdict: StageVerdict | undefined;
+  readonly body: BigScreenBody;
+  readonly verdict: VoteVerdict | undefined;
 }
 
-type StageModel = Pick<ViewModel, 'cluster' | 'isImprovising' | 'lesson' | 'state' | 'text'>;
+type BigScreenModel = Pick<ViewModel, 'cluster' | 'isImprovising' | 'lesson' | 'state' | 'text'>;
 
-export function stageViewOf(model: StageModel): StageView {
-  const { isPaused = false, isWaiting = false, parts, progress = 0 } = model.state.stage;
+export function bigScreenViewOf(model: BigScreenModel): BigScreenView {
+  const { isPaused = false, isWaiting = false, parts, progress = 0 } = model.state.bigScreen;
   const title = parts?.titles[parts.current];
   const part = parts && title !== undefined ? { title, index: parts.current, count: parts.titles.length } : undefined;
   const [headline, body] = contentOf(model);
@@ -70,36 +70,36 @@ export function stageViewOf(model: StageModel): StageView {
   return { part, progress, headline, isPaused: isPaused && !model.isImprovising, isWaiting, body, verdict };
 }
 
-/** A replay has its sentences in the picture. That of a step leaves the command's output on the stage. */
-export function replayFillsStage({ cluster, state }: Pick<StageModel, 'cluster' | 'state'>): boolean {
+/** A replay has its sentences in the picture. That of a step leaves the command's output on the big screen. */
+export function replayFillsBigScreen({ cluster, state }: Pick<BigScreenModel, 'cluster' | 'state'>): boolean {
   return state.isSlowly && !cluster.slowly?.isOfStep;
 }
 
-function verdictOf(model: StageModel): StageVerdict | undefined {
-  const { isWithResult, options = [] } = model.state.stage.reveal ?? {};
+function verdictOf(model: BigScreenModel): VoteVerdict | undefined {
+  const { isWithResult, options = [] } = model.state.bigScreen.reveal ?? {};
   const answer = options.find(({ isRight }) => isRight)?.text ?? '';
   return isWithResult ? { answer, count: countOf(options, model), options } : undefined;
 }
 
-function countOf(options: readonly StageOption[], { text: { present } }: StageModel): string {
-  const sum = (some: readonly StageOption[]) => some.reduce((all, { votes }) => all + votes, 0);
+function countOf(options: readonly VoteOption[], { text: { present } }: BigScreenModel): string {
+  const sum = (some: readonly VoteOption[]) => some.reduce((all, { votes }) => all + votes, 0);
   const [right, all] = [sum(options.filter(({ isRight }) => isRight)), sum(options)];
   if (all === 0) return '';
   return right === all ? present.roomWasRight : present.howManyRight(right, all);
 }
 
-interface StagePage extends SlidePage, Pick<Slide, 'headline' | 'isTitle'> {}
+interface PageWithHeadline extends SlidePage, Pick<Slide, 'headline' | 'isTitle'> {}
 
-const lastPages = memoizeLast<readonly StagePage[]>();
+const lastPages = memoizeLast<readonly PageWithHeadline[]>();
 
 /**
  * A lesson without a title slide gets a slide with its title and summary. Each part of a summary or a debrief has its own headline.
  * @param before  stands in for the step's text
  */
 export function pagesOfStep(
-  { lesson, text: words }: Pick<StageModel, 'lesson' | 'text'>,
+  { lesson, text: words }: Pick<BigScreenModel, 'lesson' | 'text'>,
   before?: string,
-): readonly StagePage[] {
+): readonly PageWithHeadline[] {
   const { changeLog = [], kind, question, stepIndex, summary = '', title = '' } = lesson ?? {};
   const isVoteAlone = before === undefined && lesson?.hasExplanation === true;
   const text = isVoteAlone ? splitQuestion(lesson.text)[1] : (before ?? lesson?.text ?? '');
@@ -122,10 +122,10 @@ export function pagesOfStep(
   });
 }
 
-function contentOf(model: StageModel): [string, StageBody] {
+function contentOf(model: BigScreenModel): [string, BigScreenBody] {
   const { isImprovising, lesson } = model;
-  const [{ stage }, { present }] = [model.state, model.text];
-  const { cover, encore, markedPart, pane, parts, reveal, speaker } = stage;
+  const [{ bigScreen }, { present }] = [model.state, model.text];
+  const { cover, encore, markedPart, pane, parts, reveal, speaker } = bigScreen;
   if (parts && markedPart !== undefined)
     return [present.parts, { layout: 'parts', parts: parts.titles, marked: markedPart, current: parts.current }];
   if (typeof cover === 'object')
@@ -135,18 +135,18 @@ function contentOf(model: StageModel): [string, StageBody] {
   if (cover || !lesson) return ['', { layout: 'black' }];
   const pages = pagesOfStep(
     model,
-    stage.before ?? (model.cluster.slowly?.isBeforeOutcome ? lesson.textBefore : undefined),
+    bigScreen.before ?? (model.cluster.slowly?.isBeforeOutcome ? lesson.textBefore : undefined),
   );
-  const page = Math.min(stage.page ?? 0, pages.length - 1);
+  const page = Math.min(bigScreen.page ?? 0, pages.length - 1);
   const { headline = '', isTitle, needsRoom, text = '' } = pages[page] ?? {};
   if (isImprovising) return [headline, { layout: 'improvise' }];
-  if (pane === 'cluster' || pane === 'trace' || replayFillsStage(model))
+  if (pane === 'cluster' || pane === 'trace' || replayFillsBigScreen(model))
     return [headline, { layout: 'scene', text: '' }];
   if (reveal && !reveal.isWithResult)
     return [reveal.question, { layout: 'answer', options: reveal.options, verdict: countOf(reveal.options, model) }];
   if (pane === 'shell') return [headline, { layout: 'command', text }];
-  if (lesson.question && stage.before === undefined && page === pages.length - 1) {
-    const votes = votesOn(lesson.question, stage);
+  if (lesson.question && bigScreen.before === undefined && page === pages.length - 1) {
+    const votes = votesOn(lesson.question, bigScreen);
     const options = lesson.question.options.map(({ id, text }) => ({
       id,
       text,

@@ -136,7 +136,7 @@ export const talkSetup = setup({
       if (draft.invitation) draft.invitation.followers = followers;
     }),
 
-    clearStage: raise({ type: 'script.left' }),
+    clearBigScreen: raise({ type: 'script.left' }),
 
     hurry: ({ context }) => context.lesson?.player.hurry(),
     endCommand: ({ context }, ending: Ending) => context.lesson?.player.endCommand(ending),

@@ -1,7 +1,7 @@
 /** The context and the events of the talk's machine, and what the machine needs from the presenter. */
-import type { LinkSlide, StageState } from './stage-state.ts';
+import type { BigScreenState, LinkSlide } from './stage-state.ts';
 
-export type TalkEvent = SpeakerEvent | PlayerEvent | StageEvent;
+export type TalkEvent = SpeakerEvent | PlayerEvent | BigScreenEvent;
 
 /** What the speaker did. Parts and options count from 0. */
 type SpeakerEvent =
@@ -11,7 +11,7 @@ type SpeakerEvent =
   | { readonly type: 'mark.moved'; readonly by: number }
   /** Without an index, the speaker chose the marked part. */
   | { readonly type: 'part.chosen'; readonly index: number | undefined }
-  | { readonly type: 'pane.chosen'; readonly pane: StageState['pane'] }
+  | { readonly type: 'pane.chosen'; readonly pane: BigScreenState['pane'] }
   | { readonly type: 'hand.counted'; readonly option: number }
   /** The speaker is about to type, or to inject a fault. */
   | { readonly type: 'speaker.interrupted' }
@@ -42,7 +42,7 @@ type PlayerEvent =
   | { readonly type: 'stream.changed'; readonly isPaused: boolean }
   | { readonly type: 'script.left' };
 
-type StageEvent =
+type BigScreenEvent =
   | { readonly type: 'screen.changed' | 'lesson.closed' }
   /** `isPlayed`: the lesson continues at the end of the beat. */
   | {
@@ -57,7 +57,7 @@ type StageEvent =
   | { readonly type: 'language.changed'; readonly shown: ShownBeat }
   | { readonly type: 'vote.counted'; readonly guesses: readonly number[]; readonly followers: number };
 
-type Hands = StageState['votes'];
+type Hands = BigScreenState['votes'];
 
 /** A page of the step's caption. A small screen divides it further; `isAtEnd` then shows its last piece. */
 export interface Page {
@@ -65,8 +65,9 @@ export interface Page {
   readonly isAtEnd: boolean;
 }
 
-/** The beat on the stage, in the tutor's language. */
-export interface ShownBeat extends Pick<StageState, 'answer' | 'before' | 'encore' | 'firstLine' | 'parts' | 'reveal'> {
+/** The beat on the big screen, in the tutor's language. */
+export interface ShownBeat
+  extends Pick<BigScreenState, 'answer' | 'before' | 'encore' | 'firstLine' | 'parts' | 'reveal'> {
   readonly beat: number;
   /** The step's result arrives during the beat: it ends `before`, and `reveal` waits for it. */
   readonly bringsResult: boolean;
@@ -79,8 +80,8 @@ export interface ShownBeat extends Pick<StageState, 'answer' | 'before' | 'encor
 
 export interface TalkInput {
   readonly presenter: PresenterPort;
-  /** Covers the stage until the first beat is ready. */
-  readonly firstCover: NonNullable<StageState['cover']>;
+  /** Covers the big screen until the first beat is ready. */
+  readonly firstCover: NonNullable<BigScreenState['cover']>;
   readonly lastSlide: LinkSlide;
   /** Undefined if the talk has no room. */
   readonly invitation: LinkSlide | undefined;
@@ -88,13 +89,13 @@ export interface TalkInput {
 }
 
 export interface TalkContext extends TalkInput {
-  /** The lesson on the stage, or the last one that was. */
+  /** The lesson on the big screen, or the last one that was. */
   readonly lesson: PresentedLesson | undefined;
   /** While the player travels, this is its destination and `shown` is still the earlier beat. */
   readonly beat: number;
   readonly shown: ShownBeat | undefined;
   readonly page: Page;
-  readonly pane: StageState['pane'];
+  readonly pane: BigScreenState['pane'];
   /** The event that the beat waits for has happened, or the beat has ended. */
   readonly hasResult: boolean;
   /** The forward key was pressed on the way to the beat. */
@@ -104,7 +105,7 @@ export interface TalkContext extends TalkInput {
   readonly markedPart: number;
   readonly hands: Hands;
   /** Undefined until the room has been counted for this beat. */
-  readonly guesses: StageState['guesses'];
+  readonly guesses: BigScreenState['guesses'];
 }
 
 export type Report = (event: TalkEvent) => void;

@@ -1,11 +1,11 @@
 /**
- * A talk as a statechart. The region `script` goes through the beats of the lesson on the stage. The other regions say what covers the beat, whether the
+ * A talk as a statechart. The region `script` goes through the beats of the lesson on the big screen. The other regions say what covers the beat, whether the
  * list of parts is open, who has the keyboard, and whether the audience can vote.
  *
  * Work that takes time is an invoked actor, so leaving its state cancels it. `talk-setup.ts` has the guards, actions and actors.
  */
 import type { ActorRefFrom, SnapshotFrom } from 'xstate';
-import type { StageState } from './stage-state.ts';
+import type { BigScreenState } from './stage-state.ts';
 import { talkSetup } from './talk-setup.ts';
 import type { Ending, Remark, TalkContext } from './talk-state.ts';
 
@@ -136,7 +136,7 @@ const resting = talkSetup.createStateConfig({
 
 const offScript = talkSetup.createStateConfig({
   description: 'The speaker changes the cluster by hand. The forward and the back key undo all of it.',
-  entry: ['leaveScript', 'letTimeRun', 'clearStage'],
+  entry: ['leaveScript', 'letTimeRun', 'clearBigScreen'],
   initial: 'afterCommand',
   on: { 'stop.pressed': { actions: 'interruptShell' } },
   states: {
@@ -162,9 +162,9 @@ const script = talkSetup.createStateConfig({
     ],
   },
   states: {
-    closed: { description: 'No lesson is on the stage.' },
+    closed: { description: 'No lesson is on the big screen.' },
     open: {
-      description: 'A lesson is on the stage.',
+      description: 'A lesson is on the big screen.',
       invoke: { src: 'watchLanguage', input },
       exit: 'leaveScript',
       initial: 'travelling',
@@ -183,7 +183,7 @@ const script = talkSetup.createStateConfig({
       states: {
         travelling,
         onScript: {
-          description: 'A beat is on the stage.',
+          description: 'A beat is on the big screen.',
           initial: 'performing',
           on: {
             'back.pressed': [
@@ -315,7 +315,7 @@ export type TalkActor = ActorRefFrom<typeof talkMachine>;
 export type TalkSnapshot = SnapshotFrom<typeof talkMachine>;
 
 /** @returns what the audience sees */
-export function stageStateOf(talk: TalkSnapshot): StageState {
+export function bigScreenStateOf(talk: TalkSnapshot): BigScreenState {
   const { firstCover, invitation, lastSlide, lesson, shown, speaker } = talk.context;
   const isIn = (performing: 'unseen' | 'waiting') => talk.matches({ script: { open: { onScript: { performing } } } });
   const isOver = talk.matches({ script: { open: { onScript: { resting: 'over' } } } });

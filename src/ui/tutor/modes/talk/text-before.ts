@@ -1,4 +1,4 @@
-/** The text that the stage shows before a step's own. */
+/** The text that the big screen shows before a step's own. */
 
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import { namesMechanism } from '../../../../lessons/pictures.ts';

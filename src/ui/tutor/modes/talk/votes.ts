@@ -5,9 +5,9 @@ import { optionOrder } from '../../../../lessons/option-order.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { QuestionView } from '../lesson/task-view.ts';
 import { slideOf } from './slide.ts';
-import type { StageState } from './stage-state.ts';
+import type { BigScreenState } from './stage-state.ts';
 
-type Cast = Pick<StageState, 'guesses' | 'votes'>;
+type Cast = Pick<BigScreenState, 'guesses' | 'votes'>;
 
 /** @returns the votes by option id */
 export function votesOn({ options }: QuestionView, { guesses = [], votes }: Cast): Record<string, number> {
@@ -22,8 +22,8 @@ export type VoteCounts = Readonly<Record<string, Readonly<Record<string, number>
 /** The votes on the questions of one lesson, by the index of their step. */
 export interface Ballots {
   keep(step: number, question: QuestionView, cast: Cast): void;
-  handsAt(step: number): StageState['votes'];
-  reveal(step: number, language: Language): StageState['reveal'];
+  handsAt(step: number): BigScreenState['votes'];
+  reveal(step: number, language: Language): BigScreenState['reveal'];
   counts(): VoteCounts;
 }
 

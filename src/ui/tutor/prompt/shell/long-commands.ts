@@ -9,7 +9,7 @@ type Line = Note | string;
 /** A line that begins with the prompt of a shell. */
 export const shellLine = /^([\w@.-]+:\S*|\/\S* )[$#] /;
 
-/** On a stage of 80×24, this many further lines leave room for the picture and some output. */
+/** On a big screen of 80×24, this many further lines leave room for the picture and some output. */
 const mostWholeLines = 7;
 const joined = { rows: 5, columns: 74 };
 

@@ -1,4 +1,4 @@
-/** The stage of a talk. `talk.css` places its parts by the layout of the beat. */
+/** The big screen of a talk. `talk.css` places its parts by the layout of the beat. */
 import { memo, useEffect, useState } from 'react';
 import type { Block, Frame, Option, Talk } from '../../frame/frame.ts';
 import { Blocks } from '../blocks.tsx';

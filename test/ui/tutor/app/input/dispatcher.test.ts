@@ -132,7 +132,7 @@ test.each<[string, Scene[], unknown[]]>([
   ['space', [talk()], ['give beatForward space']],
   ['space', [talk(), beside, over('trace')], ['overlays.closed', 'give beatForward space']],
   ['b', [talk(), beside, over('trace')], ['give blank b']],
-  ['enter', [talk(), { state: { stage: { markedPart: 0 } } }], ['give goToPart enter']],
+  ['enter', [talk(), { state: { bigScreen: { markedPart: 0 } } }], ['give goToPart enter']],
   ['ctrl+c', [talk()], ['give quit ctrl+c']],
   ['ctrl+c ctrl+q', [talk(true)], ['give stopCommand ctrl+c', 'give quit ctrl+q']],
   ['ctrl+c', [talk(), { terminal: { isBusy: true } }], ['give stopCommand ctrl+c']],

@@ -24,7 +24,7 @@ test.each([
   const lesson = tinyLesson(
     [{ id: 'ask', text: 'Look.\n\nWhy?', ask: question() }, { id: 'task', goals: ['a'] }, { id: 'end' }],
     {},
-    { before: { task: 'On stage.' } },
+    { before: { task: 'In a talk.' } },
   );
   expect(previewOfLesson(lesson, { version: 1, lessons: { tiny: leftAt(stepId) } })).toMatchObject({
     text: { en },

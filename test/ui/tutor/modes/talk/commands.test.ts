@@ -23,7 +23,7 @@ const slowly = { state: { isSlowly: true } };
 const replay = (shownKind: string | undefined, goesBack: boolean) => ({
   cluster: { slowly: { shownKind, step: (by: number) => goesBack && by === -1 } },
 });
-const onPane = (pane: string) => ({ state: { stage: { pane } } });
+const onPane = (pane: string) => ({ state: { bigScreen: { pane } } });
 const again = { state: { askedBefore: 'leaveTalk' } };
 
 test.each<Row>([
@@ -41,11 +41,11 @@ test.each<Row>([
   ['goToPart', {}, ['talk part.chosen']],
   ['goToPart enter 12', {}, ['talk part.chosen 11']],
   ['vote 2', {}, ['talk hand.counted 1']],
-  ['stagePane v', onPane('lesson'), ['talk pane.chosen cluster']],
-  ['stagePane v', onPane('trace'), ['talk pane.chosen lesson']],
-  ['stagePane alt+3', {}, ['talk pane.chosen trace']],
-  ['stagePane i', {}, ['talk speaker.interrupted', 'talk shell.opened']],
-  ['stagePane i', { talk: { getSnapshot: () => ({ hasTag: () => true }) } }, ['talk speaker.interrupted']],
+  ['bigScreenPane v', onPane('lesson'), ['talk pane.chosen cluster']],
+  ['bigScreenPane v', onPane('trace'), ['talk pane.chosen lesson']],
+  ['bigScreenPane alt+3', {}, ['talk pane.chosen trace']],
+  ['bigScreenPane i', {}, ['talk speaker.interrupted', 'talk shell.opened']],
+  ['bigScreenPane i', { talk: { getSnapshot: () => ({ hasTag: () => true }) } }, ['talk speaker.interrupted']],
   ['leaveShell', {}, ['talk shell.closed']],
   ['leaveShell', slowly, ['give endSlowly']],
   ['leaveTalk', {}, [`ask ${text.present.leaveAgain}`]],

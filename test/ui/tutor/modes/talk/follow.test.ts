@@ -178,7 +178,7 @@ test.each([
   expect([follower.report()?.guess, follower.voteResult()]).toEqual([guess, { answer: 'No', isRight }]);
 });
 
-test('a watcher votes only while the vote is on the stage', async () => {
+test('a watcher votes only while the vote is on the big screen', async () => {
   const { follower, hear, own } = join(true);
   await hear(1, beat({ layout: 'vote' }));
   follower.vote('yes');

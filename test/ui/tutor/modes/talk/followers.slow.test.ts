@@ -8,7 +8,7 @@ import { remoteOf } from '../../../../../src/ui/tutor/app/medium/remote-of.ts';
 import type { WorldProvider } from '../../../../../src/ui/tutor/live-cluster/provider.ts';
 import { startEncore } from '../../../../../src/ui/tutor/modes/talk/encore.ts';
 import { Follower } from '../../../../../src/ui/tutor/modes/talk/follow.ts';
-import { stageViewOf } from '../../../../../src/ui/tutor/modes/talk/stage-view.ts';
+import { bigScreenViewOf } from '../../../../../src/ui/tutor/modes/talk/stage-view.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 import { VARIATION } from '../../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../../../ink/open-tutor.ts';
@@ -58,7 +58,7 @@ async function give(id: string) {
     return { ...app, follower, arrives, isAt, leave: () => socket.close() };
   };
   await press();
-  const layout = () => stageViewOf(tutor.model()).body.layout;
+  const layout = () => bigScreenViewOf(tutor.model()).body.layout;
   return { speaker, press, pressUntil, join, layout, step: () => tutor.state.lesson?.stepIndex };
 }
 
@@ -76,7 +76,7 @@ test("a follower's cluster has the speaker's state after a wait, a step back, a 
   expect([step(), ana.tutor.run?.view('en').stepIndex]).toEqual([indexOf('kubelet-out'), indexOf('kubelet-predict')]);
   expect(ana.follower.voteResult()).toBeUndefined();
   await press();
-  await pressUntil(() => speaker.tutor.state.stage.before === undefined);
+  await pressUntil(() => speaker.tutor.state.bigScreen.before === undefined);
   await ana.isAt(step());
   await vi.waitFor(() => expect(ana.tutor.state.reading.ran).toEqual([0]), patience);
   await pressUntil(() => step() === indexOf('kubelet-witness'));

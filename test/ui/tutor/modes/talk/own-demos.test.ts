@@ -96,10 +96,10 @@ test('a vote is answered by the command that fails, and not by the repair after 
 
 test('a slide keeps the commands of its step, and a lesson without slides stays as it is', () => {
   for (const lesson of demos) {
-    const staged = stageVersionOf(lesson);
+    const shown = stageVersionOf(lesson);
     const commandsOf = ({ texts }: typeof lesson) => Object.values(texts.es.steps).map(commandsIn);
-    expect(commandsOf(staged)).toEqual(commandsOf(lesson));
-    expect(stageVersionOf(staged)).toBe(staged);
+    expect(commandsOf(shown)).toEqual(commandsOf(lesson));
+    expect(stageVersionOf(shown)).toBe(shown);
   }
 });
 

@@ -1,4 +1,4 @@
-/** What the speaker's keys do, read from the stage's view and the cluster, whatever draws them. */
+/** What the speaker's keys do, read from the big screen's view and the cluster, whatever draws them. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../../../src/host/nodejs/files.ts';
 import { awaitedAt, missingOf } from '../../../../../src/lessons/awaited.ts';
@@ -11,7 +11,7 @@ import { readBoard } from '../../../../../src/ui/tutor/modes/talk/board.ts';
 import { progressIn, stepsOfBeats } from '../../../../../src/ui/tutor/modes/talk/resume.ts';
 import { readTalk, type SavedTalk } from '../../../../../src/ui/tutor/modes/talk/saved-talk.ts';
 import { sceneryOf } from '../../../../../src/ui/tutor/modes/talk/scenery.ts';
-import { stageViewOf } from '../../../../../src/ui/tutor/modes/talk/stage-view.ts';
+import { bigScreenViewOf } from '../../../../../src/ui/tutor/modes/talk/stage-view.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 import { VARIATION } from '../../../../support/sweep.ts';
 import { openTutor } from '../../../ink/open-tutor.ts';
@@ -41,7 +41,7 @@ async function give(id: string, talk: Partial<TutorOpening['talk']> = {}) {
     app.press(...keys);
     await rested();
   };
-  const view = () => stageViewOf(tutor.model());
+  const view = () => bigScreenViewOf(tutor.model());
   await rested();
   return {
     ...app,
@@ -187,7 +187,7 @@ describe('the talk', () => {
   );
 
   test(
-    'gives a title, a table, a vote and a close-up the screen, and plays `slowly` on the stage',
+    'gives a title, a table, a vote and a close-up the screen, and plays `slowly` on the big screen',
     VARIATION,
     async () => {
       const talk = await give(talkId);

@@ -35,7 +35,7 @@ function giveTalk(given: object = {}, lessonOptions: object = {}) {
   const program = { ...platform.program, onExit: (action: () => void) => exits.push(action), complain: vi.fn() };
   const lessons = { steps: steps as Parameters<typeof smallLesson>[0] };
   const lessonOf = (id: string) => (id ? smallLesson(lessons.steps, { id, ...lessonOptions }) : undefined);
-  const state = { language: 'en', message: '', stage: {} };
+  const state = { language: 'en', message: '', bigScreen: {} };
   const snapshot = { context: { page: { index: 0, isAtEnd: false } } };
   const tutor = {
     ...toyCluster(),
@@ -95,7 +95,7 @@ test("the last slide has the speaker in one line, and a command without the spea
   });
 });
 
-test('a new page of the stage begins at its first or its last piece', () => {
+test('a new page of the big screen begins at its first or its last piece', () => {
   const { sent, tutor } = giveTalk();
   const last = { index: 1, isAtEnd: true };
   for (const page of [last, last, { index: 1, isAtEnd: false }])

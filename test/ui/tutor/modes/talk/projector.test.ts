@@ -27,7 +27,7 @@ function project(talk: object = {}, savedVotes = {}) {
   const state = {
     language: 'en',
     lesson: {} as object,
-    stage: { votes: {}, pane: 'lesson' },
+    bigScreen: { votes: {}, pane: 'lesson' },
     reading: { page: 0, pages: [0] },
   };
   let stepIndex = 0;
@@ -97,38 +97,38 @@ test('the last slide explains its code unless the talk has a link of its own', (
 test('the votes are kept until their answer, and guesses also when the question is passed again', () => {
   const { projector, show, state } = project({}, { d: { yes: 9 } });
   show(2);
-  Object.assign(state.stage, { votes: { no: 1 }, guesses: [5, 2] });
+  Object.assign(state.bigScreen, { votes: { no: 1 }, guesses: [5, 2] });
   show(3);
-  Object.assign(state.stage, { guesses: [0, 0] });
+  Object.assign(state.bigScreen, { guesses: [0, 0] });
   expect(show(2).hands).toEqual({ no: 1 });
   expect(show(4).shown.reveal?.options).toEqual([
     { id: 'no', text: 'No', votes: 3, isRight: true },
     { id: 'yes', text: 'Yes', votes: 5, isRight: false },
   ]);
   show(5);
-  Object.assign(state.stage, { votes: {} });
+  Object.assign(state.bigScreen, { votes: {} });
   show(6);
-  Object.assign(state.stage, { votes: { no: 4 }, answer: 'no' });
+  Object.assign(state.bigScreen, { votes: { no: 4 }, answer: 'no' });
   show(5);
   expect(projector.voteCounts()).toEqual({ b: { no: 3, yes: 5 }, d: { yes: 9 } });
 });
 
 const page = (index: number, isAtEnd: boolean) => ['page', { index, isAtEnd }];
 
-test.each<[number, Partial<Record<'stage' | 'reading' | 'lesson' | 'scrollback', object>>, unknown[], unknown[]]>([
+test.each<[number, Partial<Record<'bigScreen' | 'reading' | 'lesson' | 'scrollback', object>>, unknown[], unknown[]]>([
   [0, {}, [page(1, false)], []],
-  [0, { stage: { page: 9 } }, [], [page(0, true)]],
+  [0, { bigScreen: { page: 9 } }, [], [page(0, true)]],
   [0, { reading: { page: 1, pages: [0, 1, 2] } }, [['piece', 2]], [['piece', 0]]],
-  [0, { stage: { page: 1 }, lesson: { hasMore: true } }, [['more', true], page(0, false)], [page(0, true)]],
+  [0, { bigScreen: { page: 1 }, lesson: { hasMore: true } }, [['more', true], page(0, false)], [page(0, true)]],
   [0, { lesson: { showsMore: true } }, [page(1, false)], [['more', false], page(1, true)]],
   [0, { scrollback: { offset: 6 } }, [page(1, false)], []],
-  [1, { stage: { pane: 'shell' }, reading: { page: 1, pages: [0, 1, 2] } }, [], []],
-  [1, { stage: { pane: 'shell' }, scrollback: { offset: 6 } }, [['scroll', 2]], []],
-  [1, { stage: { pane: 'shell' }, scrollback: { offset: 1 } }, [['scroll', 0]], []],
+  [1, { bigScreen: { pane: 'shell' }, reading: { page: 1, pages: [0, 1, 2] } }, [], []],
+  [1, { bigScreen: { pane: 'shell' }, scrollback: { offset: 6 } }, [['scroll', 2]], []],
+  [1, { bigScreen: { pane: 'shell' }, scrollback: { offset: 1 } }, [['scroll', 0]], []],
 ])('beat %i with %j turns on by %j and back by %j', (beat, given, on, back) => {
   const { calls, projector, show, state, terminal } = project();
   show(beat);
-  for (const part of ['stage', 'reading', 'lesson'] as const) Object.assign(state[part], given[part]);
+  for (const part of ['bigScreen', 'reading', 'lesson'] as const) Object.assign(state[part], given[part]);
   Object.assign(terminal.scrollback, given.scrollback);
   expect([projector.hasNextPage(), projector.hasPreviousPage()]).toEqual([on.length > 0, back.length > 0]);
   projector.turnOn();

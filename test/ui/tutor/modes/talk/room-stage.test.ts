@@ -3,7 +3,7 @@ import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { WorldProvider } from '../../../../../src/ui/tutor/live-cluster/provider.ts';
 import { RoomLink } from '../../../../../src/ui/tutor/modes/talk/room-stage.ts';
 
-type Parts = Partial<Record<'stage' | 'lesson' | 'world' | 'cluster' | 'model' | 'tutor', object>>;
+type Parts = Partial<Record<'bigScreen' | 'lesson' | 'world' | 'cluster' | 'model' | 'tutor', object>>;
 
 function link(given: Parts = {}, lines: unknown[] = ['']) {
   const world = {
@@ -21,7 +21,7 @@ function link(given: Parts = {}, lines: unknown[] = ['']) {
     scene: () => 'scene',
     ...given.cluster,
   });
-  const state = { overlays: [], stage: { pane: 'lesson', votes: {}, guesses: [], ...given.stage } };
+  const state = { overlays: [], bigScreen: { pane: 'lesson', votes: {}, guesses: [], ...given.bigScreen } };
   const lesson = { id: 'one', stepIndex: 1, stepCount: 3, text: 'Why?', goals: [], ...given.lesson };
   const model = { cluster, lesson, state, policy: { isScripted: true }, text: textFor('en'), ...given.model };
   const tutor = { cluster, state, model: () => model, shell: { terminal: { scrollback: { lines } } }, ...given.tutor };
@@ -56,20 +56,24 @@ const vote = { ...beat, layout: 'vote', options: question.options.map(({ id }) =
 
 test.each<[string, Parts, object, number?]>([
   ['the step and the moment', {}, {}],
-  ['the beat under an invitation', { stage: { cover: { followers: 0 } } }, {}],
-  ['the beat under a black screen', { stage: { cover: 'black' } }, {}],
-  ['the end', { stage: { cover: { link: 'a' } } }, { isOver: true }],
-  ['a text before the result', { stage: { before: 'Wait.', page: 1 } }, { beat: { ...beat, isBefore: true, page: 1 } }],
-  ['a vote without its counts', { lesson: { question }, stage: { votes: { no: 4 } } }, { beat: vote }, 2],
-  ['an answered vote as closed', { lesson: { question }, stage: { answer: 'no' } }, { beat: vote }],
+  ['the beat under an invitation', { bigScreen: { cover: { followers: 0 } } }, {}],
+  ['the beat under a black screen', { bigScreen: { cover: 'black' } }, {}],
+  ['the end', { bigScreen: { cover: { link: 'a' } } }, { isOver: true }],
+  [
+    'a text before the result',
+    { bigScreen: { before: 'Wait.', page: 1 } },
+    { beat: { ...beat, isBefore: true, page: 1 } },
+  ],
+  ['a vote without its counts', { lesson: { question }, bigScreen: { votes: { no: 4 } } }, { beat: vote }, 2],
+  ['an answered vote as closed', { lesson: { question }, bigScreen: { answer: 'no' } }, { beat: vote }],
   [
     'an answer with its counts',
-    { lesson: { question }, stage: { reveal: { step: 0, options } } },
+    { lesson: { question }, bigScreen: { reveal: { step: 0, options } } },
     { revealed: 0, beat: { ...beat, layout: 'answer', options } },
   ],
   [
     'a verdict with its counts',
-    { stage: { reveal: { step: 0, options, isWithResult: true } } },
+    { bigScreen: { reveal: { step: 0, options, isWithResult: true } } },
     { revealed: 0, beat: { ...beat, options } },
   ],
   ['a pause', { cluster: { clock: () => ({ isPaused: true }) } }, { moment: { ...moment, isPaused: true } }],
@@ -105,7 +109,7 @@ test.each([
   [5, ['old', '$ ls', 'a']],
 ])("the step's output from line %i is %j", (firstLine, output) => {
   const lines = ['old', 'kubernetes-admin@laptop:~$ ls', { markdown: 'a note' }, '\x1b[1ma\x1b[0m', 'unfinished'];
-  expect(link({ stage: { firstLine } }, lines).tick()?.[0].output).toEqual(output);
+  expect(link({ bigScreen: { firstLine } }, lines).tick()?.[0].output).toEqual(output);
 });
 
 test('the room is counted twice a second and at a new beat, and only changes are reported', () => {
@@ -113,10 +117,10 @@ test('the room is counted twice a second and at a new beat, and only changes are
   const counts = () => [moveTo, showAudience, report].map(({ mock }) => mock.calls.length);
   tick(11);
   expect(counts()).toEqual([2, 1, 1]);
-  Object.assign(state.stage, { guesses: undefined });
+  Object.assign(state.bigScreen, { guesses: undefined });
   tick();
   expect(counts()).toEqual([3, 1, 2]);
-  Object.assign(state.stage, { guesses: [] });
+  Object.assign(state.bigScreen, { guesses: [] });
   tally.followers++;
   tick(9);
   expect([counts(), showAudience.mock.lastCall]).toEqual([[4, 2, 3], [{ followers: 3, solved: 1 }]]);

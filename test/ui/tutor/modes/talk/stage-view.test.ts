@@ -3,16 +3,16 @@ import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/view-model.ts';
 import { drawnTrialOf, panoramaOfProject, sceneryOf } from '../../../../../src/ui/tutor/modes/talk/scenery.ts';
 import { isLiveOutput } from '../../../../../src/ui/tutor/modes/talk/stage-output.ts';
-import { pagesOfStep, stageViewOf } from '../../../../../src/ui/tutor/modes/talk/stage-view.ts';
+import { bigScreenViewOf, pagesOfStep } from '../../../../../src/ui/tutor/modes/talk/stage-view.ts';
 
-type Parts = Partial<Record<'stage' | 'lesson' | 'slowly' | 'state' | 'cluster' | 'model', object>>;
+type Parts = Partial<Record<'bigScreen' | 'lesson' | 'slowly' | 'state' | 'cluster' | 'model', object>>;
 
-function modelOf({ stage, lesson, slowly, state, cluster, model }: Parts): ViewModel {
+function modelOf({ bigScreen, lesson, slowly, state, cluster, model }: Parts): ViewModel {
   return {
     text: textFor('en'),
     isImprovising: false,
     lesson: { title: 'Title', summary: 'Summary.', stepIndex: 1, text: 'Head. Text.', ...lesson },
-    state: { overlays: [], isSlowly: false, stage: { pane: 'lesson', votes: {}, ...stage }, ...state },
+    state: { overlays: [], isSlowly: false, bigScreen: { pane: 'lesson', votes: {}, ...bigScreen }, ...state },
     cluster: { slowly, history: {}, ...cluster },
     ...model,
   } as unknown as ViewModel;
@@ -38,42 +38,42 @@ test.each<[string, Parts, string, object]>([
   ['a list', { lesson: { text: 'Head.\n\n- a' } }, 'Head.', { layout: 'table', text: '- a' }],
   [
     'the title',
-    { lesson: { stepIndex: 0 }, stage: { speaker: 'Ana' } },
+    { lesson: { stepIndex: 0 }, bigScreen: { speaker: 'Ana' } },
     'Title',
     { layout: 'title', text: 'Summary.', speaker: 'Ana' },
   ],
-  ['the last page', { lesson: { stepIndex: 0 }, stage: { page: 9 } }, 'Head.', scene],
+  ['the last page', { lesson: { stepIndex: 0 }, bigScreen: { page: 9 } }, 'Head.', scene],
   [
     'the list of parts',
-    { stage: { parts, markedPart: 0 } },
+    { bigScreen: { parts, markedPart: 0 } },
     'Parts',
     { layout: 'parts', parts: parts.titles, marked: 0, current: 1 },
   ],
   [
     'the last slide',
-    { stage: { cover: slide, encore: 'More?' } },
+    { bigScreen: { cover: slide, encore: 'More?' } },
     'Now you',
     { layout: 'link', slide, encore: 'More?' },
   ],
   [
     'the invitation',
-    { stage: { cover: room, encore: 'More?' } },
+    { bigScreen: { cover: room, encore: 'More?' } },
     'Follow along in your browser',
     { layout: 'link', slide: room },
   ],
-  ['a black screen', { stage: { cover: 'black' } }, '', { layout: 'black' }],
+  ['a black screen', { bigScreen: { cover: 'black' } }, '', { layout: 'black' }],
   ['nothing without a lesson', { model: { lesson: undefined } }, '', { layout: 'black' }],
   ['the shell of the speaker', { model: { isImprovising: true } }, 'Head.', { layout: 'improvise' }],
-  ['the cluster', { stage: { pane: 'cluster' } }, 'Head.', bare],
-  ['the trace', { stage: { pane: 'trace' } }, 'Head.', bare],
+  ['the cluster', { bigScreen: { pane: 'cluster' } }, 'Head.', bare],
+  ['the trace', { bigScreen: { pane: 'trace' } }, 'Head.', bare],
   ['a replay', { state: { isSlowly: true } }, 'Head.', bare],
   [
     "the command beside its step's replay",
-    { state: { isSlowly: true }, slowly: { isOfStep: true }, stage: { pane: 'shell' } },
+    { state: { isSlowly: true }, slowly: { isOfStep: true }, bigScreen: { pane: 'shell' } },
     'Head.',
     { layout: 'command', text: 'Text.' },
   ],
-  ['the text before a vote', { lesson: { question }, stage: { before: 'Wait.' } }, 'Wait.', bare],
+  ['the text before a vote', { lesson: { question }, bigScreen: { before: 'Wait.' } }, 'Wait.', bare],
   [
     'the text before the end of a film',
     { lesson: { textBefore: 'Wait.' }, slowly: { isBeforeOutcome: true } },
@@ -83,7 +83,7 @@ test.each<[string, Parts, string, object]>([
   ['the title before a vote', { lesson: { question, stepIndex: 0 } }, 'Title', { layout: 'title', text: 'Summary.' }],
   [
     'a vote with hands and guesses',
-    { lesson: { question, text: 'Text. Why?' }, stage: { votes: { no: 1 }, guesses: [5, 2] } },
+    { lesson: { question, text: 'Text. Why?' }, bigScreen: { votes: { no: 1 }, guesses: [5, 2] } },
     'Why?',
     {
       layout: 'vote',
@@ -96,12 +96,12 @@ test.each<[string, Parts, string, object]>([
   ],
   [
     'an answer',
-    { stage: { reveal: { question: 'Why?', options: voted(2, 1) } } },
+    { bigScreen: { reveal: { question: 'Why?', options: voted(2, 1) } } },
     'Why?',
     { layout: 'answer', options: voted(2, 1), verdict: '2 of 3 were right.' },
   ],
-])('the stage shows %s', (_, given, headline, body) => {
-  expect({ ...stageViewOf(modelOf(given)), part: undefined }).toEqual({
+])('the big screen shows %s', (_, given, headline, body) => {
+  expect({ ...bigScreenViewOf(modelOf(given)), part: undefined }).toEqual({
     progress: 0,
     isPaused: false,
     isWaiting: false,
@@ -118,18 +118,18 @@ test.each<[number, number, Parts, string | undefined]>([
   [2, 0, { model: { isImprovising: true } }, undefined],
 ])('%i right and %i wrong votes with %j give the verdict %j', (right, wrong, given, count) => {
   const options = voted(right, wrong);
-  const { verdict } = stageViewOf(modelOf({ ...given, stage: { reveal: { isWithResult: true, options } } }));
+  const { verdict } = bigScreenViewOf(modelOf({ ...given, bigScreen: { reveal: { isWithResult: true, options } } }));
   expect(verdict).toEqual(count === undefined ? undefined : { answer: 'No', count, options });
 });
 
-test('the stage names its part, and its pause unless the speaker improvises', () => {
-  const stage = { parts, isPaused: true };
-  expect(stageViewOf(modelOf({ stage }))).toMatchObject({
+test('the big screen names its part, and its pause unless the speaker improvises', () => {
+  const bigScreen = { parts, isPaused: true };
+  expect(bigScreenViewOf(modelOf({ bigScreen }))).toMatchObject({
     part: { title: 'Two', index: 1, count: 2 },
     isPaused: true,
     body: scene,
   });
-  expect(stageViewOf(modelOf({ stage, model: { isImprovising: true } })).isPaused).toBe(false);
+  expect(bigScreenViewOf(modelOf({ bigScreen, model: { isImprovising: true } })).isPaused).toBe(false);
 });
 
 const changes = textFor('en').lesson.changeLog;
@@ -172,13 +172,13 @@ const panorama = (isAskedFor: boolean, isWhole: boolean, closeUp?: string) => ({
 
 test.each<[boolean, Parts, object]>([
   [false, {}, { scene: 'scene' }],
-  [false, { stage: { pane: 'cluster' } }, panorama(false, true, 'etcd')],
+  [false, { bigScreen: { pane: 'cluster' } }, panorama(false, true, 'etcd')],
   [false, { state: { overlays: ['map'] } }, panorama(false, true, 'etcd')],
   [true, {}, panorama(true, false, 'etcd')],
   [true, { slowly: { shownKind: 'film' } }, { scene: 'scene' }],
   [true, { slowly: { isBeforeOutcome: true } }, { scene: 'scene' }],
-  [true, { stage: { before: 'Why?' } }, panorama(true, false)],
-  [true, { stage: { before: 'Why?', pane: 'shell' } }, panorama(true, false, 'etcd')],
+  [true, { bigScreen: { before: 'Why?' } }, panorama(true, false)],
+  [true, { bigScreen: { before: 'Why?', pane: 'shell' } }, panorama(true, false, 'etcd')],
 ])('a step that asks for the panorama (%s) has with %j the scenery %j', (isAskedFor, given, scenery) => {
   expect(sceneryOf(modelOf({ ...given, cluster: drawing(isAskedFor) }))).toEqual(scenery);
 });

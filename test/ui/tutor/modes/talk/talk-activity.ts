@@ -1,6 +1,6 @@
 import type { Tutor } from '../../../../../src/ui/tutor/app/tutor.ts';
 
-/** @returns the state of the talk's script in one word; undefined unless a lesson is on the stage */
+/** @returns the state of the talk's script in one word; undefined unless a lesson is on the big screen */
 export function activityOf({ talk }: Pick<Tutor, 'talk'>): string | undefined {
   const script = talk?.getSnapshot().value.script;
   if (script === undefined || script === 'closed') return undefined;

@@ -1,7 +1,7 @@
 /** The talk's machine alone, without a tutor, a cluster or a screen. */
 import { expect, test, vi } from 'vitest';
 import { createActor } from 'xstate';
-import { stageStateOf, talkMachine } from '../../../../../src/ui/tutor/modes/talk/talk.machine.ts';
+import { bigScreenStateOf, talkMachine } from '../../../../../src/ui/tutor/modes/talk/talk.machine.ts';
 import type {
   PlayerPort,
   PresenterPort,
@@ -91,20 +91,20 @@ function start(more: Partial<Record<'input' | 'lesson' | 'presenter' | 'projecto
     presenter,
     send,
     open: (beat = 0, isPlayed = false) => send({ type: 'lesson.opened', lesson, beat, isPlayed }, played),
-    stage: () => stageStateOf(talk.getSnapshot()),
+    bigScreen: () => bigScreenStateOf(talk.getSnapshot()),
     activity: () => activityOf({ talk }),
   };
 }
 
 test('a talk begins covered, goes through its beats, and stays on its last slide', () => {
-  const { open, send, stage } = start();
-  expect(stage().cover).toBe('black');
+  const { open, send, bigScreen } = start();
+  expect(bigScreen().cover).toBe('black');
   open();
-  expect(stage()).toMatchObject({ cover: undefined, speaker: 'Ada', progress: 0 });
+  expect(bigScreen()).toMatchObject({ cover: undefined, speaker: 'Ada', progress: 0 });
   send(forward, played, forward, played, forward, forward);
-  expect(stage()).toMatchObject({ cover: lastSlide, speaker: 'Ada', progress: 1 });
+  expect(bigScreen()).toMatchObject({ cover: lastSlide, speaker: 'Ada', progress: 1 });
   expect(send({ type: 'back.pressed' })).toEqual(['end of 2']);
-  expect(stage().cover).toBeUndefined();
+  expect(bigScreen().cover).toBeUndefined();
 });
 
 test('the forward key hurries a beat, and also goes on if only the time to look was left', () => {
@@ -139,25 +139,25 @@ test('the back key cancels the performance and shows the end of the previous bea
 });
 
 test.each(['blank.pressed', 'parts.pressed'] as const)('after %s, the forward key only uncovers the beat', (type) => {
-  const { open, send, stage } = start();
+  const { open, send, bigScreen } = start();
   open();
-  const before = stage();
+  const before = bigScreen();
   send({ type });
-  expect(stage()).not.toEqual(before);
+  expect(bigScreen()).not.toEqual(before);
   expect(send(forward)).toEqual([]);
-  expect(stage()).toEqual(before);
+  expect(bigScreen()).toEqual(before);
 });
 
 test.each([
   ['typing.began', 'beginning of 1'],
   ['command.submitted', 'end of 1'],
 ] as const)('an interruption after %s returns to the %s', (type, moment) => {
-  const { open, send, stage } = start();
+  const { open, send, bigScreen } = start();
   open();
   send(forward, { type }, interrupted, { type: 'shell.opened' });
-  expect(stage().isImprovising).toBe(true);
+  expect(bigScreen().isImprovising).toBe(true);
   expect(send(forward)).toEqual([moment]);
-  expect(stage().isImprovising).toBe(false);
+  expect(bigScreen().isImprovising).toBe(false);
 });
 
 test('the speaker cannot interrupt a command that runs unseen', () => {
@@ -168,9 +168,9 @@ test('the speaker cannot interrupt a command that runs unseen', () => {
   expect(presenter.say).toHaveBeenCalledWith('busy');
 });
 
-test('only a lesson on the stage can be improvised', () => {
-  const { open, send, stage } = start();
-  const isImprovising = (event: TalkEvent) => send(event) && stage().isImprovising;
+test('only a lesson on the big screen can be improvised', () => {
+  const { open, send, bigScreen } = start();
+  const isImprovising = (event: TalkEvent) => send(event) && bigScreen().isImprovising;
   expect(isImprovising({ type: 'shell.opened' })).toBe(false);
   open();
   expect(isImprovising({ type: 'shell.opened' })).toBe(true);
@@ -178,11 +178,11 @@ test('only a lesson on the stage can be improvised', () => {
 });
 
 test('hands count only while a question is in sight', () => {
-  const { open, send, stage } = start();
+  const { open, send, bigScreen } = start();
   const hand = (option: number) => ({ type: 'hand.counted', option }) as const;
   open();
   send(hand(0), forward, hand(1), hand(1), hand(5), { type: 'blank.pressed' }, hand(0));
-  expect(stage().votes).toEqual({ b: 2 });
+  expect(bigScreen().votes).toEqual({ b: 2 });
 });
 
 test.each<[number, TalkEvent['type'][], string[], string[]]>([
@@ -201,10 +201,10 @@ test.each<[number, TalkEvent['type'][], string[], string[]]>([
 });
 
 test('the mark stays within the list of parts', () => {
-  const { open, send, stage } = start();
+  const { open, send, bigScreen } = start();
   open();
   send({ type: 'parts.pressed' });
-  expect([-1, 1, 1, -1].map((by) => send({ type: 'mark.moved', by }) && stage().markedPart)).toEqual([0, 1, 1, 0]);
+  expect([-1, 1, 1, -1].map((by) => send({ type: 'mark.moved', by }) && bigScreen().markedPart)).toEqual([0, 1, 1, 0]);
 });
 
 test('a page is turned before the beat, and the next lesson follows the last beat', () => {
@@ -217,20 +217,20 @@ test('a page is turned before the beat, and the next lesson follows the last bea
 });
 
 test.each([true, false])('the last slide offers an encore if the lesson has one: %s', (hasEncore) => {
-  const { open, presenter, send, stage } = start({ lesson: { hasEncore }, shown: { encore: 'More?' } });
+  const { open, presenter, send, bigScreen } = start({ lesson: { hasEncore }, shown: { encore: 'More?' } });
   open(1, true);
-  expect(stage()).toMatchObject({ encore: undefined, speaker: undefined, progress: 0.5 });
+  expect(bigScreen()).toMatchObject({ encore: undefined, speaker: undefined, progress: 0.5 });
   send(forward, { ...played, isReached: false }, forward, { type: 'encore.pressed' });
-  expect(stage().encore).toBe('More?');
+  expect(bigScreen().encore).toBe('More?');
   expect(vi.mocked(presenter.remark).mock.calls.flat()).toEqual(hasEncore ? ['notMet', 'encoreKey'] : ['notMet']);
   expect(presenter.startEncore).toHaveBeenCalledTimes(Number(hasEncore));
 });
 
 test('a talk with a room begins with the invitation, which counts the followers', () => {
-  const { open, send, stage } = start({ input: { invitation: { ...lastSlide, followers: 0 } } });
+  const { open, send, bigScreen } = start({ input: { invitation: { ...lastSlide, followers: 0 } } });
   open();
   send({ type: 'vote.counted', guesses: [1], followers: 3 });
-  expect(stage()).toMatchObject({ cover: { followers: 3 }, guesses: [1] });
+  expect(bigScreen()).toMatchObject({ cover: { followers: 3 }, guesses: [1] });
 });
 
 test.each([
@@ -253,12 +253,12 @@ test.each([
 ])(
   'a beat that brings a result (%s) and its verdict (%s) shows them when its goals are met',
   (bringsResult, isWithResult, seen) => {
-    const { open, send, stage } = start({ shown: { before: 'Wait.', bringsResult, reveal: { isWithResult } } });
+    const { open, send, bigScreen } = start({ shown: { before: 'Wait.', bringsResult, reveal: { isWithResult } } });
     const after = (event: TalkEvent) =>
-      send(event) && [stage().before, stage().reveal !== undefined, stage().isWaiting];
+      send(event) && [bigScreen().before, bigScreen().reveal !== undefined, bigScreen().isWaiting];
     open();
     expect([after(forward), after({ type: 'goals.met' })]).toEqual(seen);
     send({ type: 'hand.counted', option: 0 });
-    expect(stage().votes).toEqual({});
+    expect(bigScreen().votes).toEqual({});
   },
 );

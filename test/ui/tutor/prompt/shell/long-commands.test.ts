@@ -55,7 +55,7 @@ test('a button names a command by its first line, with the lines that a backslas
   expect([note, 'ls \\\n  -l \\\n  /tmp'].map(firstLineOf)).toEqual(['cat <<-END …', 'ls -l /tmp']);
 });
 
-test('a stage shows a long manifest in five rows, and leaves short commands and output alone', () => {
+test('the big screen shows a long manifest in five rows, and leaves short commands and output alone', () => {
   const shown = withShortCommands([...printed(manifest.join('\n')), 'pod/web created']);
   expect(shown).toHaveLength(7);
   expect(shown[1]).toMatch(/^> field0: value · field1: value/);
