@@ -17,8 +17,8 @@ import type { World } from '../../src/sim/cluster/world.ts';
 import { LANGUAGES } from '../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
 import { clientLogOf } from '../../src/ui/pictures/scene/client-log.ts';
-import { beatsOf, linesOf } from '../../src/ui/tutor/modes/talk/beats.ts';
-import { slideOf } from '../../src/ui/tutor/modes/talk/slide.ts';
+import { beatsOf, linesOf } from '../../src/ui/tutor/modes/talk/script/beats.ts';
+import { slideOf } from '../../src/ui/tutor/modes/talk/script/slide.ts';
 
 const { lessons } = loadLibrary(nodeFiles);
 const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
-import { rehearsalOf } from '../../src/ui/tutor/modes/talk/board.ts';
+import { rehearsalOf } from '../../src/ui/tutor/modes/talk/notes/board.ts';
 import { openTerminal } from '../e2e/terminal.ts';
 import { bin } from '../support/built-program.ts';
 import { removeTemporaryFolder, run } from './run-line.ts';

@@ -6,8 +6,8 @@ import { hasOwnNotes, withoutOwnNotes } from '../../lessons/texts/speaker-notes.
 import type { Language } from '../../sim/lib/language.ts';
 import { composeLastSlide } from '../../ui/ink/parts/last-slide.ts';
 import { textFor } from '../../ui/tutor/app/text/text.ts';
-import { invitationTo } from '../../ui/tutor/modes/talk/room-stage.ts';
-import type { LinkSlide } from '../../ui/tutor/modes/talk/stage-state.ts';
+import type { LinkSlide } from '../../ui/tutor/modes/talk/big-screen/big-screen-state.ts';
+import { invitationTo } from '../../ui/tutor/modes/talk/room/room-link.ts';
 import { addressOf, type Link } from '../../ui/web/link.ts';
 import { speakerFilesPath } from '../../ui/web/speaker-files.ts';
 import { type Listening, type PageServer, servePage } from '../serve/page/page-server.ts';

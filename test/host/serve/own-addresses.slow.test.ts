@@ -7,7 +7,7 @@ import { servePage } from '../../../src/host/serve/page/page-server.ts';
 import { composeLastSlide } from '../../../src/ui/ink/parts/last-slide.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
-import { invitationTo } from '../../../src/ui/tutor/modes/talk/room-stage.ts';
+import { invitationTo } from '../../../src/ui/tutor/modes/talk/room/room-link.ts';
 
 const ranked = (adapters: Record<string, string>, table = '') =>
   rankAddresses(

@@ -10,7 +10,7 @@ import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
-import { readTalk } from '../../../src/ui/tutor/modes/talk/saved-talk.ts';
+import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
 import { playByScreen } from '../../ui/ink/screen-player.ts';
 import { activityOf } from '../../ui/tutor/modes/talk/talk-activity.ts';

@@ -15,9 +15,9 @@ import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
 import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/arrival.ts';
 import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/lesson-run.ts';
-import { scriptOf } from '../../../src/ui/tutor/modes/talk/beats.ts';
-import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/modes/talk/resume.ts';
-import { readTalk } from '../../../src/ui/tutor/modes/talk/saved-talk.ts';
+import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/modes/talk/player/resume.ts';
+import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
+import { scriptOf } from '../../../src/ui/tutor/modes/talk/script/beats.ts';
 import { keepLastAside } from '../../../src/ui/tutor/saving/unopened-session.ts';
 import { builtPlatform } from '../../ui/tutor/built-platform.ts';
 

@@ -10,7 +10,7 @@ import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text
 import { tryToOpen } from '../../../src/shell/laptop/sessions/try-session.ts';
 import { SIMULATOR_ID } from '../../../src/sim/cluster/world.ts';
 import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/arrival.ts';
-import { readTalk } from '../../../src/ui/tutor/modes/talk/saved-talk.ts';
+import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { keepLastAside } from '../../../src/ui/tutor/saving/unopened-session.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
 

@@ -12,7 +12,7 @@ import { savedNameOf } from '../../../src/lessons/saved-name.ts';
 import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
 import { showList } from '../../../src/ui/tutor/modes/home/lists/show-list.ts';
-import { readTalk } from '../../../src/ui/tutor/modes/talk/saved-talk.ts';
+import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { type OpenTutor, openTutor } from './open-tutor.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createTalkClock, isRehearsal, planFor } from '../../../src/ui/tutor/modes/talk/talk-clock.ts';
+import { createTalkClock, isRehearsal, planFor } from '../../../src/ui/tutor/modes/talk/notes/talk-clock.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 
 const [enter, quorum] = ['press-enter', 'etcd-quorum'].map((id) => lessons.find((lesson) => lesson.id === id)!);

@@ -15,7 +15,7 @@ import { firstPreview } from '../../../ui/ink/first-preview.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
 import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
-import type { SavedTalk } from '../../../ui/tutor/modes/talk/saved-talk.ts';
+import type { SavedTalk } from '../../../ui/tutor/modes/talk/player/saved-talk.ts';
 import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
 import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/link.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
@@ -274,7 +274,7 @@ async function talkToResume(
   { environment, platform, stderr }: CommandContext,
 ): Promise<SavedTalk | undefined> {
   const directory = progressDirectory(environment);
-  const { forgetTalk, readTalk } = await import('../../../ui/tutor/modes/talk/saved-talk.ts');
+  const { forgetTalk, readTalk } = await import('../../../ui/tutor/modes/talk/player/saved-talk.ts');
   const kept = readTalk(platform.files, directory, savedNamesOf(ids, lessonOf), Date.now());
   // With other `--lessons`, the saved id may be that of another demo with the same file name.
   const lesson = kept && ids.includes(kept.lesson) ? lessonOf(kept.lesson) : undefined;
@@ -283,9 +283,9 @@ async function talkToResume(
     stderr.write(`${textFor(language).learning.demoFiles.notResumed}\n`);
     return undefined;
   }
-  const { scriptOf } = await import('../../../ui/tutor/modes/talk/beats.ts');
-  const { readBoard } = await import('../../../ui/tutor/modes/talk/board.ts');
-  const { progressIn } = await import('../../../ui/tutor/modes/talk/resume.ts');
+  const { scriptOf } = await import('../../../ui/tutor/modes/talk/script/beats.ts');
+  const { readBoard } = await import('../../../ui/tutor/modes/talk/notes/board.ts');
+  const { progressIn } = await import('../../../ui/tutor/modes/talk/player/resume.ts');
   const { createInterface } = await import('node:readline/promises');
   const { resume } = textFor(language).present;
   const minutes = Math.floor((Date.now() - kept.keptAtMs) / 60_000);

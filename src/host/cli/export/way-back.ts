@@ -6,7 +6,7 @@ import { joinPath, quotePath } from '../../../platform/path.ts';
 import { bytesOf, isBinary, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
-import { learnCommandOf, repeatedFileOf } from '../../../ui/tutor/modes/talk/learn-command.ts';
+import { learnCommandOf, repeatedFileOf } from '../../../ui/tutor/modes/talk/script/learn-command.ts';
 import type { PrintedFile } from './html.ts';
 import { codeSpan } from './markdown.ts';
 

@@ -6,7 +6,7 @@ import { roomPages } from '../../../ui/ink/parts/incident-room.ts';
 import { plainFrame } from '../../../ui/ink/plain-frame.ts';
 import { asciiLine } from '../../../ui/ink/theme.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
-import { invitationTo } from '../../../ui/tutor/modes/talk/room-stage.ts';
+import { invitationTo } from '../../../ui/tutor/modes/talk/room/room-link.ts';
 import { type Listening, servePage } from '../../serve/page/page-server.ts';
 import { openRoom } from '../../serve/page/room.ts';
 import { createSite } from '../../serve/page/site.ts';

@@ -17,7 +17,7 @@ import {
   type Room,
   roomIsFull,
   type SpeakerPosition,
-} from '../../../ui/tutor/modes/talk/room.ts';
+} from '../../../ui/tutor/modes/talk/room/room.ts';
 import type { PageServer } from './page-server.ts';
 import { createRateLimit } from './rate-limit.ts';
 import { createSeats, type Seat } from './seats.ts';

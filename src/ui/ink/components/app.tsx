@@ -12,7 +12,7 @@ import { MenuScreen } from '../screens/menu-screen.tsx';
 import { PagerScreen } from '../screens/pager-screen.tsx';
 import { PreviewScreen } from '../screens/preview-screen.tsx';
 import { SkillsScreen } from '../screens/skills-screen.tsx';
-import { TalkScreen } from '../screens/stage-screen.tsx';
+import { TalkScreen } from '../screens/talk-screen.tsx';
 import { TimelineScreen } from '../screens/timeline-screen.tsx';
 import { TraceScreen } from '../screens/trace-screen.tsx';
 import { WhyScreen } from '../screens/why-screen.tsx';

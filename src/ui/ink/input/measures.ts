@@ -1,5 +1,6 @@
 /** Measures the terminal's screens for the keys that move and scroll, with the layouts from which the screens are drawn. */
 import type { Measures } from '../../tutor/app/options.ts';
+import { bigScreenOf } from '../big-screen/big-screen.ts';
 import { examPage } from '../parts/exam/exam.ts';
 import { listScreenRows } from '../parts/list.ts';
 import { paletteLayout } from '../parts/palette.ts';
@@ -9,7 +10,6 @@ import { whyLines } from '../parts/why.ts';
 import { windowPane } from '../parts/window.ts';
 import { openTab } from '../parts/xray/open-tab.ts';
 import { moveBy, windowOf } from '../parts/xray/tab-lines.ts';
-import { bigScreenOf } from '../stage/stage.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';

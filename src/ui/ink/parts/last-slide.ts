@@ -1,7 +1,7 @@
 /** Draws a slide with a link as text and QR code: the last one of a talk, or the one that invites the audience to its room. */
 
 import type { Text } from '../../tutor/app/text/text.ts';
-import type { LinkSlide } from '../../tutor/modes/talk/stage-state.ts';
+import type { LinkSlide } from '../../tutor/modes/talk/big-screen/big-screen-state.ts';
 import { beside, cells, neutralise, toWidth, wrap } from '../../words/line.ts';
 import { composeMarkdown } from '../../words/markdown-lines.ts';
 import type { Style, Theme } from '../theme.ts';

@@ -1,8 +1,8 @@
 /** Draws the screen of the command `notes`: speaker notes, next beat and time. */
 
 import type { Text } from '../../tutor/app/text/text.ts';
-import type { Presentation } from '../../tutor/modes/talk/board.ts';
-import { notesClock } from '../../tutor/modes/talk/notes-clock.ts';
+import type { Presentation } from '../../tutor/modes/talk/notes/board.ts';
+import { notesClock } from '../../tutor/modes/talk/notes/notes-clock.ts';
 import { block, neutralise, toWidth, wrap } from '../../words/line.ts';
 import { composeMarkdown } from '../../words/markdown-lines.ts';
 import type { Theme } from '../theme.ts';

@@ -18,7 +18,7 @@ import type { TraceTop } from '../live-cluster/trace-scroll.ts';
 import { type ExamEffect, type ExamEvent, examMachine } from '../modes/exam/exam.machine.ts';
 import { type LessonEffect, type LessonEvent, lessonMachine, stepStateOf } from '../modes/lesson/lesson.machine.ts';
 import { isLastPage, isOtherStep, isOtherText, type StepState } from '../modes/lesson/step.ts';
-import { type BigScreenState, emptyBigScreen } from '../modes/talk/stage-state.ts';
+import { type BigScreenState, emptyBigScreen } from '../modes/talk/big-screen/big-screen-state.ts';
 import { bigScreenStateOf, talkMachine } from '../modes/talk/talk.machine.ts';
 import type { TalkInput } from '../modes/talk/talk-state.ts';
 import { decide } from './decisions/decide.ts';

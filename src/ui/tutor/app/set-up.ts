@@ -25,8 +25,7 @@ import type { Incidents } from '../modes/incident/incidents.ts';
 import { Coach } from '../modes/lesson/coach.ts';
 import type { Watch } from '../modes/lesson/lesson-reload.ts';
 import { withoutBash } from '../modes/project/without-bash.ts';
-import { startChosenTalk } from '../modes/talk/chosen-talk.ts';
-import type { OpenedTalk } from '../modes/talk/saved-talk.ts';
+import type { OpenedTalk } from '../modes/talk/player/saved-talk.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import { createLessonProvider } from '../modes/workspaces/lesson-provider.ts';
 import type { LessonProvider } from '../modes/workspaces/provider-types.ts';
@@ -38,6 +37,7 @@ import { progressPath } from '../saving/progress-file.ts';
 import { closeProgress } from '../saving/progress-notices.ts';
 import { ProgressStore } from '../saving/progress-store.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';
+import { startChosenTalk } from './chosen-talk.ts';
 import { farewellLines } from './farewell/farewell.ts';
 import type { TutorOptions } from './options.ts';
 import { textFor } from './text/text.ts';
@@ -212,7 +212,7 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
   const library = withStageVersions(shared.library, edited);
   const watch = opening.isWatched ? await watchIn(platform.files, library.lessons()) : undefined;
   const hasFreshParts = asked.resumed && library.lessonOf(asked.resumed.lesson)?.presenter.freshParts;
-  const { openTalk } = await import('../modes/talk/saved-talk.ts');
+  const { openTalk } = await import('../modes/talk/player/saved-talk.ts');
   const interrupted = await openTalk(platform.files, directory, asked.resumed, hasFreshParts);
   const resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
   const talk: Talk = {

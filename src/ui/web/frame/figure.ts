@@ -7,7 +7,7 @@ import type { Caption, CloseUpScene, MachinesScene, Note, Scene } from '../../pi
 import { paneText } from '../../pictures/xray/pane-words.ts';
 import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
 import type { Drawings, TrialView } from '../../tutor/modes/project/project-view.ts';
-import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/scenery.ts';
+import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/big-screen/scenery.ts';
 import { chartBlock } from '../chart/blocks.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';

@@ -3,7 +3,7 @@
 import { filterTarget } from '../../tutor/app/filtered-model.ts';
 import type { ViewModel } from '../../tutor/app/view-model.ts';
 import { nameOf, type WordCommand } from '../../tutor/core/tutor-words.ts';
-import type { Follower } from '../../tutor/modes/talk/follow.ts';
+import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
 import { capitalized } from '../../words/capitalized.ts';
 import type { CommandId } from '../../words/command-id.ts';
 import type { Button, Field, PageAction } from './controls.ts';

@@ -5,7 +5,7 @@ import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { filterTarget } from '../../tutor/app/filtered-model.ts';
 import { canCompose } from '../../tutor/app/input/compose.ts';
 import type { ViewModel } from '../../tutor/app/view-model.ts';
-import { bigScreenLinesOf } from '../../tutor/modes/talk/stage-output.ts';
+import { bigScreenLinesOf } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';
 import { withoutLastWord, withWord } from '../../tutor/prompt/shell/composing.ts';
 import { replaceWord, searchResult } from '../../tutor/prompt/shell/line-editor.ts';
 import { continuationAt } from '../../tutor/prompt/shell/long-commands.ts';

@@ -4,11 +4,15 @@ import type { Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
 import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
-import type { Presentation } from '../../tutor/modes/talk/board.ts';
-import { notesClock } from '../../tutor/modes/talk/notes-clock.ts';
-import { type Scenery, sceneryOf } from '../../tutor/modes/talk/scenery.ts';
-import { isLiveOutput } from '../../tutor/modes/talk/stage-output.ts';
-import { type BigScreenBody, bigScreenViewOf, type VoteOption } from '../../tutor/modes/talk/stage-view.ts';
+import { isLiveOutput } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';
+import {
+  type BigScreenBody,
+  bigScreenViewOf,
+  type VoteOption,
+} from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
+import { type Scenery, sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
+import type { Presentation } from '../../tutor/modes/talk/notes/board.ts';
+import { notesClock } from '../../tutor/modes/talk/notes/notes-clock.ts';
 import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
 import { drawStrip } from '../drawing/draw-panorama.ts';
 import { pageText } from '../words/page-words.ts';

@@ -3,7 +3,7 @@
 import type { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
 import type { Demo } from '../../tutor/modes/home/website/website.ts';
-import type { Follower } from '../../tutor/modes/talk/follow.ts';
+import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
 import { commandToConfirm } from '../frame/confirmation.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Link } from '../link.ts';
@@ -46,7 +46,7 @@ function leaveField(tutor: Tutor): void {
 
 /** The next talk then begins at its first beat. */
 async function endTalk({ options: { platform, talk }, state }: Tutor): Promise<void> {
-  const { forgetTalk } = await import('../../tutor/modes/talk/saved-talk.ts');
+  const { forgetTalk } = await import('../../tutor/modes/talk/player/saved-talk.ts');
   if (talk && talk.firstBeat === undefined) forgetTalk(platform.files, talk.directory);
   send({ type: 'reopen', link: { view: 'lessons', path: 'present', lang: state.language } });
 }

@@ -13,7 +13,7 @@ import type { TutorOptions, ViewPort } from '../../tutor/app/options.ts';
 import { Tutor } from '../../tutor/app/tutor.ts';
 import type { DemoViews } from '../../tutor/modes/home/website/website.ts';
 import { DEMO_ASSET } from '../../tutor/modes/home/website/website-world.ts';
-import type { Follower } from '../../tutor/modes/talk/follow.ts';
+import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Home } from '../frame/frame.ts';
 import { glanceFrame } from '../frame/glance.ts';

@@ -3,7 +3,7 @@ import { folderOf, joinPath } from '../../../platform/path.ts';
 import { fields, text, texts } from '../../../shell/laptop/sessions/json-shape.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
-import { readJson } from '../../tutor/modes/talk/board.ts';
+import { readJson } from '../../tutor/modes/talk/notes/board.ts';
 import { createEditor } from '../../tutor/prompt/shell/line-editor.ts';
 import { insertLines } from '../../tutor/prompt/shell/scrollback.ts';
 import { isLastMoment } from '../../tutor/saving/sandbox-files.ts';

@@ -88,9 +88,9 @@ async function openTalk(
   if (!isMinutes(asked ?? '1') || (link !== undefined && !isWebAddress(link)) || !isSpeaker(speaker))
     return pageText[language].badTalk;
   const [{ readTalk }, { invitationTo }, { beatsOf }] = await Promise.all([
-    import('../../tutor/modes/talk/saved-talk.ts'),
-    import('../../tutor/modes/talk/room-stage.ts'),
-    import('../../tutor/modes/talk/beats.ts'),
+    import('../../tutor/modes/talk/player/saved-talk.ts'),
+    import('../../tutor/modes/talk/room/room-link.ts'),
+    import('../../tutor/modes/talk/script/beats.ts'),
   ]);
   const named = ids.flatMap((id) => lessonOf(id) ?? []);
   const versions = minutes === undefined ? named : versionsFor(named, minutes);

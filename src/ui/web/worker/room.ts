@@ -5,7 +5,7 @@ import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { Remote } from '../../tutor/app/medium/remote.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
-import { Follower } from '../../tutor/modes/talk/follow.ts';
+import { Follower } from '../../tutor/modes/talk/room/follow.ts';
 import {
   changeBetween,
   nameOfSeat,
@@ -14,7 +14,7 @@ import {
   type SpeakerMessage,
   type SpeakerPosition,
   type Tally,
-} from '../../tutor/modes/talk/room.ts';
+} from '../../tutor/modes/talk/room/room.ts';
 import type { RoomBanner, Verdict } from '../frame/frame.ts';
 import { inlineOf } from '../frame/rich.ts';
 import { type PageText, pageText } from '../words/page-words.ts';

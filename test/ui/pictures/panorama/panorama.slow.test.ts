@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
+import { drawCloseUp } from '../../../../src/ui/ink/big-screen/close-ups/draw-close-up.ts';
 import { drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
-import { drawCloseUp } from '../../../../src/ui/ink/stage/close-ups/draw-close-up.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { Panorama } from '../../../../src/ui/pictures/panorama/panorama.ts';
 import { panoramaOf } from '../../../../src/ui/pictures/panorama/panorama-of.ts';

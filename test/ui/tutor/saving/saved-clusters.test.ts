@@ -3,7 +3,7 @@ import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { AT_START } from '../../../../src/lessons/run-state.ts';
 import { openCluster } from '../../../../src/lessons/start/open-cluster.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
-import { openTalk, recentTalk, type SavedTalk } from '../../../../src/ui/tutor/modes/talk/saved-talk.ts';
+import { openTalk, recentTalk, type SavedTalk } from '../../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { ClusterSaver } from '../../../../src/ui/tutor/saving/cluster-saver.ts';
 import { isLastMoment, saveDemo, savedMoments } from '../../../../src/ui/tutor/saving/sandbox-files.ts';
 import {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { whileLocked } from '../../../../src/host/nodejs/save-file.ts';
-import { readTalk, type SavedTalk, shareTalkFile } from '../../../../src/ui/tutor/modes/talk/saved-talk.ts';
+import { readTalk, type SavedTalk, shareTalkFile } from '../../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { savedMoments } from '../../../../src/ui/tutor/saving/sandbox-files.ts';
 import { shareFile } from '../../../../src/ui/tutor/saving/shared-file.ts';
 import { memoryFiles } from '../../../support/memory-platform.ts';

@@ -103,7 +103,7 @@ function replaceExam(tutor: Tutor): void {
 }
 
 async function discardTalk(tutor: Tutor): Promise<void> {
-  const { forgetTalk, recentTalk } = await import('../talk/saved-talk.ts');
+  const { forgetTalk, recentTalk } = await import('../talk/player/saved-talk.ts');
   const { askToDiscard, discarded, noneInterrupted } = tutor.text().present;
   const [{ files }, directory] = [tutor.options.platform, folderOf(tutor.options.progressPath)];
   if (!recentTalk(files, directory, Date.now())) return tutor.say(noneInterrupted);

@@ -1,7 +1,7 @@
 /** Commands of `learn --present`. They become events of the talk's machine, and do nothing without a talk. */
 
 import type { Tutor } from '../../app/tutor.ts';
-import { BIG_SCREEN_PANES } from './stage-state.ts';
+import { BIG_SCREEN_PANES } from './big-screen/big-screen-state.ts';
 import type { TalkEvent } from './talk-state.ts';
 
 export function presentCommands(tutor: Tutor) {

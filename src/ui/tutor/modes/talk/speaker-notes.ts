@@ -5,10 +5,10 @@ import { savedNameOf } from '../../../../lessons/saved-name.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { Tutor } from '../../app/tutor.ts';
 import { firstLineOf } from '../../prompt/shell/long-commands.ts';
-import { type Beat, openingHeadlineOf, type Script } from './beats.ts';
-import { boardPath, keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './board.ts';
+import { boardPath, keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './notes/board.ts';
+import { createTalkClock, isRehearsal, type PlannedLesson, planFor, type TalkClock } from './notes/talk-clock.ts';
+import { type Beat, openingHeadlineOf, type Script } from './script/beats.ts';
 import type { Talk } from './talk.ts';
-import { createTalkClock, isRehearsal, type PlannedLesson, planFor, type TalkClock } from './talk-clock.ts';
 
 export class SpeakerNotes {
   readonly clock: TalkClock;

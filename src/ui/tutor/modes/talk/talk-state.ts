@@ -1,5 +1,5 @@
 /** The context and the events of the talk's machine, and what the machine needs from the presenter. */
-import type { BigScreenState, LinkSlide } from './stage-state.ts';
+import type { BigScreenState, LinkSlide } from './big-screen/big-screen-state.ts';
 
 export type TalkEvent = SpeakerEvent | PlayerEvent | BigScreenEvent;
 

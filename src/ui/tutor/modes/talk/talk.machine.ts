@@ -5,7 +5,7 @@
  * Work that takes time is an invoked actor, so leaving its state cancels it. `talk-setup.ts` has the guards, actions and actors.
  */
 import type { ActorRefFrom, SnapshotFrom } from 'xstate';
-import type { BigScreenState } from './stage-state.ts';
+import type { BigScreenState } from './big-screen/big-screen-state.ts';
 import { talkSetup } from './talk-setup.ts';
 import type { Ending, Remark, TalkContext } from './talk-state.ts';
 

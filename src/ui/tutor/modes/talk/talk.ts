@@ -1,9 +1,9 @@
 /** The options of a talk of one or more lessons. `talk.machine.ts` says how a talk goes. */
 import type { WrittenLesson } from '../../../../lessons/lesson.ts';
 import type { Watch } from '../lesson/lesson-reload.ts';
-import type { Room } from './room.ts';
-import type { SavedTalk } from './saved-talk.ts';
-import type { LinkSlide } from './stage-state.ts';
+import type { LinkSlide } from './big-screen/big-screen-state.ts';
+import type { SavedTalk } from './player/saved-talk.ts';
+import type { Room } from './room/room.ts';
 
 export interface Talk {
   /** Lesson ids in order. */

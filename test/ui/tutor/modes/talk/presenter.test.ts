@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest';
 import { nextTurn } from '../../../../../src/platform/next-turn.ts';
+import { startChosenTalk } from '../../../../../src/ui/tutor/app/chosen-talk.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import { readBoard } from '../../../../../src/ui/tutor/modes/talk/board.ts';
-import { startChosenTalk } from '../../../../../src/ui/tutor/modes/talk/chosen-talk.ts';
 import { startEncore } from '../../../../../src/ui/tutor/modes/talk/encore.ts';
+import { readBoard } from '../../../../../src/ui/tutor/modes/talk/notes/board.ts';
+import { recentTalk } from '../../../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { present } from '../../../../../src/ui/tutor/modes/talk/presenter.ts';
-import { recentTalk } from '../../../../../src/ui/tutor/modes/talk/saved-talk.ts';
 import type { TalkEvent, TalkInput } from '../../../../../src/ui/tutor/modes/talk/talk-state.ts';
 import { memoryPlatform } from '../../../../support/memory-platform.ts';
 import { freshParts, smallLesson } from './small-lesson.ts';

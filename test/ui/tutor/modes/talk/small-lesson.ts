@@ -1,7 +1,7 @@
 /** Lessons for the tests of a talk, with only what a talk reads. */
 import { plainStep, type WrittenLesson } from '../../../../../src/lessons/lesson.ts';
 import { commandBlock } from '../../../../../src/lessons/texts/commands-in.ts';
-import { scriptOf } from '../../../../../src/ui/tutor/modes/talk/beats.ts';
+import { scriptOf } from '../../../../../src/ui/tutor/modes/talk/script/beats.ts';
 import { type TinyStep, tinyLesson } from '../../../../lessons/tiny-lesson.ts';
 
 export interface SmallStep extends Partial<TinyStep> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import { keepRehearsal, readBoard, rehearsalOf } from '../../../../../src/ui/tutor/modes/talk/board.ts';
+import { keepRehearsal, readBoard, rehearsalOf } from '../../../../../src/ui/tutor/modes/talk/notes/board.ts';
 import { SpeakerNotes } from '../../../../../src/ui/tutor/modes/talk/speaker-notes.ts';
 import { question } from '../../../../lessons/tiny-lesson.ts';
 import { memoryFiles, memoryPlatform } from '../../../../support/memory-platform.ts';

@@ -1,0 +1,107 @@
+/** What the big screen draws below the headline: the panorama, a close-up or the scene; or only the visitor's strip, above something that needs the screen. */
+
+import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
+import { replayFillsBigScreen } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
+import { sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
+import { cells, neutralise, wrap } from '../../words/line.ts';
+import { drawChart } from '../charts/draw-chart.ts';
+import { drawPanorama } from '../panorama/draw-panorama.ts';
+import { drawStrip } from '../panorama/draw-requests.ts';
+import { rowsWithNodes } from '../panorama/layout.ts';
+import { composeTrace } from '../parts/trace.ts';
+import { mechanismCaption } from '../scene/draw-mechanism.ts';
+import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import { drawCloseUp } from './close-ups/draw-close-up.ts';
+
+export interface Room {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** With fewer rows the scene is folded. */
+export const wholeSceneRows = 9;
+/** The scene leaves these rows to the caption and the command even if they are shorter, so that it keeps its size from beat to beat. */
+const captionRows = 5;
+const mostRows = 27;
+const narrowestCloseUp = 56;
+/** From this height on, the strip has two rows. */
+const tallStripFrom = 16;
+
+export function blank(rows: number): string[] {
+  return Array.from({ length: Math.max(0, rows) }, () => '');
+}
+
+/** @returns the scene's height when nothing else needs its rows */
+export function usualSceneRows({ height }: Room): number {
+  return Math.min(mostRows, Math.max(Math.min(wholeSceneRows, height), height - captionRows));
+}
+
+/** @returns at most `height` lines; the trace, if the speaker has asked for it */
+export function sceneLines({ width, height }: Room, model: TerminalModel): readonly string[] {
+  const { cluster, isImprovising, state, text, theme } = model;
+  if (height <= 0) return [];
+  const traffic = cluster.traffic();
+  if (state.bigScreen.pane === 'trace' && !traffic.beat) {
+    const { rows } = traceInSight(cluster, state.trace, height);
+    return composeTrace(rows, width, height, theme, text, state.trace !== undefined);
+  }
+  const { panorama, scene } = sceneryOf(model);
+  // The audience may ask for any change, so a speaker who improvises sees the whole cluster.
+  if (panorama?.closeUp && !isImprovising && height >= wholeSceneRows && width >= narrowestCloseUp) {
+    const strip = stripLines({ width, height }, 0, model);
+    return [...strip, ...drawCloseUp(panorama.closeUp, { width, height: height - strip.length }, theme)];
+  }
+  if (panorama) return drawPanorama(panorama, { width, height, theme, traffic });
+  if (!scene) return [];
+  if ((scene.kind === 'closeUp' || scene.kind === 'chart') && height >= wholeSceneRows && width >= narrowestCloseUp) {
+    const caption = mechanismCaption(scene, width, theme).map((row) => row.text);
+    const rows = height - caption.length;
+    const drawn =
+      scene.kind === 'chart'
+        ? drawChart(scene.chart, width, rows, theme, true)
+        : drawCloseUp(scene.closeUp, { width, height: rows }, theme);
+    return [...drawn, ...blank(rows - drawn.length), ...caption];
+  }
+  const fits = height >= sceneSize.height && width >= sceneSize.width;
+  const room = { width, height: Math.min(height, wholeSceneRows) };
+  const rows = fits ? drawScene(scene, theme, room) : [drawSceneRow(scene, width, theme) ?? []].flat();
+  return rows.slice(0, height).map((row) => row.text);
+}
+
+/** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly has its own sentence */
+export function belowScene(caption: readonly string[], room: Room, model: TerminalModel): string[] {
+  const lines = replayFillsBigScreen(model) ? beatLines(room, model) : caption;
+  const left = room.height - lines.length;
+  const height = Math.min(usualSceneRows(room), left > 1 ? left - 1 : left);
+  // Without its nodes, a panorama is a stray row of names.
+  const { panorama } = sceneryOf(model);
+  const isStray = height < rowsWithNodes && panorama && !panorama.requests;
+  const drawn = isStray ? [] : sceneLines({ ...room, height }, model);
+  return [...drawn, ...blank(drawn.length > 0 && drawn.length < left ? 1 : 0), ...lines];
+}
+
+/** The scene has the sentence of a beat among its notes. The panorama has it below. */
+export function beatLines({ width }: Room, model: TerminalModel): string[] {
+  const { theme } = model;
+  const beat = sceneryOf(model).panorama?.beat;
+  if (!beat) return [];
+  const number = ` ${beat.index + 1}/${beat.count} `;
+  return wrap(neutralise(beat.sentence), width - cells(number) - 1).map(
+    (line, row) =>
+      `${row === 0 ? theme.paint('notice', number) : ' '.repeat(cells(number))} ${theme.paint('bold', line)}`,
+  );
+}
+
+/** @returns the visitor's strip, in its usual place; nothing if there is no visitor, or if `neededRows` leave no room */
+export function stripLines(room: Room, neededRows: number, model: TerminalModel): string[] {
+  const { panorama } = sceneryOf(model);
+  const height = Math.min(room.height >= tallStripFrom ? 2 : 1, room.height - neededRows);
+  return panorama ? drawStrip(panorama, { ...room, height }, model.theme) : [];
+}
+
+/** @returns `lines` in the middle of the rows below the strip */
+export function belowStrip(lines: readonly string[], room: Room, model: TerminalModel): string[] {
+  const strip = stripLines(room, lines.length, model);
+  return [...strip, ...blank(Math.floor((room.height - strip.length - lines.length) / 2)), ...lines];
+}

@@ -1,0 +1,134 @@
+/** Draws a command and its output on the big screen. The output comes first, then the caption; the scene has the rest. */
+
+import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { isTyping } from '../../tutor/app/input/key-context.ts';
+import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { bigScreenLinesOf, isLiveOutput } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';
+import { replayFillsBigScreen } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
+import { sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
+import { createScrollback, type Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
+import { clip, withoutColours } from '../../words/line.ts';
+import { menuRows } from '../parts/completion-menu.ts';
+import { sceneLabel } from '../parts/scene-label.ts';
+import type { Row } from '../rows.ts';
+import { sceneSize } from '../scene/sheet.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import type { Theme } from '../theme.ts';
+import { type Output, outputOf, promptRows } from '../work/output.ts';
+import { freeWidth, labelMargin, ruleRow } from '../work/rule.ts';
+import { beatLines, blank, type Room, sceneLines, stripLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
+
+export interface OutputScroll extends Pick<Output, 'offset'> {
+  /** Rows of output on the screen. */
+  readonly height: number;
+  /** Rows of the last command that do not fit. */
+  readonly above: number;
+}
+
+/** Nobody pages through more than this in front of an audience. */
+const maxRows = 100;
+/** The caption goes before the scene has fewer rows than this. */
+const foldedSceneRows = 3;
+/** The panorama shows its nodes and the names of their pods in this many rows. */
+const panoramaRows = 7;
+
+const failureWords = /\b(?:NotReady|\w+BackOff|Err(?:or|Image\w+)|OOMKilled|Forbidden|refused|bad address)\b/g;
+const waitingWords = /\b(?:Pending|Terminating|ContainerCreating)\b/g;
+
+/** @returns the output of the current step; all output while the speaker improvises */
+export function shownScrollback({ isImprovising, state, terminal }: ViewModel): Scrollback {
+  const { scrollback = createScrollback() } = terminal ?? {};
+  const from = isImprovising ? 0 : (state.bigScreen.firstLine ?? 0);
+  // A command may have cleared the screen.
+  const lines = scrollback.lines.slice(from < scrollback.lines.length ? from : 0);
+  return { ...scrollback, lines: isImprovising || state.isZoomed ? lines : bigScreenLinesOf(lines) };
+}
+
+export function shellLayout(caption: readonly string[], room: Room, model: TerminalModel) {
+  const { isImprovising, state, terminal, theme } = model;
+  const { width } = room;
+  const scrollback = shownScrollback(model);
+  const filter = state.find.filters.shell;
+  const prompt = promptLines(room, model);
+  const commands = isImprovising ? 'plain' : 'solid';
+  const rowsFrom = (line: number) => {
+    const rest = { ...createScrollback(), lines: scrollback.lines.slice(Math.max(0, line)) };
+    return outputOf(rest, width, maxRows, theme, '', commands).rows.length;
+  };
+  // An audience sees all that happened on another machine as one command.
+  const last = rowsFrom(scrollback.lines.findLastIndex((line) => String(line).startsWith(laptopPrompt)));
+  const isLive = isLiveOutput(terminal);
+  const kept = keptSceneRows(room, isLive, model);
+  // The rule says where there is more output. A script's command needs none, and its row keeps the scene from shrinking.
+  const ruleRows = Number(
+    isImprovising || state.isZoomed || scrollback.offset > 0 || last > room.height - prompt.length - kept,
+  );
+  const shared = room.height - prompt.length - ruleRows;
+  const isReading = state.isZoomed || (isImprovising && (scrollback.offset > 0 || !!filter));
+  const isBetween = replayFillsBigScreen(model) || (!isImprovising && terminal?.editor.line !== '');
+  const needed = isReading ? shared : isBetween ? 0 : last;
+
+  const told = replayFillsBigScreen(model) ? beatLines(room, model) : caption;
+  const hasCaption = needed + told.length + 1 + Math.max(kept, foldedSceneRows) <= shared;
+  const gap = blank(Number(shared - needed - told.length > usualSceneRows(room)));
+  const words = hasCaption && told.length > 0 ? [...gap, ...told] : [];
+  const free = shared - words.length;
+  // The step's earlier commands stay beside a whole scene.
+  const wanted =
+    isImprovising || replayFillsBigScreen(model)
+      ? needed
+      : Math.max(needed, Math.min(rowsFrom(0), free - wholeSceneRows));
+  const least = Number(!state.isZoomed && !isImprovising && free > foldedSceneRows);
+  const sceneRows = Math.min(usualSceneRows(room), Math.max(least, isReading ? 0 : kept, free - wanted));
+  // A script's long output has the screen to itself, because a folded panorama says nothing to the back row.
+  const isCrowded = !isImprovising && sceneRows < Math.min(wholeSceneRows, usualSceneRows(room));
+  const strip = isCrowded ? stripLines(room, room.height - sceneRows, model) : [];
+  const drawn = strip.length > 0 ? strip : sceneLines({ width, height: sceneRows }, model);
+  const height = Math.max(0, free - drawn.length);
+  const output = outputOf(scrollback, width, height, theme, filter, commands);
+  const above = Math.max(0, last - height);
+  const hasControls = isImprovising && drawn.length >= sceneSize.height;
+  const rule = ruleRows > 0 ? ruleOver(output, isImprovising ? above : 0, hasControls, model) : undefined;
+  const shown = output.rows.map(({ text }) => withSolidTrouble(text, theme));
+  return {
+    lines: [...drawn, ...words, ...(rule ? [rule.text] : []), ...shown, ...prompt],
+    rule: rule && { ...rule, top: drawn.length + words.length },
+    scroll: { above, height, offset: output.offset },
+  };
+}
+
+/** The nodes and pods are the subject of a panorama, so a script's output leaves them in sight. With a visitor, the strip is the subject. */
+function keptSceneRows(room: Room, isLive: boolean, model: TerminalModel): number {
+  const { panorama } = sceneryOf(model);
+  if (!panorama || panorama.requests || (model.isImprovising && !isLive)) return 0;
+  return Math.min(isLive ? wholeSceneRows : panoramaRows, Math.floor(room.height / 2));
+}
+
+function withSolidTrouble(line: string, theme: Theme): string {
+  // A line with colours is a command, or has its own.
+  if (line !== withoutColours(line)) return line;
+  return line
+    .replace(failureWords, (word) => theme.paint('failure', word))
+    .replace(waitingWords, (word) => theme.paint('caution', word));
+}
+
+/** The script's prompt shows only while a command is typed. */
+function promptLines({ width, height }: Room, model: TerminalModel): string[] {
+  const { isImprovising, terminal, theme } = model;
+  if (!terminal || (!isImprovising && terminal.editor.line === '')) return [];
+  const short = terminal.prompt === laptopPrompt ? { ...terminal, prompt: '$ ' } : terminal;
+  const half = Math.floor(height / 2);
+  const menu = terminal.menu ? menuRows(terminal.menu, width, half - 1, theme).slice(0, half - 1) : [];
+  return [...menu, ...promptRows(short, isTyping(model), width, half, model).map(({ text }) => text)];
+}
+
+/** Says where there is more output than the screen shows. */
+function ruleOver({ hiddenColumns, offset }: Output, above: number, hasControls: boolean, model: TerminalModel): Row {
+  const { isImprovising, state, text, theme } = model;
+  const width = state.width - 2;
+  const hint =
+    above > 0 ? text.shell.above(above) : isImprovising && hiddenColumns > 0 ? text.shell.wider(hiddenColumns) : '';
+  const notice = clip(offset > 0 ? `↓ ${text.present.moreOutput}` : hint, width - labelMargin);
+  const right = notice === '' ? undefined : { text: theme.paint(offset > 0 ? 'warn' : 'border', notice) };
+  return ruleRow({ left: hasControls ? sceneLabel(model, freeWidth(width, right)) : undefined, right }, width, theme);
+}

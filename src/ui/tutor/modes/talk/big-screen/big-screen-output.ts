@@ -1,0 +1,15 @@
+/** The shell's output as the room sees it: in the terminal, on the page and on the followers' phones. */
+import { withRepeatsFolded } from '../../../../../lessons/texts/repeats.ts';
+import { STOPPED_MARK } from '../../../../../lessons/unattended.ts';
+import { withShortCommands } from '../../../prompt/shell/long-commands.ts';
+import type { Note } from '../../../prompt/shell/scrollback.ts';
+import type { TerminalState } from '../../../prompt/shell/shell-pane.ts';
+
+export function bigScreenLinesOf(lines: readonly (Note | string)[]): (Note | string)[] {
+  return withRepeatsFolded(withShortCommands(lines));
+}
+
+/** The last command keeps running, or was stopped. Its newest lines matter, so the big screen does not page through it. */
+export function isLiveOutput(terminal: TerminalState | undefined): boolean {
+  return terminal?.isWaiting === true || terminal?.scrollback.lines.at(-2) === STOPPED_MARK;
+}

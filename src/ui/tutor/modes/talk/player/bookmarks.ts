@@ -1,0 +1,99 @@
+/** Remembers the cluster and the output at the end of each beat, and returns to them. */
+import type { World } from '../../../../../sim/cluster/world.ts';
+import type { Moment } from '../../../../cluster/history-view.ts';
+import type { WorldProvider } from '../../../live-cluster/provider.ts';
+import { replaceLines, type Scrollback } from '../../../prompt/shell/scrollback.ts';
+import { freshBeatOf, type Script } from '../script/beats.ts';
+
+/** How far a lesson has been presented, as it is saved. */
+export interface Progress {
+  readonly beat: number;
+  /** The moments at which the beats began, followed by the current moment, each with the number of shell lines. */
+  readonly bookmarks: readonly (Moment & { readonly lines: number })[];
+  /** The audience's votes, by step id and option id. Absent in older files. */
+  readonly votes?: Readonly<Record<string, Readonly<Record<string, number>>>> | undefined;
+}
+
+export interface Bookmark extends Moment {
+  readonly output: Readonly<Scrollback['lines']>;
+  /** With fresh parts, the moment may no longer be in the cluster's history. */
+  readonly copy?: World | undefined;
+  /** A pod's shell or a question was waiting for the next line. */
+  readonly isInProgram?: boolean;
+}
+
+export interface Bookmarks {
+  /** Both return undefined if the beat has not been played. */
+  before(beat: number): Bookmark | undefined;
+  after(beat: number): Bookmark | undefined;
+  /** Records the end of a beat: now, or the given bookmark. */
+  keep(beat: number, bookmark?: Bookmark): void;
+  /** Forgets the ends of this beat and all later beats. */
+  forgetFrom(beat: number): void;
+  /** False for a moment inside a program that has gone on since, because a rewind does not bring a program back. */
+  canRestore(bookmark: Bookmark | undefined): boolean;
+  /** Restores the cluster, which is then paused, and the output. */
+  restore(bookmark: Bookmark): void;
+  progressAt(beat: number): Progress;
+}
+
+/** @param saved  the bookmarks of an interrupted talk, whose output is in the scrollback */
+export function createBookmarks(
+  script: Script,
+  cluster: WorldProvider,
+  scrollback: Scrollback,
+  saved: Progress['bookmarks'],
+): Bookmarks {
+  const { world } = cluster;
+  const isInProgram = () => cluster.shell().inputReader?.() !== undefined;
+  const now = (): Bookmark => ({
+    isInProgram: isInProgram(),
+    ...cluster.moment(),
+    output: [...scrollback.lines],
+    copy: script.lesson.presenter.freshParts ? world.fork() : undefined,
+  });
+  const [start = now(), ...later] = saved.map(
+    ({ atUs, inputs, lines }): Bookmark => ({
+      atUs,
+      inputs,
+      output: [...scrollback.lines.slice(0, Math.min(lines, scrollback.lines.length) - 1), ''],
+    }),
+  );
+  const ends = new Map(later.entries());
+  /** The bookmark whose moment is in the cluster's history. */
+  let latest = start;
+  const before = (beat: number) => (freshBeatOf(script, beat) === beat ? start : ends.get(beat - 1));
+  return {
+    before,
+    after: (beat) => ends.get(beat),
+    keep(beat, bookmark) {
+      if (!bookmark) latest = now();
+      ends.set(beat, bookmark ?? latest);
+      // Copies are large, so only this part and the previous part keep their copies.
+      const oldest = freshBeatOf(script, Math.max(0, freshBeatOf(script, beat) - 1));
+      for (const each of ends.keys()) if (each < oldest) ends.delete(each);
+    },
+    forgetFrom(beat) {
+      for (const each of ends.keys()) if (each >= beat) ends.delete(each);
+    },
+    canRestore: (bookmark) =>
+      bookmark !== undefined &&
+      (!bookmark.isInProgram || (bookmark === latest && bookmark.inputs === world.inputCount && isInProgram())),
+    restore(bookmark) {
+      const { atUs, copy, inputs, output } = bookmark;
+      const isThere = bookmark === latest && atUs === world.now && inputs === world.inputCount;
+      cluster.history.look(undefined);
+      if (copy && !isThere) world.become(copy.fork());
+      cluster.returnTo(bookmark);
+      latest = bookmark;
+      replaceLines(scrollback, 0, output);
+      Object.assign(scrollback, { offset: 0, column: 0 });
+    },
+    progressAt(beat) {
+      const marks = Array.from({ length: beat + 2 }, (_, index) =>
+        index > freshBeatOf(script, beat) ? (ends.get(index - 1) ?? start) : start,
+      );
+      return { beat, bookmarks: marks.map(({ atUs, inputs, output }) => ({ atUs, inputs, lines: output.length })) };
+    },
+  };
+}

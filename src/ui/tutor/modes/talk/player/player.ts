@@ -1,0 +1,230 @@
+/**
+ * Moves the cluster and the shell through the beats of one lesson. Every beat that acts begins at the exact moment at which the previous beat ended. The time
+ * that passes while the speaker talks or improvises is taken back, so a demonstration runs as `verify` has proved it.
+ */
+import { movesShell } from '../../../../../lessons/demonstration.ts';
+import { SECOND } from '../../../../../sim/lib/units.ts';
+import { acts, freshBeatOf, linesOf, opensStep, type Script } from '../script/beats.ts';
+import type { Ending, PlayerPort, Report, Stop, TalkEvent } from '../talk-state.ts';
+import { type Bookmark, type Bookmarks, createBookmarks, type Progress } from './bookmarks.ts';
+import { perform, runUnseen, type Workspace } from './perform.ts';
+import { everyTick, Take } from './take.ts';
+import { TalkPace } from './talk-pace.ts';
+
+export interface PlayerOptions extends Omit<Workspace, 'pace'> {
+  readonly script: Script;
+  /** The bookmarks of an interrupted talk. */
+  readonly saved: Progress['bookmarks'];
+  /** Opens the beat's step. @param firstLine  of the step's output. @returns the event `beat.shown` */
+  show(beat: number, isAtEnd: boolean, firstLine: number): TalkEvent;
+  onRest(progress: Progress): void;
+  onBug(error: unknown): void;
+}
+
+/** A stream of requests runs this long after a key, so that the scene does not move far from what the speaker is showing. */
+const streamUs = 90 * SECOND;
+
+export class Player implements PlayerPort {
+  readonly #options: PlayerOptions & Workspace;
+  readonly #bookmarks: Bookmarks;
+  /** The shell's prompt and the cluster's speed when the lesson was opened. */
+  readonly #homePrompt: string;
+  readonly #speed: number;
+  #beat = 0;
+  #isResting = false;
+  /** The take that has not ended yet. A cancelled take needs time to end its command. */
+  #current: { readonly take: Take; ended?: Promise<void> } | undefined;
+  /** The script's commands that have moved the shell to its machine and directory; undefined if that is not known. */
+  #moves: string | undefined = '';
+
+  constructor(options: PlayerOptions) {
+    const { cluster, saved, script, shell } = options;
+    this.#options = { ...options, pace: new TalkPace(cluster.gateway, () => cluster.shell().outlook?.() ?? 'ends') };
+    this.#bookmarks = createBookmarks(script, cluster, shell.terminal.scrollback, saved);
+    this.#homePrompt = cluster.shell().prompt();
+    this.#speed = cluster.clock().speed;
+  }
+
+  get beat(): number {
+    return this.#beat;
+  }
+
+  travel(beat: number, isAtEnd: boolean, report: Report): Stop {
+    const { cluster, script } = this.#options;
+    const keepsStream = !isAtEnd && this.#canKeepStream(beat);
+    const take = new Take(true);
+    this.#beat = beat;
+    return this.#start(take, async () => {
+      const returning = keepsStream ? undefined : this.#returnBefore(isAtEnd ? beat + 1 : beat, take, report);
+      if (returning) await returning;
+      this.#end(take);
+      const { kind, step } = script.beats[beat] ?? {};
+      if (kind === 'text' || opensStep(script.beats, beat)) cluster.setSpeed(this.#speed);
+      const stepStart = this.#bookmarks.before(script.beats.findIndex((each) => each.step === step));
+      report(this.#options.show(beat, isAtEnd, (stepStart?.output.length ?? 1) - 1));
+    });
+  }
+
+  perform(isHurried: boolean, report: Report): Stop {
+    const take = new Take(isHurried, (type) => report({ type }));
+    return this.#start(take, async () => {
+      const acting = this.#act(this.#beat, take, true);
+      const isReached = acting ? await acting : true;
+      this.#end(take);
+      report({ type: 'beat.played', isReached });
+    });
+  }
+
+  hurry(): void {
+    this.#current?.take.hurry();
+  }
+
+  endCommand(ending: Ending): void {
+    this.#current?.take.endCommand(ending);
+  }
+
+  interruptShell(): void {
+    this.#options.shell.interrupt();
+  }
+
+  rest(): void {
+    this.#isResting = true;
+    if (this.#hasStream) this.#options.cluster.letPass(streamUs);
+    this.#options.onRest(this.#bookmarks.progressAt(this.#beat));
+  }
+
+  stream(): void {
+    const { cluster } = this.#options;
+    const last = this.#bookmarks.after(this.#beat);
+    if (!this.#isResting || !this.#hasStream || !last) return;
+    if (cluster.world.now - last.atUs >= streamUs) this.#bookmarks.restore(last);
+    cluster.letPass(streamUs);
+  }
+
+  watchStream(report: Report): Stop {
+    let isPaused = false;
+    return everyTick(() => {
+      if (!this.#hasStream || isPaused === this.#options.cluster.clock().isPaused) return;
+      isPaused = !isPaused;
+      report({ type: 'stream.changed', isPaused });
+    });
+  }
+
+  leave(): void {
+    this.#isResting = false;
+    this.#moves = undefined;
+    this.#options.shell.suggest('');
+  }
+
+  letTimeRun(): void {
+    this.#options.cluster.setPaused(false);
+  }
+
+  get #hasStream(): boolean {
+    return this.#options.lesson.requests !== undefined;
+  }
+
+  /** The stream goes on without a break through beats that only show text. */
+  #canKeepStream(next: number): boolean {
+    const { cluster, script } = this.#options;
+    const [beat, last] = [script.beats[next], this.#bookmarks.after(this.#beat)];
+    const follows = this.#isResting && next === this.#beat + 1 && freshBeatOf(script, next) < next;
+    return follows && !!beat && !acts(beat) && !!last && cluster.world.now - last.atUs < streamUs;
+  }
+
+  /** The work starts within this call, unless it must wait for a cancelled take or for a command in the shell. */
+  #start(take: Take, work: () => Promise<void>): Stop {
+    const { onBug, shell } = this.#options;
+    const cancelled = this.#current?.ended;
+    const run = async () => {
+      if (cancelled) await cancelled;
+      while (shell.terminal.isBusy && !take.signal.aborted) {
+        shell.interrupt();
+        await take.tick();
+      }
+      take.signal.throwIfAborted();
+      await work();
+    };
+    const current: { readonly take: Take; ended?: Promise<void> } = { take };
+    this.#current = current;
+    this.#isResting = false;
+    current.ended = run()
+      .catch((error: unknown) => take.signal.aborted || onBug(error))
+      .then(() => {
+        if (this.#current === current) this.#current = undefined;
+      });
+    return () => take.cancel();
+  }
+
+  /** Call before a take's last report, so that the next take need not wait. Throws if the take was cancelled. */
+  #end(take: Take): void {
+    take.signal.throwIfAborted();
+    this.#current = undefined;
+  }
+
+  /**
+   * Restores the moment before the beat `end` of the current part. Beats that have no bookmark are played unseen.
+   * @returns a promise only if there is something to wait for, so that most keys show their result in the same frame
+   */
+  #returnBefore(end: number, take: Take, report: Report): Promise<void> | undefined {
+    const { script } = this.#options;
+    const bookmarks = this.#bookmarks;
+    const first = freshBeatOf(script, this.#beat);
+    const bookmarkAt = (index: number) => (index === first ? bookmarks.before(index) : bookmarks.after(index - 1));
+    let from = end;
+    while (!bookmarks.canRestore(bookmarkAt(from)) && from > first) from--;
+    const bookmark = bookmarkAt(from);
+    bookmarks.forgetFrom(from);
+    if (script.beats.slice(from, end).some(acts)) report({ type: 'beats.skipped' });
+    const restoring = bookmark && this.#restore(bookmark, from, take);
+    const playUnseen = async () => {
+      await restoring;
+      for (let index = from; index < end; index++) await this.#act(index, take, false);
+    };
+    return from === end ? restoring : playUnseen();
+  }
+
+  /** @param beat  begins at the bookmark. @returns a promise only if the shell must move first */
+  #restore(bookmark: Bookmark, beat: number, take: Take): Promise<void> | undefined {
+    const { cluster, shell } = this.#options;
+    const lines = this.#movesBefore(beat);
+    const arrive = () => {
+      this.#bookmarks.restore(bookmark);
+      shell.suggest('');
+      this.#moves = lines.join('\n');
+    };
+    const isAtHome = lines.length === 0 && shell.terminal.prompt === this.#homePrompt;
+    const hasSameMoves = this.#moves === lines.join('\n') && !cluster.shell().inputReader?.();
+    if (isAtHome || hasSameMoves || bookmark.isInProgram) return void arrive();
+    this.#bookmarks.restore(bookmark);
+    return this.#moveShell(lines, take).then(arrive);
+  }
+
+  /** Brings the shell to the machine and the directory of the script. */
+  async #moveShell(lines: readonly string[], take: Take): Promise<void> {
+    const [workspace, home] = [this.#options, this.#homePrompt];
+    this.#moves = undefined;
+    await workspace.shell.cancelInput();
+    const { isNested, prompt } = workspace.cluster.shell();
+    const isAway = () => isNested?.() || prompt().split(':')[0] !== home.split(':')[0];
+    for (let depth = 0; depth < 10 && isAway(); depth++) await runUnseen(workspace, 'exit', take);
+    for (const line of [...(prompt() === home ? [] : ['cd']), ...lines]) await runUnseen(workspace, line, take);
+  }
+
+  #movesBefore(end: number): string[] {
+    const { script } = this.#options;
+    return script.beats.slice(freshBeatOf(script, this.#beat), end).flatMap(linesOf).filter(movesShell);
+  }
+
+  /** Plays a beat and bookmarks its end. @returns whether the step's state is reached; undefined for a beat that takes no time */
+  #act(index: number, take: Take, isSeen: boolean): Promise<boolean> | undefined {
+    const beat = this.#options.script.beats[index];
+    if (!beat || !acts(beat)) return void this.#bookmarks.keep(index, this.#bookmarks.before(index));
+    if (linesOf(beat).some(movesShell)) this.#moves = undefined;
+    return perform(this.#options, beat, take, isSeen).then((isReached) => {
+      this.#moves = this.#movesBefore(index + 1).join('\n');
+      this.#bookmarks.keep(index);
+      return isReached;
+    });
+  }
+}
