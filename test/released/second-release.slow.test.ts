@@ -13,7 +13,7 @@ import { commands, tutorCommand } from '../../src/host/cli/commands.ts';
 import { parseFlags } from '../../src/host/cli/flags.ts';
 import { benchmarksFor } from '../../src/host/dev/bench/benchmarks.ts';
 import { parseClusterSpec } from '../../src/sim/cluster/world.ts';
-import { parseLink } from '../../src/ui/web/link.ts';
+import { parseLink } from '../../src/ui/web/site/link.ts';
 import { program, removeTemporaryFolder, run } from './run-line.ts';
 
 afterAll(removeTemporaryFolder);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { commands, tutorCommand } from '../../../src/host/cli/commands.ts';
 import { parseFlags } from '../../../src/host/cli/flags.ts';
 import type * as api from '../../../src/host/library/api.ts';
-import { parseLink } from '../../../src/ui/web/link.ts';
+import { parseLink } from '../../../src/ui/web/site/link.ts';
 import { program } from '../run-line.ts';
 
 test.each([

@@ -10,12 +10,12 @@ import {
   print,
   removeNote,
 } from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
-import { homeOf } from '../../../src/ui/web/frame/home.ts';
-import { listOf } from '../../../src/ui/web/frame/pages/list.ts';
 import { richOf, textOf } from '../../../src/ui/web/frame/rich.ts';
-import { outputOf } from '../../../src/ui/web/frame/shell.ts';
-import { withTerms, withTicks } from '../../../src/ui/web/frame/step-marks.ts';
-import { addressOf, indexOfStep, parseLink } from '../../../src/ui/web/link.ts';
+import { homeOf } from '../../../src/ui/web/screens/home.ts';
+import { listOf } from '../../../src/ui/web/screens/pages/list.ts';
+import { outputOf } from '../../../src/ui/web/screens/shell.ts';
+import { withTerms, withTicks } from '../../../src/ui/web/screens/step-marks.ts';
+import { addressOf, indexOfStep, parseLink } from '../../../src/ui/web/site/link.ts';
 import { fakeModel } from '../ink/fake-cluster.ts';
 
 test.each([

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { terminalLines } from '../../../src/ui/ink/blocks/terminal-lines.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { plainLines } from '../../../src/ui/plain/plain-lines.ts';
-import { DataBlockView } from '../../../src/ui/web/view/data-blocks.tsx';
+import { DataBlockView } from '../../../src/ui/web/view/blocks/data-blocks.tsx';
 import {
   type DataBlock,
   definitionList,

@@ -5,7 +5,7 @@ import { openLessons } from '../../../lessons/open-lessons.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
-import { isWebAddress } from '../../../ui/web/link.ts';
+import { isWebAddress } from '../../../ui/web/site/link.ts';
 import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
 import { withGivenDemoFolder } from '../demo-folders.ts';

@@ -17,7 +17,7 @@ import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
 import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
 import type { SavedTalk } from '../../../ui/tutor/modes/talk/saved-talk.ts';
 import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
-import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/link.ts';
+import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/site/link.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
 import { withGivenDemoFolder } from '../demo-folders.ts';

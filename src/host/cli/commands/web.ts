@@ -6,7 +6,7 @@ import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { WrittenLesson } from '../../../lessons/lesson.ts';
 import { openLessons, runOnlyText } from '../../../lessons/open-lessons.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
-import { isWebAddress } from '../../../ui/web/link.ts';
+import { isWebAddress } from '../../../ui/web/site/link.ts';
 import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
 import { activeCache } from '../../nodejs/snapshots/snapshot-places.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { brotliCompressSync } from 'node:zlib';
 import { WebSocket } from 'ws';
-import { addressOf } from '../../../ui/web/link.ts';
+import { addressOf } from '../../../ui/web/site/link.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
 import { type PageServer, servePage } from '../../serve/page/page-server.ts';
 import { openRoom, roomLimits } from '../../serve/page/room.ts';

@@ -3,7 +3,7 @@
  * @source https://www.w3.org/TR/appmanifest/
  */
 
-import { logo } from '../../../ui/web/logo.ts';
+import { logo } from '../../../ui/web/site/logo.ts';
 import { pageText } from '../../../ui/web/words/page-words.ts';
 import { pngOf } from './png.ts';
 

@@ -5,7 +5,7 @@ import { LANGUAGES } from '../../../sim/lib/language.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import type { Frame, RenderPage } from '../../../ui/web/frame/frame.ts';
 import { lessonTitle } from '../../../ui/web/frame/title.ts';
-import { addressOf } from '../../../ui/web/link.ts';
+import { addressOf } from '../../../ui/web/site/link.ts';
 import { pageText } from '../../../ui/web/words/page-words.ts';
 
 export interface Page {

@@ -2,7 +2,7 @@
  * The script that runs before the page is first painted. It marks the root element with what the style sheet cannot read from the address:
  * the link's theme, and whether the page is embedded. It is ES5, like `browser-check.ts`.
  */
-import { themes } from '../../../ui/web/link.ts';
+import { themes } from '../../../ui/web/site/link.ts';
 
 /** Up to this height in CSS pixels, an embedded lesson shows only its picture. */
 const lowPixels = 480;

@@ -3,7 +3,7 @@
 import type { Panorama } from '../../../ui/pictures/panorama/panorama.ts';
 import type { CloseUpScene } from '../../../ui/pictures/scene/scene.ts';
 import { drawPanorama } from '../../../ui/web/drawing/draw-panorama.ts';
-import { logo } from '../../../ui/web/logo.ts';
+import { logo } from '../../../ui/web/site/logo.ts';
 import { wrap } from '../../../ui/words/line.ts';
 import { type Polygon, placed, pngOf } from './png.ts';
 import { closeUpPolygons } from './preview-close-up.ts';

@@ -1,5 +1,5 @@
 /** Turns a drawing of the scene into filled polygons, for the image of a link preview. */
-import { type Drawing, hexagon, type Label, type Point, type Shape } from '../../../ui/web/drawing/drawing.ts';
+import { type Drawing, hexagon, type Label, type Point, type Shape } from '../../../ui/web/frame/drawing.ts';
 import type { Polygon } from './png.ts';
 
 export interface ScenePolygons {

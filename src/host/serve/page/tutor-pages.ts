@@ -11,13 +11,13 @@ import type { DemoView, DemoViews } from '../../../ui/tutor/modes/home/website/w
 import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
 import { soloVersionOf } from '../../../ui/tutor/modes/lesson/own-demo.ts';
 import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
-import { closeUpFigure } from '../../../ui/web/frame/figure.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
-import { homeOf } from '../../../ui/web/frame/home.ts';
-import { listOf } from '../../../ui/web/frame/pages/list.ts';
-import { previewFrame } from '../../../ui/web/frame/preview.ts';
 import { inlineOf, richOf, textOf } from '../../../ui/web/frame/rich.ts';
-import { addressOf, type Link } from '../../../ui/web/link.ts';
+import { closeUpFigure } from '../../../ui/web/screens/figure.ts';
+import { homeOf } from '../../../ui/web/screens/home.ts';
+import { listOf } from '../../../ui/web/screens/pages/list.ts';
+import { previewFrame } from '../../../ui/web/screens/preview.ts';
+import { addressOf, type Link } from '../../../ui/web/site/link.ts';
 import { pageText } from '../../../ui/web/words/page-words.ts';
 import type { DocumentOptions, Page } from './document.ts';
 import type { FirstPicture, FirstPictures } from './first-pictures.ts';

@@ -18,7 +18,7 @@ import {
   tokenGap,
   tokenHeight,
   tokenWidth,
-} from './shapes.ts';
+} from '../frame/chart.ts';
 
 const laneWidth = 14;
 /** From the left edge of the states to the line below them, and from there to the labels. */

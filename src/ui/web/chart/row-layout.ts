@@ -16,7 +16,7 @@ import {
   tokenGap,
   tokenHeight,
   tokenWidth,
-} from './shapes.ts';
+} from '../frame/chart.ts';
 
 const gaps = { least: 30, labelled: 96, most: 150 };
 const laneHeight = 34;

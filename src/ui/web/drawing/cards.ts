@@ -17,7 +17,7 @@ import {
   targetSize,
   topOf,
   widthOf,
-} from './drawing.ts';
+} from '../frame/drawing.ts';
 import { plainShape, type Sketch, shapeOf, switchRoom, toggleOf } from './sketch.ts';
 
 export interface Card extends Thing {

@@ -2,7 +2,16 @@
 import type { TrafficView } from '../../cluster/traffic-view.ts';
 import { recentHops } from '../../pictures/panorama/messages.ts';
 import type { Panorama, Service, Trip } from '../../pictures/panorama/panorama.ts';
-import { bottomOf, curveTo, type Flight, middleOf, type Point, pathOf, type Rectangle, topOf } from './drawing.ts';
+import {
+  bottomOf,
+  curveTo,
+  type Flight,
+  middleOf,
+  type Point,
+  pathOf,
+  type Rectangle,
+  topOf,
+} from '../frame/drawing.ts';
 import type { Sketch } from './sketch.ts';
 
 type Hop = TrafficView['flying'][number];

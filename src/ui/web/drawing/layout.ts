@@ -3,7 +3,6 @@
 import { isTrouble, type Panorama, type Thing } from '../../pictures/panorama/panorama.ts';
 import { stationsOf } from '../../pictures/panorama/places.ts';
 import type { Health } from '../../words/health.ts';
-import { type Card, drawCards, drawRequests } from './cards.ts';
 import {
   arrowhead,
   bottomOf,
@@ -17,7 +16,8 @@ import {
   rightOf,
   stateWords,
   topOf,
-} from './drawing.ts';
+} from '../frame/drawing.ts';
+import { type Card, drawCards, drawRequests } from './cards.ts';
 import { drawLinks } from './links.ts';
 import { drawNode, nodeHeightOf } from './nodes.ts';
 import { centred, drawBlock, fontsOf, looksOf } from './shapes.ts';

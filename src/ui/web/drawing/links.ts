@@ -3,7 +3,7 @@
 import type { Link, Panorama } from '../../pictures/panorama/panorama.ts';
 import { captionsOfLinks } from '../../pictures/panorama/places.ts';
 import { glyphs } from '../../words/health.ts';
-import { bottomOf, leftOf, lineHeight, middleOf, type Point, pathOf, stateWords } from './drawing.ts';
+import { bottomOf, leftOf, lineHeight, middleOf, type Point, pathOf, stateWords } from '../frame/drawing.ts';
 import { centred, fontsOf } from './shapes.ts';
 import { plainShape, type Sketch } from './sketch.ts';
 

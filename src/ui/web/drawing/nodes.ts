@@ -1,7 +1,7 @@
 /** A node of the panorama: its name, its pods, and its kubelet and kube-proxy. */
 import { isTrouble, type NodeBox, type PodTile } from '../../pictures/panorama/panorama.ts';
 import { captionsOfPods, worstCaptionOf } from '../../pictures/panorama/places.ts';
-import { column, fitted, type Label, lineHeight, type Rectangle, stateWords, widthOf } from './drawing.ts';
+import { column, fitted, type Label, lineHeight, type Rectangle, stateWords, widthOf } from '../frame/drawing.ts';
 import { centred, drawBlock, drawPod, fontsOf, looksOf, tilesIn } from './shapes.ts';
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';
 

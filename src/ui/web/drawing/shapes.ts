@@ -2,7 +2,7 @@
 
 import { isTrouble, type PodLifecycle, type PodTile, type Thing } from '../../pictures/panorama/panorama.ts';
 import { glyphs } from '../../words/health.ts';
-import { type Font, fitted, type Label, type Rectangle, type ShapeKind } from './drawing.ts';
+import { type Font, fitted, type Label, type Rectangle, type ShapeKind } from '../frame/drawing.ts';
 import { type Sketch, shapeOf, switchRoom, toggleOf } from './sketch.ts';
 
 /** A pod fills as it starts. */

@@ -3,8 +3,8 @@ import type { Language } from '../../../sim/lib/language.ts';
 import type { Switch } from '../../pictures/controls/control.ts';
 import { isTrouble, type Thing } from '../../pictures/panorama/panorama.ts';
 import { type Words, wordsIn } from '../../pictures/panorama/words.ts';
-import { xrayOf } from '../frame/parts.ts';
-import type { Label, Point, Rectangle, Shape, ShapeKind, Wire } from './drawing.ts';
+import { xrayOf } from '../frame/controls.ts';
+import type { Label, Point, Rectangle, Shape, ShapeKind, Wire } from '../frame/drawing.ts';
 
 export interface Sketch {
   readonly width: number;

@@ -3,7 +3,7 @@
 import { type Component, type Copy, isTrouble, type Link } from '../../pictures/panorama/panorama.ts';
 import type { Station } from '../../pictures/panorama/places.ts';
 import { glyphs } from '../../words/health.ts';
-import { fitted, type Label, type Point, pathOf, type Rectangle, stateWords } from './drawing.ts';
+import { fitted, type Label, type Point, pathOf, type Rectangle, stateWords } from '../frame/drawing.ts';
 import { centred, drawPod, fontsOf, looksOf, tilesIn } from './shapes.ts';
 import { plainShape, type Sketch, shapeOf } from './sketch.ts';
 

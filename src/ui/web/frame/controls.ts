@@ -1,6 +1,6 @@
 /** What a learner can do in the page, and the controls that do it. */
 import type { Action } from '../../tutor/app/input/action.ts';
-import type { Link } from '../link.ts';
+import type { Link } from '../site/link.ts';
 
 /** The tutor's actions, and those of the site around it: its links, the first page and the room of a talk. */
 export type PageAction =
@@ -32,4 +32,17 @@ export interface Field {
   readonly label: string;
   readonly value: string;
   readonly wantsFocus: boolean;
+}
+
+/** `task` is the lesson, the talk or the exam. `more` is folded: it has what is rare, or throws work away. */
+export type MenuGroup = 'task' | 'cluster' | 'site' | 'more';
+
+export interface Tool extends Button {
+  readonly group: MenuGroup;
+  /** Chooses its icon. */
+  readonly name: string;
+}
+
+export function xrayOf(id: string): PageAction {
+  return { kind: 'command', command: 'xray', argument: id };
 }

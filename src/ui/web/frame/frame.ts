@@ -10,14 +10,12 @@ import type { StageBody } from '../../tutor/modes/talk/stage-view.ts';
 import type { PagerView } from '../../tutor/prompt/pager/pager-view.ts';
 import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
 import type { DataBlock } from '../../words/data-blocks.ts';
-import type { ChartBlock } from '../chart/shapes.ts';
-import type { CloseUpBlock } from '../close-ups/blocks.ts';
-import type { Drawing } from '../drawing/drawing.ts';
-import type { Link } from '../link.ts';
-import type { CaptionBlock, SceneBlock } from '../scene/block.ts';
-import type { Button, Field, PageAction } from './controls.ts';
-import type { Tool } from './menu.ts';
+import type { Link } from '../site/link.ts';
+import type { ChartBlock } from './chart.ts';
+import type { Button, Field, PageAction, Tool } from './controls.ts';
+import type { Drawing } from './drawing.ts';
 import type { LinkRow, PageBlock } from './page-blocks.ts';
+import type { CaptionBlock, CloseUpBlock, SceneBlock } from './picture-blocks.ts';
 import type { Rich } from './rich.ts';
 
 /** The worker sends a part only when it has changed, and the page then redraws only that part. */

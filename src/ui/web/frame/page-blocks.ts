@@ -12,7 +12,7 @@ import type {
 } from '../../tutor/modes/exam/page-blocks.ts';
 import type { ListRow } from '../../tutor/modes/home/lists/row.ts';
 import type { SkillsView } from '../../tutor/modes/practice/skills/view.ts';
-import type { ChartBlock } from '../chart/shapes.ts';
+import type { ChartBlock } from './chart.ts';
 import type { Button, Card, PageAction } from './controls.ts';
 import type { Rich } from './rich.ts';
 

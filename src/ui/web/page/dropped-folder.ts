@@ -1,5 +1,5 @@
 /** Reads the files and folders that are dropped on the page. */
-import type { Dropped } from '../messages.ts';
+import type { Dropped } from '../frame/messages.ts';
 
 /** `pageText.folder.refused` names these limits. */
 const mostDropped = { files: 500, bytes: 2_000_000 };

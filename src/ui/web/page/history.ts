@@ -1,5 +1,5 @@
 /** Keeps the address at the learner's place, so that links, Back and reload work as on any site. */
-import { addressOf, isFirstPage, type Link, parseLink } from '../link.ts';
+import { addressOf, isFirstPage, type Link, parseLink } from '../site/link.ts';
 import { addLayers, dropLayers, isSettled, layersLeft, pushScreen, whenSettled } from './layers.ts';
 
 /** This script is one folder below the site's root. */

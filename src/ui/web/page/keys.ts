@@ -1,6 +1,6 @@
 /** The tutor's short cuts. A key that means something to the focused element stays with the browser. */
-import type { Host, PageState } from '../view/host.ts';
-import { keyName } from '../view/key-name.ts';
+import type { Host, PageState } from '../view/parts/host.ts';
+import { keyName } from '../view/parts/key-name.ts';
 import { moveInRows } from './row-keys.ts';
 
 const scrolling = /^(up|down|pageup|pagedown|home|end)$/;

@@ -3,7 +3,7 @@ import { startTransition, useEffect, useState } from 'react';
 import { hydrateRoot } from 'react-dom/client';
 import type { StaticPage } from '../frame/frame.ts';
 import { App } from '../view/app.tsx';
-import { type Host, HostContext, type PageState, ShellContext } from '../view/host.ts';
+import { type Host, HostContext, type PageState, ShellContext } from '../view/parts/host.ts';
 
 /** @returns a function that draws a state */
 export function mount({ frame, root }: StaticPage, host: Host): Promise<(state: PageState) => void> {

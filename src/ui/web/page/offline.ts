@@ -1,6 +1,6 @@
 /** The service worker: keeps all files of the page, so that it works without a connection after the first visit. */
 import { LANGUAGES } from '../../../sim/lib/language.ts';
-import { formatLink, parseLink } from '../link.ts';
+import { formatLink, parseLink } from '../site/link.ts';
 
 /** `src/host/serve/page/site.ts` defines it: the folder of this version, and the paths of its files. */
 declare const site: { readonly folder: string; readonly paths: readonly string[] };

@@ -1,9 +1,9 @@
 /** Entry point of the page. The tutor runs in a Web Worker; this thread only draws its frames and sends it the learner's actions. */
 
 import type { Frame } from '../frame/frame.ts';
-import { formatLink, type Link, parseLink } from '../link.ts';
-import type { ToPage } from '../messages.ts';
-import type { Host, PageState } from '../view/host.ts';
+import type { ToPage } from '../frame/messages.ts';
+import { formatLink, type Link, parseLink } from '../site/link.ts';
+import type { Host, PageState } from '../view/parts/host.ts';
 import { pageText } from '../words/page-words.ts';
 import { copyText } from './clipboard.ts';
 import { listenForDrops } from './dropped-folder.ts';

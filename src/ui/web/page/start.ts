@@ -1,8 +1,8 @@
 /** What the page begins with: its address, the browser's preferences, and the frame from which its HTML was made. */
 
 import type { Frame, StaticPage } from '../frame/frame.ts';
-import { addressOf, type Link } from '../link.ts';
-import type { Start, WindowSize } from '../messages.ts';
+import type { Start, WindowSize } from '../frame/messages.ts';
+import { addressOf, type Link } from '../site/link.ts';
 import { pageText } from '../words/page-words.ts';
 import { currentLink, root } from './history.ts';
 import { preference, setPreference } from './preferences.ts';

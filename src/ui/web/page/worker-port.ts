@@ -1,5 +1,5 @@
 /** The page's end of its Web Worker. An embed loads the worker only when it comes into sight, so a post costs its reader nothing before that. */
-import type { Start, ToPage, ToWorker } from '../messages.ts';
+import type { Start, ToPage, ToWorker } from '../frame/messages.ts';
 import { windowSize } from './start.ts';
 
 export interface WorkerPort {

@@ -3,16 +3,16 @@ import { useEffect } from 'react';
 import type { Frame } from '../frame/frame.ts';
 import { titleOf } from '../frame/title.ts';
 import { pageText } from '../words/page-words.ts';
-import { Control } from './controls.tsx';
 import { PageDialogView } from './dialogs.tsx';
 import { EditorSlot } from './editor-slot.tsx';
 import { Footer, Header } from './header.tsx';
 import { HomeView } from './home.tsx';
-import { type PageState, useWords, WordsContext } from './host.ts';
 import { PagerDialog } from './pager/pager.tsx';
+import { Control } from './parts/controls.tsx';
+import { type PageState, useWords, WordsContext } from './parts/host.ts';
 import { PlainView } from './plain.tsx';
 import { ClusterDialog, PageView, SheetDialog } from './sheet.tsx';
-import { TalkView } from './talk/talk.tsx';
+import { TalkView } from './talk.tsx';
 import { WorkView } from './work.tsx';
 
 export function App(state: PageState) {

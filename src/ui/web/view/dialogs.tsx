@@ -1,9 +1,9 @@
 /** The page's own dialogs, for what a terminal does with flags, files and its window. */
 import { type ReactNode, useRef } from 'react';
 import { decodeText } from '../../../platform/decode-text.ts';
-import { addressOf } from '../link.ts';
-import { type PageDialog, useHost, useWords } from './host.ts';
-import { Menu, type MenuProps } from './pages/menu.tsx';
+import { addressOf } from '../site/link.ts';
+import { Menu, type MenuProps } from './menu.tsx';
+import { type PageDialog, useHost, useWords } from './parts/host.ts';
 import { Dialog } from './sheet.tsx';
 
 export function PageDialogView({ dialog, ...menu }: MenuProps & { readonly dialog: PageDialog }) {

@@ -1,6 +1,6 @@
 /** The editor's place. It stays mounted while it is hidden, so that no text is lost. */
 import { useEffect } from 'react';
-import type { Editing } from '../messages.ts';
+import type { Editing } from '../frame/messages.ts';
 import { EditorView } from './editor/editor.tsx';
 
 export function EditorSlot({ editing, isHidden = false }: { readonly editing: Editing; readonly isHidden?: boolean }) {

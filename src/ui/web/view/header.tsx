@@ -3,12 +3,12 @@ import type { Language } from '../../../sim/lib/language.ts';
 import { PACKAGE_ADDRESS, PROJECT } from '../../../sim/lib/project-address.ts';
 import type { Countdown, HeaderItem } from '../../tutor/app/views/header.ts';
 import type { RoomBanner } from '../frame/frame.ts';
-import { addressOf, docsAddress } from '../link.ts';
-import { logo } from '../logo.ts';
-import { Control, isPlainClick } from './controls.tsx';
-import { type PageState, useHost, useWords } from './host.ts';
+import { addressOf, docsAddress } from '../site/link.ts';
+import { logo } from '../site/logo.ts';
 import { Chips } from './pages/exam.tsx';
-import { VerdictView } from './text.tsx';
+import { Control, isPlainClick } from './parts/controls.tsx';
+import { type PageState, useHost, useWords } from './parts/host.ts';
+import { VerdictView } from './parts/text.tsx';
 
 export function Header({ ended, frame, isEmbedded, plain }: PageState) {
   const { act, ask, root, switchScreen } = useHost();

@@ -1,11 +1,12 @@
 /** The first page: one sentence, six entries, and a cluster to switch off. */
-import type { Drawing, Shape } from '../drawing/drawing.ts';
+
 import type { PageAction } from '../frame/controls.ts';
+import type { Drawing, Shape } from '../frame/drawing.ts';
 import type { Home } from '../frame/frame.ts';
-import { Buttons, Control } from './controls.tsx';
-import { DrawingView } from './drawing.tsx';
-import { useWords } from './host.ts';
 import { Rows } from './pages/list.tsx';
+import { Buttons, Control } from './parts/controls.tsx';
+import { useWords } from './parts/host.ts';
+import { DrawingView } from './pictures/drawing.tsx';
 
 interface HomeProps {
   readonly home: Home;

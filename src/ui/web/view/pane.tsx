@@ -1,13 +1,13 @@
 /** The pane beside the shell: the scene, the views of the cluster and the editor, as tabs. */
 import { type KeyboardEvent, useState } from 'react';
 import type { Frame } from '../frame/frame.ts';
-import type { Editing } from '../messages.ts';
-import { Blocks } from './blocks.tsx';
-import { ClockView } from './clock.tsx';
-import { keepFocus } from './controls.tsx';
+import type { Editing } from '../frame/messages.ts';
+import { Blocks } from './blocks/blocks.tsx';
 import { EditorSlot } from './editor-slot.tsx';
-import { useHost, useWords } from './host.ts';
-import { Icon, type IconName } from './icons.tsx';
+import { ClockView } from './parts/clock.tsx';
+import { keepFocus } from './parts/controls.tsx';
+import { useHost, useWords } from './parts/host.ts';
+import { Icon, type IconName } from './parts/icons.tsx';
 import { ClusterSheet } from './sheet.tsx';
 
 interface PaneProps {

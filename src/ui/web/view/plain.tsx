@@ -1,7 +1,7 @@
 /** The screen of `?screen-reader`: the sentences of `--screen-reader` in a live region, and a field for the next line. */
 import { useEffect, useRef } from 'react';
-import { type PageState, useHost, useWords } from './host.ts';
-import { coloured } from './text.tsx';
+import { type PageState, useHost, useWords } from './parts/host.ts';
+import { coloured } from './parts/text.tsx';
 
 export function PlainView({
   log,

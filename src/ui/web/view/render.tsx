@@ -3,7 +3,7 @@
 import { renderToString } from 'react-dom/server.edge';
 import type { RenderPage } from '../frame/frame.ts';
 import { App } from './app.tsx';
-import { HostContext, staticHost } from './host.ts';
+import { HostContext, staticHost } from './parts/host.ts';
 
 export const render: RenderPage = ({ frame, root }) =>
   renderToString(

@@ -1,10 +1,10 @@
 /** A sheet as a page of its own, as a dialog, and as a view of the cluster. */
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { Clock, Sheet } from '../frame/frame.ts';
-import { Blocks } from './blocks.tsx';
-import { ClockView } from './clock.tsx';
-import { Buttons, Control, FieldView } from './controls.tsx';
-import { useHost, useWords } from './host.ts';
+import { Blocks } from './blocks/blocks.tsx';
+import { ClockView } from './parts/clock.tsx';
+import { Buttons, Control, FieldView } from './parts/controls.tsx';
+import { useHost, useWords } from './parts/host.ts';
 
 export const PageView = memo(function PageView({ sheet }: { readonly sheet: Sheet }) {
   const title = useRef<HTMLHeadingElement>(null);

@@ -1,14 +1,14 @@
 /** The screen of a lesson, the sandbox and an exam's task. */
 import { memo, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Frame, Glance, Goal, Question, Work } from '../frame/frame.ts';
-import type { Editing } from '../messages.ts';
-import { Buttons, Control, keepFocus } from './controls.tsx';
-import { useHost, useWords } from './host.ts';
-import { Icon } from './icons.tsx';
-import { Output } from './output.tsx';
+import type { Editing } from '../frame/messages.ts';
 import { PaneView } from './pane.tsx';
-import { closeTouchKeyboard, PromptButton, PromptView } from './prompt.tsx';
-import { rich, VerdictView } from './text.tsx';
+import { Buttons, Control, keepFocus } from './parts/controls.tsx';
+import { useHost, useWords } from './parts/host.ts';
+import { Icon } from './parts/icons.tsx';
+import { Output } from './parts/output.tsx';
+import { closeTouchKeyboard, PromptButton, PromptView } from './parts/prompt.tsx';
+import { rich, VerdictView } from './parts/text.tsx';
 
 export function WorkView({
   editing,

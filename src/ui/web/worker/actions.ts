@@ -4,9 +4,9 @@ import type { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
 import type { Demo } from '../../tutor/modes/home/website/website.ts';
 import type { Follower } from '../../tutor/modes/talk/follow.ts';
-import { commandToConfirm } from '../frame/confirmation.ts';
 import type { PageAction } from '../frame/controls.ts';
-import type { Link } from '../link.ts';
+import { commandToConfirm } from '../screens/confirmation.ts';
+import type { Link } from '../site/link.ts';
 import { send } from './scope.ts';
 
 export interface Site {

@@ -1,6 +1,6 @@
 /** The tutor's files in a browser. They are in memory, because the tutor reads them synchronously; each change is stored afterwards. */
 import type { Files } from '../../../platform/files.ts';
-import { speakerFilesPath } from '../speaker-files.ts';
+import { speakerFilesPath } from '../site/speaker-files.ts';
 import { createBrowserSnapshots } from './snapshots.ts';
 import type { StoredFile } from './storage.ts';
 

@@ -7,7 +7,7 @@ import { readJson } from '../../tutor/modes/talk/board.ts';
 import { createEditor } from '../../tutor/prompt/shell/line-editor.ts';
 import { insertLines } from '../../tutor/prompt/shell/scrollback.ts';
 import { isLastMoment } from '../../tutor/saving/sandbox-files.ts';
-import type { Link } from '../link.ts';
+import type { Link } from '../site/link.ts';
 
 interface KeptOutput {
   /** Empty for the sandbox. */

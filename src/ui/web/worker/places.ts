@@ -9,7 +9,7 @@ import { listNamed } from '../../tutor/modes/course/arrangements.ts';
 import { chapterOfEnd } from '../../tutor/modes/course/chapter-end.ts';
 import { showList, showRow } from '../../tutor/modes/home/lists/show-list.ts';
 import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/modes/practice/ids.ts';
-import { isMinutes, type Link, linkToList, websiteLink } from '../link.ts';
+import { isMinutes, type Link, linkToList, websiteLink } from '../site/link.ts';
 import { pageText } from '../words/page-words.ts';
 import { send } from './scope.ts';
 

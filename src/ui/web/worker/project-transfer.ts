@@ -10,7 +10,7 @@ import type { Language } from '../../../sim/lib/language.ts';
 import { importWork } from '../../tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotice } from '../../tutor/saving/projects/project-notices.ts';
 import { RecordFile } from '../../tutor/saving/projects/record-file.ts';
-import type { Dropped, ToPage } from '../messages.ts';
+import type { Dropped, ToPage } from '../frame/messages.ts';
 import { pageText } from '../words/page-words.ts';
 
 export interface OpenProject {

@@ -1,6 +1,6 @@
 import type { Remote } from '../../tutor/app/medium/remote.ts';
 import { isLastMoment } from '../../tutor/saving/sandbox-files.ts';
-import { type Link, websiteLink } from '../link.ts';
+import { type Link, websiteLink } from '../site/link.ts';
 
 const keepEveryMs = 1_000;
 

@@ -1,6 +1,6 @@
 /** The worker's end of the messages to and from the page. */
 import type { Frame } from '../frame/frame.ts';
-import type { ToPage, ToWorker } from '../messages.ts';
+import type { ToPage, ToWorker } from '../frame/messages.ts';
 
 type Message<Type> = Extract<ToWorker, { type: Type }> | (ToWorker & { type: Type });
 

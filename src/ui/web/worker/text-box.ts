@@ -10,7 +10,7 @@ import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
 import { openDocument, textToSave } from '../../tutor/prompt/text-editor/document.ts';
 import { isManifest, objectIn } from '../../tutor/prompt/text-editor/manifest-files.ts';
 import { aboutSaving, isAppliedOnClosing } from '../../tutor/prompt/text-editor/words.ts';
-import type { AfterSaving, Editing, Offer } from '../messages.ts';
+import type { AfterSaving, Editing, Offer } from '../frame/messages.ts';
 import { pageEditorWords } from '../words/editor-words.ts';
 import type { Drafts } from './drafts.ts';
 import { onMessage, send } from './scope.ts';

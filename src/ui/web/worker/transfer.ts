@@ -20,7 +20,7 @@ import { ProgressStore, readProgress } from '../../tutor/saving/progress-store.t
 import { exportProjects, importProjects } from '../../tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotices } from '../../tutor/saving/projects/project-notices.ts';
 import { momentName, sandboxDirectory, saveMoment } from '../../tutor/saving/sandbox-files.ts';
-import type { ToPage } from '../messages.ts';
+import type { ToPage } from '../frame/messages.ts';
 import { pageText } from '../words/page-words.ts';
 import { downloadOf, type OpenProject, takeDropped } from './project-transfer.ts';
 import { onMessage, send } from './scope.ts';
@@ -103,6 +103,6 @@ async function importText(
 /** Texts from the terminal need a Brotli decoder, which is loaded only for them. */
 export async function readMoment(text: string): Promise<ReadSession> {
   if (!needsBrotli(text)) return sessionFromText(text, undefined);
-  const { unpackBrotli } = await import('../unpack-brotli.ts');
+  const { unpackBrotli } = await import('../site/unpack-brotli.ts');
   return sessionFromText(text, { unpack: unpackBrotli });
 }

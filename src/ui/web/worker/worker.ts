@@ -10,8 +10,8 @@ import { describeWith } from '../../../sim/k8s/api/encoding/description-source.t
 import { bugReporter } from '../../tutor/app/medium/bug-report.ts';
 import { demoLesson } from '../../tutor/modes/home/website/website-world.ts';
 import { readProgress } from '../../tutor/saving/progress-store.ts';
-import { isFirstPage } from '../link.ts';
-import type { Start } from '../messages.ts';
+import type { Start } from '../frame/messages.ts';
+import { isFirstPage } from '../site/link.ts';
 import { speakerFilesOf } from './files.ts';
 import { openWorkerPlatform } from './platform.ts';
 import { onMessage } from './scope.ts';

@@ -5,7 +5,7 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import type { DocsLink, PageBlock } from '../../../../ui/web/frame/page-blocks.ts';
 import { inlineOf, textOf } from '../../../../ui/web/frame/rich.ts';
-import { docsAddress } from '../../../../ui/web/link.ts';
+import { docsAddress } from '../../../../ui/web/site/link.ts';
 import { docsWords } from './words.ts';
 
 export interface Chapter {

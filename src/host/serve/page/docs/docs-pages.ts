@@ -7,7 +7,7 @@ import { addressInSource } from '../../../../sim/lib/project-address.ts';
 import type { DocsSection } from '../../../../ui/web/frame/docs-search.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import { type DocsOptions, richOf, textOf } from '../../../../ui/web/frame/rich.ts';
-import { docsAddress } from '../../../../ui/web/link.ts';
+import { docsAddress } from '../../../../ui/web/site/link.ts';
 import { pageText } from '../../../../ui/web/words/page-words.ts';
 import { programFolder } from '../../../nodejs/program-folder.ts';
 import type { Page } from '../document.ts';

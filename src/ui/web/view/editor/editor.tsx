@@ -1,9 +1,9 @@
 /** The editor that `nano`, `vi` and `kubectl edit` open. The worker closes it, because the machine may refuse the file. */
 import { type KeyboardEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { AfterSaving, Editing, Offer } from '../../messages.ts';
-import { keepFocus } from '../controls.tsx';
-import { useEditorWords, useHost } from '../host.ts';
-import { keyName } from '../key-name.ts';
+import type { AfterSaving, Editing, Offer } from '../../frame/messages.ts';
+import { keepFocus } from '../parts/controls.tsx';
+import { useEditorWords, useHost } from '../parts/host.ts';
+import { keyName } from '../parts/key-name.ts';
 import { type Answer, type Confirmation, ConfirmationView } from './confirmation.tsx';
 import { KeysView } from './keys.tsx';
 import { findLines, isWhole } from './pattern.ts';

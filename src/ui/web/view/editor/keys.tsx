@@ -1,6 +1,6 @@
 /** The bottom of the editor: its keys, as nano shows them, and on a touch screen buttons for what its keyboard lacks. */
-import { keepFocus } from '../controls.tsx';
-import { useEditorWords } from '../host.ts';
+import { keepFocus } from '../parts/controls.tsx';
+import { useEditorWords } from '../parts/host.ts';
 import type { TextField } from './text-field.ts';
 
 interface KeysProps {

@@ -1,6 +1,6 @@
 /** Puts a text field into an element: a plain one at once, so that no key is lost, and CodeMirror as soon as it has loaded. */
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react';
-import type { Editing } from '../../messages.ts';
+import type { Editing } from '../../frame/messages.ts';
 import { type FieldOptions, plainField, type TextField } from './text-field.ts';
 
 let codeField: typeof plainField | undefined;

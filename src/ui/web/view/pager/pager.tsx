@@ -3,10 +3,10 @@ import { type KeyboardEvent, useRef } from 'react';
 import type { PagerRow, PagerView } from '../../../tutor/prompt/pager/pager-view.ts';
 import { pagerWords } from '../../../tutor/prompt/pager/words.ts';
 import { capitalized } from '../../../words/capitalized.ts';
-import { useHost, useLanguage } from '../host.ts';
-import { keyName } from '../key-name.ts';
+import { useHost, useLanguage } from '../parts/host.ts';
+import { keyName } from '../parts/key-name.ts';
+import { coloured } from '../parts/text.tsx';
 import { Dialog } from '../sheet.tsx';
-import { coloured } from '../text.tsx';
 import { useGrid } from './use-grid.ts';
 
 /** The browser keeps Tab, Esc and its short cuts. */

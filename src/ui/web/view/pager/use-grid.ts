@@ -1,6 +1,6 @@
 /** Treats the pager's box as a grid of letters: tells the worker its size, and turns the wheel and a finger into whole rows and columns. */
 import { type TouchEvent, useEffect, useRef, type WheelEvent } from 'react';
-import { useHost } from '../host.ts';
+import { useHost } from '../parts/host.ts';
 
 /** The style sheet makes the probe this many letters wide, and one row high. */
 const probeLetters = 10;

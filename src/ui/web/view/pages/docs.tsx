@@ -1,6 +1,7 @@
 /** The blocks of the docs and of the page for a wrong address. They are static HTML; `page/docs-search.ts` answers the search field. */
-import { ChartView } from '../../chart/view.tsx';
+
 import type { BlockOf, DocsLink } from '../../frame/page-blocks.ts';
+import { ChartView } from '../pictures/chart.tsx';
 
 export function DocsSearch({ failed, index, label, none }: BlockOf<'docsSearch'>) {
   return (

@@ -3,9 +3,9 @@ import { useEffect, useRef } from 'react';
 import type { Bars, TaskChip } from '../../../tutor/modes/exam/page-blocks.ts';
 import type { Offer } from '../../../words/offer.ts';
 import type { BlockOf } from '../../frame/page-blocks.ts';
-import { Control, keepFocus, LessonLink } from '../controls.tsx';
-import { useHost } from '../host.ts';
-import { rich } from '../text.tsx';
+import { Control, keepFocus, LessonLink } from '../parts/controls.tsx';
+import { useHost } from '../parts/host.ts';
+import { rich } from '../parts/text.tsx';
 import { Icon } from './icon.tsx';
 
 export function ExamPlan({ begin, certificates, summary, tasks, time, warning, weights }: BlockOf<'examPlan'>) {

@@ -3,8 +3,8 @@ import { useEffect, useRef } from 'react';
 import type { Standing } from '../../../tutor/modes/course/lesson-summary.ts';
 import { standingSigns } from '../../../tutor/modes/practice/skills/lesson-card.ts';
 import type { GroupRow, LinkRow, PageRow } from '../../frame/page-blocks.ts';
-import { Control } from '../controls.tsx';
-import { rich } from '../text.tsx';
+import { Control } from '../parts/controls.tsx';
+import { rich } from '../parts/text.tsx';
 
 /** A list as a page of its own, with a panel for each section. */
 export function ListPanels({ rows }: { readonly rows: readonly PageRow[] }) {

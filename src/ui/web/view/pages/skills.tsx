@@ -3,9 +3,9 @@
 import type { AreaView, SkillsView, SkillView } from '../../../tutor/modes/practice/skills/view.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import type { BlockOf, LinkRow } from '../../frame/page-blocks.ts';
-import { linkToLesson } from '../../link.ts';
-import { LessonLink } from '../controls.tsx';
-import { useLanguage } from '../host.ts';
+import { linkToLesson } from '../../site/link.ts';
+import { LessonLink } from '../parts/controls.tsx';
+import { useLanguage } from '../parts/host.ts';
 import { Rows } from './list.tsx';
 
 export function Skills({ areAreasOpen, view }: BlockOf<'skills'>) {

@@ -5,7 +5,7 @@ import { workHeader } from '../../../../../src/ui/ink/work/header.ts';
 import { statementsOn } from '../../../../../src/ui/plain/plain-screen.ts';
 import { headerOf } from '../../../../../src/ui/tutor/app/views/header.ts';
 import type { RenderPage } from '../../../../../src/ui/web/frame/frame.ts';
-import { frameOf } from '../../../../../src/ui/web/frame/screen.ts';
+import { frameOf } from '../../../../../src/ui/web/screens/screen.ts';
 import { withoutColours } from '../../../../../src/ui/words/line.ts';
 import { fakeLesson, fakeModel } from '../../../ink/fake-cluster.ts';
 import { openFake } from '../../../ink/open-fake.ts';

@@ -14,7 +14,7 @@ import {
   withShortCommands,
 } from '../../../../../src/ui/tutor/prompt/shell/long-commands.ts';
 import { richOf } from '../../../../../src/ui/web/frame/rich.ts';
-import { blocksOf } from '../../../../../src/ui/web/frame/shell.ts';
+import { blocksOf } from '../../../../../src/ui/web/screens/shell.ts';
 import { composeMarkdown } from '../../../../../src/ui/words/markdown-lines.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });

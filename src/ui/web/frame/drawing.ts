@@ -1,0 +1,166 @@
+/** A drawing as plain data, which one component turns into SVG. Text is fitted by the usual width of its letters, so that no browser is needed. */
+
+import type { State } from '../../pictures/panorama/panorama.ts';
+import type { Health } from '../../words/health.ts';
+import { glyphs } from '../../words/health.ts';
+import { clip, neutraliseLine } from '../../words/line.ts';
+import type { PageAction } from './controls.ts';
+
+export interface Drawing {
+  readonly width: number;
+  readonly height: number;
+  /** For screen readers. */
+  readonly description: string;
+  /** Stands below it while a change is played slowly. */
+  readonly caption?: string | undefined;
+  /** These lie behind the wires. */
+  readonly frames: readonly Shape[];
+  readonly wires: readonly Wire[];
+  readonly shapes: readonly Shape[];
+  readonly flights: readonly Flight[];
+}
+
+export interface Rectangle {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export type ShapeKind = 'component' | 'copy' | 'mark' | 'node' | 'part' | 'pill' | 'pod' | 'row' | 'tag' | 'visitor';
+
+export interface Shape extends Rectangle {
+  /** A shape with the same key in the next drawing glides to its new place. */
+  readonly key: string;
+  readonly kind: ShapeKind;
+  readonly health: Health;
+  /** Classes for the style sheet, such as `dimmed` or `dashed`. */
+  readonly looks: string;
+  /** Their positions are relative to the shape. */
+  readonly labels: readonly Label[];
+  /** How much of a pod is filled, 0…1. */
+  readonly fill?: number | undefined;
+  /** Where a new pod comes from. */
+  readonly from?: Point | undefined;
+  /** All that it says, uncut. */
+  readonly name?: string | undefined;
+  readonly action?: PageAction | undefined;
+  /** A switch in the shape's upper right corner. */
+  readonly toggle?: { readonly id: string; readonly name: string; readonly isOn: boolean } | undefined;
+}
+
+export interface Label {
+  readonly x: number;
+  readonly y: number;
+  readonly text: string;
+  readonly font: Font;
+  /** Without it, the font's own colour. */
+  readonly tone?: Health | undefined;
+  readonly anchor?: 'end' | 'middle' | undefined;
+}
+
+export interface Wire {
+  readonly path: string;
+  /** `plane` carries the messages of the components; `head` is an arrowhead. */
+  readonly kind: 'head' | 'plane' | 'request';
+  readonly health: Health;
+}
+
+/** A message or a request. It travels along its path once, when its key first appears. */
+export interface Flight {
+  readonly key: string;
+  readonly path: string;
+  readonly health: Health;
+  /** The position in a series of messages. Each message starts after the earlier messages. */
+  readonly turn: number;
+  readonly isSlow?: boolean;
+  /** Where a request was lost. */
+  readonly lostAt?: Point | undefined;
+}
+
+export type Point = readonly [x: number, y: number];
+
+/** The least size of what a finger taps. */
+export const targetSize = 44;
+export const lineHeight = 16;
+
+/** `drawing.css` has the sizes of these fonts. */
+const letterWidths = { large: 10.6, medium: 8.4, title: 8.2, text: 6.7, mono: 7.3 };
+export type Font = keyof typeof letterWidths;
+
+export function widthOf(text: string, font: Font): number {
+  return Math.ceil(text.length * letterWidths[font]);
+}
+
+/** @returns the first of the texts that fits, or else the last one cut */
+export function fitted(width: number, font: Font, ...texts: readonly string[]): string {
+  const letters = Math.max(1, Math.floor(width / letterWidths[font]));
+  const text = texts.find(({ length }) => length <= letters) ?? texts.at(-1) ?? '';
+  return clip(neutraliseLine(text), letters);
+}
+
+/** A state always has a sign, so that colour is not needed to read it. */
+export function stateWords({ health, word }: State): string {
+  return word === '' ? '' : `${glyphs[health]} ${word}`;
+}
+
+/** @returns the left edge and the width of one of `count` equal columns */
+export function column(index: number, count: number, { x, width }: Pick<Rectangle, 'x' | 'width'>, gap: number) {
+  const own = (width - (count - 1) * gap) / count;
+  return { x: Math.round(x + index * (own + gap)), width: Math.floor(own) };
+}
+
+export const topOf = ({ x, y, width }: Rectangle): Point => [x + width / 2, y];
+export const bottomOf = ({ x, y, width, height }: Rectangle): Point => [x + width / 2, y + height];
+export const leftOf = ({ x, y, height }: Rectangle): Point => [x, y + height / 2];
+export const rightOf = ({ x, y, width, height }: Rectangle): Point => [x + width, y + height / 2];
+export const middleOf = ({ x, y, width, height }: Rectangle): Point => [x + width / 2, y + height / 2];
+
+/** From one point to another: vertically to `y`, across, and vertically again. */
+export function elbow(from: Point, to: Point, y = (from[1] + to[1]) / 2): Point[] {
+  return [from, [from[0], y], [to[0], y], to];
+}
+
+/** @returns an SVG path through the points, with round corners */
+export function pathOf(points: readonly Point[], radius = 9): string {
+  const near = ([x, y]: Point, [toX, toY]: Point) => {
+    const share = Math.min(0.5, radius / (Math.hypot(toX - x, toY - y) || 1));
+    return rounded([x + (toX - x) * share, y + (toY - y) * share]);
+  };
+  const parts = points.map((point, index) => {
+    const [before, after] = [points[index - 1], points[index + 1]];
+    if (before && after) return `L${near(point, before)}Q${rounded(point)} ${near(point, after)}`;
+    return `${before ? 'L' : 'M'}${rounded(point)}`;
+  });
+  return parts.join('');
+}
+
+/** Continues a path with a curve that leaves and arrives vertically. @param bendY  where it has done most of its way across */
+export function curveTo(from: Point, to: Point, bendY = (from[1] + to[1]) / 2): string {
+  return `L${rounded(from)}C${rounded([from[0], bendY + (bendY - from[1]) / 3])} ${rounded([to[0], bendY - (bendY - from[1]) / 3])} ${rounded(to)}`;
+}
+
+/** @returns the path of an arrowhead at the last point */
+export function arrowhead(points: readonly Point[]): string {
+  const [[fromX, fromY] = [0, 0], [x, y] = [0, 0]] = points.slice(-2);
+  const angle = Math.atan2(y - fromY, x - fromX);
+  const barb = (turn: number) => rounded([x - 7 * Math.cos(angle + turn), y - 7 * Math.sin(angle + turn)]);
+  return `M${barb(0.55)}L${rounded([x, y])}L${barb(-0.55)}`;
+}
+
+/** The corners of a pod's tile, which stands on a point, from the top clockwise. */
+export function hexagon({ width, height }: Pick<Rectangle, 'width' | 'height'>): Point[] {
+  const [middle, quarter] = [width / 2, height / 4];
+  return [
+    [middle, 0],
+    [width, quarter],
+    [width, 3 * quarter],
+    [middle, height],
+    [0, 3 * quarter],
+    [0, quarter],
+  ];
+}
+
+function rounded(point: Point): string {
+  return point.map((value) => Math.round(10 * value) / 10).join(' ');
+}

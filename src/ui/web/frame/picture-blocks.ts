@@ -1,0 +1,33 @@
+/** The blocks that show a scene or a close-up. */
+import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
+import type { PictureControl } from '../../pictures/controls/control.ts';
+import type { Caption, EmptyScene, MachinesScene, PathScene } from '../../pictures/scene/scene.ts';
+import type { Button } from './controls.ts';
+import type { Drawing } from './drawing.ts';
+
+export interface SceneBlock {
+  readonly kind: 'scene';
+  readonly scene: EmptyScene | MachinesScene | PathScene;
+  /** Says that the scene is a trial's. */
+  readonly heading?: { readonly state: 'failed' | 'passed' | 'running'; readonly text: string } | undefined;
+  /** For screen readers. */
+  readonly description: string;
+  /** The panorama, which stands for the machines where it fits without being scaled down. */
+  readonly drawing?: Drawing | undefined;
+  /** Shows the other scene. */
+  readonly link?: Button | undefined;
+}
+
+/** Stands below a close-up or a statechart. */
+export interface CaptionBlock extends Caption {
+  readonly kind: 'caption';
+}
+
+export interface CloseUpBlock {
+  readonly kind: 'closeUp';
+  readonly closeUp: CloseUp;
+  /** The close-up is shown with the scene, and has only its headline and the main part of its drawing. */
+  readonly isCompact?: boolean;
+  readonly heading?: SceneBlock['heading'];
+  readonly controls?: readonly PictureControl[];
+}

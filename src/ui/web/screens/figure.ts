@@ -1,0 +1,141 @@
+/** The scene as blocks of the page. */
+
+import type { PictureControl } from '../../pictures/controls/control.ts';
+import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import { describeScene } from '../../pictures/scene/describe-scene.ts';
+import type { Caption, CloseUpScene, MachinesScene, Note, Scene } from '../../pictures/scene/scene.ts';
+import { paneText } from '../../pictures/xray/pane-words.ts';
+import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
+import type { Drawings, TrialView } from '../../tutor/modes/project/project-view.ts';
+import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/scenery.ts';
+import { chartBlock } from '../chart/blocks.ts';
+import { drawPanorama } from '../drawing/draw-panorama.ts';
+import type { Button } from '../frame/controls.ts';
+import type { Drawing } from '../frame/drawing.ts';
+import type { Block } from '../frame/frame.ts';
+import type { CloseUpBlock } from '../frame/picture-blocks.ts';
+import { element } from '../frame/rich.ts';
+import { commandButton, type PageModel, widePixels } from './parts.ts';
+
+/** Below this width the machines are cards. */
+const narrowestPanorama = 600;
+const widestPanorama = 900;
+
+const markedMoments: Readonly<Partial<Record<Note['moment'], string>>> = {
+  cause: 'marked cause',
+  mended: 'marked mended',
+  beat: 'marked lit-by-beat',
+};
+
+/** The scene of the pane. A follower sees the speaker's until they run a command. */
+export function figureOf(model: PageModel): Block[] {
+  const { cluster, follower, lesson, policy, state } = model;
+  const isSwitched = state.overlays.includes('map');
+  if (!policy.hasScene && !isSwitched && !state.isSlowly) return [];
+  const speakers = isSwitched ? undefined : follower?.scenery();
+  if (speakers?.panorama) return stageBlocks(model, speakers.panorama, widthOf(model));
+  if (speakers?.scene) return sceneBlocks(model, speakers.scene, { hasPanorama: false });
+  const trial = drawnTrialOf(model);
+  const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
+  if (scene.kind === 'empty' && policy.withholdsScene && lesson && !lesson.isSolved && !lesson.isFinished)
+    return [{ kind: 'text', text: [element('small', paneText[state.language].withheld)] }];
+  return sceneBlocks(model, scene, { controls: offeredControls(model), link: switchButton(scene, model), trial });
+}
+
+function switchButton({ kind }: Scene, { state }: PageModel): Button {
+  const { showMachines, showPath } = paneText[state.language];
+  return commandButton('map', kind === 'machines' ? showPath : showMachines);
+}
+
+/** @returns the width inside the pane, in CSS pixels. `work.css` gives the pane its share of the window */
+function widthOf({ pixels, screen }: PageModel): number {
+  const pane = pixels < widePixels || screen === 'sandbox' ? pixels : 0.63 * pixels;
+  return Math.min(widestPanorama, Math.floor(pane - (pixels < widePixels ? 30 : 60)));
+}
+
+interface SceneOptions {
+  readonly controls?: readonly PictureControl[];
+  readonly link?: Button;
+  /** Set if the scene is a trial's. */
+  readonly trial?: TrialView | undefined;
+  /** False if the machines must be cards, such as those of the speaker's cluster. */
+  readonly hasPanorama?: boolean;
+}
+
+export function sceneBlocks(
+  model: PageModel,
+  scene: Scene,
+  { controls = [], hasPanorama = true, link, trial }: SceneOptions = {},
+): Block[] {
+  const { language, notes } = scene;
+  const description = describeScene(scene).join(' ');
+  const width = widthOf(model);
+  const bar: Block[] = controls.length === 0 ? [] : [{ kind: 'controls', controls }];
+  const heading = trial && { state: trial.state, text: model.text.project.drawnTrial[trial.state](trial.stage) };
+  const onlyNotes: Block[] =
+    notes.length === 0 ? [] : [{ kind: 'scene', scene: { kind: 'empty', language, notes }, description }];
+  switch (scene.kind) {
+    case 'path':
+      return scene.paths.length === 0 && !link
+        ? onlyNotes
+        : [{ kind: 'scene', scene, description, link, heading }, ...bar];
+    case 'machines': {
+      const panorama = panoramaOfProject(model);
+      if (panorama) return stageBlocks(model, panorama, width);
+      const drawing =
+        hasPanorama && width >= narrowestPanorama ? machinesDrawing(model, scene, width, trial?.drawings) : undefined;
+      return [{ kind: 'scene', scene, description, drawing, link, heading }, ...bar];
+    }
+    case 'closeUp':
+      return closeUpFigure(scene, controls, heading);
+    case 'chart':
+      return [chartBlock(scene.chart, width), ...bar, captionOf(scene)];
+    case 'empty':
+      return onlyNotes;
+  }
+}
+
+export function closeUpFigure(
+  scene: CloseUpScene,
+  controls: readonly PictureControl[],
+  heading?: CloseUpBlock['heading'],
+): Block[] {
+  return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true, controls, heading }, captionOf(scene)];
+}
+
+function captionOf({ language, notes, replayed, visits }: Caption): Block {
+  return { kind: 'caption', language, notes, replayed, visits };
+}
+
+function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: number, ofTrial?: Drawings): Drawing {
+  // Requests belong to the path.
+  const panorama = {
+    ...(ofTrial ?? cluster).panorama(scene.language, true),
+    visitor: undefined,
+    service: undefined,
+    requests: undefined,
+  };
+  const { nodes, plane } = panorama;
+  const keys = new Map([
+    ...(['you', 'apiServer', 'etcd', 'controllers', 'scheduler'] as const).map(
+      (name) => [scene[name].key, plane[name].key] as const,
+    ),
+    ...scene.nodes.map(({ key, name }) => [key, nodes.find((node) => node.name === name)?.key] as const),
+  ]);
+  const marks = new Map(
+    scene.notes.toReversed().flatMap(({ at = '', moment }) => {
+      const [key, looks] = [keys.get(at), markedMoments[moment]];
+      return key && looks ? [[key, looks] as const] : [];
+    }),
+  );
+  return drawPanorama(panorama, { width, marks, traffic: ofTrial ? undefined : cluster.traffic() });
+}
+
+/** The stage of a talk, with the close-up of its step. */
+export function stageBlocks(model: PageModel, panorama: Panorama, width = widthOf(model)): Block[] {
+  const { closeUp } = panorama;
+  return [
+    { kind: 'drawing', drawing: drawPanorama(panorama, { width, isStage: true, traffic: model.cluster.traffic() }) },
+    ...(closeUp ? [{ kind: 'closeUp', closeUp, isCompact: true } as const] : []),
+  ];
+}

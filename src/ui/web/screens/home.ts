@@ -1,0 +1,61 @@
+/** The first page. */
+
+import type { Language } from '../../../sim/lib/language.ts';
+import { textFor } from '../../tutor/app/text/text.ts';
+import type { ClusterProvider } from '../../tutor/live-cluster/cluster-provider.ts';
+import { entriesOf } from '../../tutor/modes/home/lists/entries.ts';
+import type { Learner } from '../../tutor/modes/home/lists/row.ts';
+import type { DemoView } from '../../tutor/modes/home/website/website.ts';
+import { clip, withoutColours } from '../../words/line.ts';
+import { drawPanorama } from '../drawing/draw-panorama.ts';
+import type { Home } from '../frame/frame.ts';
+import { pageText } from '../words/page-words.ts';
+import { openerButton } from './opener.ts';
+import { linkRowOf } from './pages/list.ts';
+import { commandButton } from './parts.ts';
+
+const longestOutput = 110;
+
+/**
+ * @param pixels   the width of the window; absent in a static page
+ * @param cluster  absent until the demo runs
+ */
+export function homeOf(
+  demo: DemoView,
+  learner: Learner,
+  language: Language,
+  pixels?: number,
+  cluster?: ClusterProvider,
+): Home {
+  const words = pageText[language];
+  const { picture, switches, touched } = demo;
+  const draw = (width: number) => drawPanorama(picture, { width, traffic: cluster?.traffic(), switches });
+  const off = switches.filter(({ isOn }) => !isOn);
+  const stopped = off.find(({ at }) => at === touched) ?? off.at(-1);
+  const [, program] = stopped?.at.split('/') ?? [];
+  const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
+  return {
+    entries: entriesOf(learner, textFor(language)).map((entry, index) => ({
+      ...linkRowOf(entry, language),
+      about: [],
+      isHighlighted: index === 0,
+    })),
+    isReturning: learner.allLessons.some(({ standing }) => standing !== 'new'),
+    narrow: pixels === undefined || !isWide(pixels) ? draw(352) : undefined,
+    wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
+    buttons: [
+      { label: words.demo.deletePod, action: { kind: 'deletePod' } },
+      commandButton('pause', cluster?.clock().isPaused ? words.resume : words.pause),
+    ],
+    advice: stopped === undefined ? words.demo.invitation : (words.demo.about[program ?? 'node'] ?? ''),
+    // The cluster knows of a machine only through its kubelet.
+    opener: stopped && openerButton(program ?? 'kubelet', learner, language)[0],
+    isRunning: cluster !== undefined,
+    command: demo.line === '' ? '' : `$ ${demo.line}\n${clip(lastLine, longestOutput)}`,
+  };
+}
+
+/** From 900 pixels on, the text stands beside the drawing and takes its room. `home.css` has the same numbers. */
+function isWide(pixels: number): boolean {
+  return (pixels >= 660 && pixels < 900) || pixels >= 1_200;
+}

@@ -1,0 +1,114 @@
+/** The shell's output and its prompt. */
+
+import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import { filterTarget } from '../../tutor/app/filtered-model.ts';
+import { canCompose } from '../../tutor/app/input/compose.ts';
+import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { stageLinesOf } from '../../tutor/modes/talk/stage-output.ts';
+import { withoutLastWord, withWord } from '../../tutor/prompt/shell/composing.ts';
+import { replaceWord, searchResult } from '../../tutor/prompt/shell/line-editor.ts';
+import { continuationAt } from '../../tutor/prompt/shell/long-commands.ts';
+import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
+import type { ShellPane, TerminalState } from '../../tutor/prompt/shell/shell-pane.ts';
+import { columnsOf, neutralise, withoutColours } from '../../words/line.ts';
+import { holds } from '../../words/matching.ts';
+import type { Button } from '../frame/controls.ts';
+import type { OutputBlock, Prompt } from '../frame/frame.ts';
+import { richOf } from '../frame/rich.ts';
+import { filterField } from './parts.ts';
+
+/** The browser lays out only the blocks in view, so a long output is split. */
+const maxLines = 150;
+const maxCompletions = 60;
+const typedLine = /^[\w.-]+@[\w.-]+:\S*[$#] /;
+
+const noteBlocks = new WeakMap<Note, OutputBlock>();
+const lastOutput = memoizeLast<OutputBlock[]>();
+
+/** @returns the same array until the output has changed */
+export function outputOf({ isImprovising, policy, state, terminal }: ViewModel, firstLine = 0): OutputBlock[] {
+  const { lines = [], revision } = terminal?.scrollback ?? {};
+  const query = state.find.filters.shell ?? '';
+  // A command may have cleared the screen.
+  const from = firstLine < lines.length ? firstLine : 0;
+  const isOnStage = policy.isScripted && !isImprovising;
+  return lastOutput([terminal, revision, lines.length, from, query, isOnStage], () =>
+    blocksOf(isOnStage ? stageLinesOf(lines.slice(from)) : lines.slice(from), query),
+  );
+}
+
+export function blocksOf(lines: readonly (Note | string)[], query: string): OutputBlock[] {
+  const groups: (Note | string[])[] = [];
+  for (const line of lines.at(-1) === '' ? lines.slice(0, -1) : lines) {
+    if (query !== '' && (typeof line !== 'string' || !holds(withoutColours(line), query))) continue;
+    const open = groups.at(-1);
+    if (typeof line !== 'string') groups.push(line);
+    else if (Array.isArray(open) && open.length < maxLines && !typedLine.test(line)) open.push(line);
+    else groups.push([line]);
+  }
+  return groups.map((group) => {
+    if (!Array.isArray(group)) return noteBlock(group);
+    const [first = '', ...rest] = group;
+    if (!typedLine.test(first)) return printed(group);
+    const further = continuationAt(group, 0);
+    const command = withoutColours([first, ...further].join('\n')).replace(laptopPrompt, '$ ');
+    return { command, ...printed(rest.slice(further.length)) };
+  });
+}
+
+function printed(lines: readonly string[]): OutputBlock {
+  return { text: lines.join('\n'), isTable: lines.some((line) => /^\s*\+-/.test(line) || columnsOf(line).length > 2) };
+}
+
+/** Lines that are all indented explain their note. They wrap, and the style sheet indents them, so that each keeps its margin. */
+function printedBelow(output: readonly string[]): OutputBlock {
+  const lines = output.map((line) => neutralise(line, true));
+  if (lines.length === 0 || !lines.every((line) => line.startsWith('  '))) return printed(lines);
+  return { text: lines.map((line) => line.slice(2)).join('\n'), isTable: false, isDetail: true };
+}
+
+function noteBlock(note: Note): OutputBlock {
+  const { markdown, output = [], tone } = note;
+  const block = noteBlocks.get(note) ?? { note: { tone, text: richOf(markdown) }, ...printedBelow(output) };
+  noteBlocks.set(note, block);
+  return block;
+}
+
+export function promptOf({ hasWaitingKeys, terminal }: ShellPane, model: ViewModel): Prompt {
+  const { editor, isBusy, menu, prompt } = terminal;
+  const { isImprovising, policy, state, text } = model;
+  const completions = menu?.candidates.slice(0, maxCompletions).map((label, index): Button => {
+    const { line, cursor } = replaceWord(editor, menu.from, label);
+    return { label, action: { kind: 'setLine', line, cursor }, isPrimary: index === menu.marked };
+  });
+  const found = searchResult(editor) ?? '';
+  const isFiltering =
+    filterTarget(model) === 'shell' && (state.find.asking?.kind === 'filter' || state.find.filters.shell);
+  return {
+    ...(editor.search
+      ? {
+          label: `(${text.shell.search}) '${editor.search.query}':`,
+          line: found,
+          cursor: found.length,
+          isSearching: true,
+        }
+      : { label: prompt === laptopPrompt ? '$' : neutralise(prompt).trim(), line: editor.line, cursor: editor.cursor }),
+    isBusy,
+    isCurrent: !hasWaitingKeys,
+    completions: completions ?? [],
+    canCompose: canCompose(model) && model.step === 'task' && editor.line === '' && !isBusy && !terminal.choices,
+    choices: choicesOf(terminal, model),
+    filter: isFiltering ? filterField(model) : undefined,
+    isScripted: policy.isScripted && !isImprovising,
+  };
+}
+
+/** The first word is offered only for a task, so that its choices do not stay beside the next question. */
+function choicesOf({ choices, editor: { line } }: TerminalState, { step }: ViewModel): Prompt['choices'] {
+  if (choices?.line !== line || (line === '' && step !== 'task')) return undefined;
+  return {
+    words: choices.words.map((label) => ({ label, action: { kind: 'compose', line: withWord(line, label) } })),
+    back: line === '' ? { kind: 'key', name: 'esc' } : { kind: 'compose', line: withoutLastWord(line) },
+  };
+}

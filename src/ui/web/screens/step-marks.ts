@@ -1,0 +1,37 @@
+/** The marks in a step's text: a tick at each command that has run, and a line under each new term. */
+import { findTerm } from '../../tutor/modes/lesson/step-markdown.ts';
+import type { Rich } from '../frame/rich.ts';
+
+/** @param ran  indexes into `commands` */
+export function withTicks(text: readonly Rich[], commands: readonly string[], ran: readonly number[]): Rich[] {
+  let next = 0;
+  return text.map((node) => {
+    if (typeof node === 'string' || !('command' in node)) return node;
+    const index = commands.indexOf(node.command, next);
+    next = Math.max(next, index + 1);
+    return ran.includes(index) ? { ...node, hasRun: true } : node;
+  });
+}
+
+/** Marks the first mention of each term outside code and links. @param open  the terms that are not marked yet; it loses those that are found */
+export function withTerms(text: readonly Rich[], open: Set<string>): Rich[] {
+  return text.flatMap((node) => {
+    if (typeof node === 'string') return markedWords(node, open);
+    if ('command' in node || ['a', 'code', 'pre'].includes(node.tag)) return node;
+    return { ...node, children: withTerms(node.children, open) };
+  });
+}
+
+function markedWords(text: string, open: Set<string>): Rich[] {
+  for (const term of open) {
+    const found = findTerm(text, term);
+    if (!found) continue;
+    open.delete(term);
+    return [
+      ...markedWords(text.slice(0, found.start), open),
+      { tag: 'span', children: [text.slice(found.start, found.end)], use: { kind: 'term', term } },
+      ...markedWords(text.slice(found.end), open),
+    ];
+  }
+  return [text];
+}

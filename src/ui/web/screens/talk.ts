@@ -1,0 +1,226 @@
+/** The stage of a talk: on the projector, on a follower's phone, and the speaker's notes. */
+
+import type { Language } from '../../../sim/lib/language.ts';
+import type { PictureControl } from '../../pictures/controls/control.ts';
+import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
+import { textFor } from '../../tutor/app/text/text.ts';
+import type { Presentation } from '../../tutor/modes/talk/board.ts';
+import { notesClock } from '../../tutor/modes/talk/notes-clock.ts';
+import { type Scenery, sceneryOf } from '../../tutor/modes/talk/scenery.ts';
+import { isLiveOutput } from '../../tutor/modes/talk/stage-output.ts';
+import { type StageBody, type StageOption, stageViewOf } from '../../tutor/modes/talk/stage-view.ts';
+import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
+import { drawStrip } from '../drawing/draw-panorama.ts';
+import type { Button, PageAction } from '../frame/controls.ts';
+import type { Block, Frame, Option, Sheet, Talk, Verdict } from '../frame/frame.ts';
+import { element, inlineOf, type Rich, richOf } from '../frame/rich.ts';
+import { pageText } from '../words/page-words.ts';
+import { sceneBlocks, stageBlocks } from './figure.ts';
+import { viewBesideShell } from './pane/pane.ts';
+import { commandButton, type PageModel, widePixels } from './parts.ts';
+import { blocksOf, outputOf, promptOf } from './shell.ts';
+
+/** The light border that scanners need to find a QR code, in modules. */
+const margin = 3;
+/** The widths for which the scene is laid out on a projector. It is then scaled to its place. */
+const widths = { alone: 800, beside: 600 };
+
+export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<Frame> {
+  const { state, text } = model;
+  const { body, headline, isPaused, isWaiting, part, progress, verdict } = stageViewOf(model);
+  const { layout } = body;
+  const hasShell = layout === 'command' || layout === 'improvise';
+  const view = viewBesideShell(model);
+  return {
+    talk: {
+      layout: view && !hasShell ? 'scene' : layout,
+      headline: inlineOf(headline),
+      ...contentOf(body, model),
+      ...(verdict && { outcome: { answer: inlineOf(verdict.answer), count: verdict.count } }),
+      remark: isPaused ? text.present.paused : undefined,
+      isLive: isLiveOutput(shell?.terminal),
+      speaker: { part: part?.title.replaceAll('`', '') ?? '', progress, isWaiting, buttons: buttonsOf(model) },
+    },
+    view,
+    figure: view ? undefined : figureFor(layout, sceneryOf(model), model, offeredControls(model)),
+    output: hasShell ? outputOf(model, layout === 'command' ? state.stage.firstLine : 0) : undefined,
+    prompt: hasShell && shell ? promptOf(shell, model) : undefined,
+  };
+}
+
+/** @returns undefined unless this is a follower who watches the speaker */
+export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
+  const beat = model.follower?.watched();
+  if (!beat) return undefined;
+  const { headline, layout, options, output, scenery, text, vote } = beat;
+  const words = pageText[model.state.language].vote;
+  const [right, all] = [countOf(options.filter(({ isRight }) => isRight)), countOf(options)];
+  const isRight = options.find(({ id }) => id === vote)?.isRight;
+  const own: Verdict = isRight
+    ? { tone: 'right', text: [`✓ ${words.right}`] }
+    : { tone: 'wrong', text: [`✗ ${words.wrong}`] };
+  const count = all > 0 ? model.text.present.howManyRight(right, all) : '';
+  const room: Verdict[] = layout === 'answer' && all > 0 ? [{ tone: 'hint', text: [count] }] : [];
+  const answer = layout === 'answer' ? undefined : options.find((option) => option.isRight);
+  return {
+    talk: {
+      layout,
+      headline: inlineOf(headline),
+      text: captionOf(text),
+      options: optionsOf(answer ? [] : options, vote, (option) => ({ kind: 'guess', option })),
+      verdicts: [...(isRight === undefined ? [] : [own]), ...room],
+      outcome: answer && { answer: inlineOf(answer.text), count },
+      remark: beat.isPaused ? model.text.present.paused : undefined,
+    },
+    figure: figureFor(layout, scenery, model),
+    output: output.length > 0 ? blocksOf(output, '') : undefined,
+  };
+}
+
+function figureFor(
+  layout: StageBody['layout'],
+  { panorama, scene }: Scenery,
+  model: PageModel,
+  controls: readonly PictureControl[] = [],
+): Block[] {
+  if (layout === 'black' || layout === 'link') return [];
+  const isProjected = model.pixels >= widePixels;
+  // The panorama is not scaled with the print of a talk, so the machines are cards there.
+  if (!panorama)
+    return scene && !(isProjected && layout === 'vote')
+      ? sceneBlocks(model, scene, { controls, hasPanorama: false })
+      : [];
+  const { language, requests } = panorama;
+  const hasCloseUp = panorama.closeUp !== undefined && (layout === 'scene' || layout === 'command');
+  const shown = hasCloseUp ? panorama : { ...panorama, closeUp: undefined };
+  if (!isProjected) return stageBlocks(model, shown);
+  if (layout === 'vote')
+    return requests ? [{ kind: 'drawing', drawing: drawStrip(requests, widths.alone, language) }] : [];
+  const isBeside = hasCloseUp || layout === 'answer' || layout === 'parts' || layout === 'table';
+  return stageBlocks(model, shown, isBeside ? widths.beside : widths.alone);
+}
+
+function contentOf(
+  body: StageBody,
+  { text: { present } }: PageModel,
+): Pick<Talk, 'code' | 'options' | 'text' | 'verdicts'> {
+  const signed = (speaker: string | undefined) => (speaker ? [element('address', speaker)] : []);
+  switch (body.layout) {
+    case 'title':
+      return { text: [...captionOf(body.text), ...signed(body.speaker)] };
+    case 'scene':
+    case 'table':
+    case 'command':
+      return { text: captionOf(body.text) };
+    case 'vote':
+      return {
+        text: captionOf(body.text),
+        options: optionsOf(body.options, undefined, (_, how) => ({ kind: 'command', command: 'vote', how })),
+      };
+    case 'answer':
+      return {
+        text: [],
+        options: optionsOf(body.options),
+        verdicts: body.verdict === '' ? [] : [{ tone: 'hint', text: inlineOf(body.verdict) }],
+      };
+    case 'parts':
+      return {
+        text: [],
+        options: body.parts.map((title, index) => ({
+          sign: index === body.current ? '●' : String(index + 1),
+          text: inlineOf(title),
+          state: index === body.marked ? 'chosen' : 'open',
+          action: { kind: 'command', command: 'goToPart', argument: String(index + 1) },
+        })),
+      };
+    case 'link': {
+      const { code, command = 'npx k8s-descompuesto', followers, link, otherLinks = [], title } = body.slide;
+      const modules = code.flatMap((row, y) =>
+        row.map((isDark, x) => (isDark ? `M${x + margin} ${y + margin}h1v1h-1z` : '')),
+      );
+      return {
+        text: [
+          ...captionOf(title ?? ''),
+          element('p', element('strong', link)),
+          ...(otherLinks.length > 0
+            ? [element('p', element('small', [present.otherAddresses, ...otherLinks].join(' ')))]
+            : []),
+          element('p', followers === undefined ? element('code', command) : present.followers(followers)),
+          ...captionOf(body.encore ?? ''),
+          ...signed(body.speaker),
+        ],
+        code: { size: code.length + 2 * margin, path: modules.join('') },
+      };
+    }
+    default:
+      return { text: [] };
+  }
+}
+
+/** Nobody in the room can follow a link or tap on code. */
+function captionOf(markdown: string): Rich[] {
+  const inert = (node: Rich): Rich => {
+    if (typeof node === 'string') return node;
+    if ('command' in node) return element('pre', node.command);
+    const { attributes, children, tag } = node;
+    return tag === 'a'
+      ? element('span', ...children)
+      : { tag, children: children.map(inert), ...(attributes && { attributes }) };
+  };
+  return richOf(markdown).map(inert);
+}
+
+function countOf(options: readonly StageOption[]): number {
+  return options.reduce((sum, { votes }) => sum + votes, 0);
+}
+
+/** @param chosen  a follower's own vote */
+function optionsOf(
+  options: readonly StageOption[],
+  chosen?: string,
+  voteFor?: (id: string, digit: string) => PageAction,
+): Option[] {
+  return options.map(({ id, isRight, text, votes }, index) => {
+    const digit = String(index + 1);
+    const isOpen = isRight === undefined;
+    const state = isRight ? 'right' : id !== chosen ? 'open' : isOpen ? 'chosen' : 'wrong';
+    return {
+      sign: isRight ? '✓' : isOpen ? digit : '✗',
+      text: inlineOf(text),
+      state,
+      votes: countOf(options) > 0 ? votes : undefined,
+      action: isOpen ? voteFor?.(id, digit) : undefined,
+    };
+  });
+}
+
+function buttonsOf({ isImprovising, state, text: { keys, present } }: PageModel): Button[] {
+  const forward = isImprovising ? pageText[state.language].toScript : keys.beatForward;
+  return [
+    ...(state.stage.parts ? [commandButton('parts', present.parts)] : []),
+    commandButton('beatBack', keys.beatBack),
+    { ...commandButton('beatForward', forward), isPrimary: true },
+  ];
+}
+
+/** The speaker's second window. */
+export function notesOf(board: Presentation | undefined, nowMs: number, language: Language): Sheet {
+  const text = textFor(language);
+  const { present } = text;
+  if (!board)
+    return { id: 'notes', title: present.notes, blocks: [{ kind: 'text', text: [pageText[language].noTalk] }] };
+  const clock = notesClock(board, nowMs, text).map((line) => line.map((piece) => piece.text).join(''));
+  const content = [
+    ...richOf(board.notes || present.noNotes),
+    element('h2', present.next),
+    element('p', board.next),
+    element('h2', present.clock),
+    element('ul', ...clock.map((line) => element('li', line))),
+  ];
+  return {
+    id: 'notes',
+    title: `${present.notes}: ${board.title}`,
+    remark: `${present.step(board.step + 1, board.stepCount)} · ${present.beat(board.beat + 1, board.beatCount)}`,
+    blocks: [{ kind: 'text', text: content }],
+  };
+}

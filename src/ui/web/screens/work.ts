@@ -1,0 +1,241 @@
+/** The screen of a lesson, the sandbox and an exam's task: the text, and what to do now. */
+
+import { plainText } from '../../../sim/lib/schema/plain-text.ts';
+import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
+import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
+import { goalSigns, markdownOf, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
+import type { LessonView } from '../../tutor/modes/lesson/step-view.ts';
+import type { QuestionView } from '../../tutor/modes/lesson/task-view.ts';
+import {
+  isCommandInPrompt,
+  nextActionOf,
+  obstaclesOf,
+  statusOf,
+  successOf,
+  usualQuestion,
+} from '../../tutor/modes/lesson/to-do.ts';
+import type { ProjectView } from '../../tutor/modes/project/project-view.ts';
+import { asArgument, decliningWordOf, projectAdviceOf } from '../../tutor/modes/project/to-do.ts';
+import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
+import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
+import { capitalized } from '../../words/capitalized.ts';
+import type { Button } from '../frame/controls.ts';
+import type { Goal, Option, Question, Verdict, Work } from '../frame/frame.ts';
+import { element, inlineOf, type Rich, richOf } from '../frame/rich.ts';
+import { pageText } from '../words/page-words.ts';
+import { confirmButton } from './confirmation.ts';
+import { examEndButton, flagButton } from './menu.ts';
+import { commandButton, type PageModel, widePixels, wordButton } from './parts.ts';
+import { withTerms, withTicks } from './step-marks.ts';
+
+export function workOf(model: PageModel, screen: Work['screen']): Work {
+  const { lesson, state, text } = model;
+  const terms = new Set(termsToExplain(model).map(text.glossary.nameOf));
+  const marked = withTicks(withTerms(richOf(markdownOf(model)), terms), lesson?.commands ?? [], state.reading.ran);
+  const task = lesson && taskOf(lesson, model);
+  return {
+    screen,
+    id: [lesson?.id ?? model.textPage?.series, lesson?.stepIndex, lesson?.showsMore, state.exam.page].join(),
+    text: marked,
+    ...task,
+    question: task?.question ? { ...task.question, text: withTerms(task.question.text, terms) } : choicesOf(model),
+    changes: changesOf(lesson, text.lesson.changeLog),
+    buttons: [...otherButtons(model), ...mainButton(model)],
+    isZoomed: state.isZoomed && !state.isSlowly,
+    isPictureFirst: lesson?.isOpener === true,
+    hasNewOutput: hasNewOutput(model),
+    isReplaying: state.isSlowly,
+    isDebrief: lesson?.kind === 'debrief',
+  };
+}
+
+/** A verdict that comes with the step is new too, but beside a question it would seem to be about that question. */
+function hasNewOutput(model: PageModel): boolean {
+  const { lesson, state, step, terminal } = model;
+  if (!terminal) return false;
+  const { isBusy, scrollback } = terminal;
+  if (isBusy || latestOutputOf(scrollback, state.textTurn).some((line) => line !== '')) return true;
+  const endsWithNote = typeof scrollback.lines.findLast((line) => line !== '') === 'object';
+  if (!lesson || !endsWithNote || step === 'question' || isBetPlaced(model)) return false;
+  // The debrief also lists the verdicts of earlier steps.
+  const { kind, stepIndex, verdicts } = lesson;
+  return verdicts.some(({ shownAt = stepIndex }) => kind !== 'debrief' || shownAt >= stepIndex);
+}
+
+/** The learner has chosen an option, and a later step shows whether it is right. */
+function isBetPlaced({ lesson, step }: PageModel): boolean {
+  return step === 'read' && lesson?.question?.chosen !== undefined && lesson.question.answer === undefined;
+}
+
+function changesOf(lesson: LessonView | undefined, title: string): Rich[] {
+  const items = (lesson?.changeLog ?? []).map((change, index) => {
+    const when = lesson?.changeTimes?.[index];
+    const time = when ? `${when} ` : '';
+    return element('li', element('time', plainText(time)), element('span', plainText(change.slice(time.length))));
+  });
+  return items.length === 0 ? [] : [element('strong', title), element('ul', ...items)];
+}
+
+function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'question' | 'verdicts'> {
+  const { difference, isFinished, keep, question, stepAfterRepair } = lesson;
+  const success = successOf(model);
+  return {
+    question: question && stepAfterRepair === undefined ? questionOf(lesson, question, model) : undefined,
+    goals: goalsOf(lesson, model),
+    verdicts: [
+      ...(difference ? [{ tone: 'remark', text: richOf(difference) } as const] : []),
+      ...obstaclesOf(lesson, model).map((reason): Verdict => ({ tone: 'wrong', text: richOf(`✗ ${reason}`) })),
+      ...(success ? [{ tone: 'right', text: richOf(`**${success}**\n\n${isFinished ? keep : ''}`) } as const] : []),
+    ],
+  };
+}
+
+/** A project has no goals, so what to do stands in their place. */
+function goalsOf({ goals, project }: LessonView, model: PageModel): Goal[] {
+  const advice = projectAdviceOf(model);
+  const state = project?.trying ? 'holding' : 'open';
+  if (advice !== undefined) return [{ state, sign: goalSigns[state], text: inlineOf(advice), status: '' }];
+  return goals
+    .filter(({ state }) => state !== 'kept')
+    .map((goal) => ({
+      state: goal.state,
+      sign: goalSigns[goal.state],
+      text: inlineOf(goal.text),
+      status: statusOf(goal, model),
+    }));
+}
+
+function questionOf(lesson: LessonView, question: QuestionView, model: PageModel): Question {
+  const { answer, chosen, isOpen } = question;
+  const options = question.options.map(({ id, text }, index): Option => {
+    const how = String(index + 1);
+    const state = id === answer ? 'right' : id !== chosen ? 'open' : answer === undefined ? 'chosen' : 'wrong';
+    return {
+      sign: { right: '✓', wrong: '✗', open: how, chosen: how }[state],
+      text: inlineOf(text),
+      state,
+      action: isOpen ? { kind: 'command', command: 'answer', how } : undefined,
+    };
+  });
+  return {
+    text: inlineOf(splitQuestion(lesson.text)[1] || usualQuestion(question, model)),
+    options,
+    isDue: model.step === 'question',
+    isBetPlaced: isBetPlaced(model),
+  };
+}
+
+function choicesOf({ textPage }: PageModel): Question | undefined {
+  if (!textPage?.choices) return undefined;
+  const options = textPage.choices.options.map(({ title }, index): Option => {
+    const how = String(index + 1);
+    return { sign: how, text: [title], state: 'open', action: { kind: 'command', command: 'answer', how } };
+  });
+  return { text: [textPage.choices.question], options, isDue: textPage.following === undefined };
+}
+
+/** Does what Enter does, but runs a command at once. If the tutor has asked to give a command again, it does that. */
+function mainButton(model: PageModel): Button[] {
+  const { state, step, text } = model;
+  const words = pageText[state.language];
+  const main = (label: string, action: Button['action']) => [{ label: capitalized(label), action, isPrimary: true }];
+  const confirm = confirmButton(state);
+  if (confirm) return [confirm];
+  const next = nextActionOf(model);
+  const { project } = model.lesson ?? {};
+  // The waiting command is mostly the editor, from which the learner wants to try. The prompt has a button that stops it.
+  const keepsTry = project !== undefined && model.terminal?.isBusy === true;
+  if (next?.kind === 'wayOut' && !keepsTry)
+    return main(`${next.label} (${shownAs(next.key)})`, { kind: 'key', name: next.key });
+  if (isCommandInPrompt(model) || isComposing(model) || (state.isSlowly && model.terminal?.editor.line))
+    return main(words.run, { kind: 'key', name: 'enter' });
+  if (state.isSlowly && next?.kind === 'enter') return main(next.label, { kind: 'enter' });
+  if (next?.kind === 'command')
+    return main(`${words.run}: ${firstLineOf(next.line)}`, { kind: 'line', line: next.line });
+  if (project?.isLooking) return main(text.project.endLook, { kind: 'command', command: 'endLook' });
+  if (project?.trying) return main(text.project.stopTry, { kind: 'command', command: 'stopTry' });
+  if (project && step === 'task') return [{ ...wordButton('try', model), isPrimary: true }];
+  // A follower who taps “Next step” after a vote would leave the speaker.
+  if ((step === 'read' || step === 'solved') && model.follower?.isFollowing()) return [];
+  if (next?.kind !== 'enter') return [];
+  // The terminal's label also names the other choice, which is to play on.
+  if (step === 'different') return main(words.expectedCluster, { kind: 'enter' });
+  // The terminal's label for an answered question names the keys that change the answer.
+  const isAnswered = step === 'read' && model.lesson?.question?.isOpen === true;
+  return main(isAnswered ? text.prompt.step.read : next.label, { kind: 'enter' });
+}
+
+function isComposing({ terminal }: PageModel): boolean {
+  return terminal?.choices !== undefined && terminal.editor.line !== '';
+}
+
+function otherButtons(model: PageModel): Button[] {
+  const { lesson, policy, state, step, text } = model;
+  const words = (...commands: readonly (WordCommand | false)[]) =>
+    commands.flatMap((command) => (command ? wordButton(command, model) : []));
+  // A phone has no Esc, and no room for its name.
+  const escapeKey = model.pixels < widePixels ? '' : ' (Esc)';
+  if (state.isSlowly) return [commandButton('endSlowly', text.prompt.skipReplay + escapeKey)];
+  if (policy.grading === 'atEnd') return [...words('back', 'next'), flagButton(model), examEndButton(model)];
+  if (model.textPage) return [];
+  if (!lesson) return words('faults', 'slowly', 'undo');
+  const { hasMore, isSolved, needsHelp = !isSolved } = lesson;
+  // A phone has room for one row of buttons.
+  if (isComposing(model)) return words(needsHelp && 'hint');
+  if (policy.isAfterExam) return reviewButtons(model);
+  if (policy.canSkip) return exerciseButtons(lesson, model);
+  const declining = decliningWordOf(model);
+  if (declining)
+    return [...words('back', hasMore && 'more'), commandButton(declining, text.project.instead[declining])];
+  if (lesson.project && lesson.kind === 'do') return projectButtons(lesson.project, model);
+  return words(
+    (lesson.stepIndex > 0 || lesson.showsMore === true) && 'back',
+    needsHelp && 'hint',
+    step === 'task' && state.asking !== 'solution' && 'solution',
+    step === 'different' && 'next',
+    hasMore && 'more',
+  );
+}
+
+function projectButtons(project: ProjectView, model: PageModel): Button[] {
+  const { canLook, file, isLooking, isSolutionShown, trying } = project;
+  const { lesson, step, text } = model;
+  const edit: Button[] =
+    file === undefined
+      ? []
+      : [{ label: text.project.edit, action: { kind: 'line', line: `nano ${asArgument(file)}` } }];
+  const output = project.hasPrograms ? [wordButton('output', model)] : [];
+  if (isLooking) return [...output, wordButton('slowly', model), ...edit];
+  const look = canLook ? [wordButton('look', model)] : [];
+  if (trying) return look;
+  const tryIt = step === 'task' ? [] : [wordButton('try', model)];
+  if (!lesson?.needsHelp) return [wordButton('back', model), ...look, ...output, ...tryIt];
+  // A phone has no room for this button. The menu has it.
+  const show = model.pixels < widePixels ? [] : [wordButton('solution', model)];
+  const solution = isSolutionShown ? [commandButton('useSolution', text.project.useSolution)] : show;
+  return [wordButton('hint', model), ...solution, ...look, ...output, ...edit, ...tryIt];
+}
+
+function reviewButtons(model: PageModel): Button[] {
+  const { lesson, step, text } = model;
+  const solution = wordButton('solution', model);
+  // At the end, the main button leads back.
+  if (step === 'finished') return [solution];
+  const isStuck = Boolean(lesson?.setback || lesson?.shortCut) && model.state.asking !== 'restart';
+  return [
+    commandButton('endReview', text.review.toResult),
+    ...(isStuck ? [wordButton('restart', model)] : []),
+    solution,
+  ];
+}
+
+function exerciseButtons({ explainedBy, kind, stepIndex }: LessonView, model: PageModel): Button[] {
+  const { policy, state, step, text } = model;
+  if (explainedBy) return [commandButton('study', text.practice.studyButton)];
+  if (step !== 'task' && step !== 'question')
+    return kind !== 'debrief' && stepIndex > 0 ? [wordButton('back', model)] : [];
+  if (!policy.offersHelp) return [commandButton('skip', text.practice.placement.dontKnow)];
+  // Beside a question, a phone has no room for this button. The menu has it.
+  const solution = step === 'task' && state.asking !== 'solution' ? [wordButton('solution', model)] : [];
+  return [wordButton('hint', model), ...solution, wordButton('skip', model)];
+}

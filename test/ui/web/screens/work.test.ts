@@ -1,0 +1,68 @@
+/** The working screen's texts and buttons, without a browser. */
+import { expect, test } from 'vitest';
+import { timeOfChange } from '../../../../src/lessons/texts/logged-change.ts';
+import { emptyScene } from '../../../../src/ui/pictures/scene/scene.ts';
+import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
+import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import { createScrollback } from '../../../../src/ui/tutor/prompt/shell/scrollback.ts';
+import { element } from '../../../../src/ui/web/frame/rich.ts';
+import { figureOf } from '../../../../src/ui/web/screens/figure.ts';
+import { glanceFrame } from '../../../../src/ui/web/screens/glance.ts';
+import type { PageModel } from '../../../../src/ui/web/screens/parts.ts';
+import { workOf } from '../../../../src/ui/web/screens/work.ts';
+import { fakeLesson, fakeModel } from '../../ink/fake-cluster.ts';
+
+function modelOf(lesson: Partial<LessonView>): PageModel {
+  return { ...fakeModel({}, { screen: 'lesson', lesson: { ...fakeLesson, ...lesson } }), pixels: 1_280 };
+}
+
+test.each([
+  ['09:00 ', 'web: version 2'],
+  ['Fri 09:00 ', 'web: version 2'],
+  ['Lun ', 'nodos: uno más'],
+  ['', 'Monitoring was moved'],
+])('a recent change has "%s" in the column of times, and then "%s"', (time, what) => {
+  const changeTimes = [timeOfChange({ en: time + what, es: '' }, 'en')];
+  const { changes } = workOf(modelOf({ changeLog: [time + what], changeTimes }), 'lesson');
+  expect(changes?.at(-1)).toEqual(element('ul', element('li', element('time', time), element('span', what))));
+});
+
+test('an exercise says why its scene is empty, until it is solved', () => {
+  const figure = (isSolved: boolean) => {
+    const model = modelOf({ isSolved, isFinished: false });
+    const cluster = { ...model.cluster, scene: () => emptyScene('en') };
+    return figureOf({ ...model, cluster, policy: POLICIES.exercise });
+  };
+  expect(JSON.stringify(figure(false))).toContain('The scene is hidden');
+  expect(figure(true)).toEqual([]);
+});
+
+test('where the cluster is not as a step expects, the main button names only what it does', () => {
+  const { buttons } = workOf({ ...modelOf({ difference: 'It differs.' }), step: 'different' }, 'lesson');
+  expect(buttons.at(-1)).toMatchObject({ label: 'Get the expected cluster', action: { kind: 'enter' } });
+});
+
+test('the debrief makes room for a verdict that comes with it, but not for those of earlier steps', () => {
+  const hasNewOutput = (shownAt: number) => {
+    const verdict = { shownAt, isPrediction: true, chosen: 'a', answer: 'a', isRight: true, seen: '' };
+    const model = modelOf({ kind: 'debrief', stepIndex: 3, verdicts: [verdict] });
+    const scrollback = createScrollback();
+    scrollback.lines.unshift({ tone: 'right', markdown: 'A note.' });
+    const terminal = model.terminal && { ...model.terminal, scrollback };
+    return workOf({ ...model, step: 'finished', terminal }, 'lesson').hasNewOutput;
+  };
+  expect([1, 3].map(hasNewOutput)).toEqual([false, true]);
+});
+
+test("a low embed shows the last command with the end of its output, without the tutor's notes and without a prompt", () => {
+  const output = [
+    { command: '$ ls', text: 'web.yaml', isTable: false },
+    { command: '$ kubectl get pods', text: 'NAME     READY\nweb-1    \x1b[32m1/1\x1b[0m\n', isTable: true },
+    { note: { tone: 'hint', text: ['A remark.'] }, text: 'Its detail.', isTable: false },
+  ] as const;
+  const prompt = { label: '$', line: '', cursor: 0, isCurrent: true };
+  expect(glanceFrame({ language: 'en', output, prompt }, modelOf({}))).toMatchObject({
+    glance: { command: '$ kubectl get pods', result: '… web-1  1/1' },
+    prompt: undefined,
+  });
+});
