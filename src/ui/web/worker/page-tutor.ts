@@ -2,12 +2,12 @@
 import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
 import type { Remote } from '../../tutor/app/medium/remote.ts';
-import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/app/set-up.ts';
+import { type TutorOpening, type TutorSettings, setUpTutor } from '../../tutor/app/set-up.ts';
 import { readBoard } from '../../tutor/modes/talk/notes/board.ts';
 import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
-import { widePixels } from '../frame/parts.ts';
-import { notesOf } from '../frame/talk.ts';
-import type { Start } from '../messages.ts';
+import type { Start } from '../frame/messages.ts';
+import { widePixels } from '../screens/parts.ts';
+import { notesOf } from '../screens/talk.ts';
 import { pageText } from '../words/page-words.ts';
 import { draftsIn } from './drafts.ts';
 import { startHtmlTutor } from './html-tutor.ts';
