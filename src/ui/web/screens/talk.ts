@@ -5,7 +5,11 @@ import type { PictureControl } from '../../pictures/controls/control.ts';
 import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
 import { isLiveOutput } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';
-import { type BigScreenBody, type VoteOption, bigScreenViewOf } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
+import {
+  type BigScreenBody,
+  bigScreenViewOf,
+  type VoteOption,
+} from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { type Scenery, sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
 import type { Presentation } from '../../tutor/modes/talk/notes/board.ts';
 import { notesClock } from '../../tutor/modes/talk/notes/notes-clock.ts';
@@ -13,11 +17,11 @@ import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
 import { drawStrip } from '../drawing/draw-panorama.ts';
 import type { Button, PageAction } from '../frame/controls.ts';
 import type { Block, Frame, Option, Sheet, Talk, Verdict } from '../frame/frame.ts';
-import { type Rich, element, inlineOf, richOf } from '../frame/rich.ts';
+import { element, inlineOf, type Rich, richOf } from '../frame/rich.ts';
 import { pageText } from '../words/page-words.ts';
 import { bigScreenBlocks, sceneBlocks } from './figure.ts';
 import { viewBesideShell } from './pane/pane.ts';
-import { type PageModel, commandButton, widePixels } from './parts.ts';
+import { commandButton, type PageModel, widePixels } from './parts.ts';
 import { blocksOf, outputOf, promptOf } from './shell.ts';
 
 /** The light border that scanners need to find a QR code, in modules. */

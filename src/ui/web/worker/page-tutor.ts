@@ -2,7 +2,7 @@
 import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
 import type { Remote } from '../../tutor/app/medium/remote.ts';
-import { type TutorOpening, type TutorSettings, setUpTutor } from '../../tutor/app/set-up.ts';
+import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/app/set-up.ts';
 import { readBoard } from '../../tutor/modes/talk/notes/board.ts';
 import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
 import type { Start } from '../frame/messages.ts';
