@@ -11,7 +11,7 @@ const WORKER = ['ui/web/worker/worker.ts'];
 const PAGE = [
   ...WORKER,
   'ui/web/worker/page-tutor.ts',
-  'lessons/run.ts',
+  'lessons/run/run.ts',
   'ui/plain/plain.ts',
   'ui/tutor/modes/incident/incidents.ts',
 ];
@@ -21,7 +21,7 @@ const SHELL = ['shell/laptop/shell.lazy.ts'];
 const TUTOR = [
   'ui/tutor/app/set-up.ts',
   'ui/ink/terminal-app.ts',
-  'lessons/run.ts',
+  'lessons/run/run.ts',
   'lessons/start/prepare.ts',
   ...LESSON,
 ];

@@ -34,7 +34,7 @@ export const ELSEWHERE = {
     'host/control-plane/projects',
     'host/cli/own-program',
   ],
-  'src/lessons/schema/': SAVED_FILES,
+  'src/lessons/format/schema/': SAVED_FILES,
   'src/ui/tutor/': ['ui/ink/'],
   'src/ui/tutor/modes/talk/': ['e2e/present', 'e2e/talk', 'ui/web/private-notes'],
   'src/ui/tutor/saving/': [...SAVED_FILES, 'e2e/progress'],

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { TRACKS } from '../../src/lessons/lesson.ts';
-import { lessonSchema } from '../../src/lessons/schema/lesson-schema.ts';
-import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
+import { TRACKS } from '../../src/lessons/format/lesson/lesson.ts';
+import { lessonSchema } from '../../src/lessons/format/schema/lesson-schema.ts';
+import { readLessonYaml } from '../../src/lessons/format/schema/lesson-yaml.ts';
 import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
 import { formatSchemaError, type SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';

@@ -1,8 +1,15 @@
 /** The built-in lessons as a course: each follows the rules of style, and each path teaches a command or a term before it needs it. */
 import { describe, expect, test } from 'vitest';
-import { byChapter, CHAPTERS, FIRST_STEPS, inCourse, isFirstStep, MECHANISMS } from '../../src/lessons/course.ts';
-import { headOf, type WrittenLesson } from '../../src/lessons/lesson.ts';
-import { tasksOf } from '../../src/lessons/tasks.ts';
+import {
+  byChapter,
+  CHAPTERS,
+  FIRST_STEPS,
+  inCourse,
+  isFirstStep,
+  MECHANISMS,
+} from '../../src/lessons/format/lesson/course.ts';
+import { headOf, type WrittenLesson } from '../../src/lessons/format/lesson/lesson.ts';
+import { tasksOf } from '../../src/lessons/format/lesson/tasks.ts';
 import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
 import { textFor } from '../../src/ui/tutor/app/text/text.ts';

@@ -1,8 +1,8 @@
 /** A lesson whose goals are ConfigMaps, and a run of it in a world of plain data. */
-import type { Question, WrittenLesson, WrittenText } from '../../src/lessons/lesson.ts';
-import { Run } from '../../src/lessons/run.ts';
-import type { SavedRun } from '../../src/lessons/run-state.ts';
-import { emptyWorld } from '../../src/lessons/task/task.ts';
+import type { Question, WrittenLesson, WrittenText } from '../../src/lessons/format/lesson/lesson.ts';
+import { emptyWorld } from '../../src/lessons/format/task/task.ts';
+import { Run } from '../../src/lessons/run/run.ts';
+import type { SavedRun } from '../../src/lessons/run/run-state.ts';
 import { SECOND } from '../../src/sim/lib/units.ts';
 import { plainWorld } from '../support/plain-world.ts';
 import { goalOf, question, type TinyStep, tinyLesson } from './tiny-lesson.ts';

@@ -1,7 +1,7 @@
 /** The right answer cannot be told by its length. */
 
 import { describe, expect, test } from 'vitest';
-import { isHypothesis } from '../../src/lessons/verdicts.ts';
+import { isHypothesis } from '../../src/lessons/run/verdicts.ts';
 import { LANGUAGES, type Language } from '../../src/sim/lib/language.ts';
 import { lessons } from './all-lessons.ts';
 

@@ -1,7 +1,7 @@
 /** AUTHORING.md ends with tables that are generated from the schema. `UPDATE_GOLDEN=1` rewrites them. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { forbidden, goal } from '../../src/lessons/schema/predicate-shapes.ts';
+import { forbidden, goal } from '../../src/lessons/format/schema/predicate-shapes.ts';
 import { FAULTS } from '../../src/sim/cluster/world.ts';
 
 interface Field {

@@ -1,12 +1,12 @@
 /** Part 2 of the course has one rhythm: bet, run, verdict, explanation, and only then the next bet. */
 
 import { expect, test } from 'vitest';
-import { inCourse, isFirstStep, OPENERS } from '../../src/lessons/course.ts';
-import type { WrittenLesson } from '../../src/lessons/lesson.ts';
-import { minutesOf } from '../../src/lessons/minutes.ts';
-import { hasGoals } from '../../src/lessons/tasks.ts';
+import { inCourse, isFirstStep, OPENERS } from '../../src/lessons/format/lesson/course.ts';
+import type { WrittenLesson } from '../../src/lessons/format/lesson/lesson.ts';
+import { minutesOf } from '../../src/lessons/format/lesson/minutes.ts';
+import { hasGoals } from '../../src/lessons/format/lesson/tasks.ts';
+import { isHypothesis, observedAt, showingCommand } from '../../src/lessons/run/verdicts.ts';
 import { withoutCommands } from '../../src/lessons/texts/commands-in.ts';
-import { isHypothesis, observedAt, showingCommand } from '../../src/lessons/verdicts.ts';
 import { LANGUAGES } from '../../src/sim/lib/language.ts';
 import { lessons } from './all-lessons.ts';
 

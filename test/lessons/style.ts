@@ -1,13 +1,13 @@
 /** The rules of style that a program can check. */
 
-import { sentenceToKeep } from '../../src/lessons/cure.ts';
-import type { WrittenLesson } from '../../src/lessons/lesson.ts';
-import { namesMechanism } from '../../src/lessons/pictures.ts';
-import { tasksOf } from '../../src/lessons/tasks.ts';
+import { debriefParts } from '../../src/lessons/format/lesson/debrief.ts';
+import type { WrittenLesson } from '../../src/lessons/format/lesson/lesson.ts';
+import { namesMechanism } from '../../src/lessons/format/lesson/pictures.ts';
+import { tasksOf } from '../../src/lessons/format/lesson/tasks.ts';
+import { sentenceToKeep } from '../../src/lessons/run/recheck.ts';
+import { isHypothesis } from '../../src/lessons/run/verdicts.ts';
 import { commandsIn, withoutCommands } from '../../src/lessons/texts/commands-in.ts';
-import { debriefParts } from '../../src/lessons/texts/debrief.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
-import { isHypothesis } from '../../src/lessons/verdicts.ts';
 import { LANGUAGES, type Language } from '../../src/sim/lib/language.ts';
 import type { TerminalModel } from '../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../src/ui/ink/theme.ts';

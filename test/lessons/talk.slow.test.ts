@@ -2,16 +2,16 @@
 
 import { describe, expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
-import { demonstrate, demonstrationOf } from '../../src/lessons/demonstration.ts';
+import { plainStep, type Step, type WrittenLesson } from '../../src/lessons/format/lesson/lesson.ts';
+import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/format/lesson/short-version.ts';
+import { loadLibrary } from '../../src/lessons/format/load/library.ts';
+import { withIncludedText } from '../../src/lessons/format/schema/included-text.ts';
+import { readLessonText } from '../../src/lessons/format/schema/lesson-text.ts';
+import type { Goal } from '../../src/lessons/format/task/goal.ts';
 import { checkGoal } from '../../src/lessons/goals/goal-check.ts';
 import { check } from '../../src/lessons/goals/goals.ts';
-import { plainStep, type Step, type WrittenLesson } from '../../src/lessons/lesson.ts';
-import { loadLibrary } from '../../src/lessons/library.ts';
-import { withIncludedText } from '../../src/lessons/schema/included-text.ts';
-import { readLessonText } from '../../src/lessons/schema/lesson-text.ts';
+import { demonstrate, demonstrationOf } from '../../src/lessons/run/script/demonstration.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
-import type { Goal } from '../../src/lessons/task/goal.ts';
-import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/texts/short-version.ts';
 import { accountsIn } from '../../src/shell/laptop/accounts/accounts.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
 import { LANGUAGES } from '../../src/sim/lib/language.ts';

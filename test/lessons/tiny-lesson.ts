@@ -1,13 +1,13 @@
 /** Small lessons whose goals are files on the laptop. Their machines have no Kubernetes, so copies and simulated time cost almost nothing. */
-import type { Question, Step, WrittenLesson } from '../../src/lessons/lesson.ts';
-import type { LessonPlay } from '../../src/lessons/lesson-play.ts';
-import { createRun } from '../../src/lessons/run.ts';
-import { AT_START, type RunState } from '../../src/lessons/run-state.ts';
+import type { Question, Step, WrittenLesson } from '../../src/lessons/format/lesson/lesson.ts';
+import type { Goal, Predicate } from '../../src/lessons/format/task/goal.ts';
+import { emptyWorld } from '../../src/lessons/format/task/task.ts';
+import type { LessonPlay } from '../../src/lessons/run/lesson-play.ts';
+import { createRun } from '../../src/lessons/run/run.ts';
+import { AT_START, type RunState } from '../../src/lessons/run/run-state.ts';
+import { typeLine } from '../../src/lessons/run/script/type-line.ts';
 import { boot, enter } from '../../src/lessons/start/prepare.ts';
-import type { Goal, Predicate } from '../../src/lessons/task/goal.ts';
-import { emptyWorld } from '../../src/lessons/task/task.ts';
 import { commandBlock } from '../../src/lessons/texts/commands-in.ts';
-import { typeLine } from '../../src/lessons/type-line.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
 
 export interface TinyStep extends Partial<Step> {

@@ -1,6 +1,6 @@
 /** Finds the commands and terms that a lesson uses, to compare them with what it declares. */
 
-import type { Vocabulary, WrittenLesson } from '../../src/lessons/lesson.ts';
+import type { Vocabulary, WrittenLesson } from '../../src/lessons/format/lesson/lesson.ts';
 import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
 import { termsIn } from '../../src/lessons/texts/terms.ts';
 

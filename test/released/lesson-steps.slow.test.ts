@@ -1,7 +1,7 @@
 /** The releases saved the number of a step. The lessons have other steps now. */
 import { expect, test } from 'vitest';
-import { releasedStepIds, savedStep } from '../../src/lessons/step-after-edit.ts';
-import { hasGoals } from '../../src/lessons/tasks.ts';
+import { releasedStepIds, savedStep } from '../../src/lessons/format/lesson/step-after-edit.ts';
+import { hasGoals } from '../../src/lessons/format/lesson/tasks.ts';
 import releasedSteps from '../../src/shell/released/lesson-steps.json' with { type: 'json' };
 import { lessons } from '../lessons/all-lessons.ts';
 

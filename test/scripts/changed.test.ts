@@ -61,7 +61,7 @@ test.each([
   [['systems/shop.yaml', 'exam/role.yaml'], [], ['exam-role', '--incidents 1..3']],
   [['etcd/04-deleted/en.md', 'exam/deleted.yaml', 'exam/README.md', 'skills.yaml'], [], []],
 ])('a change of %j plays %j and verifies %j', (paths, lessons, proofs) => {
-  const changed = ['src/lessons/run.ts', ...paths.map((path) => `lessons-content/${path}`)];
+  const changed = ['src/lessons/run/run.ts', ...paths.map((path) => `lessons-content/${path}`)];
   const found = changedContent(changed, (path) => CONTENT[path.replace('lessons-content/', '')]);
   expect(found).toEqual({ lessons, proofs: proofs.map((line) => line.split(' ')) });
 });

@@ -1,6 +1,6 @@
 /** Gives demos other files than those beside them. */
 
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/format/lesson/lesson.ts';
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { type CommandContext, exitStatus } from './command.ts';

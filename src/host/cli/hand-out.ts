@@ -1,9 +1,9 @@
 /** Packs the demos of a handout, an export, a room or a site, and tells their author what other people get. */
 
-import { folderInMemory } from '../../lessons/demo/demo-folder.ts';
 import { packDemo } from '../../lessons/demo/pack-demo.ts';
-import type { WrittenLesson } from '../../lessons/lesson.ts';
-import { hasOwnNotes } from '../../lessons/texts/speaker-notes.ts';
+import { folderInMemory } from '../../lessons/format/demo/demo-folder.ts';
+import type { WrittenLesson } from '../../lessons/format/lesson/lesson.ts';
+import { hasOwnNotes } from '../../lessons/format/lesson/speaker-notes.ts';
 import { fileNameOf } from '../../platform/path.ts';
 import { fileList, nameList } from '../../shell/laptop/home/name-list.ts';
 import { HOME, isFolderCopy, usesPrivateFile } from '../../shell/laptop/home/real-files.ts';

@@ -1,7 +1,7 @@
 /** The folders of packs and the files of demos that a command line names. */
 import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
-import { isMarkdownName, isScriptName } from '../../lessons/demo/file-names.ts';
+import { isMarkdownName, isScriptName } from '../../lessons/format/demo/file-names.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';
 

@@ -1,6 +1,6 @@
 /** The lesson that `new-lesson` creates. It works as it is. */
-import { TRACKS } from '../../lessons/lesson.ts';
-import { lessonSchema } from '../../lessons/schema/lesson-schema.ts';
+import { TRACKS } from '../../lessons/format/lesson/lesson.ts';
+import { lessonSchema } from '../../lessons/format/schema/lesson-schema.ts';
 
 /**
  * @param track  for a built-in lesson. That one gives the symptom alone, because the course has already explained its mechanism

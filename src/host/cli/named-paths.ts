@@ -1,5 +1,5 @@
 /** Lets a command take a file or a folder where it takes the id of a lesson: `learn talk.md` is `learn talk-md --lessons talk.md`. */
-import { lessonFoldersIn } from '../../lessons/load.ts';
+import { lessonFoldersIn } from '../../lessons/format/load/load.ts';
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { joinPath } from '../../platform/path.ts';

@@ -1,5 +1,5 @@
-import type { Lesson } from '../../lessons/lesson.ts';
-import type { OpenedLessons } from '../../lessons/open-lessons.ts';
+import type { Lesson } from '../../lessons/format/lesson/lesson.ts';
+import type { OpenedLessons } from '../../lessons/format/load/open-lessons.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { didYouMean, similarTo } from '../../sim/lib/schema/did-you-mean.ts';
 

@@ -2,9 +2,10 @@
 
 import { type ExamLibrary, openExamLibrary } from '../../lessons/exam/library.ts';
 import { commandWordsOf, type ExamPlan } from '../../lessons/exam/plan.ts';
-import { attemptsOfExam, type ExamResult, type GradedTask, resultOf } from '../../lessons/exam/result.ts';
+import { type ExamResult, type GradedTask, resultOf } from '../../lessons/exam/result.ts';
 import { beginSitting, gradeAll, type Sitting } from '../../lessons/exam/sitting.ts';
-import { openLessons } from '../../lessons/open-lessons.ts';
+import { openLessons } from '../../lessons/format/load/open-lessons.ts';
+import { attemptsOfExam } from '../../lessons/skills/attempt.ts';
 import { loadSkills } from '../../lessons/skills/load-skills.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';

@@ -1,8 +1,8 @@
 /** Serves the page for a talk: to the audience with `--room`, with the lessons to take home, and to the speaker with `--browser`. */
 
-import type { WrittenLesson } from '../../lessons/lesson.ts';
-import { bodyName, lessonAssets } from '../../lessons/start/build-output.ts';
-import { hasOwnNotes, withoutOwnNotes } from '../../lessons/texts/speaker-notes.ts';
+import type { WrittenLesson } from '../../lessons/format/lesson/lesson.ts';
+import { hasOwnNotes, withoutOwnNotes } from '../../lessons/format/lesson/speaker-notes.ts';
+import { bodyName, lessonAssets } from '../../lessons/format/load/build-output.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { composeLastSlide } from '../../ui/ink/parts/last-slide.ts';
 import { textFor } from '../../ui/tutor/app/text/text.ts';

@@ -1,6 +1,6 @@
 /** Replaces the paths among a command's operands with the ids of the lessons that it has loaded from them. */
 import { join, resolve, sep } from 'node:path';
-import { type OpenedLessons, runOnlyText } from '../../lessons/open-lessons.ts';
+import { type OpenedLessons, runOnlyText } from '../../lessons/format/load/open-lessons.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { formatSchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import { exitStatus } from './command.ts';

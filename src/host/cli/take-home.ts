@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import type { WrittenLesson } from '../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../lessons/format/lesson/lesson.ts';
 import { makeLazyFilesUsable } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
 import type { Language } from '../../sim/lib/language.ts';

@@ -1,6 +1,6 @@
 /** Checks, injects and heals the faults of a test. */
 
-import { readFault } from '../../lessons/schema/fault-shapes.ts';
+import { readFault } from '../../lessons/format/schema/fault-shapes.ts';
 import { isLasting } from '../../sim/cluster/faults/faults.ts';
 import { describeFault, type Fault, type World } from '../../sim/cluster/world.ts';
 import { isRecord } from '../../sim/lib/is-record.ts';

@@ -3,7 +3,7 @@
  * it holds back the requests and their answers.
  */
 
-import { excerpt } from '../../lessons/goals/findings.ts';
+import { excerpt } from '../../lessons/goals/lack.ts';
 import { START_SECONDS, type StartWait } from '../../lessons/projects/start-wait.ts';
 import { Allowance, type Excess } from '../../shell/laptop/background/allowance.ts';
 import { requestContains, type SentRequest } from '../../shell/laptop/background/request-log.ts';

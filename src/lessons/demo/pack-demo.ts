@@ -2,12 +2,12 @@
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
 import { fileOfText, type ReadOnlyFolder, type RefusedPath, type SharedFiles } from '../../platform/shared-folder.ts';
-import { textCommandsAt } from '../demonstration.ts';
-import type { WrittenLesson } from '../lesson.ts';
+import { folderOfDemo } from '../format/demo/demo-folder.ts';
+import { decodedTextOf } from '../format/demo/files-with-notes.ts';
+import type { WrittenLesson } from '../format/lesson/lesson.ts';
+import { textCommandsAt } from '../run/script/demonstration.ts';
+import { typeLine } from '../run/script/type-line.ts';
 import { openCluster } from '../start/open-cluster.ts';
-import { typeLine } from '../type-line.ts';
-import { folderOfDemo } from './demo-folder.ts';
-import { decodedTextOf } from './notes/files-with-notes.ts';
 
 /** A file that a command needs, and that other people do not get. */
 interface WithheldFile {

@@ -1,7 +1,7 @@
 /** Chooses the tasks of a practice exam, and their weights, by the curriculum of a certificate. */
 import { nextInt, randomStream } from '../../sim/kernel/random.ts';
-import { PROVED_SEEDS } from '../seeds.ts';
-import { shuffle } from '../shuffle.ts';
+import { PROVED_SEEDS } from '../format/lesson/seeds.ts';
+import { shuffle } from '../format/task/shuffle.ts';
 import { type Certificate, curricula, type Domain, domainOf } from './certificates.ts';
 import type { ExamTask, TaskTemplate } from './task.ts';
 

@@ -11,13 +11,13 @@ import {
 } from '../../shell/why/why.lazy.ts';
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { disclosed } from '../goals/findings.ts';
+import type { Predicate, PredicateOf } from '../format/task/goal.ts';
 import { diagnose, type GoalFinding, predicatesOf } from '../goals/goal-check.ts';
 import { check, checkByRequest, checkPassive } from '../goals/goals.ts';
+import { disclosed } from '../goals/lack.ts';
 import type { Draft } from '../incidents/incident.ts';
 import { explained } from '../incidents/judge/morning.ts';
 import { serviceFailures } from '../incidents/judge/service.ts';
-import type { Predicate, PredicateOf } from '../task/goal.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { domainOf } from './certificates.ts';
 import type { ExamTask } from './task.ts';

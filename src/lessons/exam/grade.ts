@@ -3,13 +3,13 @@
 import { advanceInPieces } from '../../shell/boot/booted-world.ts';
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { disclosed, localized } from '../goals/findings.ts';
+import type { Goal } from '../format/task/goal.ts';
+import type { Work } from '../format/task/task.ts';
 import type { GoalFinding } from '../goals/goal-check.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
-import type { Inventory } from '../short-cuts/inventory.ts';
-import { refusalAmong, shortCutsTaken } from '../short-cuts/notice.ts';
-import type { Goal } from '../task/goal.ts';
-import type { Work } from '../task/task.ts';
+import { disclosed, localized } from '../goals/lack.ts';
+import type { Inventory } from '../run/short-cuts/inventory.ts';
+import { refusalAmong, shortCutsTaken } from '../run/short-cuts/notice.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 
 export interface Grade {

@@ -2,10 +2,10 @@
 
 import type { Files } from '../../platform/files.ts';
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
+import type { LessonHead } from '../format/lesson/lesson.ts';
+import type { OpenedLessons } from '../format/load/open-lessons.ts';
+import { type TaskFolder, taskFiles } from '../format/load/task-file.ts';
 import { openCatalogue } from '../incidents/catalogue.ts';
-import type { LessonHead } from '../lesson.ts';
-import type { OpenedLessons } from '../open-lessons.ts';
-import { type TaskFolder, taskFiles } from '../task/task-file.ts';
 import { repairTemplates } from './repairs.ts';
 import { readExamTask, type TaskTemplate, templateOfLesson } from './task.ts';
 

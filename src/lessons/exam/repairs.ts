@@ -3,13 +3,13 @@
 import type { Files } from '../../platform/files.ts';
 import { nextInt, randomStream } from '../../sim/kernel/random.ts';
 import type { Language } from '../../sim/lib/language.ts';
+import type { TaskText } from '../format/load/task-file.ts';
 import { draftOfCause } from '../incidents/draft.ts';
 import type { Catalogue, Draft, Journey, System } from '../incidents/incident.ts';
 import { AREAS, type Area } from '../incidents/plan.ts';
 import { urlOf } from '../incidents/system-world.ts';
 import { taskOfDraft } from '../incidents/task.ts';
 import { incidentWords } from '../incidents/words.ts';
-import type { TaskText } from '../task/task-file.ts';
 import { repairGoals } from './repairs/goals.ts';
 import { type StatedSymptom, statedSymptom } from './repairs/symptoms.ts';
 import { repairWords } from './repairs/words.ts';

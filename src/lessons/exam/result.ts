@@ -1,8 +1,6 @@
 /** The result of a practice exam, as `exam --json` prints it. */
 
-import type { Language } from '../../sim/lib/language.ts';
-import type { Attempt } from '../skills/attempt.ts';
-import type { Skill } from '../skills/skill.ts';
+import type { Bilingual, Language } from '../../sim/lib/language.ts';
 import { curricula } from './certificates.ts';
 import type { Grade } from './grade.ts';
 import type { Sitting } from './sitting.ts';
@@ -84,7 +82,7 @@ export function resultOf(
   sitting: Sitting,
   grades: readonly (Grade | undefined)[],
   language: Language,
-  allSkills: readonly Pick<Skill, 'id' | 'title'>[],
+  allSkills: readonly { readonly id: string; readonly title: Bilingual<string> }[],
 ): ExamResult {
   const { certificate, interruptions, seed, minutes } = sitting;
   const tasks = sitting.tasks.map(({ domain, task, weight }, index): GradedTask => {
@@ -148,14 +146,6 @@ export function resultOf(
     skills,
     tasks,
   };
-}
-
-/** A task that was never opened says nothing about its skills. @param at  RFC 3339 */
-export function attemptsOfExam({ tasks }: Sitting, grades: readonly (Grade | undefined)[], at: string): Attempt[] {
-  return tasks.flatMap(({ task: { id, skills } }, index): Attempt[] => {
-    const credit = grades[index]?.credit;
-    return credit === undefined ? [] : [{ id, kind: 'exam', skills, at, outcome: credit === 1 ? 'unaided' : 'wrong' }];
-  });
 }
 
 function pointsLost(skill: string, tasks: readonly GradedTask[]): number {

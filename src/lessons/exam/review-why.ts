@@ -5,11 +5,11 @@ import { completeWhy, runWhy, type UnmetGoal } from '../../shell/laptop/commands
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
-import { disclosed } from '../goals/findings.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
+import type { Predicate } from '../format/task/goal.ts';
 import { checkGoal, predicatesOf } from '../goals/goal-check.ts';
 import { check } from '../goals/goals.ts';
-import type { Lesson } from '../lesson.ts';
-import type { Predicate } from '../task/goal.ts';
+import { disclosed } from '../goals/lack.ts';
 
 export function whyWithGoals(lesson: Lesson): ShellCommand {
   return {

@@ -5,7 +5,7 @@ import { InputError } from '../../platform/input-error.ts';
 import { SharedSettings } from '../../shell/laptop/machine/shared-settings.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { type Inventory, inventoryOf } from '../short-cuts/inventory.ts';
+import { type Inventory, inventoryOf } from '../run/short-cuts/inventory.ts';
 import { enter, type Prepared } from '../start/prepare.ts';
 import { setUp } from '../start/set-up.ts';
 import { type ChosenTask, composeExam } from './composition.ts';

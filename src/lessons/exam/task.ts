@@ -3,11 +3,8 @@
 import type { Language } from '../../sim/lib/language.ts';
 import { fields, list, number, text } from '../../sim/lib/schema/shape.ts';
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
-import type { Draft } from '../incidents/incident.ts';
-import type { WrittenLesson } from '../lesson.ts';
-import type { Rulings } from '../short-cuts/rules.ts';
-import type { Predicate } from '../task/goal.ts';
-import { type Work, withClusterSeed } from '../task/task.ts';
+import type { WrittenLesson } from '../format/lesson/lesson.ts';
+import { standaloneTask } from '../format/lesson/tasks.ts';
 import {
   readDrawn,
   START_FIELDS,
@@ -16,8 +13,11 @@ import {
   type TaskText,
   taskOf,
   WORK_FIELDS,
-} from '../task/task-file.ts';
-import { standaloneTask } from '../tasks.ts';
+} from '../format/load/task-file.ts';
+import type { Predicate } from '../format/task/goal.ts';
+import type { Rulings } from '../format/task/rulings.ts';
+import { type Work, withClusterSeed } from '../format/task/task.ts';
+import type { Draft } from '../incidents/incident.ts';
 import { prohibitionsOf, withWeakFixesAsChecks } from './repairs/lesson-rules.ts';
 
 /** Saved sittings contain its JSON, so its fields and those of its goals keep their names and their meaning. */

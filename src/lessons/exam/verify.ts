@@ -2,9 +2,9 @@
 
 import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { inventoryOf } from '../short-cuts/inventory.ts';
-import type { Work } from '../task/task.ts';
-import type { StatedTask } from '../task/task-file.ts';
+import type { StatedTask } from '../format/load/task-file.ts';
+import type { Work } from '../format/task/task.ts';
+import { inventoryOf } from '../run/short-cuts/inventory.ts';
 import { GENERAL_WATCH_SECONDS } from '../verify/general/prove-general.ts';
 import { type Arrival, afterFix, type Grader } from '../verify/grader.ts';
 import { proveTask } from '../verify/prove-task.ts';

@@ -7,8 +7,9 @@ import {
   etcdServersOf,
 } from '../../sim/cluster/observe/etcd.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { PredicateOf } from '../task/goal.ts';
-import { excerpt, type Lack, lack, nothing } from './findings.ts';
+import type { PredicateOf } from '../format/task/goal.ts';
+import type { Lack } from '../format/task/predicate-result.ts';
+import { excerpt, lack, nothing } from './lack.ts';
 
 export function unmetEncryption({ kernel: { state } }: World, { keys, prefix }: PredicateOf<'encrypted'>) {
   const store = clusterStore(state);

@@ -1,5 +1,5 @@
 /** Records which evidence the learner has seen: printed lines that support the right answer of a question. */
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
 
 const longestLine = 2_000;
 const excerptLength = 100;

@@ -2,9 +2,10 @@
 import { createGateway } from '../../shell/laptop/gateway.ts';
 import type { LoggedInput, World } from '../../sim/cluster/world.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
-import type { PredicateOf } from '../task/goal.ts';
+import type { PredicateOf } from '../format/task/goal.ts';
+import type { Lack } from '../format/task/predicate-result.ts';
 import { podsOwnedBy, viewOf } from './cluster-view.ts';
-import { type Lack, lack } from './findings.ts';
+import { lack } from './lack.ts';
 import { lastChange } from './last-change.ts';
 import { unmetPattern } from './object-goals.ts';
 import { shortTarget } from './pod-goals.ts';

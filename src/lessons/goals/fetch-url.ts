@@ -4,6 +4,7 @@ import type { Gateway } from '../../shell/laptop/gateway.ts';
 import type { DnsAnswer } from '../../sim/lib/network/dns.ts';
 import type { AppRequest, AppResponse } from '../../sim/lib/network/http.ts';
 import { hostsEntry, isIpv4, readResolver, searchNames } from '../../sim/lib/network/resolver.ts';
+import { partsOfUrl } from '../format/task/goal.ts';
 
 export interface RequestOrigin {
   readonly host: string;
@@ -49,12 +50,6 @@ export async function fetchUrl(
     if (!result.ok || result.status < status) result = { ok: true, status, text };
   }
   return result;
-}
-
-/** @returns undefined if it is no http:// address */
-export function partsOfUrl(url: string): Readonly<Record<'name' | 'port' | 'path', string>> | undefined {
-  const [, name, port = '80', path = '/'] = /^http:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(url) ?? [];
-  return name === undefined ? undefined : { name, port, path };
 }
 
 export async function addressesOf(

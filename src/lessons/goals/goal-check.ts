@@ -1,9 +1,10 @@
 /** Decides whether a goal's sentence is true. The tutor, `verify`, the exam and `learn --on` all ask here. */
 
-import { type Goal, isPassive, type Predicate, type WeakCondition } from '../task/goal.ts';
-import type { Work } from '../task/task.ts';
+import { type Goal, isPassive, type Predicate, type WeakCondition } from '../format/task/goal.ts';
+import type { PredicateResult } from '../format/task/predicate-result.ts';
+import type { Work } from '../format/task/task.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import { lack, MET, nothing, type PredicateResult, resultOf } from './findings.ts';
+import { lack, MET, nothing, resultOf } from './lack.ts';
 
 export interface GoalFinding extends PredicateResult {
   /** Key of the remark on the weak fix that keeps the goal open. */

@@ -1,6 +1,8 @@
 /** The state of one goal over time. */
-import { type Lack, MET } from './findings.ts';
+
+import type { Lack } from '../format/task/predicate-result.ts';
 import type { GoalFinding } from './goal-check.ts';
+import { MET } from './lack.ts';
 
 /** The texts of `Lack` describe why the goal is unmet. */
 export interface GoalState extends Lack {

@@ -2,8 +2,8 @@
 
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { Predicate } from '../task/goal.ts';
-import type { Work } from '../task/task.ts';
+import type { Predicate } from '../format/task/goal.ts';
+import type { Work } from '../format/task/task.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { type Checker, checkByReading, checkGoal, type GoalFinding, sendsRequests } from './goal-check.ts';
 import { check, checkByRequest, violation } from './goals.ts';

@@ -2,10 +2,11 @@
 import { hasRoom, wrongReservationsOn } from '../../sim/cluster/observe/machines.ts';
 import { isTrue } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { PredicateOf } from '../task/goal.ts';
+import type { PredicateOf } from '../format/task/goal.ts';
+import type { Lack } from '../format/task/predicate-result.ts';
 import { type ClusterView, podsIn, viewOf } from './cluster-view.ts';
 import { explainUnready } from './explanations/readiness.ts';
-import { excerpt, explain, joined, type Lack, lack, nothing, type Sentence } from './findings.ts';
+import { excerpt, explain, joined, lack, nothing, type Sentence } from './lack.ts';
 import { firstTrouble } from './pod-goals.ts';
 import { logDirectory, logsOf, newestLine } from './pod-logs.ts';
 

@@ -5,12 +5,13 @@ import { matchesSelector, parseSelector, selectorOf } from '../../sim/k8s/api/se
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { integer, record } from '../../sim/lib/fields.ts';
 import { similarTo } from '../../sim/lib/schema/did-you-mean.ts';
-import type { PredicateOf } from '../task/goal.ts';
+import type { PredicateOf } from '../format/task/goal.ts';
+import type { Lack } from '../format/task/predicate-result.ts';
 import { type ClusterView, podsIn } from './cluster-view.ts';
 import { explainMismatch } from './explanations/mismatch.ts';
 import { explainAbsence, explainSet, relatedKinds, titleOf } from './explanations/objects.ts';
 import { explainUnready } from './explanations/readiness.ts';
-import { explain, joined, type Lack, lack, nothing, type Sentence } from './findings.ts';
+import { explain, joined, lack, nothing, type Sentence } from './lack.ts';
 import { fieldAt, fieldText } from './object-field.ts';
 import { isLike, isRolledOut, type Mismatch, mismatchOf } from './object-pattern.ts';
 import { firstTrouble, shortTarget } from './pod-goals.ts';

@@ -4,10 +4,9 @@ import { isTrue } from '../../sim/cluster/observe/objects.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { integer } from '../../sim/lib/fields.ts';
 import { isRecord, type JsonObject } from '../../sim/lib/is-record.ts';
+import { OPERATORS } from '../format/task/goal.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { fieldOf, hasText, isAbsent, isSameScalar, otherForms, type Place } from './spellings.ts';
-
-export const OPERATORS = ['$any', '$not', '$only', '$has', '$atLeast'];
 
 /** The first place where an object differs from a pattern. */
 export interface Mismatch {

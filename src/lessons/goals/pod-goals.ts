@@ -4,11 +4,12 @@ import { summarizePod } from '../../sim/k8s/api/pods/pod-row.ts';
 import { matchesSelector, parseSelector } from '../../sim/k8s/api/selector.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import { at, objects, record, text, texts } from '../../sim/lib/fields.ts';
-import type { PredicateOf } from '../task/goal.ts';
+import type { PredicateOf } from '../format/task/goal.ts';
+import type { Lack } from '../format/task/predicate-result.ts';
 import { belongsTo, type ClusterView, podsIn } from './cluster-view.ts';
 import { explainAbsence } from './explanations/objects.ts';
 import { explainPods } from './explanations/readiness.ts';
-import { explain, joined, type Lack, lack, nothing, plainText, type Sentence } from './findings.ts';
+import { explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
 import { portOfContainers, shortImage, urlPath, withoutRegistry } from './spellings.ts';
 
 type Container = Pod['spec']['containers'][number];

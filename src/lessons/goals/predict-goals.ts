@@ -3,9 +3,9 @@
  * takes effect only at the next retry, and until then looks like a wrong one.
  */
 import type { World } from '../../sim/cluster/world.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
+import type { Goal } from '../format/task/goal.ts';
 import { enter } from '../start/prepare.ts';
-import type { Goal } from '../task/goal.ts';
 import { checkGoal } from './goal-check.ts';
 import { checkByRequest } from './goals.ts';
 

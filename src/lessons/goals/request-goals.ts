@@ -7,22 +7,13 @@ import type { World } from '../../sim/cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../sim/k8s/api/http.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import { SECOND } from '../../sim/lib/units.ts';
-import type { PredicateOf } from '../task/goal.ts';
-import { withinLimit } from '../time-limit.ts';
+import type { PredicateOf } from '../format/task/goal.ts';
+import type { Lack, RequestOutcome } from '../format/task/predicate-result.ts';
+import { withinLimit } from '../start/time-limit.ts';
 import { type ClusterView, isTarget, podsIn, viewOf } from './cluster-view.ts';
 import { type FetchResult, fetchUrl, type RequestOrigin } from './fetch-url.ts';
 import { missingFile } from './file-goals.ts';
-import {
-  excerpt,
-  explain,
-  joined,
-  type Lack,
-  lack,
-  nothing,
-  plainText,
-  type RequestOutcome,
-  type Sentence,
-} from './findings.ts';
+import { excerpt, explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
 import { absence } from './object-goals.ts';
 import { podTrouble, serviceTrouble } from './pod-goals.ts';
 import { type Access, groupsOf } from './rights.ts';

@@ -2,11 +2,12 @@
 import { allKinds, findKind, kindOfResource } from '../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { objects, text, texts } from '../../sim/lib/fields.ts';
-import type { Grant, PredicateOf } from '../task/goal.ts';
+import type { Grant, PredicateOf } from '../format/task/goal.ts';
+import type { Lack } from '../format/task/predicate-result.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { titleOf } from './explanations/objects.ts';
-import { joined, type Lack, lack, localized, type Sentence } from './findings.ts';
+import { joined, lack, localized, type Sentence } from './lack.ts';
 import type { Words } from './words/en.ts';
 
 export type Access = Readonly<Record<'as' | 'verb' | 'resource' | 'namespace', string>>;

@@ -1,5 +1,5 @@
 /** Finds the fact in the error output of a goal's script. The script itself is the author's tool, and is never shown. */
-import { excerpt, FOUR_ROWS, plainText, type Sentence } from './findings.ts';
+import { excerpt, FOUR_ROWS, plainText, type Sentence } from './lack.ts';
 
 /** The programs whose errors describe the cluster. Those of `grep`, `jq` or `test` describe the script. */
 const CLIENTS = /\b(kubectl|kubeadm|helm|curl|wget|nslookup|ping|openssl|etcdctl|etcdutl|promtool|systemctl)(?= )/g;

@@ -3,8 +3,9 @@ import { processOf } from '../../sim/cluster/observe/processes.ts';
 import { kubeletSettingsAfterRestart, settingAt, settingsOf } from '../../sim/cluster/observe/settings.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { normalPath } from '../../sim/lib/paths.ts';
-import type { PredicateOf } from '../task/goal.ts';
-import { excerpt, joined, type Lack, lack, nothing, type Sentence } from './findings.ts';
+import type { PredicateOf } from '../format/task/goal.ts';
+import type { Lack } from '../format/task/predicate-result.ts';
+import { excerpt, joined, lack, nothing, type Sentence } from './lack.ts';
 
 const NONE = '<none>';
 

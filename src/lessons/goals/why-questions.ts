@@ -5,7 +5,7 @@ import type { World } from '../../sim/cluster/world.ts';
 import { matchesSelector, parseSelector } from '../../sim/k8s/api/selector.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { record, text } from '../../sim/lib/fields.ts';
-import type { Predicate } from '../task/goal.ts';
+import type { Predicate } from '../format/task/goal.ts';
 import { podsIn, viewOf } from './cluster-view.ts';
 
 /** Each question may cost several copies of the cluster. */

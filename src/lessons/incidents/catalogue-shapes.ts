@@ -13,9 +13,9 @@ import {
   text,
 } from '../../sim/lib/schema/shape.ts';
 import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
-import { causeRulingsShape } from '../schema/short-cut-shapes.ts';
-import { choicesShape, drawField, settleField, solutionsField, studyField } from '../task/fields.ts';
-import { causeMarksField } from '../task/mark.ts';
+import { choicesShape, drawField, settleField, solutionsField, studyField } from '../format/schema/fields.ts';
+import { causeRulingsShape } from '../format/schema/short-cut-shapes.ts';
+import { causeMarksField } from '../format/task/mark.ts';
 import type { Catalogue, System, SystemSource } from './incident.ts';
 import { AREAS } from './plan.ts';
 

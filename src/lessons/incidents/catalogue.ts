@@ -8,8 +8,8 @@ import {
   type SchemaError,
   type YamlPosition,
 } from '../../sim/lib/schema/yaml-position.ts';
-import { readText } from '../load.ts';
-import { readBuildOutput } from '../start/build-output.ts';
+import { readBuildOutput } from '../format/load/build-output.ts';
+import { readText } from '../format/load/load.ts';
 import { readEntries, readSystem, sourceOfSystem } from './catalogue-shapes.ts';
 import { lackedRoles } from './draft.ts';
 import type { Catalogue, Cause, Entry, Origin, SystemSource } from './incident.ts';

@@ -2,7 +2,7 @@
 
 import { hashText } from '../../sim/kernel/hash.ts';
 import { nextFloat, nextInt, type RandomStream, randomStream } from '../../sim/kernel/random.ts';
-import { type Choices, drawValues, placeholdersIn, withKubectl, withValues } from '../task/values.ts';
+import { type Choices, drawValues, placeholdersIn, withKubectl, withValues } from '../format/task/values.ts';
 import { onsetScript } from './crowd.ts';
 import { catalogueOf, markOf } from './drawing/catalogue-mark.ts';
 import { harmlessScript, hasHarmlessForm } from './drawing/harmless-form.ts';

@@ -1,10 +1,10 @@
 /** Data types of incidents: the catalogue, a draft that is drawn from it, and the proved incident. All of them are plain data. */
 
 import type { YamlPlace } from '../../sim/lib/schema/yaml-position.ts';
-import type { CauseRulings } from '../short-cuts/rules.ts';
-import type { Mark } from '../task/mark.ts';
-import type { Change } from '../task/task.ts';
-import type { Choices } from '../task/values.ts';
+import type { Mark } from '../format/task/mark.ts';
+import type { CauseRulings } from '../format/task/rulings.ts';
+import type { Change } from '../format/task/task.ts';
+import type { Choices } from '../format/task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { LoggedChange } from '../texts/logged-change.ts';
 import type { Demand } from './judge/failure.ts';

@@ -1,9 +1,9 @@
 /** Asks the lessons' detector of short cuts whether a repair has left the cluster worse than the healthy system. */
 import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { harmsIn, stoppedWork, traitsOf } from '../short-cuts/notice.ts';
-import { guardTraits } from '../short-cuts/traits/access.ts';
-import { idOf, type Trait } from '../short-cuts/traits/trait.ts';
+import { harmsIn, stoppedWork, traitsOf } from '../run/short-cuts/notice.ts';
+import { guardTraits } from '../run/short-cuts/traits/access.ts';
+import { idOf, type Trait } from '../run/short-cuts/traits/trait.ts';
 import { setUp } from '../start/set-up.ts';
 import { letPass, runIn } from '../start/unseen.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';

@@ -2,7 +2,7 @@
 
 import type { Files } from '../../platform/files.ts';
 import type { Language } from '../../sim/lib/language.ts';
-import { type Lesson, type LessonText, plainStep, type WrittenLesson } from '../lesson.ts';
+import { type Lesson, type LessonText, plainStep, type WrittenLesson } from '../format/lesson/lesson.ts';
 import type { Incident } from './incident.ts';
 import { incidentId } from './plan.ts';
 import { postMortemOf } from './post-mortem/post-mortem.ts';

@@ -3,7 +3,7 @@
 import { objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Service } from '../../sim/k8s/api/types.ts';
-import type { Start, TaskWorld } from '../task/task.ts';
+import type { Start, TaskWorld } from '../format/task/task.ts';
 import type { Journey, System } from './incident.ts';
 
 const UNIT = 'visitors.service';

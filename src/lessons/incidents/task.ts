@@ -1,8 +1,8 @@
 /** The task that a draft sets: its system with the changes of its story, and the judge's checks as goals. */
 
 import type { Files } from '../../platform/files.ts';
-import { rulingForAll } from '../short-cuts/rules.ts';
-import type { Task } from '../task/task.ts';
+import { rulingForAll } from '../format/task/rulings.ts';
+import type { Task } from '../format/task/task.ts';
 import { solutionOf } from './draft.ts';
 import type { Draft } from './incident.ts';
 import { goalsOf } from './judge/live-goals.ts';

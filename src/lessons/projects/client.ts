@@ -2,10 +2,12 @@
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import type { AppRequest, AppResponse } from '../../sim/lib/network/http.ts';
 import { SECOND } from '../../sim/lib/units.ts';
-import { addressesOf, partsOfUrl, type RequestOrigin } from '../goals/fetch-url.ts';
-import { excerpt, type Lack, lack } from '../goals/findings.ts';
+import type { RequestTimes, TrialClient } from '../format/lesson/project.ts';
+import { partsOfUrl } from '../format/task/goal.ts';
+import type { Lack } from '../format/task/predicate-result.ts';
+import { addressesOf, type RequestOrigin } from '../goals/fetch-url.ts';
+import { excerpt, lack } from '../goals/lack.ts';
 import { originOf, unfitSender } from '../goals/request-goals.ts';
-import type { RequestTimes, TrialClient } from './project.ts';
 
 const TIMEOUT_MS = 2_000;
 

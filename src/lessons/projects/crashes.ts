@@ -1,6 +1,6 @@
 /** Remembers that a program has ended by itself. It is started again and may pass its trial, and by then the log may have lost the error. */
 import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
-import { excerpt } from '../goals/findings.ts';
+import { excerpt } from '../goals/lack.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { said } from './words.ts';
 

@@ -9,12 +9,12 @@ import { summarizePod } from '../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
 import { at, list, objects, record, text } from '../../sim/lib/fields.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
+import type { PlacedText } from '../format/lesson/project.ts';
 import { belongsTo, type ClusterView, isTarget, podsIn, viewOf } from '../goals/cluster-view.ts';
-import { repeatedFieldIn, rowsOf } from '../manifests/explain.ts';
-import { lineOfField } from '../manifests/field-lines.ts';
+import { repeatedFieldIn, rowsOf } from '../run/manifests/explain.ts';
+import { lineOfField } from '../run/manifests/field-lines.ts';
 import { type Manifest, nameOf, targetOf } from './manifests.ts';
 import { onLine, onNoLine, withAdvice } from './places.ts';
-import type { PlacedText } from './project.ts';
 import { sentencesOf, writtenField } from './unready-pod.ts';
 import { quoted, said, type TrialSentence } from './words.ts';
 

@@ -1,6 +1,7 @@
 /** The figures of a passed trial, beside those of the real component. */
+
+import type { Project, Stage, StageResult } from '../format/lesson/project.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import type { Project, Stage, StageResult } from './project.ts';
 import { said } from './words.ts';
 
 /** @returns undefined if the trial has no figures */

@@ -4,7 +4,7 @@ import type { Gateway } from '../../shell/laptop/gateway.ts';
 import { HOME } from '../../shell/laptop/home/real-files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { isBinary } from '../../sim/lib/bytes.ts';
-import type { ProjectFiles } from './project.ts';
+import type { ProjectFiles } from '../format/lesson/project.ts';
 
 export function isVisibleText(path: string, text: string): boolean {
   return !isHidden(path) && !isBinary(text);

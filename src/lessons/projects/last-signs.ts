@@ -4,8 +4,8 @@ import type { RequestLog } from '../../shell/laptop/background/request-log.ts';
 import { nameOfCopy, type ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
 import { type ProgramLogs, RESTART_US } from '../../shell/laptop/background/supervised.ts';
 import { SECOND } from '../../sim/lib/units.ts';
-import { excerpt } from '../goals/findings.ts';
-import type { PlacedText } from './project.ts';
+import type { PlacedText } from '../format/lesson/project.ts';
+import { excerpt } from '../goals/lack.ts';
 import { said, type TrialSentence } from './words.ts';
 
 const MAX_QUOTED = 160;

@@ -5,11 +5,11 @@ import { parseManifests } from '../../sim/k8s/kubectl/manifest.ts';
 import { withoutByteOrderMark } from '../../sim/lib/bytes.ts';
 import { integer, text } from '../../sim/lib/fields.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
-import { excerpt } from '../goals/findings.ts';
-import { rowsOf, secondObjectIn } from '../manifests/explain.ts';
-import { lineOfField } from '../manifests/field-lines.ts';
+import type { PlacedText, ProjectFiles } from '../format/lesson/project.ts';
+import { excerpt } from '../goals/lack.ts';
+import { rowsOf, secondObjectIn } from '../run/manifests/explain.ts';
+import { lineOfField } from '../run/manifests/field-lines.ts';
 import { onLine, refused, withAdvice, type YamlDocument } from './places.ts';
-import type { PlacedText, ProjectFiles } from './project.ts';
 import { said } from './words.ts';
 
 /** A document may be a List, and so hold several objects. */

@@ -1,10 +1,10 @@
 import { objects } from '../../sim/lib/fields.ts';
 import { isRecord } from '../../sim/lib/is-record.ts';
 import { YamlError } from '../../sim/lib/yaml/cursor.ts';
-import { linesAt, linesIn } from '../manifests/lines.ts';
-import { headerValue, parsed } from '../manifests/review.ts';
+import type { ProjectFiles } from '../format/lesson/project.ts';
+import { linesAt, linesIn } from '../run/manifests/lines.ts';
+import { headerValue, parsed } from '../run/manifests/review.ts';
 import { documentsIn, nameOf } from './manifests.ts';
-import type { ProjectFiles } from './project.ts';
 
 /** @returns such as `deployment/cafe`, also for a document with a mistake in its YAML */
 export function objectNamesIn(files: ProjectFiles): string[] {

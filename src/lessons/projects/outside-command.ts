@@ -4,8 +4,8 @@ import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { ProgramLogs, ScriptState, Supervised } from '../../shell/laptop/background/supervised.ts';
 import type { Outside } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { LeftFiles, Project, ProjectFiles, Stage } from '../format/lesson/project.ts';
 import { manifestsOf } from './manifests.ts';
-import type { LeftFiles, Project, ProjectFiles, Stage } from './project.ts';
 import type { WaitListener } from './start-wait.ts';
 
 export interface OutsideCommand {

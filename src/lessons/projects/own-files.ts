@@ -3,9 +3,9 @@ import { fileNameOf, folderOf } from '../../platform/path.ts';
 import type { SharedFile } from '../../platform/shared-folder.ts';
 import { withoutByteOrderMark } from '../../sim/lib/bytes.ts';
 import { isWithin } from '../../sim/lib/paths.ts';
+import type { Project, Projects } from '../format/lesson/project.ts';
 import { isVisibleText } from './files.ts';
 import { hasManifestEnding, isManifest } from './manifests.ts';
-import type { Project, Projects } from './project.ts';
 import { pathOf, withStandIns } from './sources.ts';
 
 export interface FileRule {

@@ -1,12 +1,13 @@
 /** Shows a message with the line of the learner's file that it is about. */
-import { excerpt } from '../goals/findings.ts';
-import { explainRefusal } from '../manifests/explain.ts';
-import { lineOfField } from '../manifests/field-lines.ts';
-import { applyProblems } from '../manifests/refusals.ts';
-import { lineNumberAt } from '../manifests/syntax.ts';
-import { asPlainSentence, type LineAdvice, worded } from '../manifests/words.ts';
+
+import type { PlacedText } from '../format/lesson/project.ts';
+import { excerpt } from '../goals/lack.ts';
+import { explainRefusal } from '../run/manifests/explain.ts';
+import { lineOfField } from '../run/manifests/field-lines.ts';
+import { applyProblems } from '../run/manifests/refusals.ts';
+import { lineNumberAt } from '../run/manifests/syntax.ts';
+import { asPlainSentence, type LineAdvice, worded } from '../run/manifests/words.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import type { PlacedText } from './project.ts';
 import { said, type TrialSentence } from './words.ts';
 
 const MAX_SHOWN = 100;

@@ -4,10 +4,10 @@ import { ALLOWANCE_SECONDS, ALLOWED } from '../../shell/laptop/background/allowa
 import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
 import { quote } from '../../shell/laptop/bash-text.ts';
 import type { Shell } from '../../shell/laptop/shell.ts';
-import { excerpt } from '../goals/findings.ts';
+import type { PlacedText, ProjectFiles } from '../format/lesson/project.ts';
+import { excerpt } from '../goals/lack.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { onLine } from './places.ts';
-import type { PlacedText, ProjectFiles } from './project.ts';
 import { encodingMistake } from './script-encoding.ts';
 import { said, saidOfFile } from './words.ts';
 

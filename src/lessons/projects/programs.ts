@@ -7,9 +7,9 @@ import { ScriptLog } from '../../shell/laptop/background/script-log.ts';
 import type { Supervised } from '../../shell/laptop/background/supervised.ts';
 import { SupervisedScript } from '../../shell/laptop/background/supervised-script.ts';
 import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Program, ProgramAction, ProgramCopy, ProjectFiles } from '../format/lesson/project.ts';
 import { writeFiles } from './files.ts';
 import type { OutsideClock } from './outside-command.ts';
-import type { Program, ProgramAction, ProgramCopy, ProjectFiles } from './project.ts';
 
 /** A program runs beside a copy of the files, so that what it writes is not taken for the learner's work. */
 const FOLDER = '/opt/project';

@@ -1,7 +1,7 @@
 /** One folder can hold the whole series of projects: the first project is in the folder itself, and each other one in a subfolder with its id. */
 import type { SharedFiles, SharedFolder } from '../../platform/shared-folder.ts';
+import type { Project, Projects } from '../format/lesson/project.ts';
 import { fileRuleOf, ownFiles } from './own-files.ts';
-import type { Project, Projects } from './project.ts';
 
 /**
  * @param given      the folder of `--files`

@@ -1,8 +1,8 @@
 /** A project in progress. Its cluster is the learner's own and has no goals: a stage is done when a try has passed it. */
-import type { Lesson } from '../lesson.ts';
-import { Run } from '../run.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
+import type { Stage } from '../format/lesson/project.ts';
+import { Run } from '../run/run.ts';
 import type { Prepared } from '../start/prepare.ts';
-import type { Stage } from './project.ts';
 
 export class ProjectRun extends Run {
   readonly #passed: ReadonlySet<string>;

@@ -1,6 +1,7 @@
 /** What follows a verdict: the remarks of a pass, and what the learner's own program has left in its home. */
+
+import type { StageResult } from '../format/lesson/project.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import type { StageResult } from './project.ts';
 import { said } from './words.ts';
 
 /** @returns those that an earlier trial of this try did not have */

@@ -1,7 +1,7 @@
 /** Finds a script that bash cannot run because of how an editor has saved it. Bash's own errors do not name that cause. */
 import { isUtf16 } from '../../sim/lib/bytes.ts';
 import { baseName } from '../../sim/lib/paths.ts';
-import type { PlacedText, Project, ProjectFiles, Stage } from './project.ts';
+import type { PlacedText, Project, ProjectFiles, Stage } from '../format/lesson/project.ts';
 import { pathOf } from './sources.ts';
 import { saidOfFile } from './words.ts';
 

@@ -1,5 +1,5 @@
 /** A project may run the programs of earlier projects. Each has a folder of that project's name; without one, its last solution stands in. */
-import type { Program, ProjectFiles, Source } from './project.ts';
+import type { Program, ProjectFiles, Source } from '../format/lesson/project.ts';
 
 /** @returns its path among the files */
 export function pathOf({ file, from }: Program): string {

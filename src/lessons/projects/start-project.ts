@@ -1,13 +1,13 @@
 /** Gives the files in the laptop's home to the cluster, and starts the programs among them. */
 import { text } from '../../sim/lib/fields.ts';
-import { excerpt } from '../goals/findings.ts';
+import type { PlacedText, Project, ProjectFiles } from '../format/lesson/project.ts';
+import { excerpt } from '../goals/lack.ts';
 import type { Prepared } from '../start/prepare.ts';
-import { withinLimit } from '../time-limit.ts';
+import { withinLimit } from '../start/time-limit.ts';
 import { type Manifest, nameOf, readManifests } from './manifests.ts';
 import { refused } from './places.ts';
 import { unfitProgram } from './program-mistakes.ts';
 import type { Programs } from './programs.ts';
-import type { PlacedText, Project, ProjectFiles } from './project.ts';
 import { pathOf, standIns, withStandIns } from './sources.ts';
 import { said } from './words.ts';
 

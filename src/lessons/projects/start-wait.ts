@@ -1,5 +1,5 @@
 /** A trial waits for the first request of a real program, which may have to be downloaded and compiled first. The cluster's time stands still meanwhile. */
-import { excerpt } from '../goals/findings.ts';
+import { excerpt } from '../goals/lack.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { said } from './words.ts';
 

@@ -3,9 +3,9 @@ import type { Access } from '../../shell/laptop/background/request-faults.ts';
 import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import { SECOND } from '../../sim/lib/units.ts';
+import type { LateWatch, PlacedText } from '../format/lesson/project.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { Programs } from './programs.ts';
-import type { LateWatch, PlacedText } from './project.ts';
 import { said, saidOfFile } from './words.ts';
 
 /** The time that a program gets for one pass through its loop. */

@@ -2,7 +2,7 @@
 import type { Outside } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
-import type { PlacedText } from './project.ts';
+import type { PlacedText } from '../format/lesson/project.ts';
 import { said } from './words.ts';
 
 /** A trial of a few minutes with a few pods takes a tenth of this. */

@@ -3,21 +3,21 @@
 import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { randomStream } from '../../sim/kernel/random.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
+import type { FailurePoint, PlacedText, StageResult } from '../format/lesson/project.ts';
+import { type Project, type ProjectFiles, type Stage, type TryNews, worldOfStage } from '../format/lesson/project.ts';
+import { drawValues, NAMES } from '../format/task/values.ts';
 import { setUp } from '../start/set-up.ts';
-import { drawValues, NAMES } from '../task/values.ts';
 import { diagnose, diagnoseLoad } from './diagnosis.ts';
 import { filesOf, writeFiles } from './files.ts';
 import { lastSigns } from './last-signs.ts';
 import { type Manifest, manifestsOf, readManifests } from './manifests.ts';
 import { givenManifests, type OutsideCommand, takesCommand } from './outside-command.ts';
 import { stopReasonOf } from './program-mistakes.ts';
-import type { FailurePoint, PlacedText, StageResult } from './project.ts';
-import { type Project, type ProjectFiles, type Stage, type TryNews, worldOfStage } from './project.ts';
+import { beginStory, type Story, withFinding } from './scenario.ts';
 import { encodingMistakeIn } from './script-encoding.ts';
 import { startProject } from './start-project.ts';
 import type { WaitListener } from './start-wait.ts';
-import { beginStory, type Story, withFinding } from './story.ts';
 import { said } from './words.ts';
 
 export interface TryOptions {

@@ -2,8 +2,9 @@
 
 import { nameList } from '../../shell/laptop/home/name-list.ts';
 import { counted, plural } from '../../sim/lib/language.ts';
-import { excerpt, localizer } from '../goals/findings.ts';
-import type { PlacedText } from './project.ts';
+import type { PlacedText } from '../format/lesson/project.ts';
+import { excerpt } from '../goals/lack.ts';
+import { localizer } from '../texts/localized-text.ts';
 
 const MAX_NAMED_FILES = 8;
 

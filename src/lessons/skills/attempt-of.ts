@@ -1,6 +1,6 @@
 /** Judges a play of a lesson, an incident or an exercise: its answers, the help that was used, and who typed the fix. */
-import type { LessonPlay } from '../lesson-play.ts';
-import { verdictOn } from '../verdicts.ts';
+import type { LessonPlay } from '../run/lesson-play.ts';
+import { verdictOn } from '../run/verdicts.ts';
 import type { Answer, Attempt, Outcome } from './attempt.ts';
 
 /** The lesson, incident or exercise that is played. */

@@ -1,5 +1,8 @@
 /** A learner's attempts, as `progress.json` keeps them. Everything else about skills is derived from this list, so two lists merge without conflict. */
+
 import { isRecord } from '../../sim/lib/is-record.ts';
+import type { Grade } from '../exam/grade.ts';
+import type { Sitting } from '../exam/sitting.ts';
 
 const KINDS = ['drill', 'prediction', 'repair', 'incident', 'lesson', 'exam'] as const;
 const OUTCOMES = ['unaided', 'hint', 'offered', 'solution', 'wrong', 'skipped'] as const;
@@ -162,4 +165,12 @@ function isAttempt(value: unknown): value is Attempt {
     typeof minutes === 'number' &&
     minutes >= 0
   );
+}
+
+/** A task that was never opened says nothing about its skills. @param at  RFC 3339 */
+export function attemptsOfExam({ tasks }: Sitting, grades: readonly (Grade | undefined)[], at: string): Attempt[] {
+  return tasks.flatMap(({ task: { id, skills } }, index): Attempt[] => {
+    const credit = grades[index]?.credit;
+    return credit === undefined ? [] : [{ id, kind: 'exam', skills, at, outcome: credit === 1 ? 'unaided' : 'wrong' }];
+  });
 }

@@ -3,8 +3,6 @@
 import type { Files } from '../../platform/files.ts';
 import { fields, list, named, number, optional, text } from '../../sim/lib/schema/shape.ts';
 import type { SchemaError, YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
-import { rulingForAll } from '../short-cuts/rules.ts';
-import { onlyOne, studiesField } from '../task/fields.ts';
 import {
   languages,
   readDrawn,
@@ -16,7 +14,9 @@ import {
   taskFiles,
   taskOf,
   WORK_FIELDS,
-} from '../task/task-file.ts';
+} from '../format/load/task-file.ts';
+import { onlyOne, studiesField } from '../format/schema/fields.ts';
+import { rulingForAll } from '../format/task/rulings.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { ExerciseHead } from './skill.ts';
 import { type HiddenValues, hiddenValuesOf } from './to-find.ts';

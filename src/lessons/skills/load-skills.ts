@@ -3,8 +3,8 @@ import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
 import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import type { SchemaError } from '../../sim/lib/schema/yaml-position.ts';
-import type { WrittenLesson } from '../lesson.ts';
-import { readBuildOutput } from '../start/build-output.ts';
+import type { WrittenLesson } from '../format/lesson/lesson.ts';
+import { readBuildOutput } from '../format/load/build-output.ts';
 import type { Skill } from './skill.ts';
 
 export const SKILLS_ASSET = 'skills.json';

@@ -1,7 +1,7 @@
 /** Finds a learner's level with tasks at the prompt. Only a task that is solved unaided counts, so neither guessing nor Enter waives anything. */
 
-import { FIRST_STEPS, MECHANISMS, OVERVIEW } from '../course.ts';
-import type { LessonHead } from '../lesson.ts';
+import { FIRST_STEPS, MECHANISMS, OVERVIEW } from '../format/lesson/course.ts';
+import type { LessonHead } from '../format/lesson/lesson.ts';
 import type { Attempt } from './attempt.ts';
 import { type PlannedExercise, withSeeds } from './day.ts';
 import type { ExerciseHead, Skill } from './skill.ts';

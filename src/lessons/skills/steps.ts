@@ -2,8 +2,8 @@
 
 import { randomStream } from '../../sim/kernel/random.ts';
 import type { Language } from '../../sim/lib/language.ts';
-import { type Lesson, type LessonText, plainStep, type Step } from '../lesson.ts';
-import { shuffle } from '../shuffle.ts';
+import { type Lesson, type LessonText, plainStep, type Step } from '../format/lesson/lesson.ts';
+import { shuffle } from '../format/task/shuffle.ts';
 import type { Exercise } from './exercise-yaml.ts';
 import type { Skill } from './skill.ts';
 

@@ -1,5 +1,5 @@
 /** Says which exercises the daily practice may bring, and which lessons it has not brought back yet. */
-import { OPENERS } from '../course.ts';
+import { OPENERS } from '../format/lesson/course.ts';
 import { type Attempt, isMiss } from './attempt.ts';
 import { dayOf } from './memory.ts';
 import type { ExerciseHead, Skill } from './skill.ts';

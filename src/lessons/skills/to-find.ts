@@ -3,12 +3,12 @@
 import type { World } from '../../sim/cluster/world.ts';
 import { LANGUAGES } from '../../sim/lib/language.ts';
 import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
+import type { Template } from '../format/load/task-file.ts';
+import type { Work } from '../format/task/task.ts';
+import { withValues } from '../format/task/values.ts';
 import { checkGoal } from '../goals/goal-check.ts';
 import { check } from '../goals/goals.ts';
-import type { Work } from '../task/task.ts';
-import type { Template } from '../task/task-file.ts';
-import { findingWithout, isDistinct, mentions, placeholdersOf, states } from '../task/unstated.ts';
-import { withValues } from '../task/values.ts';
+import { findingWithout, isDistinct, mentions, placeholdersOf, states } from '../goals/unstated.ts';
 import { type CheckResult, result } from '../verify/proving.ts';
 
 export interface HiddenValues {

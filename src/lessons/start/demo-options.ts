@@ -2,7 +2,7 @@
 import type { Files } from '../../platform/files.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { DemoSetting } from '../demo/demo-folder.ts';
+import type { DemoSetting } from '../format/demo/demo-folder.ts';
 
 /**
  * @param start  a new cluster, which gets the files at once, so that its copies and its earliest moment have them too
@@ -14,7 +14,7 @@ export async function demoOptionsOf(
   start?: World,
 ): Promise<ShellOptions> {
   if (!lesson.demo) return {};
-  const { copyFolderInto, folderOfDemo, scriptOfDemo } = await import('../demo/demo-folder.ts');
+  const { copyFolderInto, folderOfDemo, scriptOfDemo } = await import('../format/demo/demo-folder.ts');
   const [sharedFolder, demoScript] = [await folderOfDemo(lesson, files), scriptOfDemo(lesson)];
   if (start) copyFolderInto(start, sharedFolder, demoScript);
   return { sharedFolder, demoScript };

@@ -1,7 +1,7 @@
 /** A cluster that was saved with an earlier version of a lesson lacks the files that the lesson has gained since. */
 import { fileOn } from '../../sim/cluster/observe/machines.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
 
 /** Writes the missing files that a step names. It leaves out those of the backstory, which may have moved or deleted them on purpose. */
 export function addNewFiles({ texts, world: { files, timeline } }: Lesson, world: World): void {

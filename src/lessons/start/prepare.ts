@@ -8,9 +8,9 @@ import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { ScriptResult, Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import { parseClusterSpec, type World } from '../../sim/cluster/world.ts';
 import { plainText } from '../../sim/lib/schema/plain-text.ts';
-import type { DemoSetting } from '../demo/demo-folder.ts';
-import type { Start } from '../task/task.ts';
-import { sleepUntil } from '../texts/story-clock.ts';
+import type { DemoSetting } from '../format/demo/demo-folder.ts';
+import type { Start } from '../format/task/task.ts';
+import { sleepUntil } from '../texts/backstory-clock.ts';
 import { demoOptionsOf } from './demo-options.ts';
 
 export interface Prepared {

@@ -1,7 +1,7 @@
 /** A recipe describes the content of a snapshot and gives it its name. The snapshot is made from the recipe alone, so equal names mean equal content. */
 import type { BootRecipe } from '../../shell/boot/booted-world.ts';
-import type { Lesson } from '../lesson.ts';
-import type { TaskWorld } from '../task/task.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
+import type { TaskWorld } from '../format/task/task.ts';
 
 export type Recipe = BootRecipe | { readonly world: TaskWorld; readonly seed: number };
 

@@ -3,7 +3,7 @@ import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { createGateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import type { Start } from '../task/task.ts';
+import type { Start } from '../format/task/task.ts';
 import type { LoggedChange } from '../texts/logged-change.ts';
 import { openCluster } from './open-cluster.ts';
 import { prepare } from './prepare.ts';

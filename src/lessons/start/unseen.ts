@@ -3,8 +3,8 @@ import { advanceInPieces } from '../../shell/boot/booted-world.ts';
 import type { ScriptResult } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
-import { withinLimit } from '../time-limit.ts';
 import { enter } from './prepare.ts';
+import { withinLimit } from './time-limit.ts';
 
 const SCRIPT_LIMIT_SECONDS = 300;
 

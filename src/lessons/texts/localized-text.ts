@@ -1,5 +1,12 @@
+import type { Bilingual } from '../../sim/lib/language.ts';
+
 /** A text in each language of the lessons. */
 export interface LocalizedText {
   readonly en: string;
   readonly es: string;
+}
+
+/** @returns a function that builds a sentence from these words in both languages */
+export function localizer<W>(words: Bilingual<W>) {
+  return (sentence: (words: W) => string): LocalizedText => ({ en: sentence(words.en), es: sentence(words.es) });
 }

@@ -1,6 +1,5 @@
 /** Finds the glossary's terms in the texts of lessons, so that each is explained where the learner first meets it. */
 
-import type { Lesson } from '../lesson.ts';
 import { glossaryEnglish } from './glossary-words-en.ts';
 
 /** These are also ordinary words, as in "each request to the API server". They count as terms only in a text about resources. */
@@ -23,17 +22,6 @@ export function termsIn(text: string): string[] {
     return !AMOUNTS.includes(term) || ABOUT_RESOURCES.test(text);
   };
   return Object.keys(glossaryEnglish).filter((term) => mentions(text, term) && isMeant(term));
-}
-
-/** @returns for each step, its terms that neither an earlier step nor `known` has */
-export function newTermsByStep({ steps, texts }: Lesson, known: ReadonlySet<string>): string[][] {
-  const seen = new Set(known);
-  return steps.map(({ id }) => {
-    const text = texts.en.steps[id] ?? '';
-    const terms = termsIn(text).filter((term) => !seen.has(term) && mentions(withoutCodeSpans(text), term));
-    for (const term of terms) seen.add(term);
-    return terms;
-  });
 }
 
 /** A code span holds a name, such as that of a Deployment `labels`, which may equal a term by chance. Blocks of code stay. */

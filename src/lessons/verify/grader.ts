@@ -1,7 +1,7 @@
 /** The inputs of a task's proof: the cluster in which the learner arrives, and the rules by which fixes are graded. */
 import type { World } from '../../sim/cluster/world.ts';
+import type { Fix } from '../format/task/task.ts';
 import type { Prepared } from '../start/prepare.ts';
-import type { Fix } from '../task/task.ts';
 
 /** The cluster in which a learner arrives at a task. */
 export interface Arrival {

@@ -1,7 +1,7 @@
 /** Checks that a lesson's close-ups and statecharts exist. The scene would silently draw the machines in their place. */
 import type { World } from '../../sim/cluster/world.ts';
-import type { Lesson } from '../lesson.ts';
-import { CLOSE_UPS, INNER_CHARTS, namesMechanism, pictureAt } from '../pictures.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
+import { CLOSE_UPS, INNER_CHARTS, namesMechanism, pictureAt } from '../format/lesson/pictures.ts';
 import { type CheckResult, result } from './proving.ts';
 
 const KNOWN = [...CLOSE_UPS.map((name) => `close-up/${name}`), ...INNER_CHARTS.map((name) => `chart/${name}`)];

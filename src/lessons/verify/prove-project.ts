@@ -1,9 +1,9 @@
 /** Proves a project: each stage's solution passes all trials so far, and the files with which a learner arrives fail the new one. */
 import type { Files } from '../../platform/files.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
+import type { Project, ProjectFiles, Stage, StageResult } from '../format/lesson/project.ts';
 import { filesOf, filesOfTexts, textsOf, writeFiles } from '../projects/files.ts';
 import { fileRuleOf, ownFiles } from '../projects/own-files.ts';
-import type { Project, ProjectFiles, Stage, StageResult } from '../projects/project.ts';
 import { tryStages } from '../projects/try-stages.ts';
 import { enter } from '../start/prepare.ts';
 import { setUp } from '../start/set-up.ts';

@@ -1,21 +1,22 @@
 /** Plays a lesson as a learner who follows its steps at a given pace, and proves that each step finds what it assumes. */
-import { awaitedAt, missingOf } from '../awaited.ts';
-import { followedCommandsAt } from '../demonstration.ts';
+
+import type { Lesson } from '../format/lesson/lesson.ts';
+import { hasGoals, solutionAt } from '../format/lesson/tasks.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
 import { stableSeconds } from '../goals/goals-in-copy.ts';
-import type { Lesson } from '../lesson.ts';
-import { playStep } from '../play-step.ts';
 import {
   falsePremise,
   isSolvedByWaiting,
   lastingPremisesAt,
   premisesAt,
   settlePremises,
-} from '../premises/check-premises.ts';
+} from '../run/premises/check-premises.ts';
+import { awaitedAt, missingOf } from '../run/script/awaited.ts';
+import { followedCommandsAt } from '../run/script/demonstration.ts';
+import { playStep } from '../run/script/play-step.ts';
+import { observedAt } from '../run/verdicts.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { letPass } from '../start/unseen.ts';
-import { hasGoals, solutionAt } from '../tasks.ts';
-import { observedAt } from '../verdicts.ts';
 import { type CheckResult, result } from './proving.ts';
 
 /** @param again  gives a new copy of the lesson's start */

@@ -1,10 +1,11 @@
 /** Plays a lesson as its presenter does, and proves each `waitFor` and, with `freshParts`, each part from the lesson's start. */
-import { awaitedAt, missingOf, waitForOf } from '../awaited.ts';
-import { demonstrationOf } from '../demonstration.ts';
-import type { WrittenLesson } from '../lesson.ts';
-import { playStep } from '../play-step.ts';
+
+import type { WrittenLesson } from '../format/lesson/lesson.ts';
+import { shortVersionOf } from '../format/lesson/short-version.ts';
+import { awaitedAt, missingOf, waitForOf } from '../run/script/awaited.ts';
+import { demonstrationOf } from '../run/script/demonstration.ts';
+import { playStep } from '../run/script/play-step.ts';
 import type { Prepared } from '../start/prepare.ts';
-import { shortVersionOf } from '../texts/short-version.ts';
 import { type CheckResult, result } from './proving.ts';
 
 /** @param again  gives a new copy of the lesson's start */

@@ -6,10 +6,10 @@
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { LANGUAGES } from '../../sim/lib/language.ts';
-import { cureProblem } from '../cure.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
+import type { Work } from '../format/task/task.ts';
+import { cureProblem } from '../run/recheck.ts';
 import type { Prepared } from '../start/prepare.ts';
-import type { Work } from '../task/task.ts';
 import { commandsIn } from '../texts/commands-in.ts';
 import { type GeneralTrial, proveGeneral } from './general/prove-general.ts';
 import type { Arrival, Grader } from './grader.ts';

@@ -1,15 +1,15 @@
 /** Proves the texts of a lesson: their commands run, create what they declare, and print the evidence and outcomes of the questions. */
 
 import { LANGUAGES, type Language } from '../../sim/lib/language.ts';
-import { isCreated } from '../created.ts';
-import { commandsAt, textCommandsAt } from '../demonstration.ts';
+import type { WrittenLesson } from '../format/lesson/lesson.ts';
+import { assignmentAt, standaloneTask, stepsBetween, taskFor } from '../format/lesson/tasks.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
-import type { WrittenLesson } from '../lesson.ts';
+import { isCreated } from '../run/script/created.ts';
+import { commandsAt, textCommandsAt } from '../run/script/demonstration.ts';
+import { type Typed, typeLine } from '../run/script/type-line.ts';
 import type { Prepared } from '../start/prepare.ts';
-import { assignmentAt, standaloneTask, stepsBetween, taskFor } from '../tasks.ts';
 import { commandsIn } from '../texts/commands-in.ts';
 import { isSlowly } from '../texts/slowly.ts';
-import { type Typed, typeLine } from '../type-line.ts';
 import { type CheckResult, result } from './proving.ts';
 import { type Play, type Typist, typistsFor, WAIT } from './typist.ts';
 

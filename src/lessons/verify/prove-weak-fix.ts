@@ -1,6 +1,6 @@
 /** Proves that a weak fix brings its remark, and passes unless it keeps a goal open. */
-import type { WeakFix } from '../task/goal.ts';
-import type { Work } from '../task/task.ts';
+import type { WeakFix } from '../format/task/goal.ts';
+import type { Work } from '../format/task/task.ts';
 import { type Arrival, afterFix } from './grader.ts';
 import { type CheckResult, result } from './proving.ts';
 import {

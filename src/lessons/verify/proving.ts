@@ -3,10 +3,10 @@
 import { InputError } from '../../platform/input-error.ts';
 import type { Crash } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
+import type { Fix } from '../format/task/task.ts';
+import { type Typed, typeLine } from '../run/script/type-line.ts';
 import type { Prepared } from '../start/prepare.ts';
-import type { Fix } from '../task/task.ts';
-import { MAX_COMMAND_SECONDS, withinLimit } from '../time-limit.ts';
-import { type Typed, typeLine } from '../type-line.ts';
+import { MAX_COMMAND_SECONDS, withinLimit } from '../start/time-limit.ts';
 
 export interface CheckResult {
   readonly name: string;

@@ -1,9 +1,9 @@
 /** The frame of every trial of `verify`: it sets the cluster up, hands out copies of it, and reports crashes in any of them. */
 import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { Start } from '../format/task/task.ts';
 import { enter, type Prepared } from '../start/prepare.ts';
 import { setUp } from '../start/set-up.ts';
-import type { Start } from '../task/task.ts';
 import { type CheckResult, crashCheck, failedStart } from './proving.ts';
 
 export type Copier = (world: World) => Prepared;

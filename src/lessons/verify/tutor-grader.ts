@@ -1,12 +1,12 @@
 /** Grades as the tutor does in a lesson: a fix passes once all goals have held together for long enough. */
 import { SECOND } from '../../sim/lib/units.ts';
+import type { Ruling } from '../format/task/rulings.ts';
+import type { Work } from '../format/task/task.ts';
 import { stableSeconds } from '../goals/goals-in-copy.ts';
-import { inventoryOf } from '../short-cuts/inventory.ts';
-import { refusalAmong, shortCutsTaken } from '../short-cuts/notice.ts';
-import type { Ruling } from '../short-cuts/rules.ts';
-import { tryRestart } from '../short-cuts/try-restart.ts';
+import { inventoryOf } from '../run/short-cuts/inventory.ts';
+import { refusalAmong, shortCutsTaken } from '../run/short-cuts/notice.ts';
+import { tryRestart } from '../run/short-cuts/try-restart.ts';
 import { enter } from '../start/prepare.ts';
-import type { Work } from '../task/task.ts';
 import { GENERAL_WATCH_SECONDS } from './general/prove-general.ts';
 import { type Arrival, afterFix, type Grader } from './grader.ts';
 import { WATCH_SECONDS } from './proving.ts';

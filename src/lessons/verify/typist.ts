@@ -3,8 +3,8 @@
  * deterministic, so those run only once.
  */
 import { SECOND } from '../../sim/lib/units.ts';
+import { type Typed, typeLine } from '../run/script/type-line.ts';
 import type { Prepared } from '../start/prepare.ts';
-import { type Typed, typeLine } from '../type-line.ts';
 
 /** Types one line after the other, as in a copy of the lesson's start that nobody else uses. */
 export type Typist = (line: string) => Promise<Typed>;

@@ -2,13 +2,13 @@
 
 import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { afterText, movesShell, requiredCommandsAt, scriptOf } from '../demonstration.ts';
-import type { WrittenLesson } from '../lesson.ts';
-import { restartRuling } from '../short-cuts/restart-watch.ts';
+import type { WrittenLesson } from '../format/lesson/lesson.ts';
+import { type LessonTask, lastTask, stepsBetween, tasksOf } from '../format/lesson/tasks.ts';
+import { type Work, withClusterSeed } from '../format/task/task.ts';
+import { restartRuling } from '../run/restart-watch.ts';
+import { afterText, movesShell, requiredCommandsAt, scriptOf } from '../run/script/demonstration.ts';
+import { typeLine } from '../run/script/type-line.ts';
 import type { Prepared } from '../start/prepare.ts';
-import { type Work, withClusterSeed } from '../task/task.ts';
-import { type LessonTask, lastTask, stepsBetween, tasksOf } from '../tasks.ts';
-import { typeLine } from '../type-line.ts';
 import type { Arrival } from './grader.ts';
 import { provePictures } from './prove-pictures.ts';
 import { proveProject } from './prove-project.ts';

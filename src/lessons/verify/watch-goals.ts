@@ -1,11 +1,11 @@
 /** Watches the goals of a task while time passes in its cluster, as the tutor does. */
 import { SECOND } from '../../sim/lib/units.ts';
+import type { Work } from '../format/task/task.ts';
 import { checkGoal, mayBeMet, sendsRequests } from '../goals/goal-check.ts';
 import { check } from '../goals/goals.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
-import { findingIn, weakFixRemarks } from '../hints.ts';
+import { findingIn, weakFixRemarks } from '../run/hints.ts';
 import type { Prepared } from '../start/prepare.ts';
-import type { Work } from '../task/task.ts';
 import { WATCH_SECONDS } from './proving.ts';
 
 /** Interval between two checks of the goals. */

@@ -1,5 +1,5 @@
 /** The machines, components and pods of a cluster, and a component's statechart, as the screens show them. */
-import type { ProgramCopy } from '../../lessons/projects/project.ts';
+import type { ProgramCopy } from '../../lessons/format/lesson/project.ts';
 import type { TakenTransition } from '../../sim/cluster/observe/transitions.ts';
 import type { Health } from '../words/health.ts';
 import type { TaskView } from './task-view.ts';

@@ -3,7 +3,7 @@
  * this frame is written as plain ANSI text; then Ink takes over.
  */
 
-import { builtInLessonHeads } from '../../lessons/start/build-output.ts';
+import { builtInLessonHeads } from '../../lessons/format/load/build-output.ts';
 import type { Files } from '../../platform/files.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { createState, smallestScreen } from '../tutor/app/state.ts';

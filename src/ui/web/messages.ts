@@ -3,7 +3,7 @@
  * They are tagged by `type`, because some of them are passed on to the course page that embeds the tutor.
  */
 
-import type { Problem } from '../../lessons/manifests/syntax.ts';
+import type { Problem } from '../../lessons/run/manifests/syntax.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import type { PageAction } from './frame/controls.ts';
 import type { Frame } from './frame/frame.ts';

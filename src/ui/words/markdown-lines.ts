@@ -1,7 +1,7 @@
 /** Renders Markdown as lines of text, for the terminal and for screen readers. */
 
 import type { Token, Tokens } from 'marked';
-import { blockTokensOf } from '../../lessons/schema/markdown-tokens.ts';
+import { blockTokensOf } from '../../lessons/format/schema/markdown-tokens.ts';
 import { entriesOfCode } from '../../lessons/texts/commands-in.ts';
 import { spokenStrip } from '../../lessons/texts/strip-block.ts';
 import { plainText } from '../../sim/lib/schema/plain-text.ts';

@@ -11,10 +11,10 @@ import { handOutTalk, mayRoomSee } from '../../../src/host/cli/hand-out.ts';
 import { runWords } from '../../../src/host/cli/main.ts';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
-import { loadDemo, readDemo } from '../../../src/lessons/demo/load-demo.ts';
-import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
+import { loadDemo, readDemo } from '../../../src/lessons/format/demo/load-demo.ts';
+import { lessonAssets } from '../../../src/lessons/format/load/build-output.ts';
+import { typeLine } from '../../../src/lessons/run/script/type-line.ts';
 import { openCluster } from '../../../src/lessons/start/open-cluster.ts';
-import { typeLine } from '../../../src/lessons/type-line.ts';
 import { richOf } from '../../../src/ui/web/frame/rich.ts';
 import { folderWith } from '../../support/folders.ts';
 

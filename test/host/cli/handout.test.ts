@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { handoutPage } from '../../../src/host/cli/commands/handout.ts';
 import { exportLessons } from '../../../src/host/cli/export/export.ts';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { readDemo } from '../../../src/lessons/demo/load-demo.ts';
-import { loadLibrary } from '../../../src/lessons/library.ts';
+import { readDemo } from '../../../src/lessons/format/demo/load-demo.ts';
+import { loadLibrary } from '../../../src/lessons/format/load/library.ts';
 
 const lesson = loadLibrary(nodeFiles).lessons.find(({ id }) => id === 'press-enter')!;
 

@@ -18,10 +18,10 @@ import { readStarters, STARTERS_ASSET } from '../../../src/host/cli/try/starter-
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { outsideCommand } from '../../../src/host/outside/outside-command.ts';
-import { loadLibrary } from '../../../src/lessons/library.ts';
+import { lessonAssets } from '../../../src/lessons/format/load/build-output.ts';
+import { loadLibrary } from '../../../src/lessons/format/load/library.ts';
 import { Programs } from '../../../src/lessons/projects/programs.ts';
 import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
-import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
 import { MAX_ENTRIES } from '../../../src/platform/shared-folder.ts';
 import { findPython } from '../../support/tools.ts';
 import { ownEnvironment } from '../outside/children.ts';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runWords } from '../../../src/host/cli/main.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
+import { lessonAssets } from '../../../src/lessons/format/load/build-output.ts';
 import { SKILLS_ASSET } from '../../../src/lessons/skills/load-skills.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
-import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
 import { cells } from '../../../src/ui/words/line.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 

@@ -5,8 +5,8 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { takeFirstPictures } from '../../../src/host/serve/page/first-pictures.ts';
 import { closeUpPolygons } from '../../../src/host/serve/page/preview-close-up.ts';
 import type { Font } from '../../../src/host/serve/page/preview-letters.ts';
-import { OPENERS } from '../../../src/lessons/course.ts';
-import { loadLibrary } from '../../../src/lessons/library.ts';
+import { OPENERS } from '../../../src/lessons/format/lesson/course.ts';
+import { loadLibrary } from '../../../src/lessons/format/load/library.ts';
 import { dist } from '../../support/built-program.ts';
 
 test("the preview of each chapter's first picture stays in its box, and has a shape for every letter and sign", async () => {

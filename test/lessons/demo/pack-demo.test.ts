@@ -1,8 +1,8 @@
 /** Which files of its folder a demo takes to other people. */
 import { expect, test } from 'vitest';
-import { folderOfDemo } from '../../../src/lessons/demo/demo-folder.ts';
-import { readDemo } from '../../../src/lessons/demo/load-demo.ts';
 import { packDemo } from '../../../src/lessons/demo/pack-demo.ts';
+import { folderOfDemo } from '../../../src/lessons/format/demo/demo-folder.ts';
+import { readDemo } from '../../../src/lessons/format/demo/load-demo.ts';
 import { filesOfTexts } from '../../../src/lessons/projects/files.ts';
 import type { Files } from '../../../src/platform/files.ts';
 import { fileOfText } from '../../../src/platform/shared-folder.ts';

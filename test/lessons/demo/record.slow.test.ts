@@ -1,12 +1,12 @@
 /** The sandbox writes what was typed as a demo, which does the same in a new cluster. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { readDemo } from '../../../src/lessons/demo/load-demo.ts';
 import { type RecordedStart, writeDemo } from '../../../src/lessons/demo/record/write-demo.ts';
-import { demonstrationOf } from '../../../src/lessons/demonstration.ts';
-import { playStep } from '../../../src/lessons/play-step.ts';
+import { readDemo } from '../../../src/lessons/format/demo/load-demo.ts';
+import { demonstrationOf } from '../../../src/lessons/run/script/demonstration.ts';
+import { playStep } from '../../../src/lessons/run/script/play-step.ts';
+import type { Typed } from '../../../src/lessons/run/script/type-line.ts';
 import { boot, enter, prepare } from '../../../src/lessons/start/prepare.ts';
-import type { Typed } from '../../../src/lessons/type-line.ts';
 import { fileOfText, type SharedFile } from '../../../src/platform/shared-folder.ts';
 import type { ShellOptions } from '../../../src/shell/laptop/shell.ts';
 import { createWorld, parseClusterSpec, type World } from '../../../src/sim/cluster/world.ts';

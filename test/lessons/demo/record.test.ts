@@ -4,7 +4,7 @@ import { entriesOf, type Recording } from '../../../src/lessons/demo/record/comm
 import { fileCommand } from '../../../src/lessons/demo/record/edits.ts';
 import { randomPodsIn } from '../../../src/lessons/demo/record/typed-lines.ts';
 import { type RecordedStart, writeDemo } from '../../../src/lessons/demo/record/write-demo.ts';
-import { DEMO_SEED } from '../../../src/lessons/seeds.ts';
+import { DEMO_SEED } from '../../../src/lessons/format/lesson/seeds.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import type { KubeObject } from '../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';

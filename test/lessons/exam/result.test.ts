@@ -4,8 +4,9 @@ import { coverage, curricula, domainOf } from '../../../src/lessons/exam/certifi
 import { composeExam } from '../../../src/lessons/exam/composition.ts';
 import type { Grade } from '../../../src/lessons/exam/grade.ts';
 import { commandWordsOf, minutesOf } from '../../../src/lessons/exam/plan.ts';
-import { attemptsOfExam, resultOf } from '../../../src/lessons/exam/result.ts';
+import { resultOf } from '../../../src/lessons/exam/result.ts';
 import { beginSitting, type Sitting } from '../../../src/lessons/exam/sitting.ts';
+import { attemptsOfExam } from '../../../src/lessons/skills/attempt.ts';
 import { both } from '../../support/both-languages.ts';
 import { examTask, hasMap, templateOf } from './small-exam.ts';
 

@@ -2,11 +2,11 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import type { Lesson, Mode } from '../../../src/lessons/lesson.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
-import { createRun } from '../../../src/lessons/run.ts';
+import type { Lesson, Mode } from '../../../src/lessons/format/lesson/lesson.ts';
+import { loadLessons } from '../../../src/lessons/format/load/load.ts';
+import type { Predicate } from '../../../src/lessons/format/task/goal.ts';
+import { createRun } from '../../../src/lessons/run/run.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import type { Predicate } from '../../../src/lessons/task/goal.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
 import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';

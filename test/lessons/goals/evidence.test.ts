@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Question, Step } from '../../../src/lessons/format/lesson/lesson.ts';
 import { createEvidenceRecorder, forgetting } from '../../../src/lessons/goals/evidence.ts';
-import type { Question, Step } from '../../../src/lessons/lesson.ts';
 
 function lessonAsking(...evidence: string[]): { steps: readonly Step[] } {
   const ask: Question = { options: ['a', 'b'], answer: 'a', observeAt: undefined, evidence, shownBy: [], also: [] };

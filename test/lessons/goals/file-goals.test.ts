@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { readManifest } from '../../../src/lessons/goals/manifest-file.ts';
 import { parseObject } from '../../support/plain-objects.ts';
-import { findingsOf } from './findings-of.ts';
+import { findingsOf } from './lack-of.ts';
 
 const wrong = (seen: string, explanation: string) => [
   `/a says “${seen}”. That is not the answer.`,

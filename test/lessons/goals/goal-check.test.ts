@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { MET } from '../../../src/lessons/goals/findings.ts';
+import type { Forbidden, Predicate, WeakFix } from '../../../src/lessons/format/task/goal.ts';
 import { type Checker, checkGoal, mayBeMet, sendsRequests } from '../../../src/lessons/goals/goal-check.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../../../src/lessons/goals/goals-in-copy.ts';
-import type { Forbidden, Predicate, WeakFix } from '../../../src/lessons/task/goal.ts';
+import { MET } from '../../../src/lessons/goals/lack.ts';
 import { both } from '../../support/both-languages.ts';
 import { plainWorld } from '../../support/plain-world.ts';
 

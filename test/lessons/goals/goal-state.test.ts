@@ -1,8 +1,8 @@
 /** How a goal's state follows its checks, and when those are due. */
 import { describe, expect, test } from 'vitest';
 import { CheckSchedule } from '../../../src/lessons/goals/check-schedule.ts';
-import { MET } from '../../../src/lessons/goals/findings.ts';
 import { type GoalState, rewoundGoal, unseen, updatedGoal } from '../../../src/lessons/goals/goal-state.ts';
+import { MET } from '../../../src/lessons/goals/lack.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
 import { both } from '../../support/both-languages.ts';
 

@@ -4,7 +4,7 @@ import { unmetKey } from '../../../src/lessons/goals/etcd-goals.ts';
 import { isOnlyMirror } from '../../../src/lessons/goals/mirror-pod.ts';
 import { NONE } from '../../../src/sim/k8s/etcd/raft/message.ts';
 import { type Contents, plainWorld } from '../../support/plain-world.ts';
-import { degreesOf, findingsOf } from './findings-of.ts';
+import { degreesOf, findingsOf } from './lack-of.ts';
 
 const LOG = '/var/log/pods/default_web-1_uid/app/0.log';
 const WEB = { 'node-1/nginx': { log: LOG }, 'cp-1/redis': { log: '/var/log/pods/default_db-1_uid/app/0.log' } };

@@ -2,8 +2,8 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
-import { createRun } from '../../../src/lessons/run.ts';
+import { loadLessons } from '../../../src/lessons/format/load/load.ts';
+import { createRun } from '../../../src/lessons/run/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 

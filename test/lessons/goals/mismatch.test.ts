@@ -3,12 +3,12 @@ import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { described, explainMismatch } from '../../../src/lessons/goals/explanations/mismatch.ts';
-import { explain, lack, nothing } from '../../../src/lessons/goals/findings.ts';
+import { explain, lack, nothing } from '../../../src/lessons/goals/lack.ts';
 import { isLike, mismatchOf } from '../../../src/lessons/goals/object-pattern.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
 import { mismatchWords } from '../../../src/lessons/goals/words/mismatch.ts';
 import { parseObject } from '../../support/plain-objects.ts';
-import { degreesOf } from './findings-of.ts';
+import { degreesOf } from './lack-of.ts';
 
 const map = (yaml: string) => load(`{ ${yaml} }`);
 const HTTP = 'ports: [{ name: http, containerPort: 80 }]';

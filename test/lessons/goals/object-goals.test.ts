@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findingsOf } from './findings-of.ts';
+import { findingsOf } from './lack-of.ts';
 
 type Row = [goal: string, objects: string[], findings: string[]];
 

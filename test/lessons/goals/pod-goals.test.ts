@@ -3,7 +3,7 @@ import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { serviceTrouble } from '../../../src/lessons/goals/pod-goals.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
 import { parseObject } from '../../support/plain-objects.ts';
-import { findingsOf } from './findings-of.ts';
+import { findingsOf } from './lack-of.ts';
 
 const WEB = 'labels: { app: web }';
 const ready = (name: string, more = '') => `pod/${name} ${WEB}, ready: true, ${more}`;

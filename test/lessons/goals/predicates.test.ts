@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { grade } from '../../../src/lessons/exam/grade.ts';
-import { disclosed } from '../../../src/lessons/goals/findings.ts';
+import { goal } from '../../../src/lessons/format/schema/predicate-shapes.ts';
 import { check } from '../../../src/lessons/goals/goals.ts';
+import { disclosed } from '../../../src/lessons/goals/lack.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
 import { spanish } from '../../../src/lessons/goals/words/es.ts';
-import { goal } from '../../../src/lessons/schema/predicate-shapes.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';

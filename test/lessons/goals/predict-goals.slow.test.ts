@@ -2,9 +2,9 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import type { LessonPlay } from '../../../src/lessons/lesson-play.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
-import { createRun } from '../../../src/lessons/run.ts';
+import { loadLessons } from '../../../src/lessons/format/load/load.ts';
+import type { LessonPlay } from '../../../src/lessons/run/lesson-play.ts';
+import { createRun } from '../../../src/lessons/run/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { sweep } from '../../support/sweep.ts';

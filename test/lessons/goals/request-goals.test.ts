@@ -4,7 +4,7 @@ import { fetchUrl } from '../../../src/lessons/goals/fetch-url.ts';
 import { checkByRequest } from '../../../src/lessons/goals/goals.ts';
 import { accessReview, originOf } from '../../../src/lessons/goals/request-goals.ts';
 import { plainWorld } from '../../support/plain-world.ts';
-import { degreesOf, goalOf } from './findings-of.ts';
+import { degreesOf, goalOf } from './lack-of.ts';
 
 /** An error, or the body of a response. */
 type Answer = string | object;

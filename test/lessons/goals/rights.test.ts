@@ -3,7 +3,7 @@ import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { explainDenial, groupsOf, tooMuchAccess, unmetAccess } from '../../../src/lessons/goals/rights.ts';
 import { english } from '../../../src/lessons/goals/words/en.ts';
 import { parseObject } from '../../support/plain-objects.ts';
-import { degreesOf, findingsOf } from './findings-of.ts';
+import { degreesOf, findingsOf } from './lack-of.ts';
 
 const ANA = 'kind: User, name: ana';
 const binding = (subject: string, kind = 'rolebinding') =>

@@ -2,12 +2,12 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import type { PredicateResult } from '../../../src/lessons/goals/findings.ts';
+import type { Lesson } from '../../../src/lessons/format/lesson/lesson.ts';
+import { loadLessons } from '../../../src/lessons/format/load/load.ts';
+import type { PredicateResult } from '../../../src/lessons/format/task/predicate-result.ts';
 import * as goals from '../../../src/lessons/goals/goals.ts';
-import type { Lesson } from '../../../src/lessons/lesson.ts';
-import type { LessonPlay } from '../../../src/lessons/lesson-play.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
-import { createRun } from '../../../src/lessons/run.ts';
+import type { LessonPlay } from '../../../src/lessons/run/lesson-play.ts';
+import { createRun } from '../../../src/lessons/run/run.ts';
 import { enter, type Prepared, prepare } from '../../../src/lessons/start/prepare.ts';
 import { stepAfterRepair, viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { VARIATION } from '../../support/sweep.ts';

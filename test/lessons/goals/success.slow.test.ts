@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { cureProblem, sentenceToKeep, showCure } from '../../../src/lessons/cure.ts';
-import type { WrittenLesson } from '../../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../../src/lessons/format/lesson/lesson.ts';
+import { cureProblem, sentenceToKeep, showCure } from '../../../src/lessons/run/recheck.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { commandsIn } from '../../../src/lessons/texts/commands-in.ts';
 import { LANGUAGES } from '../../../src/sim/lib/language.ts';

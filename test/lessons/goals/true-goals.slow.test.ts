@@ -1,7 +1,7 @@
 /** A goal is met only if its sentence is true, and hints are about what is still broken. */
 import { expect, test } from 'vitest';
 import { grade } from '../../../src/lessons/exam/grade.ts';
-import { createRun } from '../../../src/lessons/run.ts';
+import { createRun } from '../../../src/lessons/run/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { verifyLesson } from '../../../src/lessons/verify/verify.ts';
 import { History } from '../../../src/ui/cluster/history.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { explainPods } from '../../../src/lessons/goals/explanations/readiness.ts';
-import { localized } from '../../../src/lessons/goals/findings.ts';
+import { localized } from '../../../src/lessons/goals/lack.ts';
 import { writtenField } from '../../../src/lessons/projects/unready-pod.ts';
 import { unreadyCause } from '../../../src/sim/cluster/observe/unready/unready.ts';
 import type { ContainerStatus, KubeObject, Pod } from '../../../src/sim/k8s/api/types.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { whyQuestionsAbout } from '../../../src/lessons/goals/why-questions.ts';
 import { plainWorld } from '../../support/plain-world.ts';
-import { goalOf } from './findings-of.ts';
+import { goalOf } from './lack-of.ts';
 
 const { world } = plainWorld({
   objects: [

@@ -1,6 +1,6 @@
 /** The sentences that change with a number, or with a part that may be missing. */
 import { expect, test } from 'vitest';
-import { excerpt, localized, type Sentence } from '../../../src/lessons/goals/findings.ts';
+import { excerpt, localized, type Sentence } from '../../../src/lessons/goals/lack.ts';
 
 test.each<[Sentence, string, string]>([
   [(words) => words.podsReady(0, 1), 'No pod is Ready.', 'Ningún pod está Ready.'],

@@ -1,8 +1,8 @@
 /** A catalogue that leaves a seed no choice of system or causes, so that a test does not depend on what else the catalogue has. */
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import { lessonAssets } from '../../../src/lessons/format/load/build-output.ts';
 import { CATALOGUE_ASSET, openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import type { Catalogue } from '../../../src/lessons/incidents/incident.ts';
-import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
 import type { Files } from '../../../src/platform/files.ts';
 import { lessons } from '../all-lessons.ts';
 

@@ -1,8 +1,8 @@
 /** Runs a program through one trial of my-election. */
 import { fileURLToPath } from 'node:url';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
-import type { StageResult } from '../../../src/lessons/projects/project.ts';
+import type { StageResult } from '../../../src/lessons/format/lesson/project.ts';
+import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
 
 const projects = fileURLToPath(new URL('../../../lessons-content/projects', import.meta.url));

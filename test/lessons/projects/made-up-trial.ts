@@ -1,8 +1,8 @@
 /** Plays a test's own trial in the cluster of my-scheduler. */
 import { fileURLToPath } from 'node:url';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
-import type { StageResult, TrialPart } from '../../../src/lessons/projects/project.ts';
+import type { StageResult, TrialPart } from '../../../src/lessons/format/lesson/project.ts';
+import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import { type TryOptions, tryStages } from '../../../src/lessons/projects/try-stages.ts';
 
 const folder = fileURLToPath(new URL('../../../lessons-content/projects/02-my-scheduler', import.meta.url));

@@ -1,9 +1,9 @@
 /** Finds the manifests among a project's files, and shows a message with its line. */
 import { expect, test } from 'vitest';
+import type { ProjectFiles } from '../../../src/lessons/format/lesson/project.ts';
 import { isManifest, readManifests, targetOf } from '../../../src/lessons/projects/manifests.ts';
 import { objectNamesIn } from '../../../src/lessons/projects/object-names.ts';
 import { onLine, refused } from '../../../src/lessons/projects/places.ts';
-import type { ProjectFiles } from '../../../src/lessons/projects/project.ts';
 
 const manifest = (kind: string, name: string, rest = '') =>
   `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n${rest}`;

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { runWords } from '../../../src/host/cli/main.ts';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
+import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import { folderWith } from '../../support/folders.ts';
 
 const STEPS = 'steps: [{ id: one, stage: { trial: [{ run: "true", failure: It fails. }] } }]';

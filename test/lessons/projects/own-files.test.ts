@@ -1,10 +1,10 @@
 /** Which files of a folder belong to a project, and how they are read. */
 import { describe, expect, test } from 'vitest';
+import type { Project, ProjectFiles } from '../../../src/lessons/format/lesson/project.ts';
+import { loadProject, withEmptyHome } from '../../../src/lessons/format/load/load-project.ts';
 import { areSameFiles, filesOf, filesOfTexts } from '../../../src/lessons/projects/files.ts';
-import { loadProject, withEmptyHome } from '../../../src/lessons/projects/load-project.ts';
 import { givenManifests, takesCommand } from '../../../src/lessons/projects/outside-command.ts';
 import { type FileRule, fileRuleOf, ownFiles } from '../../../src/lessons/projects/own-files.ts';
-import type { Project, ProjectFiles } from '../../../src/lessons/projects/project.ts';
 import { folderOfProject } from '../../../src/lessons/projects/project-folder.ts';
 import { encodingMistakeIn } from '../../../src/lessons/projects/script-encoding.ts';
 import { withStandIns } from '../../../src/lessons/projects/sources.ts';

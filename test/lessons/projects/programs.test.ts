@@ -1,7 +1,7 @@
 /** The learner's scripts as programs of a trial's cluster, with the first stage of my-scheduler. */
 
 import { expect, test } from 'vitest';
-import type { TrialPart } from '../../../src/lessons/projects/project.ts';
+import type { TrialPart } from '../../../src/lessons/format/lesson/project.ts';
 import { FAIL, played, timesOf } from './made-up-trial.ts';
 
 const tried = (script: string | undefined, ...parts: Partial<TrialPart>[]) => played({ script }, ...parts);

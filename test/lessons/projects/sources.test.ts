@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
+import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
 
 const folder = fileURLToPath(new URL('../../../lessons-content/projects', import.meta.url));

@@ -2,8 +2,8 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { loadLessons } from '../../../src/lessons/load.ts';
-import type { PlacedText } from '../../../src/lessons/projects/project.ts';
+import type { PlacedText } from '../../../src/lessons/format/lesson/project.ts';
+import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
 import { oneIn, sweep } from '../../support/sweep.ts';
 

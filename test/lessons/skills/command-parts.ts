@@ -1,8 +1,8 @@
 /** Compares the commands and flags that an exercise needs with those that the lessons have shown. */
-import { FIRST_STEPS, inCourse } from '../../../src/lessons/course.ts';
-import type { WrittenLesson } from '../../../src/lessons/lesson.ts';
+import { FIRST_STEPS, inCourse } from '../../../src/lessons/format/lesson/course.ts';
+import { debriefParts } from '../../../src/lessons/format/lesson/debrief.ts';
+import type { WrittenLesson } from '../../../src/lessons/format/lesson/lesson.ts';
 import type { Exercise } from '../../../src/lessons/skills/exercise-yaml.ts';
-import { debriefParts } from '../../../src/lessons/texts/debrief.ts';
 
 const CALL = /(?<![\w./-])(kubectl|helm|systemctl|crictl|kubeadm|etcdctl|etcdutl|journalctl) ([^|;&()\n]*)/g;
 const FLAG = /(?<=^| )--?[a-zA-Z][\w-]*/g;

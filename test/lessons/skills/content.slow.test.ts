@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import type { TaskFile } from '../../../src/lessons/format/load/task-file.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { type Exercise, exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import type { ExerciseHead, Skill } from '../../../src/lessons/skills/skill.ts';
-import type { TaskFile } from '../../../src/lessons/task/task-file.ts';
 import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { lessons } from '../all-lessons.ts';

@@ -1,6 +1,6 @@
 /** The daily practice brings back the lessons that were played, keeps the promises of their last pages, and brings nothing else. */
 import { describe, expect, test } from 'vitest';
-import { CHAPTERS, FIRST_STEPS, MECHANISMS, OPENERS } from '../../../src/lessons/course.ts';
+import { CHAPTERS, FIRST_STEPS, MECHANISMS, OPENERS } from '../../../src/lessons/format/lesson/course.ts';
 import { type Attempt, attemptsIn, type Outcome, withAttempts } from '../../../src/lessons/skills/attempt.ts';
 import { totalMinutes } from '../../../src/lessons/skills/day.ts';
 import { isTaughtBy } from '../../../src/lessons/skills/taught.ts';

@@ -1,6 +1,6 @@
 /** The choice of exercises, for made-up skills. */
 import { describe, expect, test } from 'vitest';
-import { OPENERS } from '../../../src/lessons/course.ts';
+import { OPENERS } from '../../../src/lessons/format/lesson/course.ts';
 import type { Attempt } from '../../../src/lessons/skills/attempt.ts';
 import {
   daysUntilPractice,

@@ -1,10 +1,10 @@
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { createRun } from '../../../src/lessons/run.ts';
+import { createRun } from '../../../src/lessons/run/run.ts';
+import { typeLine } from '../../../src/lessons/run/script/type-line.ts';
 import { exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
 import { lessonOfExercise } from '../../../src/lessons/skills/steps.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
-import { typeLine } from '../../../src/lessons/type-line.ts';
 
 /** Opens a built-in exercise without a screen. */
 export async function playExercise(id: string) {

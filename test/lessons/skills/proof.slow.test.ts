@@ -1,13 +1,13 @@
 /** A learner gets only an exercise that is proved, and `verify` notices one that is wrong. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import type { TaskFile } from '../../../src/lessons/format/load/task-file.ts';
 import { drawExercise } from '../../../src/lessons/skills/draw.ts';
 import { EXERCISE_FOLDER, exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
 import { runExerciseTrial } from '../../../src/lessons/skills/prove.ts';
 import type { Skill } from '../../../src/lessons/skills/skill.ts';
 import { proveNothingShown } from '../../../src/lessons/skills/to-find.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
-import type { TaskFile } from '../../../src/lessons/task/task-file.ts';
 import { VARIATION } from '../../support/sweep.ts';
 
 const title = { en: 'Services', es: 'Services' };

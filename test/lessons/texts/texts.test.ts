@@ -1,23 +1,23 @@
 /** The small functions that read and cut the texts of a lesson. */
 import { describe, expect, test } from 'vitest';
-import { headOf } from '../../../src/lessons/lesson.ts';
-import { minutesOf } from '../../../src/lessons/minutes.ts';
-import { indexLessons, relevanceIn } from '../../../src/lessons/search/search-index.ts';
-import { pairsOf, stemOf, wordsIn } from '../../../src/lessons/search/search-terms.ts';
+import { stageVersionOf } from '../../../src/lessons/format/lesson/big-screen.ts';
+import { splitDebrief } from '../../../src/lessons/format/lesson/debrief.ts';
+import { headOf, newTermsByStep } from '../../../src/lessons/format/lesson/lesson.ts';
+import { minutesOf } from '../../../src/lessons/format/lesson/minutes.ts';
+import { partStepsOf } from '../../../src/lessons/format/lesson/parts.ts';
+import { shortVersionOf, versionsFor, withShortVersions } from '../../../src/lessons/format/lesson/short-version.ts';
+import { withoutOwnNotes } from '../../../src/lessons/format/lesson/speaker-notes.ts';
+import { indexLessons, relevanceIn } from '../../../src/lessons/format/search/search-index.ts';
+import { pairsOf, stemOf, wordsIn } from '../../../src/lessons/format/search/search-terms.ts';
 import { commandBlock, commandsIn } from '../../../src/lessons/texts/commands-in.ts';
 import { beforePlaceholder, isCommand } from '../../../src/lessons/texts/commands-in-prose.ts';
-import { splitDebrief } from '../../../src/lessons/texts/debrief.ts';
 import { code, literal } from '../../../src/lessons/texts/inline-markdown.ts';
 import { timeOfChange } from '../../../src/lessons/texts/logged-change.ts';
 import { nearest } from '../../../src/lessons/texts/nearest.ts';
-import { partStepsOf } from '../../../src/lessons/texts/parts.ts';
 import { withRepeatsFolded } from '../../../src/lessons/texts/repeats.ts';
 import { matchesCommand } from '../../../src/lessons/texts/same-command.ts';
-import { shortVersionOf, versionsFor, withShortVersions } from '../../../src/lessons/texts/short-version.ts';
-import { withoutOwnNotes } from '../../../src/lessons/texts/speaker-notes.ts';
-import { stageVersionOf } from '../../../src/lessons/texts/stage-version.ts';
 import { spokenStrip } from '../../../src/lessons/texts/strip-block.ts';
-import { newTermsByStep, termsIn } from '../../../src/lessons/texts/terms.ts';
+import { termsIn } from '../../../src/lessons/texts/terms.ts';
 import { fakeLesson, type StepLine } from '../fake-lesson.ts';
 
 test('commands are read back from their block, also those of several lines, but output is not', () => {

@@ -1,6 +1,6 @@
 /** Lessons on machines without Kubernetes, where time costs almost nothing. Their goals are about files of the laptop. */
-import type { WrittenLesson } from '../../../src/lessons/lesson.ts';
-import { loadLesson } from '../../../src/lessons/load.ts';
+import type { WrittenLesson } from '../../../src/lessons/format/lesson/lesson.ts';
+import { loadLesson } from '../../../src/lessons/format/load/load.ts';
 import { commandBlock } from '../../../src/lessons/texts/commands-in.ts';
 import type { Files } from '../../../src/platform/files.ts';
 import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';

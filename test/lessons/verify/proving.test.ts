@@ -1,7 +1,7 @@
 /** The parts that all proofs share. */
 import { expect, test } from 'vitest';
+import type { Work } from '../../../src/lessons/format/task/task.ts';
 import { boot, enter } from '../../../src/lessons/start/prepare.ts';
-import type { Work } from '../../../src/lessons/task/task.ts';
 import { type Arrival, afterFix } from '../../../src/lessons/verify/grader.ts';
 import { proveBeforePlay, type QuickGrader } from '../../../src/lessons/verify/prove-task.ts';
 import { crashCheck, failedStart, runScripts, typeLines, typeScript } from '../../../src/lessons/verify/proving.ts';

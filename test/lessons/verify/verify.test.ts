@@ -1,6 +1,6 @@
 /** What `verify` finds in small lessons. */
 import { describe, expect, test } from 'vitest';
-import type { WrittenLesson } from '../../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../../src/lessons/format/lesson/lesson.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { proveReading } from '../../../src/lessons/verify/prove-reading.ts';
 import type { CheckResult } from '../../../src/lessons/verify/proving.ts';

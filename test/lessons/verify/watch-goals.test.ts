@@ -1,7 +1,7 @@
 /** How long the proofs watch a goal, with a clock and a goal that holds at given times. */
 import { expect, test } from 'vitest';
+import type { Work } from '../../../src/lessons/format/task/task.ts';
 import type { Prepared } from '../../../src/lessons/start/prepare.ts';
-import type { Work } from '../../../src/lessons/task/task.ts';
 import type { Arrival } from '../../../src/lessons/verify/grader.ts';
 import { tutorGrader } from '../../../src/lessons/verify/tutor-grader.ts';
 import { isBroken, metWithin, passingCluster, showsReason } from '../../../src/lessons/verify/watch-goals.ts';

@@ -1,6 +1,6 @@
 /** A cluster that only runs keeps a bounded history and leaves nothing behind. `bench memory-day` measures its memory. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { watchRewinds } from '../../../src/lessons/rewinds.ts';
+import { watchRewinds } from '../../../src/lessons/run/rewinds.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { type KeyFolder, sessionWithState } from '../../../src/shell/laptop/sessions/exact-state.ts';
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setUp } from '../../../src/host/cli/commands/tutor.ts';
 import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
-import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
+import { lessonAssets } from '../../../src/lessons/format/load/build-output.ts';
 import type { Files } from '../../../src/platform/files.ts';
 import type { Language } from '../../../src/sim/lib/language.ts';
 import { type Input, KeyReader } from '../../../src/ui/ink/input/keys.ts';

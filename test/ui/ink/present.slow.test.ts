@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { observedAt } from '../../../src/lessons/verdicts.ts';
+import { observedAt } from '../../../src/lessons/run/verdicts.ts';
 import { composeNotes } from '../../../src/ui/ink/parts/notes-screen.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';

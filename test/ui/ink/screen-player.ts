@@ -2,7 +2,7 @@
 
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
-import type { Lesson } from '../../../src/lessons/lesson.ts';
+import type { Lesson } from '../../../src/lessons/format/lesson/lesson.ts';
 import type { Language } from '../../../src/sim/lib/language.ts';
 import { passBudgetMs, passEveryMs } from '../../../src/ui/tutor/app/main-loop.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';

@@ -1,7 +1,7 @@
 /** The map of skills. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { headOf } from '../../../src/lessons/lesson.ts';
+import { headOf } from '../../../src/lessons/format/lesson/lesson.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import { skillRows } from '../../../src/ui/ink/parts/skills/skills.ts';
 import { skillLines } from '../../../src/ui/plain/plain-screen.ts';

@@ -1,6 +1,6 @@
 /** Node's platform with the lessons as the build has them. In a clone, each tutor would parse all lessons again, which takes a second or two. */
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
-import { lessonAssets } from '../../../src/lessons/start/build-output.ts';
+import { lessonAssets } from '../../../src/lessons/format/load/build-output.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 
 const assets = lessonAssets(lessons);

@@ -1,6 +1,6 @@
 /** What the lists of lessons and the docs' search show, without a browser. */
 import { expect, test } from 'vitest';
-import { headOf } from '../../../src/lessons/lesson.ts';
+import { headOf } from '../../../src/lessons/format/lesson/lesson.ts';
 import { barOf } from '../../../src/ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { createState, type TutorState } from '../../../src/ui/tutor/app/state.ts';

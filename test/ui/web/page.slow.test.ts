@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
-import { CHAPTERS } from '../../../src/lessons/course.ts';
+import { CHAPTERS } from '../../../src/lessons/format/lesson/course.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { pageText } from '../../../src/ui/web/words/page-words.ts';
 import { bin } from '../../support/built-program.ts';

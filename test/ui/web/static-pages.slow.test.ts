@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { OPENERS } from '../../../src/lessons/course.ts';
+import { OPENERS } from '../../../src/lessons/format/lesson/course.ts';
 import { bin } from '../../support/built-program.ts';
 import { inBrowser, phone, serveFiles, sharedBrowser } from './browser.ts';
 

@@ -1,7 +1,7 @@
 /** `handout`: prints lessons as a single HTML file without dependencies, for the phones of an audience. */
 
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { openLessons } from '../../../lessons/open-lessons.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { openLessons } from '../../../lessons/format/load/open-lessons.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';

@@ -2,10 +2,10 @@
 
 import { closeSync, existsSync, openSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { type OpenedLessons, openLessons } from '../../../lessons/open-lessons.ts';
-import { savedNamesOf } from '../../../lessons/saved-name.ts';
-import { versionsFor } from '../../../lessons/texts/short-version.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { savedNamesOf } from '../../../lessons/format/lesson/saved-name.ts';
+import { versionsFor } from '../../../lessons/format/lesson/short-version.ts';
+import { type OpenedLessons, openLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { quotePath } from '../../../platform/path.ts';
 import { explainSaveProblem, systemReason } from '../../../platform/save-problem.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';

@@ -1,10 +1,10 @@
 /** `lessons`: lists all lessons by chapter, and which are done. */
 
-import { byChapter, placeInCourse } from '../../../lessons/course.ts';
-import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
-import { loadLibrary } from '../../../lessons/library.ts';
-import { runOnlyText } from '../../../lessons/open-lessons.ts';
-import { savedNameOf } from '../../../lessons/saved-name.ts';
+import { byChapter, placeInCourse } from '../../../lessons/format/lesson/course.ts';
+import { headOf, type WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { savedNameOf } from '../../../lessons/format/lesson/saved-name.ts';
+import { loadLibrary } from '../../../lessons/format/load/library.ts';
+import { runOnlyText } from '../../../lessons/format/load/open-lessons.ts';
 import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import type { Text } from '../../../ui/tutor/app/text/text.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';

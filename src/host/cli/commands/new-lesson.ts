@@ -1,8 +1,8 @@
 /** `new-lesson`: creates a lesson that works, as a template to edit. */
 import { existsSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { TRACKS } from '../../../lessons/lesson.ts';
-import { loadLibrary } from '../../../lessons/library.ts';
+import { TRACKS } from '../../../lessons/format/lesson/lesson.ts';
+import { loadLibrary } from '../../../lessons/format/load/library.ts';
 import type { Files } from '../../../platform/files.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import { quotePath } from '../../../platform/path.ts';

@@ -1,6 +1,6 @@
 /** `notes`: shows speaker notes, the next beat and a clock in a second terminal, in sync with `learn --present`. */
 
-import { openLessons } from '../../../lessons/open-lessons.ts';
+import { openLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { quotePath } from '../../../platform/path.ts';
 import { listenForKeys } from '../../../ui/ink/input/key-input.ts';
 import { composeNotes } from '../../../ui/ink/parts/notes-screen.ts';

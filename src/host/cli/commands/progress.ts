@@ -1,7 +1,7 @@
 /** `progress export|import`: moves progress to another machine as one line of text. */
 
-import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
-import type { Projects } from '../../../lessons/projects/project.ts';
+import type { Projects } from '../../../lessons/format/lesson/project.ts';
+import { openLessons, projectsIn } from '../../../lessons/format/load/open-lessons.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { solvedCounts } from '../../../ui/tutor/modes/incident/incident-choice.ts';

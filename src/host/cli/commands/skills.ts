@@ -1,6 +1,6 @@
 /** `skills`: prints the map of skills. */
 
-import { openLessons } from '../../../lessons/open-lessons.ts';
+import { openLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import { examBar, legendOf, signOf } from '../../../ui/ink/parts/skills/skill-signs.ts';
 import { asciiLine, createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';

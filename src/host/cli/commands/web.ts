@@ -2,9 +2,9 @@
 
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { openLessons, runOnlyText } from '../../../lessons/format/load/open-lessons.ts';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { openLessons, runOnlyText } from '../../../lessons/open-lessons.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
 import { isWebAddress } from '../../../ui/web/link.ts';
 import { decideLanguage } from '../../../ui/words/decide-language.ts';

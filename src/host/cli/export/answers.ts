@@ -1,7 +1,7 @@
 /** The right answers in a printed lesson. As in a talk, each comes after its experiment. */
 
-import type { Question, WrittenLesson } from '../../../lessons/lesson.ts';
-import { answeredQuestionsOf } from '../../../lessons/verdicts.ts';
+import type { Question, WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { answeredQuestionsOf } from '../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { printedStepsOf } from './printed-steps.ts';
 

@@ -1,9 +1,9 @@
 /** A lesson's steps as HTML, with their answers and solutions, for a handout and for the lesson's page. It needs no cluster. */
 
-import { sentenceToKeep } from '../../../lessons/cure.ts';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { optionOrder } from '../../../lessons/option-order.ts';
-import { solutionAt } from '../../../lessons/tasks.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { optionOrder } from '../../../lessons/format/lesson/option-order.ts';
+import { solutionAt } from '../../../lessons/format/lesson/tasks.ts';
+import { sentenceToKeep } from '../../../lessons/run/recheck.ts';
 import { commandsIn, withoutCommands } from '../../../lessons/texts/commands-in.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { escaped } from '../../../sim/lib/schema/plain-text.ts';

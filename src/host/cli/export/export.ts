@@ -1,6 +1,6 @@
 /** `learn --export`: played lessons as one HTML or Markdown file to read offline or to print. */
 
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { escaped, plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { fileSection, html, htmlPage, inline } from './html.ts';

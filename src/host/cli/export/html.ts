@@ -1,8 +1,8 @@
 /** Lessons as a single HTML file that needs no other file and no script. */
 
 import { getDefaults, type MarkedOptions, Parser, Renderer, type Tokens } from 'marked';
-import type { Lesson } from '../../../lessons/lesson.ts';
-import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
+import { blockTokensOf, inlineTokensOf } from '../../../lessons/format/schema/markdown-tokens.ts';
 import { entriesOfCode } from '../../../lessons/texts/commands-in.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { escaped, plainText } from '../../../sim/lib/schema/plain-text.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { MarkedToken, Token, Tokens } from 'marked';
-import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import { blockTokensOf, inlineTokensOf } from '../../../lessons/format/schema/markdown-tokens.ts';
 import { entriesOfCode } from '../../../lessons/texts/commands-in.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { isWebLink } from './html.ts';

@@ -1,13 +1,13 @@
 /** Plays a lesson as a presenter does, and records what was said, typed and shown. */
 
-import { awaitState, waitForOf } from '../../../lessons/awaited.ts';
-import { demonstrationOf, goalLimitUs } from '../../../lessons/demonstration.ts';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../lessons/lesson-play.ts';
-import { optionOrder } from '../../../lessons/option-order.ts';
-import { createRun } from '../../../lessons/run.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { optionOrder } from '../../../lessons/format/lesson/option-order.ts';
+import { solutionAt } from '../../../lessons/format/lesson/tasks.ts';
+import type { LessonPlay } from '../../../lessons/run/lesson-play.ts';
+import { createRun } from '../../../lessons/run/run.ts';
+import { awaitState, waitForOf } from '../../../lessons/run/script/awaited.ts';
+import { demonstrationOf, goalLimitUs } from '../../../lessons/run/script/demonstration.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
-import { solutionAt } from '../../../lessons/tasks.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { drawScene } from '../../../ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';

@@ -1,7 +1,7 @@
 /** The headings and texts of a lesson's steps in print. */
 
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { partStepsOf } from '../../../lessons/texts/parts.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { partStepsOf } from '../../../lessons/format/lesson/parts.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 

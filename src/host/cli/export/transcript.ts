@@ -1,12 +1,12 @@
 /** `learn --auto` without a terminal. */
 
-import { awaitState, waitForOf } from '../../../lessons/awaited.ts';
-import { commandsBeforeAnswer } from '../../../lessons/demonstration.ts';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { optionOrder } from '../../../lessons/option-order.ts';
-import { createRun } from '../../../lessons/run.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { optionOrder } from '../../../lessons/format/lesson/option-order.ts';
+import { taskFor } from '../../../lessons/format/lesson/tasks.ts';
+import { createRun } from '../../../lessons/run/run.ts';
+import { awaitState, waitForOf } from '../../../lessons/run/script/awaited.ts';
+import { commandsBeforeAnswer } from '../../../lessons/run/script/demonstration.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
-import { taskFor } from '../../../lessons/tasks.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';

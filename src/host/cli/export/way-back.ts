@@ -1,7 +1,7 @@
 /** How the reader of a printed lesson opens it. */
 
-import { textOfDemo } from '../../../lessons/demo/demo-text.ts';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
+import { textOfDemo } from '../../../lessons/format/demo/demo-text.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import { joinPath, quotePath } from '../../../platform/path.ts';
 import { bytesOf, isBinary, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import type { Language } from '../../../sim/lib/language.ts';

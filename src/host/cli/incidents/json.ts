@@ -1,9 +1,9 @@
 /** The output of `incident --json`. docs/INCIDENTS.md promises its fields. */
 
+import { openLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { solutionOf } from '../../../lessons/incidents/draft.ts';
 import type { Incident } from '../../../lessons/incidents/incident.ts';
 import { ticketOf } from '../../../lessons/incidents/steps.ts';
-import { openLessons } from '../../../lessons/open-lessons.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 

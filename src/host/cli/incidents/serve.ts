@@ -6,7 +6,7 @@ import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import { isOtherMark } from '../../../lessons/incidents/drawing/catalogue-mark.ts';
 import { createReferee } from '../../../lessons/incidents/referee.ts';
 import { ticketOf } from '../../../lessons/incidents/steps.ts';
-import { withinLimit } from '../../../lessons/time-limit.ts';
+import { withinLimit } from '../../../lessons/start/time-limit.ts';
 import { createGateway } from '../../../shell/laptop/gateway.ts';
 import { createShell } from '../../../shell/laptop/shell.lazy.ts';
 import type { World } from '../../../sim/cluster/world.ts';

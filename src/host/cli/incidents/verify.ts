@@ -1,12 +1,13 @@
 /** `verify --incidents` proves the incidents of some seeds, and `verify --causes` each cause alone. */
+
+import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
+import { placeOfStudy } from '../../../lessons/format/schema/fields.ts';
 import { loadCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import { draftOfCause } from '../../../lessons/incidents/draft.ts';
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import { incidentId, MAX_LEVEL } from '../../../lessons/incidents/plan.ts';
 import type { IncidentFacts, IncidentTrial, SystemTrial } from '../../../lessons/incidents/verify.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
-import { placeOfStudy } from '../../../lessons/task/fields.ts';
 import type { Files } from '../../../platform/files.ts';
 import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { SchemaError, YamlPosition } from '../../../sim/lib/schema/yaml-position.ts';

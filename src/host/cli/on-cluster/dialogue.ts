@@ -1,13 +1,13 @@
 /** A lesson on a real cluster in plain lines: its steps, the learner's commands, and the tutor's words that begin with a colon. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { disclosed } from '../../../lessons/goals/findings.ts';
-import { nextHint, type Situation, weakFixRemarks } from '../../../lessons/hints.ts';
-import { optionOrder } from '../../../lessons/option-order.ts';
-import { simulatedCommandIn } from '../../../lessons/real/commands.ts';
-import { type Kubectl, unmetOn } from '../../../lessons/real/real-goals.ts';
-import { isObservable, type RealLesson } from '../../../lessons/real/real-lesson.ts';
-import type { Predicate } from '../../../lessons/task/goal.ts';
+import { optionOrder } from '../../../lessons/format/lesson/option-order.ts';
+import type { Predicate } from '../../../lessons/format/task/goal.ts';
+import { disclosed } from '../../../lessons/goals/lack.ts';
+import { nextHint, type Situation, weakFixRemarks } from '../../../lessons/run/hints.ts';
+import { simulatedCommandIn } from '../../../lessons/run/real/commands.ts';
+import { type Kubectl, unmetOn } from '../../../lessons/run/real/real-goals.ts';
+import { isObservable, type RealLesson } from '../../../lessons/run/real/real-lesson.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';

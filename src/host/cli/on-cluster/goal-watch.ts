@@ -1,8 +1,9 @@
 /** Follows the goals of a lesson on a real cluster. */
-import { resultOf } from '../../../lessons/goals/findings.ts';
+
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import { type Checker, checkGoal, type GoalFinding } from '../../../lessons/goals/goal-check.ts';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { type Kubectl, unmetOn, violationOn } from '../../../lessons/real/real-goals.ts';
+import { resultOf } from '../../../lessons/goals/lack.ts';
+import { type Kubectl, unmetOn, violationOn } from '../../../lessons/run/real/real-goals.ts';
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
 
 export interface GoalWatch {

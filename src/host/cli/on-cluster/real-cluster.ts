@@ -1,7 +1,7 @@
 /** The user's own kubectl, pinned to one context and one namespace, and the life of that namespace. */
 import { execFile, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import type { Kubectl } from '../../../lessons/real/real-goals.ts';
+import type { Kubectl } from '../../../lessons/run/real/real-goals.ts';
 import { nameOf, objects, record, text } from '../../../sim/lib/fields.ts';
 import type { CommandContext } from '../command.ts';
 import type { OnClusterText } from './words.ts';

@@ -1,7 +1,7 @@
 /** Creates a lesson's objects and its fault on a real cluster. It waits for the pods instead of the lesson's clock. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Kubectl } from '../../../lessons/real/real-goals.ts';
-import type { RealLesson } from '../../../lessons/real/real-lesson.ts';
+import type { Kubectl } from '../../../lessons/run/real/real-goals.ts';
+import type { RealLesson } from '../../../lessons/run/real/real-lesson.ts';
 import { integer, objects, text } from '../../../sim/lib/fields.ts';
 import type { GoalWatch } from './goal-watch.ts';
 

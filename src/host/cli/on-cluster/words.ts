@@ -1,6 +1,6 @@
 /** Texts of `learn --on`. They are apart from the tutor's, because only that command loads them. */
 
-import type { Obstacle } from '../../../lessons/real/real-lesson.ts';
+import type { Obstacle } from '../../../lessons/run/real/real-lesson.ts';
 import type { Bilingual } from '../../../sim/lib/language.ts';
 
 export interface ConsentFacts {

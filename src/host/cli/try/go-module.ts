@@ -1,7 +1,7 @@
 /** Puts a Go module into a folder of the learner's. Go compiles all files of a folder together, and obeys a `go.work` above it. */
 import { dirname, join, resolve } from 'node:path';
+import type { ProjectFiles } from '../../../lessons/format/lesson/project.ts';
 import type { GoSolution } from '../../../lessons/projects/outside-command.ts';
-import type { ProjectFiles } from '../../../lessons/projects/project.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Starter } from './starter-files.ts';
 

@@ -1,9 +1,9 @@
 /** Checks `--run` and `--starter`, for both `try` and `learn`. */
 
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { type OpenedLessons, projectsIn } from '../../../lessons/open-lessons.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import type { Project } from '../../../lessons/format/lesson/project.ts';
+import { type OpenedLessons, projectsIn } from '../../../lessons/format/load/open-lessons.ts';
 import { type OutsideCommand, takesCommand } from '../../../lessons/projects/outside-command.ts';
-import type { Project } from '../../../lessons/projects/project.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';
 import type { Language } from '../../../sim/lib/language.ts';

@@ -1,7 +1,7 @@
 /** The folder of a real program. It may hold packages and binaries, or be the home, so only files with known names are looked at. */
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Projects } from '../../../lessons/projects/project.ts';
+import type { Projects } from '../../../lessons/format/lesson/project.ts';
 import { mainFilesOf } from '../../../lessons/projects/project-folder.ts';
 import type { FolderProblem } from '../../../platform/shared-folder.ts';
 import { isSystemError } from '../../nodejs/system-error.ts';

@@ -1,10 +1,10 @@
 /** What `try` prints: a verdict on each stage and what to do next, or one JSON document. */
 
 import { join } from 'node:path';
-import type { Lesson, WrittenLesson } from '../../../lessons/lesson.ts';
+import type { Lesson, WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import type { Project, Stage, StageResult } from '../../../lessons/format/lesson/project.ts';
 import { effortText } from '../../../lessons/projects/effort.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
-import type { Project, Stage, StageResult } from '../../../lessons/projects/project.ts';
 import { remarksOn } from '../../../lessons/projects/remarks.ts';
 import { longWaitText, type StartWait } from '../../../lessons/projects/start-wait.ts';
 import type { Language } from '../../../sim/lib/language.ts';

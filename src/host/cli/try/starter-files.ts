@@ -2,8 +2,8 @@
  * The starters and the solutions for `--run`. A built-in project has them in `starters/LANGUAGE/` and `solutions/LANGUAGE/`.
  * A pack has none, because it must bring no real program.
  */
-import type { ProjectFiles } from '../../../lessons/projects/project.ts';
-import { readBuildOutput } from '../../../lessons/start/build-output.ts';
+import type { ProjectFiles } from '../../../lessons/format/lesson/project.ts';
+import { readBuildOutput } from '../../../lessons/format/load/build-output.ts';
 import type { Files } from '../../../platform/files.ts';
 import { fileNameOf, joinPath } from '../../../platform/path.ts';
 import { record, text } from '../../../sim/lib/fields.ts';

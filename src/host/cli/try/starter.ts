@@ -1,7 +1,7 @@
 /** `--starter`: writes a first program and the project's manifests, and says how to run them. */
 
 import { join, relative } from 'node:path';
-import { projectsIn } from '../../../lessons/open-lessons.ts';
+import { projectsIn } from '../../../lessons/format/load/open-lessons.ts';
 import { givenManifests } from '../../../lessons/projects/outside-command.ts';
 import { quotePath } from '../../../platform/path.ts';
 import { describeFolderProblem } from '../../../platform/shared-folder.ts';

@@ -1,9 +1,10 @@
 /** Reads the files that `try` gives to the trials. A verdict on a part of them would mislead, so one that cannot be read is an error. */
-import { projectsIn } from '../../../lessons/open-lessons.ts';
+
+import type { Project, ProjectFiles } from '../../../lessons/format/lesson/project.ts';
+import { projectsIn } from '../../../lessons/format/load/open-lessons.ts';
 import { textsOf } from '../../../lessons/projects/files.ts';
 import { givenManifests, type OutsideCommand, takesCommand } from '../../../lessons/projects/outside-command.ts';
 import { fileRuleOf, ownFiles } from '../../../lessons/projects/own-files.ts';
-import type { Project, ProjectFiles } from '../../../lessons/projects/project.ts';
 import { folderOfProject } from '../../../lessons/projects/project-folder.ts';
 import { joinPath } from '../../../platform/path.ts';
 import { describeFolderProblem, isHidden, MAX_FILE_BYTES } from '../../../platform/shared-folder.ts';

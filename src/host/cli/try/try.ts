@@ -1,9 +1,9 @@
 /** `try`: runs the trials of a project on the files of a folder, or on a real program. It needs no terminal. */
 import { resolve } from 'node:path';
-import { headOf, type LessonHead, type WrittenLesson } from '../../../lessons/lesson.ts';
-import { type OpenedLessons, openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
+import { headOf, type LessonHead, type WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import type { Project, Stage } from '../../../lessons/format/lesson/project.ts';
+import { type OpenedLessons, openLessons, projectsIn } from '../../../lessons/format/load/open-lessons.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
-import type { Project, Stage } from '../../../lessons/projects/project.ts';
 import { standIns } from '../../../lessons/projects/sources.ts';
 import { WAITING, type WaitNews } from '../../../lessons/projects/start-wait.ts';
 import { tryStages } from '../../../lessons/projects/try-stages.ts';

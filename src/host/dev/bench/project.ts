@@ -1,5 +1,5 @@
 /** How long a learner waits for a `try`. */
-import { builtInLesson, builtInLessonHeads } from '../../../lessons/start/build-output.ts';
+import { builtInLesson, builtInLessonHeads } from '../../../lessons/format/load/build-output.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
 import { type Benchmark, median, withoutGoal } from './benchmark.ts';
 import { inTemporaryFolder, missingBuild, ownVersion, runProgram } from './processes.ts';

@@ -1,8 +1,8 @@
 /** The picture with which each chapter's first lesson opens, from that lesson's own cluster. */
 
-import { OPENERS } from '../../../lessons/course.ts';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { createRun } from '../../../lessons/run.ts';
+import { OPENERS } from '../../../lessons/format/lesson/course.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { createRun } from '../../../lessons/run/run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Bilingual, Language } from '../../../sim/lib/language.ts';

@@ -1,5 +1,5 @@
 /** The snapshots from which the page opens lessons. They take seconds to make, so the site has only those of the package from the start. */
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import { snapshotName } from '../../../platform/snapshot-name.ts';
 import { activeCache, findCompressed } from '../../nodejs/snapshots/snapshot-places.ts';

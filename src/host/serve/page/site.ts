@@ -1,10 +1,7 @@
 /** The files of the site. Its scripts are the package's own: the Web Worker runs the same bundle as the terminal. */
 
 import { createHash } from 'node:crypto';
-import { CATALOGUE_ASSET } from '../../../lessons/incidents/catalogue.ts';
-import type { Catalogue } from '../../../lessons/incidents/incident.ts';
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import { indexLessons } from '../../../lessons/search/search-index.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import {
   bodyName,
   builtInLessonHeads,
@@ -12,7 +9,10 @@ import {
   lessonAssets,
   readBuildOutput,
   SEARCH_ASSET,
-} from '../../../lessons/start/build-output.ts';
+} from '../../../lessons/format/load/build-output.ts';
+import { indexLessons } from '../../../lessons/format/search/search-index.ts';
+import { CATALOGUE_ASSET } from '../../../lessons/incidents/catalogue.ts';
+import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { DemoViews } from '../../../ui/tutor/modes/home/website/website.ts';
 import { DEMO_ASSET } from '../../../ui/tutor/modes/home/website/website-world.ts';

@@ -1,7 +1,7 @@
 /** The static pages of the tutor in both languages: the first page, the list, and the first step of each lesson. */
 
-import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
-import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
+import { headOf, type WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { shortVersionOf } from '../../../lessons/format/lesson/short-version.ts';
 import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';
 import { createState } from '../../../ui/tutor/app/state.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';

@@ -4,7 +4,7 @@ import { quote } from '../../../shell/laptop/bash-text.ts';
 import { HOME, isFolderCopy, realFilesIn } from '../../../shell/laptop/home/real-files.ts';
 import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
 import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
-import { isUndoable } from '../../rewinds.ts';
+import { isUndoable } from '../../run/rewinds.ts';
 import type { Entry, TypedLine } from './typed-lines.ts';
 
 const LAPTOP = 'laptop';

@@ -1,10 +1,10 @@
 /** Writes what was typed in the sandbox as the Markdown file of a demo. */
 import { dump } from 'js-yaml';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../../../sim/cluster/world.ts';
-import { isUndoable } from '../../rewinds.ts';
-import { DEMO_SEED } from '../../seeds.ts';
-import type { TaskWorld } from '../../task/task.ts';
-import { piecesOfScript } from '../shell-text.ts';
+import { piecesOfScript } from '../../format/demo/shell-text.ts';
+import { DEMO_SEED } from '../../format/lesson/seeds.ts';
+import type { TaskWorld } from '../../format/task/task.ts';
+import { isUndoable } from '../../run/rewinds.ts';
 import { entriesOf, type Recording } from './commands.ts';
 import { fileCommand } from './edits.ts';
 import type { Entry } from './typed-lines.ts';

@@ -1,14 +1,14 @@
 /** The checks of an incident's judge that the text of an exam's repair asks for. */
 import type { Files } from '../../../platform/files.ts';
 import type { World } from '../../../sim/cluster/world.ts';
-import { localizer } from '../../goals/findings.ts';
+import type { Goal } from '../../format/task/goal.ts';
+import type { CauseRulings } from '../../format/task/rulings.ts';
 import { check } from '../../goals/goals.ts';
 import type { Draft } from '../../incidents/incident.ts';
 import { clusterTrouble } from '../../incidents/judge/cluster.ts';
 import { goalsOf, judged } from '../../incidents/judge/live-goals.ts';
 import { judgeService } from '../../incidents/judge/service.ts';
-import type { CauseRulings } from '../../short-cuts/rules.ts';
-import type { Goal } from '../../task/goal.ts';
+import { localizer } from '../../texts/localized-text.ts';
 import { repairWords } from './words.ts';
 
 /** The text does not forbid these. They fail a repair only if it does not survive new pods or a reboot. */

@@ -1,12 +1,13 @@
 /** In a lesson, the tutor objects to a refused fix at once. An exam is silent, so its text forbids the fix and its result explains it. */
 import type { Language } from '../../../sim/lib/language.ts';
-import { localizer, resultOf } from '../../goals/findings.ts';
+import type { WrittenLesson } from '../../format/lesson/lesson.ts';
+import type { Predicate } from '../../format/task/goal.ts';
+import { SHORT_CUTS } from '../../format/task/rulings.ts';
+import type { Work } from '../../format/task/task.ts';
 import { checkGoal } from '../../goals/goal-check.ts';
 import { check } from '../../goals/goals.ts';
-import type { WrittenLesson } from '../../lesson.ts';
-import { SHORT_CUTS } from '../../short-cuts/rules.ts';
-import type { Predicate } from '../../task/goal.ts';
-import type { Work } from '../../task/task.ts';
+import { resultOf } from '../../goals/lack.ts';
+import { localizer } from '../../texts/localized-text.ts';
 import { repairWords } from './words.ts';
 
 /** A sentence for each short cut that costs the task's credit. */

@@ -3,7 +3,7 @@ import { fileOn, pathsOn } from '../../../sim/cluster/observe/machines.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { baseName } from '../../../sim/lib/paths.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
-import { excerpt, type Sentence } from '../findings.ts';
+import { excerpt, type Sentence } from '../lack.ts';
 
 /** Where a file lands by mistake. */
 const USUAL_DIRECTORIES = ['/opt', '/root', '/tmp', '/home'];

@@ -1,7 +1,7 @@
 /** Explains where an object differs from a pattern: the field, the value that was found, and the value that was asked. */
 import { at, record, text } from '../../../sim/lib/fields.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
-import { excerpt, type Sentence } from '../findings.ts';
+import { excerpt, type Sentence } from '../lack.ts';
 import { compare, isLike, type Mismatch } from '../object-pattern.ts';
 import { isScalar, type Place } from '../spellings.ts';
 import type { Words } from '../words/en.ts';

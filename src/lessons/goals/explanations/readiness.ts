@@ -7,7 +7,7 @@ import { quantityValue } from '../../../sim/k8s/api/quantity.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { at, integer, objects, text, texts } from '../../../sim/lib/fields.ts';
 import { belongsTo, type ClusterView, podsIn } from '../cluster-view.ts';
-import type { Sentence } from '../findings.ts';
+import type { Sentence } from '../lack.ts';
 import { described } from './mismatch.ts';
 
 /** @returns undefined if the object, its pods and its events show no cause */

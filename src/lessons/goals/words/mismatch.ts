@@ -2,7 +2,7 @@
 import { record, text } from '../../../sim/lib/fields.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
-import { excerpt, nothing, plainText, type Sentence } from '../findings.ts';
+import { excerpt, nothing, plainText, type Sentence } from '../lack.ts';
 import type { Mismatch } from '../object-pattern.ts';
 import { isScalar, type Place } from '../spellings.ts';
 import type { Words } from './en.ts';

@@ -1,6 +1,6 @@
 /** The sentences of an incident's hints. */
 import type { Language } from '../../../sim/lib/language.ts';
-import { localizer } from '../../goals/findings.ts';
+import { localizer } from '../../texts/localized-text.ts';
 
 const english = {
   language: 'en' as const,

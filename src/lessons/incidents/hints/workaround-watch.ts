@@ -2,9 +2,9 @@
 
 import type { Files } from '../../../platform/files.ts';
 import type { World } from '../../../sim/cluster/world.ts';
-import { isAt } from '../../moments/choose-repair.ts';
-import type { Edit } from '../../moments/edit.ts';
-import type { Problem } from '../../moments/moment.ts';
+import { isAt } from '../../run/moments/choose-repair.ts';
+import type { Edit } from '../../run/moments/edit.ts';
+import type { Problem } from '../../run/moments/moment.ts';
 import type { Cause, Draft } from '../incident.ts';
 import { causesWorkedAround } from '../judge/worked-around.ts';
 

@@ -3,10 +3,11 @@
 import type { Files } from '../../../platform/files.ts';
 import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
-import { type Lack, type RepairStatus, resultOf } from '../../goals/findings.ts';
+import type { CheckProgress, Goal, PredicateOf } from '../../format/task/goal.ts';
+import type { Lack, RepairStatus } from '../../format/task/predicate-result.ts';
 import type { GoalState } from '../../goals/goal-state.ts';
+import { resultOf } from '../../goals/lack.ts';
 import { lastChange } from '../../goals/last-change.ts';
-import type { CheckProgress, Goal, PredicateOf } from '../../task/goal.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
 import type { Draft } from '../incident.ts';
 import { judgeShortCuts } from '../no-worse.ts';

@@ -1,5 +1,5 @@
 /** The sentences about a night. */
-import { localizer } from '../../goals/findings.ts';
+import { localizer } from '../../texts/localized-text.ts';
 import { english } from './words-en.ts';
 import { spanish } from './words-es.ts';
 

@@ -3,10 +3,10 @@
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
-import type { Edit } from '../../moments/edit.ts';
-import type { Repair } from '../../moments/moment.ts';
-import { shortName } from '../../moments/target.ts';
-import type { RunState } from '../../run-state.ts';
+import type { Edit } from '../../run/moments/edit.ts';
+import type { Repair } from '../../run/moments/moment.ts';
+import { shortName } from '../../run/moments/target.ts';
+import type { RunState } from '../../run/run-state.ts';
 import { requestsLost, visitOf, visitorsLog } from '../system-world.ts';
 import type { Course, Trail, TrailEnd } from '../trail.ts';
 import { periodsOf } from './strip.ts';

@@ -2,7 +2,7 @@
 import { createGateway } from '../../../shell/laptop/gateway.ts';
 import { createShell } from '../../../shell/laptop/shell.lazy.ts';
 import type { World } from '../../../sim/cluster/world.ts';
-import { withinLimit } from '../../time-limit.ts';
+import { withinLimit } from '../../start/time-limit.ts';
 import type { System } from '../incident.ts';
 import { healthyWorld, setUpOf } from '../system-world.ts';
 

@@ -6,10 +6,10 @@ import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject, Pod, RoleBindingObject, Service } from '../../../sim/k8s/api/types.ts';
-import type { Lesson } from '../../lesson.ts';
-import { BINDINGS, identityOf, isBare, POLICIES, pathOf, targetOf, WORKLOADS } from '../../short-cuts/inventory.ts';
-import { wantedPods } from '../../short-cuts/notice.ts';
-import type { ShortCutKind } from '../../short-cuts/rules.ts';
+import type { Lesson } from '../../format/lesson/lesson.ts';
+import type { ShortCutKind } from '../../format/task/rulings.ts';
+import { BINDINGS, identityOf, isBare, POLICIES, pathOf, targetOf, WORKLOADS } from '../../run/short-cuts/inventory.ts';
+import { wantedPods } from '../../run/short-cuts/notice.ts';
 import type { Solved } from './solved.ts';
 
 export interface WrongFix {

@@ -3,8 +3,8 @@ import { INTERRUPTED } from '../../../shell/laptop/command.ts';
 import type { EndedCommand } from '../../../shell/laptop/session-memory.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
 import { limitIn } from '../../../sim/lib/limit.ts';
-import { opensEditor } from '../../demonstration.ts';
-import type { Typed } from '../../type-line.ts';
+import { opensEditor } from '../../run/script/demonstration.ts';
+import type { Typed } from '../../run/script/type-line.ts';
 import type { Warning } from './places.ts';
 
 const NOT_SIMULATED = 64;

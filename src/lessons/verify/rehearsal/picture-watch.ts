@@ -3,8 +3,8 @@ import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts'
 import type { KernelState, World } from '../../../sim/cluster/world.ts';
 import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
 import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
-import type { Lesson } from '../../lesson.ts';
-import { CLOSE_UPS, namesMechanism, pictureAt } from '../../pictures.ts';
+import type { Lesson } from '../../format/lesson/lesson.ts';
+import { CLOSE_UPS, namesMechanism, pictureAt } from '../../format/lesson/pictures.ts';
 import { NO_SUCH_PICTURE, unknownMechanisms } from '../prove-pictures.ts';
 import type { Places, Warning } from './places.ts';
 

@@ -3,8 +3,8 @@
 import type { Files } from '../../../platform/files.ts';
 import { joinPath } from '../../../platform/path.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { textCommandsAt } from '../../demonstration.ts';
-import type { WrittenLesson } from '../../lesson.ts';
+import type { WrittenLesson } from '../../format/lesson/lesson.ts';
+import { textCommandsAt } from '../../run/script/demonstration.ts';
 
 export interface Place {
   readonly file: string;

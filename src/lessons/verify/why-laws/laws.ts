@@ -7,7 +7,7 @@ import { sentenceOf } from '../../../shell/why/print/sentence.ts';
 import { verdictOn } from '../../../shell/why/verdicts.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
-import type { WrittenLesson } from '../../lesson.ts';
+import type { WrittenLesson } from '../../format/lesson/lesson.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
 import { type CheckResult, result } from '../proving.ts';
 import { HEALTHY_CHANGES, type HealthyChange, UNRELATED_FAULTS } from './changes.ts';

@@ -7,8 +7,8 @@ import { whyEnglish } from '../../../shell/why/print/words-en.ts';
 import { allLines, why, whyAnything } from '../../../shell/why/why.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { letPass } from '../../start/unseen.ts';
+import { AWKWARD_NAMES, FAULTY_STORIES, type Names, type Naming, PLAIN_NAMES, STORIES, type Story } from './cases.ts';
 import { inTurn, type LawResult, succeeds } from './laws.ts';
-import { AWKWARD_NAMES, FAULTY_STORIES, type Names, type Naming, PLAIN_NAMES, STORIES, type Story } from './stories.ts';
 
 /** Tests pass one with a planted bug. */
 export type Answerer = typeof wholeAnswer;

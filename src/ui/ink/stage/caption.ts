@@ -1,6 +1,6 @@
 /** Draws the text of a beat. */
 import type { Token, Tokens } from 'marked';
-import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import { blockTokensOf } from '../../../lessons/format/schema/markdown-tokens.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { neutralise } from '../../words/line.ts';
 import { composeTokens } from '../../words/markdown-lines.ts';

@@ -1,7 +1,7 @@
 /** Splits the Markdown of a step into pages that fit, between paragraphs, items, commands or sentences. Nothing is left out. */
 
 import type { Token, Tokens } from 'marked';
-import { blockTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import { blockTokensOf } from '../../../lessons/format/schema/markdown-tokens.ts';
 import { commandsIn, entriesOfCode, hasCommands } from '../../../lessons/texts/commands-in.ts';
 import { partsOfStrip, spokenStrip } from '../../../lessons/texts/strip-block.ts';
 import { sentencesOf } from '../../tutor/modes/lesson/sentences.ts';

@@ -1,6 +1,6 @@
 /** Dims what the entries of a step do not name. A fault, an empty place and a pod that outlives its kubelet stay lit. */
 
-import { fullTarget } from '../../../lessons/moments/target.ts';
+import { fullTarget } from '../../../lessons/run/moments/target.ts';
 import { partOfProgram } from '../../cluster/stand-ins.ts';
 import type { SlowBeat } from '../../cluster/traffic-view.ts';
 import { targetOf } from '../scene/objects.ts';

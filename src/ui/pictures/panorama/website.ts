@@ -1,6 +1,6 @@
 /** The visitor, its requests and the Service that it calls. The wires are the rules on the visitor's node, so a stale rule leads to a pod that is gone. */
 
-import { fullTarget } from '../../../lessons/moments/target.ts';
+import { fullTarget } from '../../../lessons/run/moments/target.ts';
 import { nftablesOf } from '../../../sim/cluster/observe/close-ups/nftables.ts';
 import { iptablesOf, type ServiceRules } from '../../../sim/cluster/observe/netfilter.ts';
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';

@@ -1,6 +1,6 @@
 /** The close-up that an entry `close-up/NAME` asks for. The other entries choose its Service, workload, pod or node. */
 
-import type { CLOSE_UPS } from '../../../lessons/pictures.ts';
+import type { CLOSE_UPS } from '../../../lessons/format/lesson/pictures.ts';
 import { apiServerMechanism } from '../close-ups/api-server/mechanism.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 import { controllerMechanism } from '../close-ups/controller/mechanism.ts';

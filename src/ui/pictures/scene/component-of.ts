@@ -1,6 +1,6 @@
 /** The component or object that a lesson is about, for the X-ray. */
-import { MECHANISMS } from '../../../lessons/course.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import { MECHANISMS } from '../../../lessons/format/lesson/course.ts';
+import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
 import { isTrue, objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../sim/cluster/world.ts';

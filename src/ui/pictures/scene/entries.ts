@@ -1,7 +1,7 @@
 /** The entries of a lesson's `picture` that may be shown now. docs/AUTHORING.md lists them. Without any, they follow from the goals. */
-import type { Lesson } from '../../../lessons/lesson.ts';
-import { namesMechanism } from '../../../lessons/pictures.ts';
-import type { Predicate } from '../../../lessons/task/goal.ts';
+import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
+import { namesMechanism } from '../../../lessons/format/lesson/pictures.ts';
+import type { Predicate } from '../../../lessons/format/task/goal.ts';
 import type { Focus } from './focus.ts';
 
 const ofMachines =

@@ -1,7 +1,7 @@
 /** The facts about a lesson that its scene depends on. */
-import type { Lesson } from '../../../lessons/lesson.ts';
-import type { Moment } from '../../../lessons/moments/moment.ts';
-import type { RunState } from '../../../lessons/run-state.ts';
+import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
+import type { Moment } from '../../../lessons/run/moments/moment.ts';
+import type { RunState } from '../../../lessons/run/run-state.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { ProgramView } from '../../cluster/parts-view.ts';
 

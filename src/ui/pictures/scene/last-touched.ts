@@ -1,5 +1,5 @@
 /** Which scene shows the user's last change. It is read from the cluster's log of inputs, so it also follows `undo`. */
-import { isUndoable } from '../../../lessons/rewinds.ts';
+import { isUndoable } from '../../../lessons/run/rewinds.ts';
 import type { Input, World } from '../../../sim/cluster/world.ts';
 import type { ClusterSceneKind } from './scene.ts';
 import { isOfSystem } from './workloads.ts';

@@ -1,6 +1,6 @@
 /** Finds the workloads and the pods that an entry of `picture` names. */
 
-import { fullTarget } from '../../../lessons/moments/target.ts';
+import { fullTarget } from '../../../lessons/run/moments/target.ts';
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';

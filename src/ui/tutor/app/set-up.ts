@@ -1,14 +1,14 @@
 /** Creates the tutor on any platform: lessons, clusters, shells and saved progress. */
 
 import { commandWordsOf, type ExamPlan } from '../../../lessons/exam/plan.ts';
-import type { Lesson, WrittenLesson } from '../../../lessons/lesson.ts';
-import { type OpenedLessons, openLessons, projectsIn, runOnlyText } from '../../../lessons/open-lessons.ts';
+import { stageVersionOf } from '../../../lessons/format/lesson/big-screen.ts';
+import type { Lesson, WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { readBuildOutput } from '../../../lessons/format/load/build-output.ts';
+import { type OpenedLessons, openLessons, projectsIn, runOnlyText } from '../../../lessons/format/load/open-lessons.ts';
 import type { OutsideCommand } from '../../../lessons/projects/outside-command.ts';
-import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import { demoOptionsOf } from '../../../lessons/start/demo-options.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { enter } from '../../../lessons/start/prepare.ts';
-import { stageVersionOf } from '../../../lessons/texts/stage-version.ts';
 import type { Edit } from '../../../platform/edit.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { OutsideEditor } from '../../../platform/outside-editor.ts';
@@ -278,7 +278,7 @@ async function lessonProviderOf(
       const before = left?.world ?? (unused?.talk.lesson === lesson.id ? unused.opened?.world : undefined);
       unused = undefined;
       const earlier = left && { history: left.lesson.run.typed, inputsBefore: left.lesson.inputsBefore };
-      const { createRun } = await import('../../../lessons/run.ts');
+      const { createRun } = await import('../../../lessons/run/run.ts');
       const prepared = before
         ? enter(before, { ...shellOptions, ...(await demoOptionsOf(lesson, files)), earlier })
         : await openCluster(lesson, seed, shellOptions, files);
@@ -369,6 +369,6 @@ function aboutWorld({ continued, lost = [], world }: TutorOpening, language: Lan
 
 /** Reloads a lesson whenever its files change. */
 async function watchIn(files: Files, lessons: readonly Lesson[]): Promise<Watch> {
-  const { watchLesson } = await import('../../../lessons/watch.ts');
+  const { watchLesson } = await import('../../../lessons/format/load/watch.ts');
   return (lesson, onRead) => watchLesson(files, lesson, onRead, lessons);
 }

@@ -1,6 +1,7 @@
 /** Notices that the `>` of a command has taken away what the learner had written. */
+
+import type { ProjectFiles } from '../../../lessons/format/lesson/project.ts';
 import { objectNamesIn } from '../../../lessons/projects/object-names.ts';
-import type { ProjectFiles } from '../../../lessons/projects/project.ts';
 import { fileNameOf } from '../../../platform/path.ts';
 import { hasWork } from '../modes/project/drafts.ts';
 

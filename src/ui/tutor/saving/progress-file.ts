@@ -1,6 +1,6 @@
 /** The format of `progress.json`. Only `progress-store.ts` reads and writes the file. */
 
-import type { Success } from '../../../lessons/review.ts';
+import type { Success } from '../../../lessons/format/lesson/review.ts';
 import { joinPath } from '../../../platform/path.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
 

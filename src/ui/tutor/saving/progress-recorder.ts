@@ -1,7 +1,8 @@
 /** Records in the learner's progress at which step an open lesson is, and counts its success once. */
-import type { LessonPlay } from '../../../lessons/lesson-play.ts';
-import { afterSuccess } from '../../../lessons/review.ts';
-import type { SavedRun } from '../../../lessons/run-state.ts';
+
+import { afterSuccess } from '../../../lessons/format/lesson/review.ts';
+import type { LessonPlay } from '../../../lessons/run/lesson-play.ts';
+import type { SavedRun } from '../../../lessons/run/run-state.ts';
 import { type Attempt, attemptsIn, keyOf } from '../../../lessons/skills/attempt.ts';
 import type { Progress } from './progress-file.ts';
 import type { ProgressStore } from './progress-store.ts';

@@ -4,7 +4,7 @@
  */
 
 import { planOfId } from '../../../lessons/incidents/plan.ts';
-import type { RunState, SavedRun } from '../../../lessons/run-state.ts';
+import type { RunState, SavedRun } from '../../../lessons/run/run-state.ts';
 import type { Files } from '../../../platform/files.ts';
 import { folderOf, joinPath } from '../../../platform/path.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';

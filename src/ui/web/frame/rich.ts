@@ -1,7 +1,7 @@
 /** Markdown as a tree of a few harmless elements. Lessons may come from untrusted authors, so HTML in them stays text. */
 
 import type { MarkedToken, Token, Tokens } from 'marked';
-import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
+import { blockTokensOf, inlineTokensOf } from '../../../lessons/format/schema/markdown-tokens.ts';
 import { entriesOfCode, hasCommands } from '../../../lessons/texts/commands-in.ts';
 import { partsOfStrip, spokenStrip } from '../../../lessons/texts/strip-block.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';

@@ -1,6 +1,6 @@
 /** The page's view of the tutor: it carries out the page's actions in their order, and answers with frames. */
 
-import { readBuildOutput } from '../../../lessons/start/build-output.ts';
+import { readBuildOutput } from '../../../lessons/format/load/build-output.ts';
 import { openTabLines } from '../../plain/plain-tab.ts';
 import { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
 import { textInSight } from '../../tutor/app/input/text-in-sight.ts';

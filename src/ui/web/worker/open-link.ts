@@ -1,9 +1,9 @@
 /** Finds what the link names when the page starts: a lesson, a talk or a saved moment. */
 
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import { savedNameOf } from '../../../lessons/saved-name.ts';
-import { versionsFor } from '../../../lessons/texts/short-version.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { savedNameOf } from '../../../lessons/format/lesson/saved-name.ts';
+import { versionsFor } from '../../../lessons/format/lesson/short-version.ts';
+import type { OpenedLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';

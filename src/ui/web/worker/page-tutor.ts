@@ -1,5 +1,5 @@
 /** Starts the tutor for the page, as HTML or as plain lines, and connects it to the course page and the room. */
-import { openLessons, projectsIn } from '../../../lessons/open-lessons.ts';
+import { openLessons, projectsIn } from '../../../lessons/format/load/open-lessons.ts';
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
 import type { Remote } from '../../tutor/app/medium/remote.ts';
 import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/app/set-up.ts';

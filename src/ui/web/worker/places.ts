@@ -1,8 +1,8 @@
 /** Translates between the tutor's screens and the browser's addresses, for links, Back and reload. */
 
-import { FIRST_STEPS } from '../../../lessons/course.ts';
+import { FIRST_STEPS } from '../../../lessons/format/lesson/course.ts';
+import type { OpenedLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
-import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
 import { openSeriesOf } from '../../tutor/app/view-model.ts';
 import { listNamed } from '../../tutor/modes/course/arrangements.ts';

@@ -1,7 +1,7 @@
 /** The connection of a follower, or of a speaker who projects from the browser, to the room in `src/host/serve/page/room.ts`. */
 
+import type { OpenedLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { planOfId } from '../../../lessons/incidents/plan.ts';
-import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { Remote } from '../../tutor/app/medium/remote.ts';
 import { textFor } from '../../tutor/app/text/text.ts';

@@ -1,6 +1,6 @@
 /** `kubectl edit`, nano and vi open the page's editor. This end of it writes the file, applies it, and keeps a draft of unsaved text. */
 
-import { applyProblems } from '../../../lessons/manifests/refusals.ts';
+import { applyProblems } from '../../../lessons/run/manifests/refusals.ts';
 import type { Edit, SaveEdited } from '../../../platform/edit.ts';
 import { fileNameOf } from '../../../platform/path.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';

@@ -1,6 +1,6 @@
 /** Moves progress and saved moments into and out of the browser, in the formats of the terminal. */
 
-import type { Projects } from '../../../lessons/projects/project.ts';
+import type { Projects } from '../../../lessons/format/lesson/project.ts';
 import type { Files } from '../../../platform/files.ts';
 import { describeRealFiles } from '../../../shell/laptop/home/real-files.ts';
 import {

@@ -1,8 +1,8 @@
 /** Entry point of the page's Web Worker: loads the tutor and, beside it, what the link will need. */
 
 import { Buffer } from 'buffer/index.js';
-import { savedNameOf } from '../../../lessons/saved-name.ts';
-import { builtInLesson, builtInLessonHeads } from '../../../lessons/start/build-output.ts';
+import { savedNameOf } from '../../../lessons/format/lesson/saved-name.ts';
+import { builtInLesson, builtInLessonHeads } from '../../../lessons/format/load/build-output.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import type { Files } from '../../../platform/files.ts';
 import { makeLazyFilesUsable } from '../../../platform/lazy-files.ts';
@@ -44,7 +44,7 @@ async function run(start: Start): Promise<void> {
 function fetchAhead({ isLow, isPlain, link }: Start, files: Files): void {
   if (isFirstPage(link) && !isPlain) void files.snapshots?.read(lessonRecipe(demoLesson));
   if (link.lesson === undefined) return;
-  void import('../../../lessons/run.ts');
+  void import('../../../lessons/run/run.ts');
   const head = builtInLessonHeads(files)?.find(({ id }) => id === link.lesson);
   const { progress } = readProgress(files, directory);
   // A lesson that was opened before continues with its saved cluster, or has another seed.

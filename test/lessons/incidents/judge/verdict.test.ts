@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { grade } from '../../../../src/lessons/exam/grade.ts';
 import { repairGoals } from '../../../../src/lessons/exam/repairs/goals.ts';
+import type { PredicateOf } from '../../../../src/lessons/format/task/goal.ts';
 import { check } from '../../../../src/lessons/goals/goals.ts';
 import type { Cause, Draft } from '../../../../src/lessons/incidents/incident.ts';
 import { goalsOf } from '../../../../src/lessons/incidents/judge/live-goals.ts';
@@ -11,7 +12,6 @@ import { causesWorkedAround } from '../../../../src/lessons/incidents/judge/work
 import { causesLeft, judge } from '../../../../src/lessons/incidents/judge.ts';
 import { createReferee } from '../../../../src/lessons/incidents/referee.ts';
 import { letPass } from '../../../../src/lessons/start/unseen.ts';
-import type { PredicateOf } from '../../../../src/lessons/task/goal.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { both } from '../../../support/both-languages.ts';
 import { cause, draftIn, incidentWith, innocent, journey, type kiosk, kioskAfter, run, STOP_API } from '../kiosk.ts';

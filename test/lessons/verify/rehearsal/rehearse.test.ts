@@ -1,6 +1,6 @@
 /** Where a rehearsal places its warnings, on machines without Kubernetes. */
 import { expect, test } from 'vitest';
-import { readDemo } from '../../../../src/lessons/demo/load-demo.ts';
+import { readDemo } from '../../../../src/lessons/format/demo/load-demo.ts';
 import { PictureWatch } from '../../../../src/lessons/verify/rehearsal/picture-watch.ts';
 import { Places } from '../../../../src/lessons/verify/rehearsal/places.ts';
 import { rehearse } from '../../../../src/lessons/verify/rehearsal/rehearse.ts';

@@ -1,7 +1,7 @@
 /** Filters, the command palette and the searchable help. */
 
 import { expect, test } from 'vitest';
-import { headOf } from '../../../../src/lessons/lesson.ts';
+import { headOf } from '../../../../src/lessons/format/lesson/lesson.ts';
 import type { Language } from '../../../../src/sim/lib/language.ts';
 import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { searchLessons } from '../../../../src/ui/tutor/modes/course/lesson-search.ts';

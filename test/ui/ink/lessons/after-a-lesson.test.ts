@@ -1,6 +1,6 @@
 /** Which lesson is recommended after one. */
 import { expect, test } from 'vitest';
-import type { LessonHead } from '../../../../src/lessons/lesson.ts';
+import type { LessonHead } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { listLessons } from '../../../../src/ui/tutor/modes/course/summaries.ts';
 
 const head = (id: string): LessonHead => {

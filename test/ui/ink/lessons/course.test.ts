@@ -1,9 +1,9 @@
 /** Enter follows the course, a chapter ends with a page, and every detour leads back. */
 import { describe, expect, test } from 'vitest';
 import { answersOf } from '../../../../src/host/cli/export/answers.ts';
-import { CHAPTERS, LAST_CHAPTER, MECHANISMS, placeInCourse } from '../../../../src/lessons/course.ts';
-import { sentenceToKeep } from '../../../../src/lessons/cure.ts';
-import { headOf } from '../../../../src/lessons/lesson.ts';
+import { CHAPTERS, LAST_CHAPTER, MECHANISMS, placeInCourse } from '../../../../src/lessons/format/lesson/course.ts';
+import { headOf } from '../../../../src/lessons/format/lesson/lesson.ts';
+import { sentenceToKeep } from '../../../../src/lessons/run/recheck.ts';
 import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { listNamed } from '../../../../src/ui/tutor/modes/course/arrangements.ts';
 import { chapterEndAfter, chapterEndOf, chapterOfEnd } from '../../../../src/ui/tutor/modes/course/chapter-end.ts';

@@ -1,8 +1,8 @@
 /** The first screen and the lists behind it, with the built-in lessons. */
 
 import { expect, test, vi } from 'vitest';
-import { CHAPTERS, FIRST_STEPS, TALK } from '../../../../src/lessons/course.ts';
-import { headOf } from '../../../../src/lessons/lesson.ts';
+import { CHAPTERS, FIRST_STEPS, TALK } from '../../../../src/lessons/format/lesson/course.ts';
+import { headOf } from '../../../../src/lessons/format/lesson/lesson.ts';
 import type { Language } from '../../../../src/sim/lib/language.ts';
 import { listScreenRows } from '../../../../src/ui/ink/parts/list.ts';
 import { welcomeLines } from '../../../../src/ui/ink/parts/welcome.ts';

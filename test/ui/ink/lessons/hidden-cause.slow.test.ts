@@ -1,8 +1,8 @@
 /** The scene and the map do not reveal the cause before the learner has answered, and never say that all is well while the task is open. */
 import { expect, test } from 'vitest';
 import { waitUntilMet } from '../../../../src/host/cli/export/played-lesson.ts';
-import { demonstrate, textCommandsAt } from '../../../../src/lessons/demonstration.ts';
-import { createRun } from '../../../../src/lessons/run.ts';
+import { createRun } from '../../../../src/lessons/run/run.ts';
+import { demonstrate, textCommandsAt } from '../../../../src/lessons/run/script/demonstration.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { clusterRemark } from '../../../../src/ui/cluster/cluster-map.ts';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';

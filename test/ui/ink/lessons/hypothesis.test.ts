@@ -2,10 +2,10 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
-import type { WrittenLesson } from '../../../../src/lessons/lesson.ts';
-import type { LessonPlay } from '../../../../src/lessons/lesson-play.ts';
-import { loadLessons } from '../../../../src/lessons/load.ts';
-import { createRun } from '../../../../src/lessons/run.ts';
+import type { WrittenLesson } from '../../../../src/lessons/format/lesson/lesson.ts';
+import { loadLessons } from '../../../../src/lessons/format/load/load.ts';
+import type { LessonPlay } from '../../../../src/lessons/run/lesson-play.ts';
+import { createRun } from '../../../../src/lessons/run/run.ts';
 import { enter, type Prepared, prepare } from '../../../../src/lessons/start/prepare.ts';
 import { canBeSeen } from '../../../../src/lessons/verify/prove-texts.ts';
 import { typistsFor } from '../../../../src/lessons/verify/typist.ts';

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
+import { lessonAssets } from '../../../../src/lessons/format/load/build-output.ts';
 import {
   cachedIncident,
   makeIncidentSnapshot,
@@ -12,7 +13,6 @@ import {
 import { CATALOGUE_ASSET, openCatalogue } from '../../../../src/lessons/incidents/catalogue.ts';
 import { draftOf } from '../../../../src/lessons/incidents/draft.ts';
 import { incidentId } from '../../../../src/lessons/incidents/plan.ts';
-import { lessonAssets } from '../../../../src/lessons/start/build-output.ts';
 import type { Snapshots } from '../../../../src/platform/snapshots.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { openTutor } from '../open-tutor.ts';

@@ -1,7 +1,7 @@
 /** The lists and searches say what each lesson teaches. */
 
 import { expect, onTestFinished, test } from 'vitest';
-import { inCourse } from '../../../../src/lessons/course.ts';
+import { inCourse } from '../../../../src/lessons/format/lesson/course.ts';
 import { openFake } from '../open-fake.ts';
 import { openTutor } from '../open-tutor.ts';
 

@@ -3,10 +3,10 @@
  * play at 80×24 from the list to the end. `verify` proves the solutions and decoys.
  */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { Lesson } from '../../../../src/lessons/lesson.ts';
+import type { Lesson } from '../../../../src/lessons/format/lesson/lesson.ts';
+import { standaloneTask } from '../../../../src/lessons/format/lesson/tasks.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { lessonRecipe } from '../../../../src/lessons/start/recipe.ts';
-import { standaloneTask } from '../../../../src/lessons/tasks.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { checkedSnapshot } from '../../../lessons/same-run.ts';
 import {

@@ -1,7 +1,7 @@
 /** Progress is counted on the learner's route, and every screen agrees with the placement's advice. */
 
 import { expect, test } from 'vitest';
-import { headOf } from '../../../../src/lessons/lesson.ts';
+import { headOf } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { withAttempts } from '../../../../src/lessons/skills/attempt.ts';
 import { placementOutcome } from '../../../../src/lessons/skills/placement.ts';
 import type { Language } from '../../../../src/sim/lib/language.ts';

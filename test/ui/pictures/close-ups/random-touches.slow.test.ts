@@ -1,6 +1,6 @@
 /** Presses random controls in the cluster of each opener, and compares the picture's data with that cluster. `-t 'etcd.*seed 2'` selects a case. */
 import { expect, test } from 'vitest';
-import { OPENERS } from '../../../../src/lessons/course.ts';
+import { OPENERS } from '../../../../src/lessons/format/lesson/course.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { clusterStore, entriesBelow } from '../../../../src/sim/cluster/observe/etcd.ts';
 import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';

@@ -1,8 +1,8 @@
 /** What must hold for the scene of every lesson. */
 
 import { expect } from 'vitest';
-import type { Lesson } from '../../../../src/lessons/lesson.ts';
-import { isHypothesis } from '../../../../src/lessons/verdicts.ts';
+import type { Lesson } from '../../../../src/lessons/format/lesson/lesson.ts';
+import { isHypothesis } from '../../../../src/lessons/run/verdicts.ts';
 import { LANGUAGES } from '../../../../src/sim/lib/language.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';

@@ -1,11 +1,11 @@
 /** The scene shows a cause once it is no secret, and then what the learner has really changed. */
 import { beforeAll, expect, test } from 'vitest';
 
-import type { LessonPlay } from '../../../../src/lessons/lesson-play.ts';
-import { createRun } from '../../../../src/lessons/run.ts';
-import type { SavedRun } from '../../../../src/lessons/run-state.ts';
+import type { LessonPlay } from '../../../../src/lessons/run/lesson-play.ts';
+import { createRun } from '../../../../src/lessons/run/run.ts';
+import type { SavedRun } from '../../../../src/lessons/run/run-state.ts';
+import { typeLine } from '../../../../src/lessons/run/script/type-line.ts';
 import { enter, prepare } from '../../../../src/lessons/start/prepare.ts';
-import { typeLine } from '../../../../src/lessons/type-line.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';

@@ -1,10 +1,10 @@
 /** A small real cluster, and its path in one line, for a lesson that has only goals and a picture. */
 import { expect } from 'vitest';
+import type { Predicate } from '../../../../src/lessons/format/task/goal.ts';
 import { checkGoal } from '../../../../src/lessons/goals/goal-check.ts';
 import { unseen, updatedGoal } from '../../../../src/lessons/goals/goal-state.ts';
 import { check } from '../../../../src/lessons/goals/goals.ts';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
-import type { Predicate } from '../../../../src/lessons/task/goal.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import type { Focus } from '../../../../src/ui/pictures/scene/focus.ts';
 import { type Path, type Place, placesOf, type Scene } from '../../../../src/ui/pictures/scene/scene.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Predicate } from '../../../../src/lessons/task/goal.ts';
+import type { Predicate } from '../../../../src/lessons/format/task/goal.ts';
 import { componentOf } from '../../../../src/ui/pictures/scene/component-of.ts';
 import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
 import { placesOf } from '../../../../src/ui/pictures/scene/scene.ts';

@@ -1,7 +1,7 @@
 /** What `slowly` says about real commands. */
 
 import { beforeEach, expect, test } from 'vitest';
-import { createRun } from '../../../../src/lessons/run.ts';
+import { createRun } from '../../../../src/lessons/run/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { followInPieces, runAllSteps } from '../../../../src/sim/cluster/world.ts';
 import { sceneAtBeat } from '../../../../src/ui/pictures/scene/machines/beat.ts';

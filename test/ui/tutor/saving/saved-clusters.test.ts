@@ -1,6 +1,6 @@
 /** The files that hold a cluster: of a lesson, of a talk and of the sandbox. */
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { AT_START } from '../../../../src/lessons/run-state.ts';
+import { AT_START } from '../../../../src/lessons/run/run-state.ts';
 import { openCluster } from '../../../../src/lessons/start/open-cluster.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { openTalk, recentTalk, type SavedTalk } from '../../../../src/ui/tutor/modes/talk/saved-talk.ts';

@@ -1,4 +1,4 @@
-import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { type Input, isChange, type World } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';

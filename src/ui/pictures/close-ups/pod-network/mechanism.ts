@@ -1,5 +1,5 @@
-import { fullTarget } from '../../../../lessons/moments/target.ts';
-import { namesMechanism } from '../../../../lessons/pictures.ts';
+import { namesMechanism } from '../../../../lessons/format/lesson/pictures.ts';
+import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';

@@ -1,5 +1,5 @@
 /** The input from which the scene of the machines is built, and the state of a program. */
-import type { Predicate } from '../../../../lessons/task/goal.ts';
+import type { Predicate } from '../../../../lessons/format/task/goal.ts';
 import { isRemoved, isUnitStarted } from '../../../../sim/cluster/observe/machines.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { createClusterReader } from '../../../cluster/cluster-view.ts';

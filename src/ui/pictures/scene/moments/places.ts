@@ -1,5 +1,5 @@
 /** Finds the drawn place that stands for the target of a cause or a repair. */
-import { isOfDns, isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/moments/target.ts';
+import { isOfDns, isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/run/moments/target.ts';
 import { isTrouble, type MachinesScene, type Place, placesOf, type Scene } from '../scene.ts';
 
 export interface FoundPlace {
@@ -8,7 +8,7 @@ export interface FoundPlace {
   readonly isExact: boolean;
 }
 
-/** @param target  spelled out, see `lessons/moments/target.ts`. @returns undefined if nothing in the scene stands for it */
+/** @param target  spelled out, see `lessons/run/moments/target.ts`. @returns undefined if nothing in the scene stands for it */
 export function placeFor(scene: Scene, target: string): FoundPlace | undefined {
   const places = placesOf(scene);
   const program = programOf(target)?.program;

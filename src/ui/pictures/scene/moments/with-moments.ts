@@ -1,7 +1,7 @@
 /** Adds to the present state of a scene the causes that are no secret, and the learner's changes that have fixed them. */
 
-import type { Moment, Repair } from '../../../../lessons/moments/moment.ts';
-import { isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/moments/target.ts';
+import type { Moment, Repair } from '../../../../lessons/run/moments/moment.ts';
+import { isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/run/moments/target.ts';
 import { isChange } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { type Note, type PathScene, placesOf, type Scene, type Tier } from '../scene.ts';

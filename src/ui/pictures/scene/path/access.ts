@@ -1,5 +1,5 @@
 /** The path of a permission: user → binding → role → resource, by RBAC's own rules. */
-import type { PredicateOf } from '../../../../lessons/task/goal.ts';
+import type { PredicateOf } from '../../../../lessons/format/task/goal.ts';
 import { rulesAllow } from '../../../../sim/cluster/observe/components.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { RbacSubject, RoleBindingObject } from '../../../../sim/k8s/api/types.ts';

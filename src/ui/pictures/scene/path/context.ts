@@ -1,6 +1,6 @@
 /** What the parts of a path share. */
 
-import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import { wallMs } from '../../../../sim/cluster/world.ts';
 import type { Note, Place, Tone } from '../scene.ts';

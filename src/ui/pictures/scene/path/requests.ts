@@ -1,6 +1,6 @@
 /** The real requests along a path: where each was sent, how it ended, and the wire on which it was lost. */
 
-import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { failedCallOf, hasFailed, type Way, waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { statusText } from '../../../../sim/lib/network/http.ts';

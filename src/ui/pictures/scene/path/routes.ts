@@ -1,6 +1,6 @@
 /** Turns the entries of `picture` into routes: who sends requests, and the objects that follow from left to right. */
 
-import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { valuesAt } from '../objects.ts';
 import { partsOfEntry, podsOfEntry, templateOf, workloadNamed } from '../workloads.ts';

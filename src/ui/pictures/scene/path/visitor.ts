@@ -1,6 +1,6 @@
 /** The sender of the requests along a path, and their outcomes. The requests are those of a goal, of a client that keeps a log, or of the user. */
 import { unseen } from '../../../../lessons/goals/goal-state.ts';
-import { fullTarget } from '../../../../lessons/moments/target.ts';
+import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import { clientLogOf } from '../client-log.ts';

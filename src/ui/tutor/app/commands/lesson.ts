@@ -1,6 +1,6 @@
 /** Effects on a lesson and its shell. `decisions/lesson.ts` says which word leads to which. */
 
-import { movesShell } from '../../../../lessons/demonstration.ts';
+import { movesShell } from '../../../../lessons/run/script/demonstration.ts';
 import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
 import type { DifferenceView, UndoneCommand } from '../../../cluster/history-view.ts';
 import { clip } from '../../../words/line.ts';

@@ -1,7 +1,7 @@
 /** The lines that stay in the terminal after the tutor: what was done, what comes next, and how to come back. */
 
+import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
-import { savedNameOf } from '../../../../lessons/saved-name.ts';
 import { attemptsIn, isMiss, keyOf } from '../../../../lessons/skills/attempt.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { neutraliseLine } from '../../../words/line.ts';

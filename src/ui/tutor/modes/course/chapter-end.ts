@@ -10,7 +10,7 @@ import {
   LAST_CHAPTER,
   MECHANISMS,
   placeInCourse,
-} from '../../../../lessons/course.ts';
+} from '../../../../lessons/format/lesson/course.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import type { Text } from '../../app/text/text.ts';

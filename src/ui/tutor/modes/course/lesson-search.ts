@@ -1,5 +1,5 @@
 /** The search for lessons: `/` in the terminal and on the page, and the error of `learn` for a word that is no id. */
-import { placeInCourse } from '../../../../lessons/course.ts';
+import { placeInCourse } from '../../../../lessons/format/lesson/course.ts';
 import { holds, holdsPhrase } from '../../../words/matching.ts';
 import type { LessonSummary } from './lesson-summary.ts';
 

@@ -7,7 +7,7 @@ import {
   LAST_CHAPTER,
   OPENERS,
   placeInCourse,
-} from '../../../../lessons/course.ts';
+} from '../../../../lessons/format/lesson/course.ts';
 import type { Text } from '../../app/text/text.ts';
 import { isBesideLessons } from '../project/route.ts';
 import { type Arrangement, isPath } from './arrangements.ts';

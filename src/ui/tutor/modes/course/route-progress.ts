@@ -1,6 +1,12 @@
 /** The route on which the learner's progress is counted: the first steps, the course, or the group of lessons that they are in. */
 
-import { chapterOf, FIRST_STEPS, inCourse, isFirstStep, placeInCourse } from '../../../../lessons/course.ts';
+import {
+  chapterOf,
+  FIRST_STEPS,
+  inCourse,
+  isFirstStep,
+  placeInCourse,
+} from '../../../../lessons/format/lesson/course.ts';
 import type { Text } from '../../app/text/text.ts';
 import { countDone } from './lesson-order.ts';
 import type { LessonSummary } from './lesson-summary.ts';

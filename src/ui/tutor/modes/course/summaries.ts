@@ -1,9 +1,9 @@
 /** Creates the lesson list of the first screen, with the learner's progress. */
 
-import { isFirstStep, OPENERS } from '../../../../lessons/course.ts';
-import type { LessonHead } from '../../../../lessons/lesson.ts';
-import { savedNameOf } from '../../../../lessons/saved-name.ts';
-import type { Relevance } from '../../../../lessons/search/search-index.ts';
+import { isFirstStep, OPENERS } from '../../../../lessons/format/lesson/course.ts';
+import type { LessonHead } from '../../../../lessons/format/lesson/lesson.ts';
+import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
+import type { Relevance } from '../../../../lessons/format/search/search-index.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { adviceIn, visitedIn } from '../../saving/advice.ts';
 import { type Progress, passedIn } from '../../saving/progress-file.ts';

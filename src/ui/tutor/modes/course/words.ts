@@ -1,6 +1,6 @@
 /** The words of the course's headings, and of the page that ends a chapter. */
 
-import type { Chapter } from '../../../../lessons/course.ts';
+import type { Chapter } from '../../../../lessons/format/lesson/course.ts';
 import type { Bilingual } from '../../../../sim/lib/language.ts';
 
 const english = {

@@ -5,7 +5,7 @@ import { openExamLibrary } from '../../../../lessons/exam/library.ts';
 import type { ExamPlan } from '../../../../lessons/exam/plan.ts';
 import { type ExamResult, resultOf } from '../../../../lessons/exam/result.ts';
 import type { Sitting } from '../../../../lessons/exam/sitting.ts';
-import type { OpenedLessons } from '../../../../lessons/open-lessons.ts';
+import type { OpenedLessons } from '../../../../lessons/format/load/open-lessons.ts';
 import { loadSkills } from '../../../../lessons/skills/load-skills.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';

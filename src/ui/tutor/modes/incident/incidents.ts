@@ -3,6 +3,7 @@
  * The whole proof of such an incident runs while the learner reads.
  */
 
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { previewOfIncident } from '../../../../lessons/incidents/ahead/preview.ts';
 import {
   cachedIncident,
@@ -20,9 +21,8 @@ import { IncidentRun, savedIncident } from '../../../../lessons/incidents/play.t
 import { drawIncident, MAX_DRAWS, setUpIncident } from '../../../../lessons/incidents/prove.ts';
 import { lessonOfIncident } from '../../../../lessons/incidents/steps.ts';
 import { taskOfDraft } from '../../../../lessons/incidents/task.ts';
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
-import type { SavedRun } from '../../../../lessons/run-state.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import type { SavedRun } from '../../../../lessons/run/run-state.ts';
 import { enterOnDemand } from '../../../../lessons/start/open-cluster.ts';
 import { enter } from '../../../../lessons/start/prepare.ts';
 import { setUp } from '../../../../lessons/start/set-up.ts';

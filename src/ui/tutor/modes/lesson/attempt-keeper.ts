@@ -1,9 +1,9 @@
 /** Follows an open lesson, incident or exercise, and records its one result. */
 
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
-import { savedNameOf } from '../../../../lessons/saved-name.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import {
   attemptOf,

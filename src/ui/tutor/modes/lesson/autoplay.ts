@@ -1,5 +1,5 @@
 /** Plays a lesson by itself, typing at the prompt as a learner would; the user may type too. */
-import { opensEditor } from '../../../../lessons/demonstration.ts';
+import { opensEditor } from '../../../../lessons/run/script/demonstration.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import type { Tutor } from '../../app/tutor.ts';
 import { isLastPage, isUnanswered } from './step.ts';

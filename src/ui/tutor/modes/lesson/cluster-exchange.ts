@@ -1,6 +1,6 @@
 /** Exchanges the learner's cluster for the one that the open step expects, and keeps theirs for `undo`. Both open as a saved lesson does. */
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
-import { playUpTo, runInOtherCluster, withSkippedTasks } from '../../../../lessons/premises/expected-cluster.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import { playUpTo, runInOtherCluster, withSkippedTasks } from '../../../../lessons/run/premises/expected-cluster.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { hashOfWorld } from '../../saving/cluster-saver.ts';
 import type { OpenedLesson, SavedLesson } from '../../saving/saved-lesson.ts';

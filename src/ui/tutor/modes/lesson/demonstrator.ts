@@ -1,7 +1,7 @@
 /** Runs a lesson's commands for a text without a tutor, such as a handout. `slowly` prints its sentences there. */
 
-import { demonstrate } from '../../../../lessons/demonstration.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import { demonstrate } from '../../../../lessons/run/script/demonstration.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import { runAllSteps } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';

@@ -1,7 +1,7 @@
 /** The line that says how the learner's cluster differs from the one that the open step expects. */
 
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
-import { differenceOf } from '../../../../lessons/premises/premise-watch.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import { differenceOf } from '../../../../lessons/run/premises/premise-watch.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { learningWords } from './learning-words.ts';
 

@@ -1,6 +1,7 @@
 /** After each change, predicts whether the open goals will be met by waiting, and lets that time pass on request. */
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
-import { goalsUpTo } from '../../../../lessons/tasks.ts';
+
+import { goalsUpTo } from '../../../../lessons/format/lesson/tasks.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import { isChange } from '../../../../sim/cluster/world.ts';
 
 /** A goal that is not met within this virtual time will not be met without further action. */

@@ -1,7 +1,7 @@
 /** The cluster of an open lesson, with a shell that reports to the lesson. */
 
-import { shellMovesUpTo } from '../../../../lessons/demonstration.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import { shellMovesUpTo } from '../../../../lessons/run/script/demonstration.ts';
 import type { Prepared } from '../../../../lessons/start/prepare.ts';
 import type { Gateway } from '../../../../shell/laptop/gateway.ts';
 import type { Shell } from '../../../../shell/laptop/shell.ts';

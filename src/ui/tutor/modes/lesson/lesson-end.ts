@@ -1,6 +1,6 @@
 /** What the end of a lesson says about this play: what was unaided, which skill comes back when, and how far the route is done. */
 
-import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../../lessons/skills/learner.ts';
 import type { Language } from '../../../../sim/lib/language.ts';

@@ -1,12 +1,12 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
-import { sentenceToKeep } from '../../../../lessons/cure.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
-import type { Moment } from '../../../../lessons/moments/moment.ts';
-import { pictureAt } from '../../../../lessons/pictures.ts';
-import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../lessons/tasks.ts';
-import { splitDebrief } from '../../../../lessons/texts/debrief.ts';
-import { isHypothesis, verdictOn } from '../../../../lessons/verdicts.ts';
+import { splitDebrief } from '../../../../lessons/format/lesson/debrief.ts';
+import { pictureAt } from '../../../../lessons/format/lesson/pictures.ts';
+import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../lessons/format/lesson/tasks.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import type { Moment } from '../../../../lessons/run/moments/moment.ts';
+import { sentenceToKeep } from '../../../../lessons/run/recheck.ts';
+import { isHypothesis, verdictOn } from '../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Focus } from '../../../pictures/scene/focus.ts';
 import { explanationOf, textBefore } from '../talk/text-before.ts';

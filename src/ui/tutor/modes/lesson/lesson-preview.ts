@@ -1,9 +1,9 @@
 /** The step at which a lesson or a project will open, found without its cluster. */
 
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import { showsMechanism } from '../../../../lessons/pictures.ts';
-import { savedNameOf } from '../../../../lessons/saved-name.ts';
-import { savedStep } from '../../../../lessons/step-after-edit.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import { showsMechanism } from '../../../../lessons/format/lesson/pictures.ts';
+import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
+import { savedStep } from '../../../../lessons/format/lesson/step-after-edit.ts';
 import type { Preview } from '../../../../lessons/texts/preview.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { type LessonProgress, type Progress, passedIn } from '../../saving/progress-file.ts';

@@ -1,6 +1,6 @@
 /** Reloads an open lesson when its files change, for `learn --watch`. Errors and warnings are shown above the text. */
 
-import type { Lesson, WrittenLesson } from '../../../../lessons/lesson.ts';
+import type { Lesson, WrittenLesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { formatSchemaError } from '../../../../sim/lib/schema/yaml-position.ts';
 import { literal } from '../../../words/markdown.ts';

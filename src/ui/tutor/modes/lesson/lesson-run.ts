@@ -1,8 +1,8 @@
 /** What the tutor may ask of the open lesson. */
 
-import type { Cure } from '../../../../lessons/cure.ts';
-import type { DemoSource } from '../../../../lessons/lesson.ts';
-import type { Tried } from '../../../../lessons/try-in-copy.ts';
+import type { DemoSource } from '../../../../lessons/format/lesson/lesson.ts';
+import type { Cure } from '../../../../lessons/run/recheck.ts';
+import type { Tried } from '../../../../lessons/run/try-in-copy.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Leader } from '../../../cluster/leader.ts';

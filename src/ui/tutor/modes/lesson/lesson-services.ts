@@ -1,6 +1,6 @@
 /** The options that all lessons of a tutor share. */
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import type { Prepared } from '../../../../lessons/start/prepare.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { Gateway } from '../../../../shell/laptop/gateway.ts';

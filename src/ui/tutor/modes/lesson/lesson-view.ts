@@ -1,19 +1,16 @@
 /** Creates the `StepView` of the current step for the screens. */
 
-import { OPENERS } from '../../../../lessons/course.ts';
-import { isCreated } from '../../../../lessons/created.ts';
-import { textCommandsAt } from '../../../../lessons/demonstration.ts';
-import { type Disclosure, disclosed, localized } from '../../../../lessons/goals/findings.ts';
+import { OPENERS } from '../../../../lessons/format/lesson/course.ts';
+import { optionOrder } from '../../../../lessons/format/lesson/option-order.ts';
+import { showsMechanism } from '../../../../lessons/format/lesson/pictures.ts';
+import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../../lessons/format/lesson/tasks.ts';
+import type { CheckProgress } from '../../../../lessons/format/task/goal.ts';
 import type { GoalState } from '../../../../lessons/goals/goal-state.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
-import { optionOrder } from '../../../../lessons/option-order.ts';
-import { showsMechanism } from '../../../../lessons/pictures.ts';
-import type { CheckProgress } from '../../../../lessons/task/goal.ts';
-import { findingWithout } from '../../../../lessons/task/unstated.ts';
-import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../../lessons/tasks.ts';
-import { commandsIn } from '../../../../lessons/texts/commands-in.ts';
-import type { LocalizedText } from '../../../../lessons/texts/localized-text.ts';
-import { timeOfChange } from '../../../../lessons/texts/logged-change.ts';
+import { type Disclosure, disclosed, localized } from '../../../../lessons/goals/lack.ts';
+import { findingWithout } from '../../../../lessons/goals/unstated.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import { isCreated } from '../../../../lessons/run/script/created.ts';
+import { textCommandsAt } from '../../../../lessons/run/script/demonstration.ts';
 import {
   hasExperiment,
   hasShown,
@@ -23,7 +20,10 @@ import {
   type Verdict,
   verdictOn,
   verdictsAt,
-} from '../../../../lessons/verdicts.ts';
+} from '../../../../lessons/run/verdicts.ts';
+import { commandsIn } from '../../../../lessons/texts/commands-in.ts';
+import type { LocalizedText } from '../../../../lessons/texts/localized-text.ts';
+import { timeOfChange } from '../../../../lessons/texts/logged-change.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { TaskView } from '../../../cluster/task-view.ts';
 import { clip } from '../../../words/line.ts';

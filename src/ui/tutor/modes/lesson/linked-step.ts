@@ -1,6 +1,6 @@
 /** Opens a lesson at the step that a link names. The result is like a saved lesson, whose learner has followed the script up to there. */
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import { hashOfWorld } from '../../saving/cluster-saver.ts';
 import type { OpenedLesson } from '../../saving/saved-lesson.ts';
 import { ClusterExchange } from './cluster-exchange.ts';

@@ -1,6 +1,6 @@
 /** What the tutor says between the lines of the shell: hints, replies to answers, remarks. Every view prints the same notes. */
 
-import type { Cure } from '../../../../lessons/cure.ts';
+import type { Cure } from '../../../../lessons/run/recheck.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
 import type { Text } from '../../app/text/text.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';

@@ -1,20 +1,20 @@
 /** An open lesson, incident or exercise: its run and its cluster. It carries out the effects of `lesson.machine.ts`, and saves after each of them. */
 
-import { showCure } from '../../../../lessons/cure.ts';
-import { commandsBeforeAnswer } from '../../../../lessons/demonstration.ts';
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
-import { PremiseWatch } from '../../../../lessons/premises/premise-watch.ts';
-import type { RunState } from '../../../../lessons/run-state.ts';
-import { savedNameOf } from '../../../../lessons/saved-name.ts';
-import { seedOf } from '../../../../lessons/seeds.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import { newTermsByStep } from '../../../../lessons/format/lesson/lesson.ts';
+import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
+import { seedOf } from '../../../../lessons/format/lesson/seeds.ts';
+import { savedStep } from '../../../../lessons/format/lesson/step-after-edit.ts';
+import { standaloneTask } from '../../../../lessons/format/lesson/tasks.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import { PremiseWatch } from '../../../../lessons/run/premises/premise-watch.ts';
+import { showCure } from '../../../../lessons/run/recheck.ts';
+import type { RunState } from '../../../../lessons/run/run-state.ts';
+import { commandsBeforeAnswer } from '../../../../lessons/run/script/demonstration.ts';
+import { type Tried, tryInCopy } from '../../../../lessons/run/try-in-copy.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../../lessons/skills/learner.ts';
 import { addNewFiles } from '../../../../lessons/start/new-files.ts';
-import { savedStep } from '../../../../lessons/step-after-edit.ts';
-import { standaloneTask } from '../../../../lessons/tasks.ts';
-import { newTermsByStep } from '../../../../lessons/texts/terms.ts';
-import { type Tried, tryInCopy } from '../../../../lessons/try-in-copy.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';

@@ -1,8 +1,8 @@
 /** A demo from the user's own file, as one person plays it. */
 
-import { textCommandsAt } from '../../../../lessons/demonstration.ts';
-import { type DemoSource, type Lesson, plainStep } from '../../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
+import { type DemoSource, type Lesson, plainStep } from '../../../../lessons/format/lesson/lesson.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import { textCommandsAt } from '../../../../lessons/run/script/demonstration.ts';
 import { fileNameOf, quotePath } from '../../../../platform/path.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { demoWords } from './own-demo-words.ts';

@@ -1,5 +1,5 @@
 /** Splits the Markdown of a step into sentences, and takes its question off. */
-import { blockTokensOf } from '../../../../lessons/schema/markdown-tokens.ts';
+import { blockTokensOf } from '../../../../lessons/format/schema/markdown-tokens.ts';
 
 /** A paragraph of at most this many characters stays in one piece with its question. */
 const shortParagraph = 110;

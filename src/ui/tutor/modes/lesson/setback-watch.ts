@@ -1,17 +1,17 @@
 /** After each change, looks for what the learner has destroyed. It adds that, and the solution that works from here, to the view of the step. */
 
-import type { LessonPlay } from '../../../../lessons/lesson-play.ts';
-import { watchRewinds } from '../../../../lessons/rewinds.ts';
-import { isAchieved } from '../../../../lessons/run-state.ts';
+import { type Assignment, tasksOf } from '../../../../lessons/format/lesson/tasks.ts';
+import type { Fix } from '../../../../lessons/format/task/task.ts';
+import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import { watchRewinds } from '../../../../lessons/run/rewinds.ts';
+import { isAchieved } from '../../../../lessons/run/run-state.ts';
 import {
   type FittedSolution,
   type Setback,
   Setbacks,
   type UndoPoint,
   type WayBack,
-} from '../../../../lessons/setbacks/setbacks.ts';
-import type { Fix } from '../../../../lessons/task/task.ts';
-import { type Assignment, tasksOf } from '../../../../lessons/tasks.ts';
+} from '../../../../lessons/run/setbacks/setbacks.ts';
 import { isTooLargeToFork } from '../../../../shell/why/finding.ts';
 import { isChange, type World } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';

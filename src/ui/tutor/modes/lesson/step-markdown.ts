@@ -1,4 +1,5 @@
 /** What a step says in every medium: its text, its question, its new terms and the signs of its goals. */
+
 import { withoutCommands } from '../../../../lessons/texts/commands-in.ts';
 import { mentions, withoutCodeSpans } from '../../../../lessons/texts/terms.ts';
 import type { ViewModel } from '../../app/view-model.ts';

@@ -1,6 +1,6 @@
 /** The view of an exercise: it offers no command before it has a result, its goals report nothing before the first command, and it ends with how the result counted. */
 
-import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { LessonView } from '../lesson/step-view.ts';

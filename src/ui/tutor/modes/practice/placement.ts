@@ -1,6 +1,6 @@
 /** “I know some Kubernetes”: tasks that find the learner's level, as a series. */
 
-import type { LessonHead } from '../../../../lessons/lesson.ts';
+import type { LessonHead } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import { DAY_MINUTES } from '../../../../lessons/skills/day.ts';
 import {

@@ -1,6 +1,7 @@
 /** A stage begins with drafts: its starters, and its commands that end in `> FILE`. No draft may replace or double the learner's work. */
+
+import type { ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
 import { objectNamesIn } from '../../../../lessons/projects/object-names.ts';
-import type { ProjectFiles } from '../../../../lessons/projects/project.ts';
 
 /** Whether the text has more than comments and separators. */
 export function hasWork(text = ''): boolean {

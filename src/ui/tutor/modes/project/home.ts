@@ -1,7 +1,8 @@
 /** Keeps the home of one cluster's laptop in step with the learner's files. Going back in time takes back the cluster; only `undo` takes back a file. */
+
+import type { ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
 import { textsOf } from '../../../../lessons/projects/files.ts';
-import type { ProjectFiles } from '../../../../lessons/projects/project.ts';
-import { watchRewinds } from '../../../../lessons/rewinds.ts';
+import { watchRewinds } from '../../../../lessons/run/rewinds.ts';
 import type { Prepared } from '../../../../lessons/start/prepare.ts';
 import type { SharedFiles } from '../../../../platform/shared-folder.ts';
 import type { HomeContent, LaptopHome } from '../../../../shell/laptop/home/laptop-home.ts';

@@ -1,9 +1,9 @@
 /** What a project says between the lines of the shell. A note is put into words when it is printed, in the language of that moment. */
 
-import { excerpt } from '../../../../lessons/goals/findings.ts';
-import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import type { Project, ProjectFiles, Stage, StageResult } from '../../../../lessons/format/lesson/project.ts';
+import { excerpt } from '../../../../lessons/goals/lack.ts';
 import { hasManifestEnding } from '../../../../lessons/projects/manifests.ts';
-import type { Project, ProjectFiles, Stage, StageResult } from '../../../../lessons/projects/project.ts';
 import type { LocalizedText } from '../../../../lessons/texts/localized-text.ts';
 import { fileList } from '../../../../shell/laptop/home/name-list.ts';
 import type { Language } from '../../../../sim/lib/language.ts';

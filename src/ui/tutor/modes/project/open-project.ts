@@ -1,15 +1,15 @@
 /** What a project adds to an open lesson: the learner's files, their own cluster, their tries and the solution. */
 
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import { pictureAt } from '../../../../lessons/pictures.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import { pictureAt } from '../../../../lessons/format/lesson/pictures.ts';
+import type { LineMessage, Project, ProjectFiles, Stage } from '../../../../lessons/format/lesson/project.ts';
+import { savedStep } from '../../../../lessons/format/lesson/step-after-edit.ts';
 import { areSameFiles, textsOf } from '../../../../lessons/projects/files.ts';
 import { manifestsOf } from '../../../../lessons/projects/manifests.ts';
 import { takesCommand } from '../../../../lessons/projects/outside-command.ts';
-import type { LineMessage, Project, ProjectFiles, Stage } from '../../../../lessons/projects/project.ts';
 import { ProjectRun } from '../../../../lessons/projects/project-run.ts';
 import { WAITING } from '../../../../lessons/projects/start-wait.ts';
 import { openCluster } from '../../../../lessons/start/open-cluster.ts';
-import { savedStep } from '../../../../lessons/step-after-edit.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { isYes } from '../../../../shell/laptop/own-messages.ts';
 import type { Shell } from '../../../../shell/laptop/shell.ts';

@@ -1,11 +1,11 @@
 /** The learner's own cluster between two tries. Their files run in it, and are started again when a command has changed one. */
 
+import type { LineMessage, ProgramCopy, Project, ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
 import { areSameFiles, textsOf } from '../../../../lessons/projects/files.ts';
 import { stopReasonOf } from '../../../../lessons/projects/program-mistakes.ts';
 import { Programs } from '../../../../lessons/projects/programs.ts';
-import type { LineMessage, ProgramCopy, Project, ProjectFiles } from '../../../../lessons/projects/project.ts';
 import { startProject } from '../../../../lessons/projects/start-project.ts';
-import { watchRewinds } from '../../../../lessons/rewinds.ts';
+import { watchRewinds } from '../../../../lessons/run/rewinds.ts';
 import type { Prepared } from '../../../../lessons/start/prepare.ts';
 import { fileOfText } from '../../../../platform/shared-folder.ts';
 import type { ScriptLogEntry } from '../../../../shell/laptop/background/script-log.ts';

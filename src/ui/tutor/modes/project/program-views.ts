@@ -1,5 +1,5 @@
 /** The learner's programs as the picture shows them. */
-import type { Program, ProgramCopy } from '../../../../lessons/projects/project.ts';
+import type { Program, ProgramCopy } from '../../../../lessons/format/lesson/project.ts';
 import type { ProgramView } from '../../../cluster/parts-view.ts';
 import { shortened } from '../../../words/shortened.ts';
 

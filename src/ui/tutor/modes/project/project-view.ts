@@ -1,6 +1,6 @@
 /** What the screens and the commands know of an open project. */
 
-import type { LineMessage, ProjectFiles } from '../../../../lessons/projects/project.ts';
+import type { LineMessage, ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { LoggedRequest } from '../../../../shell/laptop/background/logged-request.ts';
 import type { Language } from '../../../../sim/lib/language.ts';

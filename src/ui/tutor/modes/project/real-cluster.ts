@@ -1,5 +1,5 @@
 /** The cluster of a project with its real components, for the close-up on the last page. It starts when it is first asked for. */
-import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { setUp } from '../../../../lessons/start/set-up.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { World } from '../../../../sim/cluster/world.ts';

@@ -1,6 +1,6 @@
 /** Weaves projects into the route: a stage is offered when its lessons are done, and the learner goes back to the lessons when the next stage needs more. */
 
-import type { LessonHead } from '../../../../lessons/lesson.ts';
+import type { LessonHead } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import type { StagesSummary } from './project-view.ts';

@@ -1,8 +1,8 @@
 /** Compares the learner's files with the solution of a stage, and puts the solution in their place. */
 
+import type { PlacedText, ProjectFiles, Stage } from '../../../../lessons/format/lesson/project.ts';
 import { textsOf } from '../../../../lessons/projects/files.ts';
 import { hasManifestEnding, isManifest } from '../../../../lessons/projects/manifests.ts';
-import type { PlacedText, ProjectFiles, Stage } from '../../../../lessons/projects/project.ts';
 import { fileOfText, type SharedFiles } from '../../../../platform/shared-folder.ts';
 import { withoutByteOrderMark } from '../../../../sim/lib/bytes.ts';
 import { unifiedDiff } from '../../../../sim/lib/unified-diff.ts';

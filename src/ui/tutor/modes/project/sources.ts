@@ -1,7 +1,7 @@
 /** Gives a project the learner's programs from the projects that they have finished, and says whose each program is. */
 
+import type { Project, ProjectFiles, Stage } from '../../../../lessons/format/lesson/project.ts';
 import { fileRuleOf, ownFiles } from '../../../../lessons/projects/own-files.ts';
-import type { Project, ProjectFiles, Stage } from '../../../../lessons/projects/project.ts';
 import { pathOf, standIns, withStandIns } from '../../../../lessons/projects/sources.ts';
 import { passedIn } from '../../saving/progress-file.ts';
 import { progressOf } from '../../saving/progress-recorder.ts';

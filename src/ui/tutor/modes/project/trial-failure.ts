@@ -1,6 +1,6 @@
 /** Turns the picture of a failed trial to the failure: chooses its moment and its subject, and marks the place. */
 
-import type { FailurePoint } from '../../../../lessons/projects/project.ts';
+import type { FailurePoint } from '../../../../lessons/format/lesson/project.ts';
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { sentPacketsOf } from '../../../../sim/cluster/observe/packets/connections.ts';
 import { serviceCalledBy, serviceIndexOf } from '../../../../sim/cluster/observe/packets/services.ts';

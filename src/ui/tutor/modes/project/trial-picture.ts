@@ -1,8 +1,8 @@
 /** Draws a trial's cluster in the place of the learner's own. It only reads the world, which the trial may still be running. */
 
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import { namesMechanism } from '../../../../lessons/pictures.ts';
-import type { FailurePoint } from '../../../../lessons/projects/project.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import { namesMechanism } from '../../../../lessons/format/lesson/pictures.ts';
+import type { FailurePoint } from '../../../../lessons/format/lesson/project.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { createClusterReader } from '../../../cluster/cluster-view.ts';

@@ -1,13 +1,13 @@
 /** The tries of an open project, and the cluster of the last one: in the picture, and opened by `look`. */
 
-import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import type { ProgramCopy, StageResult, TryNews } from '../../../../lessons/format/lesson/project.ts';
+import { PROVED_SEEDS } from '../../../../lessons/format/lesson/seeds.ts';
 import { areSameFiles, textsOf } from '../../../../lessons/projects/files.ts';
 import { takesCommand } from '../../../../lessons/projects/outside-command.ts';
-import type { ProgramCopy, StageResult, TryNews } from '../../../../lessons/projects/project.ts';
 import type { ProjectRun } from '../../../../lessons/projects/project-run.ts';
 import type { WaitNews } from '../../../../lessons/projects/start-wait.ts';
 import { tryStages } from '../../../../lessons/projects/try-stages.ts';
-import { PROVED_SEEDS } from '../../../../lessons/seeds.ts';
 import type { RequestLog } from '../../../../shell/laptop/background/request-log.ts';
 import type { ScriptLog, ScriptLogEntry } from '../../../../shell/laptop/background/script-log.ts';
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';

@@ -1,6 +1,7 @@
 /** Tells the learner about a file that they have just written as a manifest, and that the project does not apply. */
+
+import type { ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
 import { documentsIn, hasManifestEnding, isManifest } from '../../../../lessons/projects/manifests.ts';
-import type { ProjectFiles } from '../../../../lessons/projects/project.ts';
 import { literal } from '../../../words/markdown.ts';
 import { hasWork } from './drafts.ts';
 import { remark, type Telling } from './notes.ts';

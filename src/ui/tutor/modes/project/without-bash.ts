@@ -1,6 +1,6 @@
 /** A project as the learner reads it with `--run`. */
-import type { Lesson, LessonText } from '../../../../lessons/lesson.ts';
-import type { Stage } from '../../../../lessons/projects/project.ts';
+import type { Lesson, LessonText } from '../../../../lessons/format/lesson/lesson.ts';
+import type { Stage } from '../../../../lessons/format/lesson/project.ts';
 
 export function withoutBash(lesson: Lesson): Lesson {
   const { project, texts } = lesson;

@@ -1,8 +1,8 @@
 /** Connects the talk's machine to the tutor: puts each lesson on the stage with a player and a projector, and saves the talk between beats. */
 
 import { encode } from 'uqr';
-import type { WrittenLesson } from '../../../../lessons/lesson.ts';
-import { savedNamesOf } from '../../../../lessons/saved-name.ts';
+import type { WrittenLesson } from '../../../../lessons/format/lesson/lesson.ts';
+import { savedNamesOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import { soon } from '../../../../platform/next-turn.ts';
 import { fileNameOf } from '../../../../platform/path.ts';
 import { PACKAGE_ADDRESS } from '../../../../sim/lib/project-address.ts';

@@ -1,5 +1,5 @@
 /** Finds the place of an interrupted talk in its lesson, which may have been edited since. */
-import { stepAfterEdit, stepIdsOf } from '../../../../lessons/step-after-edit.ts';
+import { stepAfterEdit, stepIdsOf } from '../../../../lessons/format/lesson/step-after-edit.ts';
 import { partOf, type Script } from './beats.ts';
 import type { Presentation } from './board.ts';
 import type { Progress } from './bookmarks.ts';

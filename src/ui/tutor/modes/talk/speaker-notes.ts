@@ -1,7 +1,7 @@
 /** Writes what `notes` shows in the speaker's second terminal, measures the time of the talk, and saves it as a rehearsal. */
 
-import type { WrittenLesson } from '../../../../lessons/lesson.ts';
-import { savedNameOf } from '../../../../lessons/saved-name.ts';
+import type { WrittenLesson } from '../../../../lessons/format/lesson/lesson.ts';
+import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { Tutor } from '../../app/tutor.ts';
 import { firstLineOf } from '../../prompt/shell/long-commands.ts';

@@ -1,5 +1,5 @@
 /** The options of a talk of one or more lessons. `talk.machine.ts` says how a talk goes. */
-import type { WrittenLesson } from '../../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Watch } from '../lesson/lesson-reload.ts';
 import type { Room } from './room.ts';
 import type { SavedTalk } from './saved-talk.ts';

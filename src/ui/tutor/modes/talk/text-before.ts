@@ -1,7 +1,7 @@
 /** The text that the stage shows before a step's own. */
 
-import type { Lesson } from '../../../../lessons/lesson.ts';
-import { namesMechanism } from '../../../../lessons/pictures.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
+import { namesMechanism } from '../../../../lessons/format/lesson/pictures.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { splitQuestion } from '../lesson/sentences.ts';
 

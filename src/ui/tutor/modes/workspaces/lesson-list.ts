@@ -1,6 +1,6 @@
 /** The lessons with the learner's progress in them. The list is read again only when the progress may have changed. */
 
-import { byChapter, type Chapter } from '../../../../lessons/course.ts';
+import { byChapter, type Chapter } from '../../../../lessons/format/lesson/course.ts';
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';

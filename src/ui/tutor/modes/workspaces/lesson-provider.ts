@@ -1,12 +1,12 @@
 /** Loads lessons, starts them on a new cluster and saves progress after every step. */
 
-import { sentenceToKeep } from '../../../../lessons/cure.ts';
 import type { ReviewRequest, TaskReview } from '../../../../lessons/exam/review.ts';
+import type { Lesson, LessonHead } from '../../../../lessons/format/lesson/lesson.ts';
+import type { Project } from '../../../../lessons/format/lesson/project.ts';
+import { seedOf } from '../../../../lessons/format/lesson/seeds.ts';
+import type { Relevance } from '../../../../lessons/format/search/search-index.ts';
 import { freshSeed, type IncidentPlan, incidentId, planOfId } from '../../../../lessons/incidents/plan.ts';
-import type { Lesson, LessonHead } from '../../../../lessons/lesson.ts';
-import type { Project } from '../../../../lessons/projects/project.ts';
-import type { Relevance } from '../../../../lessons/search/search-index.ts';
-import { seedOf } from '../../../../lessons/seeds.ts';
+import { sentenceToKeep } from '../../../../lessons/run/recheck.ts';
 import { loadSkills } from '../../../../lessons/skills/load-skills.ts';
 import { dayOf } from '../../../../lessons/skills/memory.ts';
 import type { Skill } from '../../../../lessons/skills/skill.ts';

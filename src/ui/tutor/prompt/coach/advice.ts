@@ -1,6 +1,6 @@
 /** A remark with what it supplies and proposes, and the choice of the first remark that holds in a copy of the cluster. */
 
-import type { Tried } from '../../../../lessons/try-in-copy.ts';
+import type { Tried } from '../../../../lessons/run/try-in-copy.ts';
 import { code, type Evidence } from './evidence.ts';
 
 /** A string is Markdown that supplies nothing and proposes nothing. */

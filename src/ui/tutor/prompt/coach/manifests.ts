@@ -1,11 +1,11 @@
 /** Gives the advice of `lessons/manifests` as a remark and in the editor, and compares a manifest with the solution's. */
 
-import { explainRefusal } from '../../../../lessons/manifests/explain.ts';
-import { linesAt, linesIn, type ManifestLine } from '../../../../lessons/manifests/lines.ts';
-import { applyProblems } from '../../../../lessons/manifests/refusals.ts';
-import { beginningOfLine, lineNumberAt } from '../../../../lessons/manifests/syntax.ts';
-import { type LineAdvice, worded } from '../../../../lessons/manifests/words.ts';
-import type { LineMessage } from '../../../../lessons/projects/project.ts';
+import type { LineMessage } from '../../../../lessons/format/lesson/project.ts';
+import { explainRefusal } from '../../../../lessons/run/manifests/explain.ts';
+import { linesAt, linesIn, type ManifestLine } from '../../../../lessons/run/manifests/lines.ts';
+import { applyProblems } from '../../../../lessons/run/manifests/refusals.ts';
+import { beginningOfLine, lineNumberAt } from '../../../../lessons/run/manifests/syntax.ts';
+import { type LineAdvice, worded } from '../../../../lessons/run/manifests/words.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { type TextDocument, withProblems } from '../text-editor/document.ts';
 import { code, contentOf, type Evidence, pathOf } from './evidence.ts';

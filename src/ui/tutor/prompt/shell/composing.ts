@@ -3,7 +3,7 @@
  * in any step, right or wrong, and from the shell's completion. They are sorted, so their order tells nothing.
  */
 
-import type { Lesson } from '../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { commandsIn, withoutCommands } from '../../../../lessons/texts/commands-in.ts';
 import { beforePlaceholder, isCommand, isPlaceholder } from '../../../../lessons/texts/commands-in-prose.ts';
 import type { Language } from '../../../../sim/lib/language.ts';

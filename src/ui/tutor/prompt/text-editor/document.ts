@@ -1,7 +1,7 @@
 /** The built-in editor's state, and what each key does to it. The keys are nano's. */
 
-import { editProblems } from '../../../../lessons/manifests/refusals.ts';
-import type { Problem } from '../../../../lessons/manifests/syntax.ts';
+import { editProblems } from '../../../../lessons/run/manifests/refusals.ts';
+import type { Problem } from '../../../../lessons/run/manifests/syntax.ts';
 import { cuts, deletions, type Line, moves } from '../shell/line-edits.ts';
 import { looksLikeYaml } from './yaml-lines.ts';
 

@@ -1,5 +1,5 @@
 /** Says which files are for `kubectl apply`, and which object one holds. */
-import { linesAt, linesIn } from '../../../../lessons/manifests/lines.ts';
+import { linesAt, linesIn } from '../../../../lessons/run/manifests/lines.ts';
 
 /** An empty YAML file counts, because it is about to become one. Helm, kustomize and the components read their own files. */
 export function isManifest(text: string, path: string): boolean {

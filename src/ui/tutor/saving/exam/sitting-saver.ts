@@ -8,7 +8,7 @@ import { composeExam } from '../../../../lessons/exam/composition.ts';
 import type { Grade } from '../../../../lessons/exam/grade.ts';
 import type { ExamLibrary } from '../../../../lessons/exam/library.ts';
 import type { ExamPlan } from '../../../../lessons/exam/plan.ts';
-import { attemptsOfExam, resultOf } from '../../../../lessons/exam/result.ts';
+import { resultOf } from '../../../../lessons/exam/result.ts';
 import {
   beginSitting,
   continueSitting,
@@ -18,6 +18,7 @@ import {
 } from '../../../../lessons/exam/sitting.ts';
 import { tasksFromText, tasksToText } from '../../../../lessons/exam/stored-tasks.ts';
 import { lastChange } from '../../../../lessons/goals/last-change.ts';
+import { attemptsOfExam } from '../../../../lessons/skills/attempt.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';

@@ -1,6 +1,7 @@
 /** The files of all projects travel in the field `projects` of an exported progress. */
+
+import type { Projects } from '../../../../lessons/format/lesson/project.ts';
 import { type FileRule, fileRuleOf, ownFiles } from '../../../../lessons/projects/own-files.ts';
-import type { Projects } from '../../../../lessons/projects/project.ts';
 import type { Files } from '../../../../platform/files.ts';
 import { isRecord } from '../../../../sim/lib/is-record.ts';
 import type { Progress } from '../progress-file.ts';

@@ -1,6 +1,7 @@
 /** The format of `projects/ID.json`, which holds what this computer knows of one project. An exported progress has the same records, without `folder` and `unsaved`. */
+
+import type { ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
 import { textsOf } from '../../../../lessons/projects/files.ts';
-import type { ProjectFiles } from '../../../../lessons/projects/project.ts';
 import { fileOfText, isHidden, type SharedFile } from '../../../../platform/shared-folder.ts';
 import { isRecord } from '../../../../sim/lib/is-record.ts';
 import type { FileChange } from './changes.ts';

@@ -1,7 +1,7 @@
 /** Shows the errors of the YAML parser and of the API server below their lines. A tooltip would need a mouse. */
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, WidgetType } from '@codemirror/view';
-import { isSyntaxProblem, type Problem, syntaxProblems } from '../../../../lessons/manifests/syntax.ts';
+import { isSyntaxProblem, type Problem, syntaxProblems } from '../../../../lessons/run/manifests/syntax.ts';
 
 /** A line that is half typed is rarely valid, so a new error waits for a pause. The mark of a fixed error disappears sooner. */
 const pauseMs = { beforeError: 1_200, afterError: 250 };

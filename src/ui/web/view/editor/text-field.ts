@@ -1,5 +1,5 @@
 /** What the editor needs from the field that holds its text, and the plain field that serves until CodeMirror has loaded. */
-import type { Problem } from '../../../../lessons/manifests/syntax.ts';
+import type { Problem } from '../../../../lessons/run/manifests/syntax.ts';
 
 export interface Selected {
   readonly anchor: number;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonsInstead } from '../../../../../src/host/cli/no-such-lesson.ts';
-import { headOf } from '../../../../../src/lessons/lesson.ts';
-import { indexLessons, relevanceIn } from '../../../../../src/lessons/search/search-index.ts';
+import { headOf } from '../../../../../src/lessons/format/lesson/lesson.ts';
+import { indexLessons, relevanceIn } from '../../../../../src/lessons/format/search/search-index.ts';
 import { searchLessons } from '../../../../../src/ui/tutor/modes/course/lesson-search.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
 import { emptyProgress } from '../../../../../src/ui/tutor/saving/progress-file.ts';

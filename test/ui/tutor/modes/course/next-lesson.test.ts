@@ -1,7 +1,7 @@
 /** The order of the lessons, the learner's route, and what follows a lesson or a chapter. */
 import { describe, expect, test } from 'vitest';
-import { LAST_CHAPTER, MECHANISMS } from '../../../../../src/lessons/course.ts';
-import { headOf } from '../../../../../src/lessons/lesson.ts';
+import { LAST_CHAPTER, MECHANISMS } from '../../../../../src/lessons/format/lesson/course.ts';
+import { headOf } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { isPath, listNamed } from '../../../../../src/ui/tutor/modes/course/arrangements.ts';
 import { chapterEndAfter, chapterEndOf, chapterOfEnd } from '../../../../../src/ui/tutor/modes/course/chapter-end.ts';

@@ -4,7 +4,7 @@ import { CATALOGUE_ASSET } from '../../../../../src/lessons/incidents/catalogue.
 import { draftOf } from '../../../../../src/lessons/incidents/draft.ts';
 import type { Incident } from '../../../../../src/lessons/incidents/incident.ts';
 import { incidentId } from '../../../../../src/lessons/incidents/plan.ts';
-import { AT_START } from '../../../../../src/lessons/run-state.ts';
+import { AT_START } from '../../../../../src/lessons/run/run-state.ts';
 import { Incidents, type OpenedIncident } from '../../../../../src/ui/tutor/modes/incident/incidents.ts';
 import { shareLessonFile } from '../../../../../src/ui/tutor/saving/saved-lesson.ts';
 import { fixedCatalogue } from '../../../../lessons/incidents/fixed-catalogue.ts';

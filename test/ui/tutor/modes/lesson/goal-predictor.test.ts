@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { RunState } from '../../../../../src/lessons/run-state.ts';
-import { typeLine } from '../../../../../src/lessons/type-line.ts';
+import type { RunState } from '../../../../../src/lessons/run/run-state.ts';
+import { typeLine } from '../../../../../src/lessons/run/script/type-line.ts';
 import { GoalPredictor } from '../../../../../src/ui/tutor/modes/lesson/goal-predictor.ts';
 import { runAt, tinyLesson } from '../../../../lessons/tiny-lesson.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import type { WrittenLesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import type { GoalState } from '../../../../../src/lessons/goals/goal-state.ts';
-import type { WrittenLesson } from '../../../../../src/lessons/lesson.ts';
-import type { LessonPlay } from '../../../../../src/lessons/lesson-play.ts';
-import type { RunState } from '../../../../../src/lessons/run-state.ts';
+import type { LessonPlay } from '../../../../../src/lessons/run/lesson-play.ts';
+import type { RunState } from '../../../../../src/lessons/run/run-state.ts';
 import { SECOND } from '../../../../../src/sim/lib/units.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { focusOf, framed, hasSeenCause } from '../../../../../src/ui/tutor/modes/lesson/lesson-frame.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { WrittenLesson } from '../../../../../src/lessons/lesson.ts';
+import type { WrittenLesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { Watch } from '../../../../../src/ui/tutor/modes/lesson/lesson-reload.ts';
 import type { OpenLessonOptions } from '../../../../../src/ui/tutor/modes/lesson/open-lesson.ts';

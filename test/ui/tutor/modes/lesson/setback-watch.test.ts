@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { RunState } from '../../../../../src/lessons/run-state.ts';
-import type { Setback } from '../../../../../src/lessons/setbacks/setbacks.ts';
+import type { RunState } from '../../../../../src/lessons/run/run-state.ts';
+import type { Setback } from '../../../../../src/lessons/run/setbacks/setbacks.ts';
 import { boot } from '../../../../../src/lessons/start/prepare.ts';
 import { runIn } from '../../../../../src/lessons/start/unseen.ts';
 import { bareWorld, fileExists, goalOf, runAt, type TinyStep, tinyLesson } from '../../../../lessons/tiny-lesson.ts';

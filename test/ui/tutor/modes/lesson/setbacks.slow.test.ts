@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createRun } from '../../../../../src/lessons/run.ts';
+import { lastTask, tasksOf } from '../../../../../src/lessons/format/lesson/tasks.ts';
+import { createRun } from '../../../../../src/lessons/run/run.ts';
 import { openCluster } from '../../../../../src/lessons/start/open-cluster.ts';
-import { lastTask, tasksOf } from '../../../../../src/lessons/tasks.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 import { playExercise } from '../../../../lessons/skills/play-exercise.ts';
 import { VARIATION } from '../../../../support/sweep.ts';

@@ -1,7 +1,7 @@
 /** The tutor's provider of lessons, with tiny lessons and files in memory. */
 import { onTestFinished, vi } from 'vitest';
-import { headOf, type WrittenLesson } from '../../../../../src/lessons/lesson.ts';
-import { createRun } from '../../../../../src/lessons/run.ts';
+import { headOf, type WrittenLesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
+import { createRun } from '../../../../../src/lessons/run/run.ts';
 import { attemptsIn } from '../../../../../src/lessons/skills/attempt.ts';
 import { SKILLS_ASSET } from '../../../../../src/lessons/skills/load-skills.ts';
 import { enter } from '../../../../../src/lessons/start/prepare.ts';

@@ -1,8 +1,8 @@
 /** A learner whose commands a `SetbackWatch` follows, without a screen. */
 
-import type { LessonPlay } from '../../../../../src/lessons/lesson-play.ts';
-import { tryInCopy } from '../../../../../src/lessons/try-in-copy.ts';
-import { typeLine } from '../../../../../src/lessons/type-line.ts';
+import type { LessonPlay } from '../../../../../src/lessons/run/lesson-play.ts';
+import { typeLine } from '../../../../../src/lessons/run/script/type-line.ts';
+import { tryInCopy } from '../../../../../src/lessons/run/try-in-copy.ts';
 import { objectsOf } from '../../../../../src/sim/cluster/observe/objects.ts';
 import type { Language } from '../../../../../src/sim/lib/language.ts';
 import { History } from '../../../../../src/ui/cluster/history.ts';

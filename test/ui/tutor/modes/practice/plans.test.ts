@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { headOf } from '../../../../../src/lessons/lesson.ts';
+import { headOf } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import type { Attempt } from '../../../../../src/lessons/skills/attempt.ts';
 import type { LessonSummary } from '../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';

@@ -1,7 +1,7 @@
 /** What a project says: its notes, its advice and the output of its programs. */
 import { expect, test, vi } from 'vitest';
+import type { Project, Stage, StageResult } from '../../../../../src/lessons/format/lesson/project.ts';
 import type { BackgroundListeners } from '../../../../../src/lessons/projects/outside-command.ts';
-import type { Project, Stage, StageResult } from '../../../../../src/lessons/projects/project.ts';
 import type { ScriptLogEntry } from '../../../../../src/shell/laptop/background/script-log.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/view-model.ts';

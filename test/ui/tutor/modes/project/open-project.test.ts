@@ -1,8 +1,8 @@
 /** Small projects in the smallest cluster, without a screen. Their trials only look for a file or an object. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { type Lesson, plainStep } from '../../../../../src/lessons/lesson.ts';
+import { type Lesson, plainStep } from '../../../../../src/lessons/format/lesson/lesson.ts';
+import type { Project, Stage } from '../../../../../src/lessons/format/lesson/project.ts';
 import type { OutsideCommand } from '../../../../../src/lessons/projects/outside-command.ts';
-import type { Project, Stage } from '../../../../../src/lessons/projects/project.ts';
 import type { Focus } from '../../../../../src/ui/pictures/scene/focus.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { OpenProject } from '../../../../../src/ui/tutor/modes/project/open-project.ts';

@@ -1,7 +1,7 @@
 /** The route offers a project's stage when the lessons have taught it. */
 import { expect, test } from 'vitest';
-import { FIRST_STEPS } from '../../../../../src/lessons/course.ts';
-import { headOf } from '../../../../../src/lessons/lesson.ts';
+import { FIRST_STEPS } from '../../../../../src/lessons/format/lesson/course.ts';
+import { headOf } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { arrange } from '../../../../../src/ui/tutor/modes/course/lesson-order.ts';
 import type { LessonSummary } from '../../../../../src/ui/tutor/modes/course/lesson-summary.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Stage } from '../../../../../src/lessons/projects/project.ts';
+import type { Stage } from '../../../../../src/lessons/format/lesson/project.ts';
 import { changesToSolution, differenceOf, fileToEdit } from '../../../../../src/ui/tutor/modes/project/solution.ts';
 
 const pod = '{apiVersion: v1, kind: Pod}\n';

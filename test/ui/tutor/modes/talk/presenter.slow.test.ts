@@ -1,8 +1,8 @@
 /** What the speaker's keys do, read from the stage's view and the cluster, whatever draws them. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../../../src/host/nodejs/files.ts';
-import { awaitedAt, missingOf } from '../../../../../src/lessons/awaited.ts';
-import { shuffle } from '../../../../../src/lessons/shuffle.ts';
+import { shuffle } from '../../../../../src/lessons/format/task/shuffle.ts';
+import { awaitedAt, missingOf } from '../../../../../src/lessons/run/script/awaited.ts';
 import { randomStream } from '../../../../../src/sim/kernel/random.ts';
 import type { TutorOpening } from '../../../../../src/ui/tutor/app/set-up.ts';
 import type { WorldProvider } from '../../../../../src/ui/tutor/live-cluster/provider.ts';

@@ -1,5 +1,5 @@
 /** Lessons for the tests of a talk, with only what a talk reads. */
-import { plainStep, type WrittenLesson } from '../../../../../src/lessons/lesson.ts';
+import { plainStep, type WrittenLesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import { commandBlock } from '../../../../../src/lessons/texts/commands-in.ts';
 import { scriptOf } from '../../../../../src/ui/tutor/modes/talk/beats.ts';
 import { type TinyStep, tinyLesson } from '../../../../lessons/tiny-lesson.ts';

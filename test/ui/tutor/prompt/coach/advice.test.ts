@@ -1,6 +1,6 @@
 /** Advice is tried before it is given, and counts as a hint if it supplies a part of the command. */
 import { expect, test } from 'vitest';
-import type { Tried } from '../../../../../src/lessons/try-in-copy.ts';
+import type { Tried } from '../../../../../src/lessons/run/try-in-copy.ts';
 import { adviceOf, afterTrial } from '../../../../../src/ui/tutor/prompt/coach/advice.ts';
 import { aboutEmptied, aboutUnapplied } from '../../../../../src/ui/tutor/prompt/coach/files.ts';
 import { isHint } from '../../../../../src/ui/tutor/prompt/coach/is-hint.ts';

@@ -1,7 +1,7 @@
 /** "How do I …?" gets a command's form if the course has taught it. */
 
 import { expect, test } from 'vitest';
-import { headOf } from '../../../../../src/lessons/lesson.ts';
+import { headOf } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import type { Language } from '../../../../../src/sim/lib/language.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';

@@ -1,6 +1,6 @@
 /** The answers to lines that are no commands, in a course of made-up lessons. */
 import { expect, test } from 'vitest';
-import { CHAPTERS, FIRST_STEPS } from '../../../../../src/lessons/course.ts';
+import { CHAPTERS, FIRST_STEPS } from '../../../../../src/lessons/format/lesson/course.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { adviceOf } from '../../../../../src/ui/tutor/prompt/coach/advice.ts';
 import { stateNamedIn } from '../../../../../src/ui/tutor/prompt/coach/explanations.ts';

@@ -1,6 +1,6 @@
 /** Composing a command by tapping. */
 import { expect, test, vi } from 'vitest';
-import { OPENERS } from '../../../../../src/lessons/course.ts';
+import { OPENERS } from '../../../../../src/lessons/format/lesson/course.ts';
 import { Dispatcher } from '../../../../../src/ui/tutor/app/input/dispatcher.ts';
 import { commandsOf } from '../../../../../src/ui/tutor/prompt/coach/split-line.ts';
 import {

@@ -1,7 +1,7 @@
 /** The errors of `kubectl apply`, from the simulated API server, and the lines at which the page's editor shows them. */
 import { beforeAll, expect, test } from 'vitest';
-import { applyProblems } from '../../../../../src/lessons/manifests/refusals.ts';
-import { type Problem, syntaxProblems } from '../../../../../src/lessons/manifests/syntax.ts';
+import { applyProblems } from '../../../../../src/lessons/run/manifests/refusals.ts';
+import { type Problem, syntaxProblems } from '../../../../../src/lessons/run/manifests/syntax.ts';
 import { createGateway } from '../../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../../src/shell/laptop/shell.ts';
 import { isManifest } from '../../../../../src/ui/tutor/prompt/text-editor/manifest-files.ts';

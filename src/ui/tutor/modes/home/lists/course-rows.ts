@@ -1,4 +1,6 @@
 /** The course as one page: a group for each chapter, and then the electives. */
+
+import { CERTIFICATES } from '../../../../../lessons/exam/certificates.ts';
 import {
   BY_HAND,
   byChapter,
@@ -9,8 +11,7 @@ import {
   FIRST_STEPS,
   inCourse,
   MECHANISMS,
-} from '../../../../../lessons/course.ts';
-import { CERTIFICATES } from '../../../../../lessons/exam/certificates.ts';
+} from '../../../../../lessons/format/lesson/course.ts';
 import type { Text } from '../../../app/text/text.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { groupsByHeading, lessonGroup, lessonRow, pathRows, placementRow } from './lesson-rows.ts';

@@ -1,6 +1,6 @@
 /** The six entries of the first screen. The first is what to do now, and the others say what waits behind them. */
 
-import { FIRST_STEPS, inCourse } from '../../../../../lessons/course.ts';
+import { FIRST_STEPS, inCourse } from '../../../../../lessons/format/lesson/course.ts';
 import type { Text } from '../../../app/text/text.ts';
 import type { ListName } from '../../course/arrangements.ts';
 import { countDone } from '../../course/lesson-order.ts';

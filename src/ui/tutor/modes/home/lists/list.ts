@@ -1,6 +1,7 @@
 /** Chooses the rows of the open list, or the results of its search. */
-import { inCourse } from '../../../../../lessons/course.ts';
+
 import { EXAMS } from '../../../../../lessons/exam/plan.ts';
+import { inCourse } from '../../../../../lessons/format/lesson/course.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import { holds } from '../../../../words/matching.ts';
 import type { TutorState } from '../../../app/state.ts';

@@ -1,5 +1,5 @@
 /** The list behind "Present": the user's own demos and lessons, the talk in two lengths, and each chapter's opener as a demo. */
-import { MECHANISMS, TALK } from '../../../../../lessons/course.ts';
+import { MECHANISMS, TALK } from '../../../../../lessons/format/lesson/course.ts';
 import type { Text } from '../../../app/text/text.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { type Choice, inSections, type ListRow } from './row.ts';

@@ -1,6 +1,6 @@
 /** What the course has taught the learner so far, and which lesson teaches the rest. */
 
-import { FIRST_STEPS, inCourse } from '../../../../../lessons/course.ts';
+import { FIRST_STEPS, inCourse } from '../../../../../lessons/format/lesson/course.ts';
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { mentions } from '../../../../../lessons/texts/terms.ts';
 import { steadyRegex } from '../../../../../sim/lib/regex/steady-regex.ts';

@@ -1,6 +1,6 @@
 /** The rows of the first screen and of the lists behind it, and the row that is selected when a list opens. */
 import { describe, expect, test } from 'vitest';
-import { FIRST_STEPS } from '../../../../../../src/lessons/course.ts';
+import { FIRST_STEPS } from '../../../../../../src/lessons/format/lesson/course.ts';
 import { textFor } from '../../../../../../src/ui/tutor/app/text/text.ts';
 import type { Arrangement } from '../../../../../../src/ui/tutor/modes/course/arrangements.ts';
 import type { LessonSummary } from '../../../../../../src/ui/tutor/modes/course/lesson-summary.ts';

@@ -1,0 +1,117 @@
+/** Loads a demo: one Markdown file or shell script, which becomes an ordinary lesson without goals. */
+import type { Files } from '../../../platform/files.ts';
+import { fileNameOf, folderOf } from '../../../platform/path.ts';
+import { hashText } from '../../../sim/kernel/hash.ts';
+import { isBinary } from '../../../sim/lib/bytes.ts';
+import type { SchemaError } from '../../../sim/lib/schema/yaml-position.ts';
+import type { WrittenLesson, WrittenText } from '../lesson/lesson.ts';
+import { minutesOf } from '../lesson/minutes.ts';
+import { DEMO_SEED } from '../lesson/seeds.ts';
+import { emptyWorld } from '../task/task.ts';
+import { isMarkdownName, isScriptName } from './file-names.ts';
+import { readFrontMatter } from './front-matter.ts';
+import { linesOfDemo } from './markdown-lines.ts';
+import { withoutComments } from './notes/comments.ts';
+import type { Piece, Warn } from './pieces.ts';
+import { readMarkdown } from './read-markdown.ts';
+import { readScript } from './read-script.ts';
+import { idOf, stepsOf } from './steps.ts';
+
+const MAX_BYTES = 256 * 1024;
+/** Reading takes more than linear time in both. */
+const MAX_LINES = 5_000;
+const MAX_LINE_LENGTH = 20_000;
+/** More text below the title does not fit the title's slide, and becomes a step. */
+const MAX_SUMMARY_LENGTH = 240;
+const SHOWN: readonly Piece['kind'][] = ['heading', 'text', 'command', 'vote'];
+
+/** It keeps the file's ending, so that `scheduler.md` does not take the place of the lesson `scheduler`. */
+function idOfDemo(file: string): string {
+  const name = fileNameOf(file);
+  // Many folders have a README.md, and one site or talk may have several of them.
+  const id = idOf(/^(readme|index|en|es)\./i.test(name) ? `${fileNameOf(folderOf(file))} ${name}` : name);
+  return /^[a-z].*-/.test(id) ? id : `demo-${id}`;
+}
+
+/** @returns the id of a demo whose own id is taken: it begins with the name of its folder, and may end with a number */
+export function otherIdOf({ id, folder }: WrittenLesson, files: Files, isTaken: (id: string) => boolean): string {
+  const name = idOf(fileNameOf(files.absolutePath?.(folder) ?? folder));
+  const wanted = name === '' || id.startsWith(`${name}-`) ? id : `${/^[a-z]/.test(name) ? '' : 'demo-'}${name}-${id}`;
+  let free = wanted;
+  for (let number = 2; isTaken(free); number++) free = `${wanted}-${number}`;
+  return free;
+}
+
+export function loadDemo(files: Files, file: string, complaints: SchemaError[]): WrittenLesson | undefined {
+  const fail = (message: string) => void complaints.push({ file, line: 0, field: '', message });
+  if ((files.stat(file)?.bytes ?? 0) > MAX_BYTES) return fail('is larger than 256 kB; split it into several demos');
+  const text = files.read(file);
+  if (text === undefined) return fail('cannot be read; check that it exists, and that you may read it');
+  if (isBinary(text) || !(isScript(file, text) || isMarkdownName(file)))
+    return fail('is no demo; name a Markdown file, a shell script or a folder of lessons');
+  const lesson = readDemo(file, text, complaints);
+  const pathHash = hashText(files.absolutePath?.(file) ?? file).toString(16);
+  return lesson && { ...lesson, savedName: `${lesson.id}-${pathHash}` };
+}
+
+export function readDemo(file: string, text: string, complaints: SchemaError[]): WrittenLesson | undefined {
+  const lines = linesOfDemo(text);
+  const fail = (line: number, message: string) => void complaints.push({ file, line, field: '', message });
+  if (lines.length > MAX_LINES) return fail(0, `has more than ${MAX_LINES} lines; split it into several demos`);
+  const long = lines.findIndex(({ length }) => length > MAX_LINE_LENGTH);
+  if (long >= 0)
+    return fail(long + 1, `this line has more than ${MAX_LINE_LENGTH} characters; put its data into a file`);
+  const warnings: SchemaError[] = [];
+  const warn: Warn = (line, message) => void warnings.push({ file, line, field: '', message });
+  const matter = readFrontMatter(file, lines, complaints, warn);
+  if (matter === undefined) return undefined;
+  const pieces = isScript(file, text) ? readScript(lines, warn) : readMarkdown(lines, matter.lineCount, warn);
+  if (pieces.every(({ kind }) => !SHOWN.includes(kind)))
+    return fail(warnings[0]?.line ?? 0, warnings[0]?.message ?? 'is empty; write a heading and a shell block');
+  const { title, summary, body } = splitTitle(pieces, matter.title && withoutComments(matter.title).text);
+  const { steps, texts, checkpoints, commandLines } = stepsOf(body, title ?? '');
+  const named = { title: title ?? body.find((piece) => piece.kind === 'heading')?.text ?? fileNameOf(file), summary };
+  const words: WrittenText = { ...named, subject: '', success: '', hints: {}, goals: {}, weak: {}, ...texts };
+  const lesson = {
+    id: idOfDemo(file),
+    track: 'demos',
+    level: 1,
+    mode: 'learn',
+    folder: folderOf(file),
+    demo: { file, commandLines, warnings: warnings.sort((a, b) => a.line - b.line) },
+    world: emptyWorld(matter.cluster, DEMO_SEED),
+    picture: ['stage'],
+    steps,
+    texts: { en: words, es: words },
+    presenter: { notes: Object.keys(texts.notes).length > 0, checkpoints },
+    goals: {},
+    solutions: [],
+    decoys: [],
+    hints: [],
+    weak: [],
+    forbid: [],
+    changeLog: [],
+    prerequisites: [],
+    concepts: [],
+    skills: [],
+    certs: [],
+    sources: [],
+    teaches: { commands: [], terms: [] },
+    needs: { commands: [], terms: [] },
+  } satisfies Omit<WrittenLesson, 'minutes'>;
+  return { ...lesson, minutes: minutesOf(lesson) };
+}
+
+function isScript(file: string, text: string): boolean {
+  return isScriptName(file) || /^#!.*sh\b/.test(text);
+}
+
+/** The title is the first heading, if nothing stands above it and it is a `#`. A short text below it is the summary. */
+function splitTitle(pieces: readonly Piece[], given: string | undefined) {
+  const [first, second, third] = pieces.filter(({ kind }) => SHOWN.includes(kind));
+  if (first?.kind !== 'heading' || first.depth > 1 || !second || (given ?? first.text) !== first.text)
+    return { title: given, summary: '', body: pieces };
+  const isSummary = second.kind === 'text' && third?.kind === 'heading' && second.markdown.length <= MAX_SUMMARY_LENGTH;
+  const body = pieces.filter((piece) => piece !== first && !(isSummary && piece === second));
+  return { title: first.text, summary: isSummary ? second.markdown : '', body };
+}

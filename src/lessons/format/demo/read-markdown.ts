@@ -1,0 +1,211 @@
+/**
+ * Reads a Markdown file as a demo. It goes line by line, because each command needs its line number, and because Killercoda's
+ * ```{{exec}} closes no block for a Markdown parser. The notes are taken out first, so the reader cannot show one.
+ */
+import { commandsIn } from '../../texts/commands-in.ts';
+import { blockAt, type CodeBlock } from './code-blocks.ts';
+import { BOX, HEADING, INLINE_EXEC, RULE } from './markdown-lines.ts';
+import { linesWithoutComments, type PublicLine, withNotesApart } from './notes/comments.ts';
+import { warnOfDirectivesInCode } from './notes/directives.ts';
+import { withoutSlideNotes } from './notes/slide-notes.ts';
+import type { Piece, Warn } from './pieces.ts';
+import { looksLikeCommands, mayBeCommands, piecesOfBlock } from './shell-text.ts';
+
+const NOT_PLAYED = 'this block looks like commands, but is not played; to play it, put it between ```sh and ```';
+const ONLY_OUTPUT = 'this block is taken for output, and is not played; to play a line, put $ before it';
+const ABOVE_HEADING = 'this directive hides the first commands of the next step; put it directly above their block';
+const HIDES_NOTHING = 'this directive hides no command; put it directly above a block of commands';
+const ONLY_HIDDEN =
+  'the block below this directive has no commands, so it is left out; put the directive above commands';
+
+/** Closing signs, or an anchor. */
+const HEADING_END = / (?:#+|\{#[\w-]+\})$/;
+const UNDERLINE = /^ {0,3}(?:={3,}|-{3,})$/;
+/** Killercoda's marks behind code, and the tags that only fold, break or anchor text. Other HTML stays as text. */
+const MARKUP = /(?<=`)\{\{[^{}]*\}\}|(?<!`)<\/?(?:details|summary|br|p)(?: open| ?\/)?>|<a (?:id|name)="[\w-]+"><\/a>/g;
+/** A line that a terminal cannot show, and that has no words: a picture without a description, or the target of a link. */
+const WORDLESS = /^(?:!\[\]\(\S+\)|\[[^\]^]+\]: +\S+)$/;
+const MAX_OPTIONS = 9;
+
+/** @param from  the index of the first line below the front matter */
+export function readMarkdown(lines: readonly string[], from: number, warn: Warn): Piece[] {
+  return new MarkdownReader(withoutSlideNotes([...linesWithoutComments(lines, from, warn)], warn), warn).read();
+}
+
+class MarkdownReader {
+  readonly #source: readonly PublicLine[];
+  readonly #lines: readonly string[];
+  readonly #warn: Warn;
+  readonly #pieces: Piece[] = [];
+  /** The index of the line that is read next. */
+  #at = 0;
+  /** The lines of prose since the last piece. */
+  #prose: string[] = [];
+  /** The notes and directives inside that prose. They follow it, so that they split no list or table. */
+  #inProse: Piece[] = [];
+  /** A comment has said that the next commands run unseen. It counts below a heading only if it stands directly above that. */
+  #offstage: { readonly line: number; passed: 'nothing' | 'text' | 'block' } | undefined;
+
+  constructor(source: readonly PublicLine[], warn: Warn) {
+    this.#source = source;
+    this.#lines = source.map(({ text }) => text);
+    this.#warn = warn;
+  }
+
+  read(): Piece[] {
+    while (this.#at < this.#lines.length) {
+      const first = this.#at;
+      const isHeading = this.#heading();
+      if (isHeading) this.#offstageAtHeading();
+      this.#takeOffstage(first, first + 1);
+      if (!(isHeading || this.#block() || this.#vote())) this.#proseLine();
+      this.#takeOffstage(first + 1, this.#at);
+      const marks = this.#source.slice(first, this.#at).flatMap((line) => line.marks);
+      this.#inProse.push(...marks.filter((mark) => mark.kind !== 'offstage'));
+      if (this.#prose.length === 0 || (this.#lines[first] === '' && this.#inProse.length > 0)) this.#endProse();
+    }
+    this.#endProse();
+    this.#endOffstage();
+    return this.#pieces;
+  }
+
+  /** The number in the file of the line that is read next. */
+  get #number(): number {
+    return this.#source[this.#at]?.number ?? 0;
+  }
+
+  get #line(): string {
+    return this.#lines[this.#at] ?? '';
+  }
+
+  #add(...pieces: readonly Piece[]): void {
+    this.#endProse();
+    this.#pieces.push(...pieces);
+  }
+
+  #addCommands(pieces: readonly Piece[]): void {
+    const isOffstage = this.#offstage !== undefined;
+    this.#offstage = undefined;
+    if (isOffstage) this.#add(...pieces.flatMap((piece) => (piece.kind === 'command' ? { ...piece, isOffstage } : [])));
+    else this.#add(...withNotesApart(pieces));
+  }
+
+  #takeOffstage(from: number, to: number): void {
+    for (const mark of this.#source.slice(from, to).flatMap(({ marks }) => marks))
+      if (mark.kind === 'offstage') this.#offstage = { line: mark.line, passed: 'nothing' };
+  }
+
+  #offstageAtHeading(): void {
+    if (this.#offstage?.passed === 'nothing') this.#warn(this.#offstage.line, ABOVE_HEADING);
+    else this.#endOffstage();
+  }
+
+  #endOffstage(): void {
+    if (this.#offstage && this.#offstage.passed !== 'block') this.#warn(this.#offstage.line, HIDES_NOTHING);
+    this.#offstage = undefined;
+  }
+
+  #endProse(): void {
+    // Prose below a block in a list is indented, and would be code without its list.
+    const indent = /^ */.exec(this.#prose.find((line) => line !== '') ?? '')?.[0] ?? '';
+    const markdown = this.#prose.map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line)).join('\n');
+    if (/[^\s>]/.test(markdown)) this.#pieces.push({ kind: 'text', markdown: markdown.trim() });
+    this.#pieces.push(...this.#inProse.splice(0));
+    this.#prose = [];
+  }
+
+  #block(): boolean {
+    const block = blockAt(this.#lines, this.#at);
+    if (!block) return false;
+    const { end, fence, isSession, isShell, lines, mayBeOutput, start } = block;
+    const line = this.#number;
+    const firstLine = this.#source[start + 1]?.number ?? line + 1;
+    if (end === this.#lines.length) this.#warn(line, `this block has no end; close it with ${fence}`);
+    this.#at = end + 1;
+    if (isShell) warnOfDirectivesInCode(lines, firstLine, this.#warn);
+    const pieces = isShell ? piecesOfBlock({ lines, firstLine }, isSession, this.#warn) : [];
+    if (pieces.some(({ kind }) => kind === 'command')) this.#addCommands(pieces);
+    else if (this.#offstage) {
+      if (this.#offstage.passed !== 'block') this.#warn(this.#offstage.line, ONLY_HIDDEN);
+      this.#offstage.passed = 'block';
+    } else {
+      const isLeftOut = mayBeOutput ? mayBeCommands(lines) : looksLikeCommands(lines);
+      if (isLeftOut) this.#warn(line, isShell ? ONLY_OUTPUT : NOT_PLAYED);
+      this.#addCode(block);
+    }
+    return true;
+  }
+
+  #addCode({ fence, isShell, language, lines, mayBeOutput }: CodeBlock): void {
+    this.#endProse();
+    const isOutput = mayBeOutput && !mayBeCommands(lines);
+    if (isOutput && this.#pieces.at(-1)?.kind === 'command') return;
+    // The player would find the commands of a block that this one only quotes.
+    const quoted = commandsIn(lines.join('\n')).length > 0 ? lines.map((line) => `    ${line}`) : lines;
+    this.#add({ kind: 'text', markdown: [fence + (isShell ? '' : language), ...quoted, fence].join('\n') });
+  }
+
+  #heading(): boolean {
+    const [, signs, text = ''] = HEADING.exec(this.#line) ?? [];
+    const below = this.#lines[this.#at + 1] ?? '';
+    const isUnderlined = UNDERLINE.test(below) && /^[^\s>|*+-]/.test(this.#line) && !this.#prose.at(-1);
+    if (signs !== undefined) {
+      this.#add({
+        kind: 'heading',
+        depth: signs.length,
+        text: text.replace(HEADING_END, '').replace(MARKUP, '').trim(),
+      });
+    } else if (isUnderlined) {
+      this.#add({ kind: 'heading', depth: below.includes('=') ? 1 : 2, text: this.#line });
+      this.#at++;
+    } else if (RULE.test(this.#line)) this.#add({ kind: 'rule' });
+    else return false;
+    this.#at++;
+    return true;
+  }
+
+  #vote(): boolean {
+    if (!BOX.test(this.#line)) return false;
+    const [first, line] = [this.#at, this.#number];
+    const items: { isTicked: boolean; text: string }[] = [];
+    for (; this.#at < this.#lines.length; this.#at++) {
+      const [, box, text = ''] = BOX.exec(this.#line) ?? [];
+      const item = items.at(-1);
+      if (this.#separatesVotes(items)) break;
+      if (box !== undefined) items.push({ isTicked: box !== ' ', text });
+      else if (item && /^\s+[^\s`~<]/.test(this.#line)) item.text += ` ${this.#line.trim()}`;
+      else if (this.#line !== '') break;
+    }
+    const ticked = items.filter(({ isTicked }) => isTicked).length;
+    if (ticked === 1 && items.length > 1 && items.length <= MAX_OPTIONS) {
+      const options = items.map(({ text }) => text.trim());
+      this.#add({ kind: 'vote', options, answer: items.findIndex(({ isTicked }) => isTicked) });
+    } else {
+      this.#warn(line, `this list is shown as text; a vote has 2 to ${MAX_OPTIONS} boxes, and exactly one is ticked`);
+      this.#prose.push(...this.#lines.slice(first, this.#at));
+    }
+    return true;
+  }
+
+  /** A comment between two lists keeps them apart, unless the second has no answer of its own. */
+  #separatesVotes(items: readonly { readonly isTicked: boolean }[]): boolean {
+    if (this.#line !== '' || !this.#source[this.#at]?.marks.length) return false;
+    const below = this.#lines.slice(this.#at);
+    const end = below.findIndex((text) => text !== '' && !BOX.test(text));
+    const boxes = (end < 0 ? below : below.slice(0, end)).flatMap((text) => BOX.exec(text)?.[1] ?? []);
+    return boxes.length === 0 || (items.some(({ isTicked }) => isTicked) && boxes.some((box) => box !== ' '));
+  }
+
+  #proseLine(): void {
+    const [written, line] = [this.#line, this.#number];
+    this.#at++;
+    if (written !== '' && this.#offstage?.passed === 'nothing') this.#offstage.passed = 'text';
+    if (WORDLESS.test(written)) return;
+    const isIndentedCode = /^(?: {4}|\t)/.test(written) && !this.#prose.at(-1);
+    if (isIndentedCode && looksLikeCommands([written])) this.#warn(line, NOT_PLAYED);
+    const executed = [...written.matchAll(INLINE_EXEC)].map(([, text = '']) => text);
+    if (executed.length === 0 || written.replace(INLINE_EXEC, '').trim() !== '')
+      this.#prose.push(written.replace(MARKUP, '').trimEnd());
+    if (executed.length > 0) this.#addCommands(executed.map((text) => ({ kind: 'command', text, line })));
+  }
+}

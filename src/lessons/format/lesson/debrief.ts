@@ -1,0 +1,16 @@
+/** Divides the text of a lesson's last step. */
+import { isFirstStep, type Listed } from './course.ts';
+
+/** The parts of a debrief begin with their name in bold, such as `**Why.** `. Bold words that only begin a sentence stay in the part before. */
+export function debriefParts(markdown: string): string[] {
+  return markdown.split(/\n\n(?=\*\*[^*]+[.:?!]\*\* )/);
+}
+
+const HOW_IT_WORKS = /^\*\*(How it works|Cómo funciona)\./;
+
+/** @returns the parts that the last step shows, and those that `more` opens. The first steps have explained how it works before. */
+export function splitDebrief(markdown: string, lesson: Listed): [string[], string[]] {
+  const parts = debriefParts(markdown);
+  const shown = parts.filter((part, index) => index === 0 || (HOW_IT_WORKS.test(part) && !isFirstStep(lesson)));
+  return [shown, parts.filter((part) => !shown.includes(part))];
+}

@@ -1,0 +1,208 @@
+/** Notices when the learner's cluster differs from the one that the open step expects, and records that in the run. */
+import { SECOND } from '../../../sim/lib/units.ts';
+import { hasGoals, taskFor } from '../../format/lesson/tasks.ts';
+import { commandsEqualTo } from '../../texts/same-command.ts';
+import { isSlowly } from '../../texts/slowly.ts';
+import type { LessonPlay } from '../lesson-play.ts';
+import { isUndoable, watchRewinds } from '../rewinds.ts';
+import { unsolved } from '../run-state.ts';
+import { textCommandsAt } from '../script/demonstration.ts';
+import { type Difference, type Standing, standingAt } from '../standing.ts';
+import {
+  falsePremise,
+  isSolvedByWaiting,
+  lastingPremisesAt,
+  premiseSendsRequests,
+  premisesAt,
+  settlePremises,
+} from './check-premises.ts';
+
+/** A premise that sends requests costs a copy of the cluster, and so does a look at whether a false one comes true. */
+const CHEAP_CHECK_EVERY_US = SECOND;
+const COSTLY_CHECK_EVERY_US = 4 * SECOND;
+/** A command that takes longer is a wait, which may end a premise as a change does. */
+const LONGEST_LOOK_US = 5 * SECOND;
+
+/** The learner's stay at one step. */
+interface Visit {
+  readonly index: number;
+  /** The number of the world's inputs when it began, and the number of those that have been examined. */
+  readonly arrivedAt: number;
+  inputs: number;
+  /** Whether its task was open at the last look. */
+  wasOpen: boolean;
+  /** The step's commands that have not run. */
+  due: readonly string[];
+  /** Its premises have held at some check. */
+  hasHeld?: boolean;
+  /** The premise is false, but will come true by itself. */
+  isSettling: boolean;
+  nextCheckUs: number;
+  /** The number of the world's inputs before the learner began the step's work. */
+  begunAt?: number | undefined;
+}
+
+interface RunningCommand {
+  readonly visit: Visit;
+  /** The step's commands that mean the same. */
+  readonly equal: readonly string[];
+  readonly beganUs: number;
+  /** The number of the world's inputs before it. */
+  readonly inputs: number;
+}
+
+export class PremiseWatch {
+  readonly #run: LessonPlay;
+  readonly #takeRewind: ReturnType<typeof watchRewinds>;
+  #visit: Visit;
+  #command: RunningCommand | undefined;
+  #isChecking = false;
+
+  constructor(run: LessonPlay) {
+    this.#run = run;
+    this.#takeRewind = watchRewinds(run.prepared.world);
+    this.#visit = this.#arrive();
+  }
+
+  /** Whether the clock should stand, because the learner reads a step about a timer. Reading an earlier step again keeps it standing. */
+  get holdsClock(): boolean {
+    const { lesson, state } = this.#run;
+    const { index, isSettling } = this.#currentVisit();
+    const at = this.#isOpen(index) ? index : state.farthest;
+    const step = lesson.steps[at];
+    if (!step?.holdClock || isSettling) return false;
+    const { difference, isBegun } = standingAt(this.#run, at);
+    if (difference) return false;
+    const open = unsolved(step.goals, state);
+    // A repair needs time to take effect, and goals need time to count.
+    return open.length === 0 || (!isBegun && open.some((goal) => state.goals[goal]?.since === undefined));
+  }
+
+  beginCommand(line: string): void {
+    const { lesson, prepared } = this.#run;
+    const { inputCount, kernel, now } = prepared.world;
+    const visit = this.#currentVisit();
+    const equal = commandsEqualTo(line, textCommandsAt(lesson, visit.index, 'en'), kernel.state);
+    this.#command = { visit, equal, beganUs: now, inputs: inputCount };
+  }
+
+  /** One of the step's own commands begins its work if it changes something, or waits, or is the last. */
+  endCommand(): void {
+    const { beganUs = 0, equal = [], inputs = 0, visit } = this.#command ?? {};
+    this.#command = undefined;
+    if (equal.length === 0 || visit !== this.#currentVisit() || this.#standing().difference) return;
+    visit.due = visit.due.filter((command) => !equal.includes(command));
+    const hasActed = this.#hasChangeSince(inputs) || this.#run.prepared.world.now - beganUs > LONGEST_LOOK_US;
+    if (hasActed || (visit.due.length === 0 && !this.#isOpen(visit.index))) this.#begin(inputs);
+  }
+
+  /** Notices whether the learner has begun the step's task, or whether it was met without them. Call it after each check of the goals. */
+  followTask(): void {
+    const [visit, { lesson, prepared }] = [this.#currentVisit(), this.#run];
+    const { difference, isBegun } = this.#standing();
+    const { index, inputs, wasOpen } = visit;
+    const [hasChanged, isOpen] = [this.#hasChangeSince(inputs), this.#isOpen(index)];
+    visit.inputs = prepared.world.inputCount;
+    visit.wasOpen = isOpen;
+    if (hasChanged) visit.nextCheckUs = 0;
+    if (isBegun || !(wasOpen || isOpen)) return;
+    if (difference?.kind === 'ahead') this.#note({});
+    else if (hasChanged && !difference) this.#begin(inputs);
+    else if (!isOpen) {
+      // The only task of a lesson may be solved at any step.
+      const isAhead = taskFor(lesson, index).needsEarlierSteps && !isSolvedByWaiting(lesson, index);
+      if (isAhead && !this.#hasChangeSince(visit.arrivedAt))
+        this.#note({ difference: difference ?? { kind: 'ahead' } });
+      else this.#begin(inputs);
+    }
+  }
+
+  /** It may run a copy of the cluster, so the goals do not wait for it. */
+  async checkPremises(): Promise<void> {
+    const visit = this.#currentVisit();
+    if (this.#isChecking || this.#command || this.#run.prepared.world.now < visit.nextCheckUs) return;
+    const names = this.#watchedPremises();
+    if (names.length === 0) return;
+    this.#isChecking = true;
+    await this.#check(visit, names).finally(() => {
+      this.#isChecking = false;
+    });
+  }
+
+  #watchedPremises(): readonly string[] {
+    const [{ index }, { lesson, state }, { difference, isBegun }] = [this.#visit, this.#run, this.#standing()];
+    // An earlier step is only read again, unless the learner has left something open there.
+    if (index < state.farthest && !differenceOf(this.#run) && !this.#isOpen(index)) return [];
+    if (isBegun) return lastingPremisesAt(lesson, index);
+    const isSolved = hasGoals(lesson.steps[index]!) && !this.#isOpen(index);
+    return isSolved && difference?.kind !== 'premise' ? [] : premisesAt(lesson, index);
+  }
+
+  async #check(visit: Visit, names: readonly string[]): Promise<void> {
+    const { lesson, prepared } = this.#run;
+    const { world } = prepared;
+    const [inputs, before] = [world.inputCount, this.#standing()];
+    const falseNow = await falsePremise(world, lesson, names);
+    // The command of the previous step, or the work of this one, may not have taken its whole effect yet.
+    const isOnItsWay = before.isBegun || !(visit.hasHeld || differenceOf(this.#run, visit.index - 1));
+    const maySettle = falseNow !== undefined && !before.difference && isOnItsWay;
+    const name = maySettle ? await settlePremises(world.fork(), lesson, names) : falseNow;
+    const isOutdated = visit !== this.#currentVisit() || this.#standing().isBegun !== before.isBegun;
+    if (isOutdated || this.#hasChangeSince(inputs)) return;
+    visit.hasHeld ||= falseNow === undefined;
+    visit.isSettling = name !== falseNow && name === undefined;
+    const isCostly = visit.isSettling || names.some((each) => premiseSendsRequests(lesson, each));
+    visit.nextCheckUs = world.now + (isCostly ? COSTLY_CHECK_EVERY_US : CHEAP_CHECK_EVERY_US);
+    const { difference, isBegun } = this.#standing();
+    if (name !== undefined) this.#note({ difference: { kind: 'premise', name }, isBegun });
+    else if (difference?.kind === 'premise' && names.includes(difference.name)) this.#note({ isBegun });
+  }
+
+  #currentVisit(): Visit {
+    const rewind = this.#takeRewind();
+    const { begunAt, index } = this.#visit;
+    if (rewind && begunAt !== undefined && rewind.inputs <= begunAt) this.#note({});
+    if (rewind || index !== this.#run.state.stepIndex) {
+      const isStillBegun = index === this.#run.state.stepIndex && this.#standing().isBegun;
+      this.#visit = { ...this.#arrive(), ...(isStillBegun && { begunAt }) };
+    }
+    return this.#visit;
+  }
+
+  #arrive(): Visit {
+    const { lesson, prepared, state } = this.#run;
+    const [index, inputs] = [state.stepIndex, prepared.world.inputCount];
+    const due = textCommandsAt(lesson, index, 'en').filter((line) => !isSlowly(line));
+    return { index, arrivedAt: inputs, inputs, wasOpen: this.#isOpen(index), due, isSettling: false, nextCheckUs: 0 };
+  }
+
+  #begin(inputs: number): void {
+    this.#visit.begunAt ??= inputs;
+    this.#visit.isSettling = false;
+    this.#note({ ...this.#standing(), isBegun: true });
+  }
+
+  #hasChangeSince(inputs: number): boolean {
+    return this.#run.prepared.world.inputsSince(inputs).some(isUndoable);
+  }
+
+  #isOpen(index: number): boolean {
+    const { lesson, state } = this.#run;
+    return unsolved(lesson.steps[index]?.goals ?? [], state).length > 0;
+  }
+
+  #standing(): Standing {
+    return standingAt(this.#run, this.#visit.index);
+  }
+
+  #note(standing: Standing): void {
+    this.#run.noteStanding(this.#run.lesson.steps[this.#visit.index]?.id ?? '', standing);
+  }
+}
+
+/** @returns how the cluster differs from what a step expects, unless the learner has done the step's work anyway and the difference ends with it */
+export function differenceOf(run: LessonPlay, index = run.state.stepIndex): Difference | undefined {
+  const { difference, isBegun } = standingAt(run, index);
+  const lasts = difference?.kind === 'premise' && lastingPremisesAt(run.lesson, index).includes(difference.name);
+  return isBegun && !lasts ? undefined : difference;
+}

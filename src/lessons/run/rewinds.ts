@@ -1,0 +1,37 @@
+/** Notices that a world was taken back, whoever did it: undo, the timeline, or the shell's `rewind`. */
+import { isFolderCopy } from '../../shell/laptop/home/real-files.ts';
+import { inputsBetween, isCacheWrite, isChange, type LoggedInput, type World } from '../../sim/cluster/world.ts';
+
+/** The last moment that the old history and the new one share. */
+export interface Rewind {
+  readonly atUs: number;
+  /** Number of inputs that were kept; infinite if none was lost. */
+  readonly inputs: number;
+}
+
+/** @returns a cheap function that reports each rewind once, even if time has passed since */
+export function watchRewinds(world: World): () => Rewind | undefined {
+  const look = () => ({ kernel: world.kernel, inputs: world.inputs, forgotten: world.forgotten });
+  let seen = look();
+  return () => {
+    if (seen.inputs === world.inputs) return undefined;
+    const before = seen;
+    seen = look();
+    if (before.kernel === world.kernel) return undefined;
+    const first = Math.max(before.forgotten?.count ?? 0, world.forgotten?.count ?? 0);
+    const [lived, inputs] = [inputsBetween(before, first), world.inputsSince(first)];
+    const lost = lived.findIndex(({ at, step }, index) => inputs[index]?.at !== at || inputs[index].step !== step);
+    const atUs = Math.min(
+      world.now,
+      lived[lost]?.at ?? world.now,
+      inputs[lost < 0 ? lived.length : lost]?.at ?? world.now,
+    );
+    return { atUs, inputs: lost < 0 ? Number.POSITIVE_INFINITY : first + lost };
+  };
+}
+
+/** Whether `undo` stops at the command that has made this input. */
+export function isUndoable(logged: LoggedInput): boolean {
+  const { input, command } = logged;
+  return isChange(input) && !isCacheWrite(input) && !isFolderCopy(logged) && command?.program === undefined;
+}

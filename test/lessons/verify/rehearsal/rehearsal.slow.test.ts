@@ -1,0 +1,128 @@
+/** `verify` plays a demo, or the texts of a pack, and warns with file and line. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { reportOf } from '../../../../src/host/cli/verify-report.ts';
+import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
+import { loadLessons } from '../../../../src/lessons/format/load/load.ts';
+import { rehearse } from '../../../../src/lessons/verify/rehearsal/rehearse.ts';
+import { folderWith } from '../../../support/folders.ts';
+import { VARIATION } from '../../../support/sweep.ts';
+
+async function rehearsalOf(files: Record<string, string>, name = '') {
+  const folder = folderWith(files);
+  const { complaints, lessons } = loadLessons(nodeFiles, [join(folder, name)]);
+  expect(complaints).toEqual([]);
+  const { checks, rehearsal } = await rehearse({ rehearsed: lessons[0]! }, nodeFiles);
+  const report = reportOf({ id: 'mine', ok: true, checks, rehearsal }, lessons[0]?.demo?.file);
+  return report.replaceAll(`${folder}/`, '').trimEnd().split('\n');
+}
+
+const linesWith = (...starts: string[]) => starts.map((start) => expect.stringContaining(start));
+
+test('each kind of trouble in a demo has one warning, at its line', async () => {
+  const talk = `---
+cluster: single
+---
+## Trouble
+<!-- picture: scheduler service/nope deployment/ok close-up/nope -->
+\`\`\`sh
+kubectl create deployment web --image=nginx:9.99-nope --replicas=3
+kubectl create deployment ok --image=nginx
+kubectl rollout status deployment ok
+kubectl set resources deployment ok --requests=cpu=100
+kubectl run crash --image=busybox -- sh -c 'echo bye; exit 3'
+kubectl run numpy --image=python:3 -- python -c 'import numpy'
+kubectl cordon node01
+kubectl cordon node01 || true
+kubectl cordon node01 | wc -l
+nosuch --version
+kubectl apply -f missing.yaml
+kubectl apply -f there.yaml
+sort --compress-program=x /dev/null
+watch kubectl get nodes
+kubectl delete deployment web
+read name
+yes
+read other
+kubectl run late --image=nginx
+\`\`\`
+\`\`\`text
+kubectl get pods
+\`\`\`
+`;
+  const files = { 'talk.md': talk, 'there.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n' };
+  expect(await rehearsalOf(files, 'talk.md')).toEqual(
+    linesWith(
+      'talk.md:5: the picture scheduler shows nothing: there is no such entry, did you mean close-up/scheduler?',
+      'talk.md:5: the picture service/nope shows nothing',
+      'talk.md:5: the picture close-up/nope shows nothing',
+      'talk.md:7: a pod of deployment/web never starts (ImagePullBackOff): Failed to pull image',
+      'talk.md:10: a pod of deployment/ok never starts (Pending): 0/2 nodes are available',
+      'talk.md:11: pod/crash does not keep running (Error, exit code 3); its log ends with: bye',
+      'talk.md:12: pod/numpy meets a simulator limit: not simulated: the module numpy',
+      'talk.md:13: `kubectl cordon node01` fails with status 1: Error from server (NotFound)',
+      'talk.md:15: a part of `kubectl cordon node01 | wc -l` fails with status 1',
+      'talk.md:16: `nosuch --version` fails with status 127',
+      'talk.md:17: `kubectl apply -f missing.yaml` fails with status 1: error: the path',
+      'talk.md:19: `sort --compress-program=x /dev/null` meets a simulator limit',
+      'talk.md:20: `watch kubectl get nodes` never ends',
+      'talk.md:24: `read other` asks a question',
+      'talk.md:27: this block looks like commands',
+      'talk.md: 19 commands ran, 15 warnings',
+    ),
+  );
+});
+
+test('a warning quotes the error of a command, and never its output', VARIATION, async () => {
+  const commands = [
+    'cat missing.txt .env',
+    'cat .env; false',
+    'cat .env missing.txt 2>&1',
+    'cat .env',
+    'tail -f .env',
+    '(set -x; . ./set.env; false)',
+    'nosuch 2>&1 | cat',
+  ];
+  const talk = ['---', 'cluster: single', '---', '```sh', ...commands.map((line) => `$ ${line}`), '```'].join('\n');
+  const files = { 'a.md': talk, '.env': 'error: SECRET\nsh: SECRET: not found.\n', 'set.env': 'TOKEN=SECRET\n' };
+  expect(await rehearsalOf(files, 'a.md')).toEqual([
+    'a.md:5: `cat missing.txt .env` fails with status 1: cat: missing.txt: No such file or directory',
+    'a.md:6: `cat .env; false` fails with status 1, and writes nothing to standard error',
+    'a.md:7: `cat .env missing.txt 2>&1` fails with status 1, and writes nothing to standard error',
+    'a.md:9: `tail -f .env` never ends by itself',
+    'a.md:10: `(set -x; . ./set.env; false)` fails with status 1, and writes nothing to standard error',
+    expect.stringMatching(/^a.md:11: a part of `nosuch 2>&1 \| cat` fails.*: command not found$/),
+    'a.md: 7 commands ran, 6 warnings',
+  ]);
+});
+
+test('only a demo without warnings is ok', VARIATION, async () => {
+  const head = '---\ncluster: single\n---\n## Step\n';
+  expect(await rehearsalOf({ 'a.md': `${head}\`\`\`sh\nkubectl get nodes\n\`\`\`\n` }, 'a.md')).toEqual([
+    'ok  a.md: 1 command ran, 0 warnings',
+  ]);
+  expect(await rehearsalOf({ 'a.md': `${head}Only words.\n` }, 'a.md')).toEqual([
+    expect.stringContaining('a.md:1: no command is played'),
+    'a.md: 0 commands ran, 1 warning',
+  ]);
+});
+
+test('a pack gets the warnings for its texts, its backstory and its manifests', VARIATION, async () => {
+  const report = await rehearsalOf({
+    'lesson.yaml': `{id: mine, track: mine, level: 1, minutes: 5, mode: learn, steps: [{id: one}], solutions: [["true"]],
+  world: {cluster: single, manifests: [shop.yaml],
+    breaks: [{at: 1s, run: "kubectl cordon node02"}]}}`,
+    'shop.yaml':
+      'apiVersion: v1\nkind: Pod\nmetadata: {name: shop}\nspec: {containers: [{name: a, image: example.com/shop}]}',
+    'en.md': '# Title\nSummary.\n\n## one\n```bash\n$ kubectl get pods\n```\n```sh\n$ kubectl cordon node01\n```\n',
+  });
+  expect(report).toEqual(
+    linesWith(
+      'checks; 1 command ran, 4 warnings',
+      'en.md:5: this block looks like commands, but is not played',
+      'en.md:9: `kubectl cordon node01` fails with status 1',
+      'lesson.yaml:3: world.breaks: `kubectl cordon node02` fails: Error from server (NotFound)',
+      'shop.yaml:3: pod/shop never starts (ImagePullBackOff)',
+    ),
+  );
+});
