@@ -3,8 +3,8 @@
  * They are tagged by `type`, because some of them are passed on to the course page that embeds the tutor.
  */
 
+import type { Problem } from '../../../lessons/run/manifests/syntax.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { Problem } from '../../lessons/run/manifests/syntax.ts';
 import type { Link } from '../site/link.ts';
 import type { PageAction } from './controls.ts';
 import type { Frame } from './frame.ts';

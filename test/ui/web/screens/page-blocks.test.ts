@@ -1,7 +1,10 @@
 /** What the lists of lessons and the docs' search show, without a browser. */
+
+import { expect, test } from 'vitest';
+import { headOf } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { barOf } from '../../../../src/ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import { type TutorState, createState } from '../../../../src/ui/tutor/app/state.ts';
+import { createState, type TutorState } from '../../../../src/ui/tutor/app/state.ts';
 import { listLessons } from '../../../../src/ui/tutor/modes/course/summaries.ts';
 import { progressVersion } from '../../../../src/ui/tutor/saving/progress-file.ts';
 import { createDocsSearch } from '../../../../src/ui/web/frame/docs-search.ts';
@@ -9,8 +12,6 @@ import type { PageRow } from '../../../../src/ui/web/frame/page-blocks.ts';
 import { listOf } from '../../../../src/ui/web/screens/pages/list.ts';
 import { addressOf } from '../../../../src/ui/web/site/link.ts';
 import { lessons as written } from '../../../lessons/all-lessons.ts';
-import { headOf } from '../../../src/lessons/format/lesson/lesson.ts';
-import { expect, test } from 'vitest';
 
 const heads = written.map(headOf);
 const fresh = listLessons(heads, { version: progressVersion, lessons: {} }, 'en');
