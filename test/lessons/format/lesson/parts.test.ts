@@ -1,5 +1,6 @@
 /** The names of a talk's parts. */
 
+import { expect, test } from 'vitest';
 import { OPENERS } from '../../../../src/lessons/format/lesson/course.ts';
 import { plainStep } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { shortVersionOf } from '../../../../src/lessons/format/lesson/short-version.ts';
@@ -8,7 +9,6 @@ import { LANGUAGES } from '../../../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../../../src/sim/lib/schema/yaml-position.ts';
 import { partTitles, scriptOf } from '../../../src/ui/tutor/modes/talk/script/beats.ts';
 import { lessons } from '../../all-lessons.ts';
-import { expect, test } from 'vitest';
 
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 

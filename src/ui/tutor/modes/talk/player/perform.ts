@@ -4,7 +4,7 @@ import { awaitedAt, nothingAwaited } from '../../../../../lessons/awaited.ts';
 import type { Lesson } from '../../../../../lessons/lesson.ts';
 import { playLines } from '../../../../../lessons/play-step.ts';
 import { limitEndless } from '../../../../../lessons/time-limit.ts';
-import { STOPPED_MARK, leaveInputFor, runUnattended } from '../../../../../lessons/unattended.ts';
+import { leaveInputFor, runUnattended, STOPPED_MARK } from '../../../../../lessons/unattended.ts';
 import { nextTurn } from '../../../../../platform/next-turn.ts';
 import type { Outlook } from '../../../../../sim/lib/linux/outlook.ts';
 import { SECOND } from '../../../../../sim/lib/units.ts';

@@ -4,11 +4,11 @@
  */
 import { movesShell } from '../../../../../lessons/demonstration.ts';
 import { SECOND } from '../../../../../sim/lib/units.ts';
-import { type Script, acts, freshBeatOf, linesOf, opensStep } from '../script/beats.ts';
+import { acts, freshBeatOf, linesOf, opensStep, type Script } from '../script/beats.ts';
 import type { Ending, PlayerPort, Report, Stop, TalkEvent } from '../talk-state.ts';
-import { type Bookmark, type Bookmarks, type Progress, createBookmarks } from './bookmarks.ts';
-import { type Workspace, perform, runUnseen } from './perform.ts';
-import { Take, everyTick } from './take.ts';
+import { type Bookmark, type Bookmarks, createBookmarks, type Progress } from './bookmarks.ts';
+import { perform, runUnseen, type Workspace } from './perform.ts';
+import { everyTick, Take } from './take.ts';
 import { TalkPace } from './talk-pace.ts';
 
 export interface PlayerOptions extends Omit<Workspace, 'pace'> {

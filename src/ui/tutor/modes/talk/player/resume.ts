@@ -1,7 +1,7 @@
 /** Finds the place of an interrupted talk in its lesson, which may have been edited since. */
 import { stepAfterEdit, stepIdsOf } from '../../../../../lessons/step-after-edit.ts';
 import type { Presentation } from '../notes/board.ts';
-import { type Script, partOf } from '../script/beats.ts';
+import { partOf, type Script } from '../script/beats.ts';
 import type { Progress } from './bookmarks.ts';
 import type { SavedTalk } from './saved-talk.ts';
 

@@ -1,8 +1,9 @@
 /** Reads a step's Markdown as a slide: a headline, and a caption in pages that fit a projector. */
+
+import type { Token } from 'marked';
 import { blockTokensOf } from '../../../../../lessons/schema/markdown-tokens.ts';
 import { commandsIn } from '../../../../../lessons/texts/commands-in.ts';
 import { sentencesOf } from '../../lesson/sentences.ts';
-import type { Token } from 'marked';
 
 export interface SlidePage {
   /** Markdown; may be empty. */

@@ -1,5 +1,6 @@
 /** The demos of the Present menu speak to a room, although a learner plays the same lessons alone. */
 
+import { describe, expect, test } from 'vitest';
 import { OPENERS } from '../../../../../../src/lessons/course.ts';
 import { readLessonText } from '../../../../../../src/lessons/schema/lesson-text.ts';
 import { commandsIn, withoutCommands } from '../../../../../../src/lessons/texts/commands-in.ts';
@@ -11,7 +12,6 @@ import { sentencesOf } from '../../../../../../src/ui/tutor/modes/lesson/sentenc
 import { acts, scriptOf } from '../../../../../../src/ui/tutor/modes/talk/script/beats.ts';
 import { slideOf } from '../../../../../../src/ui/tutor/modes/talk/script/slide.ts';
 import { lessons } from '../../../../../lessons/all-lessons.ts';
-import { describe, expect, test } from 'vitest';
 
 /** One row of the headline's band, and about two rows below the picture, at 80×24. */
 const MAX_LENGTH = { headline: 78, caption: 140 };
