@@ -1,7 +1,7 @@
 /** Starts a talk that is chosen from the list while the tutor runs. Unlike the talk of `learn --present`, it ends when the speaker leaves it. */
 
-import { savedNamesOf } from '../../../lessons/saved-name.ts';
-import { versionsFor } from '../../../lessons/texts/short-version.ts';
+import { savedNamesOf } from '../../../lessons/format/lesson/saved-name.ts';
+import { versionsFor } from '../../../lessons/format/lesson/short-version.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import { startTalk } from './main-loop.ts';
 import type { TutorOptions } from './options.ts';

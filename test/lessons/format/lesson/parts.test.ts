@@ -7,7 +7,7 @@ import { shortVersionOf } from '../../../../src/lessons/format/lesson/short-vers
 import { readLessonText } from '../../../../src/lessons/format/schema/lesson-text.ts';
 import { LANGUAGES } from '../../../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../../../src/sim/lib/schema/yaml-position.ts';
-import { partTitles, scriptOf } from '../../../src/ui/tutor/modes/talk/script/beats.ts';
+import { partTitles, scriptOf } from '../../../../src/ui/tutor/modes/talk/script/beats.ts';
 import { lessons } from '../../all-lessons.ts';
 
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;

@@ -1,6 +1,7 @@
 /** The shell's output as the room sees it: in the terminal, on the page and on the followers' phones. */
+
+import { STOPPED_MARK } from '../../../../../lessons/run/script/unattended.ts';
 import { withRepeatsFolded } from '../../../../../lessons/texts/repeats.ts';
-import { STOPPED_MARK } from '../../../../../lessons/unattended.ts';
 import { withShortCommands } from '../../../prompt/shell/long-commands.ts';
 import type { Note } from '../../../prompt/shell/scrollback.ts';
 import type { TerminalState } from '../../../prompt/shell/shell-pane.ts';

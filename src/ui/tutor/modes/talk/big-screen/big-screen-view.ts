@@ -1,5 +1,5 @@
 /** The content of the big screen at this moment of a talk. The terminal and the page only draw it. */
-import { debriefParts } from '../../../../../lessons/texts/debrief.ts';
+import { debriefParts } from '../../../../../lessons/format/lesson/debrief.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import type { ViewModel } from '../../../app/view-model.ts';
 import { splitQuestion } from '../../lesson/sentences.ts';

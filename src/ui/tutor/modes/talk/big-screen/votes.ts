@@ -1,7 +1,7 @@
 /** Counts the audience's votes, by hands and from its browsers, and keeps them until the answer is shown. */
 
-import type { Lesson } from '../../../../../lessons/lesson.ts';
-import { optionOrder } from '../../../../../lessons/option-order.ts';
+import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
+import { optionOrder } from '../../../../../lessons/format/lesson/option-order.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { QuestionView } from '../../lesson/task-view.ts';
 import { slideOf } from '../script/slide.ts';

@@ -1,6 +1,6 @@
 /** Measures the time of a talk from the first keypress to the end, and plans the time of each step. */
 
-import type { Lesson } from '../../../../../lessons/lesson.ts';
+import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { Plan } from './board.ts';
 

@@ -1,10 +1,10 @@
 /** Carries out one beat: types and runs its commands, and lets time pass. The simulated times are the same at any speed. */
 
-import { awaitedAt, nothingAwaited } from '../../../../../lessons/awaited.ts';
-import type { Lesson } from '../../../../../lessons/lesson.ts';
-import { playLines } from '../../../../../lessons/play-step.ts';
-import { limitEndless } from '../../../../../lessons/time-limit.ts';
-import { leaveInputFor, runUnattended, STOPPED_MARK } from '../../../../../lessons/unattended.ts';
+import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
+import { awaitedAt, nothingAwaited } from '../../../../../lessons/run/script/awaited.ts';
+import { playLines } from '../../../../../lessons/run/script/play-step.ts';
+import { leaveInputFor, runUnattended, STOPPED_MARK } from '../../../../../lessons/run/script/unattended.ts';
+import { limitEndless } from '../../../../../lessons/start/time-limit.ts';
 import { nextTurn } from '../../../../../platform/next-turn.ts';
 import type { Outlook } from '../../../../../sim/lib/linux/outlook.ts';
 import { SECOND } from '../../../../../sim/lib/units.ts';

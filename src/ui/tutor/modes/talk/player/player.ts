@@ -2,7 +2,7 @@
  * Moves the cluster and the shell through the beats of one lesson. Every beat that acts begins at the exact moment at which the previous beat ended. The time
  * that passes while the speaker talks or improvises is taken back, so a demonstration runs as `verify` has proved it.
  */
-import { movesShell } from '../../../../../lessons/demonstration.ts';
+import { movesShell } from '../../../../../lessons/run/script/demonstration.ts';
 import { SECOND } from '../../../../../sim/lib/units.ts';
 import { acts, freshBeatOf, linesOf, opensStep, type Script } from '../script/beats.ts';
 import type { Ending, PlayerPort, Report, Stop, TalkEvent } from '../talk-state.ts';

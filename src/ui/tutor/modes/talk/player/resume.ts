@@ -1,5 +1,5 @@
 /** Finds the place of an interrupted talk in its lesson, which may have been edited since. */
-import { stepAfterEdit, stepIdsOf } from '../../../../../lessons/step-after-edit.ts';
+import { stepAfterEdit, stepIdsOf } from '../../../../../lessons/format/lesson/step-after-edit.ts';
 import type { Presentation } from '../notes/board.ts';
 import { partOf, type Script } from '../script/beats.ts';
 import type { Progress } from './bookmarks.ts';

@@ -3,11 +3,11 @@
  * has their own until the next step. Followers who turn pages themselves, or are still working on a repair, stay where they are until they ask to catch up.
  */
 
-import { demonstrationOf, movesShell } from '../../../../../lessons/demonstration.ts';
+import { stageVersionOf } from '../../../../../lessons/format/lesson/big-screen.ts';
+import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
-import type { Lesson } from '../../../../../lessons/lesson.ts';
+import { demonstrationOf, movesShell } from '../../../../../lessons/run/script/demonstration.ts';
 import { commandsEqualTo } from '../../../../../lessons/texts/same-command.ts';
-import { stageVersionOf } from '../../../../../lessons/texts/stage-version.ts';
 import type { Leader } from '../../../../cluster/leader.ts';
 import type { Remote } from '../../../app/medium/remote.ts';
 import { textFor } from '../../../app/text/text.ts';

@@ -1,5 +1,5 @@
 /** The messages between the speaker and the browsers of the audience. `src/host/serve/page/room.ts` carries them. */
-import { NAMES } from '../../../../../lessons/task/values.ts';
+import { NAMES } from '../../../../../lessons/format/task/values.ts';
 import { hashText } from '../../../../../sim/kernel/hash.ts';
 import type { SpeakerMoment } from '../../../../cluster/leader.ts';
 import type { BigScreenBody, VoteOption } from '../big-screen/big-screen-view.ts';

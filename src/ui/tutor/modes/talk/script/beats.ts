@@ -1,10 +1,10 @@
 /** Splits a lesson into the beats of a presentation: each keypress shows the next beat. */
 
-import { demonstrationOf } from '../../../../../lessons/demonstration.ts';
-import type { WrittenLesson } from '../../../../../lessons/lesson.ts';
-import { partStepsOf } from '../../../../../lessons/texts/parts.ts';
-import { stageVersionOf } from '../../../../../lessons/texts/stage-version.ts';
-import { answeredQuestionsOf, showingCommand } from '../../../../../lessons/verdicts.ts';
+import { stageVersionOf } from '../../../../../lessons/format/lesson/big-screen.ts';
+import type { WrittenLesson } from '../../../../../lessons/format/lesson/lesson.ts';
+import { partStepsOf } from '../../../../../lessons/format/lesson/parts.ts';
+import { demonstrationOf } from '../../../../../lessons/run/script/demonstration.ts';
+import { answeredQuestionsOf, showingCommand } from '../../../../../lessons/run/verdicts.ts';
 import { LANGUAGES, type Language } from '../../../../../sim/lib/language.ts';
 import { explanationOf, textBefore } from '../text-before.ts';
 import { slideOf } from './slide.ts';

@@ -1,5 +1,5 @@
 /** The command with which the audience of a talk opens its lesson. */
-import type { WrittenLesson } from '../../../../../lessons/lesson.ts';
+import type { WrittenLesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { fileNameOf, joinPath, quotePath } from '../../../../../platform/path.ts';
 
 export function learnCommandOf(lesson: WrittenLesson): string {

@@ -1,7 +1,7 @@
 /** Reads a step's Markdown as a slide: a headline, and a caption in pages that fit a projector. */
 
 import type { Token } from 'marked';
-import { blockTokensOf } from '../../../../../lessons/schema/markdown-tokens.ts';
+import { blockTokensOf } from '../../../../../lessons/format/schema/markdown-tokens.ts';
 import { commandsIn } from '../../../../../lessons/texts/commands-in.ts';
 import { sentencesOf } from '../../lesson/sentences.ts';
 

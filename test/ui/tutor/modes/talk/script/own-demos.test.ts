@@ -1,11 +1,11 @@
 /** The demos of the Present menu speak to a room, although a learner plays the same lessons alone. */
 
 import { describe, expect, test } from 'vitest';
-import { OPENERS } from '../../../../../../src/lessons/course.ts';
-import { readLessonText } from '../../../../../../src/lessons/schema/lesson-text.ts';
+import { stageVersionOf } from '../../../../../../src/lessons/format/lesson/big-screen.ts';
+import { OPENERS } from '../../../../../../src/lessons/format/lesson/course.ts';
+import { debriefParts } from '../../../../../../src/lessons/format/lesson/debrief.ts';
+import { readLessonText } from '../../../../../../src/lessons/format/schema/lesson-text.ts';
 import { commandsIn, withoutCommands } from '../../../../../../src/lessons/texts/commands-in.ts';
-import { debriefParts } from '../../../../../../src/lessons/texts/debrief.ts';
-import { stageVersionOf } from '../../../../../../src/lessons/texts/stage-version.ts';
 import { LANGUAGES, type Language } from '../../../../../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../../../../../src/sim/lib/schema/yaml-position.ts';
 import { sentencesOf } from '../../../../../../src/ui/tutor/modes/lesson/sentences.ts';
