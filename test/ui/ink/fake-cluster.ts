@@ -23,6 +23,7 @@ import type { LessonProvider } from '../../../src/ui/tutor/modes/workspaces/prov
 import { createEditor } from '../../../src/ui/tutor/prompt/shell/line-editor.ts';
 import { createScrollback, print } from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import type { Health } from '../../../src/ui/words/health.ts';
+import { inMode } from '../tutor/modes/lesson/in-mode.ts';
 
 const part = (host: string, name: string, state: string, health: Health = 'good') => ({
   id: `${host}/${name}`,
@@ -354,6 +355,7 @@ export const fakeLessons: readonly LessonSummary[] = [
 ];
 
 export const fakeLesson: LessonView = {
+  ...inMode('lesson'),
   id: 'service-selector-mismatch',
   title: 'A Service that leads nowhere',
   subject: 'Services: selectors',

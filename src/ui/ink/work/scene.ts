@@ -75,7 +75,7 @@ function roomOfMechanism(model: TerminalModel): PaneSize {
   const { lesson, state } = model;
   const width = widthOfScene(model);
   // An opener teaches with its picture, and other lessons also with their output.
-  const ofFurtherRows = lesson?.isOpener ? (isSideBySide(model) ? 6 / 7 : 2 / 3) : 1 / 3;
+  const ofFurtherRows = model.policy.isPictureFirst ? (isSideBySide(model) ? 6 / 7 : 2 / 3) : 1 / 3;
   const share = sceneSize.height + Math.floor(Math.max(0, state.height - usualHeight) * ofFurtherRows);
   // A stage needs its rows for the verdicts.
   const isPageOfProject = lesson?.project !== undefined && lesson.project.stageId === undefined;

@@ -3,7 +3,6 @@
  * A new mode is a new entry here.
  */
 
-import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { Screen } from './screens.ts';
 import type { WordCommand } from './tutor-words.ts';
 
@@ -26,6 +25,8 @@ export interface Policy {
   readonly hasControls: boolean;
   /** The scene is empty until the task is solved. */
   readonly withholdsScene: boolean;
+  /** The picture explains a mechanism, so it gets more room than the text, and than remarks on how a command is typed. */
+  readonly isPictureFirst: boolean;
   /** The header shows the cluster's simulated time, or the real time that is left. */
   readonly clock: 'countdown' | 'simulated';
   /** The header offers `help`. Otherwise it needs its room for the task's context and the countdown, and `help` stands above the prompt. */
@@ -34,6 +35,22 @@ export interface Policy {
   readonly grading: 'atEnd' | 'continuous' | 'none' | 'onTry';
   /** The cluster, the step and the output are saved, so that the learner can come back to them. */
   readonly isSaved: boolean;
+  /** The step and the success count as the learner's progress. */
+  readonly recordsProgress: boolean;
+  /** The result, with the help that it needed, rates the learner's skills. */
+  readonly ratesSkills: boolean;
+  /** The lesson is visited at one of its steps: the page's address names that step, and no list leads back to it. */
+  readonly isVisit: boolean;
+  /** After a change, the tutor looks for what it has destroyed. */
+  readonly findsSetbacks: boolean;
+  /** The tutor compares the cluster with the one that the open step expects. */
+  readonly checksPremises: boolean;
+  /** Time stands still until the speaker lets it run. */
+  readonly startsPaused: boolean;
+  /** Each command builds on those before, so it is due each time that it stands in the text, and again after `undo`. */
+  readonly chainsCommands: boolean;
+  /** A slide without a heading gets the title of the lesson. */
+  readonly titlesSlides: boolean;
   /** New terms of the glossary are marked in the text, or explained below it. */
   readonly explainsTerms: boolean;
   /** The task can be given up: `skip` records that, and goes to its end. */
@@ -62,10 +79,19 @@ const lesson: Policy = {
   hasScene: true,
   hasControls: false,
   withholdsScene: false,
+  isPictureFirst: false,
   clock: 'simulated',
   hasHelpInHeader: true,
   grading: 'continuous',
   isSaved: true,
+  recordsProgress: true,
+  ratesSkills: true,
+  isVisit: false,
+  findsSetbacks: true,
+  checksPremises: true,
+  startsPaused: false,
+  chainsCommands: false,
+  titlesSlides: false,
   explainsTerms: true,
   canSkip: false,
   offersHelp: true,
@@ -79,6 +105,7 @@ const exercise: Policy = {
   ...lesson,
   mainWords: ['hint', 'solution', 'goal', 'skip', 'study', 'skills', 'quit'],
   isSaved: false,
+  recordsProgress: false,
   explainsTerms: false,
   canSkip: true,
   suggestsUndo: false,
@@ -103,7 +130,10 @@ const sandbox: Policy = {
   grading: 'none',
 };
 
-/** The learner's files are kept instead of the cluster, which is made from them. */
+/**
+ * The learner's files are kept instead of the cluster, which is made from them, and are tried in fresh clusters. A project is made over many visits,
+ * so the help of one visit rates no skill.
+ */
 const projectOfManifests: Policy = {
   ...lesson,
   texts: 'project',
@@ -111,15 +141,42 @@ const projectOfManifests: Policy = {
   mainWords: ['try', 'look', 'goal', 'hint', 'solution', 'lessons', 'quit'],
   grading: 'onTry',
   isSaved: false,
+  ratesSkills: false,
+  checksPremises: false,
   suggestsUndo: false,
 };
+
+/** The script has done the tasks before a linked step, so nothing counts as progress. */
+export const AT_LINKED_STEP = {
+  hasControls: true,
+  isSaved: false,
+  recordsProgress: false,
+  ratesSkills: false,
+  isVisit: true,
+} satisfies Partial<Policy>;
+
+/** A talk breaks things on purpose, and returns to its script by itself. */
+export const DURING_TALK = {
+  isSaved: false,
+  recordsProgress: false,
+  ratesSkills: false,
+  findsSetbacks: false,
+  checksPremises: false,
+  startsPaused: true,
+} satisfies Partial<Policy>;
 
 export const POLICIES = {
   lesson,
   /** The first lesson of a chapter, which explains a mechanism. */
-  opener: { ...lesson, hasControls: true },
-  /** A link has opened the lesson at one of its steps. The script has done the earlier tasks, so nothing counts as progress. */
-  linked: { ...lesson, hasControls: true, isSaved: false },
+  opener: { ...lesson, hasControls: true, isPictureFirst: true },
+  /** A user's own Markdown file or shell script. It has no task, and a step may have neither a heading nor a comment. */
+  demo: { ...lesson, chainsCommands: true, titlesSlides: true },
+  /** An incident cannot be undone. */
+  incident: {
+    ...lesson,
+    mainWords: ['goal', 'hint', 'solution', 'map', 'xray', 'timeline', 'lessons', 'quit'],
+    suggestsUndo: false,
+  },
   sandbox,
   exercise,
   textPage,
@@ -134,6 +191,7 @@ export const POLICIES = {
   /** The audience hears hints and verdicts from the speaker. */
   talk: {
     ...lesson,
+    ...DURING_TALK,
     texts: 'talk',
     words: [...everywhere, ...aboutCluster, 'faults', 'lessons'],
     mainWords: ['faults', 'slowly', 'xray', 'zoom'],
@@ -141,7 +199,6 @@ export const POLICIES = {
     hasNotes: false,
     hasControls: true,
     grading: 'none',
-    isSaved: false,
     explainsTerms: false,
     isScripted: true,
   },
@@ -165,6 +222,8 @@ export const POLICIES = {
     texts: 'review',
     mainWords: ['goal', 'solution', 'undo', 'restart', 'xray', 'study', 'quit'],
     isSaved: false,
+    recordsProgress: false,
+    ratesSkills: false,
     explainsTerms: false,
     isAfterExam: true,
     hasScene: false,
@@ -173,12 +232,10 @@ export const POLICIES = {
   browsing: { ...sandbox, words: [], mainWords: [], hasCoach: false, hasControls: false, isSaved: false },
 } as const satisfies Readonly<Record<string, Policy>>;
 
-export function policyOf(screen: Screen, open: LessonView | undefined): Policy {
-  if (screen === 'lesson' && open?.project)
-    return POLICIES[open.project.hasPrograms ? 'project' : 'projectOfManifests'];
-  if (screen === 'lesson' && open?.isReview) return POLICIES.review;
-  if (screen === 'lesson' && open?.isLinked) return POLICIES.linked;
-  if (screen === 'lesson') return POLICIES[open?.place?.mode ?? (open?.isOpener ? 'opener' : 'lesson')];
-  if (screen === 'textPage') return POLICIES.textPage;
-  return screen === 'sandbox' || screen === 'talk' || screen === 'exam' ? POLICIES[screen] : POLICIES.browsing;
+/** @param open  the open lesson, whose mode was chosen when it opened */
+export function policyOf(screen: Screen, open: { readonly mode: { readonly policy: Policy } } | undefined): Policy {
+  const own = open?.mode.policy;
+  if (screen === 'lesson') return own ?? POLICIES.lesson;
+  if (screen === 'talk') return own?.isScripted ? own : POLICIES.talk;
+  return screen === 'sandbox' || screen === 'textPage' || screen === 'exam' ? POLICIES[screen] : POLICIES.browsing;
 }

@@ -42,7 +42,7 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
     changes: changesOf(lesson, text.lesson.changeLog),
     buttons: [...otherButtons(model), ...mainButton(model)],
     isZoomed: state.isZoomed && !state.isSlowly,
-    isPictureFirst: lesson?.isOpener === true,
+    isPictureFirst: model.policy.isPictureFirst,
     hasNewOutput: hasNewOutput(model),
     isReplaying: state.isSlowly,
     isDebrief: lesson?.kind === 'debrief',

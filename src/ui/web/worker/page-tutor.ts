@@ -73,7 +73,7 @@ export async function startPageTutor(
     setInterval(() => {
       const language = remote.language();
       const lesson = lessons.lessonOf(remote.run()?.id ?? '')?.id;
-      const step = remote.run()?.view(language).isLinked ? link.step : undefined;
+      const step = remote.run()?.view(language).mode.policy.isVisit ? link.step : undefined;
       show({
         language,
         status: '',
@@ -103,7 +103,7 @@ function reportLessons(remote: Remote, counts: (id: string) => boolean): void {
     if (run !== opened) send({ type: 'opened', lesson: view.id });
     opened = run;
     // The script has solved the tasks before a linked step.
-    if (run === solved || view.isLinked || !(view.isSolved || view.isFinished)) return;
+    if (run === solved || view.mode.policy.isVisit || !(view.isSolved || view.isFinished)) return;
     send({ type: 'solved', lesson: view.id });
     solved = run;
   }, reportEveryMs);

@@ -21,7 +21,7 @@ export interface Places {
 
 /** @param first  the link with which the page started. A talk keeps it, without the secret, because the audience may see the address */
 export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: Link): Link {
-  const { lesson, screen, state } = tutor.model();
+  const { lesson, policy, screen, state } = tutor.model();
   const lang = state.language;
   const chosen = tutor.chosenTalk?.talk;
   if (chosen) return { present: chosen.lessons.join(), minutes: chosen.minutes?.toString(), lang };
@@ -34,8 +34,8 @@ export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: 
   if (series === PLACEMENT) return { view: 'placement', lang };
   if (series && chapterOfEnd(series)) return { view: 'lessons', path: 'course', lang };
   if (series) return { view: 'practice', practice: skillOfPractice(series), lang };
-  if (screen !== 'lesson' || lesson?.isReview) return { view: 'exam', path: state.exam.plan.certificate, lang };
-  if (lesson?.isLinked) return stepLinkOf(tutor, lessonOf) ?? { lang };
+  if (screen !== 'lesson' || policy.isAfterExam) return { view: 'exam', path: state.exam.plan.certificate, lang };
+  if (policy.isVisit) return stepLinkOf(tutor, lessonOf) ?? { lang };
   if (lessonOf(lesson?.id ?? '')) return { lesson: lesson?.id, lang };
   const plan = planOfId(lesson?.id ?? '');
   if (!plan) return { lang };
@@ -51,7 +51,7 @@ export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: 
 /** @returns the link to the step on the screen; undefined where no script leads there, as in a project or an incident */
 export function stepLinkOf(tutor: Tutor, lessonOf: Places['lessonOf']): Link | undefined {
   const { lesson: open, screen, state } = tutor.model();
-  const lesson = open && !open.isReview && !open.project ? lessonOf(open.id) : undefined;
+  const lesson = open && !open.mode.policy.isAfterExam && !open.project ? lessonOf(open.id) : undefined;
   const step = lesson?.steps[open?.stepIndex ?? 0]?.id;
   if (!lesson || step === undefined) return undefined;
   return { ...(screen === 'talk' ? { present: lesson.id } : { lesson: lesson.id }), step, lang: state.language };

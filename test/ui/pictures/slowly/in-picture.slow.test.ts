@@ -92,8 +92,8 @@ test.each([
   [160, 45, 24],
 ])("at %i×%i, an opener's picture has %i rows", (width, height, rows) => {
   const model = app.app.model();
-  const lesson = model.lesson && { ...model.lesson, isOpener: true };
-  expect(workLayout({ ...model, lesson, state: { ...model.state, width, height } }).scene.rows).toBe(rows);
+  const policy = { ...model.policy, isPictureFirst: true };
+  expect(workLayout({ ...model, policy, state: { ...model.state, width, height } }).scene.rows).toBe(rows);
 });
 
 test('Esc brings the live picture back, and ← the replay', () => {

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { POLICIES, type Policy, policyOf } from '../../../../src/ui/tutor/core/policy.ts';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
 
 type Mode = keyof typeof POLICIES;
 type Flag = { [Key in keyof Policy]: Policy[Key] extends boolean ? Key : never }[keyof Policy];
@@ -8,24 +7,17 @@ type Flag = { [Key in keyof Policy]: Policy[Key] extends boolean ? Key : never }
 const modes = Object.keys(POLICIES) as Mode[];
 const allBut = (...others: Mode[]) => modes.filter((mode) => !others.includes(mode));
 
-test.each<[Parameters<typeof policyOf>[0], object | undefined, Mode]>([
+test.each<[Parameters<typeof policyOf>[0], Mode | undefined, Mode]>([
   ['lesson', undefined, 'lesson'],
-  ['lesson', {}, 'lesson'],
-  ['lesson', { isOpener: true }, 'opener'],
-  ['lesson', { isOpener: true, isLinked: true }, 'linked'],
-  ['lesson', { isReview: true }, 'review'],
-  ['lesson', { place: { mode: 'exercise' } }, 'exercise'],
-  ['lesson', { place: { mode: 'placement' } }, 'placement'],
-  ['lesson', { project: { hasPrograms: true } }, 'project'],
-  ['lesson', { project: { hasPrograms: false } }, 'projectOfManifests'],
+  ['lesson', 'opener', 'opener'],
   ['textPage', undefined, 'textPage'],
-  ['sandbox', { project: {}, isReview: true, isLinked: true }, 'sandbox'],
-  ['talk', { isOpener: true }, 'talk'],
+  ['sandbox', 'project', 'sandbox'],
+  ['talk', 'opener', 'talk'],
   ['exam', undefined, 'exam'],
   ['welcome', undefined, 'browsing'],
-  ['list', {}, 'browsing'],
-])('the screen %s with the lesson %j has the policy %s', (screen, lesson, mode) => {
-  expect(policyOf(screen, lesson as LessonView | undefined)).toBe(POLICIES[mode]);
+  ['list', 'lesson', 'browsing'],
+])('the screen %s with a lesson under the policy %s has the policy %s', (screen, open, mode) => {
+  expect(policyOf(screen, open && { mode: { policy: POLICIES[open] } })).toBe(POLICIES[mode]);
 });
 
 test.each<[Flag, Mode[]]>([
@@ -33,15 +25,20 @@ test.each<[Flag, Mode[]]>([
   ['hasNotes', allBut('talk')],
   ['canNavigate', allBut('exam')],
   ['hasScene', allBut('textPage', 'exam', 'review')],
-  ['hasControls', ['opener', 'linked', 'sandbox', 'talk']],
+  ['hasControls', ['opener', 'sandbox', 'talk']],
   ['withholdsScene', ['exercise', 'placement']],
   ['hasHelpInHeader', allBut('exam')],
-  ['isSaved', ['lesson', 'opener', 'sandbox']],
+  ['isSaved', ['lesson', 'opener', 'demo', 'incident', 'sandbox']],
   ['explainsTerms', allBut('exercise', 'textPage', 'placement', 'talk', 'review')],
   ['canSkip', ['exercise', 'placement']],
   ['offersHelp', allBut('placement')],
   ['isAfterExam', ['review']],
-  ['suggestsUndo', allBut('exercise', 'placement', 'project', 'projectOfManifests')],
+  ['suggestsUndo', allBut('incident', 'exercise', 'placement', 'project', 'projectOfManifests')],
+  ['isPictureFirst', ['opener']],
+  ['chainsCommands', ['demo']],
+  ['findsSetbacks', allBut('talk')],
+  ['checksPremises', allBut('project', 'projectOfManifests', 'talk')],
+  ['ratesSkills', allBut('project', 'projectOfManifests', 'talk', 'review')],
   ['isScripted', ['talk']],
 ])('%s holds only in its modes', (flag, expected) => {
   expect(modes.filter((mode) => POLICIES[mode][flag])).toEqual(expected);

@@ -138,7 +138,7 @@ export function lessonCommands(tutor: Tutor) {
 /** Makes an undone command of a solution or a demo due again, with those that ran after it. */
 function offerAgainFrom(line: string, tutor: Tutor): void {
   const { lesson, reading } = tutor.state;
-  const commands = (lesson?.isDemo ? lesson.commands : lesson?.solution) ?? [];
+  const commands = (lesson?.mode.policy.chainsCommands ? lesson.commands : lesson?.solution) ?? [];
   const equal = commandsEqualTo(line, commands);
   const undone = reading.ran.findLastIndex((index) => equal.includes(commands[index] ?? ''));
   if (undone < 0) return;

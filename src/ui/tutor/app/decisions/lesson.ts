@@ -1,5 +1,4 @@
 /** What the words of a lesson do at the current step: turn pages, answer, get help. */
-import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { CommandId } from '../../../words/command-id.ts';
 import { shownAs } from '../../core/tutor-words.ts';
 import { dueCommand, hasOpenTask, isLastPage, isUnanswered, needsOnlyTime } from '../../modes/lesson/step.ts';
@@ -41,15 +40,14 @@ export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
     if (!isLastPage(now.state)) return [turnPage(now.state.reading.pages.length - 1)];
     return [option ? effect('chooseOption', option.id) : say(now, chooseFrom(question.options.length))];
   }),
-  hint: inLesson(({ canHint, hintInSeconds, id, isSolved, needsHelp = !isSolved, project }, now) => {
+  hint: inLesson(({ canHint, hintInSeconds, isSolved, needsHelp = !isSolved, project }, now) => {
     const { hintPause, lastHint, noHintNeeded, wayBack } = now.text.lesson;
     if (canHint) return [effect('showHint')];
     if (!needsHelp) return [say(now, noHintNeeded)];
     if (hintInSeconds !== undefined) return [say(now, hintPause(hintInSeconds), 'tellPause')];
     if (now.policy.grading === 'onTry')
       return [say(now, now.text.project[project?.runsCommand ? 'lastHintForCommand' : 'lastHint'])];
-    // An incident cannot be undone.
-    return [say(now, now.policy.suggestsUndo && !planOfId(id) ? `${lastHint} ${wayBack}` : lastHint)];
+    return [say(now, now.policy.suggestsUndo ? `${lastHint} ${wayBack}` : lastHint)];
   }),
   solution: inLesson(({ allGoals, isSolved, kind, needsHelp = !isSolved, solution }, now) => {
     const { learning, lesson } = now.text;

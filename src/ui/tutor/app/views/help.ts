@@ -20,16 +20,6 @@ export type Entry = readonly [
 ];
 
 const beginnerWords: readonly WordCommand[] = ['hint', 'back', 'undo', 'word', 'lessons', 'quit'];
-const incidentWords: readonly WordCommand[] = [
-  'goal',
-  'hint',
-  'solution',
-  'map',
-  'xray',
-  'timeline',
-  'lessons',
-  'quit',
-];
 
 /** The short help shows these keys even where the footer does not. */
 const mainKeys = ['up', 'down', 'left', 'right', 'space', 'enter', 'esc', '/', 'b', 'x', 'l', 'q'];
@@ -100,11 +90,10 @@ export function mainWordsOf(model: ViewModel): KnownWord[] {
   return mainCommandsOf(model).flatMap((command) => words.filter((word) => word.command === command));
 }
 
-/** Lessons of level 1 and incidents have the policy of any lesson, but need other words. */
+/** Lessons of level 1 have the policy of any lesson, but need other words. */
 function mainCommandsOf(model: ViewModel): readonly WordCommand[] {
   const { lesson, policy } = model;
   if (!lesson || policy.texts !== 'lesson' || policy.canSkip) return policy.mainWords;
-  if (lesson.ticket) return incidentWords;
   return isBeginnerLesson(model) ? beginnerWords : policy.mainWords;
 }
 

@@ -33,11 +33,14 @@ export function autoplay(tutor: Tutor): void {
       ({ stepIndex } = lesson);
       // Do not repeat commands, except those of a solution or a demo.
       commands = run.autoplay.commands.filter((command) =>
-        lesson.isDemo ? !opensEditor(command) : lesson.kind === 'do' || isSlowly(command) || !typed.has(command),
+        lesson.mode.policy.chainsCommands
+          ? !opensEditor(command)
+          : lesson.kind === 'do' || isSlowly(command) || !typed.has(command),
       );
     }
     busyTicks = shell.terminal.isBusy ? busyTicks + 1 : 0;
-    if (lesson.isDemo && busyTicks > maxBusyTicks[tutor.cluster.shell().outlook?.() ?? 'ends']) shell.interrupt();
+    if (lesson.mode.policy.chainsCommands && busyTicks > maxBusyTicks[tutor.cluster.shell().outlook?.() ?? 'ends'])
+      shell.interrupt();
     if (tutor.cluster.slowly?.isPlaying || wait-- > 0 || shell.terminal.isBusy) return;
     if (!isLastPage(state)) return tutor.give('next');
     // Once the evidence has been printed, answer without running more commands.

@@ -291,7 +291,8 @@ export class Coach {
     const states = statesIn(output, language);
     if (this.#tutor.state.lesson?.hasQuestionAhead && states.length > 0) memory.waiting = states;
     // Remarks on how a command is typed wait for a later line, because the picture needs their room.
-    const conveniences = isTouched || this.#tutor.state.lesson?.isOpener ? [] : conveniencesIn(situation);
+    const conveniences =
+      isTouched || this.#tutor.state.lesson?.mode.policy.isPictureFirst ? [] : conveniencesIn(situation);
     this.#explain(shell, memory, [...conveniences, ...(notice ? [notice] : []), ...states]);
   }
 

@@ -11,7 +11,6 @@ import type { TaskView } from '../../../cluster/task-view.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { Focus } from '../../../pictures/scene/focus.ts';
 import { type Attach, WorldProvider } from '../../live-cluster/provider.ts';
-import type { ProgressStore } from '../../saving/progress-store.ts';
 import type { OpenedLesson } from '../../saving/saved-lesson.ts';
 import { guardWhy, type WhyGuard } from './why-guard.ts';
 
@@ -19,7 +18,7 @@ interface ClusterOptions {
   readonly attach?: Attach | undefined;
   readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
   readonly speed: number;
-  readonly store: ProgressStore | undefined;
+  readonly isPaused: boolean;
 }
 
 /** Callbacks from the cluster to its lesson. */
@@ -74,8 +73,7 @@ export function clusterOf(
         return lastFocus([ofStep], () => ({ ...ofStep, beganAtUs }));
       }),
   });
-  // In a presentation, time is paused until the presenter continues.
-  if (options.store === undefined) cluster.setPaused(true);
+  if (options.isPaused) cluster.setPaused(true);
   return cluster;
 }
 

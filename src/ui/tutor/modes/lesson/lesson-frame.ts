@@ -24,7 +24,7 @@ export function framed(
   language: Language,
   showsMore: boolean,
   ending = '',
-): LessonView {
+): Omit<LessonView, 'mode'> {
   const { lesson, state } = run;
   const texts = lesson.texts[language];
   const keep = sentenceToKeep(texts);
@@ -51,7 +51,7 @@ export function framed(
     allGoals: Object.keys(run.focus().goals).map((id) => texts.goals[id] ?? id),
     taskStep: Math.max(0, openStep),
     stepAfterRepair: stepAfterRepair(run),
-    ...(lesson.review && { isReview: true, explainedBy: lesson.review.study }),
+    ...(lesson.review && { explainedBy: lesson.review.study }),
     ...(run.resultLine && { result: run.resultLine(language) }),
   };
 }

@@ -1,6 +1,5 @@
 /** Creates the `StepView` of the current step for the screens. */
 
-import { OPENERS } from '../../../../lessons/format/lesson/course.ts';
 import { optionOrder } from '../../../../lessons/format/lesson/option-order.ts';
 import { showsMechanism } from '../../../../lessons/format/lesson/pictures.ts';
 import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../../lessons/format/lesson/tasks.ts';
@@ -123,7 +122,6 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
     show: step.show,
     hasMechanism: showsMechanism(lesson, state.stepIndex),
-    isOpener: OPENERS.includes(lesson.id),
     isDemo,
     playsSlowly: step.slowly,
     isStepDone: run.isStepDone(),

@@ -42,6 +42,7 @@ import type { Autoplay, LessonRun } from './lesson-run.ts';
 import type { LessonServices } from './lesson-services.ts';
 import { progressOfCheck, taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
 import { playedUpTo } from './linked-step.ts';
+import { chooseMode, type Mode } from './mode.ts';
 import { commandsRunAt } from './own-demo.ts';
 import { ReadingClock } from './reading-clock.ts';
 import { SetbackWatch } from './setback-watch.ts';
@@ -71,7 +72,7 @@ export interface OpenLessonOptions extends LessonServices {
 
 /** The results of opening a lesson. */
 interface Opened {
-  readonly policy: Policy;
+  readonly mode: Mode;
   readonly run: LessonPlay;
   readonly seed: number;
   /** The lesson's entry in the progress. */
@@ -90,8 +91,12 @@ const longestRestMs = 3_000;
 export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
   const name = savedNameOf(lesson);
   const { files, linkedStep, onCopy, onShare, progressPath, startsAnew } = options;
-  const policy = policyFor(lesson, options);
-  const store = policy.isSaved ? options.store : undefined;
+  const mode = chooseMode(lesson, {
+    given: givenMode(lesson, options),
+    isAtLinkedStep: linkedStep !== undefined,
+    isTalk: options.store === undefined,
+  });
+  const store = mode.policy.isSaved ? options.store : undefined;
   const known = progressOf(store, name);
   // The file counts as read from now on, so a save of another tutor during the opening is noticed.
   const file = store && shareLessonFile(files, progressPath, name, onCopy);
@@ -103,13 +108,13 @@ export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Pr
   // Once the run has begun, a new file would count as the learner's change.
   if (left && left.lesson.describedAs !== hashOfWorld(lesson)) addNewFiles(lesson, left.world);
   const run = await options.begin(lesson, seed, left);
-  return new OpenLesson(lesson, options, { policy, run, seed, known, file, left, keptAside });
+  return new OpenLesson(lesson, options, { mode, run, seed, known, file, left, keptAside });
 }
 
-function policyFor({ review }: Lesson, { exercise, linkedStep, project }: OpenLessonOptions): Policy {
-  if (linkedStep !== undefined) return POLICIES.linked;
-  if (review) return POLICIES.review;
-  return POLICIES[project ? 'project' : (exercise?.mode ?? 'lesson')];
+function givenMode(lesson: Lesson, { exercise, project }: OpenLessonOptions): Mode | undefined {
+  if (project)
+    return { kind: 'project', policy: POLICIES[lesson.project?.programs?.length ? 'project' : 'projectOfManifests'] };
+  return exercise && { kind: 'exercise', policy: POLICIES[exercise.mode] };
 }
 
 /** `LessonRun` describes the methods that the tutor calls. */
@@ -131,6 +136,7 @@ export class OpenLesson implements LessonRun {
   readonly #exchange = new ClusterExchange();
   readonly #options: OpenLessonOptions;
   readonly #policy: Policy;
+  readonly #mode: Mode;
   readonly #reload: LessonReload;
   readonly #saver: ClusterSaver;
   readonly #progress: ProgressRecorder;
@@ -158,13 +164,15 @@ export class OpenLesson implements LessonRun {
   constructor(lesson: Lesson, options: OpenLessonOptions, opened: Opened) {
     const { exercise, linkedStep, now, project, store } = options;
     const { demo } = lesson;
-    const { file, keptAside, known, left, policy, run, seed } = opened;
+    const { file, keptAside, known, left, mode, run, seed } = opened;
+    const { policy } = mode;
     this.id = options.frame?.place.series ?? lesson.id;
     this.project = project;
     this.#run = run;
     this.#seed = seed;
     this.#options = options;
     this.#policy = policy;
+    this.#mode = mode;
     this.#reload = new LessonReload(lesson, (rewritten) => this.#rewrite(rewritten), options.watch);
     this.#cluster = this.#openCluster(left);
     this.#readingClock = new ReadingClock(this.#cluster);
@@ -177,7 +185,7 @@ export class OpenLesson implements LessonRun {
     this.#premises = this.#watchPremises();
     // A file that does not open because of our bug stays, so that a later version can continue from it.
     this.#saver = new ClusterSaver(keptAside?.bug === undefined ? file : undefined, run, left?.lesson);
-    const progressStore = policy.isSaved || project ? store : undefined;
+    const progressStore = policy.recordsProgress ? store : undefined;
     this.#progress = new ProgressRecorder(savedNameOf(lesson), progressStore, now, left?.lesson);
     const { isCounted } = this.#progress;
     this.#attempts = createAttemptKeeper(lesson, {
@@ -185,8 +193,7 @@ export class OpenLesson implements LessonRun {
       now,
       solvedAt: left?.lesson.solvedAt ?? (isCounted ? known?.finishedAt : undefined),
       isRecorded: isCounted,
-      // A project is made over many visits, so the help of one visit rates no skill.
-      store: project || policy.isAfterExam || linkedStep !== undefined ? undefined : store,
+      store: policy.ratesSkills ? store : undefined,
     });
     this.#markedGoals = new Set(left ? run.state.solved : []);
     this.#newTerms = policy.explainsTerms ? newTermsByStep(lesson, options.knownTerms) : [];
@@ -246,12 +253,21 @@ export class OpenLesson implements LessonRun {
         const step = {
           ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
           ...(holdsClock && { holdsClock }),
-          ...(ofRun.isDemo && !ofRun.ranBefore?.length && { ranBefore: commandsRunAt(run, this.#typedEarlier) }),
-          ...(this.#options.linkedStep !== undefined && { isLinked: true }),
+          ...(this.#policy.chainsCommands &&
+            !ofRun.ranBefore?.length && { ranBefore: commandsRunAt(run, this.#typedEarlier) }),
           newTerms: this.#newTerms[run.state.stepIndex] ?? [],
         };
         const view = this.#reload.withRemark(
-          framed(isFollowing ? withoutAnswers(step) : step, run, language, this.#showsMore, this.#ending(language)),
+          {
+            ...framed(
+              isFollowing ? withoutAnswers(step) : step,
+              run,
+              language,
+              this.#showsMore,
+              this.#ending(language),
+            ),
+            mode: this.#mode,
+          },
           language,
         );
         const { frame } = this.#options;
@@ -480,7 +496,7 @@ export class OpenLesson implements LessonRun {
     if (this.#progress.needsCluster && this.#saver.isDue()) this.#saveCluster();
     // The audience of a talk sees no goals, and each of its beats takes time back.
     const { mode, requests } = this.#run.lesson;
-    if (this.#options.store !== undefined || requests === undefined || mode === 'incident') this.#predictor.predict();
+    if (!this.#policy.startsPaused || requests === undefined || mode === 'incident') this.#predictor.predict();
   }
 
   #stepKind(): LessonView['kind'] {
@@ -549,21 +565,21 @@ export class OpenLesson implements LessonRun {
     });
   }
 
-  /** A talk, which has no store, breaks things on purpose. */
   #watchSetbacks(): SetbackWatch | undefined {
-    return this.#options.store && new SetbackWatch(this.#run, () => this.#cluster.history.undoPoints());
+    return this.#policy.findsSetbacks
+      ? new SetbackWatch(this.#run, () => this.#cluster.history.undoPoints())
+      : undefined;
   }
 
-  /** A talk returns to its script by itself, and the stages of a project are tried in fresh clusters. */
   #watchPremises(): PremiseWatch | undefined {
-    return this.#options.store && !this.project ? new PremiseWatch(this.#run) : undefined;
+    return this.#policy.checksPremises ? new PremiseWatch(this.#run) : undefined;
   }
 
   #openCluster(left: OpenedLesson | undefined): WorldProvider {
     // Without a picture, the scene of a project shows what the learner has made.
     const hasFocus = !this.project || this.#run.lesson.picture.length > 0;
     const focus = hasFocus ? (language: Language) => this.#focus(language) : undefined;
-    return clusterOf(this.#run, this.#options, left, {
+    return clusterOf(this.#run, { ...this.#options, isPaused: this.#policy.startsPaused }, left, {
       task: () => taskOf(this.#run, this.#run.state.farthest),
       focus,
       whyGuard: {

@@ -3,6 +3,7 @@
 import type { Ticket } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Following, SeriesPlace } from '../practice/practice-view.ts';
 import type { ProjectView } from '../project/project-view.ts';
+import type { Mode } from './mode.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
 
 /** The current step of a lesson. */
@@ -60,12 +61,8 @@ export interface StepView {
   readonly show: readonly string[];
   /** The scene of some step is a close-up or a statechart. One beside the debrief alone counts only there. */
   readonly hasMechanism?: boolean;
-  /** The lesson opens a chapter of the course. */
-  readonly isOpener?: boolean;
   /** It has no task, and each of its commands builds on those before. */
   readonly isDemo?: boolean;
-  /** A link has opened the lesson at one of its steps. */
-  readonly isLinked?: boolean;
   /** After each command, the mechanism on the screen replays what the command has set off. */
   readonly playsSlowly?: boolean | undefined;
   /** True if this step is done. Unfinished steps can be skipped too. */
@@ -83,6 +80,7 @@ export interface StepView {
 
 /** An open lesson at its current step. */
 export interface LessonView extends StepView {
+  readonly mode: Mode;
   /** Markdown. */
   readonly summary?: string;
   readonly subject: string;
@@ -107,8 +105,6 @@ export interface LessonView extends StepView {
   readonly result?: string | undefined;
   /** Set for a project. */
   readonly project?: ProjectView;
-  /** Set for a task of a graded exam. */
-  readonly isReview?: boolean;
   /** Set for an exercise. */
   readonly place?: SeriesPlace;
   /** True in an exercise that has no result yet: opening a view such as the X-ray would count as help. */

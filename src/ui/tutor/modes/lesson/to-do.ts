@@ -79,7 +79,7 @@ export function isCommandInPrompt({ state, terminal }: ViewModel): boolean {
 
 /** @returns the place that the header shows: of the step in its lesson, or of the exercise in its series */
 export function positionOf({ lesson, text }: ViewModel): { index: number; count: number; label: string } | undefined {
-  if (!lesson || lesson.isReview) return undefined;
+  if (!lesson || lesson.mode.policy.isAfterExam) return undefined;
   const { index, count } = lesson.place ?? { index: lesson.stepIndex, count: lesson.stepCount };
   return { index, count, label: (lesson.place ? text.practice.place : text.lesson.step)(index + 1, count) };
 }

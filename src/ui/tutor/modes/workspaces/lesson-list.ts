@@ -65,8 +65,8 @@ export class LessonList {
   }
 
   /** @returns the lesson, page, exercise or incident that follows a finished lesson */
-  after({ following, id, isReview }: LessonView, { arrangement, language }: TutorState): LessonView['following'] {
-    if (following || isReview) return following;
+  after({ following, id, mode }: LessonView, { arrangement, language }: TutorState): LessonView['following'] {
+    if (following || mode.policy.isAfterExam) return following;
     const plan = planOfId(id);
     const text = textFor(language);
     if (plan) return { id: incidentId(planAfter(plan)), title: text.incident.next };

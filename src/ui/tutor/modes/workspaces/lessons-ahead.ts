@@ -41,7 +41,7 @@ export function lessonsAhead(
   // A series prepares its own exercises.
   const series = openSeriesOf(model);
   if (series !== undefined) return model.following && model.following.id !== series ? [model.following.id] : [];
-  if (lesson === undefined || lesson.isReview) return [];
+  if (lesson === undefined || lesson.mode.policy.isAfterExam) return [];
   const plan = planOfId(lesson.id);
   // Each proof plays a whole night, so the next incident waits until this one is solved.
   if (plan) return [lesson.isSolved ? incidentId(planAfter(plan)) : lesson.id];

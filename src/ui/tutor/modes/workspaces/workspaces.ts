@@ -172,7 +172,7 @@ export class Workspaces {
       this.#endChosenTalk();
       return;
     }
-    if (lesson?.isReview) {
+    if (lesson?.mode.policy.isAfterExam) {
       tutor.send({ type: 'screen.opened', screen: 'examResult' });
       return;
     }
@@ -296,7 +296,7 @@ export class Workspaces {
     const tutor = this.#tutor;
     const workspace = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
     // The lists lead to the learner's own lesson, not to the one that a link has opened.
-    if (!tutor.chosenTalk && !run.view(tutor.state.language).isLinked) this.#lastLesson = workspace;
+    if (!tutor.chosenTalk && !run.view(tutor.state.language).mode.policy.isVisit) this.#lastLesson = workspace;
     this.#enter(workspace);
     const news = aboutArrival(run, tutor.state.language);
     if (news !== '') tutor.say(news);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { literal } from '../../../../../src/ui/words/markdown.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
+import { inMode } from '../../modes/lesson/in-mode.ts';
 import { type Parts, type Spy, saveProblem, text } from '../../stub-tutor.ts';
 import { callsOf, type Row, spies } from './give.ts';
 
@@ -112,7 +113,7 @@ const script = ['touch a', 'touch b', 'ssh node-1', 'touch c'];
 
 test.each([
   ['touch b', { solution: script }, [1, 3]],
-  ['touch a', { isDemo: true, commands: script }, [0, 1, 3]],
+  ['touch a', { ...inMode('demo'), commands: script }, [0, 1, 3]],
   ['touch a', { commands: script }, []],
   ['touch z', { solution: script }, []],
 ])('after undoing %s, the commands of a script from there on are due again (%#)', async (line, lesson, indexes) => {

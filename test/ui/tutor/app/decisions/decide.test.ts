@@ -84,7 +84,7 @@ describe('in a lesson,', () => table([
   ['hint', 'is not needed after the task', { lesson: { ...noHint, ...solved } }, said(en.lesson.noHintNeeded)],
   ['hint', 'says when the next comes', { lesson: { canHint: false, hintInSeconds: 7 } }, said(en.lesson.hintPause(7))],
   ['hint', 'ends with the way back', { lesson: noHint }, said(`${en.lesson.lastHint} ${en.lesson.wayBack}`)],
-  ['hint', 'names no way back in an incident', { lesson: { ...noHint, id: 'incident-5-1' } }, said(en.lesson.lastHint)],
+  ['hint', 'names no way back in an incident', { policy: POLICIES.incident, lesson: noHint }, said(en.lesson.lastHint)],
   ['hint', 'names no way back in an exercise', { policy: exercise, lesson: noHint }, said(en.lesson.lastHint)],
   ['hint', 'has other last words in a project', { policy: project, lesson: noHint }, said(en.project.lastHint)],
   ['hint', 'knows that a project runs a command', { policy: project, lesson: { ...noHint, project: { runsCommand: true } } }, said(en.project.lastHintForCommand)],

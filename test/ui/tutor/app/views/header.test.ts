@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { clockCell, examTaskItems, firstStepHeader, headerOf } from '../../../../../src/ui/tutor/app/views/header.ts';
 import { fakeLesson, fakeModel, fakeProvider } from '../../../ink/fake-cluster.ts';
+import { inMode } from '../../modes/lesson/in-mode.ts';
 
 const text = textFor('en');
 const clockWith = (more: object) => ({ atUs: 42_100_000, isPaused: false, speed: 1, earliestUs: 0, ...more });
@@ -10,7 +11,7 @@ const [title, subject, step] = [fakeLesson.title, fakeLesson.subject, text.lesso
 
 test.each([
   [{}, {}, [title, subject, step]],
-  [{ subject: '', isReview: true }, {}, [title]],
+  [{ subject: '', ...inMode('review') }, {}, [title]],
   [{}, { speed: 10 }, [title, subject, '10×', step]],
   [{}, { isPaused: true }, [title, subject, '■ paused', step]],
   [{ holdsClock: true }, { isPaused: true }, [title, subject, `■ ${text.clock.held}`, step]],

@@ -1,8 +1,10 @@
 /** What `learn --auto` does at a step, and when. A tick is 60 ms. */
+
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { autoplay } from '../../../../../src/ui/tutor/modes/lesson/autoplay.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { stubTutor } from '../../stub-tutor.ts';
+import { inMode } from './in-mode.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -49,8 +51,8 @@ test.each([
   [{ kind: 'read' }, 'a', 1],
   [{ kind: 'do' }, 'a', 2],
   [{ kind: 'read' }, 'slowly', 2],
-  [{ kind: 'read', isDemo: true }, 'a', 2],
-  [{ kind: 'read', isDemo: true }, 'nano a', 0],
+  [{ kind: 'read', ...inMode('demo') }, 'a', 2],
+  [{ kind: 'read', ...inMode('demo') }, 'nano a', 0],
 ])('in two steps like %j, the command %s is typed %i times', (step, command, count) => {
   const { after, tutor } = play(step, [command]);
   const first = after(100);
@@ -70,7 +72,7 @@ test.each([
   [true, 'ends', []],
   [false, 'endless', []],
 ])('in a demo: %s, a command with the outlook %s gets %j after 150 ticks', (isDemo, outlook, calls) => {
-  const { after, tutor } = play({ isDemo }, ['a'], { outlook });
+  const { after, tutor } = play(inMode(isDemo ? 'demo' : 'lesson'), ['a'], { outlook });
   after(10);
   tutor.shell!.terminal.isBusy = true;
   expect([after(150), after(1)]).toEqual([[], calls]);

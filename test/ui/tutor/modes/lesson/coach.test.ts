@@ -1,4 +1,5 @@
 /** When the coach speaks, and what it remembers from line to line. */
+
 import { expect, test } from 'vitest';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { Coach } from '../../../../../src/ui/tutor/modes/lesson/coach.ts';
@@ -10,6 +11,7 @@ import { openDocument } from '../../../../../src/ui/tutor/prompt/text-editor/doc
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { clusterWith, notFound } from '../../prompt/coach/situations.ts';
 import { type Parts, settle, stubTutor } from '../../stub-tutor.ts';
+import { inMode } from './in-mode.ts';
 
 const home = 'me@laptop:~$ ';
 const { states } = words;
@@ -187,7 +189,7 @@ test.each<[string, object, Line[], unknown[]]>([
     [words.conveniences.ssh],
   ],
   ['but not after a control', {}, [{ line: 'ssh cp-1', isTouched: true }], []],
-  ['nor in an opener', { isOpener: true }, [{ line: 'ssh cp-1' }], []],
+  ['nor in an opener', inMode('opener'), [{ line: 'ssh cp-1' }], []],
   [
     'an unfinished command is explained',
     {},

@@ -412,7 +412,7 @@ describe('the frame of a step', () => {
 
   test('has the lesson that explains a review, and the result of an incident', () => {
     const run = runWith(repair({ review: { study: 'other' } }), {}, { resultLine: () => 'Shared.' });
-    expect(frame(run)).toMatchObject({ isReview: true, explainedBy: 'other', result: 'Shared.' });
+    expect(frame(run)).toMatchObject({ explainedBy: 'other', result: 'Shared.' });
   });
 
   test.each<[State, number | undefined]>([

@@ -33,7 +33,7 @@ describe('a lesson', () => {
   test('counts once it is solved, keeps its cluster until its last page, and then says how it went', async () => {
     const tutor = tinyTutor(repair());
     const { run, type, view } = await tutor.open();
-    expect([run.arrival, run.attempt, view().isLinked, view().holdsClock]).toEqual([
+    expect([run.arrival, run.attempt, view().mode.policy.isVisit, view().holdsClock]).toEqual([
       'new',
       undefined,
       undefined,
@@ -331,7 +331,7 @@ describe('a sequence of tasks', () => {
   ])('opens at step %i of a link, and records nothing', async (linkedStep, files) => {
     const tutor = tinyTutor(sequence());
     const { run, type, view } = await tutor.open({ linkedStep });
-    expect([run.arrival, view().isLinked, view().stepIndex, await type('ls')]).toEqual([
+    expect([run.arrival, view().mode.policy.isVisit, view().stepIndex, await type('ls')]).toEqual([
       'linked',
       true,
       linkedStep,

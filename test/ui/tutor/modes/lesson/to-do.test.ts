@@ -12,6 +12,7 @@ import {
   usualQuestion,
 } from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';
 import { fakeLesson, fakeModel, fakeProvider, fakeQuestion } from '../../../ink/fake-cluster.ts';
+import { inMode } from './in-mode.ts';
 import { project } from './summaries.ts';
 
 const text = textFor('en');
@@ -59,7 +60,7 @@ test.each<[string, Parameters<typeof modelOf>[0], object | undefined]>([
   ["a chapter's last lesson", { step: 'finished', ...following('chapter:etcd') }, enter('Next')],
   ['an incident', { step: 'finished', ...following('incident-1-1') }, enter('Next')],
   ['a finished exercise', { step: 'finished', lesson: following('practice'), ...following('practice') }, enter('Next')],
-  ['a review', { step: 'finished', lesson: { isReview: true } }, enter(text.review.toResult)],
+  ['a review', { step: 'finished', lesson: inMode('review') }, enter(text.review.toResult)],
   ['a replay', { state: { isSlowly: true } }, enter(words.step.slowly, { onEsc: words.skipReplay })],
   [
     'a line during a replay',
@@ -105,8 +106,8 @@ test.each<[string | undefined, object, string | undefined]>([
   ['finished', finished, text.lesson.complete],
   ['finished', { isFinished: true }, undefined],
   ['finished', { ...finished, result: 'Shared.' }, text.incident.solved],
-  ['finished', { ...finished, isReview: true }, text.lesson.solved],
-  ['task', { isReview: true }, undefined],
+  ['finished', { ...finished, ...inMode('review') }, text.lesson.solved],
+  ['task', inMode('review'), undefined],
   ['finished', { ...finished, ...exercise() }, undefined],
   ['solved', { isSolved: true, ...exercise() }, text.lesson.solved],
   ['task', { project: {} }, undefined],
@@ -122,7 +123,7 @@ test.each<[string | undefined, object, string | undefined]>([
 test.each([
   [{}, { index: 2, count: 4, label: text.lesson.step(3, 4) }],
   [exercise(), { index: 1, count: 3, label: '2 of 3' }],
-  [{ isReview: true }, undefined],
+  [inMode('review'), undefined],
 ])('the position of %j is %j', (lesson, position) => {
   expect(positionOf(modelOf({ lesson }))).toEqual(position);
 });
@@ -142,7 +143,7 @@ test.each([
   [{}, []],
   [{ goals: [{ reason: 'Weak.' }, {}, { reason: 'Weak.' }], setback: 'Lost.' }, ['Weak.', 'Lost.']],
   [{ shortCut: 'No.' }, [`No. ${text.lesson.shortCut}`]],
-  [{ shortCut: 'No.', isReview: true }, [`No. ${text.review.takeBack}`]],
+  [{ shortCut: 'No.', ...inMode('review') }, [`No. ${text.review.takeBack}`]],
 ])('the obstacles of %j are %j', (lesson, obstacles) => {
   expect(obstaclesOf({ ...fakeLesson, ...lesson } as LessonView, modelOf({ lesson }))).toEqual(obstacles);
 });

@@ -4,6 +4,7 @@ import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { lessonsAhead, prepareAhead } from '../../../../../src/ui/tutor/modes/workspaces/lessons-ahead.ts';
 import { fakeLesson, fakeModel } from '../../../ink/fake-cluster.ts';
 import { openTutor } from '../../../ink/open-tutor.ts';
+import { inMode } from '../lesson/in-mode.ts';
 
 test('the lessons to prepare are the recommended one, the marked one, and the one that follows the open one', async () => {
   const app = await openTutor(1);
@@ -45,7 +46,7 @@ test.each<[string, object, object, string[]]>([
     { screen: 'textPage', textPage: { series: 'practice' }, following: { id: 'etcd' } },
     ['etcd'],
   ],
-  ['a review', {}, { screen: 'lesson', lesson: { ...fakeLesson, isReview: true } }, []],
+  ['a review', {}, { screen: 'lesson', lesson: { ...fakeLesson, ...inMode('review') } }, []],
   ['the sandbox', {}, { screen: 'sandbox' }, []],
   ['a lesson', {}, { screen: 'lesson', lesson: fakeLesson }, [fakeLesson.id, 'etcd-quorum']],
   ["a talk's last lesson", {}, { screen: 'talk', lesson: fakeLesson }, [fakeLesson.id]],

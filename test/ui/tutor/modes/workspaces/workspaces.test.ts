@@ -7,6 +7,7 @@ import { LessonList } from '../../../../../src/ui/tutor/modes/workspaces/lesson-
 import { Workspaces } from '../../../../../src/ui/tutor/modes/workspaces/workspaces.ts';
 import { memoryPlatform } from '../../../../support/memory-platform.ts';
 import { fakeLessons } from '../../../ink/fake-cluster.ts';
+import { inMode } from '../lesson/in-mode.ts';
 
 const text = textFor('en');
 const LAST = '/state/sandbox/last-cluster.k8sd';
@@ -23,7 +24,7 @@ function start(more: object = {}, runs: object = {}) {
     id,
     arrival: 'new',
     cluster: toyCluster(),
-    view: () => ({ catalogueMark: 'ours' }),
+    view: () => ({ ...inMode('lesson'), catalogueMark: 'ours' }),
     restart: async () => {},
     ...runs,
   });
@@ -98,7 +99,7 @@ test.each<[object, string[]]>([
   [{}, ['lesson']],
   [{ isFinished: true }, ['start one', 'lesson']],
   [{ isContinuedElsewhere: () => true }, ['start one', 'lesson']],
-  [{ view: () => ({ isLinked: true }) }, ['start one', 'lesson']],
+  [{ view: () => inMode('lesson', { isVisit: true }) }, ['start one', 'lesson']],
 ])('the last lesson with %j is opened again by %j', async (run, calls) => {
   const { begin } = start({}, run);
   await begin('one');
@@ -217,7 +218,7 @@ test.each([
     model.screen = screen;
     state.exam.page = page;
     expect(await after(() => loading)).toEqual(calls);
-    state.lesson = { isReview: true };
+    state.lesson = inMode('review');
     expect(await after(() => workspaces.leave())).toEqual(['examResult']);
   },
 );
@@ -306,10 +307,10 @@ test.each([
 
 test.each([
   [{ id: 'incident-1-1', following: { id: 'own' } }, 'own'],
-  [{ id: 'incident-1-1', isReview: true }, undefined],
+  [{ id: 'incident-1-1', ...inMode('review') }, undefined],
   [{ id: 'incident-1-1' }, expect.stringMatching(/^incident-/)],
 ])('%j is followed by %s', (view, id) => {
-  expect(listWith().after(view as never, { language: 'en' } as never)?.id).toEqual(id);
+  expect(listWith().after({ ...inMode('lesson'), ...view } as never, { language: 'en' } as never)?.id).toEqual(id);
 });
 
 test('the list is read again only in another language, or after the progress has changed', () => {

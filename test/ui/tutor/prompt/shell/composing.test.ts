@@ -1,4 +1,5 @@
 /** Composing a command by tapping. */
+
 import { expect, test, vi } from 'vitest';
 import { OPENERS } from '../../../../../src/lessons/format/lesson/course.ts';
 import { Dispatcher } from '../../../../../src/ui/tutor/app/input/dispatcher.ts';
@@ -14,6 +15,7 @@ import {
 import { lessons } from '../../../../lessons/all-lessons.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
 import { openStep } from '../../../ink/open-fake.ts';
+import { inMode } from '../../modes/lesson/in-mode.ts';
 
 const sources = (more: Partial<Sources>): Sources => ({ commands: [], completions: [], lastOutput: '', ...more });
 
@@ -79,7 +81,7 @@ test.each([
 
 test('only an opener offers choices, and a line that was begun with them counts as offered', async () => {
   const noteOffer = vi.fn();
-  const app = await openStep({ ...fakeLesson, isOpener: true, isSecret: false });
+  const app = await openStep({ ...fakeLesson, ...inMode('opener'), isSecret: false });
   const { run, shell } = app.tutor;
   Object.assign(run ?? {}, { noteOffer, commands: () => ['kubectl scale deployment web'] });
   const compose = (line: string) => new Dispatcher(app.tutor, []).perform({ kind: 'compose', line });
@@ -92,7 +94,7 @@ test('only an opener offers choices, and a line that was begun with them counts 
   await app.run('web');
   await app.run('kubectl get pods');
   expect(noteOffer.mock.calls).toEqual([['kubectl scale deployment web']]);
-  app.change({ isOpener: false });
+  app.change(inMode('lesson'));
   compose('kubectl scale deployment NAME');
   expect([shell?.terminal.editor.line, shell?.terminal.choices]).toEqual(['kubectl scale deployment NAME ', undefined]);
 });
