@@ -27,9 +27,9 @@ import { DEFAULT_SNAPSHOT, PACKAGED_CLUSTERS } from '../src/shell/boot/booted-wo
 import { kubeadmFiles } from '../src/sim/cluster/bootstrap/files.ts';
 import { NAMED_CLUSTERS } from '../src/sim/cluster/world.ts';
 import { formatSchemaError } from '../src/sim/lib/schema/yaml-position.ts';
-import { STILL_DEMO_ASSET } from '../src/ui/tutor/modes/home/website/still-website.ts';
-import { openDemo } from '../src/ui/tutor/modes/home/website/website.ts';
-import { DEMO_ASSET, demoLesson } from '../src/ui/tutor/modes/home/website/website-world.ts';
+import { STILL_WEBSITE_ASSET } from '../src/ui/tutor/modes/website/still-website.ts';
+import { openDemo } from '../src/ui/tutor/modes/website/website.ts';
+import { demoLesson, WEBSITE_ASSET } from '../src/ui/tutor/modes/website/website-world.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
 /** File contents by name. */
@@ -80,14 +80,14 @@ function lessonData(root: string): Data {
 }
 
 async function clusterData(): Promise<Data> {
-  const demo = await openDemo();
+  const website = await openDemo();
   return {
     [DEFAULT_SNAPSHOT.file]: await makeSnapshot(DEFAULT_SNAPSHOT.recipe),
-    [DEMO_ASSET]: JSON.stringify({ en: demo.view('en'), es: demo.view('es') }),
+    [WEBSITE_ASSET]: JSON.stringify({ en: website.view('en'), es: website.view('es') }),
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),
     // Shown while the simulator is loading.
-    [STILL_DEMO_ASSET]: JSON.stringify({ en: demo.cluster.panorama('en'), es: demo.cluster.panorama('es') }),
+    [STILL_WEBSITE_ASSET]: JSON.stringify({ en: website.cluster.panorama('en'), es: website.cluster.panorama('es') }),
   };
 }
 

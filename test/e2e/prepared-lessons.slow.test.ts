@@ -29,7 +29,7 @@ import { lessonRecipe } from '../../src/lessons/start/recipe.ts';
 import { snapshotName } from '../../src/platform/snapshot-name.ts';
 import { PACKAGED_CLUSTERS } from '../../src/shell/boot/booted-world.ts';
 import { readBootSnapshot } from '../../src/sim/cluster/world.ts';
-import { demoLesson } from '../../src/ui/tutor/modes/home/website/website-world.ts';
+import { demoLesson } from '../../src/ui/tutor/modes/website/website-world.ts';
 import { lessons } from '../lessons/all-lessons.ts';
 import { bin, dist } from '../support/built-program.ts';
 import { VARIATION } from '../support/sweep.ts';

@@ -7,16 +7,16 @@ import type { ViewModel } from '../tutor/app/view-model.ts';
 import { headerOf } from '../tutor/app/views/header.ts';
 import { referenceOf } from '../tutor/app/views/reference.ts';
 import { nameOf } from '../tutor/core/tutor-words.ts';
+import type { TextPageView } from '../tutor/modes/course/text-page.ts';
 import { listViewOf, rowsInSight } from '../tutor/modes/home/lists/list.ts';
-import { demoKeyOf } from '../tutor/modes/home/website/website-key.ts';
+import { skillMapOn } from '../tutor/modes/home/skills/skill-map.ts';
+import { skillsViewOf } from '../tutor/modes/home/skills/view.ts';
 import { splitQuestion } from '../tutor/modes/lesson/sentences.ts';
 import type { LessonView } from '../tutor/modes/lesson/step-view.ts';
 import type { GoalView } from '../tutor/modes/lesson/task-view.ts';
 import { nextActionOf, shortCutAdvice, successOf } from '../tutor/modes/lesson/to-do.ts';
-import type { TextPageView } from '../tutor/modes/practice/practice-view.ts';
-import { skillMapOn } from '../tutor/modes/practice/skills/skill-map.ts';
-import { skillsViewOf } from '../tutor/modes/practice/skills/view.ts';
 import { decliningWordOf } from '../tutor/modes/project/to-do.ts';
+import { websiteKeyOf } from '../tutor/modes/website/website-key.ts';
 import { firstLineOf } from '../tutor/prompt/shell/long-commands.ts';
 import type { Note } from '../tutor/prompt/shell/scrollback.ts';
 import { literal } from '../words/markdown.ts';
@@ -62,7 +62,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
   if (screen === 'examResult') return [statements('text', reviewLines(model)), []];
   if (!terminal) {
     const start = statements('text', [text.home.motto, words.intro], '');
-    return [start, [...statements('action', listLines(model)), ...demoStatements(model)]];
+    return [start, [...statements('action', listLines(model)), ...websiteStatements(model)]];
   }
 
   const action = actionLines(model);
@@ -111,16 +111,16 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
 }
 
 /** The cluster of the first screen is described only after the user has broken it. */
-function demoStatements(model: ViewModel): Statement[] {
+function websiteStatements(model: ViewModel): Statement[] {
   const { cluster, screen, state, text } = model;
-  const { done, offer } = demoKeyOf(model.lastFlip?.(), text);
+  const { done, offer } = websiteKeyOf(model.lastFlip?.(), text.website);
   if (screen !== 'welcome' || !done) return [];
   const { requests, ...panorama } = cluster.panorama(state.language);
   const statement = (kind: Statement['kind'], line: string): Statement => ({ kind, line, key: line });
   return [
     statement('goal', `$ ${done.line}`),
     statement('goal', done.sentence),
-    statement('goal', plainTexts[state.language].demoKey(offer)),
+    statement('goal', plainTexts[state.language].websiteKey(offer)),
     ...(requests ? [statement('goal', describeRequests(requests, state.language))] : []),
     statement('detail', describePanorama(panorama)),
   ];

@@ -4,9 +4,9 @@ import { CHAPTERS, FIRST_STEPS, MECHANISMS, OPENERS } from '../../../src/lessons
 import { type Attempt, attemptsIn, type Outcome, withAttempts } from '../../../src/lessons/skills/attempt.ts';
 import { totalMinutes } from '../../../src/lessons/skills/day.ts';
 import { isTaughtBy } from '../../../src/lessons/skills/taught.ts';
+import { skillMapOf } from '../../../src/ui/tutor/modes/home/skills/skill-map.ts';
 import { describeEnd } from '../../../src/ui/tutor/modes/lesson/lesson-end.ts';
 import { overviewOf } from '../../../src/ui/tutor/modes/practice/overview.ts';
-import { skillMapOf } from '../../../src/ui/tutor/modes/practice/skills/skill-map.ts';
 import type { Progress } from '../../../src/ui/tutor/saving/progress-file.ts';
 import { lessons } from '../all-lessons.ts';
 import {

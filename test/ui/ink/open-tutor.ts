@@ -91,7 +91,7 @@ export async function openTutor(
   const options = await setUp(settings, { environment, platform }, opening, outside);
   // The notice about vi waits for Enter on the real terminal.
   outside.aboutVi = () => '';
-  // Without the build's snapshot, the demo would boot in every test that waits on the first screen.
+  // Without the build's snapshot, the website would boot in every test that waits on the first screen.
   return drive({ ...options, openDemo: undefined });
 }
 

@@ -96,14 +96,14 @@ test('the blocks of the output are made again only after it has changed', () => 
 });
 
 test('the first page has the drawing for the width of the window, and both if that is unknown', () => {
-  const demo = {
+  const website = {
     picture: noCluster.panorama('en'),
     switches: [],
     line: '',
     output: '',
   };
   const drawn = (pixels?: number) => {
-    const { narrow, wide } = homeOf(demo, fakeModel(), 'en', pixels);
+    const { narrow, wide } = homeOf(website, fakeModel(), 'en', pixels);
     return [narrow && 'narrow', wide && 'wide'].filter(Boolean).join();
   };
   expect([659, 660, 899, 900, 1_199, 1_200].map(drawn)).toEqual(['narrow', 'wide', 'wide', 'narrow', 'narrow', 'wide']);
@@ -111,11 +111,11 @@ test('the first page has the drawing for the width of the window, and both if th
 });
 
 test('the first page knows a learner who has begun a lesson', () => {
-  const demo = { picture: noCluster.panorama('en'), switches: [], line: '', output: '' };
+  const website = { picture: noCluster.panorama('en'), switches: [], line: '', output: '' };
   const learner = fakeModel();
   const allLessons = learner.allLessons.map((lesson) => ({ ...lesson, standing: 'new' as const }));
-  expect(homeOf(demo, learner, 'en').isReturning).toBe(true);
-  expect(homeOf(demo, { ...learner, allLessons }, 'en').isReturning).toBe(false);
+  expect(homeOf(website, learner, 'en').isReturning).toBe(true);
+  expect(homeOf(website, { ...learner, allLessons }, 'en').isReturning).toBe(false);
 });
 
 test("a lesson's row has its summary with the Markdown parsed, and keeps the signs inside code", () => {

@@ -7,9 +7,9 @@ import { asciiLine, createTheme, decideAscii, decideColour, type Theme } from '.
 import type { Text } from '../../../ui/tutor/app/text/text.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
+import { type SkillMap, skillMapOf } from '../../../ui/tutor/modes/home/skills/skill-map.ts';
+import { skillsViewOf } from '../../../ui/tutor/modes/home/skills/view.ts';
 import { overviewOf } from '../../../ui/tutor/modes/practice/overview.ts';
-import { type SkillMap, skillMapOf } from '../../../ui/tutor/modes/practice/skills/skill-map.ts';
-import { skillsViewOf } from '../../../ui/tutor/modes/practice/skills/view.ts';
 import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { cells, toWidth, wrap } from '../../../ui/words/line.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';

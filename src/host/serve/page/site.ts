@@ -14,8 +14,8 @@ import {
   SEARCH_ASSET,
 } from '../../../lessons/start/build-output.ts';
 import type { Files } from '../../../platform/files.ts';
-import type { DemoViews } from '../../../ui/tutor/modes/home/website/website.ts';
-import { DEMO_ASSET } from '../../../ui/tutor/modes/home/website/website-world.ts';
+import type { WebsiteViews } from '../../../ui/tutor/modes/website/website.ts';
+import { WEBSITE_ASSET } from '../../../ui/tutor/modes/website/website-world.ts';
 import type { RenderPage } from '../../../ui/web/frame/frame.ts';
 import { findCompressed, packagedSnapshots } from '../../nodejs/snapshots/snapshot-places.ts';
 import { appManifest, pngIcons, svgIcon } from './app-manifest.ts';
@@ -81,8 +81,8 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
 
   const { render }: { render: RenderPage } = await import(new URL('render.js', import.meta.url).href);
   const font = JSON.parse(asset('letters.json'));
-  const demo = readBuildOutput(files, DEMO_ASSET) as DemoViews;
-  const pages = tutorPages(options.lessons ?? builtInLessons(files) ?? [], demo, options);
+  const website = readBuildOutput(files, WEBSITE_ASSET) as WebsiteViews;
+  const pages = tutorPages(options.lessons ?? builtInLessons(files) ?? [], website, options);
   const html = (page: Page) => [page.path, () => documentOf(page, render, folder, options)] as const;
   const { address } = options;
   return new Map<string, Content | (() => Content)>([
@@ -91,7 +91,7 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
     ['offline.js', `const site = ${JSON.stringify({ folder, paths })};\n${asset('offline.js')}`],
     ...sources.images,
     ...pages.map(({ picture, preview, subject, title }) => {
-      const cluster = (preview.startsWith('es/') ? demo.es : demo.en).picture;
+      const cluster = (preview.startsWith('es/') ? website.es : website.en).picture;
       const draw = () =>
         picture ? drawOpenerPreview(title, subject, font, picture.scene) : drawPreview(title, subject, font, cluster);
       return [preview, draw] as const;

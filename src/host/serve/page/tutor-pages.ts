@@ -7,9 +7,9 @@ import { createState } from '../../../ui/tutor/app/state.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { firstStepHeader } from '../../../ui/tutor/app/views/header.ts';
 import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
-import type { DemoView, DemoViews } from '../../../ui/tutor/modes/home/website/website.ts';
 import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
 import { soloVersionOf } from '../../../ui/tutor/modes/lesson/own-demo.ts';
+import type { WebsiteView, WebsiteViews } from '../../../ui/tutor/modes/website/website.ts';
 import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
 import { closeUpFigure } from '../../../ui/web/frame/figure.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
@@ -33,9 +33,13 @@ interface TutorPage extends Page {
 }
 
 /** @returns the pages; the last one is the site's root */
-export function tutorPages(lessons: readonly WrittenLesson[], demo: DemoViews, options: TutorPageOptions): TutorPage[] {
+export function tutorPages(
+  lessons: readonly WrittenLesson[],
+  website: WebsiteViews,
+  options: TutorPageOptions,
+): TutorPage[] {
   const { language, lesson } = options;
-  const pages = LANGUAGES.flatMap((each) => pagesIn(each, lessons, demo[each], options));
+  const pages = LANGUAGES.flatMap((each) => pagesIn(each, lessons, website[each], options));
   const atRoot = pages.filter(({ path }) => path === addressOf({ lesson, lang: language }));
   return [...pages, ...atRoot.map((page) => ({ ...page, path: 'index.html' }))];
 }
@@ -43,7 +47,7 @@ export function tutorPages(lessons: readonly WrittenLesson[], demo: DemoViews, o
 function pagesIn(
   language: Language,
   lessons: readonly WrittenLesson[],
-  demo: DemoView,
+  website: WebsiteView,
   { explanationOf, firstPictures }: TutorPageOptions,
 ): TutorPage[] {
   const [text, words] = [textFor(language), pageText[language]];
@@ -81,7 +85,7 @@ function pagesIn(
     };
   };
   return [
-    page({}, [words.sentence, words.motto, words.description], () => ({ home: homeOf(demo, newLearner, language) })),
+    page({}, [words.sentence, words.motto, words.description], () => ({ home: homeOf(website, newLearner, language) })),
     page({ view: 'lessons' }, [words.lessons, text.tagline, words.description], () => ({ page: list() })),
     ...lessons.flatMap((whole) => [whole, shortVersionOf(whole) ?? []].flat().map((each) => lessonPage(each, whole))),
   ];

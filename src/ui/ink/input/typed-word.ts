@@ -7,7 +7,8 @@ import { keyContextOf } from '../../tutor/app/input/key-context.ts';
 import { bindingFor } from '../../tutor/app/input/keymap.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
 import { readWord, type WordCommand } from '../../tutor/core/tutor-words.ts';
-import { returnToList, showList } from '../../tutor/modes/home/lists/show-list.ts';
+import { returnToList } from '../../tutor/modes/course/list-state.ts';
+import { showList } from '../../tutor/modes/home/lists/show-list.ts';
 
 interface Word {
   letters: string;

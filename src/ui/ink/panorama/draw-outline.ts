@@ -92,7 +92,7 @@ function drawVisitors(canvas: Canvas, { language, requests, service }: Panorama,
   const pill = `( Service ${service.name} )`;
   const arrow = ' ─▸ ';
   const pillX = centre - Math.floor(cells(pill) / 2);
-  const [from, to] = [canvas.write(0, 0, `${textFor(language).demo.visitors} `), pillX - cells(arrow)];
+  const [from, to] = [canvas.write(0, 0, `${textFor(language).website.visitors} `), pillX - cells(arrow)];
   for (let x = from; x < to; x++) {
     const outcome = requests.seconds.at(x - to);
     if (outcome === 'answered') canvas.put(x, 0, (requests.count + x - to) % tickEvery === 0 ? '▪' : '■', 'good');
@@ -142,7 +142,7 @@ function drawNode(canvas: Canvas, node: NodeBox, area: Area): void {
 /** The API server stands at `centre`, between those who decide and its store. */
 function drawPlane(canvas: Canvas, { language, plane }: Panorama, centre: number, height: number): void {
   const { apiServer, controllers, etcd, scheduler } = plane;
-  const { roles } = textFor(language).demo;
+  const { roles } = textFor(language).website;
   const y = canvas.height - height;
   const shapeOf = (part: Component, role: string, name = part.name) => {
     const label = labelOf(part, name);

@@ -2,7 +2,7 @@
 
 import type { Standing } from '../../tutor/modes/course/lesson-summary.ts';
 import type { VisibleRow } from '../../tutor/modes/home/lists/folding.ts';
-import { standingSigns } from '../../tutor/modes/practice/skills/lesson-card.ts';
+import { standingSigns } from '../../tutor/modes/home/skills/lesson-card.ts';
 import { cells, clip, ends, neutralise, toWidth, withoutColours } from '../../words/line.ts';
 import { button, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';

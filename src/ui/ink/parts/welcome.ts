@@ -1,8 +1,8 @@
 /** Lays out the first screen: a website on a living cluster, the key that breaks it, and the entries. */
 
 import { rowsInSight } from '../../tutor/modes/home/lists/list.ts';
-import { demoKeyOf } from '../../tutor/modes/home/website/website-key.ts';
-import { demoSpeed } from '../../tutor/modes/home/website/website-world.ts';
+import { websiteKeyOf } from '../../tutor/modes/website/website-key.ts';
+import { websiteSpeed } from '../../tutor/modes/website/website-world.ts';
 import { cells, neutralise, wrap } from '../../words/line.ts';
 import { drawOutline } from '../panorama/draw-outline.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
@@ -67,14 +67,14 @@ function titleRow({ text, theme }: TerminalModel, width: number): Row {
 /** What the key does next, below the command and the sentence of its last press. */
 function keyRows(model: TerminalModel, width: number): Row[] {
   const { state, text, theme } = model;
-  const { done, offer } = demoKeyOf(model.lastFlip?.(), text);
-  const press = button(text.demo.press(theme.paint('key', 'x'), offer), { kind: 'key', name: 'x' });
+  const { done, offer } = websiteKeyOf(model.lastFlip?.(), text.website);
+  const press = button(text.website.press(theme.paint('key', 'x'), offer), { kind: 'key', name: 'x' });
   const hasRoom = state.height >= heightFor.command;
   if (done) {
     const command = hasRoom ? wrap(`$ ${done.line}`, width).map((line) => theme.paint('dim', line)) : [];
     return [...rowsFrom([...command, ...wrap(done.sentence, width)]), press];
   }
-  const whole = joined(`${text.demo.runs(demoSpeed)} `, press);
+  const whole = joined(`${text.website.runs(websiteSpeed)} `, press);
   const invitation = cells(whole.text) <= width ? whole : press;
   // The empty rows keep the entries in their place when the key is pressed.
   return hasRoom ? toHeight([{ text: '' }, invitation], keyRowCount) : [invitation];

@@ -1,7 +1,7 @@
 /** Starts the tutor: opens its first screen, lets real time pass in the cluster on screen, and checks the goals. */
 
+import { prepareAhead } from '../modes/home/lessons-ahead.ts';
 import type { Talk } from '../modes/talk/talk.ts';
-import { prepareAhead } from '../modes/workspaces/lessons-ahead.ts';
 import { describeNotice } from '../saving/progress-notices.ts';
 import type { Tutor } from './tutor.ts';
 

@@ -53,5 +53,5 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
   };
 }
 
-/** Stands in until the page's demo or the linked lesson is open, so that no unseen cluster boots meanwhile. */
+/** Stands in until the page's website or the linked lesson is open, so that no unseen cluster boots meanwhile. */
 export const noCluster = staticCluster(() => ({ name: '', nodes: [], pods: [], services: 0 }));

@@ -5,7 +5,7 @@ import { textFor } from '../../tutor/app/text/text.ts';
 import type { ClusterProvider } from '../../tutor/live-cluster/cluster-provider.ts';
 import { entriesOf } from '../../tutor/modes/home/lists/entries.ts';
 import type { Learner } from '../../tutor/modes/home/lists/row.ts';
-import type { DemoView } from '../../tutor/modes/home/website/website.ts';
+import type { WebsiteView } from '../../tutor/modes/website/website.ts';
 import { clip, withoutColours } from '../../words/line.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
 import { pageText } from '../words/page-words.ts';
@@ -18,22 +18,22 @@ const longestOutput = 110;
 
 /**
  * @param pixels   the width of the window; absent in a static page
- * @param cluster  absent until the demo runs
+ * @param cluster  absent until the website runs
  */
 export function homeOf(
-  demo: DemoView,
+  website: WebsiteView,
   learner: Learner,
   language: Language,
   pixels?: number,
   cluster?: ClusterProvider,
 ): Home {
   const words = pageText[language];
-  const { picture, switches, touched } = demo;
+  const { picture, switches, touched } = website;
   const draw = (width: number) => drawPanorama(picture, { width, traffic: cluster?.traffic(), switches });
   const off = switches.filter(({ isOn }) => !isOn);
   const stopped = off.find(({ at }) => at === touched) ?? off.at(-1);
   const [, program] = stopped?.at.split('/') ?? [];
-  const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
+  const lastLine = withoutColours(website.output).trim().split('\n').at(-1) ?? '';
   return {
     entries: entriesOf(learner, textFor(language)).map((entry, index) => ({
       ...linkRowOf(entry, language),
@@ -44,14 +44,14 @@ export function homeOf(
     narrow: pixels === undefined || !isWide(pixels) ? draw(352) : undefined,
     wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
     buttons: [
-      { label: words.demo.deletePod, action: { kind: 'deletePod' } },
+      { label: words.website.deletePod, action: { kind: 'deletePod' } },
       commandButton('pause', cluster?.clock().isPaused ? words.resume : words.pause),
     ],
-    advice: stopped === undefined ? words.demo.invitation : (words.demo.about[program ?? 'node'] ?? ''),
+    advice: stopped === undefined ? words.website.invitation : (words.website.about[program ?? 'node'] ?? ''),
     // The cluster knows of a machine only through its kubelet.
     opener: stopped && openerButton(program ?? 'kubelet', learner, language)[0],
     isRunning: cluster !== undefined,
-    command: demo.line === '' ? '' : `$ ${demo.line}\n${clip(lastLine, longestOutput)}`,
+    command: website.line === '' ? '' : `$ ${website.line}\n${clip(lastLine, longestOutput)}`,
   };
 }
 

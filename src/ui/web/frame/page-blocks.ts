@@ -11,7 +11,7 @@ import type {
   TaskPart,
 } from '../../tutor/modes/exam/page-blocks.ts';
 import type { ListRow } from '../../tutor/modes/home/lists/row.ts';
-import type { SkillsView } from '../../tutor/modes/practice/skills/view.ts';
+import type { SkillsView } from '../../tutor/modes/home/skills/view.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
 import type { Button, Card, PageAction } from './controls.ts';
 import type { Rich } from './rich.ts';

@@ -27,7 +27,7 @@ export function HomeView({ home, isEmbedded, pending = [] }: HomeProps) {
       </div>
       <section className="demo" aria-label={words.picture}>
         <p role="status">
-          {pending.length > 0 && !isRunning ? words.demo.starting : advice}{' '}
+          {pending.length > 0 && !isRunning ? words.website.starting : advice}{' '}
           {opener && (
             <Control action={opener.action} isInNewTab={isEmbedded}>
               {opener.label}

@@ -5,7 +5,7 @@ const english = {
   description:
     'A whole Kubernetes cluster, simulated in your browser. Break it, find out why, and fix it, with lessons in English and Spanish. Nothing to install.',
   facts: 'Every component is simulated live, so no outcome is scripted. No account, no server. Also in your terminal:',
-  demo: {
+  website: {
     invitation: 'Switch something off. Does the website notice? Time runs four times as fast here.',
     starting: 'The cluster is starting in your browser. It will follow your touch in a moment…',
     deletePod: 'Delete a pod',
@@ -161,7 +161,7 @@ const spanish: typeof english = {
     'Un clúster de Kubernetes entero, simulado en tu navegador. Rómpelo, averigua por qué falla y arréglalo, con lecciones en español e inglés. Sin instalar nada.',
   facts:
     'Cada componente se simula en vivo: ningún resultado sigue un guion. Sin cuenta ni servidor. También en tu terminal:',
-  demo: {
+  website: {
     invitation: 'Apaga algo. ¿Lo nota el sitio web? Aquí el tiempo corre cuatro veces más rápido.',
     starting: 'El clúster está arrancando en tu navegador. Enseguida hará lo que pediste…',
     deletePod: 'Borrar un pod',

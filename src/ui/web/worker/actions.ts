@@ -2,8 +2,8 @@
 
 import type { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
-import type { Demo } from '../../tutor/modes/home/website/website.ts';
 import type { Follower } from '../../tutor/modes/talk/follow.ts';
+import type { Demo } from '../../tutor/modes/website/website.ts';
 import { commandToConfirm } from '../frame/confirmation.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Link } from '../link.ts';
@@ -20,7 +20,7 @@ export interface Site {
 /** Resolves when the frame can show the action's effect. */
 export async function performOnPage(action: PageAction, site: Site): Promise<void> {
   const { dispatcher, tutor } = site;
-  const changeDemo = (change: (demo: Demo) => unknown) => tutor.demo?.open().then(change).then(tutor.view.onChange);
+  const changeWebsite = (change: (demo: Demo) => unknown) => tutor.demo?.open().then(change).then(tutor.view.onChange);
   dispatcher.dismissMessage();
   if (action.kind !== 'field' && action.kind !== 'submit' && action.kind !== 'close') leaveField(tutor);
   const asked = commandToConfirm(tutor.state);
@@ -28,9 +28,9 @@ export async function performOnPage(action: PageAction, site: Site): Promise<voi
   if (action.kind === 'confirm') {
     if (asked) tutor.give(asked);
   } else if (action.kind === 'open') site.open(action.link);
-  else if (action.kind === 'flip') await changeDemo((demo) => demo.flip(action.id, action.isOn));
+  else if (action.kind === 'flip') await changeWebsite((demo) => demo.flip(action.id, action.isOn));
   // Without etcd, kubectl waits for a long time.
-  else if (action.kind === 'deletePod') void changeDemo((demo) => demo.deletePod());
+  else if (action.kind === 'deletePod') void changeWebsite((demo) => demo.deletePod());
   else if (action.kind === 'guess') site.follower()?.vote(action.option);
   else if (action.kind === 'watch') site.follower()?.watch(action.isWatching);
   else if (action.kind === 'endTalk') void endTalk(tutor);

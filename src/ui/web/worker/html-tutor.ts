@@ -11,9 +11,9 @@ import { type Remote, until } from '../../tutor/app/medium/remote.ts';
 import { remoteOf } from '../../tutor/app/medium/remote-of.ts';
 import type { TutorOptions, ViewPort } from '../../tutor/app/options.ts';
 import { Tutor } from '../../tutor/app/tutor.ts';
-import type { DemoViews } from '../../tutor/modes/home/website/website.ts';
-import { DEMO_ASSET } from '../../tutor/modes/home/website/website-world.ts';
 import type { Follower } from '../../tutor/modes/talk/follow.ts';
+import type { WebsiteViews } from '../../tutor/modes/website/website.ts';
+import { WEBSITE_ASSET } from '../../tutor/modes/website/website-world.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Home } from '../frame/frame.ts';
 import { glanceFrame } from '../frame/glance.ts';
@@ -188,7 +188,8 @@ class HtmlTutor implements Site {
     const { language } = state;
     void demo?.open();
     const view =
-      demo?.opened?.view(language) ?? (readBuildOutput(options.platform.files, DEMO_ASSET) as DemoViews)[language];
+      demo?.opened?.view(language) ??
+      (readBuildOutput(options.platform.files, WEBSITE_ASSET) as WebsiteViews)[language];
     const cluster = demo?.opened?.cluster;
     // The narrow drawing is too high for a low embed.
     return homeOf(view, this.#model(), language, this.#size.isLow ? Infinity : this.#size.width, cluster);

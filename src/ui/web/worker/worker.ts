@@ -8,7 +8,7 @@ import type { Files } from '../../../platform/files.ts';
 import { makeLazyFilesUsable } from '../../../platform/lazy-files.ts';
 import { describeWith } from '../../../sim/k8s/api/encoding/description-source.ts';
 import { bugReporter } from '../../tutor/app/medium/bug-report.ts';
-import { demoLesson } from '../../tutor/modes/home/website/website-world.ts';
+import { demoLesson } from '../../tutor/modes/website/website-world.ts';
 import { readProgress } from '../../tutor/saving/progress-store.ts';
 import { isFirstPage } from '../link.ts';
 import type { Start } from '../messages.ts';

@@ -9,7 +9,7 @@ import { headOf } from '../../../../src/lessons/lesson.ts';
 import { loadLessons } from '../../../../src/lessons/load.ts';
 import { createRun } from '../../../../src/lessons/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
-import { createLessonProvider } from '../../../../src/ui/tutor/modes/workspaces/lesson-provider.ts';
+import { createLessonProvider } from '../../../../src/ui/tutor/modes/workspaces/create-lesson-provider.ts';
 import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
 import { ProgressStore } from '../../../../src/ui/tutor/saving/progress-store.ts';
 

@@ -41,7 +41,7 @@ test('an event with an effect asks for one frame, and a new language is reported
   expect([tutor.state.frame, onLanguage.mock.calls]).toEqual([1, [['es']]]);
 });
 
-test("the first screen shows the demo's cluster, but its menu and the list have the sandbox's", () => {
+test("the first screen shows the website's cluster, but its menu and the list have the sandbox's", () => {
   const { tutor } = create({ openDemo: () => new Promise(() => {}) });
   expect(tutor.cluster).toBe(noCluster);
   tutor.give('sandboxMenu');

@@ -1,6 +1,6 @@
 /** The signs and bars that the map of skills has on the screen and as printed text. */
 import type { SkillState } from '../../../../lessons/skills/learner.ts';
-import type { SkillsView, Tally } from '../../../tutor/modes/practice/skills/view.ts';
+import type { SkillsView, Tally } from '../../../tutor/modes/home/skills/view.ts';
 import type { Style, Theme } from '../../theme.ts';
 import { progressBar } from '../progress-bar.ts';
 

@@ -3,7 +3,7 @@
 import type { CommandId } from '../../../words/command-id.ts';
 import { examCommands } from '../../modes/exam/commands.ts';
 import { homeCommands } from '../../modes/home/commands.ts';
-import { skillCommands } from '../../modes/practice/skills/commands.ts';
+import { skillCommands } from '../../modes/home/skills/commands.ts';
 import { projectCommands } from '../../modes/project/commands.ts';
 import { menuCommands } from '../../modes/sandbox/commands.ts';
 import { presentCommands } from '../../modes/talk/commands.ts';

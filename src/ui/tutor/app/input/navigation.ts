@@ -3,7 +3,7 @@
 import type { TabId } from '../../../pictures/xray/inspection.ts';
 import { moveTrace, traceInSight } from '../../live-cluster/trace-scroll.ts';
 import { rowsInSight } from '../../modes/home/lists/list.ts';
-import { skillMapOn } from '../../modes/practice/skills/skill-map.ts';
+import { skillMapOn } from '../../modes/home/skills/skill-map.ts';
 import { menuRows } from '../../modes/sandbox/menu.ts';
 import type { TutorEvent } from '../machine.ts';
 import type { Measures } from '../options.ts';

@@ -14,16 +14,16 @@ import { trackWords } from '../../modes/course/track-words.ts';
 import { courseWords } from '../../modes/course/words.ts';
 import { examWords } from '../../modes/exam/words.ts';
 import { homeWords } from '../../modes/home/lists/words.ts';
-import { websiteWords } from '../../modes/home/website/words.ts';
+import { skillsWords } from '../../modes/home/skills/words.ts';
 import { onCallWords } from '../../modes/incident/words.ts';
 import { learningWords } from '../../modes/lesson/learning-words.ts';
 import { reviewWords } from '../../modes/lesson/review-words.ts';
 import { lessonWords } from '../../modes/lesson/words.ts';
-import { skillsWords } from '../../modes/practice/skills/words.ts';
 import { practiceWords } from '../../modes/practice/words.ts';
 import { projectWords } from '../../modes/project/words.ts';
 import { sandboxWords } from '../../modes/sandbox/words.ts';
 import { talkWords } from '../../modes/talk/words.ts';
+import { websiteWords } from '../../modes/website/words.ts';
 import { glossaryWords } from '../../prompt/glossary-words.ts';
 import { shellWords } from '../../prompt/shell/words.ts';
 import { outsideEditorWords } from '../../prompt/text-editor/outside-words.ts';
@@ -40,7 +40,7 @@ function collect(language: Language) {
     clock: clockWords[language],
     cluster: stateWords[language],
     course: courseWords[language],
-    demo: websiteWords[language],
+    website: websiteWords[language],
     exam: examWords[language],
     glossary: glossaryWords[language],
     home: homeWords[language],

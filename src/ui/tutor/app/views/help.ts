@@ -3,8 +3,8 @@
 import { podSigns } from '../../../pictures/scene/signs.ts';
 import { glyphs, type Health } from '../../../words/health.ts';
 import { type KnownWord, type WordCommand, words, wordsOf } from '../../core/tutor-words.ts';
+import { standingSigns } from '../../modes/home/skills/lesson-card.ts';
 import { goalSigns } from '../../modes/lesson/step-markdown.ts';
-import { standingSigns } from '../../modes/practice/skills/lesson-card.ts';
 import { hasViewBeside, screenContextOf } from '../input/key-context.ts';
 import type { Binding, KeyContext } from '../input/keymap.ts';
 import type { Text } from '../text/text.ts';

@@ -15,11 +15,11 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import type { Text } from '../../app/text/text.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { Following, TextPageView } from '../practice/practice-view.ts';
 import { isOpen, minutesLeftIn } from './lesson-order.ts';
 import type { LessonSummary } from './lesson-summary.ts';
 import { missedOpener } from './next-lesson.ts';
 import { routeOf } from './route-progress.ts';
+import type { Following, TextPageView } from './text-page.ts';
 
 /** The page is opened in the place of a lesson, whose id cannot have a colon. */
 function idOfEnd({ id }: Chapter): string {

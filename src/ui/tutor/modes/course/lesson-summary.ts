@@ -1,7 +1,5 @@
 /** A lesson as the lists show it. */
 
-import type { StagesSummary } from '../project/project-view.ts';
-
 /** Progress in a lesson. `placed`: may be skipped after the placement. */
 export type Standing = 'new' | 'placed' | 'solved' | 'started';
 
@@ -40,4 +38,23 @@ export interface LessonSummary {
   readonly isLatest?: boolean;
   /** Higher for a lesson that was opened later; 0 if it never was. */
   readonly visit?: number;
+}
+
+/** How far the learner is in a project, for the lists. */
+export interface StagesSummary {
+  readonly count: number;
+  readonly passed: number;
+  /** The first stage that is not passed, if the lessons have led the learner to it or to the stage before. */
+  readonly route?: {
+    readonly number: number;
+    readonly title: string;
+    /** The id of the stage before it. */
+    readonly after: string | undefined;
+    /** The id of the first lesson that it needs and that is still open. */
+    readonly missing: string | undefined;
+    /** The lessons at whose end it is offered: its own, and once more those of the last stage. */
+    readonly offeredBy: readonly string[];
+    /** No stage needs another lesson. */
+    readonly isAllTaught: boolean;
+  };
 }

@@ -1,5 +1,6 @@
 /** Where the user is in the lists, and the event that changes it. */
 
+import type { Channel } from '../../core/channel.ts';
 import type { Arrangement } from './arrangements.ts';
 
 export interface ListState {
@@ -13,4 +14,9 @@ export interface ListState {
 
 export interface ListEvents {
   'list.arranged': { arrangement: Arrangement; unfolded: readonly number[]; row: number };
+}
+
+/** Shows the last list as it was left. */
+export function returnToList(tutor: Pick<Channel, 'send'> & { readonly state: ListState }): void {
+  tutor.send({ type: 'screen.opened', screen: tutor.state.arrangement === 'start' ? 'welcome' : 'list' });
 }

@@ -9,10 +9,10 @@ import {
   placeInCourse,
 } from '../../../../lessons/course.ts';
 import type { Text } from '../../app/text/text.ts';
-import { isBesideLessons } from '../project/route.ts';
 import { type Arrangement, isPath } from './arrangements.ts';
 import { arrange, isOpen } from './lesson-order.ts';
 import type { LessonSummary } from './lesson-summary.ts';
+import { isBesideLessons } from './project-route.ts';
 
 type Candidate = Pick<LessonSummary, 'id' | 'isFromPack' | 'stages' | 'standing' | 'track'>;
 

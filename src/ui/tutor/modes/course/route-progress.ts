@@ -1,6 +1,7 @@
 /** The route on which the learner's progress is counted: the first steps, the course, or the group of lessons that they are in. */
 
 import { chapterOf, FIRST_STEPS, inCourse, isFirstStep, placeInCourse } from '../../../../lessons/course.ts';
+import type { SkillStanding } from '../../../../lessons/skills/learner.ts';
 import type { Text } from '../../app/text/text.ts';
 import { countDone } from './lesson-order.ts';
 import type { LessonSummary } from './lesson-summary.ts';
@@ -41,4 +42,18 @@ function namedGroupOf(
   const [{ track }, chapter, group] = [lesson, chapterOf(lesson), groupOf(lesson, allLessons)];
   if (chapter) return [placeInCourse(lesson) ? lists.course.name : course.casesOf(chapter), group];
   return [track === 'by-hand' ? lists[track].name : (tracks[track] ?? track), group];
+}
+
+export interface SolidCount {
+  readonly solid: number;
+  readonly all: number;
+}
+
+/** Counts the skills that the lessons of the route teach. */
+export function solidOn(route: RouteProgress | undefined, standings: readonly SkillStanding[]): SolidCount {
+  return countSolid(standings.filter(({ skill }) => route?.lessons.some(({ id }) => skill.lessons.includes(id))));
+}
+
+export function countSolid(standings: readonly SkillStanding[]): SolidCount {
+  return { solid: standings.filter(({ state }) => state === 'solid').length, all: standings.length };
 }

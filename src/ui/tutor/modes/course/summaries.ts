@@ -7,10 +7,10 @@ import type { Relevance } from '../../../../lessons/search/search-index.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { adviceIn, visitedIn } from '../../saving/advice.ts';
 import { type Progress, passedIn } from '../../saving/progress-file.ts';
-import { countStages, summarizeStages } from '../project/route.ts';
 import { isOpen } from './lesson-order.ts';
 import type { LessonSummary, Standing } from './lesson-summary.ts';
 import { latestLesson, nextLesson } from './next-lesson.ts';
+import { countStages, summarizeStages } from './project-route.ts';
 
 export function listLessons(
   lessons: readonly LessonHead[],

@@ -5,7 +5,7 @@ import type { Tutor } from '../../app/tutor.ts';
 import { laptopShell } from '../../prompt/shell/laptop-shell.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { isContinuedBy } from '../../saving/exam/sitting-file.ts';
-import { returnToList } from '../home/lists/show-list.ts';
+import { returnToList } from '../course/list-state.ts';
 import type { ExamRun } from './exam-run.ts';
 import { withExamCommand } from './exam-shell.ts';
 import type { ExamState, ExamView } from './exam-view.ts';

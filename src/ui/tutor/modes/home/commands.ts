@@ -5,14 +5,14 @@ import type { Tutor } from '../../app/tutor.ts';
 import { shownAs } from '../../core/tutor-words.ts';
 import { isGraded } from '../../saving/exam/sitting-file.ts';
 import { arrange } from '../course/lesson-order.ts';
+import { taughtStage } from '../course/project-route.ts';
 import { PLACEMENT, TODAY } from '../practice/ids.ts';
-import { selectedSkill } from '../practice/skills/skill-map.ts';
-import { taughtStage } from '../project/route.ts';
 import { firstEntry } from './lists/entries.ts';
 import type { RowPath } from './lists/folding.ts';
 import { leadsToList, listAbove, rowsInSight } from './lists/list.ts';
 import type { Destination } from './lists/row.ts';
 import { nextRowIn, showList, showRow } from './lists/show-list.ts';
+import { selectedSkill } from './skills/skill-map.ts';
 
 export function homeCommands(tutor: Tutor) {
   const selected = () => rowsInSight(tutor.model())[tutor.state.homeRow];
@@ -40,7 +40,7 @@ export function homeCommands(tutor: Tutor) {
       const { demo, options, view } = tutor;
       const flipNext = () => void demo?.opened?.flipNext().then(view.onChange, options.onBug);
       if (tutor.model().isLoading) return;
-      if (demo && !demo.opened) void tutor.load(demo.open().then(flipNext), tutor.text().demo.preparing);
+      if (demo && !demo.opened) void tutor.load(demo.open().then(flipNext), tutor.text().website.preparing);
       else flipNext();
     },
     incident: () => goTo(tutor, { kind: 'incident' }),

@@ -1,7 +1,8 @@
 /** The open lesson as the screens show it. */
 
 import type { Ticket } from '../../../../lessons/lesson.ts';
-import type { Following, SeriesPlace } from '../practice/practice-view.ts';
+import type { Following } from '../course/text-page.ts';
+import type { SeriesPlace } from '../practice/practice-view.ts';
 import type { ProjectView } from '../project/project-view.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
 

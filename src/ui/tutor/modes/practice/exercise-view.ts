@@ -3,8 +3,9 @@
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import type { Following } from '../course/text-page.ts';
 import type { LessonView } from '../lesson/step-view.ts';
-import type { Following, SeriesPlace } from './practice-view.ts';
+import type { SeriesPlace } from './practice-view.ts';
 import { practiceWords } from './words.ts';
 
 /** The words of a series about its open exercise. */

@@ -16,8 +16,8 @@ import type { Advice } from '../../saving/advice.ts';
 import { isOpen } from '../course/lesson-order.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';
+import type { Following } from '../course/text-page.ts';
 import { PLACEMENT } from './ids.ts';
-import type { Following } from './practice-view.ts';
 import type { Page, Series } from './series.ts';
 import { practiceWords } from './words.ts';
 

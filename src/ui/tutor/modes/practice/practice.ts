@@ -10,16 +10,16 @@ import { InputError } from '../../../../platform/input-error.ts';
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
+import type { TextPage, TextPageView } from '../course/text-page.ts';
 import type { LessonRun } from '../lesson/lesson-run.ts';
 import type { OpenLesson } from '../lesson/open-lesson.ts';
-import type { Practice, PracticeOptions } from '../workspaces/lesson-provider.ts';
+import type { Practice, PracticeOptions } from '../workspaces/create-lesson-provider.ts';
 import type { ExerciseFrame } from './exercise-view.ts';
 import { PLACEMENT } from './ids.ts';
 import { placementSeries } from './placement.ts';
 import { plannedSeries, planOf, whyNoPlan } from './plans.ts';
-import type { TextPageView } from './practice-view.ts';
 import { type ChooseExercise, createProofs, type ProvedExercise } from './proofs.ts';
-import type { PageIn, Series, SeriesRequest, TextPage } from './series.ts';
+import type { PageIn, Series, SeriesRequest } from './series.ts';
 import { practiceWords } from './words.ts';
 
 /** A series that is being played. */

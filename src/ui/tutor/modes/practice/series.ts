@@ -5,7 +5,8 @@ import type { PlannedExercise } from '../../../../lessons/skills/day.ts';
 import type { OnPreview } from '../../../../lessons/texts/preview.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
-import type { ExerciseMode, TextPageView } from './practice-view.ts';
+import type { TextPageView } from '../course/text-page.ts';
+import type { ExerciseMode } from './practice-view.ts';
 
 export interface Page extends Pick<TextPageView, 'choices' | 'following' | 'title'> {
   /** Markdown. */
@@ -28,14 +29,6 @@ export interface Series {
   /** Called after each exercise, to save the conclusions from the results. */
   keep?(done: readonly Attempt[]): void;
   lastPage(done: readonly Attempt[]): PageIn;
-}
-
-/** A page of text before or after the exercises of a series, or at the end of a chapter. */
-export interface TextPage {
-  readonly series: string;
-  /** For the prompt below the page. */
-  readonly cluster: ClusterProvider;
-  view(language: Language): TextPageView;
 }
 
 export interface SeriesRequest {

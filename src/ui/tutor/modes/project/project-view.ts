@@ -65,25 +65,6 @@ export interface TryViewer {
   readonly picture: { readonly speed: number; readonly redraw: () => void } | undefined;
 }
 
-/** How far the learner is in a project, for the lists. */
-export interface StagesSummary {
-  readonly count: number;
-  readonly passed: number;
-  /** The first stage that is not passed, if the lessons have led the learner to it or to the stage before. */
-  readonly route?: {
-    readonly number: number;
-    readonly title: string;
-    /** The id of the stage before it. */
-    readonly after: string | undefined;
-    /** The id of the first lesson that it needs and that is still open. */
-    readonly missing: string | undefined;
-    /** The lessons at whose end it is offered: its own, and once more those of the last stage. */
-    readonly offeredBy: readonly string[];
-    /** No stage needs another lesson. */
-    readonly isAllTaught: boolean;
-  };
-}
-
 /** The paths of the files that an undone command had overwritten or removed. */
 export interface UndoneFiles {
   readonly restored: readonly string[];

@@ -10,8 +10,8 @@ import type { Tutor } from '../../app/tutor.ts';
 import type { MenuKind } from '../../core/screens.ts';
 import { lastMomentPath, momentName, sandboxDirectory, saveDemo, saveMoment } from '../../saving/sandbox-files.ts';
 import { keepLastAside } from '../../saving/unopened-session.ts';
-import { demoLesson, visitFromLaptop } from '../home/website/website-world.ts';
 import { interruptTalk } from '../talk/commands.ts';
+import { demoLesson, visitFromLaptop } from '../website/website-world.ts';
 import { type MenuChoice, menuRows } from './menu.ts';
 
 export function menuCommands(tutor: Tutor) {

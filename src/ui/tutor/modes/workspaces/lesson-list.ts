@@ -12,10 +12,9 @@ import { chapterEndAfter, chapterEndOf } from '../course/chapter-end.ts';
 import { searchLessons } from '../course/lesson-search.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { chosenPath, lessonAfter } from '../course/next-lesson.ts';
+import { lessonAfterStage, projectAfter, taughtStage } from '../course/project-route.ts';
+import type { TextPage, TextPageView } from '../course/text-page.ts';
 import type { LessonView } from '../lesson/step-view.ts';
-import type { TextPageView } from '../practice/practice-view.ts';
-import type { TextPage } from '../practice/series.ts';
-import { lessonAfterStage, projectAfter, taughtStage } from '../project/route.ts';
 import { projectWords } from '../project/words.ts';
 import type { LessonProvider } from './provider-types.ts';
 

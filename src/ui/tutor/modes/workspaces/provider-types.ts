@@ -7,10 +7,11 @@ import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { ProgressNotice } from '../../saving/progress-store.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
+import type { TextPage } from '../course/text-page.ts';
 import type { UnfinishedIncident } from '../incident/incident-choice.ts';
 import type { LessonRun } from '../lesson/lesson-run.ts';
 import type { SkillsOverview } from '../practice/overview.ts';
-import type { SeriesRequest, TextPage } from '../practice/series.ts';
+import type { SeriesRequest } from '../practice/series.ts';
 
 /** Lists and starts lessons. */
 export interface LessonProvider {

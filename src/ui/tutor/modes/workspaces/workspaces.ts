@@ -10,12 +10,13 @@ import type { Tutor } from '../../app/tutor.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
+import { returnToList } from '../course/list-state.ts';
 import { lessonAfter } from '../course/next-lesson.ts';
-import { returnToList, showRow } from '../home/lists/show-list.ts';
+import type { TextPage } from '../course/text-page.ts';
+import { showRow } from '../home/lists/show-list.ts';
 import { aboutArrival } from '../lesson/arrival.ts';
 import type { LessonRun } from '../lesson/lesson-run.ts';
 import { isSeries } from '../practice/ids.ts';
-import type { TextPage } from '../practice/series.ts';
 
 export interface Workspace {
   readonly cluster: ClusterProvider;
@@ -108,7 +109,7 @@ export class Workspaces {
     const opening = this.openWebsite().then(() => {
       if (tutor.sandbox.hasLastCluster) tutor.say(tutor.text().sandbox.lastKept);
     });
-    void tutor.load(opening, tutor.text().demo.preparing);
+    void tutor.load(opening, tutor.text().website.preparing);
   }
 
   /** Replaces the sandbox's cluster with a new copy of the first screen's, and opens the sandbox. */

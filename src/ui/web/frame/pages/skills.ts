@@ -1,6 +1,6 @@
 /** Puts the map of skills on a sheet. */
-import { skillMapOn } from '../../../tutor/modes/practice/skills/skill-map.ts';
-import { skillsViewOf } from '../../../tutor/modes/practice/skills/view.ts';
+import { skillMapOn } from '../../../tutor/modes/home/skills/skill-map.ts';
+import { skillsViewOf } from '../../../tutor/modes/home/skills/view.ts';
 import type { Sheet } from '../frame.ts';
 import { type PageModel, widePixels } from '../parts.ts';
 import { backTo } from './list.ts';

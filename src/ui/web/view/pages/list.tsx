@@ -1,7 +1,7 @@
 /** Draws the entries of the first page and every list. `page/row-keys.ts` moves through them. */
 import { useEffect, useRef } from 'react';
 import type { Standing } from '../../../tutor/modes/course/lesson-summary.ts';
-import { standingSigns } from '../../../tutor/modes/practice/skills/lesson-card.ts';
+import { standingSigns } from '../../../tutor/modes/home/skills/lesson-card.ts';
 import type { GroupRow, LinkRow, PageRow } from '../../frame/page-blocks.ts';
 import { Control } from '../controls.tsx';
 import { rich } from '../text.tsx';

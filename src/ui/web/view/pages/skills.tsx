@@ -1,6 +1,6 @@
 /** Draws the map of skills. A state has a shape as well as a colour. */
 
-import type { AreaView, SkillsView, SkillView } from '../../../tutor/modes/practice/skills/view.ts';
+import type { AreaView, SkillsView, SkillView } from '../../../tutor/modes/home/skills/view.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import type { BlockOf, LinkRow } from '../../frame/page-blocks.ts';
 import { linkToLesson } from '../../link.ts';

@@ -26,7 +26,7 @@ test.each<Row>([
   ['breakDemo', {}, ['flip']],
   ['breakDemo', { model: { isLoading: true } }, []],
   ['breakDemo', { demo: undefined }, []],
-  ['breakDemo', { demo: { opened: undefined, open: async () => {} } }, [`load ${text.demo.preparing}`]],
+  ['breakDemo', { demo: { opened: undefined, open: async () => {} } }, [`load ${text.website.preparing}`]],
   ['incident', next('incident-1'), ['begin incident-1']],
   ['incident', next(undefined), []],
   ['recommended', {}, ['begin etcd-quorum']],

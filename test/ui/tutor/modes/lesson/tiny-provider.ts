@@ -9,7 +9,7 @@ import { type OpenLessonOptions, openLesson } from '../../../../../src/ui/tutor/
 import {
   createLessonProvider,
   type LessonProviderOptions,
-} from '../../../../../src/ui/tutor/modes/workspaces/lesson-provider.ts';
+} from '../../../../../src/ui/tutor/modes/workspaces/create-lesson-provider.ts';
 import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress-store.ts';
 import { bareWorld } from '../../../../lessons/tiny-lesson.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';

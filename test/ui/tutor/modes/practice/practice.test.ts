@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Outcome } from '../../../../../src/lessons/skills/attempt.ts';
 import { EXERCISE_FOLDER } from '../../../../../src/lessons/skills/exercise-yaml.ts';
+import type { TextPage } from '../../../../../src/ui/tutor/modes/course/text-page.ts';
 import { PracticeSeries } from '../../../../../src/ui/tutor/modes/practice/practice.ts';
-import type { TextPage } from '../../../../../src/ui/tutor/modes/practice/series.ts';
-import type { PracticeOptions } from '../../../../../src/ui/tutor/modes/workspaces/lesson-provider.ts';
+import type { PracticeOptions } from '../../../../../src/ui/tutor/modes/workspaces/create-lesson-provider.ts';
 import { both } from '../../../../support/both-languages.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
 import { attemptOn, nowMs, overviewAfter, progressAfter, tinySkills } from './tiny-skills.ts';

@@ -6,8 +6,6 @@ import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { arrange } from '../../../../../src/ui/tutor/modes/course/lesson-order.ts';
 import type { LessonSummary } from '../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import { lessonAfter } from '../../../../../src/ui/tutor/modes/course/next-lesson.ts';
-import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
-import { entriesOf } from '../../../../../src/ui/tutor/modes/home/lists/entries.ts';
 import {
   lessonAfterStage,
   lessonToContinue,
@@ -15,7 +13,9 @@ import {
   projectUnderWay,
   summarizeStages,
   taughtStage,
-} from '../../../../../src/ui/tutor/modes/project/route.ts';
+} from '../../../../../src/ui/tutor/modes/course/project-route.ts';
+import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
+import { entriesOf } from '../../../../../src/ui/tutor/modes/home/lists/entries.ts';
 import type { LessonProgress } from '../../../../../src/ui/tutor/saving/progress-file.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 

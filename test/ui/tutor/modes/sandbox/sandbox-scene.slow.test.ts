@@ -6,7 +6,7 @@ import { drawScene } from '../../../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../../../src/ui/ink/theme.ts';
 import { describeScene } from '../../../../../src/ui/pictures/scene/describe-scene.ts';
 import { WorldProvider } from '../../../../../src/ui/tutor/live-cluster/provider.ts';
-import { openWebsite } from '../../../../../src/ui/tutor/modes/home/website/website.ts';
+import { openWebsite } from '../../../../../src/ui/tutor/modes/website/website.ts';
 import { withoutColours } from '../../../../../src/ui/words/line.ts';
 import { oneIn, sweep, VARIATION } from '../../../../support/sweep.ts';
 import { openFake } from '../../../ink/open-fake.ts';

@@ -3,10 +3,10 @@
 import { FIRST_STEPS, inCourse } from '../../../../../lessons/course.ts';
 import type { Text } from '../../../app/text/text.ts';
 import type { ListName } from '../../course/arrangements.ts';
+import { titleWithStage } from '../../course/lesson-label.ts';
 import { countDone } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
-import { lessonToContinue, projectUnderWay } from '../../project/route.ts';
-import { titleWithStage } from './lesson-label.ts';
+import { lessonToContinue, projectUnderWay } from '../../course/project-route.ts';
 import { progressIn } from './lesson-rows.ts';
 import { incidentRow, sizeOfToday, todayRow, unfinishedExamRow } from './practice-rows.ts';
 import type { Choice, Learner } from './row.ts';

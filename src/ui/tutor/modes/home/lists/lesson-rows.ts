@@ -2,10 +2,10 @@
 import { CERTIFICATES, coverage } from '../../../../../lessons/exam/certificates.ts';
 import type { Text } from '../../../app/text/text.ts';
 import type { Path } from '../../course/arrangements.ts';
+import { adviceOn, namesOf, stagesOf } from '../../course/lesson-label.ts';
 import { arrange, countDone, minutesLeftIn } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { PLACEMENT } from '../../practice/ids.ts';
-import { adviceOn, namesOf, stagesOf } from './lesson-label.ts';
 import type { Choice, Group, ListRow } from './row.ts';
 
 export function lessonRow(lesson: LessonSummary, text: Text): Choice {

@@ -3,7 +3,8 @@
 import type { Tutor } from '../../../app/tutor.ts';
 import type { Arrangement } from '../../course/arrangements.ts';
 import { isOpen } from '../../course/lesson-order.ts';
-import { projectUnderWay } from '../../project/route.ts';
+import { returnToList } from '../../course/list-state.ts';
+import { projectUnderWay } from '../../course/project-route.ts';
 import { pathTo, positionOf, type RowPath } from './folding.ts';
 import { rowsOf } from './list.ts';
 import type { Choice, ListRow } from './row.ts';
@@ -15,11 +16,6 @@ const longestUnfoldedGroup = 8;
 export function showList(tutor: Tutor, arrangement: Arrangement, path = placeIn(tutor, arrangement)): void {
   tutor.send({ type: 'list.arranged', arrangement, ...positionOf(path) });
   returnToList(tutor);
-}
-
-/** Shows the last list as it was left. */
-export function returnToList(tutor: Tutor): void {
-  tutor.send({ type: 'screen.opened', screen: tutor.state.arrangement === 'start' ? 'welcome' : 'list' });
 }
 
 /** Shows the first of these lists that has the wanted row, and selects that row. @returns false if none has it */

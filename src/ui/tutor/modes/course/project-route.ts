@@ -2,8 +2,7 @@
 
 import type { LessonHead } from '../../../../lessons/lesson.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { LessonSummary } from '../course/lesson-summary.ts';
-import type { StagesSummary } from './project-view.ts';
+import type { LessonSummary, StagesSummary } from './lesson-summary.ts';
 
 type Stages = NonNullable<LessonHead['stages']>;
 type Listed = Pick<LessonSummary, 'stages'>;

@@ -1,4 +1,4 @@
-/** The demo of the first screen. It is opened only when a medium asks for it, shares nothing with the sandbox or a lesson, and is never saved. */
+/** The website of the first screen. It is opened only when a medium asks for it, shares nothing with the sandbox or a lesson, and is never saved. */
 import type { Demo } from './website.ts';
 
 export class WelcomeDemo {
@@ -17,10 +17,10 @@ export class WelcomeDemo {
   }
 
   open(): Promise<Demo> {
-    this.#opening ??= this.#openDemo().then((demo) => {
-      this.#opened = demo;
+    this.#opening ??= this.#openDemo().then((website) => {
+      this.#opened = website;
       this.#onOpened();
-      return demo;
+      return website;
     });
     return this.#opening;
   }

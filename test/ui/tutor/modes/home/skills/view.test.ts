@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../../src/ui/tutor/app/text/text.ts';
 import type { LessonSummary } from '../../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
-import { skillCommands } from '../../../../../../src/ui/tutor/modes/practice/skills/commands.ts';
-import { lessonCardOf } from '../../../../../../src/ui/tutor/modes/practice/skills/lesson-card.ts';
-import { skillMapOf } from '../../../../../../src/ui/tutor/modes/practice/skills/skill-map.ts';
-import { skillsViewOf } from '../../../../../../src/ui/tutor/modes/practice/skills/view.ts';
+import { skillCommands } from '../../../../../../src/ui/tutor/modes/home/skills/commands.ts';
+import { lessonCardOf } from '../../../../../../src/ui/tutor/modes/home/skills/lesson-card.ts';
+import { skillMapOf } from '../../../../../../src/ui/tutor/modes/home/skills/skill-map.ts';
+import { skillsViewOf } from '../../../../../../src/ui/tutor/modes/home/skills/view.ts';
 import { project, solved, summary } from '../../lesson/summaries.ts';
 
 const text = textFor('en');

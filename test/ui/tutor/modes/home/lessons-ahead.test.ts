@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { incidentId, planAfter } from '../../../../../src/lessons/incidents/plan.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
-import { lessonsAhead, prepareAhead } from '../../../../../src/ui/tutor/modes/workspaces/lessons-ahead.ts';
+import { lessonsAhead, prepareAhead } from '../../../../../src/ui/tutor/modes/home/lessons-ahead.ts';
 import { fakeLesson, fakeModel } from '../../../ink/fake-cluster.ts';
 import { openTutor } from '../../../ink/open-tutor.ts';
 

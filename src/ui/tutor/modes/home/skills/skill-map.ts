@@ -8,9 +8,10 @@ import type { TutorState } from '../../../app/state.ts';
 import { textFor } from '../../../app/text/text.ts';
 import { isOpen } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
-import { type RouteProgress, routeOf } from '../../course/route-progress.ts';
-import { practiceOf } from '../ids.ts';
-import type { SkillsOverview } from '../overview.ts';
+import type { SolidCount } from '../../course/route-progress.ts';
+import { countSolid, type RouteProgress, routeOf, solidOn } from '../../course/route-progress.ts';
+import { practiceOf } from '../../practice/ids.ts';
+import type { SkillsOverview } from '../../practice/overview.ts';
 
 /** The part of the view model that the map is made of. */
 interface MapSource {
@@ -28,11 +29,6 @@ export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' 
   readonly nextLesson: LessonSummary | undefined;
   /** Set if what to do next is a lesson and not an exercise, because none of the skill's exercises has been taught. */
   readonly lessonFirst: LessonSummary | undefined;
-}
-
-export interface SolidCount {
-  readonly solid: number;
-  readonly all: number;
 }
 
 export interface SkillMap extends SolidCount {
@@ -88,11 +84,6 @@ export function selectedSkill(model: MapSource): MappedSkill | undefined {
   return skillMapOn(model).rows[model.state.skills.row];
 }
 
-/** Counts the skills that the lessons of the route teach. */
-export function solidOn(route: RouteProgress | undefined, standings: readonly SkillStanding[]): SolidCount {
-  return countSolid(standings.filter(({ skill }) => route?.lessons.some(({ id }) => skill.lessons.includes(id))));
-}
-
 /** @returns the recommended lesson, and the open lessons that follow it on the route */
 function lessonsAhead(allLessons: readonly LessonSummary[], route: RouteProgress | undefined): LessonSummary[] {
   const open = route?.lessons.filter(isOpen) ?? [];
@@ -118,10 +109,6 @@ function weakestOf(
   fresh.sort((a, b) => distance(a) - distance(b));
   const missedToday = weak.filter(({ dueInDays = 0, misses }) => misses > 0 && dueInDays > 0);
   return [...new Set([...missedToday, ...planned, ...weak, ...fresh])].slice(0, weakestCount);
-}
-
-function countSolid(standings: readonly SkillStanding[]): SolidCount {
-  return { solid: standings.filter(({ state }) => state === 'solid').length, all: standings.length };
 }
 
 export function firstRowOf(area: SkillArea, { rows, weakest }: SkillMap): number {

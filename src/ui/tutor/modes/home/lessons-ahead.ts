@@ -3,8 +3,8 @@ import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/p
 import type { Tutor } from '../../app/tutor.ts';
 import { openSeriesOf, type ViewModel } from '../../app/view-model.ts';
 import { lessonAfter, nextLesson } from '../course/next-lesson.ts';
-import { rowsInSight } from '../home/lists/list.ts';
 import { TODAY } from '../practice/ids.ts';
+import { rowsInSight } from './lists/list.ts';
 
 /** A lesson is prepared when it has been the likely one at two looks, so not while the learner scrolls past it. */
 const lookEveryMs = 500;

@@ -1,8 +1,8 @@
 /** Commands of the map of skills. */
 
 import type { Tutor } from '../../../app/tutor.ts';
-import { returnToList } from '../../home/lists/show-list.ts';
-import { practiceOf } from '../ids.ts';
+import { returnToList } from '../../course/list-state.ts';
+import { practiceOf } from '../../practice/ids.ts';
 import { firstRowOf, type MappedSkill, nextStepOf, selectedSkill, skillMapOn } from './skill-map.ts';
 
 export function skillCommands(tutor: Tutor) {

@@ -1,22 +1,22 @@
 /** The switches of the first screen. Each runs the command that an administrator would type; the rest follows from the simulation. */
 
-import { openCluster } from '../../../../../lessons/start/open-cluster.ts';
-import type { Prepared } from '../../../../../lessons/start/prepare.ts';
-import type { Files } from '../../../../../platform/files.ts';
-import { isTrue } from '../../../../../sim/cluster/observe/objects.ts';
-import type { Pod } from '../../../../../sim/k8s/api/types.ts';
-import type { Bilingual, Language } from '../../../../../sim/lib/language.ts';
-import type { Switch } from '../../../../pictures/controls/control.ts';
-import { deletionOf } from '../../../../pictures/controls/objects.ts';
-import { switchOf } from '../../../../pictures/controls/switches.ts';
-import type { Panorama } from '../../../../pictures/panorama/panorama.ts';
-import type { Focus } from '../../../../pictures/scene/focus.ts';
-import { podsOfEntry } from '../../../../pictures/scene/workloads.ts';
-import { WorldProvider } from '../../../live-cluster/provider.ts';
+import { openCluster } from '../../../../lessons/start/open-cluster.ts';
+import type { Prepared } from '../../../../lessons/start/prepare.ts';
+import type { Files } from '../../../../platform/files.ts';
+import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
+import type { Pod } from '../../../../sim/k8s/api/types.ts';
+import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
+import type { Switch } from '../../../pictures/controls/control.ts';
+import { deletionOf } from '../../../pictures/controls/objects.ts';
+import { switchOf } from '../../../pictures/controls/switches.ts';
+import type { Panorama } from '../../../pictures/panorama/panorama.ts';
+import type { Focus } from '../../../pictures/scene/focus.ts';
+import { podsOfEntry } from '../../../pictures/scene/workloads.ts';
+import { WorldProvider } from '../../live-cluster/provider.ts';
 import { type Flip, switchAfter } from './website-key.ts';
-import { demoLesson, demoSpeed, demoSwitches, visitFromLaptop } from './website-world.ts';
+import { demoLesson, visitFromLaptop, websiteSpeed, websiteSwitches } from './website-world.ts';
 
-export interface DemoView {
+export interface WebsiteView {
   readonly picture: Panorama;
   readonly switches: readonly Switch[];
   /** The place of the switch that was used last. */
@@ -27,7 +27,7 @@ export interface DemoView {
 }
 
 /** The build keeps the first view for the static page. */
-export type DemoViews = Bilingual<DemoView>;
+export type WebsiteViews = Bilingual<WebsiteView>;
 
 const focus: Focus = {
   lesson: {
@@ -42,20 +42,20 @@ const focus: Focus = {
 };
 
 /** @param files  without them, the cluster is booted instead of read from its snapshot */
-function openDemoCluster(files?: Files): Promise<Prepared> {
+function openWebsiteCluster(files?: Files): Promise<Prepared> {
   return openCluster(demoLesson, demoLesson.world.seed, {}, files);
 }
 
 /** The first screen's cluster, for the sandbox. */
 export async function openWebsite(files?: Files): Promise<Prepared> {
-  const prepared = await openDemoCluster(files);
+  const prepared = await openWebsiteCluster(files);
   await prepared.shell.runScript(visitFromLaptop);
   return prepared;
 }
 
 export async function openDemo(files?: Files): Promise<Demo> {
-  const { world, gateway, shell } = await openDemoCluster(files);
-  const options = { world, gateway, speed: demoSpeed, earliestUs: world.now };
+  const { world, gateway, shell } = await openWebsiteCluster(files);
+  const options = { world, gateway, speed: websiteSpeed, earliestUs: world.now };
   return new Demo(new WorldProvider({ ...options, openShell: () => shell, focus: () => focus }));
 }
 
@@ -74,9 +74,9 @@ export class Demo {
     this.cluster = cluster;
   }
 
-  readonly view = (language: Language): DemoView => ({
+  readonly view = (language: Language): WebsiteView => ({
     picture: this.cluster.panorama(language, true),
-    switches: demoSwitches.flatMap((id) => switchOf(this.cluster.world.kernel.state, id, language)),
+    switches: websiteSwitches.flatMap((id) => switchOf(this.cluster.world.kernel.state, id, language)),
     touched: this.#touched?.id,
     line: this.#line,
     output: this.#output,

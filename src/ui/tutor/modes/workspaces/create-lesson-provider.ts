@@ -19,6 +19,7 @@ import type { Advice } from '../../saving/advice.ts';
 import { emptyProgress, explainedIn, type Progress } from '../../saving/progress-file.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { listLessons } from '../course/summaries.ts';
+import type { TextPage } from '../course/text-page.ts';
 import { nextIncident, type UnfinishedIncident, unfinishedIncidents } from '../incident/incident-choice.ts';
 import type { Incidents, OpenedIncident } from '../incident/incidents.ts';
 import { previewOfLesson } from '../lesson/lesson-preview.ts';
@@ -29,7 +30,7 @@ import { type OpenLesson, type OpenLessonOptions, openLesson } from '../lesson/o
 import { soloVersionOf } from '../lesson/own-demo.ts';
 import { isSeries } from '../practice/ids.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
-import type { SeriesRequest, TextPage } from '../practice/series.ts';
+import type { SeriesRequest } from '../practice/series.ts';
 import type { OpenProject } from '../project/open-project.ts';
 import type { LessonProvider } from './provider-types.ts';
 

@@ -3,8 +3,8 @@
 import { capitalized } from '../../../../words/capitalized.ts';
 import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
 import type { Text } from '../../../app/text/text.ts';
+import { adviceOn, namesOf, stagesOf } from '../../course/lesson-label.ts';
 import type { LessonSummary, Standing } from '../../course/lesson-summary.ts';
-import { adviceOn, namesOf, stagesOf } from '../../home/lists/lesson-label.ts';
 
 export interface LessonCard extends LessonOffer {
   /** Of its title and its subject, the one that is not its label. */

@@ -1,5 +1,5 @@
 /** The cluster of the first screen and of the site's first page: a website whose pods answer with their names, and a visitor that keeps asking for it. */
-import type { TaskWorld } from '../../../../../lessons/task/task.ts';
+import type { TaskWorld } from '../../../../lessons/task/task.ts';
 
 /** The pods leave a lost node after 10 s instead of five minutes, so that visitors see it. */
 const website = `apiVersion: v1
@@ -87,7 +87,7 @@ systemctl enable --now visitors
 sleep 5`;
 
 /** The parts and machines that a visitor can switch off. */
-export const demoSwitches = [
+export const websiteSwitches = [
   ...['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-proxy', 'kube-scheduler'].map(
     (name) => `cp-1/${name}`,
   ),
@@ -95,7 +95,7 @@ export const demoSwitches = [
 ];
 
 /** Simulated seconds per real second. A lost node is then noticed after about twelve real seconds. */
-export const demoSpeed = 4;
+export const websiteSpeed = 4;
 
-/** The file in which the build keeps the demo's first view in each language, for the static page. */
-export const DEMO_ASSET = 'demo.json';
+/** The file in which the build keeps the website's first view in each language, for the static page. */
+export const WEBSITE_ASSET = 'demo.json';

@@ -1,5 +1,5 @@
-/** One key for the demo's switches, for the media without buttons: it breaks something, fixes it, and then breaks something else. */
-import type { Text } from '../../../app/text/text.ts';
+/** One key for the website's switches, for the media without buttons: it breaks something, fixes it, and then breaks something else. */
+import type { WebsiteWords } from './words.ts';
 
 /** A switch that was flipped. */
 export interface Flip {
@@ -10,7 +10,7 @@ export interface Flip {
   readonly line: string;
 }
 
-export interface DemoKeyView {
+export interface WebsiteKeyView {
   /** What the next press does. */
   readonly offer: string;
   /** The command of the last press, and a sentence that says what to watch. */
@@ -26,8 +26,8 @@ export function switchAfter(last: Flip | undefined): string | undefined {
   return last === undefined || last.id === apiServer ? undefined : apiServer;
 }
 
-export function demoKeyOf(last: Flip | undefined, { demo }: Text): DemoKeyView {
-  const wordsFor = (id: string | undefined) => (id === apiServer ? demo.apiServer : demo.node);
+export function websiteKeyOf(last: Flip | undefined, words: WebsiteWords): WebsiteKeyView {
+  const wordsFor = (id: string | undefined) => (id === apiServer ? words.apiServer : words.node);
   if (last?.isOff) {
     const { broken, fix } = wordsFor(last.id);
     return { offer: fix(last.id), done: { line: last.line, sentence: broken(last.id) } };

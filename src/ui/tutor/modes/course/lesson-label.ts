@@ -1,8 +1,8 @@
 /** A lesson as the lists and the map of skills name it. */
-import { FIRST_STEPS } from '../../../../../lessons/course.ts';
-import type { Text } from '../../../app/text/text.ts';
-import type { LessonSummary } from '../../course/lesson-summary.ts';
-import { taughtStage } from '../../project/route.ts';
+import { FIRST_STEPS } from '../../../../lessons/course.ts';
+import type { Text } from '../../app/text/text.ts';
+import type { LessonSummary } from './lesson-summary.ts';
+import { taughtStage } from './project-route.ts';
 
 /** @returns its title and its subject, in the order in which lists show them */
 export function namesOf({ leadsWithSubject, subject, title }: LessonSummary): [string, string] {

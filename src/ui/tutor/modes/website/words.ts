@@ -1,6 +1,6 @@
 /** What the first screen says about the key that breaks its cluster. Each sentence fits one row of 80 columns. */
 
-import type { Bilingual } from '../../../../../sim/lib/language.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 
 const english = {
   preparing: 'Starting the website…',

@@ -2,9 +2,10 @@
 import type { SkillState } from '../../../../../lessons/skills/learner.ts';
 import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
 import type { Text } from '../../../app/text/text.ts';
-import { practiceOf } from '../ids.ts';
+import type { SolidCount } from '../../course/route-progress.ts';
+import { practiceOf } from '../../practice/ids.ts';
 import { type LessonCard, lessonCardOf } from './lesson-card.ts';
-import { firstRowOf, type MappedSkill, SKILL_STATES, type SkillMap, type SolidCount } from './skill-map.ts';
+import { firstRowOf, type MappedSkill, SKILL_STATES, type SkillMap } from './skill-map.ts';
 
 export interface SkillsView {
   readonly title: string;
