@@ -1,6 +1,6 @@
 /** The page's view of the tutor: it carries out the page's actions in their order, and answers with frames. */
 
-import { readBuildOutput } from '../../../lessons/start/build-output.ts';
+import { readBuildOutput } from '../../../lessons/format/load/build-output.ts';
 import { openTabLines } from '../../plain/plain-tab.ts';
 import { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
 import { textInSight } from '../../tutor/app/input/text-in-sight.ts';
@@ -16,14 +16,14 @@ import type { WebsiteViews } from '../../tutor/modes/website/website.ts';
 import { WEBSITE_ASSET } from '../../tutor/modes/website/website-world.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Home } from '../frame/frame.ts';
-import { glanceFrame } from '../frame/glance.ts';
-import { homeOf } from '../frame/home.ts';
-import { pageKeymap } from '../frame/keys.ts';
-import { asksForTrace } from '../frame/pane.ts';
-import { type PageModel, sheetPixels, widePixels } from '../frame/parts.ts';
-import { frameOf } from '../frame/screen.ts';
-import type { Link } from '../link.ts';
-import type { Start, WindowSize } from '../messages.ts';
+import type { Start, WindowSize } from '../frame/messages.ts';
+import { glanceFrame } from '../screens/glance.ts';
+import { homeOf } from '../screens/home.ts';
+import { pageKeymap } from '../screens/keys.ts';
+import { asksForTrace } from '../screens/pane/pane.ts';
+import { type PageModel, sheetPixels, widePixels } from '../screens/parts.ts';
+import { frameOf } from '../screens/screen.ts';
+import type { Link } from '../site/link.ts';
 import { performOnPage, type Site } from './actions.ts';
 import { type ClockHolder, createClockHolder } from './clock-holder.ts';
 import { keepOutput } from './kept-output.ts';

@@ -1,8 +1,8 @@
 /** Entry point of the page's Web Worker: loads the tutor and, beside it, what the link will need. */
 
 import { Buffer } from 'buffer/index.js';
-import { savedNameOf } from '../../../lessons/saved-name.ts';
-import { builtInLesson, builtInLessonHeads } from '../../../lessons/start/build-output.ts';
+import { savedNameOf } from '../../../lessons/format/lesson/saved-name.ts';
+import { builtInLesson, builtInLessonHeads } from '../../../lessons/format/load/build-output.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import type { Files } from '../../../platform/files.ts';
 import { makeLazyFilesUsable } from '../../../platform/lazy-files.ts';
@@ -10,8 +10,8 @@ import { describeWith } from '../../../sim/k8s/api/encoding/description-source.t
 import { bugReporter } from '../../tutor/app/medium/bug-report.ts';
 import { demoLesson } from '../../tutor/modes/website/website-world.ts';
 import { readProgress } from '../../tutor/saving/progress-store.ts';
-import { isFirstPage } from '../link.ts';
-import type { Start } from '../messages.ts';
+import type { Start } from '../frame/messages.ts';
+import { isFirstPage } from '../site/link.ts';
 import { speakerFilesOf } from './files.ts';
 import { openWorkerPlatform } from './platform.ts';
 import { onMessage } from './scope.ts';
@@ -44,7 +44,7 @@ async function run(start: Start): Promise<void> {
 function fetchAhead({ isLow, isPlain, link }: Start, files: Files): void {
   if (isFirstPage(link) && !isPlain) void files.snapshots?.read(lessonRecipe(demoLesson));
   if (link.lesson === undefined) return;
-  void import('../../../lessons/run.ts');
+  void import('../../../lessons/run/run.ts');
   const head = builtInLessonHeads(files)?.find(({ id }) => id === link.lesson);
   const { progress } = readProgress(files, directory);
   // A lesson that was opened before continues with its saved cluster, or has another seed.
