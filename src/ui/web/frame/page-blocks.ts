@@ -1,7 +1,15 @@
 /** The blocks that pages and menus are made of. */
 
 import type { Standing } from '../../tutor/modes/course/lesson-summary.ts';
-import type { EarlierScoresBlock, GradedBlock, LastExamBlock, PlanBlock, ScoreBlock, TaskChip, TaskPart } from '../../tutor/modes/exam/page-blocks.ts';
+import type {
+  EarlierScoresBlock,
+  GradedBlock,
+  LastExamBlock,
+  PlanBlock,
+  ScoreBlock,
+  TaskChip,
+  TaskPart,
+} from '../../tutor/modes/exam/page-blocks.ts';
 import type { ListRow } from '../../tutor/modes/home/lists/row.ts';
 import type { SkillsView } from '../../tutor/modes/home/skills/view.ts';
 import type { ChartBlock } from './chart.ts';

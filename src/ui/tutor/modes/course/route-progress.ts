@@ -1,6 +1,12 @@
 /** The route on which the learner's progress is counted: the first steps, the course, or the group of lessons that they are in. */
 
-import { FIRST_STEPS, chapterOf, inCourse, isFirstStep, placeInCourse } from '../../../../lessons/format/lesson/course.ts';
+import {
+  chapterOf,
+  FIRST_STEPS,
+  inCourse,
+  isFirstStep,
+  placeInCourse,
+} from '../../../../lessons/format/lesson/course.ts';
 import type { SkillStanding } from '../../../../lessons/skills/learner.ts';
 import type { Text } from '../../app/text/text.ts';
 import { countDone } from './lesson-order.ts';
