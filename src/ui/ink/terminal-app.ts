@@ -6,22 +6,21 @@ import { isTyping, keyContextOf } from '../tutor/app/input/key-context.ts';
 import type { TutorSnapshot } from '../tutor/app/machine.ts';
 import { openFirstScreen, startClock, startTalk } from '../tutor/app/main-loop.ts';
 import { createFrameGate } from '../tutor/app/medium/frame-gate.ts';
-import type { Remote } from '../tutor/app/medium/remote.ts';
-import { until } from '../tutor/app/medium/remote.ts';
 import { remoteOf } from '../tutor/app/medium/remote-of.ts';
+import { type Remote, until } from '../tutor/app/medium/remote.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
 import { Tutor } from '../tutor/app/tutor.ts';
 import type { ViewModel } from '../tutor/app/view-model.ts';
 import { autoplay } from '../tutor/modes/lesson/autoplay.ts';
 import { stillDemo } from '../tutor/modes/website/still-website.ts';
+import { bigScreenOf, bigScreenPages } from './big-screen/big-screen.ts';
 import { copyInSight } from './input/copy.ts';
 import { TerminalInput } from './input/input.ts';
 import { listenForKeys } from './input/key-input.ts';
 import type { Input } from './input/keys.ts';
 import { terminalMeasures } from './input/measures.ts';
 import { createTypedAhead } from './input/typed-ahead.ts';
-import { detectUnmarkedPaste, type PasteTarget } from './input/unmarked-paste.ts';
-import { stageOf, stagePages } from './stage/stage.ts';
+import { type PasteTarget, detectUnmarkedPaste } from './input/unmarked-paste.ts';
 import type { TerminalModel } from './terminal-model.ts';
 import type { Theme } from './theme.ts';
 import { commandsByPage } from './work/step-text.ts';
@@ -59,10 +58,10 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     hasPager: true,
     measures: terminalMeasures(model),
     commands: { copy: () => copyInSight(tutor, model(), (sequence) => device?.write(sequence)) },
-    pages: (plain) => (plain.screen === 'talk' ? stagePages : commandsByPage)({ ...plain, theme }),
+    pages: (plain) => (plain.screen === 'talk' ? bigScreenPages : commandsByPage)({ ...plain, theme }),
     // A remark may fold the working screen, so it has the room of the folded screen.
     overflow: (plain) =>
-      plain.screen === 'talk' ? stageOf({ ...plain, theme }).scroll : foldedScroll({ ...plain, theme }),
+      plain.screen === 'talk' ? bigScreenOf({ ...plain, theme }).scroll : foldedScroll({ ...plain, theme }),
     hasRoomFor: (plain, lines) => hasRoomFor({ ...plain, theme }, lines),
     hasPageOfChanges: true,
     underlinesTerms: true,
@@ -110,5 +109,5 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
 
 /** The demo opens only when it is seen, so that it delays neither a lesson nor a talk. */
 function showsDemo({ isLoading, screen, state }: ViewModel): boolean {
-  return screen === 'welcome' && !isLoading && state.stage.cover === undefined;
+  return screen === 'welcome' && !isLoading && state.bigScreen.cover === undefined;
 }

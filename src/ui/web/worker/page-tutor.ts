@@ -3,8 +3,8 @@ import { openLessons, projectsIn } from '../../../lessons/format/load/open-lesso
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
 import type { Remote } from '../../tutor/app/medium/remote.ts';
 import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/app/set-up.ts';
-import { readBoard } from '../../tutor/modes/talk/board.ts';
-import type { Follower } from '../../tutor/modes/talk/follow.ts';
+import { readBoard } from '../../tutor/modes/talk/notes/board.ts';
+import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
 import type { Start } from '../frame/messages.ts';
 import { widePixels } from '../screens/parts.ts';
 import { notesOf } from '../screens/talk.ts';
