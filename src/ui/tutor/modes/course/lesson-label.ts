@@ -1,5 +1,5 @@
 /** A lesson as the lists and the map of skills name it. */
-import { FIRST_STEPS } from '../../../../lessons/course.ts';
+import { FIRST_STEPS } from '../../../../lessons/format/lesson/course.ts';
 import type { Text } from '../../app/text/text.ts';
 import type { LessonSummary } from './lesson-summary.ts';
 import { taughtStage } from './project-route.ts';

@@ -1,6 +1,6 @@
 /** The website's first moment as the build has drawn it. It needs no simulator. */
 
-import { readBuildOutput } from '../../../../lessons/start/build-output.ts';
+import { readBuildOutput } from '../../../../lessons/format/load/build-output.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Panorama } from '../../../pictures/panorama/panorama.ts';

@@ -1,5 +1,5 @@
 /** The cluster of the first screen and of the site's first page: a website whose pods answer with their names, and a visitor that keeps asking for it. */
-import type { TaskWorld } from '../../../../lessons/task/task.ts';
+import type { TaskWorld } from '../../../../lessons/format/task/task.ts';
 
 /** The pods leave a lost node after 10 s instead of five minutes, so that visitors see it. */
 const website = `apiVersion: v1
