@@ -1,5 +1,7 @@
 /** The page that ends a chapter: what to keep, and the choice between the next chapter, a project and more cases. */
 
+import { courseWords } from './words.ts';
+import type { CourseWords } from './words.ts';
 import {
   BY_HAND,
   byChapter,
@@ -13,8 +15,6 @@ import {
 } from '../../../../lessons/format/lesson/course.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { capitalized } from '../../../words/capitalized.ts';
-import type { Text } from '../../app/text/text.ts';
-import { textFor } from '../../app/text/text.ts';
 import { isOpen, minutesLeftIn } from './lesson-order.ts';
 import type { LessonSummary } from './lesson-summary.ts';
 import { missedOpener } from './next-lesson.ts';
@@ -35,14 +35,15 @@ export function chapterOfEnd(id: string): Chapter | undefined {
 export function chapterEndAfter(
   lessons: readonly LessonSummary[],
   id: string,
-  { course }: Text,
+  language: Language,
 ): Following | undefined {
   const lesson = lessons.find((each) => each.id === id);
   const chapter = lesson && placeInCourse(lesson)?.chapter;
   if (!chapter || chapter.build.length === 0) return undefined;
   const own = inCourse(lessons, chapter);
   if (own.slice(own.indexOf(lesson) + 1).some(isOpen)) return undefined;
-  return { id: idOfEnd(chapter), title: chapter === LAST_CHAPTER ? course.toLastEnd : course.toEnd };
+  const { toEnd, toLastEnd } = courseWords[language];
+  return { id: idOfEnd(chapter), title: chapter === LAST_CHAPTER ? toLastEnd : toEnd };
 }
 
 /** @param keepOf  gives a lesson's sentence to keep. The chapter's are those of its opener and its two cases */
@@ -52,22 +53,21 @@ export function chapterEndOf(
   keepOf: (id: string) => string,
   language: Language,
 ): TextPageView {
-  const text = textFor(language);
-  const { course } = text;
+  const course = courseWords[language];
   const own = inCourse(lessons, chapter);
   const isLast = chapter === LAST_CHAPTER;
   const sentences = isLast
     ? MECHANISMS.map(({ idea, title }) => `**${title[language]}.** ${idea[language]}.`)
     : own.slice(0, -1).map(({ id }) => keepOf(id));
   const options = [
-    ...nextChapter(chapter, lessons, text),
-    ...thingsToBuild(chapter, lessons, text),
-    ...moreCases(chapter, lessons, text),
+    ...nextChapter(chapter, lessons, course),
+    ...thingsToBuild(chapter, lessons, language),
+    ...moreCases(chapter, lessons, course),
   ];
   const paragraphs = [
     isLast ? course.lastKeep : `**${course.keep}**`,
     sentences.map((sentence) => `- ${sentence}`).join('\n'),
-    `**${routeOf(lessons, text, own[0]?.id)?.label}.** ${own.every(isOpen) ? '' : course.comesBack}`,
+    `**${routeOf(lessons, language, own[0]?.id)?.label}.** ${own.every(isOpen) ? '' : course.comesBack}`,
   ];
   return {
     series: idOfEnd(chapter),
@@ -81,7 +81,7 @@ export function chapterEndOf(
   };
 }
 
-function nextChapter(chapter: Chapter, lessons: readonly LessonSummary[], { course }: Text): Following[] {
+function nextChapter(chapter: Chapter, lessons: readonly LessonSummary[], course: CourseWords): Following[] {
   for (const later of CHAPTERS.slice(CHAPTERS.indexOf(chapter) + 1)) {
     const next = inCourse(lessons, later).find(isOpen);
     if (next) return [{ id: next.id, title: course.nextChapter(later) }];
@@ -92,20 +92,18 @@ function nextChapter(chapter: Chapter, lessons: readonly LessonSummary[], { cour
 }
 
 /** "By hand" is a series of lessons, and goes on at its first open one. */
-function thingsToBuild({ build }: Chapter, lessons: readonly LessonSummary[], text: Text): Following[] {
+function thingsToBuild({ build }: Chapter, lessons: readonly LessonSummary[], language: Language): Following[] {
+  const course = courseWords[language];
   return build.flatMap((id) => {
     const lesson = lessons.find((each) => each.id === id && !each.isFromPack);
-    const whole = lesson && (id === BY_HAND ? routeOf(lessons, text, id) : { name: lesson.title, lessons: [lesson] });
+    const whole = lesson && (id === BY_HAND ? routeOf(lessons, language, id) : { name: lesson.title, lessons: [lesson] });
     const next = whole?.lessons.find(isOpen);
     if (!whole || !next) return [];
-    return {
-      id: next.id,
-      title: text.course.build(whole.name, text.home.minutes(minutesLeftIn(whole.lessons))),
-    };
+    return { id: next.id, title: course.build(whole.name, course.minutes(minutesLeftIn(whole.lessons))) };
   });
 }
 
-function moreCases(chapter: Chapter, lessons: readonly LessonSummary[], { course }: Text): Following[] {
+function moreCases(chapter: Chapter, lessons: readonly LessonSummary[], course: CourseWords): Following[] {
   const open = byChapter(lessons).filter((each) => chapterOf(each) === chapter && !placeInCourse(each) && isOpen(each));
   return open.slice(0, 1).map(({ id }) => ({ id, title: course.optional(open.length) }));
 }

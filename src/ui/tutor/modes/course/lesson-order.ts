@@ -1,11 +1,10 @@
 /** The order of the lessons on each path. */
 
 import { type Certificate, domainOf } from '../../../../lessons/exam/certificates.ts';
-import type { Text } from '../../app/text/text.ts';
 import type { Path } from './arrangements.ts';
 import type { LessonSummary } from './lesson-summary.ts';
 
-export function arrange(lessons: readonly LessonSummary[], path: Path, text: Text): readonly LessonSummary[] {
+export function arrange(lessons: readonly LessonSummary[], path: Path): readonly LessonSummary[] {
   switch (path) {
     case 'pack':
       return lessons.filter(({ isFromPack }) => isFromPack === true);
@@ -14,10 +13,7 @@ export function arrange(lessons: readonly LessonSummary[], path: Path, text: Tex
     case 'by-hand':
       return lessons.filter(({ track }) => track === path);
     case 'on-call':
-      return lessons
-        .filter(({ mode }) => mode === 'incident')
-        .map((lesson) => ({ ...lesson, heading: text.home.level(lesson.level) }))
-        .sort((a, b) => a.level - b.level);
+      return lessons.filter(({ mode }) => mode === 'incident').sort((a, b) => a.level - b.level);
     default:
       return varied(forCertificate(lessons, path));
   }

@@ -8,7 +8,6 @@ import {
   OPENERS,
   placeInCourse,
 } from '../../../../lessons/format/lesson/course.ts';
-import type { Text } from '../../app/text/text.ts';
 import { type Arrangement, isPath } from './arrangements.ts';
 import { arrange, isOpen } from './lesson-order.ts';
 import type { LessonSummary } from './lesson-summary.ts';
@@ -63,9 +62,8 @@ export function lessonAfter(
   lessons: readonly LessonSummary[],
   id: string,
   path: Arrangement,
-  text: Text,
 ): LessonSummary | undefined {
-  const onPath = chosenPath(lessons, id, path, text) ?? inCourse(lessons);
+  const onPath = chosenPath(lessons, id, path) ?? inCourse(lessons);
   const later = from(
     onPath.find((lesson) => lesson.id === id),
     onPath,
@@ -82,9 +80,8 @@ export function chosenPath(
   lessons: readonly LessonSummary[],
   id: string | undefined,
   list: Arrangement,
-  text: Text,
 ): readonly LessonSummary[] | undefined {
-  const path = isPath(list) ? arrange(lessons, list, text) : [];
+  const path = isPath(list) ? arrange(lessons, list) : [];
   return path.some((lesson) => lesson.id === id) ? path : undefined;
 }
 

@@ -1,5 +1,8 @@
 /** The route on which the learner's progress is counted: the first steps, the course, or the group of lessons that they are in. */
 
+import type { Language } from '../../../../sim/lib/language.ts';
+import { courseWords } from './words.ts';
+import { trackWords } from './track-words.ts';
 import {
   chapterOf,
   FIRST_STEPS,
@@ -8,7 +11,6 @@ import {
   placeInCourse,
 } from '../../../../lessons/format/lesson/course.ts';
 import type { SkillStanding } from '../../../../lessons/skills/learner.ts';
-import type { Text } from '../../app/text/text.ts';
 import { countDone } from './lesson-order.ts';
 import type { LessonSummary } from './lesson-summary.ts';
 import { groupOf } from './next-lesson.ts';
@@ -27,27 +29,28 @@ export interface RouteProgress {
  * @param id  of a lesson on the route; without it, the learner's latest lesson, or else the recommended one
  * @returns undefined if there is no such lesson
  */
-export function routeOf(allLessons: readonly LessonSummary[], text: Text, id?: string): RouteProgress | undefined {
+export function routeOf(allLessons: readonly LessonSummary[], language: Language, id?: string): RouteProgress | undefined {
   const lesson =
     id === undefined
       ? (allLessons.find(({ isLatest }) => isLatest) ?? allLessons.find(({ isNext }) => isNext))
       : allLessons.find((each) => each.id === id);
   if (!lesson) return undefined;
-  const [name, lessons] = namedGroupOf(lesson, allLessons, text);
+  const [name, lessons] = namedGroupOf(lesson, allLessons, language);
   const [done, all] = [countDone(lessons), lessons.length];
-  return { name, lessons, done, all, label: text.learning.route(name, done, all) };
+  return { name, lessons, done, all, label: courseWords[language].route(name, done, all) };
 }
 
 function namedGroupOf(
   lesson: LessonSummary,
   allLessons: readonly LessonSummary[],
-  { course, home: { lists }, tracks }: Text,
+  language: Language,
 ): [name: string, lessons: readonly LessonSummary[]] {
-  if (lesson.isFromPack) return [lists.pack.name, allLessons.filter(({ isFromPack }) => isFromPack)];
+  const course = courseWords[language];
+  if (lesson.isFromPack) return [course.routes.pack, allLessons.filter(({ isFromPack }) => isFromPack)];
   if (isFirstStep(lesson)) return [course.title(FIRST_STEPS), inCourse(allLessons, FIRST_STEPS)];
   const [{ track }, chapter, group] = [lesson, chapterOf(lesson), groupOf(lesson, allLessons)];
-  if (chapter) return [placeInCourse(lesson) ? lists.course.name : course.casesOf(chapter), group];
-  return [track === 'by-hand' ? lists[track].name : (tracks[track] ?? track), group];
+  if (chapter) return [placeInCourse(lesson) ? course.routes.course : course.casesOf(chapter), group];
+  return [track === 'by-hand' ? course.routes[track] : (trackWords[language][track] ?? track), group];
 }
 
 export interface SolidCount {

@@ -1,9 +1,19 @@
-/** The words of the course's headings, and of the page that ends a chapter. */
+/** The words of the course: its headings, the labels of lessons and routes, and the page that ends a chapter. */
 
 import type { Chapter } from '../../../../lessons/format/lesson/course.ts';
-import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../../sim/lib/language.ts';
 
 const english = {
+  routes: { course: 'Course', pack: 'Your own lessons', 'by-hand': 'A cluster by hand' },
+  route: (name: string, done: number, all: number) => `${name} ${done} of ${all}`,
+  minutes: (count: number) => `${count} min`,
+  level: (level: number) => `level ${level}`,
+  beginWith: (title: string) => `begin: ${title}`,
+  startHere: 'start here',
+  continueHere: 'continue here',
+  atStage: (project: string, stage: number) => `${project}, stage ${stage}`,
+  stages: (passed: number, count: number) => `${passed} of ${counted(count, 'stage')}`,
+  isTaught: (stage: number) => `ready for stage ${stage}`,
   idea: ({ idea }: Chapter) => idea.en,
   moreCases: 'More cases (optional)',
   toBuild: (what: string) => `Build: ${what}`,
@@ -26,6 +36,16 @@ const english = {
 export type CourseWords = typeof english;
 
 const spanish: CourseWords = {
+  routes: { course: 'Curso', pack: 'Tus propias lecciones', 'by-hand': 'Un clúster a mano' },
+  route: (name, done, all) => `${name} ${done} de ${all}`,
+  minutes: (count) => `${count} min`,
+  level: (level) => `nivel ${level}`,
+  beginWith: (title) => `empezar: ${title}`,
+  startHere: 'empieza aquí',
+  continueHere: 'sigue aquí',
+  atStage: (project, stage) => `${project}, etapa ${stage}`,
+  stages: (passed, count) => `${passed} de ${counted(count, 'etapa')}`,
+  isTaught: (stage) => `ya puedes: etapa ${stage}`,
   idea: ({ idea }) => idea.es,
   moreCases: 'Más casos (opcionales)',
   toBuild: (what) => `Construye: ${what}`,

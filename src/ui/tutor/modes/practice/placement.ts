@@ -1,6 +1,8 @@
 /** “I know some Kubernetes”: tasks that find the learner's level, as a series. */
 
-import type { LessonHead } from '../../../../lessons/format/lesson/lesson.ts';
+import { courseWords } from '../course/words.ts';
+import { inQuotes } from '../../../words/in-quotes.ts';
+import type { PracticeOptions } from './options.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import { DAY_MINUTES } from '../../../../lessons/skills/day.ts';
 import {
@@ -11,8 +13,6 @@ import {
 } from '../../../../lessons/skills/placement.ts';
 import type { Skill } from '../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../app/text/text.ts';
-import type { Advice } from '../../saving/advice.ts';
 import { isOpen } from '../course/lesson-order.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';
@@ -21,20 +21,11 @@ import { PLACEMENT } from './ids.ts';
 import type { Page, Series } from './series.ts';
 import { practiceWords } from './words.ts';
 
-export interface PlacementOptions {
-  readonly skills: readonly Skill[];
-  readonly heads: readonly LessonHead[];
-  readonly nowMs: () => number;
-  readonly list: (language: Language) => readonly LessonSummary[];
-  /** @returns the id of the incident that the first screen offers */
-  readonly nextIncident: () => string;
-  /** Saves the ids of lessons that may be skipped, and where to begin. */
-  readonly place: (lessons: readonly string[], advice: Advice | undefined) => void;
-}
-
 const MINUTE_MS = 60_000;
 
-export function placementSeries({ heads, list, nextIncident, nowMs, place, skills }: PlacementOptions): Series {
+export function placementSeries(
+{ heads, list, nextIncident, nowMs, place }: Pick<PracticeOptions, 'heads' | 'list' | 'nextIncident' | 'nowMs' | 'place'>,
+skills: readonly Skill[]): Series {
   const beganAtMs = nowMs();
   const without = (unproved: ReadonlySet<string>) =>
     skills.map((skill) => ({ ...skill, exercises: skill.exercises.filter(({ id }) => !unproved.has(id)) }));
@@ -77,10 +68,9 @@ function minutesSpent([first]: readonly Attempt[], nowMs: number): number {
 
 /** The advice is saved by now, so the recommended lesson is the one that the first screen offers too. */
 function endForBeginner({ shown }: PlacementOutcome, lessons: readonly LessonSummary[], language: Language): Page {
-  const text = textFor(language);
-  const words = text.practice.placement;
+  const words = practiceWords[language].placement;
   const first = lessons.find(({ isNext }) => isNext);
-  const route = routeOf(lessons, text);
+  const route = routeOf(lessons, language);
   const list = shown.map((skill) => `- ${skill.title[language]}`).join('\n');
   return {
     title: words.result,
@@ -89,7 +79,7 @@ function endForBeginner({ shown }: PlacementOutcome, lessons: readonly LessonSum
       shown.length === 0 ? words.noneShown : `${words.shown}\n\n${list}`,
       route && shown.length > 0 ? `${words.placed(route.label)} ${words.nothingLocked}` : words.nothingLocked,
     ],
-    following: first && { id: first.id, title: text.home.beginWith(first.title) },
+    following: first && { id: first.id, title: courseWords[language].beginWith(first.title) },
   };
 }
 
@@ -99,9 +89,8 @@ function endForExperienced(
   incident: string,
   language: Language,
 ): Page {
-  const { home, inQuotes, practice } = textFor(language);
-  const words = practice.placement;
-  const titles = shown.map(({ title }) => inQuotes(title[language]));
+  const words = practiceWords[language].placement;
+  const titles = shown.map(({ title }) => inQuotes(title[language], language));
   const inside = lessons.find(({ isNext }) => isNext);
   const project = lessons.find((lesson) => lesson.stages !== undefined && lesson.level > 1 && isOpen(lesson));
   const review = lessons.filter((lesson) => isOpen(lesson) && gaps.some((skill) => skill.lessons[0] === lesson.id));
@@ -119,6 +108,6 @@ function endForExperienced(
         ...review.flatMap((lesson) => choice(lesson, words.review)),
       ],
     },
-    following: inside && { id: inside.id, title: home.beginWith(inside.title) },
+    following: inside && { id: inside.id, title: courseWords[language].beginWith(inside.title) },
   };
 }

@@ -1,5 +1,7 @@
 /** The exercises of the day, of one skill or of the hardening path, as a series. */
 
+import { promptWords } from '../../prompt/words.ts';
+import { inQuotes } from '../../../words/in-quotes.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import { daysUntilPractice, type PlannedExercise, planHardening, planSkill } from '../../../../lessons/skills/day.ts';
 import { type Learner, learnerOf } from '../../../../lessons/skills/learner.ts';
@@ -7,7 +9,6 @@ import { dayOf } from '../../../../lessons/skills/memory.ts';
 import { type PractisedSkill, practisedToday, SUCCESSES, type Success } from '../../../../lessons/skills/successes.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { similarTo } from '../../../../sim/lib/schema/did-you-mean.ts';
-import { textFor } from '../../app/text/text.ts';
 import type { Progress } from '../../saving/progress-file.ts';
 import { titleWithStage } from '../course/lesson-label.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
@@ -92,19 +93,18 @@ function endOfPlan(
   lessons: readonly LessonSummary[],
   language: Language,
 ): Page {
-  const text = textFor(language);
-  const { end, when } = text.practice;
+  const { end, when } = practiceWords[language];
   const { learner, nowMs, today } = after;
   const backInDays = daysUntilPractice(learner, nowMs);
   const drillsLeft = id === HARDENING && planOf(id, after).length > 0;
   const lesson = lessonToContinue(lessons);
-  const route = lesson && !lesson.stages && routeOf(lessons, text, lesson.id);
+  const route = lesson && !lesson.stages && routeOf(lessons, language, lesson.id);
   const isTodayLeft = id !== TODAY && today.length > 0;
   const [following] = [
     ...(drillsLeft ? [{ id, title: end.moreHardening }] : []),
     ...(isTodayLeft ? [{ id: TODAY, title: end.toToday }] : []),
     ...(lesson
-      ? [{ id: lesson.id, title: lesson.stages ? titleWithStage(lesson, text) : text.prompt.nextLesson(lesson.title) }]
+      ? [{ id: lesson.id, title: lesson.stages ? titleWithStage(lesson, language) : promptWords[language].nextLesson(lesson.title) }]
       : []),
   ];
   const next = [
@@ -121,10 +121,9 @@ function endOfPlan(
 
 /** A day without a success names what the learner has worked on. */
 function describeSuccesses(practised: readonly PractisedSkill[], language: Language): string {
-  const { inQuotes, practice } = textFor(language);
-  const { end } = practice;
+  const { end } = practiceWords[language];
   const titlesWith = (wanted: Success | undefined) =>
-    practised.filter(({ success }) => success === wanted).map(({ skill }) => inQuotes(skill.title[language]));
+    practised.filter(({ success }) => success === wanted).map(({ skill }) => inQuotes(skill.title[language], language));
   const items = SUCCESSES.filter((success) => titlesWith(success).length > 0).map(
     (success) => `- ${end.successes[success]}: ${titlesWith(success).join(', ')}`,
   );

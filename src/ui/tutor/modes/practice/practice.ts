@@ -82,7 +82,7 @@ export class PracticeSeries implements Practice {
 
   #seriesOf(id: string): Series {
     const options = this.#options;
-    if (id === PLACEMENT) return placementSeries({ ...options, skills: this.#skills });
+    if (id === PLACEMENT) return placementSeries(options, this.#skills);
     return plannedSeries(id, options);
   }
 

@@ -1,5 +1,8 @@
 /** The course as one page: a group for each chapter, and then the electives. */
 
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { courseWords } from '../../course/words.ts';
+import { homeWords } from './words.ts';
 import { CERTIFICATES } from '../../../../../lessons/exam/certificates.ts';
 import {
   BY_HAND,
@@ -12,54 +15,53 @@ import {
   inCourse,
   MECHANISMS,
 } from '../../../../../lessons/format/lesson/course.ts';
-import type { Text } from '../../../app/text/text.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { groupsByHeading, lessonGroup, lessonRow, pathRows, placementRow } from './lesson-rows.ts';
 import { type Choice, type Group, inSections, type ListRow } from './row.ts';
 
-export function courseRows(allLessons: readonly LessonSummary[], text: Text): ListRow[] {
+export function courseRows(allLessons: readonly LessonSummary[], language: Language): ListRow[] {
   const hasRows = ({ rows }: Group) => rows.length > 0;
-  const glossary: Choice = { kind: 'choice', ...text.home.glossary, leadsTo: { kind: 'glossary', term: '' } };
-  const chapters = CHAPTERS.map((chapter) => chapterGroup(chapter, allLessons, text)).filter(hasRows);
+  const glossary: Choice = { kind: 'choice', ...homeWords[language].glossary, leadsTo: { kind: 'glossary', term: '' } };
+  const chapters = CHAPTERS.map((chapter) => chapterGroup(chapter, allLessons, language)).filter(hasRows);
   // A chapter's project is among the electives too, but the learner has only one place.
-  const others = { ...electives(allLessons, text), ...(chapters.some(({ advice }) => advice) && { advice: '' }) };
-  return inSections(pathRows(['pack'], allLessons, text), chapters, [
+  const others = { ...electives(allLessons, language), ...(chapters.some(({ advice }) => advice) && { advice: '' }) };
+  return inSections(pathRows(['pack'], allLessons, language), chapters, [
     ...[others].filter(hasRows),
     glossary,
-    placementRow(text),
+    placementRow(language),
   ]);
 }
 
-function chapterGroup(chapter: Chapter, allLessons: readonly LessonSummary[], text: Text): Group {
-  const { course } = text;
+function chapterGroup(chapter: Chapter, allLessons: readonly LessonSummary[], language: Language): Group {
+  const course = courseWords[language];
   const lessons = inCourse(allLessons, chapter);
   const cases = byChapter(allLessons.filter((lesson) => chapterOf(lesson) === chapter && !lessons.includes(lesson)));
   const isTest = ({ id }: LessonSummary) => MECHANISMS.includes(chapter) && chapter.lessons.at(-1) === id;
   const rows = [
     ...lessons.map((lesson) => ({
-      ...lessonRow(lesson, text),
+      ...lessonRow(lesson, language),
       ...(isTest(lesson) && { name: course.test(lesson.subject) }),
     })),
-    ...buildRows(chapter, allLessons, text),
-    ...(cases.length > 0 ? [lessonGroup(course.moreCases, cases, text)] : []),
+    ...buildRows(chapter, allLessons, language),
+    ...(cases.length > 0 ? [lessonGroup(course.moreCases, cases, language)] : []),
   ];
   return {
-    ...lessonGroup(course.title(chapter), lessons, text, rows),
+    ...lessonGroup(course.title(chapter), lessons, language, rows),
     note: course.idea(chapter),
     hasSigns: chapter !== FIRST_STEPS,
   };
 }
 
-function buildRows(chapter: Chapter, allLessons: readonly LessonSummary[], text: Text): Choice[] {
+function buildRows(chapter: Chapter, allLessons: readonly LessonSummary[], language: Language): Choice[] {
   const ids = chapter === FIRST_STEPS ? [CAFE] : chapter.build;
   return ids
     .flatMap((id) => allLessons.find((lesson) => lesson.id === id && !lesson.isFromPack) ?? [])
-    .flatMap((lesson) => (lesson.id === BY_HAND ? pathRows(['by-hand'], allLessons, text) : lessonRow(lesson, text)))
-    .map((row) => ({ ...row, name: text.course.toBuild(row.name) }));
+    .flatMap((lesson) => (lesson.id === BY_HAND ? pathRows(['by-hand'], allLessons, language) : lessonRow(lesson, language)))
+    .map((row) => ({ ...row, name: courseWords[language].toBuild(row.name) }));
 }
 
-function electives(allLessons: readonly LessonSummary[], text: Text): Group {
+function electives(allLessons: readonly LessonSummary[], language: Language): Group {
   const lessons = allLessons.filter((lesson) => !chapterOf(lesson) && !lesson.isFromPack);
-  const rows = [...groupsByHeading(lessons, text), ...pathRows(CERTIFICATES, allLessons, text)];
-  return { ...lessonGroup('', lessons, text, rows), ...text.home.electives };
+  const rows = [...groupsByHeading(lessons, language), ...pathRows(CERTIFICATES, allLessons, language)];
+  return { ...lessonGroup('', lessons, language, rows), ...homeWords[language].electives };
 }

@@ -1,7 +1,9 @@
 /** The six entries of the first screen. The first is what to do now, and the others say what waits behind them. */
 
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { courseWords } from '../../course/words.ts';
+import { homeWords } from './words.ts';
 import { FIRST_STEPS, inCourse } from '../../../../../lessons/format/lesson/course.ts';
-import type { Text } from '../../../app/text/text.ts';
 import type { ListName } from '../../course/arrangements.ts';
 import { titleWithStage } from '../../course/lesson-label.ts';
 import { countDone } from '../../course/lesson-order.ts';
@@ -11,9 +13,9 @@ import { progressIn } from './lesson-rows.ts';
 import { incidentRow, sizeOfToday, todayRow, unfinishedExamRow } from './practice-rows.ts';
 import type { Choice, Learner } from './row.ts';
 
-export function entriesOf(learner: Learner, text: Text): Choice[] {
+export function entriesOf(learner: Learner, language: Language): Choice[] {
   const { allLessons } = learner;
-  const { home } = text;
+  const home = homeWords[language];
   const entry = (list: ListName, waiting?: string): Choice => ({
     kind: 'choice',
     ...home.lists[list],
@@ -21,11 +23,11 @@ export function entriesOf(learner: Learner, text: Text): Choice[] {
     leadsTo: { kind: 'list', list },
   });
   const project = projectUnderWay(allLessons);
-  const today = sizeOfToday(learner, text);
+  const today = sizeOfToday(learner, language);
   return [
-    firstEntry(learner, text),
-    { ...entry('course'), figure: progressOf(allLessons, text) },
-    entry('projects', project && titleWithStage(project, text)),
+    firstEntry(learner, language),
+    { ...entry('course'), figure: progressOf(allLessons, language) },
+    entry('projects', project && titleWithStage(project, language)),
     entry('practice', today && home.dueToday(today)),
     entry('present'),
     {
@@ -39,29 +41,29 @@ export function entriesOf(learner: Learner, text: Text): Choice[] {
 }
 
 /** The exam, the incident, the lesson or the stage at which the learner has stopped. After the last lesson, practice is left. */
-export function firstEntry(learner: Learner, text: Text): Choice {
+export function firstEntry(learner: Learner, language: Language): Choice {
   const { allLessons } = learner;
-  const { home } = text;
-  const exam = unfinishedExamRow(learner, text);
+  const home = homeWords[language];
+  const exam = unfinishedExamRow(learner, language);
   if (exam && learner.unfinishedExam?.isLatest) return exam;
   const incident = learner.unfinishedIncidents?.find(({ isLatest }) => isLatest);
-  if (incident) return { ...incidentRow(incident.level, learner, text), name: home.goOn };
+  if (incident) return { ...incidentRow(incident.level, learner, language), name: home.goOn };
   const lesson = lessonToContinue(allLessons);
-  if (!lesson) return { ...todayRow(learner, text), name: home.goOn, note: home.today.name };
+  if (!lesson) return { ...todayRow(learner, language), name: home.goOn, note: home.today.name };
   const isBeginning =
     lesson.standing === 'new' && (lesson.isLatest || allLessons.every(({ standing }) => standing === 'new'));
   return {
     kind: 'choice',
     name: isBeginning ? home.begin : home.goOn,
-    note: isBeginning && lesson.id === FIRST_STEPS.lessons[0] ? home.firstRepair : titleWithStage(lesson, text),
+    note: isBeginning && lesson.id === FIRST_STEPS.lessons[0] ? home.firstRepair : titleWithStage(lesson, language),
     about: lesson.summary,
-    figure: lesson.stages ? '' : home.minutes(lesson.minutes),
+    figure: lesson.stages ? '' : courseWords[language].minutes(lesson.minutes),
     leadsTo: { kind: 'lesson', id: lesson.id },
   };
 }
 
 /** @returns `27 of 53`, and nothing before the first lesson is done */
-function progressOf(allLessons: readonly LessonSummary[], text: Text): string {
+function progressOf(allLessons: readonly LessonSummary[], language: Language): string {
   const course = inCourse(allLessons);
-  return countDone(course) > 0 ? progressIn(course, text) : '';
+  return countDone(course) > 0 ? progressIn(course, language) : '';
 }

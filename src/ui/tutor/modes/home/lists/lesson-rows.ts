@@ -1,6 +1,9 @@
 /** The rows for a lesson, a group of lessons and a path. */
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { courseWords } from '../../course/words.ts';
+import { homeWords } from './words.ts';
+import { trackWords } from '../../course/track-words.ts';
 import { CERTIFICATES, coverage } from '../../../../../lessons/exam/certificates.ts';
-import type { Text } from '../../../app/text/text.ts';
 import type { Path } from '../../course/arrangements.ts';
 import { adviceOn, namesOf, stagesOf } from '../../course/lesson-label.ts';
 import { arrange, countDone, minutesLeftIn } from '../../course/lesson-order.ts';
@@ -8,7 +11,7 @@ import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { PLACEMENT } from '../../practice/ids.ts';
 import type { Choice, Group, ListRow } from './row.ts';
 
-export function lessonRow(lesson: LessonSummary, text: Text): Choice {
+export function lessonRow(lesson: LessonSummary, language: Language): Choice {
   const { id, minutes, standing, summary } = lesson;
   const [name, note] = namesOf(lesson);
   return {
@@ -16,8 +19,8 @@ export function lessonRow(lesson: LessonSummary, text: Text): Choice {
     name,
     note,
     about: summary,
-    figure: (standing !== 'new' && stagesOf(lesson, text)) || text.home.minutes(minutes),
-    advice: adviceOn(lesson, text),
+    figure: (standing !== 'new' && stagesOf(lesson, language)) || courseWords[language].minutes(minutes),
+    advice: adviceOn(lesson, language),
     lesson,
     leadsTo: { kind: 'lesson', id },
   };
@@ -27,53 +30,55 @@ export function lessonRow(lesson: LessonSummary, text: Text): Choice {
 export function lessonGroup(
   name: string,
   lessons: readonly LessonSummary[],
-  text: Text,
-  rows: readonly ListRow[] = lessons.map((lesson) => lessonRow(lesson, text)),
+  language: Language,
+  rows: readonly ListRow[] = lessons.map((lesson) => lessonRow(lesson, language)),
 ): Group {
   const place = rows.find((row) => (row.kind === 'group' ? row.advice : row.lesson?.isNext));
   return {
     kind: 'group',
     name,
     note: '',
-    about: text.home.groupSize(lessons.length, minutesLeftIn(lessons)),
-    figure: progressIn(lessons, text),
+    about: homeWords[language].groupSize(lessons.length, minutesLeftIn(lessons)),
+    figure: progressIn(lessons, language),
     advice: place?.advice ?? '',
     lessons,
     rows,
   };
 }
 
-/** @returns a group for each heading or track, in the order of the lessons */
-export function groupsByHeading(lessons: readonly LessonSummary[], text: Text): Group[] {
-  const nameOf = ({ heading, track }: LessonSummary) => heading ?? text.tracks[track] ?? track;
+/** @returns a group for each level of the incidents, or else for each domain or track, in the order of the lessons */
+export function groupsByHeading(lessons: readonly LessonSummary[], language: Language, path?: Path): Group[] {
+  const nameOf = ({ heading, level, track }: LessonSummary) =>
+    path === 'on-call' ? courseWords[language].level(level) : (heading ?? trackWords[language][track] ?? track);
   const named = (name: string) => lessons.filter((lesson) => nameOf(lesson) === name);
-  return [...new Set(lessons.map(nameOf))].map((name) => lessonGroup(name, named(name), text));
+  return [...new Set(lessons.map(nameOf))].map((name) => lessonGroup(name, named(name), language));
 }
 
 /** @returns a row for each of these paths that has lessons */
-export function pathRows(paths: readonly Path[], allLessons: readonly LessonSummary[], text: Text): Choice[] {
+export function pathRows(paths: readonly Path[], allLessons: readonly LessonSummary[], language: Language): Choice[] {
+  const { covers, lists } = homeWords[language];
   return paths.flatMap((list) => {
-    const lessons = arrange(allLessons, list, text);
+    const lessons = arrange(allLessons, list);
     if (lessons.length === 0) return [];
-    const { about, name, note } = text.home.lists[list];
+    const { about, name, note } = lists[list];
     const certificate = CERTIFICATES.find((each) => each === list);
     const competences = certificate && coverage(lessons, certificate);
     return {
       kind: 'choice',
       name,
       note,
-      about: competences ? `${about} ${text.home.covers(competences.covered, competences.all)}` : about,
-      figure: progressIn(lessons, text),
+      about: competences ? `${about} ${covers(competences.covered, competences.all)}` : about,
+      figure: progressIn(lessons, language),
       leadsTo: { kind: 'list', list },
     };
   });
 }
 
-export function placementRow({ home }: Text): Choice {
-  return { kind: 'choice', ...home.placement, leadsTo: { kind: 'lesson', id: PLACEMENT } };
+export function placementRow(language: Language): Choice {
+  return { kind: 'choice', ...homeWords[language].placement, leadsTo: { kind: 'lesson', id: PLACEMENT } };
 }
 
 /** @returns `3 of 12` */
-export function progressIn(lessons: readonly LessonSummary[], { home }: Text): string {
-  return home.fraction(countDone(lessons), lessons.length);
+export function progressIn(lessons: readonly LessonSummary[], language: Language): string {
+  return homeWords[language].fraction(countDone(lessons), lessons.length);
 }

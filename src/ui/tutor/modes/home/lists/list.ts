@@ -1,11 +1,16 @@
 /** Chooses the rows of the open list, or the results of its search. */
 
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { homeWords } from './words.ts';
+import { examWords } from '../../exam/words.ts';
+import { findWords } from '../../../prompt/find-words.ts';
+import type { CommonState } from '../../../core/common-state.ts';
+import type { PromptState } from '../../../prompt/prompt-state.ts';
 import { EXAMS } from '../../../../../lessons/exam/plan.ts';
 import { inCourse } from '../../../../../lessons/format/lesson/course.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import { holds } from '../../../../words/matching.ts';
-import type { TutorState } from '../../../app/state.ts';
-import type { Text } from '../../../app/text/text.ts';
+import type { ListState } from '../../../app/state.ts';
 import { textFor } from '../../../app/text/text.ts';
 import { findTerms } from '../../../prompt/glossary-search.ts';
 import { type Arrangement, isPath, type Path } from '../../course/arrangements.ts';
@@ -20,7 +25,7 @@ import { presentRows } from './present-rows.ts';
 import { type Choice, inSections, type Learner, type ListRow } from './row.ts';
 
 export interface ListSource extends Learner {
-  readonly state: Pick<TutorState, 'arrangement' | 'find' | 'language' | 'unfolded'>;
+  readonly state: Pick<CommonState & ListState & PromptState, 'arrangement' | 'find' | 'language' | 'unfolded'>;
   /** @returns the lessons that match the search */
   found(): readonly LessonSummary[];
 }
@@ -42,20 +47,21 @@ const lastLists = memoizeLast<Map<Arrangement, readonly ListRow[]>>();
 
 export function listViewOf(source: ListSource): ListView {
   const { allLessons, state } = source;
-  const { arrangement } = state;
-  const text = textFor(state.language);
+  const { arrangement, language } = state;
+  const home = homeWords[language];
   const query = state.find.filters.lessons ?? '';
-  const { about, name } = arrangement === 'start' ? { name: '', about: '' } : text.home.lists[arrangement];
+  const { about, name } = arrangement === 'start' ? { name: '', about: '' } : home.lists[arrangement];
   if (query !== '') {
-    const rows = resultRows(source, query, text);
-    return { title: name, figure: text.find.found(rows.length), about: rows.length > 0 ? '' : text.find.none, rows };
+    const rows = resultRows(source, query, language);
+    const { found, none } = findWords[language];
+    return { title: name, figure: found(rows.length), about: rows.length > 0 ? '' : none, rows };
   }
-  const counted = countedIn(arrangement, allLessons, text);
+  const counted = countedIn(arrangement, allLessons);
   return {
     title: name,
-    figure: counted.length > 0 ? progressIn(counted, text) : '',
-    about: allLessons.length > 0 ? about : text.home.none,
-    rows: rowsOf(arrangement, source, text),
+    figure: counted.length > 0 ? progressIn(counted, language) : '',
+    about: allLessons.length > 0 ? about : home.none,
+    rows: rowsOf(arrangement, source, language),
   };
 }
 
@@ -64,84 +70,84 @@ export function rowsInSight(source: ListSource): VisibleRow[] {
   return visibleRows(listViewOf(source).rows, source.state.unfolded);
 }
 
-export function rowsOf(list: Arrangement, learner: Learner, text: Text): readonly ListRow[] {
+export function rowsOf(list: Arrangement, learner: Learner, language: Language): readonly ListRow[] {
   const lists = lastLists(
-    [learner.allLessons, learner.unfinishedExam, learner.unfinishedIncidents, sizeOfToday(learner, text), text],
+    [learner.allLessons, learner.unfinishedExam, learner.unfinishedIncidents, sizeOfToday(learner, language), language],
     () => new Map(),
   );
-  const rows = lists.get(list) ?? createRows(list, learner, text);
+  const rows = lists.get(list) ?? createRows(list, learner, language);
   lists.set(list, rows);
   return rows;
 }
 
-function createRows(list: Arrangement, learner: Learner, text: Text): ListRow[] {
+function createRows(list: Arrangement, learner: Learner, language: Language): ListRow[] {
   const { allLessons } = learner;
-  if (list === 'start') return entriesOf(learner, text);
-  if (list === 'course') return courseRows(allLessons, text);
-  if (list === 'practice') return practiceRows(learner, text);
-  return list === 'present' ? presentRows(allLessons, text) : rowsOnPath(list, learner, text);
+  if (list === 'start') return entriesOf(learner, language);
+  if (list === 'course') return courseRows(allLessons, language);
+  if (list === 'practice') return practiceRows(learner, language);
+  return list === 'present' ? presentRows(allLessons, language) : rowsOnPath(list, learner, language);
 }
 
 /** @returns the list that has a row for the open one */
 export function listAbove(
-  { arrangement, listBefore }: Pick<TutorState, 'arrangement' | 'listBefore'>,
+  { arrangement, listBefore }: Pick<ListState, 'arrangement' | 'listBefore'>,
   learner: Learner,
-  text: Text,
+  language: Language,
 ): Arrangement {
   const lists = ['start', listBefore, 'practice', 'projects', 'course'] as const;
-  return lists.find((list) => pathTo(rowsOf(list, learner, text), leadsToList(arrangement))) ?? 'start';
+  return lists.find((list) => pathTo(rowsOf(list, learner, language), leadsToList(arrangement))) ?? 'start';
 }
 
 export function leadsToList(list: Arrangement): (row: Choice) => boolean {
   return ({ leadsTo }) => leadsTo.kind === 'list' && leadsTo.list === list;
 }
 
-function countedIn(list: Arrangement, allLessons: readonly LessonSummary[], text: Text): readonly LessonSummary[] {
+function countedIn(list: Arrangement, allLessons: readonly LessonSummary[]): readonly LessonSummary[] {
   if (list === 'course') return inCourse(allLessons);
-  return isPath(list) ? arrange(allLessons, list, text) : [];
+  return isPath(list) ? arrange(allLessons, list) : [];
 }
 
-function rowsOnPath(path: Path, learner: Learner, text: Text): ListRow[] {
+function rowsOnPath(path: Path, learner: Learner, language: Language): ListRow[] {
   const { allLessons, unfinishedExam } = learner;
-  const unfinished = unfinishedExam?.certificate === path ? unfinishedExamRow(learner, text) : undefined;
-  const lessons = arrange(allLessons, path, text);
-  const groups = path === 'projects' ? [] : groupsByHeading(lessons, text);
+  const unfinished = unfinishedExam?.certificate === path ? unfinishedExamRow(learner, language) : undefined;
+  const lessons = arrange(allLessons, path);
+  const groups = path === 'projects' ? [] : groupsByHeading(lessons, language, path);
   const exam = EXAMS.filter((name) => name === path).flatMap((certificate): Choice[] => [
     unfinished ?? {
       kind: 'choice',
-      name: text.exam.title,
-      note: text.home.examNote,
-      about: text.exam.about,
+      name: examWords[language].title,
+      note: homeWords[language].examNote,
+      about: examWords[language].about,
       leadsTo: { kind: 'exam', certificate },
     },
-    placementRow(text),
+    placementRow(language),
   ]);
   return inSections(
     exam,
-    groups.length > 1 ? groups : lessons.map((lesson) => lessonRow(lesson, text)),
-    path === 'projects' ? pathRows(['by-hand'], allLessons, text) : [],
+    groups.length > 1 ? groups : lessons.map((lesson) => lessonRow(lesson, language)),
+    path === 'projects' ? pathRows(['by-hand'], allLessons, language) : [],
   );
 }
 
 /** The places with the query in their name, then the lessons, and then the glossary's terms. */
-function resultRows(source: ListSource, query: string, text: Text): ListRow[] {
+function resultRows(source: ListSource, query: string, language: Language): ListRow[] {
   const places =
     query.length < lettersToFindPlace
       ? []
-      : [...rowsOf('start', source, text).slice(1), ...rowsOf('practice', source, text)];
-  const terms = findTerms(text, query).map(
+      : [...rowsOf('start', source, language).slice(1), ...rowsOf('practice', source, language)];
+  const terms = findTerms(textFor(language), query).map(
     ({ about, name }): Choice => ({
       kind: 'choice',
       name,
       note: '',
       about,
-      figure: text.find.kinds.word,
+      figure: findWords[language].kinds.word,
       leadsTo: { kind: 'glossary', term: name },
     }),
   );
   return inSections(
     places.filter(({ name }) => holds(name, query)),
-    source.found().map((lesson) => lessonRow(lesson, text)),
+    source.found().map((lesson) => lessonRow(lesson, language)),
     terms,
   );
 }

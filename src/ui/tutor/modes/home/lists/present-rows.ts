@@ -1,10 +1,14 @@
 /** The list behind "Present": the user's own demos and lessons, the talk in two lengths, and each chapter's opener as a demo. */
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { courseWords } from '../../course/words.ts';
+import { homeWords } from './words.ts';
 import { MECHANISMS, TALK } from '../../../../../lessons/format/lesson/course.ts';
-import type { Text } from '../../../app/text/text.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { type Choice, inSections, type ListRow } from './row.ts';
 
-export function presentRows(allLessons: readonly LessonSummary[], { course, home }: Text): ListRow[] {
+export function presentRows(allLessons: readonly LessonSummary[], language: Language): ListRow[] {
+  const course = courseWords[language];
+  const { command, demo, short, whole } = homeWords[language].talk;
   const rowsFor = (id: string, name: string, note: string, minutes?: number) =>
     allLessons
       .filter((lesson) => lesson.id === id && !lesson.isFromPack)
@@ -13,12 +17,11 @@ export function presentRows(allLessons: readonly LessonSummary[], { course, home
           kind: 'choice',
           name,
           note,
-          about: `${lesson.summary} ${home.talk.command(minutes ? `${id} --minutes ${minutes}` : id)}`,
-          figure: home.minutes(minutes ?? lesson.minutes),
+          about: `${lesson.summary} ${command(minutes ? `${id} --minutes ${minutes}` : id)}`,
+          figure: course.minutes(minutes ?? lesson.minutes),
           leadsTo: { kind: 'talk', id, ...(minutes && { minutes }) },
         }),
       );
-  const { demo, short, whole } = home.talk;
   const own = allLessons
     .filter(({ isFromPack, stages }) => isFromPack && !stages)
     .map(
@@ -27,7 +30,7 @@ export function presentRows(allLessons: readonly LessonSummary[], { course, home
         name: title,
         note: subject,
         about: summary,
-        figure: home.minutes(minutes),
+        figure: course.minutes(minutes),
         leadsTo: { kind: 'talk', id },
       }),
     );

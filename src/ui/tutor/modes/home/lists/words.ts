@@ -1,12 +1,11 @@
 /** The words of the first screen and of the lists behind it. */
 
-import type { Bilingual } from '../../../../../sim/lib/language.ts';
-import { counted } from '../../../../../sim/lib/language.ts';
+import { courseWords } from '../../course/words.ts';
+import { type Bilingual, counted } from '../../../../../sim/lib/language.ts';
 
 const english = {
   motto: 'Kubernetes, taken apart. Break it, watch it, fix it.',
   begin: 'Start',
-  beginWith: (title: string) => `begin: ${title}`,
   goOn: 'Continue',
   firstRepair: 'Fix your first broken cluster',
   dueToday: (size: string) => `Today: ${size} · incidents, exams`,
@@ -16,7 +15,7 @@ const english = {
     'A cluster of your own with no task: type commands, break things with `fault inject`, watch every part, rewind and try again. There, `menu` starts other clusters and opens what was saved.',
   lists: {
     course: {
-      name: 'Course',
+      name: courseWords.en.routes.course,
       note: 'From your first pod to how each component works',
       about:
         'After the first steps, each chapter shows one component at work: you break it, watch, and fix it. You can begin with any chapter.',
@@ -39,12 +38,12 @@ const english = {
         'Large print for a projector, with votes. Space goes on, and types the commands for you. For speaker notes, run `npx k8s-descompuesto notes` in a second terminal. To present a Markdown file of your own: `npx k8s-descompuesto learn talk.md --present`.',
     },
     pack: {
-      name: 'Your own lessons',
+      name: courseWords.en.routes.pack,
       note: 'From your folders',
       about: 'The lessons of the folders that you named with `--lessons`.',
     },
     'by-hand': {
-      name: 'A cluster by hand',
+      name: courseWords.en.routes['by-hand'],
       note: 'Start each component yourself',
       about:
         'From a bare machine to a working Service: you start each component yourself, and see what is still missing.',
@@ -119,10 +118,6 @@ const english = {
   },
   none: 'No lessons are installed. The sandbox is open.',
   search: 'Search by subject, term or error message',
-  minutes: (count: number) => `${count} min`,
-  level: (level: number) => `level ${level}`,
-  startHere: 'start here',
-  continueHere: 'continue here',
   fraction: (done: number, all: number) => `${done} of ${all}`,
   groupSize(lessons: number, minutesLeft: number) {
     const left = minutesLeft === 0 ? 'all done' : `about ${roughTime(minutesLeft)} left`;
@@ -140,7 +135,6 @@ export type HomeWords = typeof english;
 const spanish: HomeWords = {
   motto: 'Kubernetes, descompuesto. Rómpelo, míralo, arréglalo.',
   begin: 'Empezar',
-  beginWith: (title) => `empezar: ${title}`,
   goOn: 'Continuar',
   firstRepair: 'Arregla tu primer clúster roto',
   dueToday: (size) => `Hoy: ${size} · incidentes, exámenes`,
@@ -150,7 +144,7 @@ const spanish: HomeWords = {
     'Un clúster propio y sin tarea: escribe comandos, rompe cosas con `fault inject`, mira cada pieza, vuelve atrás y prueba otra vez. Allí, con `menú` empiezas otro clúster o abres lo guardado.',
   lists: {
     course: {
-      name: 'Curso',
+      name: courseWords.es.routes.course,
       note: 'De tu primer pod a cómo funciona cada componente',
       about:
         'Tras los primeros pasos, cada capítulo muestra cómo trabaja un componente: lo rompes, miras y lo arreglas. Puedes empezar por cualquiera.',
@@ -173,12 +167,12 @@ const spanish: HomeWords = {
         'Letra grande para el proyector, con votaciones. Espacio avanza y escribe los comandos por ti. Para ver tus notas: `npx k8s-descompuesto notes` en otra terminal. Para presentar tu propio archivo Markdown: `npx k8s-descompuesto learn charla.md --present`.',
     },
     pack: {
-      name: 'Tus propias lecciones',
+      name: courseWords.es.routes.pack,
       note: 'De tus carpetas',
       about: 'Las lecciones de las carpetas que indicaste con `--lessons`.',
     },
     'by-hand': {
-      name: 'Un clúster a mano',
+      name: courseWords.es.routes['by-hand'],
       note: 'Arranca tú cada componente',
       about: 'De una máquina vacía a un Service que funciona: arrancas tú cada componente y ves qué falta todavía.',
     },
@@ -253,10 +247,6 @@ const spanish: HomeWords = {
   },
   none: 'No hay lecciones instaladas. El modo libre está abierto.',
   search: 'Busca un tema, un término o un error',
-  minutes: (count) => `${count} min`,
-  level: (level) => `nivel ${level}`,
-  startHere: 'empieza aquí',
-  continueHere: 'sigue aquí',
   fraction: (done, all) => `${done} de ${all}`,
   groupSize(lessons, minutesLeft) {
     const left = minutesLeft === 0 ? 'no queda nada' : `quedan cerca de ${roughTime(minutesLeft)}`;

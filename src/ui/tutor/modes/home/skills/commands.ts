@@ -1,11 +1,17 @@
 /** Commands of the map of skills. */
 
-import type { Tutor } from '../../../app/tutor.ts';
+import type { Channel } from '../../../core/channel.ts';
+import type { CommonModel } from '../../../core/common-state.ts';
+import type { ListState } from '../../course/list-state.ts';
+import type { Workspaces } from '../../workspaces/workspaces.ts';
+import type { MapSource } from './skill-map.ts';
 import { returnToList } from '../../course/list-state.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import { firstRowOf, type MappedSkill, nextStepOf, selectedSkill, skillMapOn } from './skill-map.ts';
 
-export function skillCommands(tutor: Tutor) {
+type SkillsModel = CommonModel & MapSource & { readonly state: ListState };
+
+export function skillCommands(tutor: Channel<SkillsModel>, workspaces: Workspaces, hasShell: () => boolean) {
   const withSelected = (action: (skill: MappedSkill) => void) => () => {
     const skill = selectedSkill(tutor.model());
     if (skill) action(skill);
@@ -13,8 +19,8 @@ export function skillCommands(tutor: Tutor) {
   return {
     skills() {
       // A lesson or the sandbox is left as for the list, so that its cluster is kept.
-      if (tutor.shell) tutor.workspaces.leave();
-      if (tutor.shell) return;
+      if (hasShell()) workspaces.leave();
+      if (hasShell()) return;
       tutor.send({ type: 'screen.opened', screen: 'skills' });
       tutor.send({ type: 'row.selected', list: 'skills', row: 0 });
     },

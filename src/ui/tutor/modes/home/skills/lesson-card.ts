@@ -1,8 +1,10 @@
 /** A lesson in the map of skills, and the signs for the learner's standing in it. */
 
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { courseWords } from '../../course/words.ts';
+import { learningWords } from '../../lesson/learning-words.ts';
 import { capitalized } from '../../../../words/capitalized.ts';
 import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
-import type { Text } from '../../../app/text/text.ts';
 import { adviceOn, namesOf, stagesOf } from '../../course/lesson-label.ts';
 import type { LessonSummary, Standing } from '../../course/lesson-summary.ts';
 
@@ -16,14 +18,15 @@ export interface LessonCard extends LessonOffer {
 
 export const standingSigns: Readonly<Record<Standing, string>> = { new: '○', started: '◐', solved: '✓', placed: '»' };
 
-export function lessonCardOf(lesson: LessonSummary, text: Text): LessonCard {
+export function lessonCardOf(lesson: LessonSummary, language: Language): LessonCard {
   const { id, isNext, level, minutes, standing } = lesson;
   const [name, otherName] = namesOf(lesson);
-  const progress = standing === 'new' ? '' : text.learning.standing[standing];
-  const size = [stagesOf(lesson, text), text.home.level(level), text.home.minutes(minutes)].map((fact) =>
+  const progress = standing === 'new' ? '' : learningWords[language].standing[standing];
+  const course = courseWords[language];
+  const size = [stagesOf(lesson, language), course.level(level), course.minutes(minutes)].map((fact) =>
     fact.replaceAll(' ', '\u00a0'),
   );
-  const facts = [capitalized(adviceOn(lesson, text) || progress), otherName, ...size];
+  const facts = [capitalized(adviceOn(lesson, language) || progress), otherName, ...size];
   return {
     ...lessonOffer(name, id),
     otherName,

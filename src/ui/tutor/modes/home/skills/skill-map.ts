@@ -4,8 +4,6 @@ import { EXAMS } from '../../../../../lessons/exam/plan.ts';
 import type { SkillStanding, SkillState } from '../../../../../lessons/skills/learner.ts';
 import { SKILL_AREAS, type SkillArea } from '../../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
-import type { TutorState } from '../../../app/state.ts';
-import { textFor } from '../../../app/text/text.ts';
 import { isOpen } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
 import type { SolidCount } from '../../course/route-progress.ts';
@@ -14,10 +12,10 @@ import { practiceOf } from '../../practice/ids.ts';
 import type { SkillsOverview } from '../../practice/overview.ts';
 
 /** The part of the view model that the map is made of. */
-interface MapSource {
+export interface MapSource {
   readonly allLessons: readonly LessonSummary[];
   readonly overview: () => SkillsOverview;
-  readonly state: TutorState;
+  readonly state: { readonly language: Language; readonly skills: { readonly row: number } };
 }
 
 export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' | 'state'> {
@@ -53,7 +51,7 @@ export function skillMapOf(
   language: Language,
 ): SkillMap {
   const byId = new Map(allLessons.map((lesson) => [lesson.id, lesson]));
-  const progress = routeOf(allLessons, textFor(language));
+  const progress = routeOf(allLessons, language);
   const ahead = lessonsAhead(allLessons, progress);
   const mapped = ({ skill, state, dueInDays, misses }: SkillStanding): MappedSkill => {
     const lessons = skill.lessons.flatMap((id) => byId.get(id) ?? []);
@@ -115,7 +113,7 @@ export function firstRowOf(area: SkillArea, { rows, weakest }: SkillMap): number
   return rows.findIndex((skill, row) => row >= weakest.length && skill.area === area);
 }
 
-/** @returns the id that `Tutor.begin` takes for what to do next with this skill */
+/** @returns the id that `Channel.begin` takes for what to do next with this skill */
 export function nextStepOf({ id, lessonFirst }: MappedSkill): string {
   return lessonFirst?.id ?? practiceOf(id);
 }

@@ -1,7 +1,9 @@
 /** The map of skills in words: the totals, the skills to work on next, and all skills by area. */
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { skillsWords } from './words.ts';
+import type { SkillsWords } from './words.ts';
 import type { SkillState } from '../../../../../lessons/skills/learner.ts';
 import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
-import type { Text } from '../../../app/text/text.ts';
 import type { SolidCount } from '../../course/route-progress.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import { type LessonCard, lessonCardOf } from './lesson-card.ts';
@@ -49,8 +51,8 @@ export interface SkillView extends Pick<MappedSkill, 'area' | 'state' | 'title'>
   readonly lessons: readonly LessonCard[];
 }
 
-export function skillsViewOf(map: SkillMap, text: Text): SkillsView {
-  const words = text.skills;
+export function skillsViewOf(map: SkillMap, language: Language): SkillsView {
+  const words = skillsWords[language];
   const tally = (name: string, { all, solid }: SolidCount): Tally => ({
     name,
     solid,
@@ -59,12 +61,12 @@ export function skillsViewOf(map: SkillMap, text: Text): SkillsView {
     fraction: `${solid}/${all}`,
   });
   const viewsOf = (skills: readonly MappedSkill[], firstRow: number) =>
-    skills.map((skill, index) => skillViewOf(skill, firstRow + index, text));
+    skills.map((skill, index) => skillViewOf(skill, firstRow + index, language));
   const all = map.areas.flatMap(({ skills }) => skills);
   return {
     title: words.title,
     rule: words.rule,
-    progress: describeProgress(map, text),
+    progress: describeProgress(map, words),
     legend: SKILL_STATES.map((state) => ({
       state,
       label: words.states[state],
@@ -81,16 +83,17 @@ export function skillsViewOf(map: SkillMap, text: Text): SkillsView {
   };
 }
 
-function describeProgress({ all, route, solid }: SkillMap, { skills: words }: Text): string {
+function describeProgress({ all, route, solid }: SkillMap, words: SkillsWords): string {
   if (!route) return words.solid(solid, all);
   const { progress, skills } = route;
   return skills.all > 0 ? `${progress.label} · ${words.solidSkills(skills.solid, skills.all)}` : progress.label;
 }
 
-function skillViewOf(skill: MappedSkill, row: number, text: Text): SkillView {
+function skillViewOf(skill: MappedSkill, row: number, language: Language): SkillView {
   const { area, id, lessonFirst, lessons, nextLesson, state, title } = skill;
-  const practise = { ...lessonOffer(text.skills.practise, practiceOf(id)), isPrimary: !lessonFirst };
-  const study = nextLesson && lessonOffer(text.skills.lesson(nextLesson.title), nextLesson.id);
+  const words = skillsWords[language];
+  const practise = { ...lessonOffer(words.practise, practiceOf(id)), isPrimary: !lessonFirst };
+  const study = nextLesson && lessonOffer(words.lesson(nextLesson.title), nextLesson.id);
   const next = lessonFirst && study ? study : practise;
   const keys: [string, string][] = [['enter', next.label]];
   if (study) keys.push(next === study ? ['p', practise.label] : ['n', study.label]);
@@ -99,20 +102,20 @@ function skillViewOf(skill: MappedSkill, row: number, text: Text): SkillView {
     state,
     title,
     row,
-    stateName: text.skills.states[state],
-    remark: describeState(skill, text),
+    stateName: words.states[state],
+    remark: describeState(skill, words),
     next,
     practise,
     keys,
     lessons: lessons.map((lesson) => ({
-      ...lessonCardOf({ ...lesson, isNext: false }, text),
+      ...lessonCardOf({ ...lesson, isNext: false }, language),
       isPrimary: lesson === nextLesson && lesson.standing !== 'solved',
     })),
   };
 }
 
-function describeState({ dueInDays, misses, state }: MappedSkill, { skills }: Text): string {
-  if (dueInDays === undefined) return skills.states[state];
-  const when = dueInDays > 0 ? skills.back(dueInDays) : skills.dueToday;
-  return [...(state === 'due' ? [] : [skills.states[state]]), ...(misses > 0 ? [skills.missed] : []), when].join(' · ');
+function describeState({ dueInDays, misses, state }: MappedSkill, words: SkillsWords): string {
+  if (dueInDays === undefined) return words.states[state];
+  const when = dueInDays > 0 ? words.back(dueInDays) : words.dueToday;
+  return [...(state === 'due' ? [] : [words.states[state]]), ...(misses > 0 ? [words.missed] : []), when].join(' · ');
 }
