@@ -6,7 +6,7 @@
 import { builtInLessonHeads } from '../../lessons/start/build-output.ts';
 import type { Files } from '../../platform/files.ts';
 import type { Language } from '../../sim/lib/language.ts';
-import { createState, smallestScreen } from '../tutor/app/state.ts';
+import { createState, smallestScreen } from '../tutor/app/statechart/state.ts';
 import { textFor } from '../tutor/app/text/text.ts';
 import { POLICIES } from '../tutor/core/policy.ts';
 import { listLessons } from '../tutor/modes/course/summaries.ts';

@@ -2,7 +2,7 @@
 
 import type { Preview } from '../../lessons/texts/preview.ts';
 import type { Language } from '../../sim/lib/language.ts';
-import { smallestScreen } from '../tutor/app/state.ts';
+import { smallestScreen } from '../tutor/app/statechart/state.ts';
 import { previewLines } from './parts/preview.ts';
 import { asciiLine, type Theme } from './theme.ts';
 

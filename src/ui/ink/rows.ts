@@ -1,5 +1,5 @@
 /** Painted rows of the screen, with what a click on them does. */
-import type { Action } from '../tutor/app/input/action.ts';
+import type { Action } from '../tutor/app/views/action.ts';
 import { cells } from '../words/line.ts';
 
 export interface Row {

@@ -2,16 +2,16 @@
 
 import { loadLazyFilesAhead } from '../../platform/lazy-files.ts';
 import type { Device } from '../../platform/terminal.ts';
-import { isTyping, keyContextOf } from '../tutor/app/input/key-context.ts';
-import type { TutorSnapshot } from '../tutor/app/machine.ts';
 import { openFirstScreen, startClock, startTalk } from '../tutor/app/main-loop.ts';
 import { createFrameGate } from '../tutor/app/medium/frame-gate.ts';
 import type { Remote } from '../tutor/app/medium/remote.ts';
 import { until } from '../tutor/app/medium/remote.ts';
 import { remoteOf } from '../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
+import type { TutorSnapshot } from '../tutor/app/statechart/machine.ts';
 import { Tutor } from '../tutor/app/tutor.ts';
-import type { ViewModel } from '../tutor/app/view-model.ts';
+import { isTyping, keyContextOf } from '../tutor/app/views/key-context.ts';
+import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import { stillDemo } from '../tutor/modes/home/website/still-website.ts';
 import { autoplay } from '../tutor/modes/lesson/autoplay.ts';
 import { copyInSight } from './input/copy.ts';

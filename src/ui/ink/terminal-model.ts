@@ -1,4 +1,4 @@
-import type { ViewModel } from '../tutor/app/view-model.ts';
+import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import type { Theme } from './theme.ts';
 
 export interface TerminalModel extends ViewModel {

@@ -5,7 +5,7 @@ import { describeChanges, describeCluster } from '../cluster/describe-cluster.ts
 import type { ClusterView } from '../cluster/parts-view.ts';
 import { tabContent } from '../pictures/xray/tabs/tab-content.ts';
 import { subjectNamed } from '../tutor/app/commands/views.ts';
-import type { Tutor } from '../tutor/app/tutor.ts';
+import type { AppChannel } from '../tutor/app/views/view-model.ts';
 import type { ClusterProvider } from '../tutor/live-cluster/cluster-provider.ts';
 import { formatMoment, formatTime } from '../words/format-time.ts';
 import { holds } from '../words/matching.ts';
@@ -27,13 +27,13 @@ interface KnownCluster {
 }
 
 export class ClusterAnnouncer {
-  readonly #tutor: () => Tutor;
+  readonly #tutor: () => AppChannel;
   readonly #say: Say;
   #known: KnownCluster | undefined;
   #settledAtMs = 0;
   #isQuiet = false;
 
-  constructor(tutor: () => Tutor, say: Say) {
+  constructor(tutor: () => AppChannel, say: Say) {
     this.#tutor = tutor;
     this.#say = say;
   }
@@ -48,7 +48,7 @@ export class ClusterAnnouncer {
 
   /** @returns the changes that have not been reported, once the cluster has settled */
   settledChanges(): string[] {
-    if (this.#isQuiet || !this.#tutor().shell) return [];
+    if (this.#isQuiet || !this.#tutor().model().terminal) return [];
     const known = this.meet();
     const now = known.of.cluster();
     if (now !== known.seen && describeChanges(known.seen, now, this.#text).length > 0)
@@ -99,7 +99,7 @@ export class ClusterAnnouncer {
   }
 
   get #text() {
-    return this.#tutor().text();
+    return this.#tutor().model().text;
   }
 
   /** @returns the changes since the last call */
@@ -111,7 +111,7 @@ export class ClusterAnnouncer {
   }
 }
 
-function xrayLines(query: string, tutor: Tutor): string[] {
+function xrayLines(query: string, tutor: AppChannel): string[] {
   const { cluster } = tutor;
   const model = tutor.model();
   const words = model.text.xray;

@@ -1,9 +1,9 @@
 /** What a line means to the plain tutor: a key of the first screen, a command after a colon, or a line for the prompt. */
 
 import { commandWordsOf } from '../../lessons/exam/plan.ts';
-import type { Commands } from '../tutor/app/commands/commands.ts';
 import type { Tutor } from '../tutor/app/tutor.ts';
 import { mainWordsOf, promptEntries } from '../tutor/app/views/help.ts';
+import type { Commands } from '../tutor/core/channel.ts';
 import { readWord, wordsOf } from '../tutor/core/tutor-words.ts';
 import { rowsInSight } from '../tutor/modes/home/lists/list.ts';
 import { showList } from '../tutor/modes/home/lists/show-list.ts';

@@ -1,6 +1,6 @@
 /** Remembers what the plain tutor has said, so that it says each thing once. */
 
-import type { ViewModel } from '../tutor/app/view-model.ts';
+import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import type { Note } from '../tutor/prompt/shell/scrollback.ts';
 import { noteLines, remarksOn, type Statement, spoken, statementsOn } from './plain-screen.ts';
 import { plainTexts } from './words.ts';

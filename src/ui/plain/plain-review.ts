@@ -1,7 +1,7 @@
 /** The result of an exam in the plain tutor. The plain exam has printed its pages, so this only offers the clusters of its tasks. */
 
-import type { Tutor } from '../tutor/app/tutor.ts';
-import type { ViewModel } from '../tutor/app/view-model.ts';
+import type { AppChannel } from '../tutor/app/views/view-model.ts';
+import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import { readWord } from '../tutor/core/tutor-words.ts';
 import { examResultOf } from '../tutor/modes/exam/pages.ts';
 import { plainTexts } from './words.ts';
@@ -12,7 +12,7 @@ export function reviewLines(model: ViewModel): string[] {
 }
 
 /** A number opens the cluster of that task. */
-export function atResult(line: string, tutor: Tutor): void {
+export function atResult(line: string, tutor: AppChannel): void {
   const task = examResultOf(tutor.model()).tasks[Number(line) - 1];
   if (task) {
     tutor.send({ type: 'exam.turned', page: task.number });

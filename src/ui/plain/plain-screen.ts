@@ -3,9 +3,9 @@
 import { describeCluster } from '../cluster/describe-cluster.ts';
 import { describePanorama, describeRequests } from '../pictures/panorama/describe-panorama.ts';
 import { describeScene } from '../pictures/scene/describe-scene.ts';
-import type { ViewModel } from '../tutor/app/view-model.ts';
 import { headerOf } from '../tutor/app/views/header.ts';
 import { referenceOf } from '../tutor/app/views/reference.ts';
+import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import { nameOf } from '../tutor/core/tutor-words.ts';
 import { listViewOf, rowsInSight } from '../tutor/modes/home/lists/list.ts';
 import { demoKeyOf } from '../tutor/modes/home/website/website-key.ts';

@@ -4,7 +4,7 @@ import { chartsOfTab } from '../pictures/charts/chart-of.ts';
 import { describeChart } from '../pictures/charts/describe-chart.ts';
 import type { TabView } from '../pictures/xray/inspection.ts';
 import { tabContent } from '../pictures/xray/tabs/tab-content.ts';
-import type { ViewModel } from '../tutor/app/view-model.ts';
+import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import { matching } from '../words/filter-blocks.ts';
 import { neutralise } from '../words/line.ts';
 import { blockLines } from './plain-lines.ts';

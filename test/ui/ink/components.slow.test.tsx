@@ -9,7 +9,7 @@ import { Header } from '../../../src/ui/ink/components/header.tsx';
 import { Pane } from '../../../src/ui/ink/components/pane.tsx';
 import { AppContext } from '../../../src/ui/ink/hooks/use-model.ts';
 import { MenuScreen } from '../../../src/ui/ink/screens/menu-screen.tsx';
-import type { TutorEvent } from '../../../src/ui/tutor/app/machine.ts';
+import type { TutorEvent } from '../../../src/ui/tutor/app/statechart/events.ts';
 import { openDocument } from '../../../src/ui/tutor/prompt/text-editor/document.ts';
 import { withoutColours } from '../../../src/ui/words/line.ts';
 import { fakeLesson, fakeQuestion } from './fake-cluster.ts';

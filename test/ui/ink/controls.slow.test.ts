@@ -2,9 +2,9 @@
 
 import { expect, onTestFinished, test } from 'vitest';
 import { buttonsOf, stepOf } from '../../../src/ui/pictures/controls/control.ts';
-import { offeredControls } from '../../../src/ui/tutor/app/input/offered-controls.ts';
 import { touch } from '../../../src/ui/tutor/app/input/touch.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
+import { offeredControls } from '../../../src/ui/tutor/app/views/offered-controls.ts';
 import { VARIATION } from '../../support/sweep.ts';
 import { booted } from '../pictures/close-ups/watched-cluster.ts';
 import { activityOf } from '../tutor/modes/talk/talk-activity.ts';

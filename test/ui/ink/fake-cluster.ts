@@ -10,7 +10,7 @@ import type { TrafficView } from '../../../src/ui/cluster/traffic-view.ts';
 import type { WhyLineView } from '../../../src/ui/cluster/why-view.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
-import { createState, type TutorState } from '../../../src/ui/tutor/app/state.ts';
+import { createState, type TutorState } from '../../../src/ui/tutor/app/statechart/state.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { policyOf } from '../../../src/ui/tutor/core/policy.ts';
 import type { ClusterProvider } from '../../../src/ui/tutor/live-cluster/cluster-provider.ts';

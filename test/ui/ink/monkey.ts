@@ -1,6 +1,6 @@
 /** Generates random input for tests: all keys of the keymap, words, digits, commands and the mouse, with a seed to reproduce failures. */
 import { nextInt, type RandomStream, randomStream } from '../../../src/sim/kernel/random.ts';
-import { keymap } from '../../../src/ui/tutor/app/input/keymap.ts';
+import { keymap } from '../../../src/ui/tutor/app/views/keymap.ts';
 import { words } from '../../../src/ui/tutor/core/tutor-words.ts';
 
 export type MonkeyAction =

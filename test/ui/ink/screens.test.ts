@@ -4,7 +4,7 @@ import { mountApp } from '../../../src/ui/ink/mount.tsx';
 import { welcomeLines } from '../../../src/ui/ink/parts/welcome.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { asciiLine, createTheme } from '../../../src/ui/ink/theme.ts';
-import type { TutorState } from '../../../src/ui/tutor/app/state.ts';
+import type { TutorState } from '../../../src/ui/tutor/app/statechart/state.ts';
 import { cells, withoutColours } from '../../../src/ui/words/line.ts';
 import { fakeLesson, fakeModel, fakeProvider, fakeQuestion } from './fake-cluster.ts';
 import { returningLearner } from './fake-skills.ts';

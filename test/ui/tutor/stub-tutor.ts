@@ -1,8 +1,8 @@
 /** Stands in for `Tutor` in tests of code that only calls it. It records each call, and applies the events that change a view. */
 import { produce } from 'immer';
-import { applyViewEvent, isViewEvent } from '../../../src/ui/tutor/app/input/view-events.ts';
-import type { TutorEvent } from '../../../src/ui/tutor/app/machine.ts';
-import { createState } from '../../../src/ui/tutor/app/state.ts';
+import type { TutorEvent } from '../../../src/ui/tutor/app/statechart/events.ts';
+import { createState } from '../../../src/ui/tutor/app/statechart/state.ts';
+import { applyViewEvent, isViewEvent } from '../../../src/ui/tutor/app/statechart/view-events.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import type { Tutor } from '../../../src/ui/tutor/app/tutor.ts';
 import { POLICIES } from '../../../src/ui/tutor/core/policy.ts';

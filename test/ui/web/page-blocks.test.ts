@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { headOf } from '../../../src/lessons/lesson.ts';
 import { barOf } from '../../../src/ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
-import { createState, type TutorState } from '../../../src/ui/tutor/app/state.ts';
+import { createState, type TutorState } from '../../../src/ui/tutor/app/statechart/state.ts';
 import { listLessons } from '../../../src/ui/tutor/modes/course/summaries.ts';
 import { progressVersion } from '../../../src/ui/tutor/saving/progress-file.ts';
 import { createDocsSearch } from '../../../src/ui/web/frame/docs-search.ts';

@@ -3,7 +3,7 @@
 import { headOf, type WrittenLesson } from '../../../lessons/lesson.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
 import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';
-import { createState } from '../../../ui/tutor/app/state.ts';
+import { createState } from '../../../ui/tutor/app/statechart/state.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { firstStepHeader } from '../../../ui/tutor/app/views/header.ts';
 import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';

@@ -2,7 +2,7 @@
 
 import { Box } from 'ink';
 import type { ComponentType } from 'react';
-import { smallestScreen } from '../../tutor/app/state.ts';
+import { smallestScreen } from '../../tutor/app/statechart/state.ts';
 import type { Overlay, Screen } from '../../tutor/core/screens.ts';
 import { AppContext, useTutor } from '../hooks/use-model.ts';
 import { EditorScreen } from '../screens/editor-screen.tsx';

@@ -4,7 +4,7 @@
  */
 
 import { Box } from 'ink';
-import { screenContextOf } from '../../tutor/app/input/key-context.ts';
+import { screenContextOf } from '../../tutor/app/views/key-context.ts';
 import { toWidth, wrap } from '../../words/line.ts';
 import { useTutor } from '../hooks/use-model.ts';
 import { isWorkScreen } from '../work/work-layout.ts';

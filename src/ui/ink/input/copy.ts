@@ -1,19 +1,19 @@
 /** Copies the content in view to the clipboard. Nothing is ever copied automatically. */
 
-import { textInSight } from '../../tutor/app/input/text-in-sight.ts';
-import type { Tutor } from '../../tutor/app/tutor.ts';
+import type { AppChannel } from '../../tutor/app/views/view-model.ts';
+import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
 import { copyLimit } from '../../tutor/prompt/shell/shell-pane.ts';
 import { withoutColours } from '../../words/line.ts';
 import { openTab } from '../parts/xray/open-tab.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { copySequence } from './clipboard.ts';
 
-/** @param write  writes directly to the terminal, outside the frame */
-export function copyInSight(tutor: Tutor, model: TerminalModel, write: (sequence: string) => void) {
+/** @param write  writes directly to the terminal, outside the frame; undefined if the terminal cannot copy */
+export function copyInSight(tutor: AppChannel, model: TerminalModel, write: ((sequence: string) => void) | undefined) {
   const { copied, nothing, refused, tooLong } = model.text.copy;
   const text = textInSight(model, () => openTab(model)?.tab.lines.map(withoutColours) ?? []);
   if (text === '') return tutor.say(nothing);
-  if (!tutor.options.platform.canCopy) return tutor.say(refused);
+  if (!write) return tutor.say(refused);
   const sequence = copySequence(text);
   if (sequence === undefined) return tutor.say(tooLong(Math.floor(copyLimit / 1_000)));
   write(sequence);

@@ -1,10 +1,10 @@
 /** Turns the terminal's keys, pastes and mouse reports into keys and actions for the tutor's dispatcher. */
 import type { Device } from '../../../platform/terminal.ts';
 import { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
-import { keyContextOf } from '../../tutor/app/input/key-context.ts';
 import { formatSize, pasteTooLong } from '../../tutor/app/input/paste-size.ts';
-import { smallestScreen } from '../../tutor/app/state.ts';
+import { smallestScreen } from '../../tutor/app/statechart/state.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
+import { keyContextOf } from '../../tutor/app/views/key-context.ts';
 import { editorWords } from '../../tutor/prompt/text-editor/words.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Input, pasteLimit } from './keys.ts';

@@ -1,5 +1,5 @@
 /** Measures the terminal's screens for the keys that move and scroll, with the layouts from which the screens are drawn. */
-import type { Measures } from '../../tutor/app/options.ts';
+import type { Measures } from '../../tutor/app/views/view-port.ts';
 import { examPage } from '../parts/exam/exam.ts';
 import { listScreenRows } from '../parts/list.ts';
 import { paletteLayout } from '../parts/palette.ts';

@@ -1,6 +1,6 @@
 /** Finds what a click or a tap means, from the same layout that the screens are drawn from. */
 
-import type { Action } from '../../tutor/app/input/action.ts';
+import type { Action } from '../../tutor/app/views/action.ts';
 import { menuRows } from '../../tutor/modes/sandbox/menu.ts';
 import { pagerViewOf } from '../../tutor/prompt/pager/pager-view.ts';
 import { firstAround } from '../../words/line.ts';

@@ -3,9 +3,9 @@
  * are short cuts.
  */
 
-import { screenContextOf } from '../../tutor/app/input/key-context.ts';
-import { bindingFor } from '../../tutor/app/input/keymap.ts';
-import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { screenContextOf } from '../../tutor/app/views/key-context.ts';
+import { bindingFor } from '../../tutor/app/views/keymap.ts';
+import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 import { isAtPrompt } from '../../tutor/core/common-state.ts';
 import type { Input } from './keys.ts';
 

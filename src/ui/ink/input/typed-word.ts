@@ -3,9 +3,9 @@
  * and start an exercise. A short cut still acts at once; when its letter turns out to begin a word, the screen and the language are restored.
  */
 import { cancelInputLine, typeInInputLine } from '../../tutor/app/input/input-line.ts';
-import { keyContextOf } from '../../tutor/app/input/key-context.ts';
-import { bindingFor } from '../../tutor/app/input/keymap.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
+import { keyContextOf } from '../../tutor/app/views/key-context.ts';
+import { bindingFor } from '../../tutor/app/views/keymap.ts';
 import { readWord, type WordCommand } from '../../tutor/core/tutor-words.ts';
 import { returnToList, showList } from '../../tutor/modes/home/lists/show-list.ts';
 

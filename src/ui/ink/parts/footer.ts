@@ -1,9 +1,9 @@
 /** The last row of a screen without a prompt: an open filter, a message, or the most useful keys, always in the same order. */
 
-import { filterTarget } from '../../tutor/app/filtered-model.ts';
-import { keyContextOf } from '../../tutor/app/input/key-context.ts';
-import { footerBindings, type KeyContext } from '../../tutor/app/input/keymap.ts';
-import { isHelpShort } from '../../tutor/app/view-model.ts';
+import { isHelpShort } from '../../tutor/app/statechart/state.ts';
+import { filterTarget } from '../../tutor/app/views/filtered-model.ts';
+import { keyContextOf } from '../../tutor/app/views/key-context.ts';
+import { footerBindings, type KeyContext } from '../../tutor/app/views/keymap.ts';
 import type { Editor } from '../../tutor/prompt/shell/line-editor.ts';
 import { cells, toWidth } from '../../words/line.ts';
 import { joined, type Row } from '../rows.ts';

@@ -1,6 +1,6 @@
 /** Draws the palette: its input line and the matches. */
 
-import { paletteRows } from '../../tutor/app/input/palette.ts';
+import { paletteRows } from '../../tutor/app/views/palette.ts';
 import type { InputLine } from '../../tutor/prompt/find.ts';
 import { ends, firstAround } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';

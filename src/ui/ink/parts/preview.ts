@@ -2,7 +2,7 @@
 
 import { commandsIn } from '../../../lessons/texts/commands-in.ts';
 import type { Preview, PreviewedStep } from '../../../lessons/texts/preview.ts';
-import type { TutorState } from '../../tutor/app/state.ts';
+import type { TutorState } from '../../tutor/app/statechart/state.ts';
 import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
 import { block, neutraliseLine, toWidth, wrap } from '../../words/line.ts';
 import { composeMarkdown } from '../../words/markdown-lines.ts';

@@ -2,7 +2,7 @@
 import type { Move } from '../../pictures/close-ups/frame.ts';
 import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../pictures/controls/control.ts';
 import { controlWords } from '../../pictures/controls/words.ts';
-import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
+import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { cells, neutraliseLine } from '../../words/line.ts';
 import { button, joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';

@@ -1,5 +1,5 @@
 /** The first and the last rows of the stage. */
-import { filterTarget } from '../../tutor/app/filtered-model.ts';
+import { filterTarget } from '../../tutor/app/views/filtered-model.ts';
 import { type StageView, stageViewOf } from '../../tutor/modes/talk/stage-view.ts';
 import { cells, clip, neutralise, toWidth, withoutColours } from '../../words/line.ts';
 import { inlineLines } from '../../words/markdown-lines.ts';

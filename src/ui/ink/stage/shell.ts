@@ -1,8 +1,8 @@
 /** Draws a command and its output on the stage. The output comes first, then the caption; the scene has the rest. */
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import { isTyping } from '../../tutor/app/input/key-context.ts';
-import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { isTyping } from '../../tutor/app/views/key-context.ts';
+import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 import { sceneryOf } from '../../tutor/modes/talk/scenery.ts';
 import { isLiveOutput, stageLinesOf } from '../../tutor/modes/talk/stage-output.ts';
 import { replayFillsStage } from '../../tutor/modes/talk/stage-view.ts';

@@ -1,6 +1,6 @@
 /** Lays out the projector of a talk: the headline, the scene below it, what the beat adds, and a line with the progress. */
 
-import type { Action } from '../../tutor/app/input/action.ts';
+import type { Action } from '../../tutor/app/views/action.ts';
 import { sceneryOf } from '../../tutor/modes/talk/scenery.ts';
 import { type StageView, stageViewOf } from '../../tutor/modes/talk/stage-view.ts';
 import { composeLastSlide } from '../parts/last-slide.ts';

@@ -1,5 +1,5 @@
 /** Finds what a click on the working screen means. */
-import type { Action } from '../../tutor/app/input/action.ts';
+import type { Action } from '../../tutor/app/views/action.ts';
 import { clickAt, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { pageIn } from './folded-page.ts';

@@ -1,6 +1,6 @@
 /** The rows of a step's task: its question, its goals, its next command, and the sentence to keep. */
 
-import type { Action } from '../../tutor/app/input/action.ts';
+import type { Action } from '../../tutor/app/views/action.ts';
 import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';

@@ -1,6 +1,6 @@
 /** What to do now, which stands directly above the prompt: the next command, the open question, or the first open goal. */
 
-import type { Action } from '../../tutor/app/input/action.ts';
+import type { Action } from '../../tutor/app/views/action.ts';
 import { hasOpenTask, isLastPage } from '../../tutor/modes/lesson/step.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';

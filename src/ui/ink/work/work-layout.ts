@@ -1,7 +1,7 @@
 /** Measures the parts of the working screen, and lays them out. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { isTyping, screenContextOf } from '../../tutor/app/input/key-context.ts';
+import { isTyping, screenContextOf } from '../../tutor/app/views/key-context.ts';
 import { drawnTrialOf } from '../../tutor/modes/talk/scenery.ts';
 import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
 import type { Note } from '../../tutor/prompt/shell/scrollback.ts';

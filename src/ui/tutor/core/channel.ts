@@ -38,3 +38,11 @@ export interface Channel<Model extends CommonModel = CommonModel, Event = never>
   /** Reports an unexpected error of the tutor itself. */
   readonly onBug: (error: unknown) => void;
 }
+
+/**
+ * @param how       the word, or the key as the keymap names it
+ * @param argument  what followed the word
+ */
+export type Command = (how: string, argument: string) => void;
+
+export type Commands = Readonly<Record<CommandId, Command>>;

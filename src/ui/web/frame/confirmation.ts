@@ -2,7 +2,7 @@
  * The button that answers the tutor's question before something is lost. On the page, only this button does: the button that has asked keeps the
  * focus and stays under the pointer, so a second Enter or a double click would press it again.
  */
-import type { TutorState } from '../../tutor/app/state.ts';
+import type { TutorState } from '../../tutor/app/statechart/state.ts';
 import { pageText } from '../words/page-words.ts';
 import type { Button } from './controls.ts';
 

@@ -1,5 +1,5 @@
 /** What a learner can do in the page, and the controls that do it. */
-import type { Action } from '../../tutor/app/input/action.ts';
+import type { Action } from '../../tutor/app/views/action.ts';
 import type { Link } from '../link.ts';
 
 /** The tutor's actions, and those of the site around it: its links, the first page and the room of a talk. */

@@ -5,7 +5,7 @@ import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { describeScene } from '../../pictures/scene/describe-scene.ts';
 import type { Caption, CloseUpScene, MachinesScene, Note, Scene } from '../../pictures/scene/scene.ts';
 import { paneText } from '../../pictures/xray/pane-words.ts';
-import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
+import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import type { Drawings, TrialView } from '../../tutor/modes/project/project-view.ts';
 import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/scenery.ts';
 import { chartBlock } from '../chart/blocks.ts';

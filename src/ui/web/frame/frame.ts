@@ -3,7 +3,7 @@
 import type { Language } from '../../../sim/lib/language.ts';
 import type { MarkKind } from '../../cluster/mark-kind.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
-import type { PaneTab } from '../../tutor/app/input/action.ts';
+import type { PaneTab } from '../../tutor/app/views/action.ts';
 import type { Header } from '../../tutor/app/views/header.ts';
 import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
 import type { StageBody } from '../../tutor/modes/talk/stage-view.ts';

@@ -1,6 +1,6 @@
 /** A lesson in a low embed: its picture with the controls, and the last command. */
 import { isSlowly } from '../../../lessons/texts/slowly.ts';
-import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
+import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { withoutColours } from '../../words/line.ts';
 import { pageText } from '../words/page-words.ts';
 import type { Frame, Glance, OutputBlock } from './frame.ts';

@@ -1,8 +1,8 @@
 /** The keys of the keymap that also work in the page. The browser keeps those that scroll, move the focus, press a button or reload. */
 
-import { hasViewBeside, screenContextOf } from '../../tutor/app/input/key-context.ts';
-import { type ActionId, type Binding, type KeyContext, keymap } from '../../tutor/app/input/keymap.ts';
-import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { hasViewBeside, screenContextOf } from '../../tutor/app/views/key-context.ts';
+import { type ActionId, type Binding, type KeyContext, keymap } from '../../tutor/app/views/keymap.ts';
+import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 
 /** These actions work on a marked row, which the page does not have, or do what a browser or the page's own switches do. */
 const leftOut: readonly ActionId[] = [

@@ -1,8 +1,8 @@
 /** The pane beside the shell. Its tabs are the tutor's overlays; without an overlay it shows the scene. */
 
 import { paneText } from '../../pictures/xray/pane-words.ts';
-import { screenContextOf } from '../../tutor/app/input/key-context.ts';
-import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { screenContextOf } from '../../tutor/app/views/key-context.ts';
+import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 import { type ClusterOverlay, isClusterOverlay } from '../../tutor/core/screens.ts';
 import { pageText } from '../words/page-words.ts';
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';

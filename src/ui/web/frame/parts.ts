@@ -1,7 +1,7 @@
 /** Small parts that several screens have. */
 
-import { filterTarget } from '../../tutor/app/filtered-model.ts';
-import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { filterTarget } from '../../tutor/app/views/filtered-model.ts';
+import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 import { nameOf, type WordCommand } from '../../tutor/core/tutor-words.ts';
 import type { Follower } from '../../tutor/modes/talk/follow.ts';
 import { capitalized } from '../../words/capitalized.ts';

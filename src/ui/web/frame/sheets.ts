@@ -1,6 +1,6 @@
 /** The tutor's dialogs: search, help, glossary and menus. */
 
-import { paletteRows } from '../../tutor/app/input/palette.ts';
+import { paletteRows } from '../../tutor/app/views/palette.ts';
 import { referenceOf } from '../../tutor/app/views/reference.ts';
 import type { Window } from '../../tutor/core/screens.ts';
 import { menuRows } from '../../tutor/modes/sandbox/menu.ts';

@@ -2,9 +2,9 @@
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { filterTarget } from '../../tutor/app/filtered-model.ts';
 import { canCompose } from '../../tutor/app/input/compose.ts';
-import type { ViewModel } from '../../tutor/app/view-model.ts';
+import { filterTarget } from '../../tutor/app/views/filtered-model.ts';
+import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 import { stageLinesOf } from '../../tutor/modes/talk/stage-output.ts';
 import { withoutLastWord, withWord } from '../../tutor/prompt/shell/composing.ts';
 import { replaceWord, searchResult } from '../../tutor/prompt/shell/line-editor.ts';

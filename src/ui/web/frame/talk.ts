@@ -2,8 +2,8 @@
 
 import type { Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
-import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
+import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import type { Presentation } from '../../tutor/modes/talk/board.ts';
 import { notesClock } from '../../tutor/modes/talk/notes-clock.ts';
 import { type Scenery, sceneryOf } from '../../tutor/modes/talk/scenery.ts';

@@ -3,14 +3,15 @@
 import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import { openTabLines } from '../../plain/plain-tab.ts';
 import { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
-import { textInSight } from '../../tutor/app/input/text-in-sight.ts';
 import { openFirstScreen, startClock, startTalk } from '../../tutor/app/main-loop.ts';
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
 import { createFrameGate } from '../../tutor/app/medium/frame-gate.ts';
 import { type Remote, until } from '../../tutor/app/medium/remote.ts';
 import { remoteOf } from '../../tutor/app/medium/remote-of.ts';
-import type { TutorOptions, ViewPort } from '../../tutor/app/options.ts';
+import type { TutorOptions } from '../../tutor/app/options.ts';
 import { Tutor } from '../../tutor/app/tutor.ts';
+import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
+import type { ViewPort } from '../../tutor/app/views/view-port.ts';
 import type { DemoViews } from '../../tutor/modes/home/website/website.ts';
 import { DEMO_ASSET } from '../../tutor/modes/home/website/website-world.ts';
 import type { Follower } from '../../tutor/modes/talk/follow.ts';

@@ -4,7 +4,7 @@ import { FIRST_STEPS } from '../../../lessons/course.ts';
 import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
-import { openSeriesOf } from '../../tutor/app/view-model.ts';
+import { openSeriesOf } from '../../tutor/app/views/view-model.ts';
 import { listNamed } from '../../tutor/modes/course/arrangements.ts';
 import { chapterOfEnd } from '../../tutor/modes/course/chapter-end.ts';
 import { showList, showRow } from '../../tutor/modes/home/lists/show-list.ts';

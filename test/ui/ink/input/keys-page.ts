@@ -1,8 +1,8 @@
 /** Writes the text of docs/KEYS.md and docs/KEYS.es.md from the tutor's words and the keymap. */
 
 import type { Language } from '../../../../src/sim/lib/language.ts';
-import { type KeyContext, keymap } from '../../../../src/ui/tutor/app/input/keymap.ts';
 import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
+import { type KeyContext, keymap } from '../../../../src/ui/tutor/app/views/keymap.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 import type { Screen } from '../../../../src/ui/tutor/core/screens.ts';
 import { type Word, type WordCommand, words, wordsOf } from '../../../../src/ui/tutor/core/tutor-words.ts';

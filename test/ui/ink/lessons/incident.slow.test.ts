@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createNews } from '../../../../src/ui/plain/plain-news.ts';
 import { spoken } from '../../../../src/ui/plain/plain-screen.ts';
-import { textInSight } from '../../../../src/ui/tutor/app/input/text-in-sight.ts';
+import { textInSight } from '../../../../src/ui/tutor/app/views/text-in-sight.ts';
 import { filesWith, fixedCatalogue } from '../../../lessons/incidents/fixed-catalogue.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { sessionFromJson } from '../../../../src/shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../src/shell/laptop/sessions/try-session.ts';
 import { allNotes } from '../../../../src/ui/pictures/slowly/notes.ts';
-import { textInSight } from '../../../../src/ui/tutor/app/input/text-in-sight.ts';
+import { textInSight } from '../../../../src/ui/tutor/app/views/text-in-sight.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 

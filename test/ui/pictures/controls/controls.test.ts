@@ -4,9 +4,9 @@ import { buttonsOf } from '../../../../src/ui/pictures/controls/control.ts';
 import { deletionOf, replicasOf } from '../../../../src/ui/pictures/controls/objects.ts';
 import { controlWords } from '../../../../src/ui/pictures/controls/words.ts';
 import { canCompose, compose } from '../../../../src/ui/tutor/app/input/compose.ts';
-import { offeredControls } from '../../../../src/ui/tutor/app/input/offered-controls.ts';
 import { touch } from '../../../../src/ui/tutor/app/input/touch.ts';
-import { createState } from '../../../../src/ui/tutor/app/state.ts';
+import { createState } from '../../../../src/ui/tutor/app/statechart/state.ts';
+import { offeredControls } from '../../../../src/ui/tutor/app/views/offered-controls.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 
 const workload = (kind: string, replicas?: number, namespace = 'default') =>
@@ -95,7 +95,7 @@ test.each([
 });
 
 test('a command is composed where that is offered, and else goes to the prompt', () => {
-  const callsIn = (policy: object) => callsOf((tutor) => compose(tutor, 'kubectl get'), { policy });
+  const callsIn = (policy: object) => callsOf((tutor) => compose(tutor.model(), 'kubectl get', tutor.shell, tutor.run), { policy });
   expect([POLICIES.opener, POLICIES.lesson].flatMap(callsIn)).toEqual([
     'compose: kubectl get ',
     'suggest: kubectl get ',

@@ -1,8 +1,9 @@
 /** What `Tutor` does itself between its machine and its parts. */
 import { expect, test, vi } from 'vitest';
 import { InputError } from '../../../../src/platform/input-error.ts';
-import type { TutorOptions, ViewPort } from '../../../../src/ui/tutor/app/options.ts';
+import type { TutorOptions } from '../../../../src/ui/tutor/app/options.ts';
 import { Tutor } from '../../../../src/ui/tutor/app/tutor.ts';
+import type { ViewPort } from '../../../../src/ui/tutor/app/views/view-port.ts';
 import { noCluster } from '../../../../src/ui/tutor/live-cluster/static-cluster.ts';
 import { memoryPlatform } from '../../../support/memory-platform.ts';
 import { fakeLessonProvider, fakeProvider } from '../../ink/fake-cluster.ts';

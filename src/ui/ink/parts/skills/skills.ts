@@ -1,6 +1,6 @@
 /** Lays out the map of skills: the skills to work on next, the areas beside the skills of the open area, and the selected skill. */
 
-import type { Action } from '../../../tutor/app/input/action.ts';
+import type { Action } from '../../../tutor/app/views/action.ts';
 import { skillMapOn } from '../../../tutor/modes/practice/skills/skill-map.ts';
 import { type SkillsView, type SkillView, skillsViewOf } from '../../../tutor/modes/practice/skills/view.ts';
 import { cells, ends, firstAround, neutralise, toWidth } from '../../../words/line.ts';

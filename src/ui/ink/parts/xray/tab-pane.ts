@@ -1,7 +1,7 @@
 /** The rows of the X-ray: a rule with its tabs, the visible lines of the open tab, and the output below a rule with its keys. */
 
 import type { Inspection } from '../../../pictures/xray/inspection.ts';
-import { footerBindings } from '../../../tutor/app/input/keymap.ts';
+import { footerBindings } from '../../../tutor/app/views/keymap.ts';
 import { cells, toWidth } from '../../../words/line.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../../rows.ts';
 import type { TerminalModel } from '../../terminal-model.ts';

@@ -1,6 +1,6 @@
 /** What each tab of the X-ray says, in all media. Close-ups and statecharts are drawings, which each medium lays out itself. */
 
-import type { TutorState } from '../../../tutor/app/state.ts';
+import type { TutorState } from '../../../tutor/app/statechart/state.ts';
 import type { Text } from '../../../tutor/app/text/text.ts';
 import { type Blocks, blocksOf, type DataBlock } from '../../../words/data-blocks.ts';
 import type { TabView } from '../inspection.ts';

@@ -1,19 +1,20 @@
 /** Gives the user's own kubectl access to the cluster on screen. */
-import { folderOf } from '../../../../platform/path.ts';
+import type { Folding } from '../../prompt/shell/folding.ts';
 import type { Attached, ClusterProvider } from '../../live-cluster/cluster-provider.ts';
-import type { Tutor } from '../tutor.ts';
+import type { AppChannel } from '../views/view-model.ts';
 
-export function attachCommands(tutor: Tutor) {
+/** @param directory  for the kubeconfig and its certificates */
+export function attachCommands(tutor: AppChannel, folding: Folding, directory: string, onAttached: () => void) {
   let open: { readonly to: ClusterProvider; readonly attached: Attached } | undefined;
 
   async function attach(): Promise<void> {
     const { cluster } = tutor;
-    const { attach: text } = tutor.text();
+    const { attach: text } = tutor.model().text;
     if (!cluster.attach) return tutor.say(text.notHere);
     if (open?.to !== cluster) {
       open?.attached.close();
       open = undefined;
-      const attached = await cluster.attach(folderOf(tutor.options.progressPath), () => tutor.cluster === cluster);
+      const attached = await cluster.attach(directory, () => tutor.cluster === cluster);
       if (attached === undefined) return tutor.say(text.needsNode);
       if (typeof attached === 'string') return tutor.say(text.failed(attached));
       open = { to: cluster, attached };
@@ -22,10 +23,11 @@ export function attachCommands(tutor: Tutor) {
     const lines = setUp.flatMap(({ shell, commands }, index) => [text.inTerminal(shell, index === 0), ...commands]);
     const [heading = '', ...rest] = [...lines, text.next, example];
     // Markdown would join the lines, and break a command that has to be copied.
-    if (tutor.shell && tutor.model().policy.hasNotes)
-      tutor.folding.reply({ tone: 'info', markdown: heading, output: rest });
+    const { policy, terminal } = tutor.model();
+    if (terminal && policy.hasNotes)
+      folding.reply({ tone: 'info', markdown: heading, output: rest });
     else tutor.say([heading, ...rest].join('\n'));
-    tutor.project?.noteAttach();
+    onAttached();
   }
 
   return { attach: () => void attach() };

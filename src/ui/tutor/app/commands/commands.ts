@@ -1,6 +1,7 @@
 /** The effects that the machine emits: they read or change the cluster, the lesson, the shell or files. Each file beside this one has those of one subject. */
 
-import type { CommandId } from '../../../words/command-id.ts';
+import { folderOf } from '../../../../platform/path.ts';
+import type { Commands } from '../../core/channel.ts';
 import { examCommands } from '../../modes/exam/commands.ts';
 import { homeCommands } from '../../modes/home/commands.ts';
 import { skillCommands } from '../../modes/practice/skills/commands.ts';
@@ -9,7 +10,7 @@ import { menuCommands } from '../../modes/sandbox/commands.ts';
 import { presentCommands } from '../../modes/talk/commands.ts';
 import { editorCommands } from '../../prompt/commands/editor.ts';
 import { pagerCommands } from '../../prompt/commands/pager.ts';
-import type { DecidedCommand } from '../decisions/decide.ts';
+import type { DecidedCommand } from '../statechart/decide.ts';
 import type { Tutor } from '../tutor.ts';
 import { attachCommands } from './attach.ts';
 import { clockCommands } from './clock.ts';
@@ -19,17 +20,9 @@ import { timelineCommands } from './timeline.ts';
 import { viewCommands } from './views.ts';
 import { whyCommands } from './why.ts';
 
-/**
- * @param how       the word, or the key as the keymap names it
- * @param argument  what followed the word
- */
-export type Command = (how: string, argument: string) => void;
-
-export type Commands = Readonly<Record<CommandId, Command>>;
-
 export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedCommand, 'takeCommand'>> {
   return {
-    ...attachCommands(tutor),
+    ...attachCommands(tutor, tutor.folding, folderOf(tutor.options.progressPath), () => tutor.project?.noteAttach()),
     ...clockCommands(tutor),
     ...editorCommands(tutor),
     ...examCommands(tutor),
@@ -42,7 +35,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...skillCommands(tutor),
     ...slowlyCommands(tutor),
     ...timelineCommands(tutor),
-    ...viewCommands(tutor),
-    ...whyCommands(tutor),
+    ...viewCommands(tutor, { folding: tutor.folding, component: () => tutor.run?.component(), meaningOf: (term) => tutor.coach?.meaningOf(term) }),
+    ...whyCommands(tutor, (cause) => tutor.run?.nameCause(cause)),
   };
 }

@@ -2,8 +2,8 @@
 
 import { allNotes, notesAt, notesAtEnd, remarksAt } from '../../../pictures/slowly/notes.ts';
 import type { ReplayRequest, Slowly } from '../../../pictures/slowly/player.ts';
-import { entriesOfXRay } from '../input/xray-entries.ts';
 import type { Tutor } from '../tutor.ts';
+import { entriesOfXRay } from './xray-entries.ts';
 
 /** The player that last played in a tutor. Its cluster may have left the screen by the time that the replay must end. */
 const players = new WeakMap<Tutor, Slowly>();

@@ -1,7 +1,7 @@
 /** Commands of the timeline: move by cells or marks, fork from a past moment, return to now. */
 import { formatTime } from '../../../words/format-time.ts';
 import type { Tutor } from '../tutor.ts';
-import type { ViewModel } from '../view-model.ts';
+import type { ViewModel } from '../views/view-model.ts';
 
 /** Size of a large step, in cells. */
 const farCells = 10;

@@ -1,15 +1,24 @@
 /** Opens the views that first look something up: the trace, the X-ray and the glossary. Filters and copies what a view shows. */
 
+import type { Folding } from '../../prompt/shell/folding.ts';
 import { partsInOrder } from '../../../cluster/cluster-map.ts';
 import { memoryLink } from '../../../pictures/xray/machine.ts';
 import { isAtPrompt } from '../../core/common-state.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { lastChange } from '../../live-cluster/trace-scroll.ts';
 import { findTerms } from '../../prompt/glossary-search.ts';
-import { filterTarget } from '../filtered-model.ts';
-import type { Tutor } from '../tutor.ts';
+import type { AppChannel } from '../views/view-model.ts';
+import { filterTarget } from '../views/filtered-model.ts';
 
-export function viewCommands(tutor: Tutor) {
+interface Lookups {
+  readonly folding: Folding;
+  /** @returns the X-ray's id of what the open lesson is about */
+  readonly component: () => string | undefined;
+  /** @returns Markdown about a word that the glossary lacks, such as a kind or a state */
+  readonly meaningOf: (term: string) => string | undefined;
+}
+
+export function viewCommands(tutor: AppChannel, { component, folding, meaningOf }: Lookups) {
   return {
     /**
      * Follows `map` in the sandbox, whose own scene changes with what is touched. The scene that `map` has switched to stays. The next `map` always shows
@@ -21,7 +30,7 @@ export function viewCommands(tutor: Tutor) {
       if (overlay !== 'map' && own !== cluster.scene(state.language, true).kind) return;
       cluster.chooseScene?.(own === 'machines' ? 'path' : 'machines');
       if (overlay !== 'map') tutor.send({ type: 'overlay.opened', overlay: 'map' });
-      tutor.view.onChange();
+      tutor.onChange();
     },
     /** Opens at the learner's last change, whose effects follow it. */
     trace: () => tutor.send({ type: 'overlay.opened', overlay: 'trace', top: lastChange(tutor.cluster) }),
@@ -32,7 +41,7 @@ export function viewCommands(tutor: Tutor) {
     xray(how: string, name: string) {
       const { cluster, overlay, state, text } = tutor.model();
       if (name === memoryLink) return tutor.send({ type: 'memory.toggled' });
-      const wanted = name || tutor.run?.component() || state.partId || 'kube-apiserver';
+      const wanted = name || component() || state.partId || 'kube-apiserver';
       const id = subjectNamed(cluster, wanted) ?? (name === '' ? wanted : undefined);
       if (id === undefined) return tutor.say(text.lesson.noSubject(name));
       if (overlay === 'xray' && how === '') tutor.send({ type: 'link.followed', id });
@@ -50,14 +59,14 @@ export function viewCommands(tutor: Tutor) {
       if (text === '') tutor.send({ type: 'inputLine.opened', kind: 'filter' });
     },
     /** A view that has a clipboard replaces this. */
-    copy: () => tutor.say(tutor.text().copy.refused),
+    copy: () => tutor.say(tutor.model().text.copy.refused),
     word(_how: string, term: string) {
       const model = tutor.model();
       if (term === '' || !isAtPrompt(model))
         return tutor.send({ type: 'window.opened', window: 'glossary', query: term });
       const [found] = findTerms(model.text, term);
-      const markdown = found ? `**${found.name}:** ${found.about}` : tutor.coach?.meaningOf(term);
-      if (markdown !== undefined) tutor.folding.reply({ tone: 'info', markdown });
+      const markdown = found ? `**${found.name}:** ${found.about}` : meaningOf(term);
+      if (markdown !== undefined) folding.reply({ tone: 'info', markdown });
       else tutor.say(model.text.glossary.unknown(term));
     },
   };

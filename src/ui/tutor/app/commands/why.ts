@@ -2,9 +2,10 @@
 
 import { nextTurn } from '../../../../platform/next-turn.ts';
 import type { WhyAnswer } from '../../../cluster/why-view.ts';
-import type { Tutor } from '../tutor.ts';
+import type { AppChannel } from '../views/view-model.ts';
 
-export function whyCommands(tutor: Tutor) {
+/** @param nameCause  tells the open lesson that its cause has been revealed */
+export function whyCommands(tutor: AppChannel, nameCause: (cause: string) => void) {
   let newest: WhyAnswer | undefined;
 
   /** Adds each line as it comes, until the overlay is closed or shows another answer. */
@@ -16,12 +17,12 @@ export function whyCommands(tutor: Tutor) {
         if (newest !== answer || !tutor.state.overlays.includes('why')) return;
         continue;
       }
-      if (line.isRoot && !tutor.state.why.lines.some(({ isRoot }) => isRoot)) tutor.run?.nameCause(line.text);
+      if (line.isRoot && !tutor.state.why.lines.some(({ isRoot }) => isRoot)) nameCause(line.text);
       tutor.send({ type: 'why.continued', line });
-      tutor.view.onChange();
+      tutor.onChange();
     }
     tutor.send({ type: 'why.ended' });
-    tutor.view.onChange();
+    tutor.onChange();
   }
 
   return {
@@ -32,16 +33,16 @@ export function whyCommands(tutor: Tutor) {
       const id = overlay === 'xray' ? cluster.inspect(state.partId)?.id : undefined;
       const marked = id === undefined ? [] : [id, id.split('/')[0] ?? ''];
       const answer = cluster.why(marked, text.why);
-      if (isOpen) tutor.run?.nameCause('');
+      if (isOpen) nameCause('');
       tutor.send({ type: 'overlay.opened', overlay: 'why', name: answer.name });
-      show(answer).catch(tutor.options.onBug);
+      show(answer).catch(tutor.onBug);
     },
     toRoot() {
       const { lines, row } = tutor.state.why;
       // A symptom has no time of its own: use the first cause below it that has a time.
       const atUs = lines.slice(row).find((line) => line.atUs !== undefined)?.atUs;
       if (atUs === undefined) return;
-      if (atUs < tutor.cluster.clock().earliestUs) return tutor.say(tutor.text().time.why.beforeYou);
+      if (atUs < tutor.cluster.clock().earliestUs) return tutor.say(tutor.model().text.time.why.beforeYou);
       tutor.send({ type: 'overlay.closed' });
       tutor.send({ type: 'overlay.opened', overlay: 'timeline' });
       tutor.cluster.history.look(atUs);

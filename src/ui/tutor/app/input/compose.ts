@@ -1,15 +1,16 @@
 /** Where a picture has no control for a task, the learner can compose the command by tapping. Like a control, that proves no skill. */
+import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
+import type { LessonRun } from '../../modes/lesson/lesson-run.ts';
 import { startOf } from '../../prompt/shell/composing.ts';
-import type { Tutor } from '../tutor.ts';
-import type { ViewModel } from '../view-model.ts';
+import type { ViewModel } from '../views/view-model.ts';
 
 export function canCompose({ lesson, policy }: ViewModel): boolean {
   return policy.hasControls && !policy.isScripted && lesson !== undefined && !lesson.isSecret;
 }
 
 /** Elsewhere the command only goes to the prompt, with its placeholders. */
-export function compose(tutor: Tutor, command: string): void {
-  const commands = canCompose(tutor.model()) ? tutor.run?.commands?.(tutor.state.language) : undefined;
-  if (commands) tutor.shell?.compose(startOf(command), commands);
-  else tutor.shell?.suggest(`${command} `);
+export function compose(model: ViewModel, command: string, shell: ShellPane | undefined, run: LessonRun | undefined): void {
+  const commands = canCompose(model) ? run?.commands?.(model.state.language) : undefined;
+  if (commands) shell?.compose(startOf(command), commands);
+  else shell?.suggest(`${command} `);
 }

@@ -7,15 +7,15 @@ import { pasteInPager } from '../../prompt/pager/keys.ts';
 import { scrollColumns, scrollRows, searchFor } from '../../prompt/pager/pager.ts';
 import { lineLimit } from '../../prompt/shell/shell-pane.ts';
 import { moveCursor, pasteInDocument, pressInDocument, type TextDocument } from '../../prompt/text-editor/document.ts';
-import { filterTarget } from '../filtered-model.ts';
 import type { Tutor } from '../tutor.ts';
-import type { Action } from './action.ts';
+import type { Action } from '../views/action.ts';
+import { filterTarget } from '../views/filtered-model.ts';
+import { hasViewBeside, isTyping, keyContextOf, screenContextOf } from '../views/key-context.ts';
+import { type ActionId, type Binding, bindingFor, keymap, type ViewAction } from '../views/keymap.ts';
+import { paletteRows } from '../views/palette.ts';
 import { compose } from './compose.ts';
 import { cancelInputLine, clearFilter, replaceInputLine, togglePalette, typeInInputLine } from './input-line.ts';
-import { hasViewBeside, isTyping, keyContextOf, screenContextOf } from './key-context.ts';
-import { type ActionId, type Binding, bindingFor, keymap, type ViewAction } from './keymap.ts';
-import { chooseTab, followLink, move, moveBy, nextPart, openTab } from './navigation.ts';
-import { paletteRows } from './palette.ts';
+import { chooseTab, followLink, type Distance, distanceOfKey, moveBy, nextPart, openTab } from './navigation.ts';
 import { closeTopView, selectPaneTab, showPresent } from './pane.ts';
 import { pasteTooLong } from './paste-size.ts';
 import { commandInTalk } from './talk-keys.ts';
@@ -58,7 +58,7 @@ export class Dispatcher {
     touch: ({ key }, tutor) => touch(tutor, key),
     type: ({ text }) => this.#type(text),
     setLine: ({ line, cursor }, tutor) => this.#fitsInLine(line) && tutor.shell?.suggest(line, cursor),
-    compose: ({ line }, tutor) => this.#fitsInLine(line) && compose(tutor, line),
+    compose: ({ line }, tutor) => this.#fitsInLine(line) && compose(tutor.model(), line, tutor.shell, tutor.run),
     paste: ({ text }) => this.#paste(text),
     cursor: ({ line, column }) => this.#edit((document) => moveCursor(document, line, column)),
     field: ({ text }, tutor) => replaceInputLine(tutor, text),
@@ -81,7 +81,7 @@ export class Dispatcher {
     },
     examPage: ({ index }, tutor) => tutor.send({ type: 'exam.turned', page: index }),
     tab: ({ tab }, tutor) => openTab(tutor, tab),
-    paneTab: ({ tab }, tutor) => selectPaneTab(tutor, tab),
+    paneTab: ({ tab }, tutor) => selectPaneTab(tutor, tab, tutor.view.showsTraceAsScene),
     newest: (_, tutor) => tutor.send({ type: 'trace.scrolled', top: undefined }),
     lookAt: ({ atUs }, { cluster }) => cluster.history.look(Math.max(atUs, cluster.clock().earliestUs)),
   };
@@ -89,8 +89,8 @@ export class Dispatcher {
   readonly #viewActions: Readonly<Record<ViewAction, (tutor: Tutor, key: string) => void>> = {
     cancelFind: cancelInputLine,
     escape: escapeAtPrompt,
-    followLink,
-    move,
+    followLink: (tutor) => followLink(tutor, tutor.view.measures?.markedLink()),
+    move: (_, key) => this.#move(distanceOfKey(key)),
     pagerKey: (tutor, key) => pressInPager(tutor, key, ''),
     nextPart,
     palette: togglePalette,
@@ -133,7 +133,7 @@ export class Dispatcher {
     this.#isInXRay = inXRay !== undefined;
     const inReplay = shell && isBlank ? this.#actionInReplay(name) : undefined;
     const action = inXRay ?? inReplay ?? bindingFor(name, place, this.#bindings)?.action;
-    const inTalk = commandInTalk(tutor, place, name);
+    const inTalk = commandInTalk(model, tutor.talk, place, name);
     if (inTalk) this.#give(inTalk, name);
     else if (place === 'editor' && !alwaysBoundKeys.has(name)) this.#pressInEditor(name, text);
     else if (place === 'pager' && !alwaysBoundKeys.has(name)) pressInPager(tutor, name, text);
@@ -230,8 +230,13 @@ export class Dispatcher {
       for (let row = 0; row < Math.abs(rows); row++) this.press(rows > 0 ? forward : back, '');
     } else {
       this.#dropConfirmation();
-      moveBy(this.#tutor, () => rows);
+      this.#move(() => rows);
     }
+  }
+
+  #move(distance: Distance): void {
+    const { shell, view } = this.#tutor;
+    if (view.measures) moveBy(this.#tutor, distance, view.measures, shell);
   }
 
   #pressInEditor(name: string, text: string): void {

@@ -1,37 +1,36 @@
 /** Moves the selection or scrolls, in whichever view is on top. A medium without measures scrolls by itself. */
 
+import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { TabId } from '../../../pictures/xray/inspection.ts';
 import { moveTrace, traceInSight } from '../../live-cluster/trace-scroll.ts';
 import { rowsInSight } from '../../modes/home/lists/list.ts';
 import { skillMapOn } from '../../modes/practice/skills/skill-map.ts';
 import { menuRows } from '../../modes/sandbox/menu.ts';
-import type { TutorEvent } from '../machine.ts';
-import type { Measures } from '../options.ts';
-import type { Tutor } from '../tutor.ts';
-import type { ViewModel } from '../view-model.ts';
-import { paletteRows } from './palette.ts';
-import type { ViewEvent } from './view-events.ts';
+import type { TutorEvent } from '../statechart/events.ts';
+import type { ViewEvent } from '../statechart/view-events.ts';
+import type { AppChannel } from '../views/view-model.ts';
+import { paletteRows } from '../views/palette.ts';
+import type { ViewModel } from '../views/view-model.ts';
+import type { Measures } from '../views/view-port.ts';
 
 /** Given the number of items in view, how many to move down. */
-type Distance = (inView: number) => number;
+export type Distance = (inView: number) => number;
 
 const within = (value: number, last: number) => Math.max(0, Math.min(last, value));
 
-export function move(tutor: Tutor, key: string): void {
+export function distanceOfKey(key: string): Distance {
   const sign = /up|^k$|home|\+p/.test(key) ? -1 : 1;
-  if (key === 'home' || key === 'end') moveBy(tutor, () => sign * Number.MAX_SAFE_INTEGER);
-  else moveBy(tutor, (inView) => sign * (key.startsWith('page') ? Math.max(1, inView - 1) : 1));
+  if (key === 'home' || key === 'end') return () => sign * Number.MAX_SAFE_INTEGER;
+  return (inView) => sign * (key.startsWith('page') ? Math.max(1, inView - 1) : 1);
 }
 
-export function moveBy(tutor: Tutor, distance: Distance): void {
-  const { measures } = tutor.view;
-  if (!measures) return;
+export function moveBy(tutor: AppChannel, distance: Distance, measures: Measures, shell: ShellPane | undefined): void {
   const model = tutor.model();
   const event = eventOfMove(model, measures, distance);
   if (event) tutor.send(event);
   else if (!model.overlay || model.overlay === 'map') {
     const { height, offset } = measures.output();
-    tutor.shell?.scrollTo(Math.max(0, offset - distance(height)));
+    shell?.scrollTo(Math.max(0, offset - distance(height)));
   }
 }
 
@@ -101,7 +100,7 @@ function movedInList(model: ViewModel, measures: Measures, distance: Distance): 
 }
 
 /** Opens the X-ray of the next or the previous subject of the same kind. */
-export function nextPart(tutor: Tutor, key: string): void {
+export function nextPart(tutor: AppChannel, key: string): void {
   const partId = shownSubject(tutor);
   const ids = tutor.cluster.subjects(partId);
   const id = ids.at((ids.indexOf(partId) + (key === 'tab' ? 1 : -1)) % ids.length);
@@ -109,7 +108,7 @@ export function nextPart(tutor: Tutor, key: string): void {
 }
 
 /** Opens the X-ray's tab on the left or on the right. */
-export function chooseTab(tutor: Tutor, key: string): void {
+export function chooseTab(tutor: AppChannel, key: string): void {
   const model = tutor.model();
   const inspection = model.cluster.inspect(model.state.partId, model.state.xray.tab);
   if (!inspection) return;
@@ -119,15 +118,14 @@ export function chooseTab(tutor: Tutor, key: string): void {
 }
 
 /** The X-ray stays with the copy on screen from now on, so that a log does not change its machine while it is read. */
-export function openTab(tutor: Tutor, tab: TabId): void {
+export function openTab(tutor: AppChannel, tab: TabId): void {
   tutor.send({ type: 'tab.chosen', tab, id: shownSubject(tutor) });
 }
 
-function shownSubject({ cluster, state }: Tutor): string {
+function shownSubject({ cluster, state }: AppChannel): string {
   return cluster.inspect(state.partId, state.xray.tab)?.id ?? state.partId;
 }
 
-export function followLink(tutor: Tutor): void {
-  const id = tutor.view.measures?.markedLink();
+export function followLink(tutor: AppChannel, id: string | undefined): void {
   if (id !== undefined) tutor.give('xray', '', id);
 }

@@ -5,7 +5,7 @@ import { controlWords } from '../../../pictures/controls/words.ts';
 import { isAtPrompt } from '../../core/common-state.ts';
 import { interruptTalk } from '../../modes/talk/commands.ts';
 import type { Tutor } from '../tutor.ts';
-import { offeredControls } from './offered-controls.ts';
+import { offeredControls } from '../views/offered-controls.ts';
 
 /** The command is chosen when the shell is free, so it fits the cluster that the earlier commands have left. */
 export function touch(tutor: Tutor, key: string): void {

@@ -8,7 +8,7 @@ import type { TaskChip } from '../../modes/exam/page-blocks.ts';
 import type { LessonView } from '../../modes/lesson/step-view.ts';
 import { positionOf } from '../../modes/lesson/to-do.ts';
 import type { Text } from '../text/text.ts';
-import type { ViewModel } from '../view-model.ts';
+import type { ViewModel } from './view-model.ts';
 
 export interface Header {
   /** The title comes first. Where there is no room for all the others, the last items stay in sight. */

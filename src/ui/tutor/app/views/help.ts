@@ -5,10 +5,10 @@ import { glyphs, type Health } from '../../../words/health.ts';
 import { type KnownWord, type WordCommand, words, wordsOf } from '../../core/tutor-words.ts';
 import { goalSigns } from '../../modes/lesson/step-markdown.ts';
 import { standingSigns } from '../../modes/practice/skills/lesson-card.ts';
-import { hasViewBeside, screenContextOf } from '../input/key-context.ts';
-import type { Binding, KeyContext } from '../input/keymap.ts';
 import type { Text } from '../text/text.ts';
-import { isBeginnerLesson, type ViewModel } from '../view-model.ts';
+import { hasViewBeside, screenContextOf } from './key-context.ts';
+import type { Binding, KeyContext } from './keymap.ts';
+import { isBeginnerLesson, type ViewModel } from './view-model.ts';
 
 export type Section = readonly [title: string, entries: readonly Entry[]];
 

@@ -1,10 +1,11 @@
 /** The help and the glossary, as sections of names and their meanings. */
 import { mentions } from '../../../../lessons/texts/terms.ts';
 import { holds } from '../../../words/matching.ts';
-import { type Binding, keymap } from '../input/keymap.ts';
+import { isHelpShort } from '../statechart/state.ts';
 import { textFor } from '../text/text.ts';
-import { isHelpShort, type ViewModel } from '../view-model.ts';
 import { type Entry, fullHelp, type Section, shortHelp } from './help.ts';
+import { type Binding, keymap } from './keymap.ts';
+import type { ViewModel } from './view-model.ts';
 
 export interface Reference {
   readonly title: string;

@@ -11,7 +11,7 @@ import { neutraliseLine } from '../../../words/line.ts';
 import { literal } from '../../../words/markdown.ts';
 import { lessonOffer, type Offer } from '../../../words/offer.ts';
 import type { Text } from '../../app/text/text.ts';
-import type { ViewModel } from '../../app/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import type { ExamScore } from '../../saving/exam/scores.ts';
 import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';

@@ -5,7 +5,7 @@ import { baseName } from '../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
 import { cells } from '../../../words/line.ts';
 import type { Tutor } from '../../app/tutor.ts';
-import type { ViewModel } from '../../app/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import { readWord } from '../../core/tutor-words.ts';
 import { type Advice, adviceOf, afterTrial, INTERRUPTED, needsTrial, type Remark } from '../../prompt/coach/advice.ts';
 import { code, namesIn } from '../../prompt/coach/evidence.ts';

@@ -1,7 +1,7 @@
 /** What a step says in every medium: its text, its question, its new terms and the signs of its goals. */
 import { withoutCommands } from '../../../../lessons/texts/commands-in.ts';
 import { mentions, withoutCodeSpans } from '../../../../lessons/texts/terms.ts';
-import type { ViewModel } from '../../app/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import { taskMarkdown } from '../exam/typed-commands.ts';
 import { splitQuestion } from './sentences.ts';
 import type { GoalView } from './task-view.ts';

@@ -2,7 +2,7 @@
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import { neutralise } from '../../../words/line.ts';
 import { literal } from '../../../words/markdown.ts';
-import type { ViewModel } from '../../app/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
 import { projectAdviceOf } from '../project/to-do.ts';
 import { commandOnOffer, isLastPage, isUnanswered } from './step.ts';

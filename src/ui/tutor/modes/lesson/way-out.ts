@@ -1,5 +1,5 @@
 /** The text above the prompt while the tutor's words and Enter do not reach the tutor. */
-import type { ViewModel } from '../../app/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import { openingIn } from '../../prompt/coach/open-input.ts';
 import { continuedPrompt, shellPrompt } from '../../prompt/coach/place.ts';
 import { coachWords } from '../../prompt/coach/situation.ts';

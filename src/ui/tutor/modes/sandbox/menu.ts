@@ -2,7 +2,7 @@
 
 import { formatTime } from '../../../words/format-time.ts';
 import { holds } from '../../../words/matching.ts';
-import type { ViewModel } from '../../app/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 
 export type MenuChoice =
   /** The next word of a fault command. */

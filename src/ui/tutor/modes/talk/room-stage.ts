@@ -8,7 +8,7 @@ import type { SpeakerMoment } from '../../../cluster/leader.ts';
 import { textOfInput } from '../../../cluster/mirror.ts';
 import { clip, withoutColours } from '../../../words/line.ts';
 import type { Tutor } from '../../app/tutor.ts';
-import type { ViewModel } from '../../app/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { WorldProvider } from '../../live-cluster/provider.ts';
 import type { LessonView } from '../lesson/step-view.ts';

@@ -1,7 +1,7 @@
 /** The content of the stage at this moment of a talk. The terminal and the page only draw it. */
 import { debriefParts } from '../../../../lessons/texts/debrief.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { ViewModel } from '../../app/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import { splitQuestion } from '../lesson/sentences.ts';
 import { type Slide, type SlidePage, slideOf } from './slide.ts';
 import type { LinkSlide, StageOption } from './stage-state.ts';

@@ -1,7 +1,7 @@
 /** Has the lessons that the learner will probably open next prepared in the background. */
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { Tutor } from '../../app/tutor.ts';
-import { openSeriesOf, type ViewModel } from '../../app/view-model.ts';
+import { openSeriesOf, type ViewModel } from '../../app/views/view-model.ts';
 import { lessonAfter, nextLesson } from '../course/next-lesson.ts';
 import { rowsInSight } from '../home/lists/list.ts';
 import { TODAY } from '../practice/ids.ts';

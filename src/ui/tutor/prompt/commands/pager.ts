@@ -1,7 +1,7 @@
 /** Opens and closes the pager, for `less`, `more` and PgUp. The shell does not wait for it: a command ends when it has printed its text. */
 import type { PagedPiece } from '../../../../sim/lib/linux/paged-output.ts';
-import { bindingFor } from '../../app/input/keymap.ts';
 import type { Tutor } from '../../app/tutor.ts';
+import { bindingFor } from '../../app/views/keymap.ts';
 import { pressPagerKey } from '../pager/keys.ts';
 import { addText, createPagedText, endInput, finishedLines } from '../pager/paged-text.ts';
 import {

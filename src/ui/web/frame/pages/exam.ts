@@ -1,6 +1,6 @@
 /** Turns the pages of a practice exam into sheets. The worker parses their Markdown, so that the page needs no parser. */
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { ViewModel } from '../../../tutor/app/view-model.ts';
+import type { ViewModel } from '../../../tutor/app/views/view-model.ts';
 import type { ExamBlock, ExamPage } from '../../../tutor/modes/exam/page-blocks.ts';
 import { examResultOf, examStartOf } from '../../../tutor/modes/exam/pages.ts';
 import { linkToLesson } from '../../link.ts';

@@ -1,6 +1,6 @@
 /** Puts a list on a sheet, with a link for each row. */
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { TutorState } from '../../../tutor/app/state.ts';
+import type { TutorState } from '../../../tutor/app/statechart/state.ts';
 import { textFor } from '../../../tutor/app/text/text.ts';
 import type { Arrangement } from '../../../tutor/modes/course/arrangements.ts';
 import { pathTo, type RowPath, visibleRows } from '../../../tutor/modes/home/lists/folding.ts';

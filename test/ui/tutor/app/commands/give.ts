@@ -1,4 +1,5 @@
-import { type Commands, createCommands } from '../../../../../src/ui/tutor/app/commands/commands.ts';
+import { createCommands } from '../../../../../src/ui/tutor/app/commands/commands.ts';
+import type { Commands } from '../../../../../src/ui/tutor/core/channel.ts';
 import { type Parts, type Spy, settle, stubTutor } from '../../stub-tutor.ts';
 
 /** A command with its word or key and its argument, the parts of the tutor that it reads, and the calls that it makes. */

@@ -1,9 +1,9 @@
 /** Who gets a key or an action, by what is on the screen. */
 import { expect, test } from 'vitest';
-import type { Action } from '../../../../../src/ui/tutor/app/input/action.ts';
 import { Dispatcher } from '../../../../../src/ui/tutor/app/input/dispatcher.ts';
 import { formatSize, pasteTooLong } from '../../../../../src/ui/tutor/app/input/paste-size.ts';
-import { textInSight } from '../../../../../src/ui/tutor/app/input/text-in-sight.ts';
+import type { Action } from '../../../../../src/ui/tutor/app/views/action.ts';
+import { textInSight } from '../../../../../src/ui/tutor/app/views/text-in-sight.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { createInputLine } from '../../../../../src/ui/tutor/prompt/find.ts';
 import { createPagedText } from '../../../../../src/ui/tutor/prompt/pager/paged-text.ts';

@@ -1,9 +1,9 @@
 /** The sections of the help and the glossary. */
 import { expect, test } from 'vitest';
-import type { Binding } from '../../../../../src/ui/tutor/app/input/keymap.ts';
-import { createState } from '../../../../../src/ui/tutor/app/state.ts';
+import { createState } from '../../../../../src/ui/tutor/app/statechart/state.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { mainWordsOf, promptEntries, type Section } from '../../../../../src/ui/tutor/app/views/help.ts';
+import type { Binding } from '../../../../../src/ui/tutor/app/views/keymap.ts';
 import { referenceOf } from '../../../../../src/ui/tutor/app/views/reference.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { words } from '../../../../../src/ui/tutor/core/tutor-words.ts';

@@ -1,8 +1,9 @@
 /** The exam's machine within the tutor's, without clusters or screens. */
 import { expect, test } from 'vitest';
 import { createActor } from 'xstate';
-import { type TutorEvent, tutorMachine } from '../../../../../src/ui/tutor/app/machine.ts';
-import { createState } from '../../../../../src/ui/tutor/app/state.ts';
+import type { TutorEvent } from '../../../../../src/ui/tutor/app/statechart/events.ts';
+import { tutorMachine } from '../../../../../src/ui/tutor/app/statechart/machine.ts';
+import { createState } from '../../../../../src/ui/tutor/app/statechart/state.ts';
 
 function start() {
   const actor = createActor(tutorMachine, { input: createState('en') });

@@ -2,8 +2,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createActor } from 'xstate';
-import { type TutorEvent, tutorMachine } from '../../../../../src/ui/tutor/app/machine.ts';
-import { createState } from '../../../../../src/ui/tutor/app/state.ts';
+import type { TutorEvent } from '../../../../../src/ui/tutor/app/statechart/events.ts';
+import { tutorMachine } from '../../../../../src/ui/tutor/app/statechart/machine.ts';
+import { createState } from '../../../../../src/ui/tutor/app/statechart/state.ts';
 import { newsBetween } from '../../../../../src/ui/tutor/modes/lesson/lesson-news.ts';
 import { NO_LESSON } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import type { ViewModel } from '../../../../../src/ui/tutor/app/view-model.ts';
+import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
 import { NO_LESSON } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import {

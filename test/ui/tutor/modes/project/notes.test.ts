@@ -4,7 +4,7 @@ import type { BackgroundListeners } from '../../../../../src/lessons/projects/ou
 import type { Project, Stage, StageResult } from '../../../../../src/lessons/projects/project.ts';
 import type { ScriptLogEntry } from '../../../../../src/shell/laptop/background/script-log.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import type { ViewModel } from '../../../../../src/ui/tutor/app/view-model.ts';
+import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
 import { projectCommands } from '../../../../../src/ui/tutor/modes/project/commands.ts';
 import {
   overwrittenNote,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import type { ViewModel } from '../../../../../src/ui/tutor/app/view-model.ts';
+import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
 import { drawnTrialOf, panoramaOfProject, sceneryOf } from '../../../../../src/ui/tutor/modes/talk/scenery.ts';
 import { isLiveOutput } from '../../../../../src/ui/tutor/modes/talk/stage-output.ts';
 import { pagesOfStep, stageViewOf } from '../../../../../src/ui/tutor/modes/talk/stage-view.ts';

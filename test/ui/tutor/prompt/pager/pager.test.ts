@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { laptopPrompt } from '../../../../../src/shell/laptop/machine/laptop-prompt.ts';
 import type { PagerCall } from '../../../../../src/sim/lib/linux/paged-output.ts';
-import { bindingFor } from '../../../../../src/ui/tutor/app/input/keymap.ts';
+import { bindingFor } from '../../../../../src/ui/tutor/app/views/keymap.ts';
 import { pasteInPager, pressPagerKey } from '../../../../../src/ui/tutor/prompt/pager/keys.ts';
 import {
   addText,

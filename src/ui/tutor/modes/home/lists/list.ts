@@ -3,7 +3,7 @@ import { inCourse } from '../../../../../lessons/course.ts';
 import { EXAMS } from '../../../../../lessons/exam/plan.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import { holds } from '../../../../words/matching.ts';
-import type { TutorState } from '../../../app/state.ts';
+import type { TutorState } from '../../../app/statechart/state.ts';
 import type { Text } from '../../../app/text/text.ts';
 import { textFor } from '../../../app/text/text.ts';
 import { findTerms } from '../../../prompt/glossary-search.ts';

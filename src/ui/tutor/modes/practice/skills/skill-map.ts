@@ -4,7 +4,7 @@ import { EXAMS } from '../../../../../lessons/exam/plan.ts';
 import type { SkillStanding, SkillState } from '../../../../../lessons/skills/learner.ts';
 import { SKILL_AREAS, type SkillArea } from '../../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
-import type { TutorState } from '../../../app/state.ts';
+import type { TutorState } from '../../../app/statechart/state.ts';
 import { textFor } from '../../../app/text/text.ts';
 import { isOpen } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';

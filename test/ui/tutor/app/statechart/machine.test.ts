@@ -2,15 +2,16 @@
 
 import { describe, expect, test } from 'vitest';
 import { createActor } from 'xstate';
-import { activeStatesOf, type TutorEvent, tutorMachine } from '../../../../src/ui/tutor/app/machine.ts';
-import { createState } from '../../../../src/ui/tutor/app/state.ts';
-import type { OverlayOpening } from '../../../../src/ui/tutor/core/common-events.ts';
-import type { Overlay } from '../../../../src/ui/tutor/core/screens.ts';
-import type { StepState } from '../../../../src/ui/tutor/modes/lesson/step.ts';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
-import { openDocument } from '../../../../src/ui/tutor/prompt/text-editor/document.ts';
-import type { CommandId } from '../../../../src/ui/words/command-id.ts';
-import { fakeLesson, fakeQuestion } from '../../ink/fake-cluster.ts';
+import type { TutorEvent } from '../../../../../src/ui/tutor/app/statechart/events.ts';
+import { activeStatesOf, tutorMachine } from '../../../../../src/ui/tutor/app/statechart/machine.ts';
+import { createState } from '../../../../../src/ui/tutor/app/statechart/state.ts';
+import type { OverlayOpening } from '../../../../../src/ui/tutor/core/common-events.ts';
+import type { Overlay } from '../../../../../src/ui/tutor/core/screens.ts';
+import type { StepState } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import { openDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
+import type { CommandId } from '../../../../../src/ui/words/command-id.ts';
+import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
 
 function start(viewCommands: readonly CommandId[] = []) {
   const actor = createActor(tutorMachine, { input: { ...createState('en'), viewCommands } });

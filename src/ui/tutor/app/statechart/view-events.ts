@@ -10,7 +10,7 @@ import type { ListEvents } from '../../modes/course/list-state.ts';
 import type { MenuEvents } from '../../modes/sandbox/menu-state.ts';
 import { createInputLine } from '../../prompt/find.ts';
 import type { PromptEvents } from '../../prompt/prompt-state.ts';
-import { type TutorState, wholeTimeline } from '../state.ts';
+import { type TutorState, wholeTimeline } from './state.ts';
 
 /** The data of each event; `unknown` stands for none. */
 interface EventData extends CommonViewEvents, ListEvents, MenuEvents, PromptEvents {

@@ -3,9 +3,9 @@
  * file, so the machine emits them as they are.
  */
 import type { CommandId } from '../../../words/command-id.ts';
-import { ask, type LessonCommand, lessonDecisions, textPageDecisions } from './lesson.ts';
+import { ask, type LessonCommand, lessonDecisions, textPageDecisions } from './lesson-decisions.ts';
 import { type Decision, effect, type Outcome, type Situation } from './outcome.ts';
-import { type ViewCommand, viewDecisions } from './views.ts';
+import { type ViewCommand, viewDecisions } from './view-decisions.ts';
 
 const decisions: Partial<Record<CommandId, Decision>> = { ...lessonDecisions, ...viewDecisions };
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { entriesOfXRay } from '../../../../../src/ui/tutor/app/input/xray-entries.ts';
+import { entriesOfXRay } from '../../../../../src/ui/tutor/app/commands/xray-entries.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 
 const en = textFor('en');

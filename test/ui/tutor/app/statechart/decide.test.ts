@@ -1,8 +1,8 @@
 /** What the statechart decides for a command, in each situation. */
 import { describe, expect, test } from 'vitest';
-import { decide } from '../../../../../src/ui/tutor/app/decisions/decide.ts';
-import { type Situation, say } from '../../../../../src/ui/tutor/app/decisions/outcome.ts';
-import { createState } from '../../../../../src/ui/tutor/app/state.ts';
+import { decide } from '../../../../../src/ui/tutor/app/statechart/decide.ts';
+import { type Situation, say } from '../../../../../src/ui/tutor/app/statechart/outcome.ts';
+import { createState } from '../../../../../src/ui/tutor/app/statechart/state.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import type { CommandId } from '../../../../../src/ui/words/command-id.ts';

@@ -1,8 +1,8 @@
 import { produce } from 'immer';
 import { expect, test } from 'vitest';
 import { beginning } from '../../../../../src/ui/pictures/xray/position.ts';
-import { applyViewEvent, type ViewEvent } from '../../../../../src/ui/tutor/app/input/view-events.ts';
-import { createState, type TutorState, wholeTimeline } from '../../../../../src/ui/tutor/app/state.ts';
+import { createState, type TutorState, wholeTimeline } from '../../../../../src/ui/tutor/app/statechart/state.ts';
+import { applyViewEvent, type ViewEvent } from '../../../../../src/ui/tutor/app/statechart/view-events.ts';
 import { createInputLine } from '../../../../../src/ui/tutor/prompt/find.ts';
 
 const reading = { top: 3, marked: 1 };

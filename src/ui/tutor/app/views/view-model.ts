@@ -1,20 +1,22 @@
 /** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
 
-import type { CommonModel } from '../core/common-state.ts';
-import type { LessonSummary } from '../modes/course/lesson-summary.ts';
-import type { ExamView } from '../modes/exam/exam-view.ts';
-import type { Flip } from '../modes/home/website/website-key.ts';
-import type { UnfinishedIncident } from '../modes/incident/incident-choice.ts';
-import type { StepState } from '../modes/lesson/step.ts';
-import type { LessonView } from '../modes/lesson/step-view.ts';
-import type { SkillsOverview } from '../modes/practice/overview.ts';
-import type { TextPageView } from '../modes/practice/practice-view.ts';
-import type { TerminalState } from '../prompt/shell/shell-pane.ts';
-import type { SavedExams } from '../saving/exam/exam-store.ts';
-import type { UnfinishedExam } from '../saving/exam/sitting-file.ts';
-import type { SavedMoment } from '../saving/sandbox-files.ts';
-import type { TutorState } from './state.ts';
-import type { Text } from './text/text.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { TutorEvent } from '../statechart/events.ts';
+import type { CommonModel } from '../../core/common-state.ts';
+import type { LessonSummary } from '../../modes/course/lesson-summary.ts';
+import type { ExamView } from '../../modes/exam/exam-view.ts';
+import type { Flip } from '../../modes/home/website/website-key.ts';
+import type { UnfinishedIncident } from '../../modes/incident/incident-choice.ts';
+import type { StepState } from '../../modes/lesson/step.ts';
+import type { LessonView } from '../../modes/lesson/step-view.ts';
+import type { SkillsOverview } from '../../modes/practice/overview.ts';
+import type { TextPageView } from '../../modes/practice/practice-view.ts';
+import type { TerminalState } from '../../prompt/shell/shell-pane.ts';
+import type { SavedExams } from '../../saving/exam/exam-store.ts';
+import type { UnfinishedExam } from '../../saving/exam/sitting-file.ts';
+import type { SavedMoment } from '../../saving/sandbox-files.ts';
+import type { TutorState } from '../statechart/state.ts';
+import type { Text } from '../text/text.ts';
 
 export interface ViewModel extends CommonModel {
   /** Set in a lesson that is not being presented. */
@@ -49,6 +51,9 @@ export interface ViewModel extends CommonModel {
   savedMoments(): readonly SavedMoment[];
 }
 
+/** The channel of a part that works with all features. */
+export type AppChannel = Channel<ViewModel, TutorEvent>;
+
 export interface Onward extends Pick<LessonSummary, 'id' | 'title'> {
   /** Set where the route turns to a project, or back from it: the word with which the learner stays on their way. */
   readonly declinedBy?: 'next' | 'skip';
@@ -62,9 +67,4 @@ export function openSeriesOf({ lesson, textPage }: ViewModel): string | undefine
 /** A lesson of level 1 has a shorter help, and fewer controls in the page. */
 export function isBeginnerLesson({ allLessons, lesson }: ViewModel): boolean {
   return allLessons.find(({ id }) => id === lesson?.id)?.level === 1;
-}
-
-/** Whether the help shows only what matters on this screen. A filter always searches the full help. */
-export function isHelpShort({ state, window }: Pick<ViewModel, 'state' | 'window'>): boolean {
-  return window === 'help' && !state.isHelpFull && !state.find.filters.help;
 }

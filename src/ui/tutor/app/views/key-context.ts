@@ -2,8 +2,8 @@
 
 import { isAtPrompt } from '../../core/common-state.ts';
 import { isClusterOverlay } from '../../core/screens.ts';
-import type { ViewModel } from '../view-model.ts';
 import type { KeyContext } from './keymap.ts';
+import type { ViewModel } from './view-model.ts';
 
 /** @returns the place of the view on top, whether or not an input line is open */
 export function screenContextOf({ isImprovising, overlay, screen, state, window }: ViewModel): KeyContext {

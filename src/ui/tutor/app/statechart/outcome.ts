@@ -3,9 +3,9 @@
 import type { CommandId } from '../../../words/command-id.ts';
 import { literal } from '../../../words/markdown.ts';
 import { isAtPrompt, type OnScreen } from '../../core/common-state.ts';
-import type { EffectEvent, TutorEvent } from '../machine.ts';
-import type { TutorState } from '../state.ts';
 import type { Text } from '../text/text.ts';
+import type { EffectEvent, TutorEvent } from './events.ts';
+import type { TutorState } from './state.ts';
 
 export interface Situation extends OnScreen {
   readonly state: TutorState;

@@ -1,15 +1,15 @@
 /** The questions that views ask about what is on the screen. */
 import { expect, test } from 'vitest';
-import { memoizeLast } from '../../../../src/sim/lib/memoize-last.ts';
-import { filteredModel, filterTarget } from '../../../../src/ui/tutor/app/filtered-model.ts';
-import { paletteRows } from '../../../../src/ui/tutor/app/input/palette.ts';
-import { isXRayInTheWay } from '../../../../src/ui/tutor/app/state.ts';
-import { isBeginnerLesson, isHelpShort } from '../../../../src/ui/tutor/app/view-model.ts';
-import { isAtPrompt } from '../../../../src/ui/tutor/core/common-state.ts';
-import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
-import { createInputLine } from '../../../../src/ui/tutor/prompt/find.ts';
-import { fakeLesson, fakeLessons, fakeModel, fakeProvider } from '../../ink/fake-cluster.ts';
-import { text } from '../stub-tutor.ts';
+import { memoizeLast } from '../../../../../src/sim/lib/memoize-last.ts';
+import { isHelpShort, isXRayInTheWay } from '../../../../../src/ui/tutor/app/statechart/state.ts';
+import { filteredModel, filterTarget } from '../../../../../src/ui/tutor/app/views/filtered-model.ts';
+import { paletteRows } from '../../../../../src/ui/tutor/app/views/palette.ts';
+import { isBeginnerLesson } from '../../../../../src/ui/tutor/app/views/view-model.ts';
+import { isAtPrompt } from '../../../../../src/ui/tutor/core/common-state.ts';
+import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
+import { createInputLine } from '../../../../../src/ui/tutor/prompt/find.ts';
+import { fakeLesson, fakeLessons, fakeModel, fakeProvider } from '../../../ink/fake-cluster.ts';
+import { text } from '../../stub-tutor.ts';
 
 test.each([
   [undefined, 'shell', true, true],

@@ -1,6 +1,6 @@
 /** The text that `copy` takes from the view on top. */
 import { formatMoment } from '../../../words/format-time.ts';
-import type { ViewModel } from '../view-model.ts';
+import type { ViewModel } from './view-model.ts';
 
 /** Maximum number of trace rows to copy. */
 const traceRows = 500;

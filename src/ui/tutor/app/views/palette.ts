@@ -8,10 +8,10 @@ import { wordsOf } from '../../core/tutor-words.ts';
 import type { InputLine } from '../../prompt/find.ts';
 import { findTerms } from '../../prompt/glossary-search.ts';
 import { textFor } from '../text/text.ts';
-import type { ViewModel } from '../view-model.ts';
 import type { Action } from './action.ts';
 import { screenContextOf } from './key-context.ts';
 import { keymap } from './keymap.ts';
+import type { ViewModel } from './view-model.ts';
 
 export interface PaletteRow {
   readonly action: Action;

@@ -1,7 +1,7 @@
 /** The controls that the screen offers now. */
 
 import type { PictureControl } from '../../../pictures/controls/control.ts';
-import type { ViewModel } from '../view-model.ts';
+import type { ViewModel } from './view-model.ts';
 
 const none: readonly PictureControl[] = [];
 

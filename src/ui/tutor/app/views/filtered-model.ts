@@ -1,9 +1,9 @@
 /** Applies the filters to the view model before it is drawn, so that screens need not know about filters. */
 
-import { holds } from '../../words/matching.ts';
-import type { ActiveStates } from '../core/screens.ts';
-import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
-import type { FilterTarget } from '../prompt/find.ts';
+import { holds } from '../../../words/matching.ts';
+import type { ActiveStates } from '../../core/screens.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
+import type { FilterTarget } from '../../prompt/find.ts';
 import type { ViewModel } from './view-model.ts';
 
 /** Maximum number of trace rows to search for matches. */

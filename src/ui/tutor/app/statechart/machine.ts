@@ -8,44 +8,21 @@
 
 import { castDraft, type Draft, produce } from 'immer';
 import { assertEvent, assign, emit, enqueueActions, forwardTo, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
-import type { CommandId } from '../../words/command-id.ts';
-import type { CommonEvent } from '../core/common-events.ts';
-import type { EffectRequest } from '../core/effect-request.ts';
-import { policyOf } from '../core/policy.ts';
-import type { ActiveStates, Screen } from '../core/screens.ts';
-import { OVERLAYS, type Overlay, SCREENS, WINDOWS } from '../core/screens.ts';
-import type { TraceTop } from '../live-cluster/trace-scroll.ts';
-import { type ExamEffect, type ExamEvent, examMachine } from '../modes/exam/exam.machine.ts';
-import { type LessonEffect, type LessonEvent, lessonMachine, stepStateOf } from '../modes/lesson/lesson.machine.ts';
-import { isLastPage, isOtherStep, isOtherText, type StepState } from '../modes/lesson/step.ts';
-import { emptyStage, type StageState } from '../modes/talk/stage-state.ts';
-import { stageStateOf, talkMachine } from '../modes/talk/talk.machine.ts';
-import type { TalkInput } from '../modes/talk/talk-state.ts';
-import { decide } from './decisions/decide.ts';
-import { effect } from './decisions/outcome.ts';
-import { applyViewEvent, isViewEvent, type ViewEvent } from './input/view-events.ts';
+import type { CommandId } from '../../../words/command-id.ts';
+import { policyOf } from '../../core/policy.ts';
+import type { ActiveStates, Screen } from '../../core/screens.ts';
+import { OVERLAYS, type Overlay, SCREENS, WINDOWS } from '../../core/screens.ts';
+import { examMachine } from '../../modes/exam/exam.machine.ts';
+import { lessonMachine, stepStateOf } from '../../modes/lesson/lesson.machine.ts';
+import { isLastPage, isOtherStep, isOtherText, type StepState } from '../../modes/lesson/step.ts';
+import { emptyStage } from '../../modes/talk/stage-state.ts';
+import { stageStateOf, talkMachine } from '../../modes/talk/talk.machine.ts';
+import { textFor } from '../text/text.ts';
+import { decide } from './decide.ts';
+import type { EffectEvent, TutorEvent } from './events.ts';
+import { effect } from './outcome.ts';
 import { isXRayInTheWay, type TutorState } from './state.ts';
-import { textFor } from './text/text.ts';
-
-export type TutorEvent =
-  | CommonEvent
-  /** `trace` is where the trace begins, if this is another step. */
-  | (LessonEvent & { readonly trace?: TraceTop | undefined })
-  | ExamEvent
-  | EffectRequest<ExamEffect | LessonEffect>
-  /** `cover` hides the screen until the talk's code is loaded. */
-  | { readonly type: 'talk.requested'; readonly cover: StageState['cover'] }
-  | { readonly type: 'talk.loaded'; readonly talk: TalkInput }
-  | { readonly type: 'talk.ended' }
-  | ViewEvent;
-
-/** Asks `Tutor` to carry out a command of `commands/`, or of the view. */
-export interface EffectEvent {
-  readonly type: 'effect';
-  readonly effect: CommandId;
-  readonly how: string;
-  readonly argument: string;
-}
+import { applyViewEvent, isViewEvent } from './view-events.ts';
 
 type EventOf<Type> = TutorEvent extends infer Each
   ? Each extends { type: infer Own }

@@ -1,7 +1,7 @@
 /** The commands that change only what is shown: overlays, reference windows and settings. */
-import { isXRayInTheWay } from '../state.ts';
-import { isHelpShort } from '../view-model.ts';
+
 import { type Decision, effect, say } from './outcome.ts';
+import { isHelpShort, isXRayInTheWay } from './state.ts';
 
 export type ViewCommand =
   | 'close'

@@ -1,5 +1,5 @@
 import { innerCharts } from '../../../pictures/xray/machine.ts';
-import type { ViewModel } from '../view-model.ts';
+import type { ViewModel } from '../views/view-model.ts';
 
 /** @returns the entries of a picture that shows the same mechanism as the X-ray's open tab; undefined if it shows none, or might give a cause away */
 export function entriesOfXRay({ cluster, lesson, overlay, state, text }: ViewModel): string[] | undefined {

@@ -1,0 +1,32 @@
+/** The events of the tutor's statechart, and the effect that it emits. */
+
+import type { CommandId } from '../../../words/command-id.ts';
+import type { CommonEvent } from '../../core/common-events.ts';
+import type { EffectRequest } from '../../core/effect-request.ts';
+import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
+import type { ExamEffect, ExamEvent } from '../../modes/exam/exam.machine.ts';
+import type { LessonEffect, LessonEvent } from '../../modes/lesson/lesson.machine.ts';
+import type { StageState } from '../../modes/talk/stage-state.ts';
+import type { TalkInput } from '../../modes/talk/talk-state.ts';
+import { effect } from './outcome.ts';
+import type { ViewEvent } from './view-events.ts';
+
+export type TutorEvent =
+  | CommonEvent
+  /** `trace` is where the trace begins, if this is another step. */
+  | (LessonEvent & { readonly trace?: TraceTop | undefined })
+  | ExamEvent
+  | EffectRequest<ExamEffect | LessonEffect>
+  /** `cover` hides the screen until the talk's code is loaded. */
+  | { readonly type: 'talk.requested'; readonly cover: StageState['cover'] }
+  | { readonly type: 'talk.loaded'; readonly talk: TalkInput }
+  | { readonly type: 'talk.ended' }
+  | ViewEvent;
+
+/** Asks `Tutor` to carry out a command of `commands/`, or of the view. */
+export interface EffectEvent {
+  readonly type: 'effect';
+  readonly effect: CommandId;
+  readonly how: string;
+  readonly argument: string;
+}
