@@ -1,7 +1,6 @@
 /** The result of an exam in the plain tutor. The plain exam has printed its pages, so this only offers the clusters of its tasks. */
 
-import type { AppChannel } from '../tutor/app/views/view-model.ts';
-import type { ViewModel } from '../tutor/app/views/view-model.ts';
+import type { AppChannel, ViewModel } from '../tutor/app/views/view-model.ts';
 import { readWord } from '../tutor/core/tutor-words.ts';
 import { examResultOf } from '../tutor/modes/exam/pages.ts';
 import { plainTexts } from './words.ts';

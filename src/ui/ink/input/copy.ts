@@ -1,7 +1,7 @@
 /** Copies the content in view to the clipboard. Nothing is ever copied automatically. */
 
-import type { AppChannel } from '../../tutor/app/views/view-model.ts';
 import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
+import type { AppChannel } from '../../tutor/app/views/view-model.ts';
 import { copyLimit } from '../../tutor/prompt/shell/shell-pane.ts';
 import { withoutColours } from '../../words/line.ts';
 import { openTab } from '../parts/xray/open-tab.ts';

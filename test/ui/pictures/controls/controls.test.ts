@@ -95,7 +95,8 @@ test.each([
 });
 
 test('a command is composed where that is offered, and else goes to the prompt', () => {
-  const callsIn = (policy: object) => callsOf((tutor) => compose(tutor.model(), 'kubectl get', tutor.shell, tutor.run), { policy });
+  const callsIn = (policy: object) =>
+    callsOf((tutor) => compose(tutor.model(), 'kubectl get', tutor.shell, tutor.run), { policy });
   expect([POLICIES.opener, POLICIES.lesson].flatMap(callsIn)).toEqual([
     'compose: kubectl get ',
     'suggest: kubectl get ',

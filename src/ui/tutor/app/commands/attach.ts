@@ -1,6 +1,7 @@
 /** Gives the user's own kubectl access to the cluster on screen. */
-import type { Folding } from '../../prompt/shell/folding.ts';
+
 import type { Attached, ClusterProvider } from '../../live-cluster/cluster-provider.ts';
+import type { Folding } from '../../prompt/shell/folding.ts';
 import type { AppChannel } from '../views/view-model.ts';
 
 /** @param directory  for the kubeconfig and its certificates */
@@ -24,8 +25,7 @@ export function attachCommands(tutor: AppChannel, folding: Folding, directory: s
     const [heading = '', ...rest] = [...lines, text.next, example];
     // Markdown would join the lines, and break a command that has to be copied.
     const { policy, terminal } = tutor.model();
-    if (terminal && policy.hasNotes)
-      folding.reply({ tone: 'info', markdown: heading, output: rest });
+    if (terminal && policy.hasNotes) folding.reply({ tone: 'info', markdown: heading, output: rest });
     else tutor.say([heading, ...rest].join('\n'));
     onAttached();
   }

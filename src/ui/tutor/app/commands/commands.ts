@@ -35,7 +35,11 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...skillCommands(tutor),
     ...slowlyCommands(tutor),
     ...timelineCommands(tutor),
-    ...viewCommands(tutor, { folding: tutor.folding, component: () => tutor.run?.component(), meaningOf: (term) => tutor.coach?.meaningOf(term) }),
+    ...viewCommands(tutor, {
+      folding: tutor.folding,
+      component: () => tutor.run?.component(),
+      meaningOf: (term) => tutor.coach?.meaningOf(term),
+    }),
     ...whyCommands(tutor, (cause) => tutor.run?.nameCause(cause)),
   };
 }

@@ -1,14 +1,14 @@
 /** Opens the views that first look something up: the trace, the X-ray and the glossary. Filters and copies what a view shows. */
 
-import type { Folding } from '../../prompt/shell/folding.ts';
 import { partsInOrder } from '../../../cluster/cluster-map.ts';
 import { memoryLink } from '../../../pictures/xray/machine.ts';
 import { isAtPrompt } from '../../core/common-state.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { lastChange } from '../../live-cluster/trace-scroll.ts';
 import { findTerms } from '../../prompt/glossary-search.ts';
-import type { AppChannel } from '../views/view-model.ts';
+import type { Folding } from '../../prompt/shell/folding.ts';
 import { filterTarget } from '../views/filtered-model.ts';
+import type { AppChannel } from '../views/view-model.ts';
 
 interface Lookups {
   readonly folding: Folding;

@@ -1,7 +1,8 @@
 /** Where a picture has no control for a task, the learner can compose the command by tapping. Like a control, that proves no skill. */
-import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
+
 import type { LessonRun } from '../../modes/lesson/lesson-run.ts';
 import { startOf } from '../../prompt/shell/composing.ts';
+import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { ViewModel } from '../views/view-model.ts';
 
 export function canCompose({ lesson, policy }: ViewModel): boolean {
@@ -9,7 +10,12 @@ export function canCompose({ lesson, policy }: ViewModel): boolean {
 }
 
 /** Elsewhere the command only goes to the prompt, with its placeholders. */
-export function compose(model: ViewModel, command: string, shell: ShellPane | undefined, run: LessonRun | undefined): void {
+export function compose(
+  model: ViewModel,
+  command: string,
+  shell: ShellPane | undefined,
+  run: LessonRun | undefined,
+): void {
   const commands = canCompose(model) ? run?.commands?.(model.state.language) : undefined;
   if (commands) shell?.compose(startOf(command), commands);
   else shell?.suggest(`${command} `);

@@ -15,7 +15,7 @@ import { type ActionId, type Binding, bindingFor, keymap, type ViewAction } from
 import { paletteRows } from '../views/palette.ts';
 import { compose } from './compose.ts';
 import { cancelInputLine, clearFilter, replaceInputLine, togglePalette, typeInInputLine } from './input-line.ts';
-import { chooseTab, followLink, type Distance, distanceOfKey, moveBy, nextPart, openTab } from './navigation.ts';
+import { chooseTab, type Distance, distanceOfKey, followLink, moveBy, nextPart, openTab } from './navigation.ts';
 import { closeTopView, selectPaneTab, showPresent } from './pane.ts';
 import { pasteTooLong } from './paste-size.ts';
 import { commandInTalk } from './talk-keys.ts';

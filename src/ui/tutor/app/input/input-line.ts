@@ -3,8 +3,8 @@
 import { showList } from '../../modes/home/lists/show-list.ts';
 import { createInputLine, type InputLine } from '../../prompt/find.ts';
 import { createEditor, insert, pressKey } from '../../prompt/shell/line-editor.ts';
-import type { AppChannel } from '../views/view-model.ts';
 import { filterTarget } from '../views/filtered-model.ts';
+import type { AppChannel } from '../views/view-model.ts';
 
 export function togglePalette(tutor: AppChannel): void {
   const { policy, state, text } = tutor.model();

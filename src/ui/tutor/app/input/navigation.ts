@@ -1,16 +1,15 @@
 /** Moves the selection or scrolls, in whichever view is on top. A medium without measures scrolls by itself. */
 
-import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { TabId } from '../../../pictures/xray/inspection.ts';
 import { moveTrace, traceInSight } from '../../live-cluster/trace-scroll.ts';
 import { rowsInSight } from '../../modes/home/lists/list.ts';
 import { skillMapOn } from '../../modes/practice/skills/skill-map.ts';
 import { menuRows } from '../../modes/sandbox/menu.ts';
+import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { TutorEvent } from '../statechart/events.ts';
 import type { ViewEvent } from '../statechart/view-events.ts';
-import type { AppChannel } from '../views/view-model.ts';
 import { paletteRows } from '../views/palette.ts';
-import type { ViewModel } from '../views/view-model.ts';
+import type { AppChannel, ViewModel } from '../views/view-model.ts';
 import type { Measures } from '../views/view-port.ts';
 
 /** Given the number of items in view, how many to move down. */

@@ -2,8 +2,8 @@
 
 import { paneText } from '../../../pictures/xray/pane-words.ts';
 import { textFor } from '../text/text.ts';
-import type { AppChannel } from '../views/view-model.ts';
 import type { PaneTab } from '../views/action.ts';
+import type { AppChannel } from '../views/view-model.ts';
 import { cancelInputLine, clearFilter } from './input-line.ts';
 
 export function selectPaneTab(tutor: AppChannel, tab: PaneTab, showsTraceAsScene?: () => boolean): void {

@@ -1,11 +1,11 @@
 /** The context of the tutor's machine: plain, frozen data. Which screen is open is the machine's state; the cluster and the shell are in `Tutor`. */
 
-import type { Window } from '../../core/screens.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { WhyLineView } from '../../../cluster/why-view.ts';
 import type { XRayState } from '../../../pictures/xray/position.ts';
 import { beginning } from '../../../pictures/xray/position.ts';
 import type { CommonState } from '../../core/common-state.ts';
+import type { Window } from '../../core/screens.ts';
 import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
 import type { ListState } from '../../modes/course/list-state.ts';
 import { type ExamState, NO_EXAM } from '../../modes/exam/exam-view.ts';
@@ -105,6 +105,12 @@ export function createState(language: Language): TutorState {
 }
 
 /** Whether the help shows only what matters on this screen. A filter always searches the full help. */
-export function isHelpShort({ state, window }: { readonly state: TutorState; readonly window: Window | undefined }): boolean {
+export function isHelpShort({
+  state,
+  window,
+}: {
+  readonly state: TutorState;
+  readonly window: Window | undefined;
+}): boolean {
   return window === 'help' && !state.isHelpFull && !state.find.filters.help;
 }

@@ -1,7 +1,6 @@
 /** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
 
 import type { Channel } from '../../core/channel.ts';
-import type { TutorEvent } from '../statechart/events.ts';
 import type { CommonModel } from '../../core/common-state.ts';
 import type { LessonSummary } from '../../modes/course/lesson-summary.ts';
 import type { ExamView } from '../../modes/exam/exam-view.ts';
@@ -15,6 +14,7 @@ import type { TerminalState } from '../../prompt/shell/shell-pane.ts';
 import type { SavedExams } from '../../saving/exam/exam-store.ts';
 import type { UnfinishedExam } from '../../saving/exam/sitting-file.ts';
 import type { SavedMoment } from '../../saving/sandbox-files.ts';
+import type { TutorEvent } from '../statechart/events.ts';
 import type { TutorState } from '../statechart/state.ts';
 import type { Text } from '../text/text.ts';
 
