@@ -1,9 +1,9 @@
 /** Finds what the link names when the page starts: a lesson, a talk or a saved moment. */
 
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import { savedNameOf } from '../../../lessons/saved-name.ts';
-import { versionsFor } from '../../../lessons/texts/short-version.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { savedNameOf } from '../../../lessons/format/lesson/saved-name.ts';
+import { versionsFor } from '../../../lessons/format/lesson/short-version.ts';
+import type { OpenedLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
@@ -12,8 +12,8 @@ import { textFor } from '../../tutor/app/text/text.ts';
 import { progressPath } from '../../tutor/saving/progress-file.ts';
 import { isLastMoment, lastMoment, sandboxDirectory, savedMoments } from '../../tutor/saving/sandbox-files.ts';
 import { keepLastAside } from '../../tutor/saving/unopened-session.ts';
-import { indexOfStep, isMinutes, isSpeaker, isWebAddress, type Link, themes } from '../link.ts';
-import type { Start } from '../messages.ts';
+import type { Start } from '../frame/messages.ts';
+import { indexOfStep, isMinutes, isSpeaker, isWebAddress, type Link, themes } from '../site/link.ts';
 import { pageText } from '../words/page-words.ts';
 import { leadRoom } from './room.ts';
 import { show } from './scope.ts';
@@ -88,9 +88,9 @@ async function openTalk(
   if (!isMinutes(asked ?? '1') || (link !== undefined && !isWebAddress(link)) || !isSpeaker(speaker))
     return pageText[language].badTalk;
   const [{ readTalk }, { invitationTo }, { beatsOf }] = await Promise.all([
-    import('../../tutor/modes/talk/saved-talk.ts'),
-    import('../../tutor/modes/talk/room-stage.ts'),
-    import('../../tutor/modes/talk/beats.ts'),
+    import('../../tutor/modes/talk/player/saved-talk.ts'),
+    import('../../tutor/modes/talk/room/room-link.ts'),
+    import('../../tutor/modes/talk/script/beats.ts'),
   ]);
   const named = ids.flatMap((id) => lessonOf(id) ?? []);
   const versions = minutes === undefined ? named : versionsFor(named, minutes);

@@ -1,15 +1,15 @@
 /** Enter follows the course, a chapter ends with a page, and every detour leads back. */
 import { describe, expect, test } from 'vitest';
 import { answersOf } from '../../../../src/host/cli/export/answers.ts';
-import { CHAPTERS, LAST_CHAPTER, MECHANISMS, placeInCourse } from '../../../../src/lessons/course.ts';
-import { sentenceToKeep } from '../../../../src/lessons/cure.ts';
-import { headOf } from '../../../../src/lessons/lesson.ts';
+import { CHAPTERS, LAST_CHAPTER, MECHANISMS, placeInCourse } from '../../../../src/lessons/format/lesson/course.ts';
+import { headOf } from '../../../../src/lessons/format/lesson/lesson.ts';
+import { sentenceToKeep } from '../../../../src/lessons/run/recheck.ts';
 import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { listNamed } from '../../../../src/ui/tutor/modes/course/arrangements.ts';
 import { chapterEndAfter, chapterEndOf, chapterOfEnd } from '../../../../src/ui/tutor/modes/course/chapter-end.ts';
 import { lessonAfter } from '../../../../src/ui/tutor/modes/course/next-lesson.ts';
 import { listLessons } from '../../../../src/ui/tutor/modes/course/summaries.ts';
-import { beatsOf } from '../../../../src/ui/tutor/modes/talk/beats.ts';
+import { beatsOf } from '../../../../src/ui/tutor/modes/talk/script/beats.ts';
 import { textBefore } from '../../../../src/ui/tutor/modes/talk/text-before.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { afterLessons, skills } from '../../../lessons/skills/scripted-learner.ts';

@@ -6,9 +6,8 @@ import type { EffectRequest } from '../../core/effect-request.ts';
 import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
 import type { ExamEffect, ExamEvent } from '../../modes/exam/exam.machine.ts';
 import type { LessonEffect, LessonEvent } from '../../modes/lesson/lesson.machine.ts';
-import type { StageState } from '../../modes/talk/stage-state.ts';
+import type { BigScreenState } from '../../modes/talk/stage-state.ts';
 import type { TalkInput } from '../../modes/talk/talk-state.ts';
-import { effect } from './outcome.ts';
 import type { ViewEvent } from './view-events.ts';
 
 export type TutorEvent =
@@ -18,7 +17,7 @@ export type TutorEvent =
   | ExamEvent
   | EffectRequest<ExamEffect | LessonEffect>
   /** `cover` hides the screen until the talk's code is loaded. */
-  | { readonly type: 'talk.requested'; readonly cover: StageState['cover'] }
+  | { readonly type: 'talk.requested'; readonly cover: BigScreenState['cover'] }
   | { readonly type: 'talk.loaded'; readonly talk: TalkInput }
   | { readonly type: 'talk.ended' }
   | ViewEvent;

@@ -10,13 +10,13 @@ import { castDraft, type Draft, produce } from 'immer';
 import { assertEvent, assign, emit, enqueueActions, forwardTo, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
 import type { CommandId } from '../../../words/command-id.ts';
 import { policyOf } from '../../core/policy.ts';
-import type { ActiveStates, Screen } from '../../core/screens.ts';
-import { OVERLAYS, type Overlay, SCREENS, WINDOWS } from '../../core/screens.ts';
+import { type ActiveStates, OVERLAYS, type Overlay, SCREENS, type Screen, WINDOWS } from '../../core/screens.ts';
 import { examMachine } from '../../modes/exam/exam.machine.ts';
 import { lessonMachine, stepStateOf } from '../../modes/lesson/lesson.machine.ts';
 import { isLastPage, isOtherStep, isOtherText, type StepState } from '../../modes/lesson/step.ts';
-import { emptyStage } from '../../modes/talk/stage-state.ts';
-import { stageStateOf, talkMachine } from '../../modes/talk/talk.machine.ts';
+import { talkMachine } from '../../modes/talk/talk.machine.ts';
+import { emptyBigScreen } from '../modes/talk/big-screen/big-screen-state.ts';
+import { bigScreenStateOf } from '../modes/talk/talk.machine.ts';
 import { textFor } from '../text/text.ts';
 import { decide } from './decide.ts';
 import type { EffectEvent, TutorEvent } from './events.ts';
@@ -163,7 +163,7 @@ export const tutorMachine = tutor.createMachine({
           },
         },
         talk: {
-          description: 'The stage. The region `talk` says what it shows.',
+          description: 'The big screen. The region `talk` says what it shows.',
           on: {
             'enter.pressed': nextHop,
           },
@@ -277,7 +277,7 @@ export const tutorMachine = tutor.createMachine({
             const outcomes = decide(command, argument, {
               screen,
               policy: policyOf(screen, state.lesson),
-              isImprovising: screen === 'talk' && state.stage.isImprovising,
+              isImprovising: screen === 'talk' && state.bigScreen.isImprovising,
               overlay: state.overlays.at(-1),
               window: WINDOWS.find((window) => check(stateIn({ window }))),
               state,
@@ -339,14 +339,14 @@ export const tutorMachine = tutor.createMachine({
     },
     talk: {
       initial: 'none',
-      on: { 'talk.ended': { target: '.none', actions: assign({ stage: emptyStage }) } },
+      on: { 'talk.ended': { target: '.none', actions: assign({ bigScreen: emptyBigScreen }) } },
       states: {
         none: {
           on: {
             'talk.requested': {
               target: 'loading',
-              actions: change<'talk.requested'>(({ stage }, { cover }) => {
-                stage.cover = castDraft(cover);
+              actions: change<'talk.requested'>(({ bigScreen }, { cover }) => {
+                bigScreen.cover = castDraft(cover);
               }),
             },
           },
@@ -361,9 +361,9 @@ export const tutorMachine = tutor.createMachine({
               assertEvent(event, 'talk.loaded');
               return event.talk;
             },
-            onSnapshot: { actions: assign({ stage: ({ event }) => stageStateOf(event.snapshot) }) },
+            onSnapshot: { actions: assign({ bigScreen: ({ event }) => bigScreenStateOf(event.snapshot) }) },
           },
-          on: { 'screen.opened': { actions: run('updateStage') } },
+          on: { 'screen.opened': { actions: run('updateBigScreen') } },
         },
       },
     },
@@ -379,7 +379,7 @@ export function activeStatesOf({
   return {
     screen,
     step: screen === 'lesson' ? context.step : undefined,
-    isImprovising: screen === 'talk' && context.stage.isImprovising,
+    isImprovising: screen === 'talk' && context.bigScreen.isImprovising,
     overlay: overlay === 'closed' ? undefined : overlay,
     window: window === 'closed' ? undefined : window,
     isLoading: loading === 'busy',

@@ -2,8 +2,7 @@
 
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { WhyLineView } from '../../../cluster/why-view.ts';
-import type { XRayState } from '../../../pictures/xray/position.ts';
-import { beginning } from '../../../pictures/xray/position.ts';
+import { beginning, type XRayState } from '../../../pictures/xray/position.ts';
 import type { CommonState } from '../../core/common-state.ts';
 import type { Window } from '../../core/screens.ts';
 import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
@@ -11,9 +10,8 @@ import type { ListState } from '../../modes/course/list-state.ts';
 import { type ExamState, NO_EXAM } from '../../modes/exam/exam-view.ts';
 import { type AtStep, NO_LESSON, type StepState } from '../../modes/lesson/step.ts';
 import type { MenuState } from '../../modes/sandbox/menu-state.ts';
-import type { StageState } from '../../modes/talk/stage-state.ts';
-import { emptyStage } from '../../modes/talk/stage-state.ts';
 import type { PromptState } from '../../prompt/prompt-state.ts';
+import { type BigScreenState, emptyBigScreen } from '../modes/talk/big-screen/big-screen-state.ts';
 
 /** The timeline as it opens. */
 export const wholeTimeline: Positions['timeline'] = { spanUs: undefined, isComparing: false };
@@ -51,7 +49,7 @@ export interface TutorState extends AtStep, CommonState, ListState, Positions, P
   readonly step: StepState | undefined;
   /** Only the exam's machine changes it. */
   readonly exam: ExamState;
-  readonly stage: StageState;
+  readonly bigScreen: BigScreenState;
 }
 
 /** Whether the X-ray has the rows of the text and the output, so that it must close when the learner asks for those. */
@@ -99,7 +97,7 @@ export function createState(language: Language): TutorState {
     ...NO_LESSON,
     step: undefined,
     overlays: [],
-    stage: emptyStage,
+    bigScreen: emptyBigScreen,
     document: undefined,
   };
 }

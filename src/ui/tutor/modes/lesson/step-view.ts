@@ -1,6 +1,6 @@
 /** The open lesson as the screens show it. */
 
-import type { Ticket } from '../../../../lessons/lesson.ts';
+import type { Ticket } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Following, SeriesPlace } from '../practice/practice-view.ts';
 import type { ProjectView } from '../project/project-view.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
@@ -93,9 +93,9 @@ export interface LessonView extends StepView {
   /** The debrief goes on, with history and real cases, if the learner asks for it. */
   readonly hasMore: boolean;
   readonly showsMore?: boolean;
-  /** On the stage, the text before its question has a slide of its own. */
+  /** On the big screen, the text before its question has a slide of its own. */
   readonly hasExplanation?: boolean;
-  /** The stage keeps this text until a replay has shown the step's result. */
+  /** The big screen keeps this text until a replay has shown the step's result. */
   readonly textBefore?: string | undefined;
   /** The sentences of all goals, Markdown. */
   readonly allGoals: readonly string[];

@@ -2,14 +2,14 @@
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Tutor } from '../../app/tutor.ts';
 import { isLastPage } from '../lesson/step.ts';
-import { opensStep, partOf, partTitles, type Script } from './beats.ts';
-import { isLiveOutput } from './stage-output.ts';
-import { pagesOfStep } from './stage-view.ts';
-import { everyTick } from './take.ts';
+import { isLiveOutput } from './big-screen/big-screen-output.ts';
+import { pagesOfStep } from './big-screen/big-screen-view.ts';
+import { type Ballots, createBallots, type VoteCounts } from './big-screen/votes.ts';
+import { everyTick } from './player/take.ts';
+import { opensStep, partOf, partTitles, type Script } from './script/beats.ts';
 import type { Talk } from './talk.ts';
 import type { ProjectorPort, Report, ShownBeat, Stop, TalkEvent } from './talk-state.ts';
 import { textBefore } from './text-before.ts';
-import { type Ballots, createBallots, type VoteCounts } from './votes.ts';
 
 /** Time to read a text, in ticks per character, with a minimum and a maximum. */
 const readingTicks = { perCharacter: 0.3, fewest: 30, most: 400 };
@@ -37,9 +37,9 @@ export class Projector implements ProjectorPort {
   /** @param firstLine  of the step's output. @returns the event `beat.shown` */
   show(beat: number, isAtEnd: boolean, firstLine: number): TalkEvent {
     const tutor = this.#tutor;
-    const { lesson: left, stage } = tutor.state;
-    if (this.#shown && left?.question && stage.answer === undefined)
-      this.#ballots.keep(left.stepIndex, left.question, stage);
+    const { lesson: left, bigScreen } = tutor.state;
+    if (this.#shown && left?.question && bigScreen.answer === undefined)
+      this.#ballots.keep(left.stepIndex, left.question, bigScreen);
     this.#shown = { beat, firstLine };
     this.#openStep();
     tutor.cluster.slowly?.stop();
@@ -109,11 +109,11 @@ export class Projector implements ProjectorPort {
 
   get #pages() {
     const model = this.#tutor.model();
-    return pagesOfStep(model, model.state.stage.before);
+    return pagesOfStep(model, model.state.bigScreen.before);
   }
 
   get #page(): number {
-    return Math.min(this.#tutor.state.stage.page ?? 0, this.#pages.length - 1);
+    return Math.min(this.#tutor.state.bigScreen.page ?? 0, this.#pages.length - 1);
   }
 
   get #overflow() {
@@ -162,7 +162,7 @@ export class Projector implements ProjectorPort {
   #nextTurn(): Turn | undefined {
     const { shell, state } = this.#tutor;
     const below = shell?.terminal.scrollback.offset ?? 0;
-    if (below > 0 && state.stage.pane === 'shell')
+    if (below > 0 && state.bigScreen.pane === 'shell')
       return () => shell?.scrollTo(Math.max(0, below - Math.max(1, this.#overflow?.height ?? below)));
     if (!this.#isText) return undefined;
     if (!isLastPage(state)) return () => this.#turnWithinPage(1);

@@ -1,14 +1,14 @@
 /** Writes what `notes` shows in the speaker's second terminal, measures the time of the talk, and saves it as a rehearsal. */
 
-import type { WrittenLesson } from '../../../../lessons/lesson.ts';
-import { savedNameOf } from '../../../../lessons/saved-name.ts';
+import type { WrittenLesson } from '../../../../lessons/format/lesson/lesson.ts';
+import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { Tutor } from '../../app/tutor.ts';
 import { firstLineOf } from '../../prompt/shell/long-commands.ts';
-import { type Beat, openingHeadlineOf, type Script } from './beats.ts';
-import { boardPath, keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './board.ts';
+import { boardPath, keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './notes/board.ts';
+import { createTalkClock, isRehearsal, type PlannedLesson, planFor, type TalkClock } from './notes/talk-clock.ts';
+import { type Beat, openingHeadlineOf, type Script } from './script/beats.ts';
 import type { Talk } from './talk.ts';
-import { createTalkClock, isRehearsal, type PlannedLesson, planFor, type TalkClock } from './talk-clock.ts';
 
 export class SpeakerNotes {
   readonly clock: TalkClock;

@@ -23,7 +23,7 @@ const slowly = { state: { isSlowly: true } };
 const replay = (shownKind: string | undefined, goesBack: boolean) => ({
   cluster: { slowly: { shownKind, step: (by: number) => goesBack && by === -1 } },
 });
-const onPane = (pane: string) => ({ state: { stage: { pane } } });
+const onPane = (pane: string) => ({ state: { bigScreen: { pane } } });
 const again = { state: { askedBefore: 'leaveTalk' } };
 
 test.each<Row>([
