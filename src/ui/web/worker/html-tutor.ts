@@ -6,15 +6,15 @@ import { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
 import { openFirstScreen, startClock, startTalk } from '../../tutor/app/main-loop.ts';
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
 import { createFrameGate } from '../../tutor/app/medium/frame-gate.ts';
-import { type Remote, until } from '../../tutor/app/medium/remote.ts';
 import { remoteOf } from '../../tutor/app/medium/remote-of.ts';
+import { type Remote, until } from '../../tutor/app/medium/remote.ts';
 import type { TutorOptions } from '../../tutor/app/options.ts';
 import { Tutor } from '../../tutor/app/tutor.ts';
 import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
 import type { ViewPort } from '../../tutor/app/views/view-port.ts';
-import type { DemoViews } from '../../tutor/modes/home/website/website.ts';
-import { DEMO_ASSET } from '../../tutor/modes/home/website/website-world.ts';
 import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
+import { WEBSITE_ASSET } from '../../tutor/modes/website/website-world.ts';
+import type { WebsiteViews } from '../../tutor/modes/website/website.ts';
 import type { PageAction } from '../frame/controls.ts';
 import type { Home } from '../frame/frame.ts';
 import type { Start, WindowSize } from '../frame/messages.ts';
@@ -25,10 +25,10 @@ import { asksForTrace } from '../screens/pane/pane.ts';
 import { type PageModel, sheetPixels, widePixels } from '../screens/parts.ts';
 import { frameOf } from '../screens/screen.ts';
 import type { Link } from '../site/link.ts';
-import { performOnPage, type Site } from './actions.ts';
+import { type Site, performOnPage } from './actions.ts';
 import { type ClockHolder, createClockHolder } from './clock-holder.ts';
 import { keepOutput } from './kept-output.ts';
-import { goTo, type Places, placeOf, stepLinkOf } from './places.ts';
+import { type Places, goTo, placeOf, stepLinkOf } from './places.ts';
 import { onMessage, send, show } from './scope.ts';
 import { talkEdgeCommands } from './talk-edges.ts';
 
@@ -189,7 +189,8 @@ class HtmlTutor implements Site {
     const { language } = state;
     void demo?.open();
     const view =
-      demo?.opened?.view(language) ?? (readBuildOutput(options.platform.files, DEMO_ASSET) as DemoViews)[language];
+      demo?.opened?.view(language) ??
+      (readBuildOutput(options.platform.files, WEBSITE_ASSET) as WebsiteViews)[language];
     const cluster = demo?.opened?.cluster;
     // The narrow drawing is too high for a low embed.
     return homeOf(view, this.#model(), language, this.#size.isLow ? Infinity : this.#size.width, cluster);

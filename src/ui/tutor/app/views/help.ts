@@ -1,14 +1,14 @@
 /** The short help, with what matters on the open screen, and the full help, with every word, key and sign. */
 
 import { podSigns } from '../../../pictures/scene/signs.ts';
-import { glyphs, type Health } from '../../../words/health.ts';
+import { type Health, glyphs } from '../../../words/health.ts';
 import { type KnownWord, type WordCommand, words, wordsOf } from '../../core/tutor-words.ts';
+import { standingSigns } from '../../modes/home/skills/lesson-card.ts';
 import { goalSigns } from '../../modes/lesson/step-markdown.ts';
-import { standingSigns } from '../../modes/practice/skills/lesson-card.ts';
 import type { Text } from '../text/text.ts';
 import { hasViewBeside, screenContextOf } from './key-context.ts';
 import type { Binding, KeyContext } from './keymap.ts';
-import { isBeginnerLesson, type ViewModel } from './view-model.ts';
+import { type ViewModel, isBeginnerLesson } from './view-model.ts';
 
 export type Section = readonly [title: string, entries: readonly Entry[]];
 
@@ -20,16 +20,6 @@ export type Entry = readonly [
 ];
 
 const beginnerWords: readonly WordCommand[] = ['hint', 'back', 'undo', 'word', 'lessons', 'quit'];
-const incidentWords: readonly WordCommand[] = [
-  'goal',
-  'hint',
-  'solution',
-  'map',
-  'xray',
-  'timeline',
-  'lessons',
-  'quit',
-];
 
 /** The short help shows these keys even where the footer does not. */
 const mainKeys = ['up', 'down', 'left', 'right', 'space', 'enter', 'esc', '/', 'b', 'x', 'l', 'q'];
@@ -100,11 +90,10 @@ export function mainWordsOf(model: ViewModel): KnownWord[] {
   return mainCommandsOf(model).flatMap((command) => words.filter((word) => word.command === command));
 }
 
-/** Lessons of level 1 and incidents have the policy of any lesson, but need other words. */
+/** Lessons of level 1 have the policy of any lesson, but need other words. */
 function mainCommandsOf(model: ViewModel): readonly WordCommand[] {
   const { lesson, policy } = model;
   if (!lesson || policy.texts !== 'lesson' || policy.canSkip) return policy.mainWords;
-  if (lesson.ticket) return incidentWords;
   return isBeginnerLesson(model) ? beginnerWords : policy.mainWords;
 }
 

@@ -3,8 +3,8 @@ import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/p
 import type { Tutor } from '../../app/tutor.ts';
 import { openSeriesOf, type ViewModel } from '../../app/views/view-model.ts';
 import { lessonAfter, nextLesson } from '../course/next-lesson.ts';
-import { rowsInSight } from '../home/lists/list.ts';
 import { TODAY } from '../practice/ids.ts';
+import { rowsInSight } from './lists/list.ts';
 
 /** A lesson is prepared when it has been the likely one at two looks, so not while the learner scrolls past it. */
 const lookEveryMs = 500;
@@ -41,7 +41,7 @@ export function lessonsAhead(
   // A series prepares its own exercises.
   const series = openSeriesOf(model);
   if (series !== undefined) return model.following && model.following.id !== series ? [model.following.id] : [];
-  if (lesson === undefined || lesson.isReview) return [];
+  if (lesson === undefined || lesson.mode.policy.isAfterExam) return [];
   const plan = planOfId(lesson.id);
   // Each proof plays a whole night, so the next incident waits until this one is solved.
   if (plan) return [lesson.isSolved ? incidentId(planAfter(plan)) : lesson.id];
