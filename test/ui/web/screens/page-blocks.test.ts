@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { headOf } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { barOf } from '../../../../src/ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
+import { createState, type TutorState } from '../../../../src/ui/tutor/app/statechart/state.ts';
 import { listLessons } from '../../../../src/ui/tutor/modes/course/summaries.ts';
 import { progressVersion } from '../../../../src/ui/tutor/saving/progress-file.ts';
 import { createDocsSearch } from '../../../../src/ui/web/frame/docs-search.ts';
@@ -11,7 +12,6 @@ import type { PageRow } from '../../../../src/ui/web/frame/page-blocks.ts';
 import { listOf } from '../../../../src/ui/web/screens/pages/list.ts';
 import { addressOf } from '../../../../src/ui/web/site/link.ts';
 import { lessons as written } from '../../../lessons/all-lessons.ts';
-import { createState, type TutorState } from '../../../src/ui/tutor/app/statechart/state.ts';
 
 const heads = written.map(headOf);
 const fresh = listLessons(heads, { version: progressVersion, lessons: {} }, 'en');

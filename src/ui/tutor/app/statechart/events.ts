@@ -6,7 +6,7 @@ import type { EffectRequest } from '../../core/effect-request.ts';
 import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
 import type { ExamEffect, ExamEvent } from '../../modes/exam/exam.machine.ts';
 import type { LessonEffect, LessonEvent } from '../../modes/lesson/lesson.machine.ts';
-import type { BigScreenState } from '../../modes/talk/stage-state.ts';
+import type { BigScreenState } from '../../modes/talk/big-screen/big-screen-state.ts';
 import type { TalkInput } from '../../modes/talk/talk-state.ts';
 import type { ViewEvent } from './view-events.ts';
 

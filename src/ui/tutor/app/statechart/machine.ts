@@ -14,9 +14,8 @@ import { type ActiveStates, OVERLAYS, type Overlay, SCREENS, type Screen, WINDOW
 import { examMachine } from '../../modes/exam/exam.machine.ts';
 import { lessonMachine, stepStateOf } from '../../modes/lesson/lesson.machine.ts';
 import { isLastPage, isOtherStep, isOtherText, type StepState } from '../../modes/lesson/step.ts';
-import { talkMachine } from '../../modes/talk/talk.machine.ts';
-import { emptyBigScreen } from '../modes/talk/big-screen/big-screen-state.ts';
-import { bigScreenStateOf } from '../modes/talk/talk.machine.ts';
+import { emptyBigScreen } from '../../modes/talk/big-screen/big-screen-state.ts';
+import { bigScreenStateOf, talkMachine } from '../../modes/talk/talk.machine.ts';
 import { textFor } from '../text/text.ts';
 import { decide } from './decide.ts';
 import type { EffectEvent, TutorEvent } from './events.ts';

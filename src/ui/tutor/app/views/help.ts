@@ -1,14 +1,14 @@
 /** The short help, with what matters on the open screen, and the full help, with every word, key and sign. */
 
 import { podSigns } from '../../../pictures/scene/signs.ts';
-import { type Health, glyphs } from '../../../words/health.ts';
+import { glyphs, type Health } from '../../../words/health.ts';
 import { type KnownWord, type WordCommand, words, wordsOf } from '../../core/tutor-words.ts';
 import { standingSigns } from '../../modes/home/skills/lesson-card.ts';
 import { goalSigns } from '../../modes/lesson/step-markdown.ts';
 import type { Text } from '../text/text.ts';
 import { hasViewBeside, screenContextOf } from './key-context.ts';
 import type { Binding, KeyContext } from './keymap.ts';
-import { type ViewModel, isBeginnerLesson } from './view-model.ts';
+import { isBeginnerLesson, type ViewModel } from './view-model.ts';
 
 export type Section = readonly [title: string, entries: readonly Entry[]];
 

@@ -3,13 +3,13 @@
 import type { Channel } from '../../core/channel.ts';
 import type { CommonModel } from '../../core/common-state.ts';
 import type { LessonSummary } from '../../modes/course/lesson-summary.ts';
+import type { TextPageView } from '../../modes/course/text-page.ts';
 import type { ExamView } from '../../modes/exam/exam-view.ts';
-import type { Flip } from '../../modes/home/website/website-key.ts';
 import type { UnfinishedIncident } from '../../modes/incident/incident-choice.ts';
-import type { LessonView } from '../../modes/lesson/step-view.ts';
 import type { StepState } from '../../modes/lesson/step.ts';
+import type { LessonView } from '../../modes/lesson/step-view.ts';
 import type { SkillsOverview } from '../../modes/practice/overview.ts';
-import type { TextPageView } from '../../modes/practice/practice-view.ts';
+import type { Flip } from '../../modes/website/website-key.ts';
 import type { TerminalState } from '../../prompt/shell/shell-pane.ts';
 import type { SavedExams } from '../../saving/exam/exam-store.ts';
 import type { UnfinishedExam } from '../../saving/exam/sitting-file.ts';

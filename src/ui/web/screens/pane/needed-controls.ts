@@ -1,8 +1,8 @@
 /** Which of the pane's controls are shown. A lesson of level 1 has only those that its step needs; the menu and the typed words reach the others. */
 
+import type { PaneTab } from '../../../tutor/app/views/action.ts';
+import { isBeginnerLesson, type ViewModel } from '../../../tutor/app/views/view-model.ts';
 import { readWord } from '../../../tutor/core/tutor-words.ts';
-import type { PaneTab } from '../../tutor/app/views/action.ts';
-import { isBeginnerLesson, type ViewModel } from '../../tutor/app/views/view-model.ts';
 
 const views = ['xray', 'timeline', 'trace', 'why'] as const;
 

@@ -1,10 +1,10 @@
 /** The pane beside the shell. Its tabs are the tutor's overlays; without an overlay it shows the scene. */
 
 import { paneText } from '../../../pictures/xray/pane-words.ts';
+import { screenContextOf } from '../../../tutor/app/views/key-context.ts';
+import type { ViewModel } from '../../../tutor/app/views/view-model.ts';
 import { type ClusterOverlay, isClusterOverlay } from '../../../tutor/core/screens.ts';
 import type { Clock, Pane, Sheet } from '../../frame/frame.ts';
-import { screenContextOf } from '../../tutor/app/views/key-context.ts';
-import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 import { pageText } from '../../words/page-words.ts';
 import { keysIn } from '../keys.ts';
 import { commandButton, type PageModel, widePixels } from '../parts.ts';

@@ -1,7 +1,7 @@
 /** The content of the big screen at this moment of a talk. The terminal and the page only draw it. */
 import { debriefParts } from '../../../../../lessons/format/lesson/debrief.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
-import type { ViewModel } from '../../app/views/view-model.ts';
+import type { ViewModel } from '../../../app/views/view-model.ts';
 import { splitQuestion } from '../../lesson/sentences.ts';
 import { type Slide, type SlidePage, slideOf } from '../script/slide.ts';
 import type { LinkSlide, VoteOption } from './big-screen-state.ts';

@@ -4,7 +4,7 @@ import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import { withBeat } from '../../../../pictures/panorama/lighting.ts';
 import type { Panorama } from '../../../../pictures/panorama/panorama.ts';
 import type { Scene } from '../../../../pictures/scene/scene.ts';
-import type { ViewModel } from '../../app/views/view-model.ts';
+import type { ViewModel } from '../../../app/views/view-model.ts';
 import type { TrialView } from '../../project/project-view.ts';
 
 /** Either the panorama or the scene is set. */

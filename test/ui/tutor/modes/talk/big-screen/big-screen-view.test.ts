@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../../src/ui/tutor/app/text/text.ts';
+import type { ViewModel } from '../../../../../../src/ui/tutor/app/views/view-model.ts';
 import { isLiveOutput } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-output.ts';
 import { bigScreenViewOf, pagesOfStep } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-view.ts';
 import {
@@ -7,7 +8,6 @@ import {
   panoramaOfProject,
   sceneryOf,
 } from '../../../../../../src/ui/tutor/modes/talk/big-screen/scenery.ts';
-import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
 
 type Parts = Partial<Record<'bigScreen' | 'lesson' | 'slowly' | 'state' | 'cluster' | 'model', object>>;
 
