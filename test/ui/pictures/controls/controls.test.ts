@@ -1,4 +1,5 @@
 /** The controls of workloads and pods, where controls are offered, and what a touch does. */
+
 import { expect, test } from 'vitest';
 import { buttonsOf } from '../../../../src/ui/pictures/controls/control.ts';
 import { deletionOf, replicasOf } from '../../../../src/ui/pictures/controls/objects.ts';
@@ -6,6 +7,7 @@ import { controlWords } from '../../../../src/ui/pictures/controls/words.ts';
 import { canCompose, compose } from '../../../../src/ui/tutor/app/input/compose.ts';
 import { touch } from '../../../../src/ui/tutor/app/input/touch.ts';
 import { createState } from '../../../../src/ui/tutor/app/statechart/state.ts';
+import type { Tutor } from '../../../../src/ui/tutor/app/tutor.ts';
 import { offeredControls } from '../../../../src/ui/tutor/app/views/offered-controls.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 
@@ -57,7 +59,7 @@ test.each([
 });
 
 /** @returns what the tutor is asked to do */
-function callsOf(act: (tutor: never) => void, model: object, { isAtHome = true, isOffstage = false } = {}): string[] {
+function callsOf(act: (tutor: Tutor) => void, model: object, { isAtHome = true, isOffstage = false } = {}): string[] {
   const calls: string[] = [];
   const note = (name: string) => (detail: unknown) => void calls.push(`${name}: ${detail}`);
   act({

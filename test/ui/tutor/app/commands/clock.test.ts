@@ -34,7 +34,15 @@ function open({ clock, history, cluster, state, ...parts }: Parts & Record<strin
     },
     ...parts,
   }));
-  return { calls, commands: { ...clockCommands(tutor), ...timelineCommands(tutor), ...whyCommands(tutor) }, tutor };
+  return {
+    calls,
+    commands: {
+      ...clockCommands(tutor),
+      ...timelineCommands(tutor),
+      ...whyCommands(tutor, (cause) => tutor.run?.nameCause(cause)),
+    },
+    tutor,
+  };
 }
 
 const paused = { clock: { isPaused: true } };

@@ -99,7 +99,7 @@ test('a cluster is attached once, until another one is on the screen', async () 
     return { setUp: [], example: '', close: () => closed++ };
   };
   const { tutor } = stubTutor();
-  const commands = attachCommands(tutor);
+  const commands = attachCommands(tutor, tutor.folding, '/state', () => {});
   const [first, second] = [{ attach }, { attach }];
   for (const cluster of [first, first, second]) {
     Object.assign(tutor, { cluster });
