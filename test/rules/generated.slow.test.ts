@@ -18,7 +18,7 @@ import { examMachine } from '../../src/ui/tutor/modes/exam/exam.machine.ts';
 import { groupsByHeading } from '../../src/ui/tutor/modes/home/lists/lesson-rows.ts';
 import { lessonMachine } from '../../src/ui/tutor/modes/lesson/lesson.machine.ts';
 import { talkMachine } from '../../src/ui/tutor/modes/talk/talk.machine.ts';
-import { emptyProgress } from '../../src/ui/tutor/saving/progress-file.ts';
+import { emptyProgress } from '../../src/ui/tutor/saving/progress/progress-file.ts';
 import { chartSections } from './support/chart-page.ts';
 import { COMPONENT_TABLES } from './support/component-tables.ts';
 import { supportSections } from './support/support-page.ts';

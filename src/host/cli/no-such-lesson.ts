@@ -19,7 +19,7 @@ export async function lessonsInstead(
   const [{ listLessons }, { searchLessons }, { emptyProgress }] = await Promise.all([
     import('../../ui/tutor/modes/course/summaries.ts'),
     import('../../ui/tutor/modes/course/lesson-search.ts'),
-    import('../../ui/tutor/saving/progress-file.ts'),
+    import('../../ui/tutor/saving/progress/progress-file.ts'),
   ]);
   const ids = heads.map(({ id }) => id);
   const similar = similarTo(words, ids);

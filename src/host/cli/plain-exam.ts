@@ -26,8 +26,8 @@ import {
 } from '../../ui/tutor/modes/exam/typed-commands.ts';
 import { ExamStore } from '../../ui/tutor/saving/exam/exam-store.ts';
 import { isGraded, planToContinue } from '../../ui/tutor/saving/exam/sitting-file.ts';
-import { closeProgress } from '../../ui/tutor/saving/progress-notices.ts';
-import { ProgressStore } from '../../ui/tutor/saving/progress-store.ts';
+import { closeProgress } from '../../ui/tutor/saving/progress/progress-notices.ts';
+import { ProgressStore } from '../../ui/tutor/saving/progress/progress-store.ts';
 import { neutralise } from '../../ui/words/line.ts';
 import { composeMarkdown } from '../../ui/words/markdown-lines.ts';
 import { defaultEditor } from '../nodejs/editor/choose-editor.ts';

@@ -14,8 +14,8 @@ import { unfinishedIncidents } from '../tutor/modes/incident/incident-choice.ts'
 import { emptyOverview } from '../tutor/modes/practice/empty-overview.ts';
 import { stillDemo } from '../tutor/modes/website/still-website.ts';
 import { readUnfinishedExam } from '../tutor/saving/exam/sitting-file.ts';
-import { type Progress, progressPath } from '../tutor/saving/progress-file.ts';
-import { readProgress } from '../tutor/saving/progress-store.ts';
+import { type Progress, progressPath } from '../tutor/saving/progress/progress-file.ts';
+import { readProgress } from '../tutor/saving/progress/progress-store.ts';
 import { welcomeLines } from './parts/welcome.ts';
 import type { TerminalModel } from './terminal-model.ts';
 import { asciiLine, type Theme } from './theme.ts';

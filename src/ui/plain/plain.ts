@@ -11,7 +11,7 @@ import { remoteOf } from '../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
 import { Tutor } from '../tutor/app/tutor.ts';
 import { wayOutOf } from '../tutor/modes/lesson/way-out.ts';
-import { shellPrompt } from '../tutor/prompt/coach/place.ts';
+import { shellPrompt } from '../tutor/prompt/shell/place.ts';
 import { neutralise } from '../words/line.ts';
 import { ClusterAnnouncer } from './plain-cluster.ts';
 import { handleLine, plainCommands } from './plain-commands.ts';

@@ -15,7 +15,7 @@ import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { sandboxWords } from '../../../src/ui/tutor/modes/sandbox/words.ts';
 import { openWebsite } from '../../../src/ui/tutor/modes/website/website.ts';
 import { demoLesson, visitFromLaptop } from '../../../src/ui/tutor/modes/website/website-world.ts';
-import { saveDemo } from '../../../src/ui/tutor/saving/sandbox-files.ts';
+import { saveDemo } from '../../../src/ui/tutor/saving/clusters/sandbox-files.ts';
 import { folderWith, textsIn } from '../../support/folders.ts';
 import { VARIATION } from '../../support/sweep.ts';
 

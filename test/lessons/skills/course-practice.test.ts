@@ -7,7 +7,7 @@ import { isTaughtBy } from '../../../src/lessons/skills/taught.ts';
 import { skillMapOf } from '../../../src/ui/tutor/modes/home/skills/skill-map.ts';
 import { describeEnd } from '../../../src/ui/tutor/modes/lesson/lesson-end.ts';
 import { overviewOf } from '../../../src/ui/tutor/modes/practice/overview.ts';
-import type { Progress } from '../../../src/ui/tutor/saving/progress-file.ts';
+import type { Progress } from '../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { lessons } from '../all-lessons.ts';
 import {
   afterLesson,

@@ -6,9 +6,9 @@ import { daysUntilPractice, planHardening, planSkill, totalMinutes } from '../..
 import { learnerOf } from '../../../src/lessons/skills/learner.ts';
 import type { ExerciseHead } from '../../../src/lessons/skills/skill.ts';
 import { practisedToday, type Success } from '../../../src/lessons/skills/successes.ts';
-import { joinProgress } from '../../../src/ui/tutor/saving/join-progress.ts';
-import { packProgress, unpackProgress } from '../../../src/ui/tutor/saving/portable-progress.ts';
-import type { Progress } from '../../../src/ui/tutor/saving/progress-file.ts';
+import { joinProgress } from '../../../src/ui/tutor/saving/progress/join-progress.ts';
+import { packProgress, unpackProgress } from '../../../src/ui/tutor/saving/progress/portable-progress.ts';
+import type { Progress } from '../../../src/ui/tutor/saving/progress/progress-file.ts';
 import {
   afterLesson,
   afterLessons,

@@ -6,7 +6,7 @@ import { learnerOf, standingsOf } from '../../../src/lessons/skills/learner.ts';
 import { nextPlacementTask } from '../../../src/lessons/skills/placement.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import type { ExerciseHead } from '../../../src/lessons/skills/skill.ts';
-import type { Progress } from '../../../src/ui/tutor/saving/progress-file.ts';
+import type { Progress } from '../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { lessons } from '../all-lessons.ts';
 
 export const skills = readSkills(nodeFiles, lessons, []);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { ExamStore } from '../../../src/ui/tutor/saving/exam/exam-store.ts';
 import { openSaved } from '../../../src/ui/tutor/saving/exam/sitting-saver.ts';
-import { ProgressStore } from '../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { inHome } from '../fixtures/folder.ts';
 
 test('a sitting of format 1 continues and is graded, in a version that has none of its tasks', () =>

@@ -18,7 +18,7 @@ import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/lesson-run.ts
 import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/modes/talk/player/resume.ts';
 import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { scriptOf } from '../../../src/ui/tutor/modes/talk/script/beats.ts';
-import { keepLastAside } from '../../../src/ui/tutor/saving/unopened-session.ts';
+import { keepLastAside } from '../../../src/ui/tutor/saving/clusters/unopened-session.ts';
 import { builtPlatform } from '../../ui/tutor/built-platform.ts';
 
 const unpacked = (name: string) => gunzipSync(readFileSync(join(import.meta.dirname, name))).toString();

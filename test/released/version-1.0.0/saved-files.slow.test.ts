@@ -12,8 +12,8 @@ import { enter } from '../../../src/lessons/start/prepare.ts';
 import { damageInObjects } from '../../../src/shell/laptop/sessions/check/objects.ts';
 import { type OpenOptions, openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { sessionFromText } from '../../../src/shell/laptop/sessions/session-text.ts';
-import { unpackProgress } from '../../../src/ui/tutor/saving/portable-progress.ts';
-import { parseProgress } from '../../../src/ui/tutor/saving/progress-file.ts';
+import { unpackProgress } from '../../../src/ui/tutor/saving/progress/portable-progress.ts';
+import { parseProgress } from '../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
 
 const { brotli, files } = createNodePlatform({});

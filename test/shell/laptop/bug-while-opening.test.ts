@@ -11,7 +11,7 @@ import { tryToOpen } from '../../../src/shell/laptop/sessions/try-session.ts';
 import { SIMULATOR_ID } from '../../../src/sim/cluster/world.ts';
 import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/arrival.ts';
 import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
-import { keepLastAside } from '../../../src/ui/tutor/saving/unopened-session.ts';
+import { keepLastAside } from '../../../src/ui/tutor/saving/clusters/unopened-session.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
 
 const released = (name: string) =>

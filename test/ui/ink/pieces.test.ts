@@ -8,7 +8,7 @@ import { createTheme, decideAscii, decideColour } from '../../../src/ui/ink/them
 import { outputOf } from '../../../src/ui/ink/work/output.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { createScrollback, print, type Scrollback } from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
-import { ProgressStore, readProgress } from '../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore, readProgress } from '../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { cells, clip, neutralise, toWidth, wrap } from '../../../src/ui/words/line.ts';
 import { composeMarkdown } from '../../../src/ui/words/markdown-lines.ts';
 

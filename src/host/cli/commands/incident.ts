@@ -8,7 +8,7 @@ import type { Preview } from '../../../lessons/texts/preview.ts';
 import { firstPreview } from '../../../ui/ink/first-preview.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { newIncident, unfinishedIncident } from '../../../ui/tutor/modes/incident/incident-choice.ts';
-import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
+import { readProgress } from '../../../ui/tutor/saving/progress/progress-store.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';

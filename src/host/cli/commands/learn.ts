@@ -16,7 +16,7 @@ import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
 import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
 import type { SavedTalk } from '../../../ui/tutor/modes/talk/player/saved-talk.ts';
-import { readProgress } from '../../../ui/tutor/saving/progress-store.ts';
+import { readProgress } from '../../../ui/tutor/saving/progress/progress-store.ts';
 import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/site/link.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';

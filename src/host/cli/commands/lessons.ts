@@ -12,7 +12,7 @@ import { namesOf, stagesOf } from '../../../ui/tutor/modes/course/lesson-label.t
 import type { LessonSummary } from '../../../ui/tutor/modes/course/lesson-summary.ts';
 import { countStages } from '../../../ui/tutor/modes/course/project-route.ts';
 import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
-import { type Progress, passedIn } from '../../../ui/tutor/saving/progress-file.ts';
+import { type Progress, passedIn } from '../../../ui/tutor/saving/progress/progress-file.ts';
 import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
 import { lessonRootsOf } from '../lesson-roots.ts';

@@ -5,11 +5,11 @@ import { openLessons, projectsIn } from '../../../lessons/format/load/open-lesso
 import type { Language } from '../../../sim/lib/language.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { solvedCounts } from '../../../ui/tutor/modes/incident/incident-choice.ts';
-import { packProgress, unpackProgress } from '../../../ui/tutor/saving/portable-progress.ts';
-import { isEmpty, type Progress } from '../../../ui/tutor/saving/progress-file.ts';
-import { describeNotice } from '../../../ui/tutor/saving/progress-notices.ts';
-import { ProgressStore } from '../../../ui/tutor/saving/progress-store.ts';
-import { progressWords } from '../../../ui/tutor/saving/progress-words.ts';
+import { packProgress, unpackProgress } from '../../../ui/tutor/saving/progress/portable-progress.ts';
+import { isEmpty, type Progress } from '../../../ui/tutor/saving/progress/progress-file.ts';
+import { describeNotice } from '../../../ui/tutor/saving/progress/progress-notices.ts';
+import { ProgressStore } from '../../../ui/tutor/saving/progress/progress-store.ts';
+import { progressWords } from '../../../ui/tutor/saving/progress/words.ts';
 import { exportProjects, importProjects } from '../../../ui/tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotices } from '../../../ui/tutor/saving/projects/project-notices.ts';
 import { recordedProjects } from '../../../ui/tutor/saving/projects/record-file.ts';

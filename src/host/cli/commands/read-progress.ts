@@ -3,9 +3,9 @@
 import { normalize } from 'node:path';
 import { attemptsIn } from '../../../lessons/skills/attempt.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { progressPath } from '../../../ui/tutor/saving/progress-file.ts';
-import { type ReadProgress, readProgress } from '../../../ui/tutor/saving/progress-store.ts';
-import { progressWords } from '../../../ui/tutor/saving/progress-words.ts';
+import { progressPath } from '../../../ui/tutor/saving/progress/progress-file.ts';
+import { type ReadProgress, readProgress } from '../../../ui/tutor/saving/progress/progress-store.ts';
+import { progressWords } from '../../../ui/tutor/saving/progress/words.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, complain, exitStatus } from '../command.ts';
 

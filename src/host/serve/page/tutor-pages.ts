@@ -10,7 +10,7 @@ import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
 import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
 import { soloVersionOf } from '../../../ui/tutor/modes/lesson/own-demo.ts';
 import type { WebsiteView, WebsiteViews } from '../../../ui/tutor/modes/website/website.ts';
-import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
+import { emptyProgress } from '../../../ui/tutor/saving/progress/progress-file.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
 import { inlineOf, richOf, textOf } from '../../../ui/web/frame/rich.ts';
 import { closeUpFigure } from '../../../ui/web/screens/figure.ts';

@@ -1,7 +1,7 @@
 /** Narrows the tables of the shell's output by leaving out whole columns, and by shortening a wide one. A row always keeps its name, its status and what a flag has asked for. */
 
 import { askedColumns } from '../../tutor/prompt/shell/asked-columns.ts';
-import { isSentence } from '../../tutor/prompt/shell/tables.ts';
+import { isSentence } from '../../tutor/prompt/tables.ts';
 import { cells, clip, columnsOf, toWidth, withoutColours } from '../../words/line.ts';
 
 type Cells = readonly string[];

@@ -1,6 +1,6 @@
 /** Handles output wider than the pane: a table loses whole columns or the end of a wide one, because wrapped rows are hard to read; a sentence is wrapped. */
 
-import { isFramedRow, isTableRow, startOfSentence } from '../../tutor/prompt/shell/tables.ts';
+import { isFramedRow, isTableRow, startOfSentence } from '../../tutor/prompt/tables.ts';
 import { cells, clip, columnsOf, splitAt, withoutColours } from '../../words/line.ts';
 import {
   cellsOf,

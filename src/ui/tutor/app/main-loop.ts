@@ -2,7 +2,7 @@
 
 import { prepareAhead } from '../modes/home/lessons-ahead.ts';
 import type { Talk } from '../modes/talk/talk.ts';
-import { describeNotice } from '../saving/progress-notices.ts';
+import { describeNotice } from '../saving/progress/progress-notices.ts';
 import type { Tutor } from './tutor.ts';
 
 /** The cluster runs every `passEveryMs` for at most `passBudgetMs`; the rest of the time is for keys and drawing. */

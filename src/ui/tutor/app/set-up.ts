@@ -31,12 +31,12 @@ import { createLessonProvider } from '../modes/workspaces/create-lesson-provider
 import type { LessonProvider } from '../modes/workspaces/provider-types.ts';
 import { laptopShell } from '../prompt/shell/laptop-shell.ts';
 import { Editors } from '../prompt/text-editor/editors.ts';
+import type { KeptAside } from '../saving/clusters/unopened-session.ts';
 import { ExamStore } from '../saving/exam/exam-store.ts';
 import { planToContinue, readSitting, readUnfinishedExam } from '../saving/exam/sitting-file.ts';
-import { progressPath } from '../saving/progress-file.ts';
-import { closeProgress } from '../saving/progress-notices.ts';
-import { ProgressStore } from '../saving/progress-store.ts';
-import type { KeptAside } from '../saving/unopened-session.ts';
+import { progressPath } from '../saving/progress/progress-file.ts';
+import { closeProgress } from '../saving/progress/progress-notices.ts';
+import { ProgressStore } from '../saving/progress/progress-store.ts';
 import { startChosenTalk } from './chosen-talk.ts';
 import { farewellLines } from './farewell/farewell.ts';
 import type { TutorOptions } from './options.ts';

@@ -10,9 +10,9 @@ import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { SkillsOverview } from '../modes/practice/overview.ts';
 import type { Flip } from '../modes/website/website-key.ts';
 import type { TerminalState } from '../prompt/shell/shell-pane.ts';
+import type { SavedMoment } from '../saving/clusters/sandbox-files.ts';
 import type { SavedExams } from '../saving/exam/exam-store.ts';
 import type { UnfinishedExam } from '../saving/exam/sitting-file.ts';
-import type { SavedMoment } from '../saving/sandbox-files.ts';
 import type { TutorState } from './state.ts';
 import type { Text } from './text/text.ts';
 

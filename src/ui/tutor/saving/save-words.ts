@@ -4,7 +4,7 @@ import type { SaveCause } from '../../../platform/save-problem.ts';
 import { explainSaveProblem, type SaveProblem } from '../../../platform/save-problem.ts';
 import type { Bilingual } from '../../../sim/lib/language.ts';
 import { atBugTracker } from '../../../sim/lib/project-address.ts';
-import type { KeptAside } from './unopened-session.ts';
+import type { KeptAside } from './clusters/unopened-session.ts';
 
 const saveAdvice: Readonly<Record<SaveCause, (detail: string) => string>> = {
   full: () => 'el disco está lleno; libera espacio e inténtalo otra vez',

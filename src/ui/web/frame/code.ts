@@ -1,6 +1,6 @@
 /** What a tap on a command, a file, a pattern or a new term in a lesson's text does. */
 import { isCommand } from '../../../lessons/texts/commands-in-prose.ts';
-import { lessonIdIn } from '../../tutor/modes/course/learn-command.ts';
+import { lessonIdIn } from '../../tutor/prompt/learn-command.ts';
 
 export type Use =
   | { readonly kind: 'term'; readonly term: string }

@@ -2,14 +2,13 @@
 import { useEffect } from 'react';
 import type { Frame } from '../frame/frame.ts';
 import { titleOf } from '../frame/title.ts';
-import { pageText } from '../words/page-words.ts';
 import { PageDialogView } from './dialogs.tsx';
 import { EditorSlot } from './editor-slot.tsx';
 import { Footer, Header } from './header.tsx';
 import { HomeView } from './home.tsx';
 import { PagerDialog } from './pager/pager.tsx';
 import { Control } from './parts/controls.tsx';
-import { type PageState, useWords, WordsContext } from './parts/host.ts';
+import { LanguageContext, type PageState, useWords } from './parts/host.ts';
 import { PlainView } from './plain.tsx';
 import { ClusterDialog, PageView, SheetDialog } from './sheet.tsx';
 import { TalkView } from './talk.tsx';
@@ -31,7 +30,7 @@ export function App(state: PageState) {
     document.documentElement.lang = language;
   }, [title, language]);
   return (
-    <WordsContext value={pageText[language]}>
+    <LanguageContext value={language}>
       <div
         className={fillsWindow ? 'app fills' : 'app'}
         data-screen={talk ? 'talk' : work?.screen}
@@ -54,7 +53,7 @@ export function App(state: PageState) {
         {sheet && <SheetDialog sheet={sheet} status={status} />}
         {dialog && <PageDialogView key={dialog.kind} dialog={dialog} tools={tools} state={state} />}
       </div>
-    </WordsContext>
+    </LanguageContext>
   );
 }
 

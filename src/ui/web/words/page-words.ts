@@ -1,4 +1,6 @@
 /** Texts of the web page around the tutor. They are separate from the others, because the page's main thread loads only these. */
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
+
 const english = {
   sentence: 'A whole Kubernetes cluster runs in this tab.',
   motto: 'Break it, fix it, understand it.',
@@ -113,7 +115,7 @@ const english = {
   exportProgress: 'Export progress',
   folder: {
     download: 'Download your files',
-    taken: (count: number) => `${count === 1 ? '1 text file is' : `${count} text files are`} now in your project.`,
+    taken: (count: number) => `${counted(count, 'text file is', 'text files are')} now in your project.`,
     ignored: (names: string) => `Left out, because git ignores them: ${names}. To add one, drop it alone.`,
     askShare: 'To share it anyway, type share at the prompt.',
     noProject: 'Only a project takes files. Open one, such as my-cafe, and drop them again.',
@@ -270,7 +272,7 @@ const spanish: typeof english = {
   exportProgress: 'Exportar el progreso',
   folder: {
     download: 'Descargar tus archivos',
-    taken: (count) => `Tu proyecto recibió ${count === 1 ? '1 archivo' : `${count} archivos`} de texto.`,
+    taken: (count) => `Tu proyecto recibió ${counted(count, 'archivo')} de texto.`,
     ignored: (names) => `Se omitió lo que git ignora: ${names}. Para añadir un archivo, suéltalo por separado.`,
     askShare: 'Para compartirla de todos modos, escribe share en la terminal.',
     noProject: 'Solo un proyecto acepta archivos. Abre uno, como my-cafe, y suéltalos de nuevo.',
@@ -313,4 +315,4 @@ const spanish: typeof english = {
 
 export type PageText = typeof english;
 
-export const pageText = { en: english, es: spanish } as const;
+export const pageText: Bilingual<PageText> = { en: english, es: spanish };

@@ -1,5 +1,5 @@
 /** The words that the page adds to a scene. */
-import { counted } from '../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 import { sceneWordsIn } from '../../pictures/scene/spoken-words.ts';
 
 const english = {
@@ -24,4 +24,4 @@ const spanish: typeof english = {
   oneThen: (first, second) => `${first}, luego ${second}`,
 };
 
-export const pageSceneText = { en: english, es: spanish };
+export const pageSceneText: Bilingual<typeof english> = { en: english, es: spanish };

@@ -6,7 +6,7 @@ import type { Tutor } from '../../tutor/app/tutor.ts';
 import { readJson } from '../../tutor/modes/talk/notes/board.ts';
 import { createEditor } from '../../tutor/prompt/shell/line-editor.ts';
 import { insertLines } from '../../tutor/prompt/shell/scrollback.ts';
-import { isLastMoment } from '../../tutor/saving/sandbox-files.ts';
+import { isLastMoment } from '../../tutor/saving/clusters/sandbox-files.ts';
 import type { Link } from '../site/link.ts';
 
 interface KeptOutput {

@@ -1,5 +1,5 @@
 import type { Remote } from '../../tutor/app/medium/remote.ts';
-import { isLastMoment } from '../../tutor/saving/sandbox-files.ts';
+import { isLastMoment } from '../../tutor/saving/clusters/sandbox-files.ts';
 import { type Link, websiteLink } from '../site/link.ts';
 
 const keepEveryMs = 1_000;

@@ -9,7 +9,7 @@ import { makeLazyFilesUsable } from '../../../platform/lazy-files.ts';
 import { describeWith } from '../../../sim/k8s/api/encoding/description-source.ts';
 import { bugReporter } from '../../tutor/app/medium/bug-report.ts';
 import { demoLesson } from '../../tutor/modes/website/website-world.ts';
-import { readProgress } from '../../tutor/saving/progress-store.ts';
+import { readProgress } from '../../tutor/saving/progress/progress-store.ts';
 import type { Start } from '../frame/messages.ts';
 import { isFirstPage } from '../site/link.ts';
 import { speakerFilesOf } from './files.ts';

@@ -13,7 +13,7 @@ import { pathTo, positionOf, visibleRows } from '../../../../src/ui/tutor/modes/
 import { rowsOf } from '../../../../src/ui/tutor/modes/home/lists/list.ts';
 import { unfinishedIncidents } from '../../../../src/ui/tutor/modes/incident/incident-choice.ts';
 import { overviewOf } from '../../../../src/ui/tutor/modes/practice/overview.ts';
-import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import type { Progress } from '../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { afterLessons, NO_PROGRESS, skills, timeOf } from '../../../lessons/skills/scripted-learner.ts';

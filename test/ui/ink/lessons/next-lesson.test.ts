@@ -10,8 +10,8 @@ import { loadLessons } from '../../../../src/lessons/format/load/load.ts';
 import { createRun } from '../../../../src/lessons/run/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { createLessonProvider } from '../../../../src/ui/tutor/modes/workspaces/create-lesson-provider.ts';
-import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
-import { ProgressStore } from '../../../../src/ui/tutor/saving/progress-store.ts';
+import type { Progress } from '../../../../src/ui/tutor/saving/progress/progress-file.ts';
+import { ProgressStore } from '../../../../src/ui/tutor/saving/progress/progress-store.ts';
 
 test('the first screen selects the most recent lesson, not the first', async () => {
   const { lessons } = loadLessons(nodeFiles, [

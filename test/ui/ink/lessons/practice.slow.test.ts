@@ -10,7 +10,7 @@ import { type Attempt, attemptsIn } from '../../../../src/lessons/skills/attempt
 import { EXERCISE_FOLDER, readExercise } from '../../../../src/lessons/skills/exercise-yaml.ts';
 import { SKILLS_ASSET } from '../../../../src/lessons/skills/load-skills.ts';
 import type { Skill } from '../../../../src/lessons/skills/skill.ts';
-import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import type { Progress } from '../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { sweep, VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { previewOfLesson } from '../../../../src/ui/tutor/modes/lesson/lesson-preview.ts';
-import { emptyProgress } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import { emptyProgress } from '../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 

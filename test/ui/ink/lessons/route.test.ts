@@ -12,8 +12,8 @@ import { routeOf } from '../../../../src/ui/tutor/modes/course/route-progress.ts
 import { listLessons } from '../../../../src/ui/tutor/modes/course/summaries.ts';
 import { skillMapOn } from '../../../../src/ui/tutor/modes/home/skills/skill-map.ts';
 import { overviewOf } from '../../../../src/ui/tutor/modes/practice/overview.ts';
-import { withAdvice, withAdviceBefore } from '../../../../src/ui/tutor/saving/advice.ts';
-import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import { withAdvice, withAdviceBefore } from '../../../../src/ui/tutor/saving/progress/advice.ts';
+import type { Progress } from '../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { withoutColours } from '../../../../src/ui/words/line.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import {

@@ -7,7 +7,7 @@ import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import type { Files } from '../../../../src/platform/files.ts';
 import { ExamStore } from '../../../../src/ui/tutor/saving/exam/exam-store.ts';
 import type { SittingSaver } from '../../../../src/ui/tutor/saving/exam/sitting-saver.ts';
-import { ProgressStore } from '../../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { diskThatFills } from './disk.ts';
 
 export function computer() {

@@ -6,7 +6,7 @@ import { barOf } from '../../../../src/ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { createState, type TutorState } from '../../../../src/ui/tutor/app/state.ts';
 import { listLessons } from '../../../../src/ui/tutor/modes/course/summaries.ts';
-import { progressVersion } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import { progressVersion } from '../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { createDocsSearch } from '../../../../src/ui/web/frame/docs-search.ts';
 import type { PageRow } from '../../../../src/ui/web/frame/page-blocks.ts';
 import { listOf } from '../../../../src/ui/web/screens/pages/list.ts';

@@ -11,7 +11,7 @@ import { lessonToContinue, projectUnderWay } from '../../modes/course/project-ro
 import { unfinishedIncidents } from '../../modes/incident/incident-choice.ts';
 import { overviewOf, type SkillsOverview } from '../../modes/practice/overview.ts';
 import type { UnfinishedExam } from '../../saving/exam/sitting-file.ts';
-import { type Progress, passedIn } from '../../saving/progress-file.ts';
+import { type Progress, passedIn } from '../../saving/progress/progress-file.ts';
 import { textFor } from '../text/text.ts';
 import { farewellWords } from './words.ts';
 

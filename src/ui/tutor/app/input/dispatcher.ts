@@ -2,9 +2,9 @@
 
 import type { CommandId } from '../../../words/command-id.ts';
 import { isAtPrompt } from '../../core/common-state.ts';
-import { changePager, pressInPager } from '../../prompt/commands/pager.ts';
 import { pasteInPager } from '../../prompt/pager/keys.ts';
 import { scrollColumns, scrollRows, searchFor } from '../../prompt/pager/pager.ts';
+import { changePager, pressInPager } from '../../prompt/paging.ts';
 import { lineLimit } from '../../prompt/shell/shell-pane.ts';
 import { moveCursor, pasteInDocument, pressInDocument, type TextDocument } from '../../prompt/text-editor/document.ts';
 import { filterTarget } from '../filtered-model.ts';

@@ -12,8 +12,8 @@ import { literal } from '../../../words/markdown.ts';
 import { lessonOffer, type Offer } from '../../../words/offer.ts';
 import type { Text } from '../../app/text/text.ts';
 import type { ViewModel } from '../../app/view-model.ts';
-import type { ExamScore } from '../../saving/exam/scores.ts';
 import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
+import type { ExamScore } from '../../saving/progress/exam-scores.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { practiceOf } from '../practice/ids.ts';
 import type {

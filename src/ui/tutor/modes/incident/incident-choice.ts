@@ -1,8 +1,8 @@
 /** The incidents in a learner's progress, and which one comes next without a seed. */
 import { type IncidentPlan, incidentId, LEVELS, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import { attemptsIn } from '../../../../lessons/skills/attempt.ts';
-import { visitedIn } from '../../saving/advice.ts';
-import type { Progress } from '../../saving/progress-file.ts';
+import { visitedIn } from '../../saving/progress/advice.ts';
+import type { Progress } from '../../saving/progress/progress-file.ts';
 
 /** @returns the incident that was opened last, of this level and area if they are given, unless it is solved */
 export function unfinishedIncident(

@@ -14,8 +14,8 @@ import {
   type Played,
 } from '../../../../lessons/skills/attempt-of.ts';
 import type { ExerciseHead } from '../../../../lessons/skills/skill.ts';
-import { hasOpenHelp, wasHelpedAt, wasHelpedToday } from '../../saving/open-help.ts';
-import type { ProgressStore } from '../../saving/progress-store.ts';
+import { hasOpenHelp, wasHelpedAt, wasHelpedToday } from '../../saving/progress/open-help.ts';
+import type { ProgressStore } from '../../saving/progress/progress-store.ts';
 import type { ExerciseMode } from '../practice/practice-view.ts';
 
 export interface PlayedExercise extends ExerciseHead {

@@ -2,8 +2,8 @@
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import { playUpTo, runInOtherCluster, withSkippedTasks } from '../../../../lessons/run/premises/expected-cluster.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import { hashOfWorld } from '../../saving/cluster-saver.ts';
-import type { OpenedLesson, SavedLesson } from '../../saving/saved-lesson.ts';
+import { hashOfWorld } from '../../saving/clusters/cluster-saver.ts';
+import type { OpenedLesson, SavedLesson } from '../../saving/clusters/saved-lesson.ts';
 
 /** Each holds a whole world. */
 const MOST_KEPT = 5;

@@ -21,10 +21,11 @@ import {
   withLineMessage,
 } from '../../prompt/coach/manifests.ts';
 import { remarkOn, wrongShell } from '../../prompt/coach/mistakes.ts';
-import { continuedPrompt, placeOf, shellPrompt, wayTo } from '../../prompt/coach/place.ts';
 import { aboutPlainWords, isSentence, meaningIn } from '../../prompt/coach/plain-speech.ts';
 import { ShellPast } from '../../prompt/coach/shell-past.ts';
-import { coachWords, corrections, type Explanation, type Situation } from '../../prompt/coach/situation.ts';
+import type { Explanation, Situation } from '../../prompt/coach/situation.ts';
+import { coachWords, corrections } from '../../prompt/coach/words.ts';
+import { continuedPrompt, placeOf, shellPrompt, wayTo } from '../../prompt/shell/place.ts';
 import type { EndedLine, ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../prompt/text-editor/document.ts';
 import { isUnanswered } from './step.ts';

@@ -11,8 +11,8 @@ import type { TaskView } from '../../../cluster/task-view.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { Focus } from '../../../pictures/scene/focus.ts';
 import { type Attach, WorldProvider } from '../../live-cluster/provider.ts';
-import type { ProgressStore } from '../../saving/progress-store.ts';
-import type { OpenedLesson } from '../../saving/saved-lesson.ts';
+import type { OpenedLesson } from '../../saving/clusters/saved-lesson.ts';
+import type { ProgressStore } from '../../saving/progress/progress-store.ts';
 import { guardWhy, type WhyGuard } from './why-guard.ts';
 
 interface ClusterOptions {

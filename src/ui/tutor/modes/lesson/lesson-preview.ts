@@ -6,7 +6,7 @@ import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import { savedStep } from '../../../../lessons/format/lesson/step-after-edit.ts';
 import type { Preview } from '../../../../lessons/texts/preview.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { type LessonProgress, type Progress, passedIn } from '../../saving/progress-file.ts';
+import { type LessonProgress, type Progress, passedIn } from '../../saving/progress/progress-file.ts';
 import { soloVersionOf } from './own-demo.ts';
 import { splitQuestion } from './sentences.ts';
 

@@ -7,7 +7,7 @@ import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Leader } from '../../../cluster/leader.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
-import type { KeptAside } from '../../saving/unopened-session.ts';
+import type { KeptAside } from '../../saving/clusters/unopened-session.ts';
 import type { ProjectControls } from '../project/project-view.ts';
 import type { LessonView } from './step-view.ts';
 

@@ -6,8 +6,8 @@ import type { Files } from '../../../../platform/files.ts';
 import type { Gateway } from '../../../../shell/laptop/gateway.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { Attach } from '../../live-cluster/provider.ts';
-import type { ProgressStore } from '../../saving/progress-store.ts';
-import type { OpenedLesson } from '../../saving/saved-lesson.ts';
+import type { OpenedLesson } from '../../saving/clusters/saved-lesson.ts';
+import type { ProgressStore } from '../../saving/progress/progress-store.ts';
 import type { Watch } from './lesson-reload.ts';
 
 export interface LessonServices {

@@ -28,7 +28,7 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import type { TaskView } from '../../../cluster/task-view.ts';
 import { clip } from '../../../words/line.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
-import { hostAfter } from '../../prompt/coach/place.ts';
+import { hostAfter } from '../../prompt/shell/place.ts';
 import { describeDifference } from './difference.ts';
 import { learningWords } from './learning-words.ts';
 import { splitQuestion } from './sentences.ts';

@@ -1,8 +1,8 @@
 /** Opens a lesson at the step that a link names. The result is like a saved lesson, whose learner has followed the script up to there. */
 import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
-import { hashOfWorld } from '../../saving/cluster-saver.ts';
-import type { OpenedLesson } from '../../saving/saved-lesson.ts';
+import { hashOfWorld } from '../../saving/clusters/cluster-saver.ts';
+import type { OpenedLesson } from '../../saving/clusters/saved-lesson.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
 
 /** @returns undefined for the first step, which needs nothing but a new cluster */

@@ -24,10 +24,15 @@ import type { Focus } from '../../../pictures/scene/focus.ts';
 import { POLICIES, type Policy } from '../../core/policy.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import { commandsOfLesson } from '../../prompt/shell/composing.ts';
-import { ClusterSaver, hashOfWorld } from '../../saving/cluster-saver.ts';
-import { ProgressRecorder, progressOf } from '../../saving/progress-recorder.ts';
-import { type LessonFile, type OpenedLesson, openSavedLesson, shareLessonFile } from '../../saving/saved-lesson.ts';
-import type { KeptAside } from '../../saving/unopened-session.ts';
+import { ClusterSaver, hashOfWorld } from '../../saving/clusters/cluster-saver.ts';
+import {
+  type LessonFile,
+  type OpenedLesson,
+  openSavedLesson,
+  shareLessonFile,
+} from '../../saving/clusters/saved-lesson.ts';
+import type { KeptAside } from '../../saving/clusters/unopened-session.ts';
+import { ProgressRecorder, progressOf } from '../../saving/progress/progress-recorder.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
 import type { OpenProject } from '../project/open-project.ts';

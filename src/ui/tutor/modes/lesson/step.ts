@@ -3,7 +3,7 @@ import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
-import { placeOf, wayTo } from '../../prompt/coach/place.ts';
+import { placeOf, wayTo } from '../../prompt/shell/place.ts';
 import type { LessonView } from './step-view.ts';
 
 /** The learner's place within a step. */

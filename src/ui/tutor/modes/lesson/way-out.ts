@@ -1,8 +1,8 @@
 /** The text above the prompt while the tutor's words and Enter do not reach the tutor. */
 import type { ViewModel } from '../../app/view-model.ts';
 import { openingIn } from '../../prompt/coach/open-input.ts';
-import { continuedPrompt, shellPrompt } from '../../prompt/coach/place.ts';
-import { coachWords } from '../../prompt/coach/situation.ts';
+import { coachWords } from '../../prompt/coach/words.ts';
+import { continuedPrompt, shellPrompt } from '../../prompt/shell/place.ts';
 
 export interface WayOut {
   readonly kind: 'wayOut';

@@ -2,7 +2,7 @@
 import { type PlannedExercise, planDay } from '../../../../lessons/skills/day.ts';
 import { type Learner, learnerOf, type SkillStanding, standingsOf } from '../../../../lessons/skills/learner.ts';
 import type { Skill } from '../../../../lessons/skills/skill.ts';
-import type { Progress } from '../../saving/progress-file.ts';
+import type { Progress } from '../../saving/progress/progress-file.ts';
 
 export interface SkillsOverview {
   readonly skills: readonly Skill[];

@@ -12,7 +12,7 @@ import {
 import type { Skill } from '../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { Advice } from '../../saving/advice.ts';
+import type { Advice } from '../../saving/progress/advice.ts';
 import { isOpen } from '../course/lesson-order.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';

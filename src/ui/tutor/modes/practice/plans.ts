@@ -8,7 +8,7 @@ import { type PractisedSkill, practisedToday, SUCCESSES, type Success } from '..
 import type { Language } from '../../../../sim/lib/language.ts';
 import { similarTo } from '../../../../sim/lib/schema/did-you-mean.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { Progress } from '../../saving/progress-file.ts';
+import type { Progress } from '../../saving/progress/progress-file.ts';
 import { titleWithStage } from '../course/lesson-label.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { lessonToContinue } from '../course/project-route.ts';

@@ -3,9 +3,9 @@
 import type { Project, ProjectFiles, Stage } from '../../../../lessons/format/lesson/project.ts';
 import { fileRuleOf, ownFiles } from '../../../../lessons/projects/own-files.ts';
 import { pathOf, standIns, withStandIns } from '../../../../lessons/projects/sources.ts';
-import { passedIn } from '../../saving/progress-file.ts';
-import { progressOf } from '../../saving/progress-recorder.ts';
-import type { ProgressStore } from '../../saving/progress-store.ts';
+import { passedIn } from '../../saving/progress/progress-file.ts';
+import { progressOf } from '../../saving/progress/progress-recorder.ts';
+import type { ProgressStore } from '../../saving/progress/progress-store.ts';
 import type { FileChange } from '../../saving/projects/changes.ts';
 import { workOf } from '../../saving/projects/project-work.ts';
 import { RecordFile } from '../../saving/projects/record-file.ts';

@@ -8,8 +8,14 @@ import { createWorld, NAMED_CLUSTERS } from '../../../../sim/cluster/world.ts';
 import { formatTime } from '../../../words/format-time.ts';
 import type { Tutor } from '../../app/tutor.ts';
 import type { MenuKind } from '../../core/screens.ts';
-import { lastMomentPath, momentName, sandboxDirectory, saveDemo, saveMoment } from '../../saving/sandbox-files.ts';
-import { keepLastAside } from '../../saving/unopened-session.ts';
+import {
+  lastMomentPath,
+  momentName,
+  sandboxDirectory,
+  saveDemo,
+  saveMoment,
+} from '../../saving/clusters/sandbox-files.ts';
+import { keepLastAside } from '../../saving/clusters/unopened-session.ts';
 import { interruptTalk } from '../talk/commands.ts';
 import { demoLesson, visitFromLaptop } from '../website/website-world.ts';
 import { type MenuChoice, menuRows } from './menu.ts';

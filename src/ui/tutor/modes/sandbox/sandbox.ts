@@ -2,15 +2,15 @@
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { TutorOptions } from '../../app/options.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
-import { type LastCluster, openLastCluster } from '../../saving/last-cluster.ts';
+import { type LastCluster, openLastCluster } from '../../saving/clusters/last-cluster.ts';
 import {
   hasLastMoment,
   lastMoment,
   type SavedMoment,
   sandboxDirectory,
   savedMoments,
-} from '../../saving/sandbox-files.ts';
-import { type KeptAside, keepLastAside } from '../../saving/unopened-session.ts';
+} from '../../saving/clusters/sandbox-files.ts';
+import { type KeptAside, keepLastAside } from '../../saving/clusters/unopened-session.ts';
 
 export class Sandbox {
   readonly #options: TutorOptions;

@@ -5,7 +5,7 @@ import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { OnPreview, Preview } from '../../../../lessons/texts/preview.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { ProgressNotice } from '../../saving/progress-store.ts';
+import type { ProgressNotice } from '../../saving/progress/progress-store.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import type { TextPage } from '../course/text-page.ts';
 import type { UnfinishedIncident } from '../incident/incident-choice.ts';

@@ -3,8 +3,8 @@ import type { KubectlFailure } from '../../../../sim/k8s/kubectl/client.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
 import type { OverwrittenFile } from '../overwritten.ts';
+import { HOME, type Place } from '../shell/place.ts';
 import type { correctionsEnglish } from './correction-words-en.ts';
-import { HOME, type Place } from './place.ts';
 
 export interface Evidence {
   readonly line: string;

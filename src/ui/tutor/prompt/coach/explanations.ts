@@ -1,9 +1,10 @@
 /** Explains the usual errors. Also explains, once each, the states of a pod and the conveniences that a real node lacks. */
 import type { Language } from '../../../../sim/lib/language.ts';
+import { LAPTOP, targetOf } from '../shell/place.ts';
 import { supplying } from './advice.ts';
 import { formsIn, hasForm } from './forms.ts';
-import { LAPTOP, targetOf } from './place.ts';
-import { coachWords, type Explanation, type Situation } from './situation.ts';
+import type { Explanation, Situation } from './situation.ts';
+import { coachWords } from './words.ts';
 import type { coachEnglish } from './words-en.ts';
 
 type Patterns<Group extends 'errors' | 'states'> = readonly (readonly [keyof (typeof coachEnglish)[Group], RegExp])[];

@@ -4,9 +4,9 @@ import { isApplied, readManifest } from '../../../../lessons/goals/manifest-file
 import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { baseName, parentOf } from '../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
+import { HOME, LAPTOP } from '../shell/place.ts';
 import { type Advice, type Remark, supplying } from './advice.ts';
 import { code, type Evidence, mayName, pathOf } from './evidence.ts';
-import { HOME, LAPTOP } from './place.ts';
 
 const mostManifests = 200;
 const longestManifest = 20_000;

@@ -1,12 +1,12 @@
 /** The remarks that fit any failed line: the meaning of its error, or the usage of its command. */
 import type { KubectlFailure } from '../../../../sim/k8s/kubectl/client.ts';
 import { integer, nameOf, objects } from '../../../../sim/lib/fields.ts';
+import { LAPTOP, targetOf } from '../shell/place.ts';
+import { commandsOf } from '../shell/split-line.ts';
 import { type Remark, supplying } from './advice.ts';
 import { code, type Evidence } from './evidence.ts';
 import { formsIn, hasForm } from './forms.ts';
 import { callsIn, formOf } from './kubectl/call.ts';
-import { LAPTOP, targetOf } from './place.ts';
-import { commandsOf } from './split-line.ts';
 
 type Failure = keyof Evidence['corrections']['failures'];
 

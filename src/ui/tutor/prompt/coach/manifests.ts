@@ -7,9 +7,9 @@ import { applyProblems } from '../../../../lessons/run/manifests/refusals.ts';
 import { beginningOfLine, lineNumberAt } from '../../../../lessons/run/manifests/syntax.ts';
 import { type LineAdvice, worded } from '../../../../lessons/run/manifests/words.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import { unquoted } from '../shell/split-line.ts';
 import { type TextDocument, withProblems } from '../text-editor/document.ts';
 import { code, contentOf, type Evidence, pathOf } from './evidence.ts';
-import { unquoted } from './split-line.ts';
 
 /** A file that kubectl has refused. */
 export interface RefusedFile {

@@ -2,8 +2,9 @@
 
 import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { readWord, wordsOf } from '../../core/tutor-words.ts';
-import { lessonIdIn } from '../../modes/course/learn-command.ts';
 import { projectWords } from '../../modes/project/words.ts';
+import { lessonIdIn } from '../learn-command.ts';
+import { LAPTOP, targetOf } from '../shell/place.ts';
 import { shellWords } from '../shell/words.ts';
 import { joined, type Remark, supplying } from './advice.ts';
 import { code, contentOf, mayName } from './evidence.ts';
@@ -16,9 +17,9 @@ import { aboutKubectl } from './kubectl/correct.ts';
 import { aboutChoosingNamespace } from './kubectl/verbs.ts';
 import { aboutFailure, lastResort } from './last-resort.ts';
 import { aboutManifest, aboutOtherObject } from './manifests.ts';
-import { LAPTOP, targetOf } from './place.ts';
 import { aboutAnswer, aboutPlainWords, isSentence, meaningIn, saysDone } from './plain-speech.ts';
-import { coachWords, type Situation } from './situation.ts';
+import type { Situation } from './situation.ts';
+import { coachWords } from './words.ts';
 
 type Rule = (situation: Situation) => Remark | undefined;
 

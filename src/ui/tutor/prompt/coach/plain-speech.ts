@@ -11,7 +11,8 @@ import { glossaryWords } from '../glossary-words.ts';
 import type { Remark } from './advice.ts';
 import { stateNamedIn } from './explanations.ts';
 import { aboutUnknownWish, aboutWish } from './how-to/answer.ts';
-import { coachWords, type Situation } from './situation.ts';
+import type { Situation } from './situation.ts';
+import { coachWords } from './words.ts';
 
 /** Words of sentences that no command line has. */
 const sentenceWords =

@@ -3,9 +3,9 @@
 import { documentsIn } from '../../../../lessons/projects/manifests.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
 import { overwrittenFiles } from '../overwritten.ts';
+import { LAPTOP } from '../shell/place.ts';
 import { namesIn, type Past } from './evidence.ts';
 import { awaitsApply, manifestsOn } from './files.ts';
-import { LAPTOP } from './place.ts';
 
 const mostWords = 20_000;
 

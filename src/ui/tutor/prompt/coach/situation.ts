@@ -1,13 +1,9 @@
 /** What the coach knows about a line that has run, and what it answers. */
-import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { Policy } from '../../core/policy.ts';
 import type { Advice } from './advice.ts';
-import { correctionsEnglish } from './correction-words-en.ts';
-import { correctionsSpanish } from './correction-words-es.ts';
 import type { Evidence } from './evidence.ts';
 import type { Course } from './how-to/course.ts';
-import { coachEnglish } from './words-en.ts';
-import { coachSpanish } from './words-es.ts';
 
 export interface Situation extends Evidence {
   readonly policy: Policy;
@@ -24,7 +20,3 @@ export interface Explanation extends Advice {
   /** That of a state is saved in the learner's progress, because it is explained only once. */
   readonly id: string;
 }
-
-export const coachWords: Bilingual<typeof coachEnglish> = { en: coachEnglish, es: coachSpanish };
-
-export const corrections = { en: correctionsEnglish, es: correctionsSpanish };

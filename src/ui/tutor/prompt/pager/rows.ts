@@ -1,6 +1,6 @@
 /** Breaks the pager's lines into rows. Only the lines around a place are measured, so the length of the text costs nothing. */
 import { splitAt, withoutColours } from '../../../words/line.ts';
-import { isTableRow } from '../shell/tables.ts';
+import { isTableRow } from '../tables.ts';
 
 export interface Size {
   readonly columns: number;

@@ -7,7 +7,7 @@ import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { commandsIn, withoutCommands } from '../../../../lessons/texts/commands-in.ts';
 import { beforePlaceholder, isCommand, isPlaceholder } from '../../../../lessons/texts/commands-in-prose.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { commandsOf } from '../coach/split-line.ts';
+import { commandsOf } from './split-line.ts';
 
 export interface Choices {
   /** They hold only while the prompt has this line. */

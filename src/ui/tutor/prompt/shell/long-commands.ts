@@ -1,7 +1,7 @@
 /** Commands of several lines in the shell's output. As in bash, each further line stands behind the prompt `> `. */
 
 import { clip, wrap } from '../../../words/line.ts';
-import { continuedPrompt } from '../coach/place.ts';
+import { continuedPrompt } from './place.ts';
 import type { Note } from './scrollback.ts';
 
 type Line = Note | string;

@@ -7,12 +7,12 @@ import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import { withoutColours } from '../../../words/line.ts';
 import type { Text } from '../../app/text/text.ts';
 import { commandsOfLine, type WordCommand } from '../../core/tutor-words.ts';
-import { continuedPrompt as continued, shellPrompt } from '../coach/place.ts';
 import type { Pager } from '../pager/pager.ts';
 import { type CompletionMenu, withCandidates, withNextCandidate } from './completion.ts';
 import { type Choices, choicesAfter } from './composing.ts';
 import { createEditor, type Editor, insert, pressKey, remember, rememberMore } from './line-editor.ts';
 import { withContinuedPrompts } from './long-commands.ts';
+import { continuedPrompt as continued, shellPrompt } from './place.ts';
 import {
   addNote,
   clear,

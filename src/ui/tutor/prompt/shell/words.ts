@@ -1,12 +1,11 @@
 /** The words of the shell's pane. */
 
-import type { Bilingual } from '../../../../sim/lib/language.ts';
-import { counted } from '../../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../../sim/lib/language.ts';
 
 const english = {
   howToQuit: 'To leave the tutor, type `quit`.',
-  above: (lines: number) => `↑ ${lines} more ${lines === 1 ? 'line' : 'lines'} · PgUp`,
-  wider: (columns: number) => `${columns} more ${columns === 1 ? 'column' : 'columns'} · PgUp`,
+  above: (lines: number) => `↑ ${counted(lines, 'more line')} · PgUp`,
+  wider: (columns: number) => `${counted(columns, 'more column')} · PgUp`,
   search: 'search',
   noMatch: 'nothing found',
   interrupted: '^C',

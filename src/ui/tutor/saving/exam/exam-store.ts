@@ -3,10 +3,10 @@
 import type { Files } from '../../../../platform/files.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { ProgressStore } from '../progress-store.ts';
+import { type KeptAside, keepAside } from '../clusters/unopened-session.ts';
+import { type ExamScore, scoresIn } from '../progress/exam-scores.ts';
+import type { ProgressStore } from '../progress/progress-store.ts';
 import { readOwnFile } from '../set-aside.ts';
-import { type KeptAside, keepAside } from '../unopened-session.ts';
-import { type ExamScore, scoresIn } from './scores.ts';
 import {
   parseSitting,
   readUnfinishedExam,

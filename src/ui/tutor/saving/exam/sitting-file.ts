@@ -16,12 +16,12 @@ import {
   mapOf,
   oneOf,
   optional,
-  satisfying,
   text,
   texts,
 } from '../../../../shell/laptop/sessions/json-shape.ts';
 import type { OpenFailure } from '../../../../shell/laptop/sessions/session-text.ts';
-import { progressPath } from '../progress-file.ts';
+import { timestamp } from '../progress/exam-scores.ts';
+import { progressPath } from '../progress/progress-file.ts';
 
 export const SITTING_VERSION = 1;
 
@@ -45,7 +45,6 @@ export interface UnfinishedExam extends Pick<SavedSitting, 'certificate' | 'left
   readonly isLatest: boolean;
 }
 
-export const timestamp = satisfying((value) => typeof value === 'string' && !Number.isNaN(Date.parse(value)));
 const localized = fields({ en: text, es: text });
 const grade = fields<Grade>({
   credit: between(0, 1),

@@ -22,11 +22,11 @@ import { attemptsOfExam } from '../../../../lessons/skills/attempt.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
-import { saveEveryMs, savingShare } from '../cluster-saver.ts';
+import { saveEveryMs, savingShare } from '../clusters/cluster-saver.ts';
+import { keepAside } from '../clusters/unopened-session.ts';
+import { examScoreOf, scoresIn } from '../progress/exam-scores.ts';
 import { setAside } from '../set-aside.ts';
-import { keepAside } from '../unopened-session.ts';
 import type { ExamStore } from './exam-store.ts';
-import { examScoreOf, scoresIn } from './scores.ts';
 import { isGraded, parseSitting, type SavedSitting, SITTING_VERSION, sittingPath } from './sitting-file.ts';
 import { TaskFiles } from './task-files.ts';
 

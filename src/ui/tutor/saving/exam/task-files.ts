@@ -7,9 +7,9 @@ import { sessionWithState } from '../../../../shell/laptop/sessions/exact-state.
 import { count, fields, listOf, text, textMap, texts } from '../../../../shell/laptop/sessions/json-shape.ts';
 import { type OpenFailure, sessionFromJson } from '../../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
-import { MAX_ROWS } from '../saved-lesson.ts';
+import { MAX_ROWS } from '../clusters/saved-lesson.ts';
+import { keepAside } from '../clusters/unopened-session.ts';
 import { readOwnFile } from '../set-aside.ts';
-import { keepAside } from '../unopened-session.ts';
 import type { ExamStore } from './exam-store.ts';
 
 type SavedTask = Omit<LeftCluster, 'world'>;

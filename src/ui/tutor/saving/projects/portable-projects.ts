@@ -4,7 +4,7 @@ import type { Projects } from '../../../../lessons/format/lesson/project.ts';
 import { type FileRule, fileRuleOf, ownFiles } from '../../../../lessons/projects/own-files.ts';
 import type { Files } from '../../../../platform/files.ts';
 import { isRecord } from '../../../../sim/lib/is-record.ts';
-import type { Progress } from '../progress-file.ts';
+import type { Progress } from '../progress/progress-file.ts';
 import { changesBetween } from './changes.ts';
 import { joinWork } from './join-work.ts';
 import {

@@ -1,5 +1,6 @@
 /** What the components get from the page around them. */
 import { createContext, useContext } from 'react';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { PageAction } from '../../frame/controls.ts';
 import type { Frame } from '../../frame/frame.ts';
 import type { Editing, ToWorker } from '../../frame/messages.ts';
@@ -60,13 +61,13 @@ export const staticHost: Host = {
 };
 
 export const HostContext = createContext(staticHost);
-export const WordsContext = createContext(pageText.en);
+export const LanguageContext = createContext<Language>('en');
 /** Whether the commands and files in a text can be used now, and whether the shell waits for the editor. */
 export const ShellContext = createContext<'absent' | 'editing' | 'ready'>('absent');
 
 export const useHost = () => useContext(HostContext);
-export const useWords = () => useContext(WordsContext);
-export const useLanguage = () => (useWords() === pageText.es ? 'es' : 'en');
+export const useLanguage = () => useContext(LanguageContext);
+export const useWords = () => pageText[useLanguage()];
 export const useSceneWords = () => pageSceneText[useLanguage()];
 export const useEditorWords = () => pageEditorWords[useLanguage()];
 export const useShell = () => useContext(ShellContext);

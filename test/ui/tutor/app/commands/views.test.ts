@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { memoryLink } from '../../../../../src/ui/pictures/xray/machine.ts';
 import { attachCommands } from '../../../../../src/ui/tutor/app/commands/attach.ts';
+import { editorCommands } from '../../../../../src/ui/tutor/app/commands/editor.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
-import { editorCommands } from '../../../../../src/ui/tutor/prompt/commands/editor.ts';
 import { pressInDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import { Editors } from '../../../../../src/ui/tutor/prompt/text-editor/editors.ts';
 import { fakeProvider } from '../../../ink/fake-cluster.ts';

@@ -9,7 +9,7 @@ import type { Language } from '../../../../../src/sim/lib/language.ts';
 import { farewellLines } from '../../../../../src/ui/tutor/app/farewell/farewell.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
 import { overviewOf } from '../../../../../src/ui/tutor/modes/practice/overview.ts';
-import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 import { skills } from '../../../../lessons/skills/scripted-learner.ts';
 

@@ -4,7 +4,7 @@ import { headOf } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import { indexLessons, relevanceIn } from '../../../../../src/lessons/format/search/search-index.ts';
 import { searchLessons } from '../../../../../src/ui/tutor/modes/course/lesson-search.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
-import { emptyProgress } from '../../../../../src/ui/tutor/saving/progress-file.ts';
+import { emptyProgress } from '../../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 
 const heads = lessons.map(headOf);

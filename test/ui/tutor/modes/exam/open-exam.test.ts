@@ -7,7 +7,7 @@ import type { ExamState } from '../../../../../src/ui/tutor/modes/exam/exam-view
 import { OpenExam } from '../../../../../src/ui/tutor/modes/exam/open-exam.ts';
 import { ExamStore } from '../../../../../src/ui/tutor/saving/exam/exam-store.ts';
 import { beginSaved, openSaved } from '../../../../../src/ui/tutor/saving/exam/sitting-saver.ts';
-import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { examTask, templateOf } from '../../../../lessons/exam/small-exam.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
 

@@ -6,7 +6,7 @@ import {
   unfinishedIncident,
   unfinishedIncidents,
 } from '../../../../../src/ui/tutor/modes/incident/incident-choice.ts';
-import type { Progress } from '../../../../../src/ui/tutor/saving/progress-file.ts';
+import type { Progress } from '../../../../../src/ui/tutor/saving/progress/progress-file.ts';
 
 /** @param lessons  whether each is done, in the order of the visits */
 const progressOf = (lessons: Record<string, boolean>): Progress => ({

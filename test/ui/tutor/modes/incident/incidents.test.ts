@@ -6,7 +6,7 @@ import type { Incident } from '../../../../../src/lessons/incidents/incident.ts'
 import { incidentId } from '../../../../../src/lessons/incidents/plan.ts';
 import { AT_START } from '../../../../../src/lessons/run/run-state.ts';
 import { Incidents, type OpenedIncident } from '../../../../../src/ui/tutor/modes/incident/incidents.ts';
-import { shareLessonFile } from '../../../../../src/ui/tutor/saving/saved-lesson.ts';
+import { shareLessonFile } from '../../../../../src/ui/tutor/saving/clusters/saved-lesson.ts';
 import { fixedCatalogue } from '../../../../lessons/incidents/fixed-catalogue.ts';
 import { bareWorld } from '../../../../lessons/tiny-lesson.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';

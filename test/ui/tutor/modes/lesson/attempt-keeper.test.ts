@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { Attempt } from '../../../../../src/lessons/skills/attempt.ts';
 import { createAttemptKeeper } from '../../../../../src/ui/tutor/modes/lesson/attempt-keeper.ts';
-import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { question, runAt, tinyLesson } from '../../../../lessons/tiny-lesson.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
 

@@ -14,7 +14,7 @@ import type { Files } from '../../../../../src/platform/files.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
 import { type OpenLessonOptions, openLesson } from '../../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
 import type { ExerciseFrame } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
-import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 import { skills, timeOf } from '../../../../lessons/skills/scripted-learner.ts';
 import { VARIATION } from '../../../../support/sweep.ts';

@@ -10,7 +10,7 @@ import {
   createLessonProvider,
   type LessonProviderOptions,
 } from '../../../../../src/ui/tutor/modes/workspaces/create-lesson-provider.ts';
-import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { bareWorld } from '../../../../lessons/tiny-lesson.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
 

@@ -1,7 +1,7 @@
 /** A few skills with one drill each. The drill of `secrets` is on the hardening path. */
 import type { Attempt, Outcome } from '../../../../../src/lessons/skills/attempt.ts';
 import { overviewOf } from '../../../../../src/ui/tutor/modes/practice/overview.ts';
-import type { Progress } from '../../../../../src/ui/tutor/saving/progress-file.ts';
+import type { Progress } from '../../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { attempt, head, msOn, skillOf } from '../../../../lessons/skills/small-skills.ts';
 
 export const nowMs = msOn(0);

@@ -4,8 +4,8 @@ import { openSharedFolder } from '../../../../../src/host/nodejs/folder/shared-f
 import { REMOVED_FOLDER, type SharedFolder } from '../../../../../src/platform/shared-folder.ts';
 import { WorldProvider } from '../../../../../src/ui/tutor/live-cluster/provider.ts';
 import { OpenProject } from '../../../../../src/ui/tutor/modes/project/open-project.ts';
-import { emptyProgress } from '../../../../../src/ui/tutor/saving/progress-file.ts';
-import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress-store.ts';
+import { emptyProgress } from '../../../../../src/ui/tutor/saving/progress/progress-file.ts';
+import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { exportProjects, importProjects } from '../../../../../src/ui/tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotices } from '../../../../../src/ui/tutor/saving/projects/project-notices.ts';
 import { lessons as allLessons } from '../../../../lessons/all-lessons.ts';

@@ -8,7 +8,7 @@ import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-v
 import { OpenProject } from '../../../../../src/ui/tutor/modes/project/open-project.ts';
 import type { ProjectView } from '../../../../../src/ui/tutor/modes/project/project-view.ts';
 import { projectWords } from '../../../../../src/ui/tutor/modes/project/words.ts';
-import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress-store.ts';
+import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { both } from '../../../../support/both-languages.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
 import { manifest, smallestWorld } from './computer.ts';

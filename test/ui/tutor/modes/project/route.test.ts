@@ -16,7 +16,7 @@ import {
 } from '../../../../../src/ui/tutor/modes/course/project-route.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
 import { entriesOf } from '../../../../../src/ui/tutor/modes/home/lists/entries.ts';
-import type { LessonProgress } from '../../../../../src/ui/tutor/saving/progress-file.ts';
+import type { LessonProgress } from '../../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 
 const heads = lessons.map(headOf);

@@ -6,7 +6,8 @@ import { aboutEmptied, aboutUnapplied } from '../../../../../src/ui/tutor/prompt
 import { isHint } from '../../../../../src/ui/tutor/prompt/coach/is-hint.ts';
 import { remarkOn } from '../../../../../src/ui/tutor/prompt/coach/mistakes.ts';
 import { ShellPast } from '../../../../../src/ui/tutor/prompt/coach/shell-past.ts';
-import { corrections, type Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
+import type { Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
+import { corrections } from '../../../../../src/ui/tutor/prompt/coach/words.ts';
 import { clusterWith, saidOn, situation, task } from './situations.ts';
 
 const refused = (line: string, more?: Partial<Situation>) => situation(line, 'error: refused', more);

@@ -3,9 +3,10 @@
 import { expect, test } from 'vitest';
 import { conveniencesIn, errorIn, statesIn } from '../../../../../src/ui/tutor/prompt/coach/explanations.ts';
 import { openingIn } from '../../../../../src/ui/tutor/prompt/coach/open-input.ts';
-import { hostAfter, wayTo } from '../../../../../src/ui/tutor/prompt/coach/place.ts';
 import { isSentence } from '../../../../../src/ui/tutor/prompt/coach/plain-speech.ts';
-import { coachWords, type Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
+import type { Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
+import { coachWords } from '../../../../../src/ui/tutor/prompt/coach/words.ts';
+import { hostAfter, wayTo } from '../../../../../src/ui/tutor/prompt/shell/place.ts';
 import { at, notFound, saidOn, situation } from './situations.ts';
 
 const [onNode, inPod] = [at('root@node-1:~# '), at('root@web:/# ')];

@@ -8,8 +8,9 @@ import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { adviceOf } from '../../../../../src/ui/tutor/prompt/coach/advice.ts';
 import { namesIn, type Task } from '../../../../../src/ui/tutor/prompt/coach/evidence.ts';
 import { remarkOn } from '../../../../../src/ui/tutor/prompt/coach/mistakes.ts';
-import { placeOf } from '../../../../../src/ui/tutor/prompt/coach/place.ts';
-import { corrections, type Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
+import type { Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
+import { corrections } from '../../../../../src/ui/tutor/prompt/coach/words.ts';
+import { placeOf } from '../../../../../src/ui/tutor/prompt/shell/place.ts';
 
 const machines = ['laptop', 'cp-1', 'node-1'];
 

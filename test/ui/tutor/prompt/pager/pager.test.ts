@@ -17,9 +17,9 @@ import {
   searchNewLines,
 } from '../../../../../src/ui/tutor/prompt/pager/pager.ts';
 import { pagerViewOf } from '../../../../../src/ui/tutor/prompt/pager/pager-view.ts';
-import { scrollbackText } from '../../../../../src/ui/tutor/prompt/pager/scrollback-text.ts';
 import { matchesIn } from '../../../../../src/ui/tutor/prompt/pager/search.ts';
 import { createScrollback } from '../../../../../src/ui/tutor/prompt/shell/scrollback.ts';
+import { scrollbackText } from '../../../../../src/ui/tutor/prompt/shell/scrollback-text.ts';
 
 const size = { columns: 10, rows: 4 };
 const less: PagerCall = { program: 'less', options: '', start: '' };

@@ -2,7 +2,6 @@
 import { expect, test, vi } from 'vitest';
 import { OPENERS } from '../../../../../src/lessons/format/lesson/course.ts';
 import { Dispatcher } from '../../../../../src/ui/tutor/app/input/dispatcher.ts';
-import { commandsOf } from '../../../../../src/ui/tutor/prompt/coach/split-line.ts';
 import {
   choicesAfter,
   commandsOfLesson,
@@ -11,6 +10,7 @@ import {
   withoutLastWord,
   withWord,
 } from '../../../../../src/ui/tutor/prompt/shell/composing.ts';
+import { commandsOf } from '../../../../../src/ui/tutor/prompt/shell/split-line.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
 import { openStep } from '../../../ink/open-fake.ts';

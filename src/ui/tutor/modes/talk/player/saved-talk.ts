@@ -18,10 +18,10 @@ import type { OpenedSession } from '../../../../../shell/laptop/sessions/open-se
 import { type OpenFailure, sessionFromJson } from '../../../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../../shell/laptop/sessions/try-session.ts';
 import { isRecord } from '../../../../../sim/lib/is-record.ts';
-import { progressPath } from '../../../saving/progress-file.ts';
-import { momentName, sandboxDirectory, saveMoment } from '../../../saving/sandbox-files.ts';
+import { momentName, sandboxDirectory, saveMoment } from '../../../saving/clusters/sandbox-files.ts';
+import { type KeptAside, keepAside } from '../../../saving/clusters/unopened-session.ts';
+import { progressPath } from '../../../saving/progress/progress-file.ts';
 import { readOwnFile } from '../../../saving/set-aside.ts';
-import { type KeptAside, keepAside } from '../../../saving/unopened-session.ts';
 import { readJson } from '../notes/board.ts';
 import type { SpentSeconds } from '../notes/talk-clock.ts';
 import type { Progress } from './bookmarks.ts';

@@ -1,11 +1,12 @@
 /** Answers "How do I …?" with the form of a command if the course has taught it, and otherwise says where it is taught. */
 
 import { commandAt } from '../../../../../sim/k8s/kubectl/grammar.lazy.ts';
-import type { Bilingual, Language } from '../../../../../sim/lib/language.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
 import { textFor } from '../../../app/text/text.ts';
 import type { Remark } from '../advice.ts';
 import { type Course, type Teaching, teachingOf } from './course.ts';
 import { type Wish, wishIn } from './wishes.ts';
+import { howToWords } from './words.ts';
 
 /** The part of the coach's `Situation` that an answer depends on. */
 interface Asking {
@@ -14,39 +15,6 @@ interface Asking {
   readonly language: Language;
   readonly policy: { readonly grading: string };
 }
-
-const english = {
-  form: (forms: readonly string[]) => `Use ${forms.join(', then ')}.`,
-  placeholders: 'Replace the words in capitals.',
-  laterHere: 'This lesson comes to that later.',
-  elsewhere: (title: string) => `The lesson “${title}” teaches that.`,
-  nowhere: (command: string) => `No lesson teaches that. \`${command} --help\` describes it.`,
-  unknown: 'I know no single command for that.',
-  hint: 'For this task, type `hint`.',
-  commands: '`help commands` lists the commands.',
-  step: 'The line above the prompt says what to do now.',
-  placeholder: (name: string) => name,
-};
-
-const SPANISH_PLACEHOLDERS: Readonly<Record<string, string>> = {
-  COMMAND: 'COMANDO', CONTAINER: 'CONTENEDOR', FIELD: 'CAMPO', FILE: 'ARCHIVO', IMAGE: 'IMAGEN', KEY: 'CLAVE', KIND: 'TIPO', NAME: 'NOMBRE', NODE: 'NODO',
-  PATH: 'RUTA', PORT: 'PUERTO', SCHEDULE: 'HORARIO', TEXT: 'TEXTO', UNIT: 'UNIDAD', USER: 'USUARIO', VALUE: 'VALOR', VERB: 'VERBO',
-}; // biome-ignore format: a table reads best as running text
-
-const spanish: typeof english = {
-  form: (forms) => `Usa ${forms.join(' y luego ')}.`,
-  placeholders: 'Sustituye lo que va en mayúsculas.',
-  laterHere: 'Esta lección llega a eso más adelante.',
-  elsewhere: (title) => `Eso lo enseña la lección «${title}».`,
-  nowhere: (command) => `Ninguna lección lo enseña. \`${command} --help\` lo describe.`,
-  unknown: 'No conozco un solo comando que haga eso.',
-  hint: 'Para esta tarea, escribe `pista`.',
-  commands: 'Con `ayuda comandos` ves los comandos.',
-  step: 'La línea sobre el prompt dice qué hacer ahora.',
-  placeholder: (name) => SPANISH_PLACEHOLDERS[name] ?? name,
-};
-
-const wordsBy: Bilingual<typeof english> = { en: english, es: spanish };
 
 const asksHow =
   /\b(how (do|can|should|would|could) (i|you|we|one)|how to)\b|^(y |pero |no se )?como (?!funciona|es\b|son\b|esta)/;
@@ -68,7 +36,7 @@ export function aboutWish(sentence: string, situation: Asking): Remark | undefin
   const wish = wishIn(sentence) ?? (isHow ? namedVerb(sentence) : undefined);
   if (!wish || !course || asksOther.test(sentence)) return undefined;
   if (!isHow && !wish.isImperative && !wishes.test(sentence)) return undefined;
-  const words = wordsBy[language];
+  const words = howToWords[language];
   const names = [...(wish.term === undefined ? [] : [wish.term]), ...wish.forms.flatMap(commandsOf)];
   const missing = names
     .map((name) => teachingOf(name, course, textFor(language)))
@@ -84,7 +52,7 @@ export function aboutWish(sentence: string, situation: Asking): Remark | undefin
 
 /** @returns the answer to a question "How do I …?" for which no command is known */
 export function aboutUnknownWish(sentence: string, { course, hasHints, language, policy }: Asking): Remark | undefined {
-  const words = wordsBy[language];
+  const words = howToWords[language];
   if (!course || !asksHow.test(sentence)) return undefined;
   const help = policy.grading === 'none' ? 'commands' : hasHints ? 'hint' : 'step';
   return { markdown: `${words.unknown} ${words[help]}`, namesHintWord: help === 'hint' };
@@ -112,7 +80,7 @@ function commandsOf(form: string): string[] {
 }
 
 function whereTaught(teaching: Teaching, { forms }: Wish, language: Language): string {
-  const words = wordsBy[language];
+  const words = howToWords[language];
   if (teaching.kind === 'elsewhere') return words.elsewhere(teaching.title);
   return teaching.kind === 'laterHere' ? words.laterHere : words.nowhere(commandsOf(forms.at(-1) ?? '').at(-1) ?? '');
 }

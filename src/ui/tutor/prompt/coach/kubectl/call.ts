@@ -1,9 +1,9 @@
 /** A line of kubectl, read with kubectl's own tables. Unlike kubectl, this reads on after a mistake. */
 import { type FlagSpec, globalFlags, parseSpecs } from '../../../../../sim/k8s/kubectl/flags.ts';
 import { commandAt, fixedValuesOf, flagsOf, resolveCommand } from '../../../../../sim/k8s/kubectl/grammar.lazy.ts';
+import { commandsOf, unquoted } from '../../shell/split-line.ts';
 import type { Remark } from '../advice.ts';
 import type { Evidence } from '../evidence.ts';
-import { commandsOf, unquoted } from '../split-line.ts';
 
 export interface Call {
   /** Without `kubectl`. */

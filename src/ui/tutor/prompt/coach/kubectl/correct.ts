@@ -1,10 +1,10 @@
 /** Repairs a line of kubectl one mistake at a time, until it fits the grammar and the cluster. Only such a line is proposed. */
 import { nearest } from '../../../../../lessons/texts/nearest.ts';
 import { baseName } from '../../../../../sim/lib/paths.ts';
+import { commandsOf, isComputed, type SimpleCommand, unquoted } from '../../shell/split-line.ts';
 import { type Advice, adviceOf, joined, type Remark, supplying } from '../advice.ts';
 import { contentOf, type Evidence, pathOf } from '../evidence.ts';
 import { aboutMissingFile, similarFile } from '../files.ts';
-import { commandsOf, isComputed, type SimpleCommand, unquoted } from '../split-line.ts';
 import { type Call, type Comparison, type Repair, readCall } from './call.ts';
 import { bareValue, missingFlag, misspeltFlag, straySpace, wrongValue } from './flags.ts';
 import {

@@ -3,11 +3,11 @@
 import { nearest } from '../../../../../lessons/texts/nearest.ts';
 import { findKind } from '../../../../../sim/k8s/api/kinds.ts';
 import { subcommandsOf } from '../../../../../sim/k8s/kubectl/grammar.lazy.ts';
+import { isComputed, unquoted } from '../../shell/split-line.ts';
 import { joined, supplying } from '../advice.ts';
 import { code, type Evidence } from '../evidence.ts';
 import { isManifestName } from '../files.ts';
 import { formsIn } from '../forms.ts';
-import { isComputed, unquoted } from '../split-line.ts';
 import {
   type Call,
   type Comparison,

@@ -7,10 +7,10 @@ import type { Kind } from '../../../../../sim/k8s/api/kind.ts';
 import { allKinds, findKind } from '../../../../../sim/k8s/api/kinds.ts';
 import { commandAt } from '../../../../../sim/k8s/kubectl/grammar.lazy.ts';
 import { nameOf, text, texts } from '../../../../../sim/lib/fields.ts';
+import { HOME, LAPTOP } from '../../shell/place.ts';
+import { isComputed, unquoted } from '../../shell/split-line.ts';
 import { type Advice, joined, supplying } from '../advice.ts';
 import { code, type Evidence, mayName } from '../evidence.ts';
-import { HOME, LAPTOP } from '../place.ts';
-import { isComputed, unquoted } from '../split-line.ts';
 import { type Call, type Comparison, callsIn, flagNamed, type Repair, rewritten, valueIn } from './call.ts';
 import { deploymentBehind, hasGeneratedName, wasGenerated } from './owners.ts';
 

@@ -5,10 +5,10 @@ import { findKind } from '../../../../../sim/k8s/api/kinds.ts';
 import { objectTypeOf, typeSchema } from '../../../../../sim/k8s/api/schema.ts';
 import { commandAt, fixedValuesOf, resolveCommand } from '../../../../../sim/k8s/kubectl/grammar.lazy.ts';
 import { nameOf, objects, text } from '../../../../../sim/lib/fields.ts';
+import { isComputed, unquoted } from '../../shell/split-line.ts';
 import { type Remark, supplying } from '../advice.ts';
 import { code, type Evidence, mayName } from '../evidence.ts';
 import { formsIn } from '../forms.ts';
-import { isComputed, unquoted } from '../split-line.ts';
 import { type Call, type Comparison, flagNamed, hasFlag, isFileCall, type Repair, rewritten, valueIn } from './call.ts';
 import { isKnownKind, kindMeant, kindsFor, kindsWith, namespaceOf, targetOf } from './objects.ts';
 

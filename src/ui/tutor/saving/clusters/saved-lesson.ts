@@ -1,0 +1,154 @@
+/**
+ * Saves an unfinished lesson to disk, so that its cluster and progress survive quitting or a crash. The file is an ordinary saved session with the
+ * learner's progress added.
+ */
+
+import { planOfId } from '../../../../lessons/incidents/plan.ts';
+import type { RunState, SavedRun } from '../../../../lessons/run/run-state.ts';
+import type { Files } from '../../../../platform/files.ts';
+import { folderOf, joinPath } from '../../../../platform/path.ts';
+import type { SaveProblem } from '../../../../platform/save-problem.ts';
+import { keyFolderBeside, sessionWithState } from '../../../../shell/laptop/sessions/exact-state.ts';
+import { type OpenFailure, type ReadSession, sessionFromJson } from '../../../../shell/laptop/sessions/session-text.ts';
+import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
+import { isChange, type World } from '../../../../sim/cluster/world.ts';
+import type { TypedCommand } from '../../../cluster/history.ts';
+import { readOwnFile } from '../set-aside.ts';
+import { sandboxDirectory } from './sandbox-files.ts';
+import { type SharedFile, shareFile } from './shared-file.ts';
+import { type KeptAside, keepAside } from './unopened-session.ts';
+
+/** `shell/laptop/sessions/check/lesson.ts` checks these fields. */
+export interface SavedLesson {
+  readonly seed: number;
+  /** Hash of the lesson's `world` when its cluster was made, to tell the learner when that has changed. */
+  readonly describedAs: string;
+  /** When the learner started: virtual time, and number of earlier inputs. */
+  readonly beganAtUs: number;
+  readonly inputsBefore: number;
+  readonly run: SavedRun;
+  readonly commands: readonly TypedCommand[];
+  /** The time of the attempt that solved it, RFC 3339, to find that attempt in the progress. Absent in older files. */
+  readonly solvedAt?: string | undefined;
+}
+
+/** Without an exact state, sessions with more events are opened from their saved state, without undo, because replaying them takes more than a few seconds. */
+export const MAX_ROWS = 500_000;
+
+/** @returns the path of the saved lesson, beside the progress file */
+function savedLessonPath(progressPath: string, id: string): string {
+  return joinPath(folderOf(progressPath), 'lessons', `${id}.json`);
+}
+
+export interface LessonFile extends Pick<SharedFile, 'isTaken' | 'leaveCopy' | 'remove'> {
+  /** Call once the lesson is open, before the learner acts. */
+  begin(world: World, state: RunState): void;
+  /** @returns the problem if saving failed */
+  save(world: World, lesson: SavedLesson): SaveProblem | undefined;
+}
+
+/** @param onCopy  called with the name of this cluster in the sandbox's menu, if another tutor has continued the lesson */
+export function shareLessonFile(
+  files: Files,
+  progressPath: string,
+  id: string,
+  onCopy: (name: string) => void,
+): LessonFile {
+  /** What this tutor began with, or has saved since. */
+  let known = '';
+  const { isTaken, leaveCopy, remove, save } = shareFile({
+    files,
+    path: savedLessonPath(progressPath, id),
+    isPrivate: true,
+    copy: { directory: sandboxDirectory(progressPath), name: id },
+    onCopy,
+    // A tutor also saves when it is only left open, hidden or closed.
+    addsNothing(text) {
+      const read = sessionFromJson(text);
+      const lesson = lessonIn(read);
+      return read.ok && lesson !== undefined && workIn(read.session, lesson.run.state) === known;
+    },
+  });
+  return {
+    isTaken,
+    leaveCopy,
+    remove,
+    begin(world, state) {
+      known = workIn(world, state);
+    },
+    save(world, lesson) {
+      const session = sessionWithState(world, keyFolderBeside(files, progressPath));
+      const problem = save(`${JSON.stringify({ ...session, lesson })}\n`);
+      if (problem === undefined) known = workIn(world, lesson.run.state);
+      return problem;
+    },
+  };
+}
+
+/** @returns a text that differs when the learner has changed the cluster, turned a page, answered or asked for a hint */
+function workIn({ inputs, seed }: Pick<World, 'inputs' | 'seed'>, state: RunState): string {
+  const changes = inputs.filter(({ input }) => isChange(input));
+  return JSON.stringify([seed, changes, state.stepIndex, state.answers, state.hints]);
+}
+
+function lessonIn(read: ReadSession): SavedLesson | undefined {
+  return read.ok && 'lesson' in read.session ? (read.session.lesson as SavedLesson) : undefined;
+}
+
+/** Reads the run without opening its cluster. @returns undefined if nothing is saved, or if the file is damaged */
+export function savedRunOf(files: Files, progressPath: string, id: string): SavedRun | undefined {
+  const text = readOwnFile(files, savedLessonPath(progressPath, id));
+  return text === undefined ? undefined : lessonIn(sessionFromJson(text))?.run;
+}
+
+export interface OpenedLesson {
+  readonly lesson: SavedLesson;
+  readonly world: World;
+  /** What could not be carried over from the saved cluster. */
+  readonly lost: readonly string[];
+}
+
+/**
+ * The file needs none of the lesson's manifests, so it still opens after they have changed. A file that is damaged or newer is set aside.
+ * @param onShare  called with the progress of opening it, 0…1
+ * @returns undefined when nothing was saved
+ */
+export async function openSavedLesson(
+  files: Files,
+  progressPath: string,
+  id: string,
+  onShare: (share: number) => void,
+): Promise<OpenedLesson | KeptAside | undefined> {
+  const path = savedLessonPath(progressPath, id);
+  const text = readOwnFile(files, path);
+  if (text === undefined) return undefined;
+  const read = sessionFromJson(text);
+  const lesson = lessonIn(read);
+  const refuse = (why: OpenFailure) => {
+    const whole = why.problem === 'newer' ? text : why.place?.startsWith('lesson') && withoutLesson(text);
+    const copy = whole ? { directory: sandboxDirectory(progressPath), name: id, text: whole } : undefined;
+    return keepAside(files, path, why, copy);
+  };
+  if (lesson === undefined) return refuse(read.ok ? { ok: false, problem: 'damaged', place: 'lesson' } : read);
+  if (planOfId(id) !== undefined && lesson.run.incident === undefined)
+    return refuse({ ok: false, problem: 'damaged', place: 'lesson.run.incident' });
+  const opened = await tryToOpen(read, {
+    onShare,
+    maxRows: MAX_ROWS,
+    keyFolder: keyFolderBeside(files, progressPath),
+  });
+  if (!opened.ok) return refuse(opened);
+  const { world, continued, lost } = opened;
+  // When restored from a saved state, earlier commands can no longer be undone. The shell's `rewind` may have gone back to before the start.
+  const past = continued
+    ? { beganAtUs: world.now, inputsBefore: 0, commands: [] }
+    : {
+        beganAtUs: Math.min(lesson.beganAtUs, world.now),
+        inputsBefore: Math.min(lesson.inputsBefore, world.inputCount),
+      };
+  return { lesson: { ...lesson, ...past }, world, lost };
+}
+
+function withoutLesson(text: string): string {
+  return JSON.stringify({ ...JSON.parse(text), lesson: undefined });
+}
