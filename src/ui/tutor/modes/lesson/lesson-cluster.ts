@@ -12,14 +12,13 @@ import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { Focus } from '../../../pictures/scene/focus.ts';
 import { type Attach, WorldProvider } from '../../live-cluster/provider.ts';
 import type { OpenedLesson } from '../../saving/clusters/saved-lesson.ts';
-import type { ProgressStore } from '../../saving/progress/progress-store.ts';
-import { guardWhy, type WhyGuard } from './why-guard.ts';
+import { type WhyGuard, guardWhy } from './why-guard.ts';
 
 interface ClusterOptions {
   readonly attach?: Attach | undefined;
   readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
   readonly speed: number;
-  readonly store: ProgressStore | undefined;
+  readonly isPaused: boolean;
 }
 
 /** Callbacks from the cluster to its lesson. */
@@ -74,8 +73,7 @@ export function clusterOf(
         return lastFocus([ofStep], () => ({ ...ofStep, beganAtUs }));
       }),
   });
-  // In a presentation, time is paused until the presenter continues.
-  if (options.store === undefined) cluster.setPaused(true);
+  if (options.isPaused) cluster.setPaused(true);
   return cluster;
 }
 
