@@ -12,7 +12,7 @@ import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { Focus } from '../../../pictures/scene/focus.ts';
 import { type Attach, WorldProvider } from '../../live-cluster/provider.ts';
 import type { OpenedLesson } from '../../saving/clusters/saved-lesson.ts';
-import { type WhyGuard, guardWhy } from './why-guard.ts';
+import { guardWhy, type WhyGuard } from './why-guard.ts';
 
 interface ClusterOptions {
   readonly attach?: Attach | undefined;
