@@ -1,11 +1,20 @@
 /** Opens and closes the pager, for `less`, `more` and PgUp. The shell does not wait for it: a command ends when it has printed its text. */
 import type { PagedPiece } from '../../../sim/lib/linux/paged-output.ts';
-import { bindingFor } from '../../app/views/keymap.ts';
 import type { Tutor } from '../app/tutor.ts';
+import { bindingFor } from '../app/views/keymap.ts';
 import { pressPagerKey } from './pager/keys.ts';
 import { addText, createPagedText, endInput, finishedLines } from './pager/paged-text.ts';
-import { type Pager, createPager, fitsOnOnePage, goTo, layoutOf, rowsInView, scrollColumns, searchNewLines } from './pager/pager.ts';
-import { type Size, rowsFrom } from './pager/rows.ts';
+import {
+  createPager,
+  fitsOnOnePage,
+  goTo,
+  layoutOf,
+  type Pager,
+  rowsInView,
+  scrollColumns,
+  searchNewLines,
+} from './pager/pager.ts';
+import { rowsFrom, type Size } from './pager/rows.ts';
 import { scrollbackText } from './shell/scrollback-text.ts';
 import type { ShellPane, TerminalState } from './shell/shell-pane.ts';
 

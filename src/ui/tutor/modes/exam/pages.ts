@@ -9,14 +9,24 @@ import type { CommandId } from '../../../words/command-id.ts';
 import { formatCountdown } from '../../../words/format-time.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { literal } from '../../../words/markdown.ts';
-import { type Offer, lessonOffer } from '../../../words/offer.ts';
+import { lessonOffer, type Offer } from '../../../words/offer.ts';
 import type { Text } from '../../app/text/text.ts';
 import type { ViewModel } from '../../app/views/view-model.ts';
-import { type SavedSitting, isGraded } from '../../saving/exam/sitting-file.ts';
+import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
 import type { ExamScore } from '../../saving/progress/exam-scores.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { practiceOf } from '../practice/ids.ts';
-import type { Advice, Bars, EarlierScoresBlock, ExamPage, GradedRow, LastExamBlock, PlanBlock, ScoreBlock, TaskPart } from './page-blocks.ts';
+import type {
+  Advice,
+  Bars,
+  EarlierScoresBlock,
+  ExamPage,
+  GradedRow,
+  LastExamBlock,
+  PlanBlock,
+  ScoreBlock,
+  TaskPart,
+} from './page-blocks.ts';
 import { describeSitting } from './typed-commands.ts';
 
 export interface ExamResultView {
