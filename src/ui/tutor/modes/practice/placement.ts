@@ -1,23 +1,18 @@
 /** “I know some Kubernetes”: tasks that find the learner's level, as a series. */
 
-import { courseWords } from '../course/words.ts';
-import { inQuotes } from '../../../words/in-quotes.ts';
-import type { PracticeOptions } from './options.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import { DAY_MINUTES } from '../../../../lessons/skills/day.ts';
-import {
-  nextPlacementTask,
-  PLACEMENT_TASKS,
-  type PlacementOutcome,
-  placementOutcome,
-} from '../../../../lessons/skills/placement.ts';
+import { PLACEMENT_TASKS, type PlacementOutcome, nextPlacementTask, placementOutcome } from '../../../../lessons/skills/placement.ts';
 import type { Skill } from '../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import { inQuotes } from '../../../words/in-quotes.ts';
 import { isOpen } from '../course/lesson-order.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';
 import type { Following } from '../course/text-page.ts';
+import { courseWords } from '../course/words.ts';
 import { PLACEMENT } from './ids.ts';
+import type { PracticeOptions } from './options.ts';
 import type { Page, Series } from './series.ts';
 import { practiceWords } from './words.ts';
 
