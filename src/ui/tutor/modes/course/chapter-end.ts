@@ -1,7 +1,5 @@
 /** The page that ends a chapter: what to keep, and the choice between the next chapter, a project and more cases. */
 
-import { courseWords } from './words.ts';
-import type { CourseWords } from './words.ts';
 import {
   BY_HAND,
   byChapter,
@@ -20,6 +18,8 @@ import type { LessonSummary } from './lesson-summary.ts';
 import { missedOpener } from './next-lesson.ts';
 import { routeOf } from './route-progress.ts';
 import type { Following, TextPageView } from './text-page.ts';
+import type { CourseWords } from './words.ts';
+import { courseWords } from './words.ts';
 
 /** The page is opened in the place of a lesson, whose id cannot have a colon. */
 function idOfEnd({ id }: Chapter): string {
@@ -96,7 +96,8 @@ function thingsToBuild({ build }: Chapter, lessons: readonly LessonSummary[], la
   const course = courseWords[language];
   return build.flatMap((id) => {
     const lesson = lessons.find((each) => each.id === id && !each.isFromPack);
-    const whole = lesson && (id === BY_HAND ? routeOf(lessons, language, id) : { name: lesson.title, lessons: [lesson] });
+    const whole =
+      lesson && (id === BY_HAND ? routeOf(lessons, language, id) : { name: lesson.title, lessons: [lesson] });
     const next = whole?.lessons.find(isOpen);
     if (!whole || !next) return [];
     return { id: next.id, title: course.build(whole.name, course.minutes(minutesLeftIn(whole.lessons))) };

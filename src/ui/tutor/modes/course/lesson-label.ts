@@ -1,9 +1,10 @@
 /** A lesson as the lists and the map of skills name it. */
-import type { Language } from '../../../../sim/lib/language.ts';
-import { courseWords } from './words.ts';
+
 import { FIRST_STEPS } from '../../../../lessons/format/lesson/course.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { LessonSummary } from './lesson-summary.ts';
 import { taughtStage } from './project-route.ts';
+import { courseWords } from './words.ts';
 
 /** @returns its title and its subject, in the order in which lists show them */
 export function namesOf({ leadsWithSubject, subject, title }: LessonSummary): [string, string] {

@@ -1,8 +1,5 @@
 /** The route on which the learner's progress is counted: the first steps, the course, or the group of lessons that they are in. */
 
-import type { Language } from '../../../../sim/lib/language.ts';
-import { courseWords } from './words.ts';
-import { trackWords } from './track-words.ts';
 import {
   chapterOf,
   FIRST_STEPS,
@@ -11,9 +8,12 @@ import {
   placeInCourse,
 } from '../../../../lessons/format/lesson/course.ts';
 import type { SkillStanding } from '../../../../lessons/skills/learner.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { countDone } from './lesson-order.ts';
 import type { LessonSummary } from './lesson-summary.ts';
 import { groupOf } from './next-lesson.ts';
+import { trackWords } from './track-words.ts';
+import { courseWords } from './words.ts';
 
 export interface RouteProgress {
   readonly name: string;
@@ -29,7 +29,11 @@ export interface RouteProgress {
  * @param id  of a lesson on the route; without it, the learner's latest lesson, or else the recommended one
  * @returns undefined if there is no such lesson
  */
-export function routeOf(allLessons: readonly LessonSummary[], language: Language, id?: string): RouteProgress | undefined {
+export function routeOf(
+  allLessons: readonly LessonSummary[],
+  language: Language,
+  id?: string,
+): RouteProgress | undefined {
   const lesson =
     id === undefined
       ? (allLessons.find(({ isLatest }) => isLatest) ?? allLessons.find(({ isNext }) => isNext))

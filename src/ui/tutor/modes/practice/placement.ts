@@ -2,7 +2,12 @@
 
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import { DAY_MINUTES } from '../../../../lessons/skills/day.ts';
-import { PLACEMENT_TASKS, type PlacementOutcome, nextPlacementTask, placementOutcome } from '../../../../lessons/skills/placement.ts';
+import {
+  nextPlacementTask,
+  PLACEMENT_TASKS,
+  type PlacementOutcome,
+  placementOutcome,
+} from '../../../../lessons/skills/placement.ts';
 import type { Skill } from '../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { inQuotes } from '../../../words/in-quotes.ts';
@@ -11,16 +16,23 @@ import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';
 import type { Following } from '../course/text-page.ts';
 import { courseWords } from '../course/words.ts';
+import type { PracticeOptions } from '../workspaces/create-lesson-provider.ts';
 import { PLACEMENT } from './ids.ts';
-import type { PracticeOptions } from './options.ts';
 import type { Page, Series } from './series.ts';
 import { practiceWords } from './words.ts';
 
 const MINUTE_MS = 60_000;
 
 export function placementSeries(
-{ heads, list, nextIncident, nowMs, place }: Pick<PracticeOptions, 'heads' | 'list' | 'nextIncident' | 'nowMs' | 'place'>,
-skills: readonly Skill[]): Series {
+  {
+    heads,
+    list,
+    nextIncident,
+    nowMs,
+    place,
+  }: Pick<PracticeOptions, 'heads' | 'list' | 'nextIncident' | 'nowMs' | 'place'>,
+  skills: readonly Skill[],
+): Series {
   const beganAtMs = nowMs();
   const without = (unproved: ReadonlySet<string>) =>
     skills.map((skill) => ({ ...skill, exercises: skill.exercises.filter(({ id }) => !unproved.has(id)) }));

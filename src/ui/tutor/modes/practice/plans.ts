@@ -1,10 +1,10 @@
 /** The exercises of the day, of one skill or of the hardening path, as a series. */
 
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
-import { type PlannedExercise, daysUntilPractice, planHardening, planSkill } from '../../../../lessons/skills/day.ts';
+import { daysUntilPractice, type PlannedExercise, planHardening, planSkill } from '../../../../lessons/skills/day.ts';
 import { type Learner, learnerOf } from '../../../../lessons/skills/learner.ts';
 import { dayOf } from '../../../../lessons/skills/memory.ts';
-import { type PractisedSkill, SUCCESSES, type Success, practisedToday } from '../../../../lessons/skills/successes.ts';
+import { type PractisedSkill, practisedToday, SUCCESSES, type Success } from '../../../../lessons/skills/successes.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { similarTo } from '../../../../sim/lib/schema/did-you-mean.ts';
 import { inQuotes } from '../../../words/in-quotes.ts';
@@ -15,7 +15,7 @@ import type { LessonSummary } from '../course/lesson-summary.ts';
 import { lessonToContinue } from '../course/project-route.ts';
 import { routeOf } from '../course/route-progress.ts';
 import type { PracticeOptions } from '../workspaces/create-lesson-provider.ts';
-import { HARDENING, TODAY, skillOfPractice } from './ids.ts';
+import { HARDENING, skillOfPractice, TODAY } from './ids.ts';
 import type { SkillsOverview } from './overview.ts';
 import type { Page, Series } from './series.ts';
 import { practiceWords } from './words.ts';
@@ -104,7 +104,12 @@ function endOfPlan(
     ...(drillsLeft ? [{ id, title: end.moreHardening }] : []),
     ...(isTodayLeft ? [{ id: TODAY, title: end.toToday }] : []),
     ...(lesson
-      ? [{ id: lesson.id, title: lesson.stages ? titleWithStage(lesson, language) : promptWords[language].nextLesson(lesson.title) }]
+      ? [
+          {
+            id: lesson.id,
+            title: lesson.stages ? titleWithStage(lesson, language) : promptWords[language].nextLesson(lesson.title),
+          },
+        ]
       : []),
   ];
   const next = [

@@ -1,8 +1,5 @@
 /** The course as one page: a group for each chapter, and then the electives. */
 
-import type { Language } from '../../../../../sim/lib/language.ts';
-import { courseWords } from '../../course/words.ts';
-import { homeWords } from './words.ts';
 import { CERTIFICATES } from '../../../../../lessons/exam/certificates.ts';
 import {
   BY_HAND,
@@ -15,9 +12,12 @@ import {
   inCourse,
   MECHANISMS,
 } from '../../../../../lessons/format/lesson/course.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
+import { courseWords } from '../../course/words.ts';
 import { groupsByHeading, lessonGroup, lessonRow, pathRows, placementRow } from './lesson-rows.ts';
 import { type Choice, type Group, inSections, type ListRow } from './row.ts';
+import { homeWords } from './words.ts';
 
 export function courseRows(allLessons: readonly LessonSummary[], language: Language): ListRow[] {
   const hasRows = ({ rows }: Group) => rows.length > 0;
@@ -56,7 +56,9 @@ function buildRows(chapter: Chapter, allLessons: readonly LessonSummary[], langu
   const ids = chapter === FIRST_STEPS ? [CAFE] : chapter.build;
   return ids
     .flatMap((id) => allLessons.find((lesson) => lesson.id === id && !lesson.isFromPack) ?? [])
-    .flatMap((lesson) => (lesson.id === BY_HAND ? pathRows(['by-hand'], allLessons, language) : lessonRow(lesson, language)))
+    .flatMap((lesson) =>
+      lesson.id === BY_HAND ? pathRows(['by-hand'], allLessons, language) : lessonRow(lesson, language),
+    )
     .map((row) => ({ ...row, name: courseWords[language].toBuild(row.name) }));
 }
 

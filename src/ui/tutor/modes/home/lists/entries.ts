@@ -1,17 +1,17 @@
 /** The six entries of the first screen. The first is what to do now, and the others say what waits behind them. */
 
-import type { Language } from '../../../../../sim/lib/language.ts';
-import { courseWords } from '../../course/words.ts';
-import { homeWords } from './words.ts';
 import { FIRST_STEPS, inCourse } from '../../../../../lessons/format/lesson/course.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
 import type { ListName } from '../../course/arrangements.ts';
 import { titleWithStage } from '../../course/lesson-label.ts';
 import { countDone } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { lessonToContinue, projectUnderWay } from '../../course/project-route.ts';
+import { courseWords } from '../../course/words.ts';
 import { progressIn } from './lesson-rows.ts';
 import { incidentRow, sizeOfToday, todayRow, unfinishedExamRow } from './practice-rows.ts';
 import type { Choice, Learner } from './row.ts';
+import { homeWords } from './words.ts';
 
 export function entriesOf(learner: Learner, language: Language): Choice[] {
   const { allLessons } = learner;

@@ -1,15 +1,16 @@
 /** The rows for a lesson, a group of lessons and a path. */
-import type { Language } from '../../../../../sim/lib/language.ts';
-import { courseWords } from '../../course/words.ts';
-import { homeWords } from './words.ts';
-import { trackWords } from '../../course/track-words.ts';
+
 import { CERTIFICATES, coverage } from '../../../../../lessons/exam/certificates.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
 import type { Path } from '../../course/arrangements.ts';
 import { adviceOn, namesOf, stagesOf } from '../../course/lesson-label.ts';
 import { arrange, countDone, minutesLeftIn } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
+import { trackWords } from '../../course/track-words.ts';
+import { courseWords } from '../../course/words.ts';
 import { PLACEMENT } from '../../practice/ids.ts';
 import type { Choice, Group, ListRow } from './row.ts';
+import { homeWords } from './words.ts';
 
 export function lessonRow(lesson: LessonSummary, language: Language): Choice {
   const { id, minutes, standing, summary } = lesson;

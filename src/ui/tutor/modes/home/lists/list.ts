@@ -5,23 +5,23 @@ import { inCourse } from '../../../../../lessons/format/lesson/course.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import { holds } from '../../../../words/matching.ts';
-import type { ListState } from '../../../app/state.ts';
 import { textFor } from '../../../app/text/text.ts';
 import type { CommonState } from '../../../core/common-state.ts';
 import { findWords } from '../../../prompt/find-words.ts';
 import { findTerms } from '../../../prompt/glossary-search.ts';
 import type { PromptState } from '../../../prompt/prompt-state.ts';
-import { type Arrangement, type Path, isPath } from '../../course/arrangements.ts';
+import { type Arrangement, isPath, type Path } from '../../course/arrangements.ts';
 import { arrange } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
+import type { ListState } from '../../course/list-state.ts';
 import { examWords } from '../../exam/words.ts';
 import { courseRows } from './course-rows.ts';
 import { entriesOf } from './entries.ts';
-import { type VisibleRow, pathTo, visibleRows } from './folding.ts';
+import { pathTo, type VisibleRow, visibleRows } from './folding.ts';
 import { groupsByHeading, lessonRow, pathRows, placementRow, progressIn } from './lesson-rows.ts';
 import { practiceRows, sizeOfToday, unfinishedExamRow } from './practice-rows.ts';
 import { presentRows } from './present-rows.ts';
-import { type Choice, type Learner, type ListRow, inSections } from './row.ts';
+import { type Choice, inSections, type Learner, type ListRow } from './row.ts';
 import { homeWords } from './words.ts';
 
 export interface ListSource extends Learner {

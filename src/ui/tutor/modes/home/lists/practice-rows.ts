@@ -1,14 +1,15 @@
 /** The list behind "Practice": exercises, certifications and incidents. */
-import type { Language } from '../../../../../sim/lib/language.ts';
-import { homeWords } from './words.ts';
-import { examWords } from '../../exam/words.ts';
-import { onCallWords } from '../../incident/words.ts';
-import { skillsWords } from '../skills/words.ts';
+
 import { CERTIFICATES } from '../../../../../lessons/exam/certificates.ts';
 import { LEVELS } from '../../../../../lessons/incidents/plan.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { examWords } from '../../exam/words.ts';
+import { onCallWords } from '../../incident/words.ts';
 import { HARDENING, TODAY } from '../../practice/ids.ts';
+import { skillsWords } from '../skills/words.ts';
 import { pathRows, placementRow } from './lesson-rows.ts';
 import { type Choice, inSections, type Learner, type ListRow } from './row.ts';
+import { homeWords } from './words.ts';
 
 export function practiceRows(learner: Learner, language: Language): ListRow[] {
   const home = homeWords[language];

@@ -1,10 +1,11 @@
 /** The list behind "Present": the user's own demos and lessons, the talk in two lengths, and each chapter's opener as a demo. */
-import type { Language } from '../../../../../sim/lib/language.ts';
-import { courseWords } from '../../course/words.ts';
-import { homeWords } from './words.ts';
+
 import { MECHANISMS, TALK } from '../../../../../lessons/format/lesson/course.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
+import { courseWords } from '../../course/words.ts';
 import { type Choice, inSections, type ListRow } from './row.ts';
+import { homeWords } from './words.ts';
 
 export function presentRows(allLessons: readonly LessonSummary[], language: Language): ListRow[] {
   const course = courseWords[language];

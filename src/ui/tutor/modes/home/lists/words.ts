@@ -1,7 +1,7 @@
 /** The words of the first screen and of the lists behind it. */
 
-import { courseWords } from '../../course/words.ts';
 import { type Bilingual, counted } from '../../../../../sim/lib/language.ts';
+import { courseWords } from '../../course/words.ts';
 
 const english = {
   motto: 'Kubernetes, taken apart. Break it, watch it, fix it.',

@@ -3,10 +3,10 @@
 import type { Channel } from '../../../core/channel.ts';
 import type { CommonModel } from '../../../core/common-state.ts';
 import type { ListState } from '../../course/list-state.ts';
-import type { Workspaces } from '../../workspaces/workspaces.ts';
-import type { MapSource } from './skill-map.ts';
 import { returnToList } from '../../course/list-state.ts';
 import { practiceOf } from '../../practice/ids.ts';
+import type { Workspaces } from '../../workspaces/workspaces.ts';
+import type { MapSource } from './skill-map.ts';
 import { firstRowOf, type MappedSkill, nextStepOf, selectedSkill, skillMapOn } from './skill-map.ts';
 
 type SkillsModel = CommonModel & MapSource & { readonly state: ListState };

@@ -1,12 +1,12 @@
 /** A lesson in the map of skills, and the signs for the learner's standing in it. */
 
 import type { Language } from '../../../../../sim/lib/language.ts';
-import { courseWords } from '../../course/words.ts';
-import { learningWords } from '../../lesson/learning-words.ts';
 import { capitalized } from '../../../../words/capitalized.ts';
 import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
 import { adviceOn, namesOf, stagesOf } from '../../course/lesson-label.ts';
 import type { LessonSummary, Standing } from '../../course/lesson-summary.ts';
+import { courseWords } from '../../course/words.ts';
+import { learningWords } from '../../lesson/learning-words.ts';
 
 export interface LessonCard extends LessonOffer {
   /** Of its title and its subject, the one that is not its label. */

@@ -6,7 +6,7 @@ import { SKILL_AREAS, type SkillArea } from '../../../../../lessons/skills/skill
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { isOpen } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
-import { type RouteProgress, type SolidCount, countSolid, routeOf, solidOn } from '../../course/route-progress.ts';
+import { countSolid, type RouteProgress, routeOf, type SolidCount, solidOn } from '../../course/route-progress.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import type { SkillsOverview } from '../../practice/overview.ts';
 

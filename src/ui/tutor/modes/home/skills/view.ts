@@ -1,13 +1,14 @@
 /** The map of skills in words: the totals, the skills to work on next, and all skills by area. */
-import type { Language } from '../../../../../sim/lib/language.ts';
-import { skillsWords } from './words.ts';
-import type { SkillsWords } from './words.ts';
+
 import type { SkillState } from '../../../../../lessons/skills/learner.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
 import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
 import type { SolidCount } from '../../course/route-progress.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import { type LessonCard, lessonCardOf } from './lesson-card.ts';
 import { firstRowOf, type MappedSkill, SKILL_STATES, type SkillMap } from './skill-map.ts';
+import type { SkillsWords } from './words.ts';
+import { skillsWords } from './words.ts';
 
 export interface SkillsView {
   readonly title: string;
