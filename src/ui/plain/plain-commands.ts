@@ -6,7 +6,7 @@ import { mainWordsOf, promptEntries } from '../tutor/app/views/help.ts';
 import type { Commands } from '../tutor/core/channel.ts';
 import { readWord, wordsOf } from '../tutor/core/tutor-words.ts';
 import { rowsInSight } from '../tutor/modes/home/lists/list.ts';
-import { showList } from '../tutor/modes/home/lists/show-list.ts';
+import { showList } from '../tutor/modes/home/show-list.ts';
 import { commandOnOffer } from '../tutor/modes/lesson/step.ts';
 import { isGraded, planToContinue } from '../tutor/saving/exam/sitting-file.ts';
 import type { CommandId } from '../words/command-id.ts';

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { showList } from '../../../src/ui/tutor/modes/home/lists/show-list.ts';
+import { showList } from '../../../src/ui/tutor/modes/home/show-list.ts';
 import { VARIATION } from '../../support/sweep.ts';
 import { openTutor } from './open-tutor.ts';
 

@@ -11,7 +11,7 @@ import { savedNameOf } from '../../../src/lessons/format/lesson/saved-name.ts';
 import { lessonAssets } from '../../../src/lessons/format/load/build-output.ts';
 import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
-import { showList } from '../../../src/ui/tutor/modes/home/lists/show-list.ts';
+import { showList } from '../../../src/ui/tutor/modes/home/show-list.ts';
 import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { type OpenTutor, openTutor } from './open-tutor.ts';

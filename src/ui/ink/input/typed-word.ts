@@ -8,7 +8,7 @@ import { keyContextOf } from '../../tutor/app/views/key-context.ts';
 import { bindingFor } from '../../tutor/app/views/keymap.ts';
 import { readWord, type WordCommand } from '../../tutor/core/tutor-words.ts';
 import { returnToList } from '../../tutor/modes/course/list-state.ts';
-import { showList } from '../../tutor/modes/home/lists/show-list.ts';
+import { showList } from '../../tutor/modes/home/show-list.ts';
 
 interface Word {
   letters: string;

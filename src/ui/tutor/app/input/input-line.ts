@@ -1,6 +1,6 @@
 /** Opens, edits and closes the input line of a filter, of the palette, and of the question for a name. */
 
-import { showList } from '../../modes/home/lists/show-list.ts';
+import { showList } from '../../modes/home/show-list.ts';
 import { createInputLine, type InputLine } from '../../prompt/find.ts';
 import { createEditor, insert, pressKey } from '../../prompt/shell/line-editor.ts';
 import type { Tutor } from '../tutor.ts';

@@ -3,7 +3,7 @@
 import type { Channel } from '../../core/channel.ts';
 import type { CommonModel } from '../../core/common-state.ts';
 import type { LessonSummary } from '../../modes/course/lesson-summary.ts';
-import type { TextPageView } from '../../modes/course/text-page.ts';
+import type { Onward, TextPageView } from '../../modes/course/text-page.ts';
 import type { ExamView } from '../../modes/exam/exam-view.ts';
 import type { UnfinishedIncident } from '../../modes/incident/incident-choice.ts';
 import type { StepState } from '../../modes/lesson/step.ts';
@@ -53,16 +53,6 @@ export interface ViewModel extends CommonModel {
 
 /** The channel of a part that works with all features. */
 export type AppChannel = Channel<ViewModel, TutorEvent>;
-
-export interface Onward extends Pick<LessonSummary, 'id' | 'title'> {
-  /** Set where the route turns to a project, or back from it: the word with which the learner stays on their way. */
-  readonly declinedBy?: 'next' | 'skip';
-}
-
-/** @returns the id of the series whose exercise or page is open */
-export function openSeriesOf({ lesson, textPage }: ViewModel): string | undefined {
-  return (lesson?.place ?? textPage)?.series;
-}
 
 /** A lesson of level 1 has a shorter help, and fewer controls in the page. */
 export function isBeginnerLesson({ allLessons, lesson }: ViewModel): boolean {

@@ -28,3 +28,8 @@ export interface TextPage {
   readonly cluster: ClusterProvider;
   view(language: Language): TextPageView;
 }
+
+export interface Onward extends Following {
+  /** Set where the route turns to a project, or back from it: the word with which the learner stays on their way. */
+  readonly declinedBy?: 'next' | 'skip';
+}

@@ -1,9 +1,12 @@
 /** Commands of the first screen and of the lists behind it. */
+import { promptWords } from '../../prompt/words.ts';
+import { learningWords } from '../lesson/learning-words.ts';
+import { websiteWords } from '../website/words.ts';
+import type { Workspaces } from '../workspaces/workspaces.ts';
+import type { LessonProvider } from '../workspaces/provider-types.ts';
+import type { HomeChannel } from './model.ts';
+import type { WelcomeDemo } from '../website/welcome-website.ts';
 import { CERTIFICATES } from '../../../../lessons/exam/certificates.ts';
-import { folderOf } from '../../../../platform/path.ts';
-import type { Tutor } from '../../app/tutor.ts';
-import { shownAs } from '../../core/tutor-words.ts';
-import { isGraded } from '../../saving/exam/sitting-file.ts';
 import { arrange } from '../course/lesson-order.ts';
 import { taughtStage } from '../course/project-route.ts';
 import { PLACEMENT, TODAY } from '../practice/ids.ts';
@@ -11,22 +14,40 @@ import { firstEntry } from './lists/entries.ts';
 import type { RowPath } from './lists/folding.ts';
 import { leadsToList, listAbove, rowsInSight } from './lists/list.ts';
 import type { Destination } from './lists/row.ts';
-import { nextRowIn, showList, showRow } from './lists/show-list.ts';
+import { nextRowIn, showList, showRow } from './show-list.ts';
 import { selectedSkill } from './skills/skill-map.ts';
 
-export function homeCommands(tutor: Tutor) {
+interface HomeParts {
+  readonly workspaces: Workspaces;
+  readonly website: WelcomeDemo | undefined;
+  readonly nextIncident: LessonProvider['nextIncident'];
+  /** Starts a lesson as a talk. */
+  readonly present: (id: string, minutes: number | undefined) => void;
+}
+
+export function homeCommands(tutor: HomeChannel, { nextIncident, present, website, workspaces }: HomeParts) {
+  const goTo = (to: Destination) => {
+    if (to.kind === 'lesson') tutor.begin(to.id);
+    else if (to.kind === 'list') showList(tutor, to.list);
+    else if (to.kind === 'talk') present(to.id, to.minutes);
+    else if (to.kind === 'exam') tutor.give('exam', '', to.certificate);
+    else if (to.kind === 'glossary') tutor.give('word', '', to.term);
+    else if (to.kind === 'sandbox') workspaces.beginWithWebsite();
+    else if (to.kind === 'incident') tutor.begin(nextIncident(to.level));
+    else tutor.give(to.kind);
+  };
   const selected = () => rowsInSight(tutor.model())[tutor.state.homeRow];
   const select = (path: RowPath) => showList(tutor, tutor.state.arrangement, path);
   /** Goes up to the list that leads to this one, with its row selected. */
   const listBack = () => {
-    const above = listAbove(tutor.state, tutor.model(), tutor.text());
+    const above = listAbove(tutor.state, tutor.model(), tutor.state.language);
     if (!showRow(tutor, [above], leadsToList(tutor.state.arrangement))) showList(tutor, above);
   };
   /** Goes into the selected group, or to where the selected row leads. */
   const unfold = () => {
     const { path = [], row } = selected() ?? {};
     if (row?.kind === 'group') select([...path, nextRowIn(row.rows)]);
-    else if (row) goTo(tutor, row.leadsTo);
+    else if (row) goTo(row.leadsTo);
   };
   /** Folds the selected group, or the one around the selected row; without either, goes back. */
   const fold = () => {
@@ -37,14 +58,14 @@ export function homeCommands(tutor: Tutor) {
   };
   return {
     breakDemo() {
-      const { demo, options, view } = tutor;
-      const flipNext = () => void demo?.opened?.flipNext().then(view.onChange, options.onBug);
+      const { preparing } = websiteWords[tutor.state.language];
+      const flipNext = () => void website?.opened?.flipNext().then(tutor.onChange, tutor.onBug);
       if (tutor.model().isLoading) return;
-      if (demo && !demo.opened) void tutor.load(demo.open().then(flipNext), tutor.text().website.preparing);
+      if (website && !website.opened) void tutor.load(website.open().then(flipNext), preparing);
       else flipNext();
     },
-    incident: () => goTo(tutor, { kind: 'incident' }),
-    start: () => goTo(tutor, firstEntry(tutor.model(), tutor.text()).leadsTo),
+    incident: () => goTo({ kind: 'incident' }),
+    start: () => goTo(firstEntry(tutor.model(), tutor.state.language).leadsTo),
     today: () => tutor.begin(TODAY),
     recommended() {
       const model = tutor.model();
@@ -65,62 +86,19 @@ export function homeCommands(tutor: Tutor) {
     choose: () => (selected()?.isUnfolded ? fold() : unfold()),
     /** Cycles through the certificates and back to the course. */
     certificate() {
-      const { allLessons, state, text } = tutor.model();
+      const { allLessons, state } = tutor.model();
       const lists: readonly string[] = CERTIFICATES;
       const next = CERTIFICATES[lists.indexOf(state.arrangement) + 1];
-      if (next && arrange(allLessons, next, text).length === 0) tutor.say(text.learning.noLessonsFor(next));
+      if (next && arrange(allLessons, next).length === 0) tutor.say(learningWords[state.language].noLessonsFor(next));
       else showList(tutor, next ?? 'course');
     },
     placement: () => tutor.begin(PLACEMENT),
     sandbox: () => tutor.begin(undefined),
-    /** Throws away an unfinished exam or an interrupted talk. It has its own key, because Enter is easily pressed twice. */
-    discard() {
-      if (tutor.model().screen === 'examStart') replaceExam(tutor);
-      else discardTalk(tutor).catch((error) => tutor.fail(error));
-    },
     /** Esc is also pressed out of habit, so it asks first. It may lead back to the first screen, but the word always shows a list. */
     lessons(how: string) {
-      if (how === 'esc' && !tutor.confirms('lessons', tutor.text().prompt.escAgain)) return;
-      tutor.workspaces.leave();
+      if (how === 'esc' && !tutor.confirms('lessons', promptWords[tutor.state.language].escAgain)) return;
+      workspaces.leave();
       if (how !== 'esc' && ['welcome', 'examResult'].includes(tutor.model().screen)) showList(tutor, 'course');
     },
-    /** The word and Ctrl-Q quit at once, unless that interrupts a talk or an exam; a key that may be a slip asks first. */
-    quit(how: string) {
-      const { present, quitAgain, quitUnsaved } = tutor.text();
-      const usualWarning = tutor.options.lessons.saveProgress?.() === false ? quitUnsaved : quitAgain;
-      const warning = tutor.options.talk ? present.quitAgain : tutor.exam.warningBeforeQuit(shownAs(how));
-      const isSlip = ['q', 'ctrl+c', 'ctrl+d'].includes(how);
-      if ((warning === undefined && !isSlip) || tutor.confirms('quit', warning ?? usualWarning(shownAs(how))))
-        tutor.options.onQuit(0);
-    },
   };
-}
-
-function replaceExam(tutor: Tutor): void {
-  const last = tutor.options.exams?.refresh();
-  if (!last || isGraded(last) || tutor.confirms('discard', tutor.text().exam.askToDiscard))
-    tutor.send({ type: 'exam.started' });
-}
-
-async function discardTalk(tutor: Tutor): Promise<void> {
-  const { forgetTalk, recentTalk } = await import('../talk/player/saved-talk.ts');
-  const { askToDiscard, discarded, noneInterrupted } = tutor.text().present;
-  const [{ files }, directory] = [tutor.options.platform, folderOf(tutor.options.progressPath)];
-  if (!recentTalk(files, directory, Date.now())) return tutor.say(noneInterrupted);
-  if (!tutor.confirms('discard', askToDiscard)) return;
-  forgetTalk(files, directory);
-  tutor.say(discarded);
-}
-
-function goTo(tutor: Tutor, to: Destination): void {
-  if (to.kind === 'lesson') tutor.begin(to.id);
-  else if (to.kind === 'list') showList(tutor, to.list);
-  else if (to.kind === 'talk') tutor.present(to.id, to.minutes);
-  else if (to.kind === 'exam') tutor.give('exam', '', to.certificate);
-  else if (to.kind === 'glossary') tutor.give('word', '', to.term);
-  else if (to.kind === 'sandbox') tutor.workspaces.beginWithWebsite();
-  else if (to.kind === 'incident') {
-    const id = tutor.options.lessons.nextIncident?.(to.level);
-    if (id !== undefined) tutor.begin(id);
-  } else tutor.give(to.kind);
 }

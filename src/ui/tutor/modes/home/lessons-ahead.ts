@@ -1,41 +1,37 @@
 /** Has the lessons that the learner will probably open next prepared in the background. */
+import type { LessonProvider } from '../workspaces/provider-types.ts';
+import type { HomeChannel } from './model.ts';
+import type { HomeModel } from './model.ts';
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
-import type { Tutor } from '../../app/tutor.ts';
-import { openSeriesOf, type ViewModel } from '../../app/views/view-model.ts';
 import { lessonAfter, nextLesson } from '../course/next-lesson.ts';
 import { TODAY } from '../practice/ids.ts';
 import { rowsInSight } from './lists/list.ts';
+import { openSeriesOf } from './model.ts';
 
 /** A lesson is prepared when it has been the likely one at two looks, so not while the learner scrolls past it. */
 const lookEveryMs = 500;
 
-/** @returns a function that stops it */
-export function prepareAhead(tutor: Tutor): () => void {
-  const { lessons, talk } = tutor.options;
+/** @param talk  the lessons of the talk, if one is being given. @returns a function that stops it */
+export function prepareAhead(tutor: HomeChannel, lessons: LessonProvider, talk?: readonly string[]): () => void {
   let seen = '';
   let looks = 0;
   const timer = setInterval(() => {
-    const ids = lessonsAhead(tutor.model(), talk?.lessons, lessons.nextIncident);
+    const ids = lessonsAhead(tutor.model(), lessons.nextIncident, talk);
     looks = ids.join() === seen ? looks + 1 : 1;
     seen = ids.join();
-    if (looks === 2) lessons.prepare?.(ids);
+    if (looks === 2) lessons.prepare(ids);
   }, lookEveryMs);
   return () => clearInterval(timer);
 }
 
-/** @param talk  the lessons of the talk, if one is being given */
-export function lessonsAhead(
-  model: ViewModel,
-  talk: readonly string[] = [],
-  incidentOf?: (level?: number) => string,
-): readonly string[] {
+export function lessonsAhead(model: HomeModel, incidentOf: LessonProvider['nextIncident'], talk: readonly string[] = []): readonly string[] {
   const { isLoading, lesson, screen, state } = model;
   if (isLoading) return [];
   if (screen === 'welcome' || screen === 'list') {
     const row = rowsInSight(model)[state.homeRow]?.row;
     const to = row?.kind === 'choice' ? row.leadsTo : undefined;
     const today = screen === 'welcome' && model.overview().today.length > 0 ? [TODAY] : [];
-    if (to?.kind === 'incident' && incidentOf) return [incidentOf(to.level)];
+    if (to?.kind === 'incident') return [incidentOf(to.level)];
     return to?.kind === 'lesson' || to?.kind === 'talk' ? [to.id, ...today] : today;
   }
   // A series prepares its own exercises.
@@ -51,9 +47,9 @@ export function lessonsAhead(
   return next === undefined ? [lesson.id] : [lesson.id, next];
 }
 
-function afterSolving({ allLessons, state, text }: ViewModel, id: string): string | undefined {
+function afterSolving({ allLessons, state }: HomeModel, id: string): string | undefined {
   const solved = allLessons.map((each) => (each.id === id ? { ...each, standing: 'solved' as const } : each));
   const recommended = nextLesson(solved, [id]);
   const lessons = solved.map((each) => ({ ...each, isNext: each === recommended }));
-  return lessonAfter(lessons, id, state.arrangement, text)?.id;
+  return lessonAfter(lessons, id, state.arrangement)?.id;
 }

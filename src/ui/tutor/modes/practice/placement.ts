@@ -16,8 +16,8 @@ import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';
 import type { Following } from '../course/text-page.ts';
 import { courseWords } from '../course/words.ts';
-import type { PracticeOptions } from '../workspaces/create-lesson-provider.ts';
 import { PLACEMENT } from './ids.ts';
+import type { PracticeOptions } from './options.ts';
 import type { Page, Series } from './series.ts';
 import { practiceWords } from './words.ts';
 

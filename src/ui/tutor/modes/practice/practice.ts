@@ -13,9 +13,9 @@ import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { TextPage, TextPageView } from '../course/text-page.ts';
 import type { LessonRun } from '../lesson/lesson-run.ts';
 import type { OpenLesson } from '../lesson/open-lesson.ts';
-import type { Practice, PracticeOptions } from '../workspaces/create-lesson-provider.ts';
 import type { ExerciseFrame } from './exercise-view.ts';
 import { PLACEMENT } from './ids.ts';
+import type { PracticeOptions } from './options.ts';
 import { placementSeries } from './placement.ts';
 import { plannedSeries, planOf, whyNoPlan } from './plans.ts';
 import { type ChooseExercise, createProofs, type ProvedExercise } from './proofs.ts';
@@ -33,7 +33,7 @@ interface Sitting {
 
 const FAILED_STATUS = 1;
 
-export class PracticeSeries implements Practice {
+export class PracticeSeries {
   readonly #options: PracticeOptions;
   readonly #shellOptions: ShellOptions;
   readonly #skills: readonly Skill[];
@@ -47,6 +47,7 @@ export class PracticeSeries implements Practice {
     this.#skills = options.overview().skills;
   }
 
+  /** @returns the next exercise or page of the series. @throws InputError with what to do instead, if it has no exercise */
   async next(id: string, { cluster, isContinued, language, onPreview }: SeriesRequest): Promise<LessonRun | TextPage> {
     this.#onPreview = onPreview;
     if (!isContinued || this.#sitting?.id !== id) {
@@ -76,6 +77,7 @@ export class PracticeSeries implements Practice {
     return textPage(sitting, series.lastPage(done), open.cluster);
   }
 
+  /** Proves its first exercise in the background. */
   prepare(id: string): void {
     this.#proofs.prepare([after(this.#seriesOf(id), [])]);
   }

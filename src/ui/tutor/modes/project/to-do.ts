@@ -1,8 +1,9 @@
 /** What the learner is to do now in a project, and the words that help. All media say the same. */
 
 import { literal } from '../../../words/markdown.ts';
-import type { Onward, ViewModel } from '../../app/views/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import type { WordCommand } from '../../core/tutor-words.ts';
+import type { Onward } from '../course/text-page.ts';
 
 /** @returns Markdown; undefined where the row says what Enter does, as in any lesson */
 export function projectAdviceOf({ lesson, step, text: { project: words } }: ViewModel): string | undefined {

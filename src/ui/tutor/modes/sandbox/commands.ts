@@ -1,12 +1,21 @@
 /** Commands of the sandbox menus: inject a fault; save, share and reopen a cluster; write a demo. */
 
+import { sandboxWords } from './words.ts';
+import { saveWords } from '../../saving/save-words.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { EventOf } from '../../core/common-events.ts';
+import type { PromptEvents } from '../../prompt/prompt-state.ts';
+import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
+import type { Sandbox } from './sandbox.ts';
+import type { MenuEvents } from './menu-state.ts';
+import type { MenuModel } from './menu.ts';
+import type { SandboxOptions } from './sandbox.ts';
 import { quotePath } from '../../../../platform/path.ts';
 import { keyFolderBeside } from '../../../../shell/laptop/sessions/exact-state.ts';
 import { sessionFromText } from '../../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../../sim/cluster/world.ts';
 import { formatTime } from '../../../words/format-time.ts';
-import type { Tutor } from '../../app/tutor.ts';
 import type { MenuKind } from '../../core/screens.ts';
 import {
   lastMomentPath,
@@ -16,101 +25,115 @@ import {
   saveMoment,
 } from '../../saving/clusters/sandbox-files.ts';
 import { keepLastAside } from '../../saving/clusters/unopened-session.ts';
-import { interruptTalk } from '../talk/commands.ts';
 import { demoLesson, visitFromLaptop } from '../website/website-world.ts';
 import { type MenuChoice, menuRows } from './menu.ts';
 
-export function menuCommands(tutor: Tutor) {
-  const { brotli, download, files, sharedFolder } = tutor.options.platform;
-  const keyFolder = () => keyFolderBeside(files, tutor.options.progressPath);
-  const directory = () => sandboxDirectory(tutor.options.progressPath);
+interface MenuParts {
+  readonly sandbox: Sandbox;
+  readonly shell: () => ShellPane | undefined;
+  readonly isInLesson: () => boolean;
+  /** Gives the user a new prompt in the sandbox, after its cluster was replaced. */
+  readonly enterSandbox: () => void;
+  /** Undefined unless a talk is given. `interrupt` returns false while the speaker may not type. */
+  readonly speaker: () => { interrupt(): boolean; openShell(): void } | undefined;
+}
+
+export function menuCommands(
+  tutor: Channel<MenuModel, EventOf<MenuEvents & PromptEvents>>,
+  { platform, progressPath }: Pick<SandboxOptions, 'platform' | 'progressPath'>,
+  { enterSandbox, isInLesson, sandbox, shell, speaker }: MenuParts,
+) {
+  const { brotli, download, files, sharedFolder } = platform;
+  const directory = sandboxDirectory(progressPath);
+  const keyFolder = () => keyFolderBeside(files, progressPath);
+  const words = () => sandboxWords[tutor.state.language];
+  const aboutSaving = () => saveWords[tutor.state.language];
 
   const open = (kind: MenuKind) => {
-    if (tutor.run) {
-      if (kind !== 'faults' || !tutor.talk) return tutor.say(tutor.text().sandbox.onlyThere);
+    if (isInLesson()) {
+      if (kind !== 'faults' || !speaker()) return tutor.say(words().onlyThere);
       // The speaker may inject a fault to answer a question; the talk then continues where it was.
-      if (!interruptTalk(tutor)) return;
+      if (!speaker()?.interrupt()) return;
     }
     tutor.send({ type: 'overlay.opened', overlay: 'menu', kind });
   };
   /** Types the command into the shell, so that the learner sees how to do it by hand. */
   const type = (line: string, isWhole: boolean) => {
     tutor.send({ type: 'overlays.closed' });
-    if (!tutor.shell) tutor.begin(undefined);
-    tutor.talk?.send({ type: 'shell.opened' });
-    tutor.shell?.[isWhole ? 'submit' : 'suggest'](line);
+    if (!shell()) tutor.begin(undefined);
+    speaker()?.openShell();
+    shell()?.[isWhole ? 'submit' : 'suggest'](line);
   };
   const chooseWord = (word: string) => {
     const path = [...tutor.state.menu.path, word];
-    const { asks, words } = tutor.cluster.faults.next(path);
+    const next = tutor.cluster.faults.next(path);
     const line = `fault inject ${path.join(' ')}`;
-    if (asks === '') return type(line, true);
-    if (words.length === 0) return type(`${line} `, false);
+    if (next.asks === '') return type(line, true);
+    if (next.words.length === 0) return type(`${line} `, false);
     tutor.send({ type: 'menu.navigated', path });
   };
   const timeNow = () => formatTime(tutor.cluster.clock().atUs, false).replaceAll(':', '-');
   const makeDemo = async () => {
     const { writeDemo } = await import('../../../../lessons/demo/record/write-demo.ts');
-    const { sandbox, save } = tutor.text();
     const recording = tutor.cluster.recording?.();
-    const start = tutor.sandbox.isWebsite ? { world: demoLesson.world, script: visitFromLaptop } : undefined;
-    const demo = recording && writeDemo(recording, sandbox.inDemo, start);
+    const start = sandbox.isWebsite ? { world: demoLesson.world, script: visitFromLaptop } : undefined;
+    const demo = recording && writeDemo(recording, words().inDemo, start);
     // The message stays among the shell's lines, where its command can be copied.
     tutor.send({ type: 'overlays.closed' });
-    if (!demo) return tutor.say(sandbox.noCommands);
+    if (!demo) return tutor.say(words().noCommands);
     const { gaps, markdown } = demo;
     if (download) {
-      const name = `${sandbox.demoName}.md`;
+      const name = `${words().demoName}.md`;
       download(name, markdown);
-      return tutor.say([...gaps, sandbox.demoDownloaded(name)].join(' '));
+      return tutor.say([...gaps, words().demoDownloaded(name)].join(' '));
     }
-    const path = saveDemo(files, sharedFolder?.path ?? '.', sandbox.demoName, markdown);
-    tutor.say(typeof path === 'string' ? [...gaps, sandbox.demoSaved(quotePath(path))].join(' ') : save.problem(path));
+    const path = saveDemo(files, sharedFolder?.path ?? '.', words().demoName, markdown);
+    tutor.say(typeof path === 'string' ? [...gaps, words().demoSaved(quotePath(path))].join(' ') : aboutSaving().problem(path));
   };
   const proposedName = () => `${tutor.cluster.cluster().name}-${timeNow()}`;
   /** @returns the path; undefined after showing an error */
   const saveAs = (name: string) => {
-    const path = saveMoment(files, directory(), name, tutor.cluster.save(keyFolder()));
+    const path = saveMoment(files, directory, name, tutor.cluster.save(keyFolder()));
     // After an error too: the learner has been told, and must be able to leave this cluster.
-    tutor.sandbox.markAsSaved();
+    sandbox.markAsSaved();
     if (typeof path === 'string') return path;
-    tutor.say(tutor.text().save.problem(path));
+    tutor.say(aboutSaving().problem(path));
     return undefined;
   };
   /** One Enter in the menu replaces the sandbox's cluster, so a changed cluster is saved first. */
   const replaceCluster = async (openOther: () => Promise<void> | void) => {
-    if (!tutor.sandbox.hasUnsavedChanges) return openOther();
+    if (!sandbox.hasUnsavedChanges) return openOther();
     const path = saveAs(proposedName());
     if (path === undefined) return tutor.send({ type: 'overlays.closed' });
     await openOther();
-    tutor.say(tutor.text().sandbox.previousKept(momentName(path)));
+    tutor.say(words().previousKept(momentName(path)));
   };
   const share = () => {
     const path = saveAs(proposedName());
     if (path === undefined) return;
     type('share', true);
-    const { shared, sharedInBrowser } = tutor.text().sandbox;
+    const { shared, sharedInBrowser } = words();
     tutor.say(download ? sharedInBrowser : shared(quotePath(path)));
   };
   const openFile = async (path: string) => {
     const opened = await tryToOpen(await sessionFromText(files.read(path) ?? '', brotli), {
       keyFolder: keyFolder(),
       onShare: (share) =>
-        tutor.send({ type: 'loading.progressed', sticky: tutor.text().sandbox.opening(Math.floor(100 * share)) }),
+        tutor.send({ type: 'loading.progressed', sticky: words().opening(Math.floor(100 * share)) }),
     });
-    const { sandbox, save } = tutor.text();
     if (!opened.ok) {
-      const aside = path === lastMomentPath(directory()) ? keepLastAside(files, directory(), opened) : undefined;
-      return tutor.say(aside ? save.keptAside(aside) : sandbox.unopened(opened));
+      const aside = path === lastMomentPath(directory) ? keepLastAside(files, directory, opened) : undefined;
+      return tutor.say(aside ? aboutSaving().keptAside(aside) : words().unopened(opened));
     }
     const { world, continued, lost } = opened;
-    tutor.workspaces.openSandbox(world, true, lost);
-    tutor.say(continued ? sandbox.continued(lost, continued.isTooLong) : sandbox.opened(formatTime(world.now, false)));
+    sandbox.replaceCluster(world, true, lost);
+    enterSandbox();
+    tutor.say(continued ? words().continued(lost, continued.isTooLong) : words().opened(formatTime(world.now, false)));
   };
   const tell = (work: Promise<void>) =>
     tutor.load(
       work.catch((error: unknown) =>
-        tutor.say(tutor.text().sandbox.failed(error instanceof Error ? error.message : String(error))),
+        tutor.say(words().failed(error instanceof Error ? error.message : String(error))),
       ),
     );
   const choose = (choice: MenuChoice) => {
@@ -120,11 +143,12 @@ export function menuCommands(tutor: Tutor) {
       case 'command':
         return type(choice.line, choice.isWhole);
       case 'cluster':
-        return void replaceCluster(() =>
-          tutor.workspaces.openSandbox(createWorld(NAMED_CLUSTERS[choice.name], 1), false),
-        ).catch((error) => tutor.fail(error));
+        return void replaceCluster(() => {
+sandbox.replaceCluster(createWorld(NAMED_CLUSTERS[choice.name], 1), false, []);
+enterSandbox();
+}).catch((error) => tutor.fail(error));
       case 'website':
-        return void tell(replaceCluster(() => tutor.workspaces.openWebsite()));
+        return void tell(replaceCluster(() => enterWebsite(tutor, sandbox, enterSandbox)));
       case 'open':
         return void tell(replaceCluster(() => openFile(choice.path)));
       case 'demo':
@@ -140,7 +164,7 @@ export function menuCommands(tutor: Tutor) {
     sandboxMenu: () => open('sandbox'),
     saveAs(_how: string, typed: string) {
       const path = saveAs(fileName(typed) || proposedName());
-      const { saved, savedInBrowser } = tutor.text().sandbox;
+      const { saved, savedInBrowser } = words();
       if (path !== undefined) tutor.say(download ? savedInBrowser : saved(path));
     },
     menuChoose() {
@@ -148,6 +172,13 @@ export function menuCommands(tutor: Tutor) {
       if (row && !tutor.model().isLoading) choose(row.choice);
     },
   };
+}
+
+/** Replaces the sandbox's cluster with a new copy of the first screen's website, and opens the sandbox. */
+export async function enterWebsite(tutor: Channel, sandbox: Sandbox, enterSandbox: () => void): Promise<void> {
+  await sandbox.replaceByWebsite();
+  enterSandbox();
+  tutor.say(sandboxWords[tutor.state.language].invitation);
 }
 
 /** @returns the typed name as a valid file name */

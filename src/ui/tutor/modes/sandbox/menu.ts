@@ -1,8 +1,20 @@
 /** The two sandbox menus: faults to inject, and actions for the whole cluster. */
 
+import { sandboxWords } from './words.ts';
+import type { CommonModel } from '../../core/common-state.ts';
+import type { CommonState } from '../../core/common-state.ts';
+import type { PromptState } from '../../prompt/prompt-state.ts';
+import type { MenuState } from './menu-state.ts';
+import type { SavedMoment } from '../../saving/clusters/sandbox-files.ts';
 import { formatTime } from '../../../words/format-time.ts';
 import { holds } from '../../../words/matching.ts';
-import type { ViewModel } from '../../app/views/view-model.ts';
+import type { MenuModel } from '../../app/views/view-model.ts';
+
+export interface MenuModel extends CommonModel {
+  readonly state: CommonState & PromptState & { readonly menu: MenuState };
+  /** @returns the clusters saved in the sandbox */
+  savedMoments(): readonly SavedMoment[];
+}
 
 export type MenuChoice =
   /** The next word of a fault command. */
@@ -21,25 +33,26 @@ export interface MenuRow {
 
 export const clusterNames = ['single', 'small', 'ha', 'big', 'lab', 'bare', 'cloud', 'pair'] as const;
 
-export function menuRows(model: ViewModel): readonly MenuRow[] {
+export function menuRows(model: MenuModel): readonly MenuRow[] {
   const { filters } = model.state.find;
   const rows = model.state.menu.kind === 'faults' ? faultRows(model) : sandboxRows(model);
   return rows.filter(({ label, about }) => holds(`${label} ${about}`, filters.menu ?? ''));
 }
 
-function faultRows({ state, text, cluster }: ViewModel): readonly MenuRow[] {
+function faultRows({ state, cluster }: MenuModel): readonly MenuRow[] {
   const { path } = state.menu;
   const { asks, words } = cluster.faults.next(path);
   if (path.length > 0) return words.map((word) => ({ label: word, about: '', choice: { kind: 'word', word } }));
+  const sandbox = sandboxWords[state.language];
   const broken = cluster.faults.broken();
   const heal = (which: string, label: string): MenuRow => ({
-    label: `${text.sandbox.heal} ${label}`,
-    about: text.sandbox.healAbout,
+    label: `${sandbox.heal} ${label}`,
+    about: sandbox.healAbout,
     choice: { kind: 'command', line: `fault heal ${which}`, isWhole: true },
   });
   return [
     ...broken.map(({ number, name }) => heal(String(number), name)),
-    ...(broken.length > 1 ? [heal('all', text.sandbox.everything)] : []),
+    ...(broken.length > 1 ? [heal('all', sandbox.everything)] : []),
     ...(asks === 'KIND' ? words : []).map(
       (word): MenuRow => ({
         label: word,
@@ -50,8 +63,8 @@ function faultRows({ state, text, cluster }: ViewModel): readonly MenuRow[] {
   ];
 }
 
-function sandboxRows({ text, cluster, savedMoments }: ViewModel): readonly MenuRow[] {
-  const { sandbox } = text;
+function sandboxRows({ state, cluster, savedMoments }: MenuModel): readonly MenuRow[] {
+  const sandbox = sandboxWords[state.language];
   const time = formatTime(cluster.clock().atUs, false);
   return [
     { label: sandbox.save, about: sandbox.saveAbout(time), choice: { kind: 'save' } },

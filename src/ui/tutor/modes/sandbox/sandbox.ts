@@ -1,6 +1,7 @@
 /** The cluster of the sandbox, and its saved file. The cluster stands still while a lesson is open. */
+import type { TutorPlatform } from '../../../../platform/platform.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import type { TutorOptions } from '../../app/options.ts';
+import type { SandboxOptions } from '../../app/options.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { type LastCluster, openLastCluster } from '../../saving/clusters/last-cluster.ts';
 import {
@@ -12,8 +13,19 @@ import {
 } from '../../saving/clusters/sandbox-files.ts';
 import { type KeptAside, keepLastAside } from '../../saving/clusters/unopened-session.ts';
 
+export interface SandboxOptions {
+  readonly platform: TutorPlatform;
+  readonly progressPath: string;
+  /** The name under which the sandbox saves its cluster (default `last-cluster`). */
+  readonly sandboxName?: string | undefined;
+  /** Creates a cluster for the sandbox. */
+  readonly openCluster: (world?: World, isOld?: boolean, lost?: readonly string[]) => ClusterProvider;
+  /** Opens a new copy of the first screen's cluster, for the sandbox. */
+  readonly openWebsite?: (() => Promise<ClusterProvider>) | undefined;
+}
+
 export class Sandbox {
-  readonly #options: TutorOptions;
+  readonly #options: SandboxOptions;
   readonly #directory: string;
   #cluster: ClusterProvider | undefined;
   /** The cluster that was last opened as the first screen's website. */
@@ -24,7 +36,7 @@ export class Sandbox {
   /** The changes that the cluster had when it was opened from the menu, or saved there. */
   #savedChanges = '';
 
-  constructor(options: TutorOptions) {
+  constructor(options: SandboxOptions) {
     this.#options = options;
     this.#directory = sandboxDirectory(options.progressPath);
   }

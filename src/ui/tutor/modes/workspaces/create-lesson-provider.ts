@@ -1,5 +1,6 @@
 /** Loads lessons, starts them on a new cluster and saves progress after every step. */
 
+import type { PracticeSeries } from '../practice/practice.ts';
 import type { ReviewRequest, TaskReview } from '../../../../lessons/exam/review.ts';
 import type { Lesson, LessonHead } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Project } from '../../../../lessons/format/lesson/project.ts';
@@ -15,22 +16,18 @@ import type { Files } from '../../../../platform/files.ts';
 import { nextTurn } from '../../../../platform/next-turn.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { Advice } from '../../saving/progress/advice.ts';
 import { emptyProgress, explainedIn, type Progress } from '../../saving/progress/progress-file.ts';
-import type { LessonSummary } from '../course/lesson-summary.ts';
 import { listLessons } from '../course/summaries.ts';
-import type { TextPage } from '../course/text-page.ts';
 import { nextIncident, type UnfinishedIncident, unfinishedIncidents } from '../incident/incident-choice.ts';
 import type { Incidents, OpenedIncident } from '../incident/incidents.ts';
 import { previewOfLesson } from '../lesson/lesson-preview.ts';
 import type { Watch } from '../lesson/lesson-reload.ts';
-import type { LessonRun } from '../lesson/lesson-run.ts';
 import type { LessonServices } from '../lesson/lesson-services.ts';
-import { type OpenLesson, type OpenLessonOptions, openLesson } from '../lesson/open-lesson.ts';
+import { type OpenLesson, openLesson } from '../lesson/open-lesson.ts';
 import { soloVersionOf } from '../lesson/own-demo.ts';
 import { isSeries } from '../practice/ids.ts';
+import type { OwnOptions, PracticeOptions } from '../practice/options.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
-import type { SeriesRequest } from '../practice/series.ts';
 import type { OpenProject } from '../project/open-project.ts';
 import type { LessonProvider } from './provider-types.ts';
 
@@ -48,37 +45,8 @@ export interface LessonProviderOptions extends LessonServices {
   /** Loads the code that opens a task of a graded exam. */
   readonly review?: (request: ReviewRequest) => Promise<TaskReview>;
   /** Loads the code of exercises. */
-  readonly practice?: (options: PracticeOptions) => Promise<Practice>;
+  readonly practice?: (options: PracticeOptions) => Promise<PracticeSeries>;
 }
-
-/** The provider's services for a series of exercises. */
-export interface PracticeOptions {
-  readonly files: Files;
-  readonly heads: readonly LessonHead[];
-  readonly list: (language: Language) => readonly LessonSummary[];
-  readonly nextIncident: () => string;
-  readonly nowMs: () => number;
-  readonly progress: () => Progress;
-  readonly overview: () => SkillsOverview;
-  readonly open: (lesson: Lesson, own: OwnOptions) => Promise<OpenLesson>;
-  /** Saves the ids of lessons that may be skipped, and where to begin. */
-  readonly place: (lessons: readonly string[], advice: Advice | undefined) => void;
-}
-
-export interface Practice {
-  /** @returns the next exercise or page of the series. @throws InputError with what to do instead, if it has no exercise */
-  next(id: string, request: SeriesRequest): Promise<LessonRun | TextPage>;
-  /** Proves its first exercise in the background. */
-  prepare(id: string): void;
-}
-
-/** The options that differ between a lesson, an incident and an exercise. */
-type OwnOptions = Partial<
-  Pick<
-    OpenLessonOptions,
-    'begin' | 'exercise' | 'frame' | 'isRefused' | 'linkedStep' | 'onShare' | 'project' | 'startsAnew' | 'watch'
-  >
->;
 
 /** An incident has no files to watch, and is a follower's own work, which a reload must not lose. */
 function asIncident({ begin, isRedrawn, isRefused }: OpenedIncident): OwnOptions {
@@ -124,7 +92,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     await keysRead();
     return opened;
   };
-  let practice: Promise<Practice> | undefined;
+  let practice: Promise<PracticeSeries> | undefined;
   const loadPractice = () => {
     practice ??= options.practice?.({
       files,
@@ -218,7 +186,7 @@ function rememberOverview(files: Files, progress: () => Progress, nowMs: () => n
 function prepareInBackground(
   ids: readonly string[],
   options: LessonProviderOptions,
-  loadPractice: () => Promise<Practice> | undefined,
+  loadPractice: () => Promise<PracticeSeries> | undefined,
 ): void {
   const { files, lessonOf, store } = options;
   const ignore = () => {};

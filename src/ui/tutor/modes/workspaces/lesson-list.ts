@@ -1,21 +1,22 @@
 /** The lessons with the learner's progress in them. The list is read again only when the progress may have changed. */
 
+import { courseWords } from '../course/words.ts';
+import { onCallWords } from '../incident/words.ts';
+import type { CommonState } from '../../core/common-state.ts';
+import type { ListState } from '../course/list-state.ts';
+import type { PromptState } from '../../prompt/prompt-state.ts';
 import { byChapter, type Chapter } from '../../../../lessons/format/lesson/course.ts';
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { TutorState } from '../../app/statechart/state.ts';
-import { textFor } from '../../app/text/text.ts';
-import type { Onward } from '../../app/views/view-model.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { chapterEndAfter, chapterEndOf } from '../course/chapter-end.ts';
 import { searchLessons } from '../course/lesson-search.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { chosenPath, lessonAfter } from '../course/next-lesson.ts';
 import { lessonAfterStage, projectAfter, taughtStage } from '../course/project-route.ts';
-import type { TextPage, TextPageView } from '../course/text-page.ts';
+import type { Onward, TextPage, TextPageView } from '../course/text-page.ts';
 import type { LessonView } from '../lesson/step-view.ts';
-import { projectWords } from '../project/words.ts';
 import type { LessonProvider } from './provider-types.ts';
 
 export class LessonList {
@@ -39,17 +40,17 @@ export class LessonList {
   }
 
   /** @returns the lessons that match the search */
-  found({ find, language }: TutorState): readonly LessonSummary[] {
+  found({ find, language }: CommonState & PromptState): readonly LessonSummary[] {
     const [lessons, query] = [this.all(language), find.filters.lessons ?? ''];
     return this.#lastFound([lessons, query], () => searchLessons(byChapter(lessons), query));
   }
 
   /** @returns where the route turns: to a stage after the lesson that has taught it, and back to the lessons after a passed stage */
-  turnAfter({ id, isFinished, isStepDone, project }: LessonView, { language }: TutorState): Onward | undefined {
+  turnAfter({ id, isFinished, isStepDone, project }: LessonView, { language }: CommonState): Onward | undefined {
     if (isFinished) {
       const offered = projectAfter(this.all(language), id);
       const stage = offered && taughtStage(offered);
-      const { atStage } = projectWords[language];
+      const { atStage } = courseWords[language];
       return (
         stage && {
           id: offered.id,
@@ -64,21 +65,20 @@ export class LessonList {
   }
 
   /** @returns the lesson, page, exercise or incident that follows a finished lesson */
-  after({ following, id, mode }: LessonView, { arrangement, language }: TutorState): LessonView['following'] {
+  after({ following, id, mode }: LessonView, { arrangement, language }: CommonState & ListState): LessonView['following'] {
     if (following || mode.policy.isAfterExam) return following;
     const plan = planOfId(id);
-    const text = textFor(language);
-    if (plan) return { id: incidentId(planAfter(plan)), title: text.incident.next };
+    if (plan) return { id: incidentId(planAfter(plan)), title: onCallWords[language].next };
     const lessons = this.all(language);
-    const chapterEnd = chosenPath(lessons, id, arrangement, text) ? undefined : chapterEndAfter(lessons, id, text);
-    return chapterEnd ?? lessonAfter(lessons, id, arrangement, text);
+    const chapterEnd = chosenPath(lessons, id, arrangement) ? undefined : chapterEndAfter(lessons, id, language);
+    return chapterEnd ?? lessonAfter(lessons, id, arrangement);
   }
 
   /** @param cluster  for the prompt below the page */
   endOf(chapter: Chapter, series: string, cluster: ClusterProvider): TextPage {
     const lastView = memoizeLast<TextPageView>();
     const viewIn = (language: Language) =>
-      chapterEndOf(chapter, this.all(language), (id) => this.#provider.keepOf?.(id, language) ?? '', language);
+      chapterEndOf(chapter, this.all(language), (id) => this.#provider.keepOf(id, language), language);
     return { series, cluster, view: (language) => lastView([language], () => viewIn(language)) };
   }
 }

@@ -1,19 +1,34 @@
 /** Opens and leaves the workspaces: a lesson, a page of text or the sandbox, each with its cluster and its shell. */
+import type { Language } from '../../../../sim/lib/language.ts';
+import { onCallWords } from '../incident/words.ts';
+import { learningWords } from '../lesson/learning-words.ts';
+import { practiceWords } from '../practice/words.ts';
+import { websiteWords } from '../website/words.ts';
+import { sandboxWords } from '../sandbox/words.ts';
+import { saveWords } from '../../saving/save-words.ts';
+import { lessonWords } from '../lesson/words.ts';
+import { reviewWords } from '../lesson/review-words.ts';
+import { projectWords } from '../project/words.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { CommonModel } from '../../core/common-state.ts';
+import type { CommonState } from '../../core/common-state.ts';
+import type { LessonProvider } from './provider-types.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
+import type { LessonView } from '../lesson/step-view.ts';
+import type { LessonList } from './lesson-list.ts';
+import type { Sandbox } from '../sandbox/sandbox.ts';
+import { enterWebsite } from '../sandbox/commands.ts';
+import type { SandboxOptions } from '../sandbox/sandbox.ts';
 import type { ReviewRequest } from '../../../../lessons/exam/review.ts';
 import { previewOfIncident } from '../../../../lessons/incidents/ahead/preview.ts';
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { OnPreview } from '../../../../lessons/texts/preview.ts';
-import type { World } from '../../../../sim/cluster/world.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import { openPrompt } from '../../app/open-prompt.ts';
-import type { Tutor } from '../../app/tutor.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
-import { returnToList } from '../course/list-state.ts';
-import { lessonAfter } from '../course/next-lesson.ts';
 import type { TextPage } from '../course/text-page.ts';
-import { showRow } from '../home/lists/show-list.ts';
 import { aboutArrival } from '../lesson/arrival.ts';
 import type { LessonRun } from '../lesson/lesson-run.ts';
 import { isSeries } from '../practice/ids.ts';
@@ -25,8 +40,42 @@ export interface Workspace {
   readonly page?: TextPage;
 }
 
+/** What was open before `leave`: a lesson, or the page of a series. */
+export interface Left {
+  readonly lesson: LessonView | undefined;
+  readonly series: string | undefined;
+}
+
+interface WorkspaceModel extends CommonModel {
+  readonly state: CommonState & Pick<Left, 'lesson'>;
+  readonly allLessons: readonly LessonSummary[];
+}
+
+export interface WorkspaceOptions extends Pick<SandboxOptions, 'openWebsite'> {
+  readonly lessons: LessonProvider;
+  /** The learner cannot leave the first lesson, as in a course page. */
+  readonly isOnlyLesson?: boolean;
+  /** Start in the sandbox. */
+  readonly isSandbox?: boolean;
+}
+
+interface WorkspaceParts {
+  /** They differ during a talk from the list. */
+  readonly options: () => WorkspaceOptions;
+  readonly lessonList: LessonList;
+  readonly sandbox: Sandbox;
+  /** The shell on the screen, which may be the exam's. */
+  readonly shell: () => ShellPane | undefined;
+  readonly openPrompt: (shell: TutorShell, history: readonly string[]) => ShellPane;
+  readonly isPresented: (id: string) => boolean;
+  readonly isInChosenTalk: () => boolean;
+  /** Opens the screen that follows. */
+  readonly onLeft: (left: Left) => void;
+}
+
 export class Workspaces {
-  readonly #tutor: Tutor;
+  readonly #tutor: Channel<WorkspaceModel>;
+  readonly #parts: WorkspaceParts;
   #open: Workspace | undefined;
   #sandbox: Workspace | undefined;
   /** The last lesson stays in memory until another lesson is opened. A talk from the list leaves it alone. */
@@ -36,8 +85,17 @@ export class Workspaces {
   /** A tutor with only one lesson cannot leave it, and must not try to replace it again and again. */
   #refused: LessonRun | undefined;
 
-  constructor(tutor: Tutor) {
+  constructor(tutor: Channel<WorkspaceModel>, parts: WorkspaceParts) {
     this.#tutor = tutor;
+    this.#parts = parts;
+  }
+
+  get #options(): WorkspaceOptions {
+    return this.#parts.options();
+  }
+
+  get #language(): Language {
+    return this.#tutor.state.language;
   }
 
   /** Undefined on the first screen and in the lists. */
@@ -47,7 +105,7 @@ export class Workspaces {
 
   /** Creates a prompt for a shell, at which the tutor's words work. */
   openShell(shell: TutorShell): ShellPane {
-    return openPrompt(this.#tutor, shell, this.#tutor.shell?.terminal.editor.history ?? this.#typedLines);
+    return this.#parts.openPrompt(shell, this.#parts.shell()?.terminal.editor.history ?? this.#typedLines);
   }
 
   /**
@@ -56,19 +114,19 @@ export class Workspaces {
    */
   begin(id: string | undefined, sharedMark?: string): void {
     const tutor = this.#tutor;
-    const { allLessons, isLoading, text } = tutor.model();
-    const last = tutor.chosenTalk ? undefined : this.#lastLesson;
+    const { allLessons, isLoading } = tutor.model();
+    const last = this.#parts.isInChosenTalk() ? undefined : this.#lastLesson;
     const chapter = chapterOfEnd(id ?? '');
     if (isLoading) return;
-    if (tutor.options.isOnlyLesson && this.#open) tutor.say(text.lesson.onlyLesson);
+    if (this.#options.isOnlyLesson && this.#open) tutor.say(lessonWords[this.#language].onlyLesson);
     else if (id === undefined) {
-      const isFirstVisit = !this.#sandbox && !tutor.options.isSandbox;
+      const isFirstVisit = !this.#sandbox && !this.#options.isSandbox;
       this.#enterSandbox();
-      if (isFirstVisit && tutor.sandbox.hasLastCluster) tutor.say(text.sandbox.lastKept);
+      if (isFirstVisit && this.#parts.sandbox.hasLastCluster) tutor.say(sandboxWords[this.#language].lastKept);
     } else if (last?.run?.id === id && !last.run.isFinished && !last.run.isContinuedElsewhere?.()) {
       this.#enter(last);
       this.#compareMark(sharedMark);
-    } else if (chapter && this.#open) this.#enterPage(tutor.lessonList.endOf(chapter, id, this.#open.cluster));
+    } else if (chapter && this.#open) this.#enterPage(this.#parts.lessonList.endOf(chapter, id, this.#open.cluster));
     else if (isSeries(id) && !allLessons.some((lesson) => lesson.id === id))
       void this.#loadSeries(id, (this.#open?.run?.id ?? this.#open?.page?.series) === id);
     else void this.loadLesson(id, sharedMark);
@@ -84,41 +142,31 @@ export class Workspaces {
     this.#refused = run;
     this.#lastLesson = undefined;
     // There may be nothing to replace it with.
-    if (!tutor.options.isOnlyLesson) this.leave();
+    if (!this.#options.isOnlyLesson) this.leave();
     void (isSeries(run.id) ? this.#loadSeries(run.id, false) : this.loadLesson(run.id)).then(() => {
-      if (tutor.run && tutor.run !== run) tutor.say(tutor.text().incident.redrawn);
+      if (this.#open?.run && this.#open?.run !== run) tutor.say(onCallWords[this.#language].redrawn);
     });
   }
 
-  /** Opens the sandbox with this world. @param isOld  true for a saved world, which starts paused */
-  openSandbox(world: World, isOld: boolean, lost: readonly string[] = []): void {
-    this.#tutor.sandbox.replaceCluster(world, isOld, lost);
+  /** Opens the sandbox with a new prompt, after its cluster was replaced. */
+  readonly enterNewSandbox = (): void => {
     this.#sandbox = undefined;
     this.#enterSandbox();
-  }
+  };
 
   /** Opens the sandbox with the website of the first screen, unless the sandbox has a cluster to go back to. */
   beginWithWebsite(): void {
     const tutor = this.#tutor;
-    const { isOnlyLesson, isSandbox, openWebsite } = tutor.options;
-    const hasCluster = this.#sandbox || isSandbox || tutor.sandbox.hasUnsavedChanges;
+    const { isOnlyLesson, isSandbox, openWebsite } = this.#options;
+    const hasCluster = this.#sandbox || isSandbox || this.#parts.sandbox.hasUnsavedChanges;
     if (hasCluster || isOnlyLesson || !openWebsite || tutor.model().isLoading) {
       tutor.begin(undefined);
       return;
     }
-    const opening = this.openWebsite().then(() => {
-      if (tutor.sandbox.hasLastCluster) tutor.say(tutor.text().sandbox.lastKept);
+    const opening = enterWebsite(tutor, this.#parts.sandbox, this.enterNewSandbox).then(() => {
+      if (this.#parts.sandbox.hasLastCluster) tutor.say(sandboxWords[this.#language].lastKept);
     });
-    void tutor.load(opening, tutor.text().website.preparing);
-  }
-
-  /** Replaces the sandbox's cluster with a new copy of the first screen's, and opens the sandbox. */
-  async openWebsite(): Promise<void> {
-    const tutor = this.#tutor;
-    await tutor.sandbox.replaceByWebsite();
-    this.#sandbox = undefined;
-    this.#enterSandbox();
-    tutor.say(tutor.text().sandbox.invitation);
+    void tutor.load(opening, websiteWords[this.#language].preparing);
   }
 
   restart(): void {
@@ -127,18 +175,17 @@ export class Workspaces {
     if (tutor.model().isLoading) return;
     if (page) {
       this.#enterPage(page);
-      tutor.say(tutor.text().lesson.restarted);
+      tutor.say(lessonWords[this.#language].restarted);
     }
     if (!run) return;
     this.#interrupt();
     const isForSolution = tutor.state.lesson?.offersRestart;
     void tutor.load(
       run.restart().then(() => {
-        if (tutor.run !== run) return;
+        if (this.#open?.run !== run) return;
         this.#enterLesson(run);
-        const { policy, text } = tutor.model();
-        const { restarted } = text[run.project ? 'project' : 'lesson'];
-        tutor.say(policy.isAfterExam ? text.review.asItStarts : restarted);
+        const { restarted } = (run.project ? projectWords : lessonWords)[this.#language];
+        tutor.say(tutor.model().policy.isAfterExam ? reviewWords[this.#language].asItStarts : restarted);
         if (isForSolution) tutor.give('solution');
       }),
     );
@@ -146,8 +193,7 @@ export class Workspaces {
 
   /** Gives the learner the cluster that the open step expects. */
   takeExpectedCluster(): void {
-    const tutor = this.#tutor;
-    if (!tutor.model().isLoading) this.#exchangeCluster((run) => run.takeExpectedCluster?.(), 'taken');
+    if (!this.#tutor.model().isLoading) this.#exchangeCluster((run) => run.takeExpectedCluster?.(), 'taken');
   }
 
   /** @returns false if the learner has not left a cluster of their own in this lesson */
@@ -155,138 +201,106 @@ export class Workspaces {
     return this.#tutor.model().isLoading || this.#exchangeCluster((run) => run.returnToOwnCluster?.(), 'returned');
   }
 
-  /** Goes back to a list, or from a review to the exam's result. After a lesson, it selects that lesson, or the one after it if it is finished. */
   leave(): void {
     const tutor = this.#tutor;
-    const { lessonList, options, state } = tutor;
-    const { arrangement, language, lesson } = state;
-    if (options.isOnlyLesson) {
-      tutor.say(tutor.text().lesson.onlyLesson);
+    const left = { lesson: tutor.state.lesson, series: this.#open?.page?.series };
+    if (this.#options.isOnlyLesson) {
+      tutor.say(lessonWords[this.#language].onlyLesson);
       return;
     }
     this.#interrupt();
-    options.lessons.keep();
-    const finished = lesson?.isFinished ? lesson.id : this.#open?.page?.series;
+    this.#options.lessons.keep();
     this.#typedLines = this.#open?.shell.terminal.editor.history ?? this.#typedLines;
     this.#setOpen(undefined);
-    if (tutor.chosenTalk) {
-      this.#endChosenTalk();
-      return;
-    }
-    if (lesson?.mode.policy.isAfterExam) {
-      tutor.send({ type: 'screen.opened', screen: 'examResult' });
-      return;
-    }
-    lessonList.invalidate();
-    const lessons = lessonList.all(language);
-    const left = lessons.find(({ id }) => id === lesson?.id);
-    const staysInList = arrangement === 'present' || (arrangement === 'practice' && !left);
-    const selected = (finished && lessonAfter(lessons, finished, arrangement, tutor.text())) || left;
-    tutor.send({ type: 'filter.changed', target: 'lessons', query: '' });
-    if (staysInList || !selected) returnToList(tutor);
-    else showRow(tutor, [arrangement, 'course', 'pack'], (row) => row.lesson?.id === selected.id);
+    this.#parts.onLeft(left);
   }
 
   /** Unlike `begin`, it never returns to the lesson that is still in memory. */
   loadLesson(id: string, sharedMark?: string, linkedStep?: number): Promise<void> {
     const tutor = this.#tutor;
     const onShare = (share: number) =>
-      tutor.send({ type: 'loading.progressed', sticky: tutor.text().lesson.comingBack(Math.floor(100 * share)) });
-    const opening = tutor.options.lessons.start(id, onShare, this.#showPreview, linkedStep).then((run) => {
+      tutor.send({ type: 'loading.progressed', sticky: lessonWords[this.#language].comingBack(Math.floor(100 * share)) });
+    const opening = this.#options.lessons.start(id, onShare, this.#showPreview, linkedStep).then((run) => {
       if (!run) return;
       this.#enterLesson(run);
       this.#compareMark(sharedMark);
     });
     const plan = planOfId(id);
     const loading = tutor.load(opening);
-    const preview = linkedStep === undefined ? tutor.options.lessons.previewOf?.(id) : undefined;
+    const preview = linkedStep === undefined ? this.#options.lessons.previewOf(id) : undefined;
     if (preview) this.#showPreview(preview);
     else if (plan) this.#showPreview(previewOfIncident(plan), 0);
     return loading;
   }
 
-  /** Opens the task whose page of the exam's result is shown. */
-  async loadReview(request: ReviewRequest): Promise<void> {
-    const tutor = this.#tutor;
-    const { page } = tutor.state.exam;
+  /** Opens a task of a graded exam. @param isWanted  whether the learner still looks at its result when it has loaded */
+  async loadReview(request: ReviewRequest, isWanted: () => boolean): Promise<void> {
     // From now on, the provider no longer saves that lesson.
     this.#lastLesson = undefined;
-    const run = await tutor.options.lessons.review?.(request);
-    if (!run || tutor.model().screen !== 'examResult' || tutor.state.exam.page !== page) return;
+    const run = await this.#options.lessons.review(request);
+    if (!run || !isWanted()) return;
     this.#enter({ ...this.#withShell(run.cluster), run });
-    tutor.say(tutor.text().review[request.isBegun ? 'asLeft' : 'asItStarts']);
+    this.#tutor.say(reviewWords[this.#language][request.isBegun ? 'asLeft' : 'asItStarts']);
   }
 
   #exchangeCluster(exchange: (run: LessonRun) => Promise<void> | undefined, news: 'returned' | 'taken'): boolean {
     const tutor = this.#tutor;
-    const { run } = tutor;
+    const run = this.#open?.run;
     const exchanging = run && exchange(run);
     if (!exchanging) return false;
     this.#interrupt();
     const entering = exchanging.then(() => {
-      if (tutor.run !== run) return;
+      if (this.#open?.run !== run) return;
       this.#enterLesson(run);
-      tutor.say(tutor.text().learning.difference[news]);
+      tutor.say(learningWords[this.#language].difference[news]);
     });
     void tutor.load(entering);
     return true;
   }
 
-  /** The list is still as the speaker has left it. */
-  #endChosenTalk(): void {
-    const tutor = this.#tutor;
-    returnToList(tutor);
-    tutor.talk?.getSnapshot().context.presenter.close();
-    tutor.chosenTalk = undefined;
-    tutor.send({ type: 'talk.ended' });
-  }
-
   #compareMark(sharedMark: string | undefined): void {
-    const tutor = this.#tutor;
-    if (sharedMark !== undefined && sharedMark !== tutor.run?.view(tutor.state.language).catalogueMark)
-      tutor.say(tutor.text().incident.otherCatalogue);
+    if (sharedMark !== undefined && sharedMark !== this.#open?.run?.view(this.#language).catalogueMark)
+      this.#tutor.say(onCallWords[this.#language].otherCatalogue);
   }
 
   readonly #showPreview: OnPreview = (preview, share) => {
     const tutor = this.#tutor;
     tutor.send({ type: 'loading.previewed', preview });
     if (share !== undefined)
-      tutor.send({ type: 'loading.progressed', sticky: tutor.text().incident.preparing(Math.floor(100 * share)) });
+      tutor.send({ type: 'loading.progressed', sticky: onCallWords[this.#language].preparing(Math.floor(100 * share)) });
   };
 
   async #loadSeries(id: string, isContinued: boolean): Promise<void> {
-    const tutor = this.#tutor;
     const request = {
       isContinued,
       onPreview: this.#showPreview,
-      language: tutor.state.language,
-      cluster: () => tutor.sandbox.cluster,
+      language: this.#language,
+      cluster: () => this.#parts.sandbox.cluster,
     };
-    const opening = tutor.options.lessons
-      .practise?.(id, request)
+    const opening = this.#options.lessons
+      .practise(id, request)
       .then((next) => next && ('series' in next ? this.#enterPage(next) : this.#enterLesson(next)));
-    if (opening) await tutor.load(opening, tutor.text().practice.preparing);
+    await this.#tutor.load(opening, practiceWords[this.#language].preparing);
   }
 
   #enter(workspace: Workspace): void {
-    const tutor = this.#tutor;
     const { page, run } = workspace;
     this.#interrupt();
     this.#setOpen(workspace);
     // An exercise cannot be presented.
-    const screen = page ? 'textPage' : !run ? 'sandbox' : tutor.options.talk?.lessonOf(run.id) ? 'talk' : 'lesson';
-    tutor.send({ type: 'workspace.opened', screen });
+    const screen = page ? 'textPage' : !run ? 'sandbox' : this.#parts.isPresented(run.id) ? 'talk' : 'lesson';
+    this.#tutor.send({ type: 'workspace.opened', screen });
   }
 
   #setOpen(workspace: Workspace | undefined): void {
-    this.#tutor.project?.setShown(false);
+    this.#open?.run?.project?.setShown(false);
     this.#open = workspace;
-    this.#tutor.project?.setShown(true);
+    this.#open?.run?.project?.setShown(true);
   }
 
   #interrupt(): void {
-    this.#tutor.shell?.interrupt();
-    this.#tutor.project?.stopTry();
+    this.#parts.shell()?.interrupt();
+    this.#open?.run?.project?.stopTry();
   }
 
   #withShell(cluster: ClusterProvider, shell = cluster.shell()): Workspace {
@@ -294,13 +308,12 @@ export class Workspaces {
   }
 
   #enterLesson(run: LessonRun): void {
-    const tutor = this.#tutor;
     const workspace = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
     // The lists lead to the learner's own lesson, not to the one that a link has opened.
-    if (!tutor.chosenTalk && !run.view(tutor.state.language).mode.policy.isVisit) this.#lastLesson = workspace;
+    if (!this.#parts.isInChosenTalk() && !run.view(this.#language).mode.policy.isVisit) this.#lastLesson = workspace;
     this.#enter(workspace);
-    const news = aboutArrival(run, tutor.state.language);
-    if (news !== '') tutor.say(news);
+    const news = aboutArrival(run, this.#language);
+    if (news !== '') this.#tutor.say(news);
   }
 
   #enterPage(page: TextPage): void {
@@ -309,13 +322,12 @@ export class Workspaces {
   }
 
   #enterSandbox(): void {
-    const tutor = this.#tutor;
     const isNew = this.#sandbox === undefined;
-    this.#sandbox ??= this.#withShell(tutor.sandbox.cluster);
+    this.#sandbox ??= this.#withShell(this.#parts.sandbox.cluster);
     this.#enter(this.#sandbox);
-    const aside = isNew ? tutor.sandbox.claimFile() : undefined;
-    const { save } = tutor.text();
-    if (aside) tutor.say(`${save.lastCluster} ${save.keptAside(aside)}`);
+    const aside = isNew ? this.#parts.sandbox.claimFile() : undefined;
+    const save = saveWords[this.#language];
+    if (aside) this.#tutor.say(`${save.lastCluster} ${save.keptAside(aside)}`);
   }
 }
 

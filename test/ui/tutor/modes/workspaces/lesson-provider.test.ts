@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { lessonRecipe } from '../../../../../src/lessons/start/recipe.ts';
-import type { PracticeOptions } from '../../../../../src/ui/tutor/modes/workspaces/create-lesson-provider.ts';
+import type { PracticeOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
 import { tinyLesson } from '../../../../lessons/tiny-lesson.ts';
 import { tinyTutor } from '../lesson/tiny-provider.ts';
 

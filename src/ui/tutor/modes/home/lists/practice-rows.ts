@@ -6,7 +6,6 @@ import type { Language } from '../../../../../sim/lib/language.ts';
 import { examWords } from '../../exam/words.ts';
 import { onCallWords } from '../../incident/words.ts';
 import { HARDENING, TODAY } from '../../practice/ids.ts';
-import { skillsWords } from '../skills/words.ts';
 import { pathRows, placementRow } from './lesson-rows.ts';
 import { type Choice, inSections, type Learner, type ListRow } from './row.ts';
 import { homeWords } from './words.ts';
@@ -68,5 +67,5 @@ export function todayRow(learner: Learner, language: Language): Choice {
 export function sizeOfToday({ overview }: Learner, language: Language): string | undefined {
   const { today } = overview();
   const minutes = Math.ceil(today.reduce((sum, exercise) => sum + exercise.minutes, 0));
-  return today.length > 0 ? skillsWords[language].today.size(today.length, minutes) : undefined;
+  return today.length > 0 ? homeWords[language].sizeOfToday(today.length, minutes) : undefined;
 }

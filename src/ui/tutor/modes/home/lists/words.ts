@@ -1,5 +1,6 @@
 /** The words of the first screen and of the lists behind it. */
 
+import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { type Bilingual, counted } from '../../../../../sim/lib/language.ts';
 import { courseWords } from '../../course/words.ts';
 
@@ -8,6 +9,7 @@ const english = {
   begin: 'Start',
   goOn: 'Continue',
   firstRepair: 'Fix your first broken cluster',
+  sizeOfToday: (exercises: number, minutes: number) => `${counted(exercises, 'exercise')}, ${counted(minutes, 'minute')}`,
   dueToday: (size: string) => `Today: ${size} · incidents, exams`,
   sandbox: 'Sandbox',
   sandboxNote: 'Play with a copy of this cluster',
@@ -137,6 +139,7 @@ const spanish: HomeWords = {
   begin: 'Empezar',
   goOn: 'Continuar',
   firstRepair: 'Arregla tu primer clúster roto',
+  sizeOfToday: (exercises, minutes) => `${counted(exercises, 'ejercicio')}, ${counted(minutes, 'minuto')}`,
   dueToday: (size) => `Hoy: ${size} · incidentes, exámenes`,
   sandbox: 'Modo libre',
   sandboxNote: 'Juega con una copia de este clúster',

@@ -1,17 +1,12 @@
 /** Commands of the map of skills. */
 
-import type { Channel } from '../../../core/channel.ts';
-import type { CommonModel } from '../../../core/common-state.ts';
-import type { ListState } from '../../course/list-state.ts';
+import type { HomeChannel } from '../model.ts';
 import { returnToList } from '../../course/list-state.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import type { Workspaces } from '../../workspaces/workspaces.ts';
-import type { MapSource } from './skill-map.ts';
 import { firstRowOf, type MappedSkill, nextStepOf, selectedSkill, skillMapOn } from './skill-map.ts';
 
-type SkillsModel = CommonModel & MapSource & { readonly state: ListState };
-
-export function skillCommands(tutor: Channel<SkillsModel>, workspaces: Workspaces, hasShell: () => boolean) {
+export function skillCommands(tutor: HomeChannel, workspaces: Workspaces, hasShell: () => boolean) {
   const withSelected = (action: (skill: MappedSkill) => void) => () => {
     const skill = selectedSkill(tutor.model());
     if (skill) action(skill);

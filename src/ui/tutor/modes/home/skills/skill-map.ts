@@ -1,5 +1,6 @@
 /** The map of skills as data: the areas, the three skills to work on, and how much of the route and of each exam is solid. */
 
+import type { HomeModel } from '../model.ts';
 import { EXAMS } from '../../../../../lessons/exam/plan.ts';
 import type { SkillStanding, SkillState } from '../../../../../lessons/skills/learner.ts';
 import { SKILL_AREAS, type SkillArea } from '../../../../../lessons/skills/skill.ts';
@@ -9,13 +10,6 @@ import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { countSolid, type RouteProgress, routeOf, type SolidCount, solidOn } from '../../course/route-progress.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import type { SkillsOverview } from '../../practice/overview.ts';
-
-/** The part of the view model that the map is made of. */
-export interface MapSource {
-  readonly allLessons: readonly LessonSummary[];
-  readonly overview: () => SkillsOverview;
-  readonly state: { readonly language: Language; readonly skills: { readonly row: number } };
-}
 
 export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' | 'state'> {
   readonly id: string;
@@ -73,11 +67,11 @@ export function skillMapOf(
   return { ...countSolid(standings), route, areas, weakest, exams, rows };
 }
 
-export function skillMapOn({ allLessons, overview, state }: MapSource): SkillMap {
+export function skillMapOn({ allLessons, overview, state }: HomeModel): SkillMap {
   return skillMapOf(overview(), allLessons, state.language);
 }
 
-export function selectedSkill(model: MapSource): MappedSkill | undefined {
+export function selectedSkill(model: HomeModel): MappedSkill | undefined {
   return skillMapOn(model).rows[model.state.skills.row];
 }
 

@@ -31,9 +31,6 @@ const english = {
   practise: 'practise',
   lesson: (title: string) => `lesson: ${title}`,
   lessons: 'Lessons',
-  today: {
-    size: (exercises: number, minutes: number) => `${counted(exercises, 'exercise')}, ${counted(minutes, 'minute')}`,
-  },
 };
 
 export type SkillsWords = typeof english;
@@ -64,9 +61,6 @@ const spanish: SkillsWords = {
   practise: 'practicar',
   lesson: (title) => `lección: ${title}`,
   lessons: 'Lecciones',
-  today: {
-    size: (exercises, minutes) => `${counted(exercises, 'ejercicio')}, ${counted(minutes, 'minuto')}`,
-  },
 };
 
 export const skillsWords: Bilingual<SkillsWords> = { en: english, es: spanish };

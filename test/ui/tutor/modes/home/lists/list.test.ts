@@ -8,7 +8,7 @@ import type { LessonSummary } from '../../../../../../src/ui/tutor/modes/course/
 import { positionOf, visibleRows } from '../../../../../../src/ui/tutor/modes/home/lists/folding.ts';
 import { leadsToList, listAbove, listViewOf, rowsOf } from '../../../../../../src/ui/tutor/modes/home/lists/list.ts';
 import type { Learner, ListRow } from '../../../../../../src/ui/tutor/modes/home/lists/row.ts';
-import { showList, showRow } from '../../../../../../src/ui/tutor/modes/home/lists/show-list.ts';
+import { showList, showRow } from '../../../../../../src/ui/tutor/modes/home/show-list.ts';
 import { BESIDE_LESSONS, project, solved, summary } from '../../lesson/summaries.ts';
 
 const text = textFor('en');
