@@ -1,6 +1,7 @@
 /** Summary of the cluster, and lists of its nodes and parts. */
 
-import type { Text } from '../tutor/app/text/text.ts';
+import { stateWords, type StateWords } from './state-words.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import type { Health } from '../words/health.ts';
 import type { ClusterView, NodeView, PartView, PodView } from './parts-view.ts';
 
@@ -20,26 +21,27 @@ export function isPart({ namespace, name, node }: Pick<PodView, 'name' | 'namesp
 }
 
 /** `3 nodes · 8 pods · all well`, for the border of a pane. */
-export function clusterRemark(view: ClusterView, text: Text): string {
+export function clusterRemark(view: ClusterView, language: Language): string {
+  const words = stateWords[language];
   const pods = view.pods.filter((pod) => !isPart(pod));
-  const words = [text.cluster.nodes(clusterNodes(view).length), text.cluster.pods(pods.length)];
-  const trouble = view.task?.isSecret === true ? '' : troubleOf(view, pods, text);
-  if (trouble !== '') words.push(trouble);
-  else if (view.task?.isOpen !== true) words.push(text.cluster.allWell);
-  return words.join(' · ');
+  const remarks = [words.nodes(clusterNodes(view).length), words.pods(pods.length)];
+  const trouble = view.task?.isSecret === true ? '' : troubleOf(view, pods, words);
+  if (trouble !== '') remarks.push(trouble);
+  else if (view.task?.isOpen !== true) remarks.push(words.allWell);
+  return remarks.join(' · ');
 }
 
 /** @returns the most serious problem; empty if all parts and pods are healthy */
-function troubleOf({ nodes }: ClusterView, pods: readonly PodView[], text: Text): string {
+function troubleOf({ nodes }: ClusterView, pods: readonly PodView[], words: StateWords): string {
   const parts = nodes.flatMap((node) => node.parts);
   const servers = parts.filter(({ name }) => name === 'kube-apiserver');
-  if (servers.length > 0 && servers.every(({ state }) => state === 'refuses')) return text.cluster.refuses;
+  if (servers.length > 0 && servers.every(({ state }) => state === 'refuses')) return words.refuses;
   const unhealthy =
     [...pods, ...parts].filter(({ health }) => isUnhealthy(health)).length +
     nodes.filter(({ health }) => isUnhealthy(health) || health === 'off').length;
   const notReady = pods.filter(({ health, state }) => health === 'working' && state !== 'Terminating').length;
-  if (unhealthy > 0) return text.cluster.unwell(unhealthy + notReady);
-  return notReady > 0 ? text.cluster.notReady(notReady) : '';
+  if (unhealthy > 0) return words.unwell(unhealthy + notReady);
+  return notReady > 0 ? words.notReady(notReady) : '';
 }
 
 function isUnhealthy(health: Health): boolean {

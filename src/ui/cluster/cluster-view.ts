@@ -74,10 +74,10 @@ export function createClusterReader(shown: () => World, taskNow: () => TaskView 
         world.spec.machines !== 'bare' || state.hosts.get(name)?.files.has('/var/lib/kubelet/config.yaml') === true;
       const parts = expected.map((program): PartView => {
         const id = `${name}/${program}`;
-        if (isSecret) return { id, name: program, host: name, health: 'unrevealed', state: '' };
+        if (isSecret) return { id, name: program, host: name, health: 'unrevealed', state: 'unrevealed' };
         const part = partView(name, program, running.get(id), isPowered, isExpected && (!isYoung || known.has(id)));
         if (program === 'kube-apiserver' && part.health === 'good' && !isYoung && refuses(world, running.get(id)))
-          return { ...part, health: 'broken', state: 'refuses' };
+          return { ...part, health: 'broken', state: 'refuses', chartState: undefined };
         return { ...part, isLeader: isPowered && leads(program, name, part, store) };
       });
       const health =
@@ -136,7 +136,7 @@ function isSameNode(a: NodeView, b: NodeView): boolean {
     a.state === b.state &&
     a.parts.every((part, index) => {
       const other = b.parts[index];
-      return part.state === other?.state && part.health === other.health && part.isLeader === other.isLeader;
+      return part.state === other?.state && part.chartState === other.chartState && part.health === other.health && part.isLeader === other.isLeader;
     })
   );
 }
@@ -155,7 +155,7 @@ function isSameCluster(a: ClusterView, b: ClusterView): boolean {
 
 /** Whether the part is the etcd leader or holds its program's leader-election lease. */
 function leads(program: string, host: string, part: PartView, store: EtcdStore | undefined): boolean {
-  if (program === 'etcd') return part.state === 'leader';
+  if (program === 'etcd') return part.chartState === 'leader';
   if (!store || (program !== 'kube-scheduler' && program !== 'kube-controller-manager')) return false;
   return leaseHolderOf(store, program)?.startsWith(`${host}_`) === true;
 }
@@ -193,15 +193,16 @@ export function partView(
 ): PartView {
   const part = { id: `${host}/${program}`, name: program, host };
   if (!isPowered) return { ...part, health: 'off', state: 'off' };
-  if (!process) return { ...part, health: hasBooted ? 'broken' : 'off', state: hasBooted ? 'down' : 'not yet' };
+  if (!process) return { ...part, health: hasBooted ? 'broken' : 'off', state: hasBooted ? 'down' : 'notStarted' };
   if (process.paused) return { ...part, health: 'warning', state: 'frozen' };
-  const health: Health = process.state === '' || startingStates.test(process.state) ? 'working' : 'good';
-  return { ...part, health, state: process.state || 'starting' };
+  if (process.state === '') return { ...part, health: 'working', state: 'starting' };
+  const health = startingStates.test(process.state) ? 'working' : 'good';
+  return { ...part, health, state: 'running', chartState: process.state };
 }
 
 function balancerHealth(isPowered: boolean, isSecret: boolean): Pick<NodeView, 'health' | 'state'> {
-  if (isSecret) return { health: 'unrevealed', state: '' };
-  return isPowered ? { health: 'good', state: 'up' } : { health: 'off', state: 'powered off' };
+  if (isSecret) return { health: 'unrevealed', state: 'unrevealed' };
+  return isPowered ? { health: 'good', state: 'up' } : { health: 'off', state: 'off' };
 }
 
 /** Whether a running API server has lost etcd, or has recently answered only with errors. There is always traffic, at least from its kubelet. */
@@ -221,9 +222,9 @@ function runningParts(state: KernelState): Map<string, Process> {
   return running;
 }
 
-export function nodeHealth(node: Node | undefined, isPowered: boolean): { health: Health; state: string } {
-  if (!isPowered) return { health: 'off', state: 'powered off' };
-  if (!node) return { health: 'working', state: 'not registered' };
+export function nodeHealth(node: Node | undefined, isPowered: boolean): Pick<NodeView, 'health' | 'state'> {
+  if (!isPowered) return { health: 'off', state: 'off' };
+  if (!node) return { health: 'working', state: 'unregistered' };
   const ready = node.status?.conditions?.find((condition) => condition.type === 'Ready')?.status;
   const cordoned = node.spec?.unschedulable === true ? ',SchedulingDisabled' : '';
   if (ready === 'True') return { health: cordoned === '' ? 'good' : 'warning', state: `Ready${cordoned}` };

@@ -1,17 +1,18 @@
 /** Describes the cluster and its changes in sentences, for screen readers. */
 
-import type { Text } from '../tutor/app/text/text.ts';
+import { describeNode, describePart } from './describe-state.ts';
+import { spokenWords } from './spoken-words.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import { isPlain } from '../words/health.ts';
 import { neutraliseLine } from '../words/line.ts';
 import type { ClusterView } from './parts-view.ts';
-import { stateIn, withStatesIn } from './translate-state.ts';
 
 /** If more things change at once, only their number is given. */
 const maxChanges = 8;
 
 /** @returns a summary, then each unhealthy item; with `isWhole`, also the healthy ones */
-export function describeCluster(view: ClusterView, text: Text, isWhole: boolean): string[] {
-  const { words } = text;
+export function describeCluster(view: ClusterView, language: Language, isWhole: boolean): string[] {
+  const words = spokenWords[language];
   const nodes = view.nodes.filter(({ health }) => isWhole || !isPlain(health));
   const parts = view.nodes
     .flatMap((node) => node.parts)
@@ -21,17 +22,17 @@ export function describeCluster(view: ClusterView, text: Text, isWhole: boolean)
   return [
     words.size(view.nodes.length, view.pods.length, view.services),
     ...(isWell ? [words.allWell] : []),
-    ...nodes.map(({ name, state }) => words.node(name, stateIn(text, state))),
-    ...parts.map(({ id, state }) => words.part(id, stateIn(text, state))),
+    ...nodes.map((node) => words.node(node.name, describeNode(node, language))),
+    ...parts.map((part) => words.part(part.id, describePart(part, language))),
     ...pods.map((pod) => words.pod(nameOf(pod), pod.node, pod.state, pod.ready)),
   ];
 }
 
 /** @returns a sentence for each node, part and pod that changed its state, appeared or disappeared */
-export function describeChanges(before: ClusterView, after: ClusterView, text: Text): string[] {
-  const { words } = text;
-  const was = statesOf(withStatesIn(text, before));
-  const is = statesOf(withStatesIn(text, after));
+export function describeChanges(before: ClusterView, after: ClusterView, language: Language): string[] {
+  const words = spokenWords[language];
+  const was = statesOf(before, language);
+  const is = statesOf(after, language);
   const changes: string[] = [];
   for (const [name, state] of is) {
     const old = was.get(name);
@@ -44,12 +45,12 @@ export function describeChanges(before: ClusterView, after: ClusterView, text: T
     : changes;
 }
 
-function statesOf(view: ClusterView): Map<string, string> {
+function statesOf(view: ClusterView, language: Language): Map<string, string> {
   const states = new Map<string, string>();
   for (const node of view.nodes) {
-    states.set(node.name, node.state);
+    states.set(node.name, describeNode(node, language));
     // Parts change between working states all the time, so report only when one breaks or recovers.
-    for (const part of node.parts) states.set(part.id, part.health === 'broken' ? part.state : '');
+    for (const part of node.parts) states.set(part.id, part.health === 'broken' ? describePart(part, language) : '');
   }
   for (const pod of view.pods) states.set(nameOf(pod), pod.state);
   return states;

@@ -1,11 +1,12 @@
 /** What a row of the trace says. */
+import { traceWords } from './trace-words.ts';
+import type { Language } from '../../sim/lib/language.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
-import type { Text } from '../tutor/app/text/text.ts';
 import { formatMoment } from '../words/format-time.ts';
 import { neutraliseLine } from '../words/line.ts';
 import { type Span, type Tone, toned } from '../words/spans.ts';
 
-export interface TraceWords {
+export interface RowText {
   readonly time: string;
   readonly sender: string;
   /** `→ apiserver@cp-1`; empty if the row involves only the sender. */
@@ -22,17 +23,17 @@ const tones: Readonly<Record<TraceRow['kind'], Tone | undefined>> = {
   state: 'good',
 };
 
-export function traceWords({ atUs, from, kind, to, what }: TraceRow, text: Text): TraceWords {
-  const message = neutraliseLine(text.trace.said(what));
+export function describeRow({ atUs, from, kind, to, what }: TraceRow, language: Language): RowText {
+  const message = neutraliseLine(traceWords[language].said(what));
   return {
     time: formatMoment(atUs),
-    sender: shortName(from, text),
-    receiver: to === '' || to === from ? '' : `→ ${shortName(to, text)}`,
+    sender: shortName(from, language),
+    receiver: to === '' || to === from ? '' : `→ ${shortName(to, language)}`,
     message: toned(tones[kind], kind === 'fault' ? `✗ ${message}` : message),
   };
 }
 
-function shortName(name: string, text: Text): string {
-  if (name === 'you') return text.trace.yours;
+function shortName(name: string, language: Language): string {
+  if (name === 'you') return traceWords[language].yours;
   return name.replace(/\bkube-/g, '').replace(/\bcontroller-manager/g, 'controllers');
 }

@@ -1,46 +1,52 @@
-/** Texts about machines and their components. */
+/** The words for the states of machines and components, and for the faults of their links. */
 
 import type { Bilingual } from '../../sim/lib/language.ts';
+import type { NodeState, PartState } from './parts-view.ts';
 
-const english = {
-  /** Translated states; all others are shown in Kubernetes' own terms. */
-  states: {
+/** Kubernetes' own terms, such as Ready and leader, are not translated, and so are missing from the partial tables. */
+interface MachineWords {
+  readonly nodes: Readonly<Partial<Record<NodeState, string>>>;
+  readonly parts: Readonly<Record<PartState, string>>;
+  /** By the name of a statechart's state. */
+  readonly chartStates: Readonly<Partial<Record<string, string>>>;
+  readonly alone: string;
+  cut(others: string): string;
+  slow(other: string, ms: number): string;
+  lossy(other: string, percent: number): string;
+}
+
+const english: MachineWords = {
+  nodes: { off: 'powered off', unregistered: 'not registered', unrevealed: '', up: 'up' },
+  parts: {
     down: 'down',
     frozen: 'frozen',
-    idle: 'idle',
-    'not registered': 'not registered',
-    'not yet': 'not yet',
+    notStarted: 'not yet',
     off: 'off',
-    'powered off': 'powered off',
     refuses: 'refuses',
     running: 'running',
-    serving: 'serving',
     starting: 'starting',
-    up: 'up',
-  } as Record<string, string>,
+    unrevealed: '',
+  },
+  chartStates: {},
   alone: 'cut off',
-  cut: (others: string) => `cut: ${others}`,
-  slow: (other: string, ms: number) => `+${ms} ms: ${other}`,
-  lossy: (other: string, percent: number) => `${percent} % lost: ${other}`,
+  cut: (others) => `cut: ${others}`,
+  slow: (other, ms) => `+${ms} ms: ${other}`,
+  lossy: (other, percent) => `${percent} % lost: ${other}`,
 };
 
-export type MachineWords = typeof english;
-
 const spanish: MachineWords = {
-  states: {
+  nodes: { off: 'sin corriente', unregistered: 'sin registrar', unrevealed: '', up: 'encendido' },
+  parts: {
     down: 'caído',
     frozen: 'congelado',
-    idle: 'sin trabajo',
-    'not registered': 'sin registrar',
-    'not yet': 'todavía no',
+    notStarted: 'todavía no',
     off: 'apagado',
-    'powered off': 'sin corriente',
     refuses: 'rechaza todo',
     running: 'en marcha',
-    serving: 'en servicio',
     starting: 'arrancando',
-    up: 'encendido',
+    unrevealed: '',
   },
+  chartStates: { idle: 'sin trabajo', running: 'en marcha', serving: 'en servicio', starting: 'arrancando' },
   alone: 'aislado',
   cut: (others) => `corte: ${others}`,
   slow: (other, ms) => `+${ms} ms: ${other}`,

@@ -12,6 +12,12 @@ export interface ProgramView extends Omit<ProgramCopy, 'state'> {
   readonly replaces?: string | undefined;
 }
 
+/** `notStarted` has never run, and `down` should run. `refuses` is an API server that answers only with errors. */
+export type PartState = 'down' | 'frozen' | 'notStarted' | 'off' | 'refuses' | 'running' | 'starting' | 'unrevealed';
+
+/** kubectl's STATUS of a Node, or why there is none. A machine that is no node, such as a load balancer, is `up`. */
+export type NodeState = `${'NotReady' | 'Ready'}${'' | ',SchedulingDisabled'}` | 'off' | 'unregistered' | 'unrevealed' | 'up';
+
 /** A component process: an etcd member, an API server, a kubelet, … */
 export interface PartView {
   /** The real component is out, and this program does its work. */
@@ -22,8 +28,9 @@ export interface PartView {
   readonly name: string;
   readonly host: string;
   readonly health: Health;
-  /** State of its statechart, in the real component's terms: `leader`, `syncing`, `Running`. */
-  readonly state: string;
+  readonly state: PartState;
+  /** While it is `running`: the state of its statechart, in the real component's terms, such as `leader` or `syncing`. */
+  readonly chartState?: string | undefined;
   /** True for the etcd leader, and the scheduler and controller manager that hold the lease. */
   readonly isLeader?: boolean;
 }
@@ -45,8 +52,7 @@ export interface NodeView {
   readonly name: string;
   readonly role: 'control-plane' | 'worker';
   readonly health: Health;
-  /** `Ready`, `NotReady`, `Ready,SchedulingDisabled`, `booting`. */
-  readonly state: string;
+  readonly state: NodeState;
   readonly parts: readonly PartView[];
 }
 

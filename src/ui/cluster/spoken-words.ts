@@ -21,9 +21,7 @@ const english = {
   aloud: 'Changes are listed as they happen.',
 };
 
-export type SpokenWords = typeof english;
-
-const spanish: SpokenWords = {
+const spanish: typeof english = {
   size: (nodes, pods, services) => `${nodes} nodos, ${counted(pods, 'pod')}, ${counted(services, 'Service')}.`,
   allWell: 'Todo va bien.',
   node: (name, state) => `El nodo ${name} está ${state}.`,
@@ -40,4 +38,4 @@ const spanish: SpokenWords = {
   aloud: 'Los cambios se dicen a medida que ocurren.',
 };
 
-export const spokenWords: Bilingual<SpokenWords> = { en: english, es: spanish };
+export const spokenWords: Bilingual<typeof english> = { en: english, es: spanish };

@@ -22,6 +22,6 @@ export function partOfProgram({ file, host }: ProgramView): string {
 /** The controller manager runs on without one of its controllers. A component that the user has put back has its place again. */
 function standsIn({ host, replaces }: ProgramView, part: PartView): boolean {
   if (part.name === 'kube-controller-manager' && replaces?.endsWith('-controller')) return part.health === 'good';
-  const isOut = part.state === 'down' || part.state === 'not yet';
+  const isOut = part.state === 'down' || part.state === 'notStarted';
   return replaces === part.name && isOut && (part.host === host || !ofEachNode.test(part.name));
 }

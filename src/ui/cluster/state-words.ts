@@ -1,28 +1,28 @@
-/** The states of nodes and components. */
+/** The counts and remarks that sum up a cluster. */
 
-import type { Bilingual } from '../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../sim/lib/language.ts';
 
 const english = {
-  pods: (count: number) => (count === 1 ? '1 pod' : `${count} pods`),
-  nodes: (count: number) => (count === 1 ? '1 node' : `${count} nodes`),
-  services: (count: number) => (count === 1 ? '1 service' : `${count} services`),
+  pods: (count: number) => counted(count, 'pod'),
+  nodes: (count: number) => counted(count, 'node'),
+  services: (count: number) => counted(count, 'service'),
   more: (count: number) => `… ${count} more`,
   allWell: 'all well',
   unwell: (count: number) => `${count} not well`,
-  notReady: (count: number) => (count === 1 ? '1 pod not ready' : `${count} pods not ready`),
+  notReady: (count: number) => `${counted(count, 'pod')} not ready`,
   refuses: 'the API server refuses',
 };
 
 export type StateWords = typeof english;
 
 const spanish: StateWords = {
-  pods: (count) => (count === 1 ? '1 pod' : `${count} pods`),
-  nodes: (count) => (count === 1 ? '1 nodo' : `${count} nodos`),
-  services: (count) => (count === 1 ? '1 Service' : `${count} Services`),
+  pods: (count) => counted(count, 'pod'),
+  nodes: (count) => counted(count, 'nodo'),
+  services: (count) => counted(count, 'Service'),
   more: (count) => `… ${count} más`,
   allWell: 'todo bien',
   unwell: (count) => `${count} con problemas`,
-  notReady: (count) => (count === 1 ? '1 pod no está Ready' : `${count} pods no están Ready`),
+  notReady: (count) => counted(count, 'pod no está Ready', 'pods no están Ready'),
   refuses: 'el API server rechaza todo',
 };
 

@@ -5,8 +5,6 @@ import type { Bilingual } from '../../sim/lib/language.ts';
 
 const english = { none: 'Nothing has been said yet.', yours: 'you', said: (what: string): string => what };
 
-export type TraceWords = typeof english;
+const spanish: typeof english = { none: 'Todavía nadie dijo nada.', yours: 'tú', said: traceInSpanish };
 
-const spanish: TraceWords = { none: 'Todavía nadie dijo nada.', yours: 'tú', said: traceInSpanish };
-
-export const traceWords: Bilingual<TraceWords> = { en: english, es: spanish };
+export const traceWords: Bilingual<typeof english> = { en: english, es: spanish };

@@ -73,7 +73,7 @@ function arrowsOf(
       from,
       to,
       label: causeOf(machine, from, to, language),
-      brief: account?.brief?.[`${from} ${to}`]?.[language === 'en' ? 0 : 1],
+      brief: account?.brief?.[`${from} ${to}`]?.[language],
     }));
 }
 
@@ -89,7 +89,7 @@ function firstWay(machine: Machine): string[] {
 
 export function causeOf(machine: Machine, from: string, to: string, language: Language): string {
   const written = accounts[machine.machine]?.causes[`${from} ${to}`];
-  if (written) return written[language === 'en' ? 0 : 1];
+  if (written) return written[language];
   const words = chartWords[language];
   const { label = '', guard = '' } = transitionOf(machine, from, to) ?? {};
   const delay = /^after (.+)/.exec(label)?.[1];

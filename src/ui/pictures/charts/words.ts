@@ -1,14 +1,12 @@
 /** The words around a statechart, in both languages. */
 
 import type { Ballot } from '../../../sim/cluster/observe/instances.ts';
-import type { Bilingual } from '../../../sim/lib/language.ts';
+import { type Bilingual, plural } from '../../../sim/lib/language.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 
 const seconds = (us: number) => (us / SECOND).toFixed(2);
 const range = (leastUs: number) => `${leastUs / SECOND}–${(2 * leastUs) / SECOND}`;
 const comma = (number: string) => number.replaceAll('.', ',');
-const plural = (word: string) => (count: number) => (count === 1 ? word : `${word}s`);
-const invariable = (word: string) => (_count: number) => word;
 /** A table in which any name may be looked up. */
 const byName = <Value>(table: Readonly<Record<string, Value>>) => table;
 
@@ -30,7 +28,7 @@ const english = {
   inState: (names: string, state: string) => `${names} in ${state}`,
   last: (name: string, from: string, to: string) => `Last transition: ${name}, from ${from} to ${to}.`,
   copy: (program: string, host: string) => `${program} on ${host}`,
-  conditions: { off: invariable('powered off'), stopped: invariable('stopped'), frozen: invariable('frozen') },
+  conditions: { off: (_count: number) => 'powered off', stopped: (_count: number) => 'stopped', frozen: (_count: number) => 'frozen' },
   changes: {
     off: 'loses power',
     stopped: 'stops',
@@ -105,7 +103,7 @@ const spanish: typeof english = {
   inState: (names, state) => `${names} en ${state}`,
   last: (name, from, to) => `Última transición: ${name}, de ${from} a ${to}.`,
   copy: (program, host) => `${program} en ${host}`,
-  conditions: { off: plural('apagado'), stopped: plural('detenido'), frozen: plural('congelado') },
+  conditions: { off: (count) => plural(count, 'apagado'), stopped: (count) => plural(count, 'detenido'), frozen: (count) => plural(count, 'congelado') },
   changes: {
     off: 'se apaga',
     stopped: 'se detiene',

@@ -1,4 +1,6 @@
 /** Code that several close-ups share. */
+import { closeUpWords } from './words.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { createStoreReader, lastChangeIn } from '../../../sim/cluster/observe/changes.ts';
 import { clusterStore, entriesBelow } from '../../../sim/cluster/observe/etcd.ts';
 import { processesRunning, processOf } from '../../../sim/cluster/observe/processes.ts';
@@ -8,7 +10,6 @@ import type { KubeEvent, Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { podHealth } from '../../cluster/cluster-view.ts';
 import type { Link, PodTile, Some, Statement } from './frame.ts';
-import type { CloseUpWords } from './words.ts';
 
 export function some<Item>(all: readonly Item[], most: number): Some<Item> {
   return { items: all.slice(0, most), more: Math.max(0, all.length - most) };
@@ -84,9 +85,10 @@ export function standbyNotes(
   state: KernelState,
   host: string | undefined,
   acting: Process | undefined,
-  words: CloseUpWords,
+  language: Language,
 ): Statement[] {
   if (host === undefined || acting === undefined || acting.host === host) return [];
+  const words = closeUpWords[language];
   return processOf(state, `${host}/${acting.program}`)?.paused === false
     ? [{ health: 'off', text: words.standsBy(host, acting.host) }]
     : [{ health: 'warning', text: words.replaced(host, acting.host) }];

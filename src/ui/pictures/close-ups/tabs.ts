@@ -1,4 +1,6 @@
 /** Which close-up explains a component or an object. */
+import { podNetworkWords } from './pod-network/words.ts';
+import { apiServerWords } from './api-server/words.ts';
 import { isWorkload } from '../../../sim/cluster/observe/close-ups/tally.ts';
 import type { StoredObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { Host, KernelState } from '../../../sim/cluster/world.ts';
@@ -20,20 +22,20 @@ function tab(describe: CloseUpTab['describe']): LazyTab[] {
 
 /** @returns no tab or one */
 export function closeUpOfPart(state: KernelState, { name: host, cluster }: Host, program: string): LazyTab[] {
-  if (program === 'etcd') return tab((words) => etcdCloseUp(state, host, words));
+  if (program === 'etcd') return tab((language) => etcdCloseUp(state, host, language));
   // The X-ray reads only the objects of the first cluster.
   if (cluster !== undefined) return [];
   switch (program) {
     case 'kube-apiserver':
-      return tab((words) => apiServerCloseUp(state, {}, words.apiServer));
+      return tab((language) => apiServerCloseUp(state, {}, apiServerWords[language]));
     case 'kube-scheduler':
-      return tab((words) => schedulerCloseUp(state, { host }, words));
+      return tab((language) => schedulerCloseUp(state, { host }, language));
     case 'kubelet':
-      return tab((words) => kubeletCloseUp(state, host, undefined, words));
+      return tab((language) => kubeletCloseUp(state, host, undefined, language));
     case 'kube-proxy':
-      return tab((words) => packetCloseUp(state, host, words));
+      return tab((language) => packetCloseUp(state, host, language));
     case 'kube-controller-manager':
-      return tab((words) => controllerCloseUp(state, { host }, words));
+      return tab((language) => controllerCloseUp(state, { host }, language));
     default:
       return [];
   }
@@ -41,12 +43,12 @@ export function closeUpOfPart(state: KernelState, { name: host, cluster }: Host,
 
 /** @returns no tab or one */
 export function closeUpOfObject(state: KernelState, { id, kind, object }: StoredObject): LazyTab[] {
-  if (isWorkload(kind.kind)) return tab((words) => controllerCloseUp(state, { id }, words));
-  if (kind.kind === 'Service') return tab((words) => serviceCloseUp(state, object as Service, words));
-  if (kind.kind === 'Node') return tab((words) => podNetworkCloseUp(state, object.metadata.name, words.podNetwork));
+  if (isWorkload(kind.kind)) return tab((language) => controllerCloseUp(state, { id }, language));
+  if (kind.kind === 'Service') return tab((language) => serviceCloseUp(state, object as Service, language));
+  if (kind.kind === 'Node') return tab((language) => podNetworkCloseUp(state, object.metadata.name, podNetworkWords[language]));
   if (kind.kind !== 'Pod') return [];
   const pod = object as Pod;
   const { nodeName } = pod.spec;
-  if (nodeName) return tab((words) => kubeletCloseUp(state, nodeName, pod, words));
-  return isWaiting(pod) ? tab((words) => schedulerCloseUp(state, { pod }, words)) : [];
+  if (nodeName) return tab((language) => kubeletCloseUp(state, nodeName, pod, language));
+  return isWaiting(pod) ? tab((language) => schedulerCloseUp(state, { pod }, language)) : [];
 }

@@ -1,9 +1,8 @@
 /** The nodes and the control plane of a `ClusterView`, all lit. The first screen draws them before the simulation is loaded. */
+import { describeNode, describePart } from '../../cluster/describe-state.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { clusterNodes } from '../../cluster/cluster-map.ts';
 import type { ClusterView, NodeView, PartView } from '../../cluster/parts-view.ts';
-import { stateIn } from '../../cluster/translate-state.ts';
-import { textFor } from '../../tutor/app/text/text.ts';
 import { apiReachOf, linksOf } from './links.ts';
 import {
   broken,
@@ -114,10 +113,10 @@ function failsAsNode({ parts, state }: NodeView): boolean {
   return state.endsWith('SchedulingDisabled') || parts.some(isStopped);
 }
 
-function nodeBox(source: Source, { health, name, parts, state }: NodeView, pods: readonly PodTile[]): NodeBox {
+function nodeBox(source: Source, node: NodeView, pods: readonly PodTile[]): NodeBox {
   const { language } = source;
-  const said = state.replace(/^Ready,/, '').replace('SchedulingDisabled', wordsIn[language].cordoned);
-  const word = stateIn(textFor(language), said);
+  const { health, name, parts } = node;
+  const word = describeNode(node, language).replace(/^Ready,/, '').replace('SchedulingDisabled', wordsIn[language].cordoned);
   const own = { key: `node/${name}`, id: `node/${name}`, name, isLit: true, ...tilesOf(pods) };
   if (health === 'off') return { ...own, ...emptyPlace(word), parts: [] };
   const shown = parts.filter(
@@ -131,7 +130,7 @@ function partOf({ language, refine }: Source, part: PartView, name: string): Thi
   if (standIn) return programThing(standIn, language);
   const own = { key: id, id, name, isLit: true };
   if (state === 'off') return { ...own, ...emptyPlace(wordsIn[language].noPower) };
-  return { ...own, health, word: stateIn(textFor(language), state), ...refine(part) };
+  return { ...own, health, word: describePart(part, language), ...refine(part) };
 }
 
 function componentOf(source: Source, program: string, name: string): Component {

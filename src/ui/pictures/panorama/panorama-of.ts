@@ -90,7 +90,7 @@ function refinerOf({ language, world }: Subject): Refine {
   return ({ health, id, state }) => {
     if (health === 'good')
       return leaderless.some(({ host }) => id === `${host}/etcd`) ? { health: 'working' } : undefined;
-    const isAbsent = state === 'down' || (isBare && state === 'not yet');
+    const isAbsent = state === 'down' || (isBare && state === 'notStarted');
     return isAbsent && isRemoved(world.kernel, id) ? emptyPlace(isBare ? words.notStarted : words.removed) : undefined;
   };
 }

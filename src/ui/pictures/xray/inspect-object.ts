@@ -1,5 +1,6 @@
 /** The X-ray tabs of an API object; pods and nodes have additional ones. */
 
+import { describeNode } from '../../cluster/describe-state.ts';
 import { cachesOf, hasCaches } from '../../../sim/cluster/observe/caches.ts';
 import { lastChangeOf } from '../../../sim/cluster/observe/changes.ts';
 import { iptablesOf } from '../../../sim/cluster/observe/netfilter.ts';
@@ -69,7 +70,8 @@ function nodeSubject(world: World, node: Node & KubeObject, looks: readonly Lazy
   const host = state.hosts.get(name);
   const own: LazyTab[] = [['node', () => nodeTabOf(state, node)]];
   if (host?.powered === true) own.push(['iptables', () => iptablesOf(state, name)]);
-  return { ...nodeHealth(node, host?.powered !== false), looks: [...own, ...looks] };
+  const status = nodeHealth(node, host?.powered !== false);
+  return { health: status.health, state: describeNode(status, 'en'), looks: [...own, ...looks] };
 }
 
 function isPod(found: StoredObject): found is StoredObject & { readonly object: Pod & KubeObject } {

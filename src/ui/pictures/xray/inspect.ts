@@ -1,5 +1,6 @@
 /** Entry point of the X-ray: the tabs of a part, a node or an object, and the content of one of them. */
 
+import { describePart } from '../../cluster/describe-state.ts';
 import { cachesOf, hasCaches } from '../../../sim/cluster/observe/caches.ts';
 import { iptablesOf } from '../../../sim/cluster/observe/netfilter.ts';
 import { processOf, runs } from '../../../sim/cluster/observe/processes.ts';
@@ -63,5 +64,5 @@ function partSubject(world: World, id: string, isSecret: boolean): Subject | und
   // If the component is down, show its log before its settings.
   looks.push(...(process ? [config, log] : [log, config]));
   if (!areStatesEarly) looks.push(...states);
-  return { health: part.health, state: part.state, looks };
+  return { health: part.health, state: describePart(part, 'en'), looks };
 }

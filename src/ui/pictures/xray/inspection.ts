@@ -40,7 +40,7 @@ export interface Inspection {
   /** `cp-1/etcd`, `node/node-2`, `pod/default/web-…`. */
   readonly id: string;
   readonly health: Health;
-  /** The component's state, in the real component's terms. */
+  /** The component's state, in the real component's terms. It is not translated. */
   readonly state: string;
   readonly tabs: readonly TabId[];
   readonly view: TabView;

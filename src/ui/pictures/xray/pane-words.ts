@@ -1,6 +1,6 @@
 /** Texts of the page's pane: its tabs, and the heads of its tables. */
 
-import type { Text } from '../../tutor/app/text/text.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const english = {
   tabs: { scene: 'Scene', xray: 'X-ray', timeline: 'Timeline', trace: 'Trace', why: 'Why?' },
@@ -50,8 +50,4 @@ const spanish: typeof english = {
   },
 };
 
-export const paneText = { en: english, es: spanish };
-
-export function paneTextOf(text: Text): typeof english {
-  return paneText[text.language];
-}
+export const paneWords: Bilingual<typeof english> = { en: english, es: spanish };

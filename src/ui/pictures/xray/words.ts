@@ -1,7 +1,7 @@
-import type { Bilingual } from '../../../sim/lib/language.ts';
-import { closeUpsEnglish, closeUpsSpanish } from '../close-ups/words.ts';
-
 /** Texts of the X-ray. Terms from the logs of Kubernetes components and etcd are not translated. */
+
+import type { Bilingual } from '../../../sim/lib/language.ts';
+
 const english = {
   title: (id: string) => `X-ray: ${id}`,
   tabs: {
@@ -22,7 +22,6 @@ const english = {
     watchers: 'watchers',
     yaml: 'YAML',
   },
-  closeUps: closeUpsEnglish,
   memory: 'What it remembers',
   recent: 'Last moves, and what led to them',
   now: 'now',
@@ -142,9 +141,7 @@ const english = {
   },
 };
 
-export type XrayWords = typeof english;
-
-const spanish: XrayWords = {
+const spanish: typeof english = {
   title: (id) => `Radiografía: ${id}`,
   tabs: {
     caches: 'cachés',
@@ -164,7 +161,6 @@ const spanish: XrayWords = {
     watchers: 'watches',
     yaml: 'YAML',
   },
-  closeUps: closeUpsSpanish,
   memory: 'Lo que recuerda',
   recent: 'Últimos pasos y qué los provocó',
   now: 'ahora',
@@ -283,4 +279,4 @@ const spanish: XrayWords = {
   },
 };
 
-export const xrayWords: Bilingual<XrayWords> = { en: english, es: spanish };
+export const xrayWords: Bilingual<typeof english> = { en: english, es: spanish };

@@ -5,7 +5,7 @@ import { GATES } from '../../../../src/sim/cluster/observe/close-ups/api-request
 import { apiServerCloseUp } from '../../../../src/ui/pictures/close-ups/api-server/api-server.ts';
 import type { ApiServerCloseUp } from '../../../../src/ui/pictures/close-ups/api-server/data.ts';
 import { apiServerMechanism } from '../../../../src/ui/pictures/close-ups/api-server/mechanism.ts';
-import { apiServerEnglish } from '../../../../src/ui/pictures/close-ups/api-server/words.ts';
+import { apiServerWords } from '../../../../src/ui/pictures/close-ups/api-server/words.ts';
 import { inspect } from '../../../../src/ui/pictures/xray/inspect.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
@@ -226,7 +226,7 @@ test('the commands that have set up a lesson have no rows', VARIATION, async () 
   const { world, type } = await after('kubectl create configmap early');
   const sinceUs = world.now;
   await type('kubectl create configmap late; kubectl get configmap early -o yaml');
-  const { rows } = apiServerCloseUp(world.kernel.state, { sinceUs }, apiServerEnglish);
+  const { rows } = apiServerCloseUp(world.kernel.state, { sinceUs }, apiServerWords.en);
   expect(rows.map(({ verb, name }) => `${verb} ${name}`)).toEqual(['create late', 'get early']);
 });
 

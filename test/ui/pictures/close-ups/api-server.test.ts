@@ -4,11 +4,12 @@ import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { apiServerCloseUp, type Choice } from '../../../../src/ui/pictures/close-ups/api-server/api-server.ts';
 import { apiServerMechanism } from '../../../../src/ui/pictures/close-ups/api-server/mechanism.ts';
 import { labelOf, rowOf, verdictOf } from '../../../../src/ui/pictures/close-ups/api-server/row.ts';
-import { apiServerEnglish as words } from '../../../../src/ui/pictures/close-ups/api-server/words.ts';
+import { apiServerWords } from '../../../../src/ui/pictures/close-ups/api-server/words.ts';
 import { objectOf } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, eventFor, type PlainCluster, plainCluster } from './plain-cluster.ts';
 
+const words = apiServerWords.en;
 const target = (verb: string, resource: string, name = '', fields: object = {}) => ({
   target: { verb, group: '', resource, subresource: '', namespace: 'default', name, path: '', ...fields },
 });

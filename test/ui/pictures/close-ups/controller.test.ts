@@ -1,3 +1,4 @@
+import { controllerWords } from '../../../../src/ui/pictures/close-ups/controller/words.ts';
 import { expect, test } from 'vitest';
 import type { Round } from '../../../../src/sim/cluster/observe/close-ups/control-loop.ts';
 import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
@@ -9,12 +10,11 @@ import { controllerMechanism } from '../../../../src/ui/pictures/close-ups/contr
 import { moveTo } from '../../../../src/ui/pictures/close-ups/controller/moves.ts';
 import { sentenceAt } from '../../../../src/ui/pictures/close-ups/controller/sentences.ts';
 import { isRoutine, situationOf } from '../../../../src/ui/pictures/close-ups/controller/situation.ts';
-import { closeUpsEnglish } from '../../../../src/ui/pictures/close-ups/words.ts';
 import { isReady, objectOf, ownedBy, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, eventFor, plainCluster, together } from './plain-cluster.ts';
 
-const words = closeUpsEnglish.controller;
+const words = controllerWords.en;
 const WEB = 'deployment/default/web';
 const MANAGER = 'cp-1/kube-controller-manager';
 const template = (tag: string) => ({
@@ -434,7 +434,7 @@ cases(
   'a round',
   (fields: object) => {
     const [round, { state }] = [roundOf(fields), webCluster()];
-    const picture = workloadCloseUp({ ...situationOf(state, WEB), round }, closeUpsEnglish, 'api');
+    const picture = workloadCloseUp({ ...situationOf(state, WEB), round }, words, 'api');
     const stations = ['watch', 'cache', 'reconcile', 'write'] as const;
     const moves = (['watch', 'write'] as const).map((station) => moveTo(station, round, words.loop));
     return [
@@ -657,7 +657,7 @@ test('the X-ray has the sets, the last actions and the links', () => {
       event('other', 'Normal', '', { involvedObject: { uid: 'shop' } }),
     ),
   );
-  const { sets, actions, links, notes } = controllerCloseUp(state, { host: 'cp-2' }, closeUpsEnglish);
+  const { sets, actions, links, notes } = controllerCloseUp(state, { host: 'cp-2' }, 'en');
   expect(
     outlines(
       sets.map((set) => ({ ...set, pods: set.pods.items.map(({ label }) => label) })),
@@ -676,7 +676,7 @@ test('the X-ray has the sets, the last actions and the links', () => {
     'warning: The copy on cp-2 has stopped. The one on cp-1 does the work.',
     'off: As the controller’s cache on cp-1 has it.',
   ]);
-  expect(controllerCloseUp(state, { id: WEB }, closeUpsEnglish).links.map(({ id }) => id)).toEqual(['pod/default/b']);
+  expect(controllerCloseUp(state, { id: WEB }, 'en').links.map(({ id }) => id)).toEqual(['pod/default/b']);
 });
 
 cases(
@@ -1000,7 +1000,7 @@ cases(
 );
 
 test('the stations after the one that is lit are still empty', () => {
-  const { loop } = workloadCloseUp(situationOf(arranged(ran()).state, WEB), closeUpsEnglish, 'cache');
+  const { loop } = workloadCloseUp(situationOf(arranged(ran()).state, WEB), words, 'cache');
   expect(loop.stations.map(({ lines }) => lines.length)).toEqual([2, 2, 0, 0, 0]);
 });
 

@@ -5,7 +5,6 @@ import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { apiServerMechanism } from '../../../../src/ui/pictures/close-ups/api-server/mechanism.ts';
 import { etcdCloseUp } from '../../../../src/ui/pictures/close-ups/etcd/etcd.ts';
 import { etcdMechanism } from '../../../../src/ui/pictures/close-ups/etcd/mechanism.ts';
-import { closeUpsEnglish } from '../../../../src/ui/pictures/close-ups/words.ts';
 import type { Subject } from '../../../../src/ui/pictures/scene/subject.ts';
 import { watch } from './watched-cluster.ts';
 
@@ -38,7 +37,7 @@ test("the picture has the control plane's members, and the user's writes since t
   expect([named(writtenAtUs), named(writtenAtUs + 1)]).toEqual([true, false]);
   expect(etcdMechanism.pictureOf(subjectOf([]))?.topic).toBe('log');
   expect(controlsOf(subjectOf([]))).toEqual(['Write', 'cp-1', 'cp-2', 'cp-3']);
-  expect(etcdCloseUp(world.kernel.state, 'cp-2', closeUpsEnglish).members.map(({ name }) => name)).toEqual([
+  expect(etcdCloseUp(world.kernel.state, 'cp-2', 'en').members.map(({ name }) => name)).toEqual([
     'cp-1',
     'cp-2',
     'cp-3',

@@ -14,12 +14,13 @@ import { followMembers } from '../../../../src/ui/pictures/close-ups/etcd/member
 import { labelOfEntry, moveOf } from '../../../../src/ui/pictures/close-ups/etcd/messages.ts';
 import { createNarrator } from '../../../../src/ui/pictures/close-ups/etcd/narrator.ts';
 import { aboutRevisions } from '../../../../src/ui/pictures/close-ups/etcd/revisions.ts';
-import { etcdEnglish as words } from '../../../../src/ui/pictures/close-ups/etcd/words.ts';
+import { etcdWords } from '../../../../src/ui/pictures/close-ups/etcd/words.ts';
 import { followWrite } from '../../../../src/ui/pictures/close-ups/etcd/write-steps.ts';
 import type { TracedEvent } from '../../../../src/ui/pictures/slowly/narrator.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, eventFor, plainCluster } from './plain-cluster.ts';
 
+const words = etcdWords.en;
 const put = (key: string) => ({ method: 'Put', key });
 
 /** @param entries  `2:k` puts the key `k` in term 2, and `2:` is empty */

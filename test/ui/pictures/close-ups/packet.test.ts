@@ -1,3 +1,4 @@
+import { packetWords } from '../../../../src/ui/pictures/close-ups/packet/words.ts';
 import { expect, test } from 'vitest';
 import { forwardingOf } from '../../../../src/sim/cluster/observe/packets/forwarding.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
@@ -7,7 +8,6 @@ import { hasReached, type PacketCloseUp, shownBranches } from '../../../../src/u
 import { diagnose } from '../../../../src/ui/pictures/close-ups/packet/diagnosis.ts';
 import { packetMechanism } from '../../../../src/ui/pictures/close-ups/packet/mechanism.ts';
 import { packetCloseUp, serviceCloseUp } from '../../../../src/ui/pictures/close-ups/packet/packet.ts';
-import { closeUpsEnglish } from '../../../../src/ui/pictures/close-ups/words.ts';
 import { objectOf, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, eventFor, has, sends, together } from './plain-cluster.ts';
@@ -336,7 +336,7 @@ cases(
       tree: { chains: [], choices: [], ...tree },
       ...fields,
     };
-    const { headline, finding } = diagnose(arranged().state, forwarding as never, closeUpsEnglish.packet);
+    const { headline, finding } = diagnose(arranged().state, forwarding as never, packetWords.en);
     return outline([headline, finding.text]);
   },
   [
@@ -513,8 +513,8 @@ test('the X-ray links a Service and the kube-proxy whose rules it shows', () => 
   const linksOf = (...steps: Arrange[]) => {
     const { state } = arranged(...steps);
     return [
-      serviceCloseUp(state, service() as never, closeUpsEnglish),
-      packetCloseUp(state, 'node-2', closeUpsEnglish),
+      serviceCloseUp(state, service() as never, 'en'),
+      packetCloseUp(state, 'node-2', 'en'),
     ].map(({ links }) => links[0]?.id);
   };
   expect([linksOf(web), linksOf(calls({ from: 'laptop' }))]).toEqual([
@@ -1285,7 +1285,7 @@ test('affinity gives one endpoint all of the connections, and a long list is cut
     state,
     { ...forwarding, stickyTarget: '10.244.2.2:80' },
     undefined,
-    closeUpsEnglish.packet,
+    packetWords.en,
   );
   expect(
     branches.items.map(({ share, remark, importance, node }) => outline([share, remark, importance, node])),

@@ -7,7 +7,7 @@ import { causeText, placeAfter } from '../../../../src/ui/pictures/close-ups/pod
 import { podNetworkMechanism } from '../../../../src/ui/pictures/close-ups/pod-network/mechanism.ts';
 import { closeUpOfCrossing, podNetworkCloseUp } from '../../../../src/ui/pictures/close-ups/pod-network/pod-network.ts';
 import { routeText } from '../../../../src/ui/pictures/close-ups/pod-network/routes.ts';
-import { podNetworkEnglish as words } from '../../../../src/ui/pictures/close-ups/pod-network/words.ts';
+import { podNetworkWords } from '../../../../src/ui/pictures/close-ups/pod-network/words.ts';
 import type { Still } from '../../../../src/ui/pictures/slowly/narrator.ts';
 import { podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
@@ -28,6 +28,7 @@ import {
   writes,
 } from './plain-network.ts';
 
+const words = podNetworkWords.en;
 const PAIR = ['pod/ana', 'pod/web'];
 const WEB_IP = '10.244.2.2';
 const serves = {

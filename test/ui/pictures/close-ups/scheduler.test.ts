@@ -6,7 +6,6 @@ import { amountOf } from '../../../../src/ui/pictures/close-ups/scheduler/loads.
 import { schedulerMechanism } from '../../../../src/ui/pictures/close-ups/scheduler/mechanism.ts';
 import { decidersOf, listOf, rowsOf, scaleOf } from '../../../../src/ui/pictures/close-ups/scheduler/rows.ts';
 import { schedulerCloseUp } from '../../../../src/ui/pictures/close-ups/scheduler/scheduler.ts';
-import { closeUpsEnglish } from '../../../../src/ui/pictures/close-ups/words.ts';
 import { isReady, objectOf, ownedBy, type Parts, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { bornAt, changeOf, eventFor, has, plainCluster, together } from './plain-cluster.ts';
@@ -615,7 +614,7 @@ test('the queue begins with the pod in focus, and the picture is spoken', () => 
 test('the X-ray of a pod has no link to it, and that of a copy says who works', () => {
   const { state } = arranged(waits, runs(standby, {}, 'cp-2/kube-scheduler'));
   const views = [{ pod: pod('a') }, { host: 'cp-1' }, { host: 'cp-2' }].map((subject) =>
-    schedulerCloseUp(state, subject, closeUpsEnglish),
+    schedulerCloseUp(state, subject, 'en'),
   );
   expect(views.map(({ links, notes }) => outline([links, notes]))).toEqual([
     '',

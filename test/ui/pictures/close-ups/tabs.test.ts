@@ -3,13 +3,12 @@ import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
 import type { CloseUpTab } from '../../../../src/ui/pictures/close-ups/close-up.ts';
 import { actingCopy, endOfName } from '../../../../src/ui/pictures/close-ups/pieces.ts';
 import { closeUpOfObject, closeUpOfPart } from '../../../../src/ui/pictures/close-ups/tabs.ts';
-import { closeUpsEnglish } from '../../../../src/ui/pictures/close-ups/words.ts';
 import type { LazyTab } from '../../../../src/ui/pictures/xray/inspection.ts';
 import { objectOf, podOf } from '../../../support/plain-objects.ts';
 import { cases } from './cases.ts';
 import { plainCluster } from './plain-cluster.ts';
 
-const kindOf = ([tab]: LazyTab[]) => (tab?.[1]() as CloseUpTab | undefined)?.describe(closeUpsEnglish).of;
+const kindOf = ([tab]: LazyTab[]) => (tab?.[1]() as CloseUpTab | undefined)?.describe('en').of;
 
 test.each([
   ['etcd', 'etcd', 'etcd'],

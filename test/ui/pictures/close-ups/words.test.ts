@@ -1,9 +1,13 @@
 /** The words that depend on a number or a flag. The tests of the pictures show most of the English ones. */
+import { controllerWords } from '../../../../src/ui/pictures/close-ups/controller/words.ts';
+import { packetWords } from '../../../../src/ui/pictures/close-ups/packet/words.ts';
+import { kubeletWords } from '../../../../src/ui/pictures/close-ups/kubelet/words.ts';
+import { schedulerWords } from '../../../../src/ui/pictures/close-ups/scheduler/words.ts';
+import { etcdWords } from '../../../../src/ui/pictures/close-ups/etcd/words.ts';
 import { expect, test } from 'vitest';
-import { closeUpsEnglish as en, closeUpsSpanish as es } from '../../../../src/ui/pictures/close-ups/words.ts';
 
 test('the words of etcd follow their numbers', () => {
-  const { leads, revisions, steps, writtenOn } = es.etcd;
+  const { leads, revisions, steps, writtenOn } = etcdWords.es;
   expect([
     leads('a', 2, 1, 1),
     leads('a', 2, 2, 3),
@@ -13,10 +17,10 @@ test('the words of etcd follow their numbers', () => {
     ...[0, 1, 2].map((behind) => steps.starts('a', behind)),
     steps.works(2, 3, 0),
     steps.works(3, 3, 1),
-    en.etcd.leads('a', 2, 1, 1),
-    en.etcd.steps.starts('a', 0),
-    en.etcd.revisions.clientsAhead(1),
-    ...[9_999, 10_000].map(en.etcd.remarks.behind),
+    etcdWords.en.leads('a', 2, 1, 1),
+    etcdWords.en.steps.starts('a', 0),
+    etcdWords.en.revisions.clientsAhead(1),
+    ...[9_999, 10_000].map(etcdWords.en.remarks.behind),
   ]).toEqual([
     'a lidera en solitario el mandato 2',
     'a lidera el mandato 2, con 2 de 3 miembros',
@@ -37,7 +41,7 @@ test('the words of etcd follow their numbers', () => {
 });
 
 test('the words of a controller follow its numbers and actions', () => {
-  const { ago, corrected, created, deleted, differs, loop, story } = es.controller;
+  const { ago, corrected, created, deleted, differs, loop, story } = controllerWords.es;
   const wrote = (verb: string, fields: object = {}) => story.wrote({ verb, kind: 'Pod', count: 2, ...fields } as never);
   expect([
     differs(1),
@@ -64,11 +68,11 @@ test('the words of a controller follow its numbers and actions', () => {
     wrote('release'),
     wrote('adopt'),
     wrote('create'),
-    en.controller.ago(119),
-    en.controller.ago(120),
-    en.controller.story.compared(2, 2),
-    en.controller.story.rolled(2, 1),
-    en.controller.story.absent(0),
+    controllerWords.en.ago(119),
+    controllerWords.en.ago(120),
+    controllerWords.en.story.compared(2, 2),
+    controllerWords.en.story.rolled(2, 1),
+    controllerWords.en.story.absent(0),
   ]).toEqual([
     '1 por crear',
     '2 por borrar',
@@ -104,7 +108,7 @@ test('the words of a controller follow its numbers and actions', () => {
 });
 
 test('the words of the scheduler follow their numbers', () => {
-  const { fitsNowhere, free, preempts, steps } = es.scheduler;
+  const { fitsNowhere, free, preempts, steps } = schedulerWords.es;
   expect([
     fitsNowhere('a', 1),
     fitsNowhere('a', 2),
@@ -114,7 +118,7 @@ test('the words of the scheduler follow their numbers', () => {
     preempts('node-1', 'b'),
     steps.sum(0, 2),
     steps.sum(1, 2),
-    en.scheduler.fitsNowhere('a', 1),
+    schedulerWords.en.fitsNowhere('a', 1),
   ]).toEqual([
     'a no cabe en ningún nodo',
     'a no cabe en ninguno de los 2 nodos',
@@ -129,7 +133,7 @@ test('the words of the scheduler follow their numbers', () => {
 });
 
 test('the words of the kubelet follow its terms', () => {
-  const { inApi, overLimit, situations } = es.kubelet;
+  const { inApi, overLimit, situations } = kubeletWords.es;
   const say = (kind: keyof typeof situations, fields: object) => {
     const {
       label,
@@ -148,8 +152,8 @@ test('the words of the kubelet follow its terms', () => {
     return [label, ...why, sentence].filter(Boolean).join(' | ');
   };
   expect([
-    en.kubelet.oldLease(599),
-    en.kubelet.oldLease(600),
+    kubeletWords.en.oldLease(599),
+    kubeletWords.en.oldLease(600),
     inApi('absent', true),
     inApi('evicted', false),
     overLimit(''),
@@ -193,14 +197,14 @@ test('the words of the kubelet follow its terms', () => {
 });
 
 test('the words of kube-proxy follow their numbers', () => {
-  const { changes, spreads, stale } = es.packet;
+  const { changes, spreads, stale } = packetWords.es;
   const inBothNumbers = (number: number) => [
     spreads('web', 'node-1', number),
     stale('web', 'node-1', number, 2),
     changes.writes(number),
     changes.inStepAfterLoss(number),
   ];
-  expect([...inBothNumbers(1), ...inBothNumbers(2), en.packet.stale('web', 'node-1', 2, 2)]).toEqual([
+  expect([...inBothNumbers(1), ...inBothNumbers(2), packetWords.en.stale('web', 'node-1', 2, 2)]).toEqual([
     'node-1 envía todas las conexiones de web a 1 endpoint',
     '1 de 2 reglas de web en node-1 está desactualizada',
     'kube-proxy reescribe las reglas: todo va a un endpoint.',

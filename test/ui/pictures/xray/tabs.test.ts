@@ -1,12 +1,10 @@
 /** What the tabs of the X-ray say, with the tones and links that a frame without colours does not show. */
+import { xrayWords } from '../../../../src/ui/pictures/xray/words.ts';
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { tabContent, withMemoryAsAsked } from '../../../../src/ui/pictures/xray/tabs/tab-content.ts';
-import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import type { DataBlock, Row, TreeItem } from '../../../../src/ui/words/data-blocks.ts';
 import type { Cell } from '../../../../src/ui/words/spans.ts';
-
-const en = textFor('en');
 
 /** A span is `text`, or `tone(text)`; a link has `@id` after it. */
 function written(cell: Cell): string {
@@ -42,10 +40,10 @@ function linesOf(block: DataBlock): string[] {
   return [block.columns.map(({ name, width }) => `${name}:${width}`).join(' '), ...rows.flatMap(rowLines)];
 }
 
-const tab = (kind: string, view: object) => tabContent({ kind, ...view } as never, en).blocks.flatMap(linesOf);
+const tab = (kind: string, view: object) => tabContent({ kind, ...view } as never, 'en').blocks.flatMap(linesOf);
 const times = <Item>(length: number, make: (index: number) => Item) =>
   Array.from({ length }, (_, index) => make(index));
-const words = en.xray;
+const words = xrayWords.en;
 
 // biome-ignore format: one line for each case
 test.each([
@@ -67,7 +65,7 @@ test.each([
 
 test('a log opens at its end, and the wide tables keep their columns', () => {
   const view = { lines: [], decisions: [], members: [], rows: [], events: [] };
-  const contents = ['log', 'decisions', 'raft', 'events'].map((kind) => tabContent({ ...view, kind } as never, en));
+  const contents = ['log', 'decisions', 'raft', 'events'].map((kind) => tabContent({ ...view, kind } as never, 'en'));
   expect(contents.map(({ startsAtEnd }) => startsAtEnd)).toEqual([true, false, false, false]);
   expect(contents.map(({ keepsColumns }) => keepsColumns)).toEqual([false, true, true, false]);
 });
@@ -78,8 +76,7 @@ test.each([
   ['machine', false, 'term', { showsMemory: true }],
   ['log', true, 'term', {}],
 ])('the tab `%s`, asked for its memory (%s) and filtered by “%s”, gets %j', (kind, showsMemory, filter, added) => {
-  const state = { xray: { showsMemory }, find: { filters: { xray: filter } } };
-  expect(withMemoryAsAsked({ kind } as never, state as never)).toEqual({ kind, ...added });
+  expect(withMemoryAsAsked({ kind } as never, { showsMemory } as never, filter)).toEqual({ kind, ...added });
 });
 
 test('a cause of several transitions is shown once, below the oldest', () => {
@@ -162,7 +159,7 @@ test('a revision shows twelve fields in the terminal, and all on the page', () =
   ]);
   expect(lines(step('changed', 12)).slice(1)).toEqual(times(12, () => field));
   expect(lines(step('changed', 13)).slice(12)).toEqual([field, 'dim(… 1 more)', `extra: ${field}`]);
-  expect(tabContent({ kind: 'history', compacted: 0, steps: [step('created')] } as never, en).blocks).toHaveLength(1);
+  expect(tabContent({ kind: 'history', compacted: 0, steps: [step('created')] } as never, 'en').blocks).toHaveLength(1);
 });
 
 const rating = (name: string, more: object = {}) => ({ name, passed: 2, scores: [], ...more });
@@ -202,7 +199,7 @@ test.each([
   'with %i nodes, ten decisions have their matrix in the terminal, only on the page, or nowhere: %s',
   (count, places) => {
     const decisions = times(10, () => decision(times(count, () => rating('n'))));
-    const { blocks } = tabContent({ kind: 'decisions', decisions } as never, en);
+    const { blocks } = tabContent({ kind: 'decisions', decisions } as never, 'en');
     const afterTitles = blocks.filter((_, index) => blocks[index - 1]?.kind === 'subtitle');
     expect(afterTitles.map(({ isExtra, kind }) => (kind === 'matrix' ? (isExtra ? 'P' : 'T') : '-')).join('')).toBe(
       places,

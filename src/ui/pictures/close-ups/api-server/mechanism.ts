@@ -1,6 +1,6 @@
+import { apiServerWords } from './words.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
 import { apiServerCloseUp } from './api-server.ts';
 import { apiServerControls } from './controls.ts';
 import type { ApiServerCloseUp } from './data.ts';
@@ -13,6 +13,6 @@ export const apiServerMechanism: Mechanism<ApiServerCloseUp> = {
   followsReads: true,
 };
 
-const wordsOf = ({ language }: Subject) => xrayWords[language].closeUps.apiServer;
+const wordsOf = ({ language }: Subject) => apiServerWords[language];
 
 const choiceOf = ({ focus }: Subject) => ({ sinceUs: focus?.beganAtUs ?? 0 });

@@ -1,4 +1,8 @@
-export const apiServerEnglish = {
+/** The words of the close-up of the API server. */
+
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
+const english = {
   gates: {
     connection: { names: ['TLS'], question: 'secure?' },
     authentication: { names: ['authentication', 'authn'], question: 'who are you?' },
@@ -86,9 +90,9 @@ export const apiServerEnglish = {
   followed: (user: string) => `Then a request of ${user} is refused.`,
 };
 
-export type ApiServerWords = typeof apiServerEnglish;
+export type ApiServerWords = typeof english;
 
-export const apiServerSpanish: ApiServerWords = {
+const spanish: ApiServerWords = {
   gates: {
     connection: { names: ['TLS'], question: '¿segura?' },
     authentication: { names: ['autenticación', 'authn'], question: '¿quién eres?' },
@@ -180,3 +184,5 @@ export const apiServerSpanish: ApiServerWords = {
   heard: 'Solo ahora se enteran del cambio quienes observan este objeto.',
   followed: (user) => `Luego se rechaza una petición de ${user}.`,
 };
+
+export const apiServerWords: Bilingual<ApiServerWords> = { en: english, es: spanish };

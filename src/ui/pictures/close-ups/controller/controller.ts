@@ -1,11 +1,12 @@
 /** The close-up of a workload's controller: the pods that are wanted against those that it has found, and what it did about the difference. */
+import type { Language } from '../../../../sim/lib/language.ts';
+import { controllerWords } from './words.ts';
 import type { Tally } from '../../../../sim/cluster/observe/close-ups/tally.ts';
 import { type KernelState, wallMs } from '../../../../sim/cluster/world.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { parseTime } from '../../../../sim/lib/time/time.ts';
 import type { Statement } from '../frame.ts';
 import { byAge, eventsAbout, missingTile, podLink, standbyNotes, tileOf } from '../pieces.ts';
-import type { CloseUpWords } from '../words.ts';
 import type { ControllerCloseUp, Part, PodSet } from './data.ts';
 import { loopOf } from './loop.ts';
 import { isSettled, spokenOf } from './sentences.ts';
@@ -23,15 +24,15 @@ const lastSets = memoizeLast<PodSet[]>();
 export function controllerCloseUp(
   state: KernelState,
   subject: { readonly host?: string; readonly id?: string },
-  all: CloseUpWords,
+  language: Language,
 ): ControllerCloseUp {
   const situation = situationOf(state, subject.id);
   const { manager, stored, cached = stored } = situation;
-  const closeUp = closeUpOf(atPresent(situation), all);
+  const closeUp = closeUpOf(atPresent(situation), controllerWords[language]);
   const troubled = cached?.sets.flatMap(({ pods }) => pods).find((pod) => /working|broken/.test(tileOf(pod).health));
   return {
     ...closeUp,
-    notes: [...standbyNotes(state, subject.host, manager, all), ...closeUp.notes],
+    notes: [...standbyNotes(state, subject.host, manager, language), ...closeUp.notes],
     links: [
       ...(stored && subject.id === undefined ? [{ id: stored.id, label: `${stored.kind} ${stored.name}` }] : []),
       ...(troubled ? [podLink(troubled)] : []),
@@ -40,17 +41,16 @@ export function controllerCloseUp(
 }
 
 /** For a lesson: the present, or with `lit` a step of a round. */
-export function workloadCloseUp(situation: Situation, all: CloseUpWords, lit?: Part): ControllerCloseUp {
+export function workloadCloseUp(situation: Situation, words: ControllerWords, lit?: Part): ControllerCloseUp {
   const { round } = situation;
-  if (!round || !lit) return closeUpOf(atPresent(situation), all, lit);
-  const closeUp = closeUpOf({ ...situation, isPast: true }, all, lit);
+  if (!round || !lit) return closeUpOf(atPresent(situation), words, lit);
+  const closeUp = closeUpOf({ ...situation, isPast: true }, words, lit);
   if (round.finding.of !== 'pods') return closeUp;
-  return { ...closeUp, sum: sumOf(round.finding.wanted, round.finding.found, false, all.controller) };
+  return { ...closeUp, sum: sumOf(round.finding.wanted, round.finding.found, false, words) };
 }
 
 /** For a slide, which has no replay. A difference lasts only milliseconds, so the picture stays at the last one that was corrected. */
-export function correctionCloseUp(situation: Situation, all: CloseUpWords): ControllerCloseUp | undefined {
-  const words = all.controller;
+export function correctionCloseUp(situation: Situation, words: ControllerWords): ControllerCloseUp | undefined {
   const { round, stored, name } = situation;
   if (!stored || round?.finding.of !== 'pods' || !round.isOver) return undefined;
   const { wanted, found } = round.finding;
@@ -60,11 +60,10 @@ export function correctionCloseUp(situation: Situation, all: CloseUpWords): Cont
   const isCorrection = gained !== 0 && found + gained === wanted && !isSetUp;
   if (!isCorrection || wanted !== stored.wanted || !isSettled(stored) || stored.end) return undefined;
   const headline: Statement = { health: 'good', text: words.corrected(name, wanted, found) };
-  return { ...closeUpOf({ ...situation, isPast: true }, all), headline, sum: sumOf(wanted, found, true, words) };
+  return { ...closeUpOf({ ...situation, isPast: true }, words), headline, sum: sumOf(wanted, found, true, words) };
 }
 
-function closeUpOf(situation: Situation, all: CloseUpWords, lit?: Part): ControllerCloseUp {
-  const words = all.controller;
+function closeUpOf(situation: Situation, words: ControllerWords, lit?: Part): ControllerCloseUp {
   const tally = situation.cached ?? situation.stored;
   return {
     of: 'controller',
@@ -74,7 +73,7 @@ function closeUpOf(situation: Situation, all: CloseUpWords, lit?: Part): Control
     links: [],
     loop: loopOf(situation, words.loop, lit),
     sum: tally ? sumOf(tally.wanted, tally.found, false, words) : [],
-    sets: tally ? lastSets([tally, all], () => setsOf(tally, all)) : [],
+    sets: tally ? lastSets([tally, words], () => setsOf(tally, words)) : [],
     actionsTitle: words.lastActions,
     actions: tally ? actionsOf(situation, tally, words) : [],
   };
@@ -128,8 +127,7 @@ function pointOf({ name, wanted, found, ready, sets, end }: Tally, words: Contro
   return { health: 'good', text: `${counts}: ${words.content}` };
 }
 
-function setsOf({ sets, wanted, found }: Tally, all: CloseUpWords): PodSet[] {
-  const words = all.controller;
+function setsOf({ sets, wanted, found }: Tally, words: ControllerWords): PodSet[] {
   const lacking = (set: Tally['sets'][number]) => Math.max(0, set.wanted - set.found);
   // Pods that the workload wants and no ReplicaSet has been told of yet.
   const unassigned = Math.max(0, wanted - found - sets.reduce((sum, set) => sum + lacking(set), 0));

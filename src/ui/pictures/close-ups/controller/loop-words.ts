@@ -1,5 +1,6 @@
 /** The words inside the loop. A list offers the same text in several lengths, unless its comment says that it holds two lines. */
 
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import type { Action } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 
@@ -18,7 +19,7 @@ function actionTexts(word: string, { kind, count: number, replicas }: Action): s
     : [`${word} ${counted(number, kind)}`, `${word} ${number} rs`];
 }
 
-export const loopEnglish = {
+const english = {
   stations: {
     watch: { label: 'watch', caption: 'the news' },
     cache: { label: 'cache', caption: 'its copy' },
@@ -95,9 +96,9 @@ export const loopEnglish = {
   noWorkload: 'no workload',
 };
 
-export type LoopWords = typeof loopEnglish;
+export type LoopWords = typeof english;
 
-export const loopSpanish: LoopWords = {
+const spanish: LoopWords = {
   stations: {
     watch: { label: 'watch', caption: 'los avisos' },
     cache: { label: 'caché', caption: 'su copia' },
@@ -171,3 +172,5 @@ export const loopSpanish: LoopWords = {
   remains: (object) => `queda ${object}`,
   noWorkload: 'sin cargas de trabajo',
 };
+
+export const loopWords: Bilingual<LoopWords> = { en: english, es: spanish };

@@ -1,12 +1,12 @@
 /** The entries of `picture` choose a workload, even a deleted one, or else a namespace. Without them, the picture follows the latest round. */
 
+import { controllerWords } from './words.ts';
 import { workloadKindIn } from '../../../../sim/cluster/observe/close-ups/tally.ts';
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { deletionOf as podDeletionOf, replicasOf } from '../../controls/objects.ts';
 import type { Subject } from '../../scene/subject.ts';
 import { workloadNamed } from '../../scene/workloads.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
 import { copySwitchesOf } from '../copy-switches.ts';
 import { correctionCloseUp, workloadCloseUp } from './controller.ts';
 import type { ControllerCloseUp } from './data.ts';
@@ -21,7 +21,7 @@ const mostBesideEachOther = 7;
 export const controllerMechanism: Mechanism<ControllerCloseUp> = {
   pictureOf(subject) {
     const { state, words, id, namespace } = choiceOf(subject);
-    if (namespace) return namespaceCloseUp(deletionOf(state, namespace), words.controller);
+    if (namespace) return namespaceCloseUp(deletionOf(state, namespace), words);
     const situation = situationOf(state, id ?? touchedLast(state));
     const isSlide = subject.entries.includes('stage');
     return (isSlide ? correctionCloseUp(situation, words) : undefined) ?? workloadCloseUp(situation, words);
@@ -29,7 +29,7 @@ export const controllerMechanism: Mechanism<ControllerCloseUp> = {
   narrate(subject, change) {
     const { state, words, id, namespace } = choiceOf(subject);
     return namespace
-      ? narrateNamespace(state, namespace, words.controller)
+      ? narrateNamespace(state, namespace, words)
       : new WorkloadNarrator(state, id, change, words);
   },
   controlsOf(subject, { loop }) {
@@ -55,5 +55,5 @@ function choiceOf({ entries, language, world }: Subject) {
   });
   const id = ids.find((each) => objectNamed(state, each)) ?? ids[0];
   const namespace = id ? undefined : entries.map(partsOfTarget).find(({ kind }) => kind === 'namespace')?.name;
-  return { state, words: xrayWords[language].closeUps, id, namespace };
+  return { state, words: controllerWords[language], id, namespace };
 }

@@ -12,7 +12,7 @@ import type { Change } from '../../slowly/change.ts';
 import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
 import type { Move } from '../frame.ts';
 import { actingCopy } from '../pieces.ts';
-import type { CloseUpWords } from '../words.ts';
+import type { ControllerWords } from './words.ts';
 import { workloadCloseUp } from './controller.ts';
 import { type ControllerCloseUp, type Part, type Station, stationIds } from './data.ts';
 import { lastMove, moveBetween, moveTo } from './moves.ts';
@@ -32,7 +32,7 @@ export function concernsManager(state: KernelState, event: TracedEvent | undefin
 export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
   readonly #state: KernelState;
   readonly #change: Change;
-  readonly #words: CloseUpWords;
+  readonly #words: ControllerWords;
   readonly #before: Situation;
   readonly #told: Round[] = [];
   #id: string | undefined;
@@ -45,7 +45,7 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
   #isUnrelated = false;
 
   /** @param id  of the workload; without one, the first round chooses it */
-  constructor(state: KernelState, id: string | undefined, change: Change, words: CloseUpWords) {
+  constructor(state: KernelState, id: string | undefined, change: Change, words: ControllerWords) {
     this.#state = state;
     this.#id = id;
     this.#change = change;
@@ -80,7 +80,7 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
   end(): Step[] {
     const now = this.#now();
     const { stored, halt, isStale } = now;
-    const { story } = this.#words.controller;
+    const { story } = this.#words;
     const hasChanged = outlineOf(stored) !== outlineOf(this.#before.stored);
     const isUnheard = hasChanged && (halt !== undefined || isStale) && this.#told.length === 0;
     const hasRecovered = hasChanged && this.#before.round?.failure !== undefined;
@@ -100,7 +100,7 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
       this.#lastNumber = roundsOf(manager).findLast(({ atUs }) => atUs < this.#state.now)?.number ?? 0;
     this.#manager = manager;
     this.#halt = halt;
-    return isNews && this.#change.direct ? [this.#still(this.#now(), this.#words.controller.story.halts[halt])] : [];
+    return isNews && this.#change.direct ? [this.#still(this.#now(), this.#words.story.halts[halt])] : [];
   }
 
   #tell(round: Round): Step[] {
@@ -115,7 +115,7 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
     const stations = stationsToTell(round, this.#told);
     this.#told.push(round);
     const situation = { ...this.#now(), round };
-    const { story, loop } = this.#words.controller;
+    const { story, loop } = this.#words;
     return stations.map((station) =>
       this.#still(situation, sentenceAt(station, round, story), station, moveTo(station, round, loop)),
     );
@@ -126,7 +126,7 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
     if (this.#hasToldFailure || status === conflict || !this.#told.some(({ number }) => number === round.number))
       return [];
     this.#hasToldFailure = true;
-    const { story, loop } = this.#words.controller;
+    const { story, loop } = this.#words;
     const move = moveBetween('api', 'write', [status === 0 ? loop.moves.noAnswer : String(status)], loop, true);
     return [this.#still({ ...this.#now(), round }, story.refused(status), 'api', move)];
   }
@@ -139,7 +139,7 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
     situation: Situation,
     sentence: string,
     lit?: Part,
-    move: Move = lastMove(situation, this.#words.controller.loop),
+    move: Move = lastMove(situation, this.#words.loop),
   ): Step {
     this.#steps++;
     return { picture: { ...workloadCloseUp(situation, this.#words, lit), move }, sentence };

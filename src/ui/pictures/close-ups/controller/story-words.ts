@@ -1,12 +1,13 @@
 /** The sentences of a replay, which a screen reader gets too. */
 
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import type { Action, Trigger } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 import { spanishVerbs } from './loop-words.ts';
 
 const noun = (kind: string) => (kind === 'Pod' ? 'pod' : kind);
 
-export const storyEnglish = {
+const english = {
   heard: ({ type, kind }: Trigger): string => {
     if (type === 'listed') return 'It heard no events while it was away: it lists what exists now.';
     const news = {
@@ -77,9 +78,9 @@ export const storyEnglish = {
   },
 };
 
-export type StoryWords = typeof storyEnglish;
+export type StoryWords = typeof english;
 
-export const storySpanish: StoryWords = {
+const spanish: StoryWords = {
   heard: ({ type, kind }) => {
     if (type === 'listed') return 'No oyó nada mientras no estaba: lista lo que existe ahora.';
     const news = {
@@ -150,3 +151,5 @@ export const storySpanish: StoryWords = {
     gone: 'El namespace no existe, así que no queda nada que hacer.',
   },
 };
+
+export const stillWords: Bilingual<StoryWords> = { en: english, es: spanish };

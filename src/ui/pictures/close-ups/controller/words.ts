@@ -1,10 +1,13 @@
-import { counted, plural } from '../../../../sim/lib/language.ts';
-import { loopEnglish, loopSpanish } from './loop-words.ts';
-import { storyEnglish, storySpanish } from './story-words.ts';
+/** The words of the close-up of a controller. */
 
-export const controllerEnglish = {
-  loop: loopEnglish,
-  story: storyEnglish,
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
+import { loopWords } from './loop-words.ts';
+import { stillWords } from './story-words.ts';
+
+const english = {
+  loop: loopWords.en,
+  story: stillWords.en,
   absent: (kind: string, name: string) => `There is no ${kind} ${name}`,
   noWorkload: 'There is no workload to look after',
   down: 'no controller manager is at work',
@@ -42,11 +45,11 @@ export const controllerEnglish = {
   fromEtcd: 'As etcd has it: no controller has seen this.',
 };
 
-export type ControllerWords = typeof controllerEnglish;
+export type ControllerWords = typeof english;
 
-export const controllerSpanish: ControllerWords = {
-  loop: loopSpanish,
-  story: storySpanish,
+const spanish: ControllerWords = {
+  loop: loopWords.es,
+  story: stillWords.es,
   absent: (kind, name) => `No existe el ${kind} ${name}`,
   noWorkload: 'No hay ninguna carga de trabajo que cuidar',
   down: 'ningún controller manager trabaja',
@@ -82,3 +85,5 @@ export const controllerSpanish: ControllerWords = {
   fromCache: (host) => `Según la caché del controlador en ${host}.`,
   fromEtcd: 'Según etcd: ningún controlador ha visto esto.',
 };
+
+export const controllerWords: Bilingual<ControllerWords> = { en: english, es: spanish };

@@ -1,9 +1,10 @@
 /** The close-up of etcd: who leads, who can vote, and the end of each member's log. */
+import type { Language } from '../../../../sim/lib/language.ts';
+import { etcdWords } from './words.ts';
 import { type EtcdCluster, etcdClusterOf, reachOf } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import type { RaftEntry, UserWrite } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Statement } from '../frame.ts';
-import type { CloseUpWords } from '../words.ts';
 import type { EtcdCloseUp, Majority } from './data.ts';
 import { entriesOf, heldOf } from './entries.ts';
 import { type Act, favouriteOf, memberOf, votesOf, wiresOf } from './members.ts';
@@ -22,7 +23,8 @@ export interface Step {
   readonly tally?: { readonly of: 'copies' | 'votes'; readonly count: number };
 }
 
-export function etcdCloseUp(state: KernelState, host: string, { etcd: words }: CloseUpWords): EtcdCloseUp {
+export function etcdCloseUp(state: KernelState, host: string, language: Language): EtcdCloseUp {
+  const words = etcdWords[language];
   const cluster = etcdClusterOf(state, [host]);
   return cluster ? pictureOfCluster(cluster, undefined, words) : pictureWithoutData(host, words);
 }

@@ -1,3 +1,4 @@
+import { etcdWords } from './words.ts';
 import { type EtcdCluster, etcdClusterOf } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import { lastWatchedRevision, userWritesIn } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
@@ -5,7 +6,6 @@ import type { PictureControl } from '../../controls/control.ts';
 import { hostsOf } from '../../scene/hosts.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
 import { etcdControls } from './controls.ts';
 import type { EtcdCloseUp } from './data.ts';
 import { pictureOfCluster, pictureWithoutData, type Step } from './etcd.ts';
@@ -42,7 +42,7 @@ const lastControlPlane = memoizeLast<string[]>();
 
 function viewerOf({ world, language, entries, focus }: Subject): Viewer {
   const { state } = world.kernel;
-  const words = xrayWords[language].closeUps.etcd;
+  const words = etcdWords[language];
   const named = entries.flatMap((entry) => /^machine\/(.+)/.exec(entry)?.[1] ?? []);
   const hosts = named.length > 0 ? named : lastControlPlane([world.spec], () => hostsOf(world, 'controlPlane'));
   const writes = () => userWritesIn(world.inputs, writesShown).filter(({ atUs }) => atUs >= (focus?.beganAtUs ?? 0));

@@ -1,9 +1,10 @@
 /** The sentences of etcd's replays. */
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 
 export const seconds = (us: number, point = '.') => `${(us / 1_000_000).toFixed(2).replace('.', point)} s`;
 
-export const stepsEnglish = {
+const english = {
   forwards: (name: string) => `${name} gets the write, but only the leader may add to the log.`,
   holds: (name: string) => `${name} gets the write, but knows no leader. The write waits.`,
   takes: (name: string, index: number) => `The leader, ${name}, adds the write to its log as entry ${index}.`,
@@ -68,7 +69,7 @@ export const stepsEnglish = {
   nobodyLeft: 'No member runs, so nothing can be read or written.',
 };
 
-export const stepsSpanish: typeof stepsEnglish = {
+const spanish: typeof english = {
   forwards: (name) => `${name} recibe la escritura, pero solo el líder añade al log.`,
   holds: (name) => `${name} recibe la escritura, pero no conoce a ningún líder: espera.`,
   takes: (name, index) => `El líder, ${name}, añade la escritura a su log: entrada ${index}.`,
@@ -126,3 +127,5 @@ export const stepsSpanish: typeof stepsEnglish = {
   stuck: (able, all) => `${able} de ${all} no es mayoría: nadie puede liderar y nada se escribe.`,
   nobodyLeft: 'Ningún miembro está en marcha: no se puede leer ni escribir.',
 };
+
+export const stepWords: Bilingual<typeof english> = { en: english, es: spanish };

@@ -1,7 +1,10 @@
-import { counted, plural } from '../../../../sim/lib/language.ts';
-import { seconds, stepsEnglish, stepsSpanish } from './step-words.ts';
+/** The words of the close-up of etcd. */
 
-export const etcdEnglish = {
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
+import { seconds, stepWords } from './step-words.ts';
+
+const english = {
   noData: (host: string) => `etcd has no data on ${host}`,
   leads: (name: string, term: number, able: number, all: number) =>
     all === 1 ? `${name} leads alone in term ${term}` : `${name} leads in term ${term}, with ${able} of ${all} members`,
@@ -125,12 +128,12 @@ export const etcdEnglish = {
     absent: 'missing',
     conflict: 'must go',
   },
-  steps: stepsEnglish,
+  steps: stepWords.en,
 };
 
-export type EtcdWords = typeof etcdEnglish;
+export type EtcdWords = typeof english;
 
-export const etcdSpanish: EtcdWords = {
+const spanish: EtcdWords = {
   noData: (host) => `etcd no tiene datos en ${host}`,
   leads: (name, term, able, all) =>
     all === 1
@@ -254,5 +257,7 @@ export const etcdSpanish: EtcdWords = {
     absent: 'falta',
     conflict: 'sobra',
   },
-  steps: stepsSpanish,
+  steps: stepWords.es,
 };
+
+export const etcdWords: Bilingual<EtcdWords> = { en: english, es: spanish };

@@ -1,11 +1,12 @@
 /** The close-up of the kubelet: a node's pods on their way to Ready, and its Lease. */
+import type { Language } from '../../../../sim/lib/language.ts';
+import { kubeletWords } from './words.ts';
 import { uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { isOfSystem } from '../../scene/workloads.ts';
 import type { Statement } from '../frame.ts';
 import { podLink } from '../pieces.ts';
-import type { CloseUpWords } from '../words.ts';
 import { type KubeletCloseUp, type NodeFact, STATIONS } from './data.ts';
 import { type NodeReading, type Outage, readNode } from './node.ts';
 import { hasJustExited, type PlacedPod, podRow, termsOf, wordingOf } from './pod-row.ts';
@@ -29,8 +30,9 @@ export function kubeletCloseUp(
   state: KernelState,
   host: string,
   own: Pod | undefined,
-  { kubelet: words }: CloseUpWords,
+  language: Language,
 ): KubeletCloseUp {
+  const words = kubeletWords[language];
   const node = readNode(state, host);
   if (!own) return pictureOfNode(node, {}, words);
   const pods = node.pods.filter(({ uid }) => uid === uidOnNode(own));

@@ -1,6 +1,6 @@
+import { kubeletWords } from './words.ts';
 import { standInOn } from '../../scene/programs.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
 import { choiceOf } from './choice.ts';
 import { controlsOfNode } from './controls.ts';
 import type { KubeletCloseUp } from './data.ts';
@@ -12,7 +12,7 @@ import { pictureOfStandIn } from './stand-in.ts';
 export const kubeletMechanism: Mechanism<KubeletCloseUp> = {
   pictureOf(subject) {
     const { host, chosen } = choiceOf(subject);
-    const words = xrayWords[subject.language].closeUps.kubelet;
+    const words = kubeletWords[subject.language];
     if (host === undefined) return undefined;
     const node = readNode(subject.world.kernel.state, host);
     const standIn = node.kubelet ? undefined : standInOn(host, 'kubelet', subject);
@@ -23,7 +23,7 @@ export const kubeletMechanism: Mechanism<KubeletCloseUp> = {
   controlsOf(subject) {
     const { language, world } = subject;
     const { host, chosen } = choiceOf(subject);
-    const words = xrayWords[language].closeUps.kubelet;
+    const words = kubeletWords[language];
     return host === undefined ? [] : controlsOfNode(readNode(world.kernel.state, host), chosen, language, words);
   },
   narrate: (subject, change) => new KubeletNarrator(subject, change),

@@ -1,5 +1,6 @@
 /** Replays a command on one node: what stops or starts there, what becomes of its Lease, and the first pod that the command moves. */
 
+import { kubeletWords } from './words.ts';
 import { uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
@@ -8,7 +9,6 @@ import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Change } from '../../slowly/change.ts';
 import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
 import { storedPods } from '../pieces.ts';
 import { addressedPods, candidateHosts, choiceOf, touchedHosts } from './choice.ts';
 import type { KubeletCloseUp } from './data.ts';
@@ -46,7 +46,7 @@ export class KubeletNarrator implements Narrator<KubeletCloseUp> {
 
   constructor(subject: Subject, { inputs, direct }: Change) {
     this.#state = subject.world.kernel.state;
-    this.#words = xrayWords[subject.language].closeUps.kubelet;
+    this.#words = kubeletWords[subject.language];
     this.#hosts = candidateHosts(subject);
     this.#compared = storedPods(this.#state);
     this.#stored = new Map(this.#compared.map((pod) => [uidOnNode(pod), pod]));

@@ -1,5 +1,7 @@
 /** What is said about a pod in each situation. */
 
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
 /** The values that the words can name. Those that do not apply are empty. */
 export interface Terms {
   readonly pod: string;
@@ -165,9 +167,9 @@ const english = {
   off: ({ pod }) => ({ label: 'nothing runs', sentence: `${pod} has ended with its machine.` }),
 } satisfies Record<string, Wording>;
 
-export const situationsEnglish: Readonly<Record<keyof typeof english, Wording>> = english;
+type SituationWords = Readonly<Record<keyof typeof english, Wording>>;
 
-export const situationsSpanish: typeof situationsEnglish = {
+const spanish: SituationWords = {
   unseen: ({ pod, host }) => ({
     label: 'sin empezar',
     why: [`asignado a ${host}, pero ningún kubelet lo atiende`],
@@ -296,3 +298,5 @@ export const situationsSpanish: typeof situationsEnglish = {
   }),
   off: ({ pod }) => ({ label: 'no corre nada', sentence: `${pod} terminó junto con su máquina.` }),
 };
+
+export const situationWords: Bilingual<SituationWords> = { en: english, es: spanish };

@@ -1,5 +1,8 @@
+/** The words of the close-up of the kubelet. */
+
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted } from '../../../../sim/lib/language.ts';
-import { situationsEnglish, situationsSpanish, type Wording } from './situation-words.ts';
+import { situationWords, type Wording } from './situation-words.ts';
 
 const age = (seconds: number) => (seconds < 600 ? `${seconds} s` : `${Math.floor(seconds / 60)} min`);
 
@@ -8,7 +11,7 @@ const onlyRuns: Wording = ({ pod }) => ({
   sentence: `${pod} runs, but the API does not count it as Ready.`,
 });
 
-export const kubeletEnglish = {
+const english = {
   of: (host: string) => `kubelet on ${host}`,
   noPods: (host: string) => `${host} has no pod.`,
   stations: {
@@ -20,7 +23,7 @@ export const kubeletEnglish = {
     start: 'start',
     probes: 'probes',
   },
-  situations: situationsEnglish,
+  situations: situationWords.en,
   standsAt: (pod: string, station: string, state: string) => `${pod} is at “${station}”: ${state}`,
   outages: {
     power: 'powered off',
@@ -98,9 +101,9 @@ export const kubeletEnglish = {
   imagePresent: 'The image is already on the node, so the container starts at once.',
 };
 
-export type KubeletWords = typeof kubeletEnglish;
+export type KubeletWords = typeof english;
 
-export const kubeletSpanish: KubeletWords = {
+const spanish: KubeletWords = {
   of: (host) => `kubelet de ${host}`,
   noPods: (host) => `${host} no tiene pods.`,
   stations: {
@@ -112,7 +115,7 @@ export const kubeletSpanish: KubeletWords = {
     start: 'arranque',
     probes: 'probes',
   },
-  situations: situationsSpanish,
+  situations: situationWords.es,
   standsAt: (pod, station, state) => `${pod} está en «${station}»: ${state}`,
   outages: {
     power: 'apagado',
@@ -189,3 +192,5 @@ export const kubeletSpanish: KubeletWords = {
   adopted: 'Se hace cargo del contenedor que ya corre, sin reiniciarlo.',
   imagePresent: 'La imagen ya está en el nodo: el contenedor arranca enseguida.',
 };
+
+export const kubeletWords: Bilingual<KubeletWords> = { en: english, es: spanish };

@@ -1,3 +1,4 @@
+import { packetWords } from './words.ts';
 import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { type Input, isChange, type World } from '../../../../sim/cluster/world.ts';
@@ -5,7 +6,6 @@ import { text } from '../../../../sim/lib/fields.ts';
 import { standInOn, statusOfProgram } from '../../scene/programs.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
 import { choose, type PacketWish } from './choice.ts';
 import { controlsOfChoice } from './controls.ts';
 import type { PacketCloseUp } from './data.ts';
@@ -22,16 +22,16 @@ export const packetMechanism: Mechanism<PacketCloseUp> = {
     const choice = choose(state, wishOf(subject));
     const program = standInOn(choice.host, 'kube-proxy', subject);
     const standIn = program && statusOfProgram(program, subject.language);
-    return closeUpOfChoice(state, choice, xrayWords[subject.language].closeUps.packet, standIn);
+    return closeUpOfChoice(state, choice, packetWords[subject.language], standIn);
   },
   controlsOf(subject) {
     const { language, world } = subject;
     const choice = choose(world.kernel.state, wishOf(subject));
-    return controlsOfChoice(world, choice, language, xrayWords[language].closeUps.packet);
+    return controlsOfChoice(world, choice, language, packetWords[language]);
   },
   narrate(subject, change) {
     const { state } = subject.world.kernel;
-    const words = xrayWords[subject.language].closeUps.packet;
+    const words = packetWords[subject.language];
     const wish = wishOf(subject, [...subject.world.inputs.slice(-inputsSearched), ...change.inputs]);
     const narrators = [narrateRequests(state, wish, change, words), narrateRules(state, wish, change, words)];
     return {

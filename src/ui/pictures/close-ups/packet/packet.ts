@@ -1,4 +1,6 @@
 /** The close-up of kube-proxy: the rules of one node for one address, and the way of the latest request through them. */
+import type { Language } from '../../../../sim/lib/language.ts';
+import { packetWords } from './words.ts';
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { SentPacket } from '../../../../sim/cluster/observe/packets/connections.ts';
 import {
@@ -15,7 +17,6 @@ import { text } from '../../../../sim/lib/fields.ts';
 import { formatDuration, formatTime } from '../../../words/format-time.ts';
 import type { Health } from '../../../words/health.ts';
 import type { Statement } from '../frame.ts';
-import type { CloseUpWords } from '../words.ts';
 import { branchesOf, isFailure, resultOf } from './branches.ts';
 import { choose, hasPower, type PacketChoice } from './choice.ts';
 import type { PacketChain, PacketCloseUp, PacketWay } from './data.ts';
@@ -35,20 +36,20 @@ const proxyHealth: Readonly<Record<ProxyState, Health>> = {
 };
 
 /** A Service is shown on the node at which it was last called. */
-export function serviceCloseUp(state: KernelState, { metadata }: Service, words: CloseUpWords): PacketCloseUp {
+export function serviceCloseUp(state: KernelState, { metadata }: Service, language: Language): PacketCloseUp {
   const choice = choose(state, { service: `${metadata.namespace}/${metadata.name}` });
   const { host } = choice;
   const hasProxy = host !== undefined && proxyStateOf(state, host) !== 'absent';
-  const links = hasProxy ? [{ id: `${host}/kube-proxy`, label: words.packet.of(host) }] : [];
-  return { ...closeUpOfChoice(state, choice, words.packet), links };
+  const links = hasProxy ? [{ id: `${host}/kube-proxy`, label: packetWords[language].of(host) }] : [];
+  return { ...closeUpOfChoice(state, choice, packetWords[language]), links };
 }
 
-export function packetCloseUp(state: KernelState, host: string, words: CloseUpWords): PacketCloseUp {
+export function packetCloseUp(state: KernelState, host: string, language: Language): PacketCloseUp {
   const choice = choose(state, { host });
   const id = `service/${choice.service}`;
   const service = choice.service && objectNamed(state, id);
   return {
-    ...closeUpOfChoice(state, choice, words.packet),
+    ...closeUpOfChoice(state, choice, packetWords[language]),
     links: service ? [{ id, label: `Service ${service.metadata.name}` }] : [],
   };
 }

@@ -1,6 +1,9 @@
+/** The words of the close-up of a packet. */
+
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 
-export const packetEnglish = {
+const english = {
   of: (host: string, name = 'kube-proxy') => `${name} on ${host}`,
   spreads: (name: string, host: string, pods: number) =>
     pods === 1
@@ -178,9 +181,9 @@ export const packetEnglish = {
   },
 };
 
-export type PacketWords = typeof packetEnglish;
+export type PacketWords = typeof english;
 
-export const packetSpanish: PacketWords = {
+const spanish: PacketWords = {
   of: (host, name = 'kube-proxy') => `${name} de ${host}`,
   spreads: (name, host, pods) =>
     pods === 1
@@ -355,3 +358,5 @@ export const packetSpanish: PacketWords = {
     noRoute: 'sin ruta',
   },
 };
+
+export const packetWords: Bilingual<PacketWords> = { en: english, es: spanish };

@@ -1,3 +1,4 @@
+import { podNetworkWords } from './words.ts';
 import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { namesMechanism } from '../../../../lessons/pictures.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
@@ -8,7 +9,6 @@ import { selectionOf } from '../../scene/path/services.ts';
 import type { Subject } from '../../scene/subject.ts';
 import { podsOfEntry } from '../../scene/workloads.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
 import { callerOn, choose, type Wish } from './choice.ts';
 import { controlsOfCrossing } from './controls.ts';
 import type { Crossing } from './crossing.ts';
@@ -37,7 +37,7 @@ export const podNetworkMechanism: Mechanism<PodNetworkCloseUp> = {
 };
 
 function wordsOf({ language }: Subject) {
-  return xrayWords[language].closeUps.podNetwork;
+  return podNetworkWords[language];
 }
 
 /** A key that is pressed redraws the screen, but changes nothing in the cluster. */

@@ -1,4 +1,8 @@
-export const podNetworkEnglish = {
+/** The words of the close-up of the pod network. */
+
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
+const english = {
   there: 'there',
   back: 'back',
   gateway: 'gateway',
@@ -110,9 +114,9 @@ export const podNetworkEnglish = {
   },
 };
 
-export type PodNetworkWords = typeof podNetworkEnglish;
+export type PodNetworkWords = typeof english;
 
-export const podNetworkSpanish: PodNetworkWords = {
+const spanish: PodNetworkWords = {
   there: 'ida',
   back: 'vuelta',
   gateway: 'gateway',
@@ -228,3 +232,5 @@ export const podNetworkSpanish: PodNetworkWords = {
     },
   },
 };
+
+export const podNetworkWords: Bilingual<PodNetworkWords> = { en: english, es: spanish };

@@ -1,3 +1,4 @@
+import { schedulerWords } from './words.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { PictureControl } from '../../controls/control.ts';
@@ -6,7 +7,6 @@ import { switchOf } from '../../controls/switches.ts';
 import type { Subject } from '../../scene/subject.ts';
 import { ownerOf, workloadsNamed } from '../../scene/workloads.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
 import { copySwitchesOf } from '../copy-switches.ts';
 import { keyOf, storedPods } from '../pieces.ts';
 import type { SchedulerCloseUp } from './data.ts';
@@ -19,13 +19,13 @@ const lastTops = memoizeLast<readonly Pod[]>();
 
 export const schedulerMechanism: Mechanism<SchedulerCloseUp> = {
   pictureOf,
-  narrate: (subject, change) => new SchedulerNarrator(subject, change, xrayWords[subject.language].closeUps.scheduler),
+  narrate: (subject, change) => new SchedulerNarrator(subject, change, schedulerWords[subject.language]),
   controlsOf,
 };
 
 function pictureOf(subject: Subject): SchedulerCloseUp {
   const { world, language } = subject;
-  return schedulerCloseUp(world.kernel.state, { among: namedPods(subject) }, xrayWords[language].closeUps);
+  return schedulerCloseUp(world.kernel.state, { among: namedPods(subject) }, language);
 }
 
 /** Blocks are lower than a finger, so only the workload's top pod on each node can be deleted. */

@@ -1,11 +1,12 @@
 /** The close-up of the scheduler: the nodes with their pods at present, and for one pod the filters' verdicts and the scores. */
+import type { Language } from '../../../../sim/lib/language.ts';
+import { schedulerWords } from './words.ts';
 import { createStoreReader } from '../../../../sim/cluster/observe/changes.ts';
 import { clusterStore } from '../../../../sim/cluster/observe/etcd.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Node, Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { actingCopy, podLink, some, standbyNotes, storedPods, tileOf } from '../pieces.ts';
-import type { CloseUpWords } from '../words.ts';
 import type { SchedulerCloseUp } from './data.ts';
 import { groupsOf } from './groups.ts';
 import { amountOf, shareOf, unitOf } from './loads.ts';
@@ -26,15 +27,15 @@ const lastPicture = memoizeLast<SchedulerCloseUp>();
 export function schedulerCloseUp(
   state: KernelState,
   { host, pod, among }: { readonly host?: string; readonly pod?: Pod; readonly among?: readonly Pod[] | undefined },
-  words: CloseUpWords,
+  language: Language,
 ): SchedulerCloseUp {
   const situation = situationOf(state, schedulersIn(state), pod ?? podInFocus(state, among));
-  const picture = pictureOf(state, situation, words.scheduler);
+  const picture = pictureOf(state, situation, schedulerWords[language]);
   if (pod) return { ...picture, links: [] };
   if (host === undefined) return picture;
   return {
     ...picture,
-    notes: [...standbyNotes(state, host, actingCopy(state, 'kube-scheduler'), words), ...picture.notes],
+    notes: [...standbyNotes(state, host, actingCopy(state, 'kube-scheduler'), language), ...picture.notes],
   };
 }
 

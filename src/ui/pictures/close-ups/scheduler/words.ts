@@ -1,3 +1,6 @@
+/** The words of the close-up of the scheduler. */
+
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 
 /** For a cell of the picture, and for a sentence. */
@@ -42,7 +45,7 @@ const troubles: Readonly<Record<'down' | 'frozen' | 'noLease' | 'noApi', ShortAn
   noApi: ['no API', 'the scheduler cannot read the API'],
 };
 
-export const schedulerEnglish = {
+const english = {
   filters,
   scorers,
   troubles,
@@ -140,9 +143,9 @@ export const schedulerEnglish = {
   },
 };
 
-export type SchedulerWords = typeof schedulerEnglish;
+export type SchedulerWords = typeof english;
 
-export const schedulerSpanish: SchedulerWords = {
+const spanish: SchedulerWords = {
   filters: {
     NodeUnschedulable: ['acordonado', 'el cordon no admite pods nuevos'],
     NodeName: ['no es el nodo nombrado', 'el pod nombra otro nodo'],
@@ -269,3 +272,5 @@ export const schedulerSpanish: SchedulerWords = {
     works: 'Un scheduler vuelve a trabajar. Solo toma los pods sin nodo.',
   },
 };
+
+export const schedulerWords: Bilingual<SchedulerWords> = { en: english, es: spanish };

@@ -74,7 +74,7 @@ export function stateOfPart(
   const isMissing = isRemoved(world.kernel, id);
   // Installing the package starts the kubelet, which keeps exiting until it is configured.
   const keepsExiting = isBeingBuilt && name !== 'kubelet' && isUnitStarted(world.kernel, host, name);
-  return (state === 'not yet' && !keepsExiting) || (isMissing && isBeingBuilt)
+  return (state === 'notStarted' && !keepsExiting) || (isMissing && isBeingBuilt)
     ? { tone: 'plain', text: words.notStarted, isMissing: true }
     : { tone: 'failing', text: words.notRunning, isMissing };
 }

@@ -21,7 +21,7 @@ export function youOf(context: Context): Noted<Place> {
   const { isBeingBuilt, view, words, world } = context;
   const you: Place = { key: 'kubectl', name: words.you, tone: 'plain', standsFor: ['kubectl', 'node/laptop'] };
   const servers = partsOf(context, 'kube-apiserver');
-  const isBooting = view.pods.length === 0 && servers.every(({ state }) => state === 'not yet');
+  const isBooting = view.pods.length === 0 && servers.every(({ state }) => state === 'notStarted');
   if (isBooting || (isBeingBuilt && !hasKubeconfig(world.kernel.state))) return { place: you, notes: [] };
   const failed = failedRequests(context);
   const isRefused =

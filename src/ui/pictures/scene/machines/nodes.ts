@@ -7,7 +7,6 @@ import { clusterNodes } from '../../../cluster/cluster-map.ts';
 import { nodeHealth } from '../../../cluster/cluster-view.ts';
 import { linkTroubles } from '../../../cluster/link-faults.ts';
 import type { NodeView } from '../../../cluster/parts-view.ts';
-import { textFor } from '../../../tutor/app/text/text.ts';
 import { hostsOf } from '../hosts.ts';
 import { all, textAt } from '../objects.ts';
 import { podsOf } from '../pods.ts';
@@ -152,7 +151,7 @@ function detailsOf(context: Context, machine: Machine): State[] {
   const pressures = (node?.status?.conditions ?? []).filter(
     ({ type, status }) => type !== 'Ready' && status === 'True',
   );
-  const troubles = [...pressures.map(({ type }) => type), ...linkTroubles(context.view, view.name, textFor(language))];
+  const troubles = [...pressures.map(({ type }) => type), ...linkTroubles(context.view, view.name, language)];
   return [
     ...programsOf(context, machine),
     ...troubles.map((text): State => ({ tone: 'waiting', text })),

@@ -1,7 +1,8 @@
 /** The tab of the scheduler's decisions: a row per node, a column per filter and score, and the reason why a node was rejected. */
 
+import { xrayWords } from '../words.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { DecisionsView, DecisionView, NodeRating } from '../../../../sim/cluster/observe/scheduler.ts';
-import type { Text } from '../../../tutor/app/text/text.ts';
 import {
   type Blocks,
   blank,
@@ -16,25 +17,25 @@ import {
 } from '../../../words/data-blocks.ts';
 import { formatMoment } from '../../../words/format-time.ts';
 import { apart, arrow, type Content, cellOf, dim, linked, signed, strong, toned } from '../../../words/spans.ts';
-import { paneTextOf } from '../pane-words.ts';
+import { paneWords } from '../pane-words.ts';
 
 /** The newest decisions are shown in full, up to about this many rows. The terminal gives older ones a line each. */
 const terminalRows = 60;
 /** The page leaves out the nodes of the decisions after about this many nodes. */
 const pageNodes = 120;
 
-export function decisionBlocks({ decisions }: DecisionsView, text: Text): Blocks {
-  const words = text.xray.decisions;
+export function decisionBlocks({ decisions }: DecisionsView, language: Language): Blocks {
+  const words = xrayWords[language].decisions;
   const [newest] = decisions;
   if (!newest) return line(dim(words.none));
   // The terminal's head has a row per column.
-  let rowsAbove = columnsOf(newest, text).length;
+  let rowsAbove = columnsOf(newest, language).length;
   return decisions.map((decision, index) => {
     const { atUs, attempt, message, node, nodes, nominatedNode, pod, victims } = decision;
     const where = node === '' ? signed('broken', words.nowhere) : signed('good', node);
     const when = dim(`${formatMoment(atUs)} · ${words.attempt(attempt)}`);
     const details = blocksOf(
-      index * nodes.length < pageNodes && nodeMatrix(decision, text),
+      index * nodes.length < pageNodes && nodeMatrix(decision, language),
       nominatedNode !== '' && line(toned('warning', words.makesRoom(nominatedNode, victims.join(', ')))),
       message !== '' && prose(dim(message)),
       blank,
@@ -48,28 +49,28 @@ export function decisionBlocks({ decisions }: DecisionsView, text: Text): Blocks
   });
 }
 
-function nodeMatrix(decision: DecisionView, text: Text): Matrix {
-  const { columns, plugins } = paneTextOf(text);
+function nodeMatrix(decision: DecisionView, language: Language): Matrix {
+  const { columns, plugins } = paneWords[language];
   return {
     kind: 'matrix',
     title: plugins,
     columnsTitle: columns.name,
-    columns: columnsOf(decision, text),
-    rows: decision.nodes.map((node) => nodeRow(node, decision, text)),
+    columns: columnsOf(decision, language),
+    rows: decision.nodes.map((node) => nodeRow(node, decision, language)),
   };
 }
 
-function columnsOf({ filters, nodes, scorers }: DecisionView, text: Text): Matrix['columns'] {
-  const scores = nodes.some(({ total }) => total !== undefined) ? [...scorers, text.xray.decisions.total] : [];
+function columnsOf({ filters, nodes, scorers }: DecisionView, language: Language): Matrix['columns'] {
+  const scores = nodes.some(({ total }) => total !== undefined) ? [...scorers, xrayWords[language].decisions.total] : [];
   return [
     ...filters.map((name) => ({ name, width: 2 })),
     ...scores.map((name, index) => ({ name, width: index === 0 ? 6 : 5 })),
   ];
 }
 
-function nodeRow(rating: NodeRating, { filters, node }: DecisionView, text: Text): MatrixRow {
+function nodeRow(rating: NodeRating, { filters, node }: DecisionView, language: Language): MatrixRow {
   const { name, passed, refusal, scores, total } = rating;
-  const words = text.xray.decisions;
+  const words = xrayWords[language].decisions;
   const marks = filters.map((_, index) =>
     cellOf(index < passed ? toned('good', '✓') : refusal && index === passed ? toned('broken', '✗') : dim('·')),
   );
@@ -83,7 +84,7 @@ function nodeRow(rating: NodeRating, { filters, node }: DecisionView, text: Text
     const reasons = refusal.reasons.join(', ');
     return row([], apart(toned('broken', reasons || refusal.plugin)), [signed('broken', refusal.plugin), reasons]);
   }
-  const filtered = toned('good', `✓ ${paneTextOf(text).columns.filters} ${passed}/${filters.length}`);
+  const filtered = toned('good', `✓ ${paneWords[language].columns.filters} ${passed}/${filters.length}`);
   const chosen = name === node && toned('good', '←');
   if (total === undefined) return row([], apart(dim(words.onlyOne)), [filtered, dim(words.onlyOne), chosen]);
   return row([...scores, total], chosen, [filtered, strong(`${words.total} ${total}`), chosen]);

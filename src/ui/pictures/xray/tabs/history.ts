@@ -1,6 +1,8 @@
 /** The tabs of an object's past: the changes between its revisions, and who set each field. */
 
-import type { Text } from '../../../tutor/app/text/text.ts';
+import { stateWords } from '../../../cluster/state-words.ts';
+import { xrayWords } from '../words.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import {
   type Blocks,
   blank,
@@ -20,22 +22,22 @@ import type { FieldsTab, HistoryStep, HistoryTab } from '../history.ts';
 const fieldsShown = 12;
 const longestValue = 200;
 
-export function historyBlocks({ compacted, steps }: HistoryTab, text: Text): Blocks {
+export function historyBlocks({ compacted, steps }: HistoryTab, language: Language): Blocks {
   return [
-    steps.map((step) => revisionBlocks(step, text)),
-    compacted > 0 && line(dim(text.xray.history.compacted(compacted))),
+    steps.map((step) => revisionBlocks(step, language)),
+    compacted > 0 && line(dim(xrayWords[language].history.compacted(compacted))),
   ];
 }
 
 /** `1042  changed by kube-scheduler on cp-1  1:02.345`, and the changed fields. */
-function revisionBlocks({ fields, revision, what, writer }: HistoryStep, text: Text): Blocks {
-  const words = text.xray.history;
-  const changes = fields.map((field) => [key(field.path), apart(changeOf(field, text))]);
+function revisionBlocks({ fields, revision, what, writer }: HistoryStep, language: Language): Blocks {
+  const words = xrayWords[language].history;
+  const changes = fields.map((field) => [key(field.path), apart(changeOf(field, language))]);
   const more = changes.slice(fieldsShown);
   const details = blocksOf(
     what === 'changed' && fields.length === 0 && line(dim(words.onlyTimes)),
     fields.length > 0 && definitionList(changes.slice(0, fieldsShown), { isRagged: true }),
-    more.length > 0 && [line(dim(text.cluster.more(more.length))), extra(definitionList(more))],
+    more.length > 0 && [line(dim(stateWords[language].more(more.length))), extra(definitionList(more))],
   );
   return [
     subtitle(
@@ -50,16 +52,16 @@ function revisionBlocks({ fields, revision, what, writer }: HistoryStep, text: T
 }
 
 /** `0 → 3` */
-export function changeOf({ after, before }: Record<'after' | 'before', string>, text: Text): Content {
+export function changeOf({ after, before }: Record<'after' | 'before', string>, language: Language): Content {
   return [
     dim(before.slice(0, longestValue)),
     arrow,
-    after === '' ? dim(text.xray.history.removed) : after.slice(0, longestValue),
+    after === '' ? dim(xrayWords[language].history.removed) : after.slice(0, longestValue),
   ];
 }
 
-export function fieldBlocks({ owners }: FieldsTab, text: Text): Blocks {
-  const words = text.xray.history;
+export function fieldBlocks({ owners }: FieldsTab, language: Language): Blocks {
+  const words = xrayWords[language].history;
   const managers = owners.map(({ fields, manager }) => {
     const rows = fields.map(({ path, revision }) => [path, apart(dim(words.at(revision)))]);
     return disclosure(

@@ -1,7 +1,9 @@
 /** The tabs of a node: its conditions, resources and pods, and the path of a packet through its iptables rules. */
 
+import { stateWords } from '../../../cluster/state-words.ts';
+import { xrayWords } from '../words.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { EndpointRules, IptablesView, ServiceRules } from '../../../../sim/cluster/observe/netfilter.ts';
-import type { Text } from '../../../tutor/app/text/text.ts';
 import {
   type Blocks,
   blank,
@@ -31,14 +33,14 @@ import {
   toned,
 } from '../../../words/spans.ts';
 import type { NodeTab, ResourceShare } from '../node.ts';
-import { paneTextOf } from '../pane-words.ts';
+import { paneWords } from '../pane-words.ts';
 
 /** The node controller marks a node as unreachable when its lease is older than this. */
 const oldLeaseUs = 40_000_000;
 
-export function nodeBlocks({ conditions, leaseRenewedUs, pods, resources, taints }: NodeTab, text: Text): Blocks {
-  const words = text.xray.node;
-  const { columns } = paneTextOf(text);
+export function nodeBlocks({ conditions, leaseRenewedUs, pods, resources, taints }: NodeTab, language: Language): Blocks {
+  const words = xrayWords[language].node;
+  const { columns } = paneWords[language];
   const conditionRows = conditions.map(({ forUs, isGood, message, reason, status, type }) => [
     padded(signed(isGood ? 'good' : status === 'Unknown' ? 'unknown' : 'broken', `${type}=${status}`), 24),
     [isGood ? reason : `${reason}: ${message}`, forUs !== undefined && apart(dim(words.since(formatDuration(forUs))))],
@@ -64,7 +66,7 @@ export function nodeBlocks({ conditions, leaseRenewedUs, pods, resources, taints
     subtitle(strong(words.requested)),
     definitionList(resources.map(shareRow)),
     blank,
-    subtitle(strong(text.cluster.pods(pods.length))),
+    subtitle(strong(stateWords[language].pods(pods.length))),
     table([columns.name, columns.state], podRows),
   ];
 }
@@ -79,11 +81,11 @@ function percentOf(share: number): Span {
   return rightAligned(`${Math.round(share * 100)} %`, 5);
 }
 
-export function iptablesBlocks({ others, services }: IptablesView, text: Text): Blocks {
-  const words = text.xray.iptables;
+export function iptablesBlocks({ others, services }: IptablesView, language: Language): Blocks {
+  const words = xrayWords[language].iptables;
   const rows = services.flatMap((service): TreeRow[] => [
-    [0, serviceLabel(service, text)],
-    ...service.endpoints.map((endpoint): TreeRow => [1, endpointLabel(endpoint, text)]),
+    [0, serviceLabel(service, language)],
+    ...service.endpoints.map((endpoint): TreeRow => [1, endpointLabel(endpoint, language)]),
   ]);
   return [
     others.length > 0 && [line(signed('warning', words.others)), indented(3, code(others)), blank],
@@ -92,7 +94,7 @@ export function iptablesBlocks({ others, services }: IptablesView, text: Text): 
 }
 
 /** `● default/web 10.96.0.1:80/tcp → KUBE-SVC-…` */
-function serviceLabel({ address, chain, endpoints, port, state }: ServiceRules, text: Text): Content {
+function serviceLabel({ address, chain, endpoints, port, state }: ServiceRules, language: Language): Content {
   const isCurrent = state === 'current' && endpoints.every((endpoint) => endpoint.state === 'current');
   const health = isCurrent ? 'good' : 'warning';
   return [
@@ -100,13 +102,13 @@ function serviceLabel({ address, chain, endpoints, port, state }: ServiceRules, 
     linked(strong(port), `service/${port.split(':')[0]}`),
     address,
     chain !== '' && [arrow, dim(chain)],
-    state !== 'current' && apart(toned(state === 'refused' ? 'warning' : 'broken', text.xray.iptables.services[state])),
+    state !== 'current' && apart(toned(state === 'refused' ? 'warning' : 'broken', xrayWords[language].iptables.services[state])),
   ];
 }
 
 /** `33 % → KUBE-SEP-… → 10.244.1.2:80 → default/web-…` */
-function endpointLabel({ chain, pod, share, state, target }: EndpointRules, text: Text): Content {
-  const words = text.xray.iptables;
+function endpointLabel({ chain, pod, share, state, target }: EndpointRules, language: Language): Content {
+  const words = xrayWords[language].iptables;
   const toPod = (tone?: Tone) => pod !== '' && [toned(tone, arrow), linked(toned(tone, pod), `pod/${pod}`)];
   if (state === 'missing')
     return [rightAligned('', 4), signed('broken', target), toPod('broken'), apart(toned('broken', words.missing))];

@@ -1,12 +1,15 @@
 /** The tabs of a running program: its transitions and memory, log, caches, work queues, and the clients that watch it. */
 
+import { stateWords } from '../../../cluster/state-words.ts';
+import { whyWords } from '../../../../shell/why/print/words.ts';
+import { xrayWords } from '../words.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
 import type { CachesView, CacheView } from '../../../../sim/cluster/observe/caches.ts';
 import type { QueueItem, QueuesView } from '../../../../sim/cluster/observe/queues.ts';
 import type { TraceRow } from '../../../../sim/cluster/observe/trace.ts';
 import type { TakenTransition } from '../../../../sim/cluster/observe/transitions.ts';
 import type { WatchersView } from '../../../../sim/cluster/observe/watchers.ts';
-import type { Text } from '../../../tutor/app/text/text.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import {
   type Blocks,
@@ -40,27 +43,27 @@ import {
 } from '../../../words/spans.ts';
 import type { LogTab } from '../log.ts';
 import { type MachineTab, memoryLink } from '../machine.ts';
-import { paneTextOf } from '../pane-words.ts';
+import { paneWords } from '../pane-words.ts';
 
 /** The blocks below the statecharts. */
-export function machineBlocks({ charts, host, memory, recent, showsMemory = false }: MachineTab, text: Text): Blocks {
+export function machineBlocks({ charts, host, memory, recent, showsMemory = false }: MachineTab, language: Language): Blocks {
   const rows = memory.map((field) => [key(field.key), apart(field.value)]);
   const fields = definitionList(rows, { maxColumnShare: 1 / 3 });
   const toggle = xrayAction(memoryLink);
   return [
     memory.length > 0 && [
-      disclosure(strong(`${text.xray.memory} (${memory.length})`), [fields], { isOpen: showsMemory, toggle }),
+      disclosure(strong(`${xrayWords[language].memory} (${memory.length})`), [fields], { isOpen: showsMemory, toggle }),
       blank,
     ],
     // The trace has no transitions of a pod's nested machines.
-    (host !== undefined || charts.length <= 1) && disclosure(strong(text.xray.recent), [transitionTable(recent, text)]),
+    (host !== undefined || charts.length <= 1) && disclosure(strong(xrayWords[language].recent), [transitionTable(recent, language)]),
   ];
 }
 
 /** `0:42.000 candidate → leader  VOTE ← etcd@cp-2`, with the causes below. */
-function transitionTable(transitions: readonly TakenTransition[], text: Text): DataBlock {
-  if (transitions.length === 0) return line(dim(text.xray.noMoves));
-  const { columns } = paneTextOf(text);
+function transitionTable(transitions: readonly TakenTransition[], language: Language): DataBlock {
+  if (transitions.length === 0) return line(dim(xrayWords[language].noMoves));
+  const { columns } = paneWords[language];
   const rows = transitions.map(({ atUs, causes, event, from, sender, to }, index) => {
     const states = from === to ? dim(to) : [from, arrow, strong(to)];
     const trigger = key(sender === '' ? event : `${event} ← ${sender}`);
@@ -82,26 +85,26 @@ function causeOf({ atUs, from, to, what }: TraceRow): Span {
 
 const severityTones = { plain: undefined, dim: 'dim', warn: 'warning', bad: 'broken' } as const;
 
-export function logBlocks({ command, lines, retired = [] }: LogTab, text: Text): Blocks {
+export function logBlocks({ command, lines, retired = [] }: LogTab, language: Language): Blocks {
   return [
     pinned(line(dim(`$ ${command}`))),
     lines.length === 0
-      ? line(dim(text.xray.noLog))
+      ? line(dim(xrayWords[language].noLog))
       : code(lines.map((entry) => toned(severityTones[entry.severity], entry.text))),
-    retired.map((each) => line(signed('warning', storyOf(each, text.why)))),
+    retired.map((each) => line(signed('warning', storyOf(each, whyWords[language])))),
   ];
 }
 
 const differencesShown = 12;
 
 /** A row per cache: its size, its revision and its differences from the store. */
-export function cacheBlocks({ caches, revision }: CachesView, text: Text): Blocks {
-  const words = text.xray.caches;
-  const { columns } = paneTextOf(text);
+export function cacheBlocks({ caches, revision }: CachesView, language: Language): Blocks {
+  const words = xrayWords[language].caches;
+  const { columns } = paneWords[language];
   const rows = caches.map((cache) => {
-    const state = [apart(freshnessOf(cache, revision, text)), apart(toned('broken', cache.error))];
+    const state = [apart(freshnessOf(cache, revision, language)), apart(toned('broken', cache.error))];
     const count = rightAligned(`${cache.count}`, words.objects.length);
-    return row([clipped({ text: cache.resource }, 30), count, state], differenceLines(cache, text));
+    return row([clipped({ text: cache.resource }, 30), count, state], differenceLines(cache, language));
   });
   return table([columns.resource, capitalized(words.objects), columns.state], rows, {
     labels: [[], [dim(words.objects)]],
@@ -109,8 +112,8 @@ export function cacheBlocks({ caches, revision }: CachesView, text: Text): Block
   });
 }
 
-function freshnessOf({ differences, revision, state }: CacheView, storeRevision: number, text: Text): Span {
-  const words = text.xray.caches;
+function freshnessOf({ differences, revision, state }: CacheView, storeRevision: number, language: Language): Span {
+  const words = xrayWords[language].caches;
   if (revision === 0) return signed('working', words.empty);
   if (differences.length > 0) return signed('warning', words.stale(storeRevision - revision, differences.length));
   return state === 'watching'
@@ -118,14 +121,14 @@ function freshnessOf({ differences, revision, state }: CacheView, storeRevision:
     : signed('warning', words.notWatching(revision));
 }
 
-function differenceLines({ differences, kind }: CacheView, text: Text): Content[] {
-  const words = text.xray.caches;
+function differenceLines({ differences, kind }: CacheView, language: Language): Content[] {
+  const words = xrayWords[language].caches;
   const lines = differences.slice(0, differencesShown).map(({ key: name, seen, stored }) => {
     const how = seen === 0 ? words.unseen(stored) : stored === 0 ? words.gone(seen) : words.older(seen, stored);
     return [toned('warning', '╰'), linked(name, kind === '' ? '' : `${kind}/${name}`), apart(toned('warning', how))];
   });
   const more = differences.length - lines.length;
-  return [...lines, more > 0 && dim(`  ${text.cluster.more(more)}`)];
+  return [...lines, more > 0 && dim(`  ${stateWords[language].more(more)}`)];
 }
 
 const queueHealth: Readonly<Record<QueueItem['state'], Health>> = {
@@ -137,9 +140,9 @@ const queueHealth: Readonly<Record<QueueItem['state'], Health>> = {
   again: 'off',
 };
 
-export function queueBlocks({ atUs, idle, items }: QueuesView, text: Text): Blocks {
-  const words = text.xray.queue;
-  const { columns } = paneTextOf(text);
+export function queueBlocks({ atUs, idle, items }: QueuesView, language: Language): Blocks {
+  const words = xrayWords[language].queue;
+  const { columns } = paneWords[language];
   const rows = items.map(({ dueUs, error, failures, key: name, opens, queue, state }) => {
     const status = padded(signed(queueHealth[state], words.states[state]), 2 + words.stateWidth);
     const item = [
@@ -159,8 +162,8 @@ export function queueBlocks({ atUs, idle, items }: QueuesView, text: Text): Bloc
 }
 
 /** The clients of an API server, each with its watches. */
-export function watcherBlocks({ clients, revision }: WatchersView, text: Text): Blocks {
-  const words = text.xray.watchers;
+export function watcherBlocks({ clients, revision }: WatchersView, language: Language): Blocks {
+  const words = xrayWords[language].watchers;
   const rows = clients.map(({ name, opens, watches }) => {
     const client = [linked(strong(name), opens), apart(dim(words.watches(watches.length)))];
     const watched = watches.map(({ sentRevision, what }, index) => [

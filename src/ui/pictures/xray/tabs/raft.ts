@@ -1,7 +1,8 @@
 /** The tab of etcd's raft logs: the members, and then a column per member and a row per entry. */
 
+import { xrayWords } from '../words.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { RaftCell, RaftMember, RaftView } from '../../../../sim/cluster/observe/raft.ts';
-import type { Text } from '../../../tutor/app/text/text.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import { type Blocks, definitionList, pinned, table } from '../../../words/data-blocks.ts';
 import {
@@ -26,8 +27,8 @@ const entryMarks: Readonly<Record<RaftCell['state'], Span>> = {
   conflict: toned('broken', '✗'),
 };
 
-export function raftBlocks({ members, rows }: RaftView, text: Text): Blocks {
-  const words = text.xray.raft;
+export function raftBlocks({ members, rows }: RaftView, language: Language): Blocks {
+  const words = xrayWords[language].raft;
   const names = members.map(({ name }) => name);
   // The terminal sets the first member's column off from the index.
   const memberColumns = (cells: readonly Content[]) => cells.map((cell, column) => (column === 0 ? apart(cell) : cell));
@@ -38,7 +39,7 @@ export function raftBlocks({ members, rows }: RaftView, text: Text): Blocks {
   ]);
   const memberLabels = memberColumns(names.map((name) => padded(dim(name), Math.max(9, name.length + 1))));
   return [
-    pinned(definitionList(members.map((member) => [member.name, factsOf(member, text)]))),
+    pinned(definitionList(members.map((member) => [member.name, factsOf(member, language)]))),
     table([capitalized(words.index), ...names, capitalized(words.entry)], entries, {
       labels: [dim(words.index), ...memberLabels, dim(words.entry)].map(cellOf),
       legend: cellOf(entryStates.map((state) => apart(entryMarks[state], dim(words.states[state])))),
@@ -48,9 +49,9 @@ export function raftBlocks({ members, rows }: RaftView, text: Text): Blocks {
 }
 
 /** `● leader  term 3 · vote cp-1 · commit 841 · applied 841`; etcd's own terms are not translated. */
-function factsOf(member: RaftMember, text: Text): Content {
+function factsOf(member: RaftMember, language: Language): Content {
   const { applied, committed, conflicts, progress, role, term, vote, votes } = member;
-  const words = text.xray.raft;
+  const words = xrayWords[language].raft;
   const isSettled = role === 'leader' || role === 'follower' || role === 'learner';
   const status = role === 'down' ? signed('off', words.down) : signed(isSettled ? 'good' : 'working', role);
   const facts = cellOf([

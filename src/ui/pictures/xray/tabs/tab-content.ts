@@ -1,7 +1,7 @@
 /** What each tab of the X-ray says, in all media. Close-ups and statecharts are drawings, which each medium lays out itself. */
 
-import type { TutorState } from '../../../tutor/app/state.ts';
-import type { Text } from '../../../tutor/app/text/text.ts';
+import type { XRayState } from '../position.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { type Blocks, blocksOf, type DataBlock } from '../../../words/data-blocks.ts';
 import type { TabView } from '../inspection.ts';
 import { configBlocks } from './config.ts';
@@ -20,52 +20,52 @@ export interface TabContent {
   readonly keepsColumns: boolean;
 }
 
-export function tabContent(view: TabView, text: Text): TabContent {
+export function tabContent(view: TabView, language: Language): TabContent {
   return {
-    blocks: blocksOf(tabBlocks(view, text)),
+    blocks: blocksOf(tabBlocks(view, language)),
     startsAtEnd: view.kind === 'log',
     keepsColumns: view.kind === 'decisions' || view.kind === 'raft',
   };
 }
 
-/** The memory's raw fields are open if the user has asked for them, or is searching the tab. */
-export function withMemoryAsAsked(view: TabView, { find, xray }: TutorState): TabView {
-  return view.kind === 'machine' && (xray.showsMemory || find.filters.xray) ? { ...view, showsMemory: true } : view;
+/** The memory's raw fields are open if the user has asked for them, or is searching the tab with `query`. */
+export function withMemoryAsAsked(view: TabView, { showsMemory }: XRayState, query: string): TabView {
+  return view.kind === 'machine' && (showsMemory || query !== '') ? { ...view, showsMemory: true } : view;
 }
 
-function tabBlocks(view: TabView, text: Text): Blocks {
+function tabBlocks(view: TabView, language: Language): Blocks {
   switch (view.kind) {
     case 'caches':
-      return cacheBlocks(view, text);
+      return cacheBlocks(view, language);
     case 'closeUp':
       return [];
     case 'config':
-      return configBlocks(view, text);
+      return configBlocks(view, language);
     case 'decisions':
-      return decisionBlocks(view, text);
+      return decisionBlocks(view, language);
     case 'events':
-      return eventBlocks(view, text);
+      return eventBlocks(view, language);
     case 'fields':
-      return fieldBlocks(view, text);
+      return fieldBlocks(view, language);
     case 'history':
-      return historyBlocks(view, text);
+      return historyBlocks(view, language);
     case 'iptables':
-      return iptablesBlocks(view, text);
+      return iptablesBlocks(view, language);
     case 'log':
-      return logBlocks(view, text);
+      return logBlocks(view, language);
     case 'machine':
-      return machineBlocks(view, text);
+      return machineBlocks(view, language);
     case 'node':
-      return nodeBlocks(view, text);
+      return nodeBlocks(view, language);
     case 'owners':
-      return ownerBlocks(view, text);
+      return ownerBlocks(view, language);
     case 'queue':
-      return queueBlocks(view, text);
+      return queueBlocks(view, language);
     case 'raft':
-      return raftBlocks(view, text);
+      return raftBlocks(view, language);
     case 'watchers':
-      return watcherBlocks(view, text);
+      return watcherBlocks(view, language);
     case 'yaml':
-      return yamlBlocks(view, text);
+      return yamlBlocks(view, language);
   }
 }
