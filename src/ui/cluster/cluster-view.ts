@@ -136,7 +136,12 @@ function isSameNode(a: NodeView, b: NodeView): boolean {
     a.state === b.state &&
     a.parts.every((part, index) => {
       const other = b.parts[index];
-      return part.state === other?.state && part.chartState === other.chartState && part.health === other.health && part.isLeader === other.isLeader;
+      return (
+        part.state === other?.state &&
+        part.chartState === other.chartState &&
+        part.health === other.health &&
+        part.isLeader === other.isLeader
+      );
     })
   );
 }

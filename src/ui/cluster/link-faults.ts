@@ -1,7 +1,7 @@
 /** Describes the network faults of a machine. */
 
-import { machineWords } from './machine-words.ts';
 import type { Language } from '../../sim/lib/language.ts';
+import { machineWords } from './machine-words.ts';
 import type { ClusterView, LinkView } from './parts-view.ts';
 
 /** @returns one sentence per kind of fault: cut, slow and lossy links */

@@ -16,7 +16,12 @@ export interface ProgramView extends Omit<ProgramCopy, 'state'> {
 export type PartState = 'down' | 'frozen' | 'notStarted' | 'off' | 'refuses' | 'running' | 'starting' | 'unrevealed';
 
 /** kubectl's STATUS of a Node, or why there is none. A machine that is no node, such as a load balancer, is `up`. */
-export type NodeState = `${'NotReady' | 'Ready'}${'' | ',SchedulingDisabled'}` | 'off' | 'unregistered' | 'unrevealed' | 'up';
+export type NodeState =
+  | `${'NotReady' | 'Ready'}${'' | ',SchedulingDisabled'}`
+  | 'off'
+  | 'unregistered'
+  | 'unrevealed'
+  | 'up';
 
 /** A component process: an etcd member, an API server, a kubelet, … */
 export interface PartView {

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { clusterRemark, isPart } from '../../../src/ui/cluster/cluster-map.ts';
 import { nodeHealth, partView, podHealth } from '../../../src/ui/cluster/cluster-view.ts';
 import { describeChanges, describeCluster } from '../../../src/ui/cluster/describe-cluster.ts';
-import { traceWords } from '../../../src/ui/cluster/describe-trace.ts';
 import { linkTroubles } from '../../../src/ui/cluster/link-faults.ts';
 import type { ClusterView } from '../../../src/ui/cluster/parts-view.ts';
 import { withStandIns } from '../../../src/ui/cluster/stand-ins.ts';
+import { traceWords } from '../../../src/ui/cluster/trace-words.ts';
 import { DrawingMemo } from '../../../src/ui/pictures/drawing-memo.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 

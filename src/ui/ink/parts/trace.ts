@@ -1,7 +1,8 @@
 /** Draws the trace: messages between components, newest at the bottom. */
 
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
-import { type TraceWords, traceWords } from '../../cluster/describe-trace.ts';
+import type { TraceWords } from '../../cluster/describe-trace.ts';
+import { traceWords } from '../../cluster/trace-words.ts';
 import type { Text } from '../../tutor/app/text/text.ts';
 import { cells, wrap } from '../../words/line.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';

@@ -28,7 +28,11 @@ const english = {
   inState: (names: string, state: string) => `${names} in ${state}`,
   last: (name: string, from: string, to: string) => `Last transition: ${name}, from ${from} to ${to}.`,
   copy: (program: string, host: string) => `${program} on ${host}`,
-  conditions: { off: (_count: number) => 'powered off', stopped: (_count: number) => 'stopped', frozen: (_count: number) => 'frozen' },
+  conditions: {
+    off: (_count: number) => 'powered off',
+    stopped: (_count: number) => 'stopped',
+    frozen: (_count: number) => 'frozen',
+  },
   changes: {
     off: 'loses power',
     stopped: 'stops',
@@ -103,7 +107,11 @@ const spanish: typeof english = {
   inState: (names, state) => `${names} en ${state}`,
   last: (name, from, to) => `Última transición: ${name}, de ${from} a ${to}.`,
   copy: (program, host) => `${program} en ${host}`,
-  conditions: { off: (count) => plural(count, 'apagado'), stopped: (count) => plural(count, 'detenido'), frozen: (count) => plural(count, 'congelado') },
+  conditions: {
+    off: (count) => plural(count, 'apagado'),
+    stopped: (count) => plural(count, 'detenido'),
+    frozen: (count) => plural(count, 'congelado'),
+  },
   changes: {
     off: 'se apaga',
     stopped: 'se detiene',

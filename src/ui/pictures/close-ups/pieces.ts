@@ -1,15 +1,16 @@
 /** Code that several close-ups share. */
-import { closeUpWords } from './words.ts';
-import type { Language } from '../../../sim/lib/language.ts';
+
 import { createStoreReader, lastChangeIn } from '../../../sim/cluster/observe/changes.ts';
 import { clusterStore, entriesBelow } from '../../../sim/cluster/observe/etcd.ts';
 import { processesRunning, processOf } from '../../../sim/cluster/observe/processes.ts';
 import type { KernelState, Process } from '../../../sim/cluster/world.ts';
 import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeEvent, Pod } from '../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { podHealth } from '../../cluster/cluster-view.ts';
 import type { Link, PodTile, Some, Statement } from './frame.ts';
+import { closeUpWords } from './words.ts';
 
 export function some<Item>(all: readonly Item[], most: number): Some<Item> {
   return { items: all.slice(0, most), more: Math.max(0, all.length - most) };

@@ -1,18 +1,19 @@
 /** Which close-up explains a component or an object. */
-import { podNetworkWords } from './pod-network/words.ts';
-import { apiServerWords } from './api-server/words.ts';
+
 import { isWorkload } from '../../../sim/cluster/observe/close-ups/tally.ts';
 import type { StoredObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { Host, KernelState } from '../../../sim/cluster/world.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import type { LazyTab } from '../xray/inspection.ts';
 import { apiServerCloseUp } from './api-server/api-server.ts';
+import { apiServerWords } from './api-server/words.ts';
 import type { CloseUpTab } from './close-up.ts';
 import { controllerCloseUp } from './controller/controller.ts';
 import { etcdCloseUp } from './etcd/etcd.ts';
 import { kubeletCloseUp } from './kubelet/kubelet.ts';
 import { packetCloseUp, serviceCloseUp } from './packet/packet.ts';
 import { podNetworkCloseUp } from './pod-network/pod-network.ts';
+import { podNetworkWords } from './pod-network/words.ts';
 import { isWaiting } from './scheduler/pods.ts';
 import { schedulerCloseUp } from './scheduler/scheduler.ts';
 
@@ -45,7 +46,8 @@ export function closeUpOfPart(state: KernelState, { name: host, cluster }: Host,
 export function closeUpOfObject(state: KernelState, { id, kind, object }: StoredObject): LazyTab[] {
   if (isWorkload(kind.kind)) return tab((language) => controllerCloseUp(state, { id }, language));
   if (kind.kind === 'Service') return tab((language) => serviceCloseUp(state, object as Service, language));
-  if (kind.kind === 'Node') return tab((language) => podNetworkCloseUp(state, object.metadata.name, podNetworkWords[language]));
+  if (kind.kind === 'Node')
+    return tab((language) => podNetworkCloseUp(state, object.metadata.name, podNetworkWords[language]));
   if (kind.kind !== 'Pod') return [];
   const pod = object as Pod;
   const { nodeName } = pod.spec;

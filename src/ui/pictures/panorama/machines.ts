@@ -1,7 +1,8 @@
 /** The nodes and the control plane of a `ClusterView`, all lit. The first screen draws them before the simulation is loaded. */
-import { describeNode, describePart } from '../../cluster/describe-state.ts';
+
 import type { Language } from '../../../sim/lib/language.ts';
 import { clusterNodes } from '../../cluster/cluster-map.ts';
+import { describeNode, describePart } from '../../cluster/describe-state.ts';
 import type { ClusterView, NodeView, PartView } from '../../cluster/parts-view.ts';
 import { apiReachOf, linksOf } from './links.ts';
 import {
@@ -116,7 +117,9 @@ function failsAsNode({ parts, state }: NodeView): boolean {
 function nodeBox(source: Source, node: NodeView, pods: readonly PodTile[]): NodeBox {
   const { language } = source;
   const { health, name, parts } = node;
-  const word = describeNode(node, language).replace(/^Ready,/, '').replace('SchedulingDisabled', wordsIn[language].cordoned);
+  const word = describeNode(node, language)
+    .replace(/^Ready,/, '')
+    .replace('SchedulingDisabled', wordsIn[language].cordoned);
   const own = { key: `node/${name}`, id: `node/${name}`, name, isLit: true, ...tilesOf(pods) };
   if (health === 'off') return { ...own, ...emptyPlace(word), parts: [] };
   const shown = parts.filter(

@@ -1,6 +1,5 @@
 /** The X-ray tabs of an API object; pods and nodes have additional ones. */
 
-import { describeNode } from '../../cluster/describe-state.ts';
 import { cachesOf, hasCaches } from '../../../sim/cluster/observe/caches.ts';
 import { lastChangeOf } from '../../../sim/cluster/observe/changes.ts';
 import { iptablesOf } from '../../../sim/cluster/observe/netfilter.ts';
@@ -12,6 +11,7 @@ import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { nodeHealth, podHealth } from '../../cluster/cluster-view.ts';
+import { describeNode } from '../../cluster/describe-state.ts';
 import { closeUpOfObject } from '../close-ups/tabs.ts';
 import { eventsTabOf } from './events.ts';
 import { fieldsTabOf, historyTabOf } from './history.ts';

@@ -1,6 +1,5 @@
 /** Entry point of the X-ray: the tabs of a part, a node or an object, and the content of one of them. */
 
-import { describePart } from '../../cluster/describe-state.ts';
 import { cachesOf, hasCaches } from '../../../sim/cluster/observe/caches.ts';
 import { iptablesOf } from '../../../sim/cluster/observe/netfilter.ts';
 import { processOf, runs } from '../../../sim/cluster/observe/processes.ts';
@@ -12,6 +11,7 @@ import { watchersOf } from '../../../sim/cluster/observe/watchers.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject, Node } from '../../../sim/k8s/api/types.ts';
 import { partView } from '../../cluster/cluster-view.ts';
+import { describePart } from '../../cluster/describe-state.ts';
 import { closeUpOfPart } from '../close-ups/tabs.ts';
 import { configTabOf } from './config.ts';
 import { objectSubject } from './inspect-object.ts';

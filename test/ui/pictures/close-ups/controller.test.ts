@@ -1,4 +1,3 @@
-import { controllerWords } from '../../../../src/ui/pictures/close-ups/controller/words.ts';
 import { expect, test } from 'vitest';
 import type { Round } from '../../../../src/sim/cluster/observe/close-ups/control-loop.ts';
 import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
@@ -10,6 +9,7 @@ import { controllerMechanism } from '../../../../src/ui/pictures/close-ups/contr
 import { moveTo } from '../../../../src/ui/pictures/close-ups/controller/moves.ts';
 import { sentenceAt } from '../../../../src/ui/pictures/close-ups/controller/sentences.ts';
 import { isRoutine, situationOf } from '../../../../src/ui/pictures/close-ups/controller/situation.ts';
+import { controllerWords } from '../../../../src/ui/pictures/close-ups/controller/words.ts';
 import { isReady, objectOf, ownedBy, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, eventFor, plainCluster, together } from './plain-cluster.ts';

@@ -1,4 +1,3 @@
-import { kubeletWords } from '../../../../src/ui/pictures/close-ups/kubelet/words.ts';
 import { expect, test } from 'vitest';
 import type { NodePod } from '../../../../src/sim/cluster/observe/close-ups/node-pods.ts';
 import { CRI_PORT } from '../../../../src/sim/k8s/api/protocols/cri.ts';
@@ -13,6 +12,7 @@ import { termsOf, wordingOf } from '../../../../src/ui/pictures/close-ups/kubele
 import { PodStory } from '../../../../src/ui/pictures/close-ups/kubelet/pod-story.ts';
 import { situationOf } from '../../../../src/ui/pictures/close-ups/kubelet/situation.ts';
 import { pictureOfStandIn } from '../../../../src/ui/pictures/close-ups/kubelet/stand-in.ts';
+import { kubeletWords } from '../../../../src/ui/pictures/close-ups/kubelet/words.ts';
 import { isReady, objectOf, type Parts, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { bornAt, changeOf, eventFor, has, plainCluster, sends, together } from './plain-cluster.ts';
@@ -1143,9 +1143,7 @@ cases(
 
 test("a pod's X-ray shows only that pod, and links to its kubelet", () => {
   const { state } = arranged(has(podOf('a', 'node-1'), podOf('b', 'node-1'), podOf('far', 'node-2')));
-  const views = [undefined, podOf('b'), podOf('gone')].map((own) =>
-    kubeletCloseUp(state, 'node-1', own, 'en'),
-  );
+  const views = [undefined, podOf('b'), podOf('gone')].map((own) => kubeletCloseUp(state, 'node-1', own, 'en'));
   expect(views.map(({ pods, links }) => `${pods.items.map(({ name }) => name)} ${links[0]?.id}`)).toEqual([
     'a,b pod/default/a',
     'b node-1/kubelet',

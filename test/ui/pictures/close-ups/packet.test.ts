@@ -1,4 +1,3 @@
-import { packetWords } from '../../../../src/ui/pictures/close-ups/packet/words.ts';
 import { expect, test } from 'vitest';
 import { forwardingOf } from '../../../../src/sim/cluster/observe/packets/forwarding.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
@@ -8,6 +7,7 @@ import { hasReached, type PacketCloseUp, shownBranches } from '../../../../src/u
 import { diagnose } from '../../../../src/ui/pictures/close-ups/packet/diagnosis.ts';
 import { packetMechanism } from '../../../../src/ui/pictures/close-ups/packet/mechanism.ts';
 import { packetCloseUp, serviceCloseUp } from '../../../../src/ui/pictures/close-ups/packet/packet.ts';
+import { packetWords } from '../../../../src/ui/pictures/close-ups/packet/words.ts';
 import { objectOf, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, eventFor, has, sends, together } from './plain-cluster.ts';
@@ -512,10 +512,9 @@ test("the learner's program takes the place of kube-proxy", () => {
 test('the X-ray links a Service and the kube-proxy whose rules it shows', () => {
   const linksOf = (...steps: Arrange[]) => {
     const { state } = arranged(...steps);
-    return [
-      serviceCloseUp(state, service() as never, 'en'),
-      packetCloseUp(state, 'node-2', 'en'),
-    ].map(({ links }) => links[0]?.id);
+    return [serviceCloseUp(state, service() as never, 'en'), packetCloseUp(state, 'node-2', 'en')].map(
+      ({ links }) => links[0]?.id,
+    );
   };
   expect([linksOf(web), linksOf(calls({ from: 'laptop' }))]).toEqual([
     [PROXY, 'service/default/web'],
@@ -1281,12 +1280,7 @@ test('affinity gives one endpoint all of the connections, and a long list is cut
     port: 80,
     protocol: 'tcp',
   });
-  const { branches } = branchesOf(
-    state,
-    { ...forwarding, stickyTarget: '10.244.2.2:80' },
-    undefined,
-    packetWords.en,
-  );
+  const { branches } = branchesOf(state, { ...forwarding, stickyTarget: '10.244.2.2:80' }, undefined, packetWords.en);
   expect(
     branches.items.map(({ share, remark, importance, node }) => outline([share, remark, importance, node])),
   ).toEqual(['0 % | node-1', '100 % | off: affinity | 3 | node-2']);

@@ -1,10 +1,11 @@
 /** The words that depend on a number or a flag. The tests of the pictures show most of the English ones. */
-import { controllerWords } from '../../../../src/ui/pictures/close-ups/controller/words.ts';
-import { packetWords } from '../../../../src/ui/pictures/close-ups/packet/words.ts';
-import { kubeletWords } from '../../../../src/ui/pictures/close-ups/kubelet/words.ts';
-import { schedulerWords } from '../../../../src/ui/pictures/close-ups/scheduler/words.ts';
-import { etcdWords } from '../../../../src/ui/pictures/close-ups/etcd/words.ts';
+
 import { expect, test } from 'vitest';
+import { controllerWords } from '../../../../src/ui/pictures/close-ups/controller/words.ts';
+import { etcdWords } from '../../../../src/ui/pictures/close-ups/etcd/words.ts';
+import { kubeletWords } from '../../../../src/ui/pictures/close-ups/kubelet/words.ts';
+import { packetWords } from '../../../../src/ui/pictures/close-ups/packet/words.ts';
+import { schedulerWords } from '../../../../src/ui/pictures/close-ups/scheduler/words.ts';
 
 test('the words of etcd follow their numbers', () => {
   const { leads, revisions, steps, writtenOn } = etcdWords.es;

@@ -1,8 +1,9 @@
 /** What the tabs of the X-ray say, with the tones and links that a frame without colours does not show. */
-import { xrayWords } from '../../../../src/ui/pictures/xray/words.ts';
+
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { tabContent, withMemoryAsAsked } from '../../../../src/ui/pictures/xray/tabs/tab-content.ts';
+import { xrayWords } from '../../../../src/ui/pictures/xray/words.ts';
 import type { DataBlock, Row, TreeItem } from '../../../../src/ui/words/data-blocks.ts';
 import type { Cell } from '../../../../src/ui/words/spans.ts';
 

@@ -1,10 +1,10 @@
-import { apiServerWords } from './words.ts';
 import type { Subject } from '../../scene/subject.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { apiServerCloseUp } from './api-server.ts';
 import { apiServerControls } from './controls.ts';
 import type { ApiServerCloseUp } from './data.ts';
 import { narrateRequest } from './narrate.ts';
+import { apiServerWords } from './words.ts';
 
 export const apiServerMechanism: Mechanism<ApiServerCloseUp> = {
   pictureOf: (subject) => apiServerCloseUp(subject.world.kernel.state, choiceOf(subject), wordsOf(subject)),

@@ -1,8 +1,8 @@
 /** The close-up of a workload's controller: the pods that are wanted against those that it has found, and what it did about the difference. */
-import type { Language } from '../../../../sim/lib/language.ts';
-import { controllerWords } from './words.ts';
+
 import type { Tally } from '../../../../sim/cluster/observe/close-ups/tally.ts';
 import { type KernelState, wallMs } from '../../../../sim/cluster/world.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { parseTime } from '../../../../sim/lib/time/time.ts';
 import type { Statement } from '../frame.ts';
@@ -13,6 +13,7 @@ import { isSettled, spokenOf } from './sentences.ts';
 import { atPresent, type Situation, situationOf } from './situation.ts';
 import { sumOf } from './sum.ts';
 import type { ControllerWords } from './words.ts';
+import { controllerWords } from './words.ts';
 
 const tilesShown = 48;
 const lastSets = memoizeLast<PodSet[]>();

@@ -1,7 +1,7 @@
 /** The words inside the loop. A list offers the same text in several lengths, unless its comment says that it holds two lines. */
 
-import type { Bilingual } from '../../../../sim/lib/language.ts';
 import type { Action } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 
 export const spanishVerbs = {

@@ -1,6 +1,5 @@
 /** The entries of `picture` choose a workload, even a deleted one, or else a namespace. Without them, the picture follows the latest round. */
 
-import { controllerWords } from './words.ts';
 import { workloadKindIn } from '../../../../sim/cluster/observe/close-ups/tally.ts';
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { deletionOf as podDeletionOf, replicasOf } from '../../controls/objects.ts';
@@ -14,6 +13,7 @@ import { deletionOf, namespaceCloseUp } from './namespace.ts';
 import { narrateNamespace } from './namespace-narrator.ts';
 import { WorkloadNarrator } from './narrator.ts';
 import { situationOf, touchedLast } from './situation.ts';
+import { controllerWords } from './words.ts';
 
 /** On a phone, more pods stand too close for a finger, and only the first can be deleted. */
 const mostBesideEachOther = 7;
@@ -28,9 +28,7 @@ export const controllerMechanism: Mechanism<ControllerCloseUp> = {
   },
   narrate(subject, change) {
     const { state, words, id, namespace } = choiceOf(subject);
-    return namespace
-      ? narrateNamespace(state, namespace, words)
-      : new WorkloadNarrator(state, id, change, words);
+    return namespace ? narrateNamespace(state, namespace, words) : new WorkloadNarrator(state, id, change, words);
   },
   controlsOf(subject, { loop }) {
     const { world, language } = subject;

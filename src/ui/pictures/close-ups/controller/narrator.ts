@@ -12,12 +12,12 @@ import type { Change } from '../../slowly/change.ts';
 import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
 import type { Move } from '../frame.ts';
 import { actingCopy } from '../pieces.ts';
-import type { ControllerWords } from './words.ts';
 import { workloadCloseUp } from './controller.ts';
 import { type ControllerCloseUp, type Part, type Station, stationIds } from './data.ts';
 import { lastMove, moveBetween, moveTo } from './moves.ts';
 import { isRollout, isSettled, outcomeOf, sentenceAt } from './sentences.ts';
 import { isRoutine, outlineOf, type Situation, situationOf, workloadOf } from './situation.ts';
+import type { ControllerWords } from './words.ts';
 
 type Step = Still<ControllerCloseUp>;
 
@@ -135,12 +135,7 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
     return situationOf(this.#state, this.#id);
   }
 
-  #still(
-    situation: Situation,
-    sentence: string,
-    lit?: Part,
-    move: Move = lastMove(situation, this.#words.loop),
-  ): Step {
+  #still(situation: Situation, sentence: string, lit?: Part, move: Move = lastMove(situation, this.#words.loop)): Step {
     this.#steps++;
     return { picture: { ...workloadCloseUp(situation, this.#words, lit), move }, sentence };
   }

@@ -1,7 +1,7 @@
 /** The sentences of a replay, which a screen reader gets too. */
 
-import type { Bilingual } from '../../../../sim/lib/language.ts';
 import type { Action, Trigger } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 import { spanishVerbs } from './loop-words.ts';
 

@@ -1,9 +1,9 @@
 /** The close-up of etcd: who leads, who can vote, and the end of each member's log. */
-import type { Language } from '../../../../sim/lib/language.ts';
-import { etcdWords } from './words.ts';
+
 import { type EtcdCluster, etcdClusterOf, reachOf } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import type { RaftEntry, UserWrite } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { Statement } from '../frame.ts';
 import type { EtcdCloseUp, Majority } from './data.ts';
 import { entriesOf, heldOf } from './entries.ts';
@@ -11,6 +11,7 @@ import { type Act, favouriteOf, memberOf, votesOf, wiresOf } from './members.ts'
 import { type Message, moveOf } from './messages.ts';
 import { revisionsOf, spokenRevisions } from './revisions.ts';
 import type { EtcdWords } from './words.ts';
+import { etcdWords } from './words.ts';
 
 /** A step of a replay, and the parts of the picture that it lights. */
 export interface Step {

@@ -1,4 +1,3 @@
-import { etcdWords } from './words.ts';
 import { type EtcdCluster, etcdClusterOf } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import { lastWatchedRevision, userWritesIn } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
@@ -11,6 +10,7 @@ import type { EtcdCloseUp } from './data.ts';
 import { pictureOfCluster, pictureWithoutData, type Step } from './etcd.ts';
 import { createNarrator, type Viewer } from './narrator.ts';
 import { aboutRevisions } from './revisions.ts';
+import { etcdWords } from './words.ts';
 
 const writesShown = 6;
 

@@ -1,9 +1,9 @@
 /** The close-up of the kubelet: a node's pods on their way to Ready, and its Lease. */
-import type { Language } from '../../../../sim/lib/language.ts';
-import { kubeletWords } from './words.ts';
+
 import { uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { isOfSystem } from '../../scene/workloads.ts';
 import type { Statement } from '../frame.ts';
 import { podLink } from '../pieces.ts';
@@ -12,6 +12,7 @@ import { type NodeReading, type Outage, readNode } from './node.ts';
 import { hasJustExited, type PlacedPod, podRow, termsOf, wordingOf } from './pod-row.ts';
 import { healthOf, type SituationKind, situationOf } from './situation.ts';
 import type { KubeletWords } from './words.ts';
+import { kubeletWords } from './words.ts';
 
 export interface Emphasis {
   /** The UIDs of the pods that the lesson names, or that the learner has touched. */

@@ -1,4 +1,3 @@
-import { kubeletWords } from './words.ts';
 import { standInOn } from '../../scene/programs.ts';
 import type { Mechanism } from '../../slowly/narrator.ts';
 import { choiceOf } from './choice.ts';
@@ -8,6 +7,7 @@ import { pictureOfNode } from './kubelet.ts';
 import { KubeletNarrator } from './narrator.ts';
 import { readNode } from './node.ts';
 import { pictureOfStandIn } from './stand-in.ts';
+import { kubeletWords } from './words.ts';
 
 export const kubeletMechanism: Mechanism<KubeletCloseUp> = {
   pictureOf(subject) {

@@ -1,6 +1,5 @@
 /** Replays a command on one node: what stops or starts there, what becomes of its Lease, and the first pod that the command moves. */
 
-import { kubeletWords } from './words.ts';
 import { uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
@@ -18,6 +17,7 @@ import { type NodeReading, readNode } from './node.ts';
 import { PodStory } from './pod-story.ts';
 import type { SituationKind } from './situation.ts';
 import type { KubeletWords } from './words.ts';
+import { kubeletWords } from './words.ts';
 
 /** The Lease ages without an event on the node. */
 const lookUs = SECOND / 4;

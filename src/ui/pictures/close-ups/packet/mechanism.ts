@@ -1,4 +1,3 @@
-import { packetWords } from './words.ts';
 import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { type Input, isChange, type World } from '../../../../sim/cluster/world.ts';
@@ -12,6 +11,7 @@ import type { PacketCloseUp } from './data.ts';
 import { narrateRequests } from './narrate-requests.ts';
 import { narrateRules } from './narrate-rules.ts';
 import { closeUpOfChoice } from './packet.ts';
+import { packetWords } from './words.ts';
 
 const inputsSearched = 200;
 

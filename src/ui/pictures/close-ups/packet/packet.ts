@@ -1,6 +1,5 @@
 /** The close-up of kube-proxy: the rules of one node for one address, and the way of the latest request through them. */
-import type { Language } from '../../../../sim/lib/language.ts';
-import { packetWords } from './words.ts';
+
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { SentPacket } from '../../../../sim/cluster/observe/packets/connections.ts';
 import {
@@ -14,6 +13,7 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Service } from '../../../../sim/k8s/api/types.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
 import { text } from '../../../../sim/lib/fields.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { formatDuration, formatTime } from '../../../words/format-time.ts';
 import type { Health } from '../../../words/health.ts';
 import type { Statement } from '../frame.ts';
@@ -22,6 +22,7 @@ import { choose, hasPower, type PacketChoice } from './choice.ts';
 import type { PacketChain, PacketCloseUp, PacketWay } from './data.ts';
 import { diagnose, shortName } from './diagnosis.ts';
 import type { PacketWords } from './words.ts';
+import { packetWords } from './words.ts';
 
 const proxyHealth: Readonly<Record<ProxyState, Health>> = {
   absent: 'off',

@@ -1,4 +1,3 @@
-import { podNetworkWords } from './words.ts';
 import { fullTarget } from '../../../../lessons/moments/target.ts';
 import { namesMechanism } from '../../../../lessons/pictures.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
@@ -15,6 +14,7 @@ import type { Crossing } from './crossing.ts';
 import type { PodNetworkCloseUp } from './data.ts';
 import { narratePodNetwork } from './narrator.ts';
 import { closeUpOfCrossing } from './pod-network.ts';
+import { podNetworkWords } from './words.ts';
 
 const inputsSearched = 200;
 

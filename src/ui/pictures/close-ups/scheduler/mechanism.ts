@@ -1,4 +1,3 @@
-import { schedulerWords } from './words.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { PictureControl } from '../../controls/control.ts';
@@ -14,6 +13,7 @@ import { SchedulerNarrator } from './narrator.ts';
 import { namedPods, podInFocus } from './pods.ts';
 import { mostColumns, rowsOf } from './rows.ts';
 import { schedulerCloseUp } from './scheduler.ts';
+import { schedulerWords } from './words.ts';
 
 const lastTops = memoizeLast<readonly Pod[]>();
 

@@ -1,10 +1,10 @@
 /** The close-up of the scheduler: the nodes with their pods at present, and for one pod the filters' verdicts and the scores. */
-import type { Language } from '../../../../sim/lib/language.ts';
-import { schedulerWords } from './words.ts';
+
 import { createStoreReader } from '../../../../sim/cluster/observe/changes.ts';
 import { clusterStore } from '../../../../sim/cluster/observe/etcd.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Node, Pod } from '../../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { actingCopy, podLink, some, standbyNotes, storedPods, tileOf } from '../pieces.ts';
 import type { SchedulerCloseUp } from './data.ts';
@@ -17,6 +17,7 @@ import { listOf, type NodeRow, rowsOf, sizeOf } from './rows.ts';
 import { columnsOf, meritOf } from './scores.ts';
 import { type Situation, schedulersIn, situationOf } from './situation.ts';
 import type { SchedulerWords } from './words.ts';
+import { schedulerWords } from './words.ts';
 
 const nodeReader = createStoreReader('nodes', (object) => object as Node);
 const none: readonly Pod[] = [];

@@ -1,9 +1,8 @@
 /** The tab of a component's configuration: its flags, the files that they name, and when each certificate expires. */
 
 import { whyWords } from '../../../../shell/why/print/words.ts';
-import { xrayWords } from '../words.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import {
   type Blocks,
   blank,
@@ -21,6 +20,7 @@ import {
 import { formatDuration } from '../../../words/format-time.ts';
 import { apart, type Content, clipped, dim, key, signed, strong } from '../../../words/spans.ts';
 import type { CertificateView, ConfigTab, FileView } from '../config.ts';
+import { xrayWords } from '../words.ts';
 
 /** Certificates that expire within this time are highlighted. */
 const soonUs = 30 * 86_400 * 1_000_000;

@@ -1,8 +1,7 @@
 /** The tab of the scheduler's decisions: a row per node, a column per filter and score, and the reason why a node was rejected. */
 
-import { xrayWords } from '../words.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
 import type { DecisionsView, DecisionView, NodeRating } from '../../../../sim/cluster/observe/scheduler.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import {
   type Blocks,
   blank,
@@ -18,6 +17,7 @@ import {
 import { formatMoment } from '../../../words/format-time.ts';
 import { apart, arrow, type Content, cellOf, dim, linked, signed, strong, toned } from '../../../words/spans.ts';
 import { paneWords } from '../pane-words.ts';
+import { xrayWords } from '../words.ts';
 
 /** The newest decisions are shown in full, up to about this many rows. The terminal gives older ones a line each. */
 const terminalRows = 60;
@@ -61,7 +61,9 @@ function nodeMatrix(decision: DecisionView, language: Language): Matrix {
 }
 
 function columnsOf({ filters, nodes, scorers }: DecisionView, language: Language): Matrix['columns'] {
-  const scores = nodes.some(({ total }) => total !== undefined) ? [...scorers, xrayWords[language].decisions.total] : [];
+  const scores = nodes.some(({ total }) => total !== undefined)
+    ? [...scorers, xrayWords[language].decisions.total]
+    : [];
   return [
     ...filters.map((name) => ({ name, width: 2 })),
     ...scores.map((name, index) => ({ name, width: index === 0 ? 6 : 5 })),

@@ -1,8 +1,7 @@
 /** The tabs of an object's past: the changes between its revisions, and who set each field. */
 
-import { stateWords } from '../../../cluster/state-words.ts';
-import { xrayWords } from '../words.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import { stateWords } from '../../../cluster/state-words.ts';
 import {
   type Blocks,
   blank,
@@ -17,6 +16,7 @@ import {
 import { formatMoment } from '../../../words/format-time.ts';
 import { apart, arrow, type Content, dim, key, strong, toned } from '../../../words/spans.ts';
 import type { FieldsTab, HistoryStep, HistoryTab } from '../history.ts';
+import { xrayWords } from '../words.ts';
 
 /** The page shows all changed fields of a revision, and the terminal this many. */
 const fieldsShown = 12;

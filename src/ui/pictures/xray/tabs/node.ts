@@ -1,9 +1,8 @@
 /** The tabs of a node: its conditions, resources and pods, and the path of a packet through its iptables rules. */
 
-import { stateWords } from '../../../cluster/state-words.ts';
-import { xrayWords } from '../words.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
 import type { EndpointRules, IptablesView, ServiceRules } from '../../../../sim/cluster/observe/netfilter.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { stateWords } from '../../../cluster/state-words.ts';
 import {
   type Blocks,
   blank,
@@ -34,11 +33,15 @@ import {
 } from '../../../words/spans.ts';
 import type { NodeTab, ResourceShare } from '../node.ts';
 import { paneWords } from '../pane-words.ts';
+import { xrayWords } from '../words.ts';
 
 /** The node controller marks a node as unreachable when its lease is older than this. */
 const oldLeaseUs = 40_000_000;
 
-export function nodeBlocks({ conditions, leaseRenewedUs, pods, resources, taints }: NodeTab, language: Language): Blocks {
+export function nodeBlocks(
+  { conditions, leaseRenewedUs, pods, resources, taints }: NodeTab,
+  language: Language,
+): Blocks {
   const words = xrayWords[language].node;
   const { columns } = paneWords[language];
   const conditionRows = conditions.map(({ forUs, isGood, message, reason, status, type }) => [
@@ -102,7 +105,8 @@ function serviceLabel({ address, chain, endpoints, port, state }: ServiceRules, 
     linked(strong(port), `service/${port.split(':')[0]}`),
     address,
     chain !== '' && [arrow, dim(chain)],
-    state !== 'current' && apart(toned(state === 'refused' ? 'warning' : 'broken', xrayWords[language].iptables.services[state])),
+    state !== 'current' &&
+      apart(toned(state === 'refused' ? 'warning' : 'broken', xrayWords[language].iptables.services[state])),
   ];
 }
 

@@ -1,16 +1,16 @@
 /** The tabs of an object: its YAML, the tree of its owners, and its Events. */
 
-import { stateWords } from '../../../cluster/state-words.ts';
 import { whyWords } from '../../../../shell/why/print/words.ts';
-import { xrayWords } from '../words.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { stateWords } from '../../../cluster/state-words.ts';
 import { type Blocks, line, row, type TreeRow, table, tree, yaml } from '../../../words/data-blocks.ts';
 import { formatMoment } from '../../../words/format-time.ts';
 import { apart, dim, key, linked, signed, strong } from '../../../words/spans.ts';
 import type { EventsTab } from '../events.ts';
 import type { OwnersTab } from '../owners.ts';
 import { paneWords } from '../pane-words.ts';
+import { xrayWords } from '../words.ts';
 import type { YamlTab } from '../yaml.ts';
 
 export function yamlBlocks({ retired = [], text: source }: YamlTab, language: Language): Blocks {
@@ -19,7 +19,8 @@ export function yamlBlocks({ retired = [], text: source }: YamlTab, language: La
 
 export function ownerBlocks({ nodes }: OwnersTab, language: Language): Blocks {
   const rows = nodes.map(({ depth, id, isSelf, kind, name, state, unlisted }): TreeRow => {
-    const status = id === '' ? signed('broken', xrayWords[language].ownerGone) : state && signed(state.health, state.word);
+    const status =
+      id === '' ? signed('broken', xrayWords[language].ownerGone) : state && signed(state.health, state.word);
     const label = [
       dim(kind),
       isSelf ? strong(name) : linked(name, id),

@@ -1,15 +1,14 @@
 /** The tabs of a running program: its transitions and memory, log, caches, work queues, and the clients that watch it. */
 
-import { stateWords } from '../../../cluster/state-words.ts';
 import { whyWords } from '../../../../shell/why/print/words.ts';
-import { xrayWords } from '../words.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
 import type { CachesView, CacheView } from '../../../../sim/cluster/observe/caches.ts';
 import type { QueueItem, QueuesView } from '../../../../sim/cluster/observe/queues.ts';
 import type { TraceRow } from '../../../../sim/cluster/observe/trace.ts';
 import type { TakenTransition } from '../../../../sim/cluster/observe/transitions.ts';
 import type { WatchersView } from '../../../../sim/cluster/observe/watchers.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import { stateWords } from '../../../cluster/state-words.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import {
   type Blocks,
@@ -44,9 +43,13 @@ import {
 import type { LogTab } from '../log.ts';
 import { type MachineTab, memoryLink } from '../machine.ts';
 import { paneWords } from '../pane-words.ts';
+import { xrayWords } from '../words.ts';
 
 /** The blocks below the statecharts. */
-export function machineBlocks({ charts, host, memory, recent, showsMemory = false }: MachineTab, language: Language): Blocks {
+export function machineBlocks(
+  { charts, host, memory, recent, showsMemory = false }: MachineTab,
+  language: Language,
+): Blocks {
   const rows = memory.map((field) => [key(field.key), apart(field.value)]);
   const fields = definitionList(rows, { maxColumnShare: 1 / 3 });
   const toggle = xrayAction(memoryLink);
@@ -56,7 +59,8 @@ export function machineBlocks({ charts, host, memory, recent, showsMemory = fals
       blank,
     ],
     // The trace has no transitions of a pod's nested machines.
-    (host !== undefined || charts.length <= 1) && disclosure(strong(xrayWords[language].recent), [transitionTable(recent, language)]),
+    (host !== undefined || charts.length <= 1) &&
+      disclosure(strong(xrayWords[language].recent), [transitionTable(recent, language)]),
   ];
 }
 

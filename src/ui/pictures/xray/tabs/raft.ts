@@ -1,8 +1,7 @@
 /** The tab of etcd's raft logs: the members, and then a column per member and a row per entry. */
 
-import { xrayWords } from '../words.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
 import type { RaftCell, RaftMember, RaftView } from '../../../../sim/cluster/observe/raft.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import { type Blocks, definitionList, pinned, table } from '../../../words/data-blocks.ts';
 import {
@@ -17,6 +16,7 @@ import {
   signed,
   toned,
 } from '../../../words/spans.ts';
+import { xrayWords } from '../words.ts';
 
 const entryStates = ['applied', 'committed', 'written', 'unwritten', 'conflict'] as const;
 const entryMarks: Readonly<Record<RaftCell['state'], Span>> = {

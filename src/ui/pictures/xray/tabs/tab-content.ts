@@ -1,9 +1,9 @@
 /** What each tab of the X-ray says, in all media. Close-ups and statecharts are drawings, which each medium lays out itself. */
 
-import type { XRayState } from '../position.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { type Blocks, blocksOf, type DataBlock } from '../../../words/data-blocks.ts';
 import type { TabView } from '../inspection.ts';
+import type { XRayState } from '../position.ts';
 import { configBlocks } from './config.ts';
 import { decisionBlocks } from './decisions.ts';
 import { fieldBlocks, historyBlocks } from './history.ts';
