@@ -1,16 +1,16 @@
 /** The views of the scene, of the trace and of the causes of a problem. */
 
 import { clusterRemark } from '../../../cluster/cluster-map.ts';
+import { traceWords } from '../../../cluster/trace-words.ts';
 import { paneText } from '../../../pictures/xray/pane-words.ts';
 import { traceInSight } from '../../../tutor/live-cluster/trace-scroll.ts';
 import { line, table, tree } from '../../../words/data-blocks.ts';
 import { formatTime } from '../../../words/format-time.ts';
 import { type Content, dim, key, signed, strong } from '../../../words/spans.ts';
-import { traceWords } from '../../cluster/trace-words.ts';
 import type { Block, Sheet } from '../../frame/frame.ts';
 import { pageText } from '../../words/page-words.ts';
 import { sceneBlocks } from '../figure.ts';
-import { type PageModel, filterField } from '../parts.ts';
+import { filterField, type PageModel } from '../parts.ts';
 
 /** The filter finds older rows. */
 const maxRows = 200;
