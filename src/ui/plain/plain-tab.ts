@@ -1,8 +1,8 @@
 /** A tab of the X-ray as plain lines: for a screen reader, and for the page's clipboard. */
 
-import { chartsOfTab } from '../pictures/charts/chart-of.ts';
 import { describeChart } from '../pictures/charts/describe-chart.ts';
 import type { TabView } from '../pictures/xray/inspection.ts';
+import { chartsOfTab } from '../pictures/xray/machine.ts';
 import { tabContent } from '../pictures/xray/tabs/tab-content.ts';
 import type { ViewModel } from '../tutor/app/view-model.ts';
 import { matching } from '../words/filter-blocks.ts';
@@ -10,9 +10,9 @@ import { neutralise } from '../words/line.ts';
 import { blockLines } from './plain-lines.ts';
 
 /** @returns the tab's close-up or statecharts in sentences; other tabs have no drawing */
-export function drawingLines(view: TabView, { state, text }: ViewModel): string[] {
+export function drawingLines(view: TabView, { state }: ViewModel): string[] {
   if (view.kind === 'closeUp') {
-    const { headline, notes } = view.describe(text.xray.closeUps);
+    const { headline, notes } = view.describe(state.language);
     return [headline, ...notes].map((sentence) => neutralise(sentence.text));
   }
   if (view.kind !== 'machine') return [];
@@ -21,10 +21,10 @@ export function drawingLines(view: TabView, { state, text }: ViewModel): string[
 
 /** @returns the open tab, or the part of it that matches the filter */
 export function openTabLines(model: ViewModel): string[] {
-  const { cluster, state, text } = model;
+  const { cluster, state } = model;
   const view = cluster.inspect(state.partId, state.xray.tab)?.view;
   if (!view) return [];
-  const { blocks } = tabContent(view, text);
+  const { blocks } = tabContent(view, state.language);
   const query = state.find.filters.xray ?? '';
   if (query !== '') return matching(blocks, query).flatMap(blockLines);
   return [...drawingLines(view, model), ...blocks.flatMap(blockLines)];

@@ -1,16 +1,17 @@
 /** The health of parts, nodes and pods, and the words about a view of the cluster. */
+
 import { expect, test } from 'vitest';
 import { clusterRemark, isPart } from '../../../src/ui/cluster/cluster-map.ts';
 import { nodeHealth, partView, podHealth } from '../../../src/ui/cluster/cluster-view.ts';
 import { describeChanges, describeCluster } from '../../../src/ui/cluster/describe-cluster.ts';
+import { describePart } from '../../../src/ui/cluster/describe-state.ts';
+import { describeRow } from '../../../src/ui/cluster/describe-trace.ts';
 import { linkTroubles } from '../../../src/ui/cluster/link-faults.ts';
 import type { ClusterView } from '../../../src/ui/cluster/parts-view.ts';
+import { spokenWords } from '../../../src/ui/cluster/spoken-words.ts';
 import { withStandIns } from '../../../src/ui/cluster/stand-ins.ts';
-import { traceWords } from '../../../src/ui/cluster/trace-words.ts';
+import { stateWords } from '../../../src/ui/cluster/state-words.ts';
 import { DrawingMemo } from '../../../src/ui/pictures/drawing-memo.ts';
-import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
-
-const en = textFor('en');
 
 test.each([
   [{ state: 'leader' }, false, true, 'off off'],
@@ -21,8 +22,8 @@ test.each([
   [{ state: 'candidate' }, true, true, 'working candidate'],
   [{ state: 'leader' }, true, true, 'good leader'],
 ])('the process %j, with power (%s) and after the boot (%s), is `%s`', (process, isPowered, hasBooted, expected) => {
-  const { health, state } = partView('n1', 'etcd', process as never, isPowered, hasBooted);
-  expect(`${health} ${state}`).toBe(expected);
+  const view = partView('n1', 'etcd', process as never, isPowered, hasBooted);
+  expect(`${view.health} ${describePart(view, 'en')}`).toBe(expected);
 });
 
 const nodeThatIs = (status: string, unschedulable = false) => ({
@@ -35,8 +36,8 @@ const nodeThatIs = (status: string, unschedulable = false) => ({
   },
 });
 test.each([
-  ['off', 'powered off', nodeThatIs('True'), false],
-  ['working', 'not registered', undefined, true],
+  ['off', 'off', nodeThatIs('True'), false],
+  ['working', 'unregistered', undefined, true],
   ['working', 'NotReady', {}, true],
   ['good', 'Ready', nodeThatIs('True'), true],
   ['warning', 'Ready,SchedulingDisabled', nodeThatIs('True', true), true],
@@ -99,31 +100,31 @@ test.each([
   [{ pods: [pod('working'), pod('warning'), pod('broken')] }, '1 node · 3 pods · 3 not well'],
   [{ nodes: [node('off'), node('broken'), node('working', part('etcd', 'warning'))] }, '3 nodes · 0 pods · 3 not well'],
   [{ nodes: [node('good', refusing, part('kube-apiserver'))] }, '1 node · 0 pods · 1 not well'],
-  [{ nodes: [node('good', refusing)] }, `1 node · 0 pods · ${en.cluster.refuses}`],
+  [{ nodes: [node('good', refusing)] }, `1 node · 0 pods · ${stateWords.en.refuses}`],
   [{ task: { isOpen: true } }, '1 node · 0 pods'],
   [{ nodes: [node('broken')], task: { isOpen: true, isSecret: true } }, '1 node · 0 pods'],
 ])('the remark counts what is not well (%#)', (more, remark) => {
-  expect(clusterRemark(viewOf(more), en)).toBe(remark);
+  expect(clusterRemark(viewOf(more), 'en')).toBe(remark);
 });
 
 // biome-ignore format: one line for each case
 test.each([
-  [{ pods: [pod('off'), pod('unrevealed')], nodes: [node('good', part('etcd', 'working'))] }, false, [en.words.allWell]],
+  [{ pods: [pod('off'), pod('unrevealed')], nodes: [node('good', part('etcd', 'working'))] }, false, [spokenWords.en.allWell]],
   [{ task: { isOpen: true } }, false, []],
   [{ nodes: [node('warning')], pods: [pod('working')] }, false, ['Node n1 is Ready.', 'Pod ns/a on n1: Pending.']],
   [{ nodes: [node('warning', part('etcd', 'broken', 'down'))] }, false, ['Node n1 is Ready.', 'n1/etcd is down.']],
   [{ nodes: [node('good', part('etcd', 'unrevealed'))], pods: [pod('good')] }, true, ['Node n1 is Ready.', 'n1/kubelet is running.', 'Pod ns/a on n1: Pending.']],
 ])('a screen reader hears what is not well, or on request everything that is revealed (%#)', (more, isWhole, sentences) => {
-  expect(describeCluster(viewOf(more), en, isWhole).slice(1)).toEqual(sentences);
+  expect(describeCluster(viewOf(more), 'en', isWhole).slice(1)).toEqual(sentences);
 });
 
 test('a screen reader hears of a part only when it breaks, and of up to eight changes', () => {
   const withEtcd = (health: string, state: string) => viewOf({ nodes: [node('good', part('etcd', health, state))] });
   const before = withEtcd('good', 'leader');
-  expect(describeChanges(before, withEtcd('working', 'candidate'), en)).toEqual([]);
-  expect(describeChanges(before, withEtcd('broken', 'down'), en)).toEqual(['n1/etcd: now down.']);
+  expect(describeChanges(before, withEtcd('working', 'candidate'), 'en')).toEqual([]);
+  expect(describeChanges(before, withEtcd('broken', 'down'), 'en')).toEqual(['n1/etcd: now down.']);
   const pods = [...'abcdefgh'].map((name) => pod('good', 'Pending', name));
-  expect(describeChanges(viewOf({}), viewOf({ pods }), en).at(-1)).toBe('New: ns/h, Pending.');
+  expect(describeChanges(viewOf({}), viewOf({ pods }), 'en').at(-1)).toBe('New: ns/h, Pending.');
 });
 
 const link = (pair: string, more: object) => ({
@@ -142,13 +143,13 @@ test.each([
   [2, [cut('ab')], ['cut: b']],
   [3, [link('ab', { loss: 0.25 }), link('ca', { extraMs: 99.6 })], ['+100 ms: c', '25 % lost: b']],
 ])('among %i machines, the faults of the links of `a` are named (%#)', (count, links, troubles) => {
-  expect(linkTroubles(viewOf({ nodes: Array(count).fill(node()), links }), 'a', en)).toEqual(troubles);
+  expect(linkTroubles(viewOf({ nodes: Array(count).fill(node()), links }), 'a', 'en')).toEqual(troubles);
 });
 
 // biome-ignore format: one line for each case
 test.each([
   ['kube-scheduler', 'laptop', part('kube-scheduler', 'broken', 'down'), true],
-  ['kube-scheduler', 'laptop', part('kube-scheduler', 'off', 'not yet'), true],
+  ['kube-scheduler', 'laptop', part('kube-scheduler', 'off', 'notStarted'), true],
   ['kube-scheduler', 'laptop', part('kube-scheduler'), false],
   ['kube-scheduler', 'laptop', part('etcd', 'broken', 'down'), false],
   ['kube-scheduler', 'laptop', part('kube-controller-manager'), false],
@@ -170,7 +171,7 @@ test.each([
   ['kube-controller-manager', '', 'note', ['controllers', '', 'hello']],
   ['etcd', 'etcd', 'fault', ['etcd', '', '✗ hello']],
 ] as const)('a row of the trace from %s to “%s” has short names', (from, to, kind, expected) => {
-  const { message, receiver, sender } = traceWords({ atUs: 0, from, to, kind, what: 'hello' }, en);
+  const { message, receiver, sender } = describeRow({ atUs: 0, from, to, kind, what: 'hello' }, 'en');
   expect([sender, receiver, message.text]).toEqual(expected);
 });
 

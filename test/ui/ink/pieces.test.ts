@@ -171,18 +171,18 @@ test('a load balancer is not listed as a Kubernetes node', () => {
     host,
     name,
     health: 'good' as const,
-    state: 'up',
+    state: 'running' as const,
   });
   const machine = (name: string, program: string) => ({
     name,
     role: 'control-plane' as const,
     health: 'good' as const,
-    state: 'Ready',
+    state: 'Ready' as const,
     parts: [part(name, program)],
   });
   const nodes = [machine('lb', 'haproxy'), machine('cp-1', 'kubelet')];
   const view = { name: 'ha', nodes, pods: [], services: 0 };
-  expect(clusterRemark(view, textFor('en'))).toMatch(/^1 node ·/);
+  expect(clusterRemark(view, 'en')).toMatch(/^1 node ·/);
 });
 
 test('invisible format characters take no cell', () => {

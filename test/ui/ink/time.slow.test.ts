@@ -144,7 +144,7 @@ describe('the past', () => {
 
     const faultAt = history.marks().find(({ kind }) => kind === 'fault')?.atUs ?? 0;
     const readiness = () => cluster.cluster().nodes.find(({ name }) => name === 'node-1')?.state;
-    expect(readiness()).toBe('powered off');
+    expect(readiness()).toBe('off');
     lookAt(cluster, faultAt - SECOND);
     expect(readiness()).toBe('Ready');
     expect(cluster.clock().atUs).toBe(faultAt - SECOND);
@@ -154,7 +154,7 @@ describe('the past', () => {
       'added deployment default/web',
     );
     history.look(undefined);
-    expect(readiness()).toBe('powered off');
+    expect(readiness()).toBe('off');
   });
 
   test('includes earlier trace rows', async () => {

@@ -7,10 +7,10 @@ import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { Bilingual, Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../../ui/pictures/controls/control.ts';
-import { controlsOf } from '../../../ui/pictures/controls/controls-of.ts';
+import { controlsOf } from '../../../ui/pictures/scene/controls-of.ts';
 import type { CloseUpScene } from '../../../ui/pictures/scene/scene.ts';
 import { sceneOf } from '../../../ui/pictures/scene/scene-of.ts';
-import { subjectOf } from '../../../ui/pictures/scene/subject.ts';
+import { subjectOf } from '../../../ui/pictures/subject/subject.ts';
 import { focusOf } from '../../../ui/tutor/modes/lesson/lesson-frame.ts';
 
 export interface FirstPicture {

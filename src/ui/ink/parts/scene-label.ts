@@ -1,4 +1,5 @@
 /** What the rule below a scene says about it: the thing that moves in a replay's step, or else the controls for the mouse. */
+
 import type { Move } from '../../pictures/close-ups/frame.ts';
 import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../pictures/controls/control.ts';
 import { controlWords } from '../../pictures/controls/words.ts';

@@ -1,8 +1,7 @@
 /** Draws the trace: messages between components, newest at the bottom. */
 
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
-import type { TraceWords } from '../../cluster/describe-trace.ts';
-import { traceWords } from '../../cluster/trace-words.ts';
+import type { RowText } from '../../cluster/describe-trace.ts';
 import type { Text } from '../../tutor/app/text/text.ts';
 import { cells, wrap } from '../../words/line.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
@@ -29,7 +28,7 @@ export function composeTrace(
 
 /** @returns the lines of each row: `0:04.200 kubelet@node-1 → apiserver@cp-1: PUT /api/v1/…`, wrapped where one line would cut it */
 export function traceLines(rows: readonly TraceRow[], width: number, theme: Theme, text: Text): string[][] {
-  const said = rows.map((row) => traceWords(row, text));
+  const said = rows.map((row) => describeRow(row, text.language));
   const whoWidth = width < columnsFrom ? 0 : Math.min(widestWho, Math.max(...said.map((row) => cells(who(row)))));
   return said.map((row) => {
     const { message, time } = row;
@@ -44,6 +43,6 @@ export function traceLines(rows: readonly TraceRow[], width: number, theme: Them
   });
 }
 
-function who({ receiver, sender }: TraceWords): string {
+function who({ receiver, sender }: RowText): string {
   return `${sender} ${receiver}`.trimEnd();
 }

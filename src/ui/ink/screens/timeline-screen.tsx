@@ -88,7 +88,13 @@ function MomentScene({ width, height }: PaneSize) {
   const rows = isWhole ? drawScene(scene, theme) : [drawSceneRow(scene, inside(width, height).width, theme)];
   const lines = rows.map((row) => row?.text ?? '');
   return (
-    <Pane title={title} remark={clusterRemark(cluster.cluster(), text)} width={width} height={height} lines={lines} />
+    <Pane
+      title={title}
+      remark={clusterRemark(cluster.cluster(), text.language)}
+      width={width}
+      height={height}
+      lines={lines}
+    />
   );
 }
 

@@ -1,8 +1,7 @@
 /** A statechart with a token for each of its instances. */
 import type { Language } from '../../../sim/lib/language.ts';
-import type { MachineTab } from '../xray/machine.ts';
 import type { Chart, Token } from './chart.ts';
-import { type Machine, withWayIn } from './graph.ts';
+import type { Machine } from './graph.ts';
 import { headlineOf, titleOf } from './headline.ts';
 import { reduce } from './reduce.ts';
 
@@ -28,12 +27,4 @@ export function chartOf(machine: Machine, tokens: readonly Token[], language: La
     title: titleOf(machine, tokens, language),
     headline: headlineOf(tokens, language),
   };
-}
-
-export function chartsOfTab({ charts }: Pick<MachineTab, 'charts'>, language: Language): Chart[] {
-  return charts.map(({ current, title, tokens, ...machine }) => {
-    const name = title || machine.machine;
-    const path = withWayIn(machine, [current || machine.initial]);
-    return chartOf(machine, tokens ?? [{ id: name, name, path, condition: 'running' }], language);
-  });
 }

@@ -4,8 +4,8 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { splitPodName } from '../../words/pod-name.ts';
-import { storedPods } from '../close-ups/pieces.ts';
-import { namedHosts } from '../scene/hosts.ts';
+import { namedHosts } from '../subject/hosts.ts';
+import { storedPods } from '../subject/pods.ts';
 import {
   childrenOf,
   isOfSystem,
@@ -13,7 +13,7 @@ import {
   workloadKindOf,
   workloadsIn,
   workloadsNamed,
-} from '../scene/workloads.ts';
+} from '../subject/workloads.ts';
 
 interface Key {
   readonly controller: string;

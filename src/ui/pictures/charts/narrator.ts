@@ -1,8 +1,8 @@
 /** Tells the transitions that follow a command. The pictures are made at the end, so that all of them have the same boxes. */
 import { SECOND } from '../../../sim/lib/units.ts';
-import type { Subject } from '../scene/subject.ts';
-import type { Change } from '../slowly/change.ts';
-import type { Narrator, Still, TracedEvent } from '../slowly/narrator.ts';
+import type { Change } from '../mechanism/change.ts';
+import type { Narrator, Still, TracedEvent } from '../mechanism/mechanism.ts';
+import type { Subject } from '../subject/subject.ts';
 import { accounts } from './causes.ts';
 import { type Chart, healthOf, stateOf, type Token } from './chart.ts';
 import { chartOf } from './chart-of.ts';

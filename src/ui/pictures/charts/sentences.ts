@@ -2,7 +2,7 @@
 
 import { text } from '../../../sim/lib/fields.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { TracedEvent } from '../slowly/narrator.ts';
+import type { TracedEvent } from '../mechanism/mechanism.ts';
 import { stateOf, type Token } from './chart.ts';
 import type { Machine } from './graph.ts';
 import { runnerOf } from './headline.ts';

@@ -12,7 +12,7 @@ export interface Frame {
   /** The drawing in sentences, for screen readers. They name no countdown, so that a sentence is read again only when its fact changes. */
   readonly spoken: readonly string[];
   readonly notes: readonly Statement[];
-  /** Where the story goes on: subjects of the X-ray. */
+  /** Where to look next: subjects of the X-ray. */
   readonly links: readonly Link[];
   /** Only in a step of a replay. */
   readonly move?: Move | undefined;

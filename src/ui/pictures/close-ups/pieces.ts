@@ -1,6 +1,6 @@
 /** Code that several close-ups share. */
 
-import { createStoreReader, lastChangeIn } from '../../../sim/cluster/observe/changes.ts';
+import { lastChangeIn } from '../../../sim/cluster/observe/changes.ts';
 import { clusterStore, entriesBelow } from '../../../sim/cluster/observe/etcd.ts';
 import { processesRunning, processOf } from '../../../sim/cluster/observe/processes.ts';
 import type { KernelState, Process } from '../../../sim/cluster/world.ts';
@@ -9,21 +9,12 @@ import type { KubeEvent, Pod } from '../../../sim/k8s/api/types.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { podHealth } from '../../cluster/cluster-view.ts';
+import { endOfName, keyOf } from '../subject/pods.ts';
 import type { Link, PodTile, Some, Statement } from './frame.ts';
 import { closeUpWords } from './words.ts';
 
 export function some<Item>(all: readonly Item[], most: number): Some<Item> {
   return { items: all.slice(0, most), more: Math.max(0, all.length - most) };
-}
-
-/** `web-7d4b9c6f5-jw7zc` → `jw7zc`. A short name stays whole, and a name that ends in a number keeps the word before it. */
-export function endOfName(name: string): string {
-  const end = name.length <= 7 ? name : (/[^-]+(-\d+)?$/.exec(name)?.[0] ?? name);
-  return end.length <= 7 ? end : `…${end.slice(-6)}`;
-}
-
-export function keyOf({ metadata }: Pod): string {
-  return `${metadata.namespace}/${metadata.name}`;
 }
 
 export function tileOf(pod: Pod): PodTile {
@@ -38,18 +29,6 @@ export function missingTile(label: string, health: PodTile['health']): PodTile {
 
 export function podLink({ metadata }: Pod): Link {
   return { id: `pod/${metadata.namespace}/${metadata.name}`, label: `Pod ${metadata.name}` };
-}
-
-const podReader = createStoreReader('pods', (object) => object as Pod);
-
-/** @returns the same array until a pod changes */
-export function storedPods(state: KernelState): readonly Pod[] {
-  return podReader.read(clusterStore(state));
-}
-
-export function byAge(a: Pod, b: Pod): number {
-  const [first = '', second = ''] = [a.metadata.creationTimestamp, b.metadata.creationTimestamp];
-  return first < second ? -1 : first > second ? 1 : 0;
 }
 
 const lastEvents = memoizeLast<readonly KubeEvent[]>();

@@ -2,8 +2,8 @@
 
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { endOfName } from '../close-ups/pieces.ts';
-import type { WorkloadObject } from '../scene/workloads.ts';
+import { endOfName } from '../subject/pods.ts';
+import type { WorkloadObject } from '../subject/workloads.ts';
 import type { Press, Replicas } from './control.ts';
 import { controlWords } from './words.ts';
 

@@ -3,10 +3,10 @@
 import { fullTarget } from '../../../lessons/run/moments/target.ts';
 import { partOfProgram } from '../../cluster/stand-ins.ts';
 import type { SlowBeat } from '../../cluster/traffic-view.ts';
-import { targetOf } from '../scene/objects.ts';
 import { selectedBy } from '../scene/path/services.ts';
-import type { Subject } from '../scene/subject.ts';
-import { podsOfEntry } from '../scene/workloads.ts';
+import { targetOf } from '../subject/objects.ts';
+import type { Subject } from '../subject/subject.ts';
+import { podsOfEntry } from '../subject/workloads.ts';
 import { type Component, isFault, isTrouble, type NodeBox, type Panorama, type Thing } from './panorama.ts';
 
 /** The entries that stand for others. */

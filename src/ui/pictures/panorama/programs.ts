@@ -1,8 +1,9 @@
 /** The learner's programs in the panorama. */
+
 import type { Language } from '../../../sim/lib/language.ts';
 import type { ClusterView, ProgramView } from '../../cluster/parts-view.ts';
 import { partOfProgram } from '../../cluster/stand-ins.ts';
-import { machineWordsIn } from '../scene/machines/words.ts';
+import { programWords } from '../subject/program-words.ts';
 import { broken, good, type Thing, warning } from './panorama.ts';
 
 const idle = (word: string) => ({ health: 'unrevealed', word }) as const;
@@ -17,7 +18,7 @@ const states = {
 };
 
 export function programThing(program: ProgramView, language: Language, name = program.file): Thing {
-  const state = states[program.state](machineWordsIn[language].program[program.state]);
+  const state = states[program.state](programWords[language][program.state]);
   return { key: partOfProgram(program), name, isLit: true, ...state };
 }
 

@@ -1,8 +1,8 @@
 /** The pod that keeps sending requests: where it runs, and why it is silent. */
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import { processesOfPod } from '../../../sim/cluster/observe/processes.ts';
-import { all, named } from '../scene/objects.ts';
-import type { Subject } from '../scene/subject.ts';
+import { all, named } from '../subject/objects.ts';
+import type { Subject } from '../subject/subject.ts';
 import { broken, emptyPlace, good, type Thing, unrevealed, warning } from './panorama.ts';
 import { wordsIn } from './words.ts';
 

@@ -10,11 +10,11 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { Service as ServiceObject } from '../../../sim/k8s/api/types.ts';
 import { contains, parseCidr, parseIp, splitHostPort } from '../../../sim/lib/address.ts';
 import type { ClusterView } from '../../cluster/parts-view.ts';
-import { all, targetOf } from '../scene/objects.ts';
 import { callerOf } from '../scene/path/requests.ts';
-import { serviceNamed } from '../scene/path/services.ts';
-import type { Subject } from '../scene/subject.ts';
-import { isOfSystem } from '../scene/workloads.ts';
+import { all, targetOf } from '../subject/objects.ts';
+import { serviceNamed } from '../subject/services.ts';
+import type { Subject } from '../subject/subject.ts';
+import { isOfSystem } from '../subject/workloads.ts';
 import { isCut } from './links.ts';
 import {
   broken,

@@ -9,8 +9,8 @@ import { kubeletMechanism } from '../close-ups/kubelet/mechanism.ts';
 import { packetMechanism } from '../close-ups/packet/mechanism.ts';
 import { podNetworkMechanism } from '../close-ups/pod-network/mechanism.ts';
 import { schedulerMechanism } from '../close-ups/scheduler/mechanism.ts';
-import type { Mechanism } from '../slowly/narrator.ts';
-import type { Subject } from './subject.ts';
+import type { Mechanism } from '../mechanism/mechanism.ts';
+import type { Subject } from '../subject/subject.ts';
 
 export const closeUps: ReadonlyMap<string, Mechanism<CloseUp>> = new Map<
   (typeof CLOSE_UPS)[number],

@@ -4,10 +4,10 @@ import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
 import { isTrue, objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../sim/cluster/world.ts';
-import { entriesOf } from './entries.ts';
-import type { Focus } from './focus.ts';
-import { hostsOf } from './hosts.ts';
-import { all, textAt } from './objects.ts';
+import { entriesOf } from '../subject/entries.ts';
+import type { Focus } from '../subject/focus.ts';
+import { hostsOf } from '../subject/hosts.ts';
+import { all, textAt } from '../subject/objects.ts';
 import { pathOf } from './path/path-of.ts';
 import { isTrouble, type Place, placesOf, placesOfTier } from './scene.ts';
 

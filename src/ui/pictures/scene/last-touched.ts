@@ -1,8 +1,8 @@
 /** Which scene shows the user's last change. It is read from the cluster's log of inputs, so it also follows `undo`. */
 import { isUndoable } from '../../../lessons/run/rewinds.ts';
 import type { Input, World } from '../../../sim/cluster/world.ts';
+import { isOfSystem } from '../subject/workloads.ts';
 import type { ClusterSceneKind } from './scene.ts';
-import { isOfSystem } from './workloads.ts';
 
 /** @returns undefined if the user has changed nothing that a scene shows */
 export function lastTouchedIn({ inputs }: World): ClusterSceneKind | undefined {

@@ -1,8 +1,10 @@
 /** The notes on the state of the learner's programs, each at the place where its program stands. */
+
 import type { ProgramView } from '../../cluster/parts-view.ts';
+import { programWords } from '../subject/program-words.ts';
+import type { Subject } from '../subject/subject.ts';
 import { machineWordsIn } from './machines/words.ts';
 import { isTrouble, type Note, placesOf, type Scene, type Tone } from './scene.ts';
-import type { Subject } from './subject.ts';
 
 export const programTones: Readonly<Record<ProgramView['state'], Tone>> = {
   running: 'well',
@@ -13,17 +15,6 @@ export const programTones: Readonly<Record<ProgramView['state'], Tone>> = {
   connecting: 'plain',
   attached: 'plain',
 };
-
-/** @returns the learner's program that does the work of this component on this machine */
-export function standInOn(host: string | undefined, component: string, { focus }: Subject): ProgramView | undefined {
-  return focus?.real ? undefined : focus?.programs?.find((each) => each.replaces === component && each.host === host);
-}
-
-const healthOfTone = { well: 'good', waiting: 'warning', failing: 'broken', plain: 'off' } as const;
-
-export function statusOfProgram({ file, state }: ProgramView, language: Subject['language']) {
-  return { name: file, health: healthOfTone[programTones[state]], text: machineWordsIn[language].program[state] };
-}
 
 export function withPrograms(scene: Scene, { entries, focus, language }: Subject): Scene {
   const { programs = [], real } = focus ?? {};
@@ -50,7 +41,7 @@ function noteOn({ file, state }: ProgramView, all: readonly ProgramView[], scene
   const words = machineWordsIn[scene.language];
   const hosts = [...new Set(all.filter((each) => each.file === file && each.state === state).map(({ host }) => host))];
   const [own, ofHost] = [file, hosts.join()].map((wanted) => placesOf(scene).find(({ name }) => name === wanted));
-  const told = `${file} ${words.program[state]}`;
+  const told = `${file} ${programWords[scene.language][state]}`;
   const where = hosts.length > 2 ? words.nodes(hosts.length) : hosts.join(', ');
   const text = own || ofHost || where === 'laptop' || scene.kind === 'closeUp' ? told : words.on(told, where);
   const at = (own ?? ofHost)?.key;

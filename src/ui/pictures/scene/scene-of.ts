@@ -2,8 +2,9 @@
 
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { isOfMachines } from './entries.ts';
-import type { Focus } from './focus.ts';
+import { isOfMachines } from '../subject/entries.ts';
+import type { Focus } from '../subject/focus.ts';
+import { type Subject, subjectOf } from '../subject/subject.ts';
 import { lastTouchedIn } from './last-touched.ts';
 import { machinesOf } from './machines/machines-of.ts';
 import { mechanismSceneOf } from './mechanism-of.ts';
@@ -11,7 +12,6 @@ import { withMoments } from './moments/with-moments.ts';
 import { pathOf } from './path/path-of.ts';
 import { withPrograms } from './programs.ts';
 import { type ClusterSceneKind, emptyScene, type Scene } from './scene.ts';
-import { type Subject, subjectOf } from './subject.ts';
 
 /**
  * @param focus       undefined outside a lesson

@@ -11,19 +11,19 @@ const longestCommand = 64;
 const soonUs = 10_000_000;
 
 export function notesAt(replay: Replay, index: number, language: Language): string[] {
-  const sentence = `**${index + 1}/${replay.beats.length}** ${literal(sentenceOf(replay, index, language))}`;
+  const sentence = `**${index + 1}/${replay.hops.length}** ${literal(sentenceOf(replay, index, language))}`;
   return [...remarksAt(replay, index, language), sentence];
 }
 
-/** The title, or the remark that belongs before the beat's sentence. */
+/** The title, or the remark that belongs before the hop's sentence. */
 export function remarksAt(replay: Replay, index: number, language: Language): string[] {
-  const { beats, change, nowUs } = replay;
+  const { hops, change, nowUs } = replay;
   const words = slowlyWords[language];
-  const startOf = (at: number) => (replay.kind === 'story' ? replay.beats[at]?.facts[0] : beats[at])?.atUs ?? 0;
+  const startOf = (at: number) => (replay.kind === 'story' ? replay.hops[at]?.facts[0] : hops[at])?.atUs ?? 0;
   const isAhead = (at: number) => startOf(at) > nowUs + soonUs;
   return [
     ...(index === 0 ? [`**${words.title}** ${literal(clip(change.line.replace(/\s+/g, ' '), longestCommand))}`] : []),
-    ...(isAhead(index) && !beats.slice(0, index).some((_, at) => isAhead(at)) ? [`*${words.ahead}*`] : []),
+    ...(isAhead(index) && !hops.slice(0, index).some((_, at) => isAhead(at)) ? [`*${words.ahead}*`] : []),
   ];
 }
 
@@ -33,6 +33,6 @@ export function notesAtEnd(replay: Replay | undefined, language: Language): stri
 }
 
 export function allNotes(replay: Replay | undefined, language: Language): string[] {
-  const beats = replay?.beats.flatMap((_, index) => notesAt(replay, index, language)) ?? [];
-  return [...beats, ...notesAtEnd(replay, language)];
+  const hops = replay?.hops.flatMap((_, index) => notesAt(replay, index, language)) ?? [];
+  return [...hops, ...notesAtEnd(replay, language)];
 }

@@ -5,14 +5,14 @@ import type { Replay } from './replay.ts';
 
 export class Playback {
   readonly replay: Replay;
-  /** The beat on screen; -1 before the first. */
+  /** The hop on screen; -1 before the first. */
   index = -1;
   shownMs = 0;
   /** The user has pressed an arrow key, so the replay waits for the next key. */
   isStepped = false;
-  /** Only for a story: the world at the beat on screen. */
+  /** Only for a story: the world at the hop on screen. */
   world: World | undefined;
-  /** The beat to go to. It is the number of beats when the replay is over. */
+  /** The hop to go to. It is the number of hops when the replay is over. */
   #wanted = -1;
   #travel: Generator<number, void, void> | undefined;
 
@@ -21,16 +21,16 @@ export class Playback {
   }
 
   get isOver(): boolean {
-    return this.#wanted === this.replay.beats.length && this.index === this.#wanted - 1;
+    return this.#wanted === this.replay.hops.length && this.index === this.#wanted - 1;
   }
 
   get isMoving(): boolean {
     return this.index !== this.#wanted && !this.isOver;
   }
 
-  /** @returns false if there is no beat on that side */
+  /** @returns false if there is no hop on that side */
   move(by: -1 | 1): boolean {
-    const { length } = this.replay.beats;
+    const { length } = this.replay.hops;
     const wanted = Math.min(this.#wanted, length - 1) + by;
     this.#wanted = Math.max(0, wanted);
     return wanted >= 0 && wanted < length;
@@ -41,7 +41,7 @@ export class Playback {
     this.#wanted = this.index;
   }
 
-  /** Works until `endMs` at most. @returns whether another beat is on screen now */
+  /** Works until `endMs` at most. @returns whether another hop is on screen now */
   travel(endMs: number): boolean {
     if (this.isMoving) this.#travel ??= this.#goTo(Math.min(this.index + 1, this.#wanted));
     if (!this.#travel || oneSlice(this.#travel, endMs).done !== true) return false;
@@ -55,7 +55,7 @@ export class Playback {
     if (replay.kind === 'story') {
       const world = this.world && index > this.index ? this.world : replay.start.fork();
       world.stopKeyframes();
-      yield* followInPieces(world, replay.inputs, replay.beats[index]?.atUs ?? 0);
+      yield* followInPieces(world, replay.inputs, replay.hops[index]?.atUs ?? 0);
       this.world = world;
     }
     this.index = index;

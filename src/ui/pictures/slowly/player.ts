@@ -8,13 +8,13 @@ import { runAllSteps } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { TrafficView } from '../../cluster/traffic-view.ts';
 import { DrawingMemo } from '../drawing-memo.ts';
-import { sceneAtBeat } from '../scene/machines/beat.ts';
+import type { Typed } from '../mechanism/change.ts';
 import { mechanismOf, sceneWith } from '../scene/mechanism-of.ts';
 import type { Scene } from '../scene/scene.ts';
-import type { Subject } from '../scene/subject.ts';
-import type { Typed } from './change.ts';
+import type { Subject } from '../subject/subject.ts';
 import { Playback } from './playback.ts';
 import { filmOfLast, findReplay, mayHaveFilm, type Replay, sentenceOf } from './replay.ts';
+import { sceneAtHop } from './scene-at-hop.ts';
 import { flightMs, trafficAt } from './traffic.ts';
 
 export interface ReplayRequest {
@@ -29,9 +29,9 @@ export interface ReplayRequest {
   readonly entries?: readonly string[] | undefined;
   /** Called whenever `isPlaying` changes. */
   onPlaying?(isPlaying: boolean): void;
-  /** Called when a beat is shown for the first time. */
-  onBeat?(replay: Replay, index: number): void;
-  /** Called once, when the last beat is over. @param replay  undefined if there was nothing to play */
+  /** Called when a hop is shown for the first time. */
+  onHop?(replay: Replay, index: number): void;
+  /** Called once, when the last hop is over. @param replay  undefined if there was nothing to play */
   onEnd?(replay: Replay | undefined): void;
 }
 
@@ -97,7 +97,7 @@ export class SlowlyPlayer {
 
   get isAtLastHop(): boolean {
     const { shown } = this;
-    return shown !== undefined && shown.index === shown.replay.beats.length - 1;
+    return shown !== undefined && shown.index === shown.replay.hops.length - 1;
   }
 
   /** Whether `step` has a replay to go through, also a closed one. */
@@ -129,7 +129,7 @@ export class SlowlyPlayer {
     return this.isPlaying && !this.#play?.request.leavesClock;
   }
 
-  /** The playback, while it has a beat on screen. */
+  /** The playback, while it has a hop on screen. */
   get shown(): Playback | undefined {
     return this.hasHops && this.#play?.state !== 'closed' ? this.#play?.playback : undefined;
   }
@@ -161,12 +161,12 @@ export class SlowlyPlayer {
     this.#enter(play, 'playing');
   }
 
-  /** Goes on to the next beat at once, or ends after the last. A key that is pressed before the first beat shows does not skip it. */
+  /** Goes on to the next hop at once, or ends after the last. A key that is pressed before the first hop shows does not skip it. */
   next(): void {
     if (this.isPlaying) this.shown?.move(1);
   }
 
-  /** Goes to a neighbouring beat, and waits there. After the end, ← opens the replay again. @returns false if there is no such beat */
+  /** Goes to a neighbouring hop, and waits there. After the end, ← opens the replay again. @returns false if there is no such hop */
   step(by: -1 | 1): boolean {
     const play = this.#play;
     if (!play?.playback || !this.hasHops || (play.state !== 'playing' && by > 0)) return false;
@@ -200,14 +200,14 @@ export class SlowlyPlayer {
   scene(subject: Omit<Subject, 'entries'>): Scene | undefined {
     if (!this.shown) return undefined;
     const { index, replay } = this.shown;
-    if (replay.kind === 'story') return sceneAtBeat(subject, replay, index);
-    const still = replay.beats[index];
+    if (replay.kind === 'story') return sceneAtHop(subject, replay, index);
+    const still = replay.hops[index];
     if (!still) return undefined;
     return {
       ...sceneWith(still.picture, subject),
       // The visitor's strip is that of the present.
       visits: [],
-      replayed: { index, count: replay.beats.length, sentence: still.sentence },
+      replayed: { index, count: replay.hops.length, sentence: still.sentence },
     };
   }
 
@@ -249,7 +249,7 @@ export class SlowlyPlayer {
     if (playback.index > play.farthest) {
       this.#expected = undefined;
       if (movesClock(request)) this.#source.skipTo(timeOfHop(play));
-      request.onBeat?.(playback.replay, ++play.farthest);
+      request.onHop?.(playback.replay, ++play.farthest);
     }
     if (playback.isOver) this.#end(play);
   }
@@ -259,7 +259,7 @@ export class SlowlyPlayer {
     const { done, value } = play.playback ? { done: true, value: play.playback.replay } : oneSlice(play.search, endMs);
     if (!done) return;
     play.isBehind = false;
-    const last = value?.beats.at(-1);
+    const last = value?.hops.at(-1);
     if (last) this.#source.skipTo(last.atUs);
   }
 
@@ -308,7 +308,7 @@ function movesClock({ isOfStep, leavesClock }: ReplayRequest): boolean {
 }
 
 function timeOfHop({ playback }: Play): number {
-  return playback?.replay.beats[playback.index]?.atUs ?? 0;
+  return playback?.replay.hops[playback.index]?.atUs ?? 0;
 }
 
 function isNextDue(playback: Playback, { language, waitsForKeys }: ReplayRequest): boolean {

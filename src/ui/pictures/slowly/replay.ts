@@ -1,10 +1,10 @@
 /** Finds what `slowly` plays: the steps of the mechanism on the screen, or else the story of a change from component to component. */
 import type { Language } from '../../../sim/lib/language.ts';
+import { type Change, changesIn, type Typed } from '../mechanism/change.ts';
+import { stillsOf, type TimedStill } from '../mechanism/stills.ts';
 import { mechanismOf, type Picture } from '../scene/mechanism-of.ts';
-import type { Subject } from '../scene/subject.ts';
-import { type Change, changesIn, type Typed } from './change.ts';
+import type { Subject } from '../subject/subject.ts';
 import { sentenceAt } from './sentences.ts';
-import { stillsOf, type TimedStill } from './stills.ts';
 import { type Story, storyOf } from './story.ts';
 
 export type Replay = Film | Story;
@@ -13,9 +13,9 @@ export type Replay = Film | Story;
 export interface Film {
   readonly kind: 'film';
   readonly change: Change;
-  readonly beats: readonly TimedStill<Picture>[];
+  readonly hops: readonly TimedStill<Picture>[];
   readonly language: Language;
-  /** The time of the real world. Later beats have not happened in it yet. */
+  /** The time of the real world. Later hops have not happened in it yet. */
   readonly nowUs: number;
 }
 
@@ -45,7 +45,7 @@ export function* findReplay(
 export function* filmOfLast(subject: Subject, typed: readonly Typed[]): Generator<number, Film | undefined, void> {
   const [change] = filmableIn(subject, typed.slice(-1));
   const film = change && (yield* filmOf(subject, change));
-  // The cluster follows this film, so none of its beats is announced as still to come.
+  // The cluster follows this film, so none of its hops is announced as still to come.
   return film && { ...film, nowUs: Number.POSITIVE_INFINITY };
 }
 
@@ -55,7 +55,7 @@ export function mayHaveFilm(subject: Subject, typed: readonly Typed[]): boolean 
 }
 
 export function sentenceOf(replay: Replay, index: number, language: Language): string {
-  return replay.kind === 'story' ? sentenceAt(replay, index, language) : (replay.beats[index]?.sentence ?? '');
+  return replay.kind === 'story' ? sentenceAt(replay, index, language) : (replay.hops[index]?.sentence ?? '');
 }
 
 function changesOf({ world }: Subject, typed: readonly Typed[], withReads = false): Change[] {
@@ -72,6 +72,6 @@ function filmableIn(subject: Subject, typed: readonly Typed[]): Change[] {
 function* filmOf(subject: Subject, change: Change): Generator<number, Film | undefined, void> {
   const { entries, language, world } = subject;
   const mechanism = mechanismOf(entries);
-  const beats = mechanism ? yield* stillsOf(mechanism, subject, change) : [];
-  return beats.length > 0 ? { kind: 'film', change, beats, language, nowUs: world.now } : undefined;
+  const hops = mechanism ? yield* stillsOf(mechanism, subject, change) : [];
+  return hops.length > 0 ? { kind: 'film', change, hops, language, nowUs: world.now } : undefined;
 }

@@ -1,4 +1,4 @@
-/** Puts the beats of a story into words. */
+/** Puts the hops of a story into words. */
 
 import { type Fact, VERBS } from '../../../sim/cluster/observe/consequences/fact.ts';
 import { describeFault, FAULTS } from '../../../sim/cluster/world.ts';
@@ -6,8 +6,8 @@ import { text } from '../../../sim/lib/fields.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { cells, clip, neutralise } from '../../words/line.ts';
 import { shortPodName } from '../../words/pod-name.ts';
-import { type Beat, isUnschedulable } from './beats.ts';
-import type { Change } from './change.ts';
+import type { Change } from '../mechanism/change.ts';
+import { type Hop, isUnschedulable } from './hops.ts';
 import type { Story } from './story.ts';
 import { type SlowlyWords, slowlyWords } from './words.ts';
 
@@ -22,30 +22,30 @@ const longestCaption = 66;
 /** How much a sentence says: all `names`; of several objects and machines only their `counts`; or only the `kinds` of objects. */
 type Detail = 'counts' | 'kinds' | 'names';
 
-/** @returns the beat's number, and the fullest sentence that fits into the scene */
+/** @returns the hop's number, and the fullest sentence that fits into the scene */
 export function captionAt(story: Story, index: number, language: Language): string {
-  const { beats } = story;
-  const numbered = (sentence: string) => `${index + 1}/${beats.length} ${sentence}`;
+  const { hops } = story;
+  const numbered = (sentence: string) => `${index + 1}/${hops.length} ${sentence}`;
   const fitting = (['names', 'counts', 'kinds'] as const)
     .map((detail) => numbered(sentenceAt(story, index, language, detail)))
     .find((caption) => cells(caption) <= longestCaption);
-  const beat = beats[index];
-  const kind = beat?.facts.some(isUnschedulable) ? 'unschedulable' : (beat?.kind ?? 'again');
+  const hop = hops[index];
+  const kind = hop?.facts.some(isUnschedulable) ? 'unschedulable' : (hop?.kind ?? 'again');
   return fitting ?? numbered(slowlyWords[language].brief[kind]);
 }
 
 /** @returns plain text */
 export function sentenceAt(
-  { beats, change }: Story,
+  { hops, change }: Story,
   index: number,
   language: Language,
   level: Detail = 'names',
 ): string {
-  const [before, beat] = [beats[index - 1], beats[index]];
-  if (!beat) return '';
+  const [before, hop] = [hops[index - 1], hops[index]];
+  if (!hop) return '';
   const words = slowlyWords[language];
-  const sentence = beat.kind === 'direct' ? directSentence(change, language) : factSentence(beat, words, level);
-  const waitUs = before && beat.kind !== 'again' ? (beat.facts[0]?.atUs ?? 0) - before.atUs : 0;
+  const sentence = hop.kind === 'direct' ? directSentence(change, language) : factSentence(hop, words, level);
+  const waitUs = before && hop.kind !== 'again' ? (hop.facts[0]?.atUs ?? 0) - before.atUs : 0;
   if (waitUs < noticeableUs || level === 'kinds') return neutralise(sentence);
   const seconds = Math.round(waitUs / 1_000_000);
   const wait = words.later(seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`);
@@ -66,7 +66,7 @@ function directSentence({ direct, hosts: touched }: Change, language: Language):
   return path === '' ? words.machine(hosts) : words.file(path, hosts);
 }
 
-function factSentence({ kind, facts }: Beat, words: SlowlyWords, level: Detail): string {
+function factSentence({ kind, facts }: Hop, words: SlowlyWords, level: Detail): string {
   const [first] = facts;
   if (!first) return '';
   const { detail } = first;
@@ -85,7 +85,8 @@ function factSentence({ kind, facts }: Beat, words: SlowlyWords, level: Detail):
   const isOnLaptop = first.isProgram && hosts === 'laptop';
   const who =
     usual[program] ?? (isOnLaptop || (first.isProgram && level === 'kinds') ? program : words.program(program, hosts));
-  const controller = (owner: string) => (who === words.manager && owner !== '' ? words.controller(owner) : who);
+  const isManager = program === 'kube-controller-manager';
+  const controller = (owner: string) => (isManager && owner !== '' ? words.controller(owner) : who);
   const details = listOf(unique(facts.map((fact) => fact.detail)).sort(), words);
   const quote = clip(
     detail.replace(/\s+/g, ' ').replace(/\. (no new claims|preemption:).*|\.$/, ''),
@@ -123,7 +124,7 @@ function factSentence({ kind, facts }: Beat, words: SlowlyWords, level: Detail):
     case 'pulling':
       return words.pulling(who, details, actors);
     case 'unready':
-      return first.subject.kind === 'Node' && who === words.manager
+      return first.subject.kind === 'Node' && isManager
         ? words.nodeLost(listOf(unique(facts.map(shortName)), words))
         : words.unready(who, what, actors);
     case 'deleted':
@@ -140,7 +141,7 @@ function factSentence({ kind, facts }: Beat, words: SlowlyWords, level: Detail):
     case 'rules':
       return words.rules(hosts, what);
     case 'warning':
-      return who === words.scheduler ? words.unschedulable(what, quote) : words.warning(who, what, quote, actors);
+      return program === 'kube-scheduler' ? words.unschedulable(what, quote) : words.warning(who, what, quote, actors);
     case 'leader':
     case 'programEnded':
     case 'programStarted':

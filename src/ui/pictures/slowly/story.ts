@@ -4,20 +4,20 @@ import type { Fact } from '../../../sim/cluster/observe/consequences/fact.ts';
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
 import { followInPieces, type InputLog, type World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
-import { type Beat, createBeats } from './beats.ts';
-import type { Change } from './change.ts';
+import type { Change } from '../mechanism/change.ts';
+import { createHops, type Hop } from './hops.ts';
 import { commandsOfPrograms, requestsOfPrograms } from './program-facts.ts';
 
 export interface Story {
   readonly kind: 'story';
   readonly change: Change;
-  readonly beats: readonly Beat[];
+  readonly hops: readonly Hop[];
   /** Some consequences are left out, because they might give the cause of a task away. */
   readonly isPartial: boolean;
   /** The world just before the change, and the inputs with which it goes on. */
   readonly start: World;
   readonly inputs: InputLog;
-  /** The time of the real world. Later beats have not happened in it yet. */
+  /** The time of the real world. Later hops have not happened in it yet. */
   readonly nowUs: number;
 }
 
@@ -37,16 +37,16 @@ export function* storyOf(world: World, change: Change, isSecret: boolean): Gener
   const hasPrograms = inputs.inputs.some(({ command }) => command?.program !== undefined);
   const latestUs = hasPrograms ? nowUs + withoutProgramsUs : Number.POSITIVE_INFINITY;
   const start = yield* world.forkInPieces(Math.max(0, change.atUs - 1));
-  const beats = yield* beatsAfter(change, start.fork(), inputs, { isSecret, latestUs });
-  return beats.length > 0 ? { kind: 'story', change, beats, isPartial: isSecret, start, inputs, nowUs } : undefined;
+  const hops = yield* hopsAfter(change, start.fork(), inputs, { isSecret, latestUs });
+  return hops.length > 0 ? { kind: 'story', change, hops, isPartial: isSecret, start, inputs, nowUs } : undefined;
 }
 
-function* beatsAfter(
+function* hopsAfter(
   change: Change,
   fork: World,
   inputs: InputLog,
   { isSecret, latestUs }: { readonly isSecret: boolean; readonly latestUs: number },
-): Generator<number, readonly Beat[], void> {
+): Generator<number, readonly Hop[], void> {
   fork.stopKeyframes();
   const { state, trace } = fork.kernel;
   const reader = createTraceReader();
@@ -54,13 +54,13 @@ function* beatsAfter(
   const factsOf = createConsequenceReader(change.hosts, requestsOfPrograms(inputs, change.atUs));
   const commands = commandsOfPrograms(inputs, change.atUs);
   const commandsUntil = (atUs: number) => commands.splice(0, commands.findLastIndex((fact) => fact.atUs <= atUs) + 1);
-  const beats = createBeats(change);
+  const hops = createHops(change);
   const lastStep = state.steps + mostSteps;
   let endUs = change.endUs + quietUs;
   const read = () => {
     const facts = reader.read(trace).flatMap((traced) => [...commandsUntil(traced.row.at), ...factsOf(traced, state)]);
     for (const fact of facts) {
-      const isNews = !(isSecret && mayTellCause(fact)) && beats.add(fact);
+      const isNews = !(isSecret && mayTellCause(fact)) && hops.add(fact);
       const isNodeLost = fact.kind === 'unready' && fact.subject.kind === 'Node';
       if (isNews) endUs = Math.max(endUs, fact.atUs + (isNodeLost ? evictionUs : quietUs));
     }
@@ -73,7 +73,7 @@ function* beatsAfter(
     read();
     yield 0;
   }
-  return beats.all();
+  return hops.all();
 }
 
 /** Whether it says more than `kubectl get` would. */

@@ -1,7 +1,7 @@
-/** The messages that travel across the map at a beat of a story. */
+/** The messages that travel across the map at a hop of a story. */
 import type { Language } from '../../../sim/lib/language.ts';
 import type { TrafficView } from '../../cluster/traffic-view.ts';
-import { actorsOf } from './beats.ts';
+import { actorsOf } from './hops.ts';
 import type { Playback } from './playback.ts';
 import { sentenceAt } from './sentences.ts';
 import type { Story } from './story.ts';
@@ -10,20 +10,22 @@ export const flightMs = 1_200;
 const noneBusy: ReadonlySet<string> = new Set();
 
 export function trafficAt(story: Story, { index, shownMs }: Playback, language: Language): TrafficView | undefined {
-  const beat = story.beats[index];
-  if (!beat) return undefined;
-  const hops = new Map(beat.facts.flatMap(({ hop }) => (hop ? [[`${hop.from}>${hop.to}`, hop] as const] : [])));
+  const hop = story.hops[index];
+  if (!hop) return undefined;
+  const messages = new Map(
+    hop.facts.flatMap(({ hop: sent }) => (sent ? [[`${sent.from}>${sent.to}`, sent] as const] : [])),
+  );
   return {
-    flying: beat.kind === 'again' ? [] : [...hops.values()],
+    flying: hop.kind === 'again' ? [] : [...messages.values()],
     progress: Math.min(1, shownMs / flightMs),
     arrived: [],
     busy: noneBusy,
-    beat: {
+    replayed: {
       index,
-      count: story.beats.length,
+      count: story.hops.length,
       sentence: sentenceAt(story, index, language),
-      actors: actorsOf(beat, story.change),
-      targets: beat.facts.map(({ subject }) => `${subject.kind.toLowerCase()}/${subject.namespace}/${subject.name}`),
+      actors: actorsOf(hop, story.change),
+      targets: hop.facts.map(({ subject }) => `${subject.kind.toLowerCase()}/${subject.namespace}/${subject.name}`),
     },
   };
 }

@@ -4,7 +4,8 @@ import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { partsInOrder } from '../../cluster/cluster-map.ts';
 import type { ClusterView, PartView } from '../../cluster/parts-view.ts';
 import { hostOfRecentRequest } from '../close-ups/packet/choice.ts';
-import { byAge, storedPods, tileOf } from '../close-ups/pieces.ts';
+import { tileOf } from '../close-ups/pieces.ts';
+import { byAge, storedPods } from '../subject/pods.ts';
 
 const lastCopies = memoizeLast<readonly PartView[]>();
 const lastHost = memoizeLast<string | undefined>();

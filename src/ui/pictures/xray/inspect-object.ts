@@ -12,7 +12,7 @@ import type { KubeObject, Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { nodeHealth, podHealth } from '../../cluster/cluster-view.ts';
 import { describeNode } from '../../cluster/describe-state.ts';
-import { closeUpOfObject } from '../close-ups/tabs.ts';
+import { closeUpOfObject } from './close-up-tabs.ts';
 import { eventsTabOf } from './events.ts';
 import { fieldsTabOf, historyTabOf } from './history.ts';
 import type { LazyTab, Subject } from './inspection.ts';

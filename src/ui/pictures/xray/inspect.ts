@@ -12,7 +12,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject, Node } from '../../../sim/k8s/api/types.ts';
 import { partView } from '../../cluster/cluster-view.ts';
 import { describePart } from '../../cluster/describe-state.ts';
-import { closeUpOfPart } from '../close-ups/tabs.ts';
+import { closeUpOfPart } from './close-up-tabs.ts';
 import { configTabOf } from './config.ts';
 import { objectSubject } from './inspect-object.ts';
 import type { Inspection, LazyTab, Subject, TabId } from './inspection.ts';

@@ -4,10 +4,12 @@ import { chartsOfPod, processOf } from '../../../sim/cluster/observe/processes.t
 import { recentTransitions } from '../../../sim/cluster/observe/transitions.ts';
 import type { Host, Process, World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import { partView } from '../../cluster/cluster-view.ts';
 import type { ChartView, XRayView } from '../../cluster/parts-view.ts';
-import type { Token } from '../charts/chart.ts';
-import { machineOf } from '../charts/graph.ts';
+import type { Chart, Token } from '../charts/chart.ts';
+import { chartOf } from '../charts/chart-of.ts';
+import { machineOf, withWayIn } from '../charts/graph.ts';
 import { sourceOf } from '../charts/sources.ts';
 
 export interface MachineTab {
@@ -121,4 +123,12 @@ function short(value: unknown): string {
     );
   }
   return String(value).slice(0, valueLength);
+}
+
+export function chartsOfTab({ charts }: Pick<MachineTab, 'charts'>, language: Language): Chart[] {
+  return charts.map(({ current, title, tokens, ...machine }) => {
+    const name = title || machine.machine;
+    const path = withWayIn(machine, [current || machine.initial]);
+    return chartOf(machine, tokens ?? [{ id: name, name, path, condition: 'running' }], language);
+  });
 }

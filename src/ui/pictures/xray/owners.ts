@@ -9,7 +9,7 @@ import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, OwnerReference, Pod } from '../../../sim/k8s/api/types.ts';
 import { podHealth } from '../../cluster/cluster-view.ts';
 import type { Health } from '../../words/health.ts';
-import { subjectId } from './subjects.ts';
+import { subjectId } from '../subject/objects.ts';
 
 export interface OwnersTab {
   readonly kind: 'owners';

@@ -3,11 +3,10 @@
 import { lastChangeOf } from '../../../sim/cluster/observe/changes.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
-import type { Kind } from '../../../sim/k8s/api/kind.ts';
 import { allKinds } from '../../../sim/k8s/api/kinds.ts';
-import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { createClusterReader } from '../../cluster/cluster-view.ts';
+import { subjectId } from '../subject/objects.ts';
 
 /** Not listed, because there are many and they are shown with the object they refer to. */
 const unlisted = /^(events|leases)$/;
@@ -29,10 +28,4 @@ function findSubjects(world: World, like: string | undefined): string[] {
   if (like !== undefined) return parts;
   const kinds = allKinds.filter(({ stored, plural }) => stored && !unlisted.test(plural));
   return [...parts, ...kinds.flatMap((each) => objectsOf(state, each.plural).map((object) => subjectId(each, object)))];
-}
-
-export function subjectId(kind: Pick<Kind, 'singular' | 'namespaced'>, { metadata }: KubeObject): string {
-  return kind.namespaced
-    ? `${kind.singular}/${metadata.namespace}/${metadata.name}`
-    : `${kind.singular}/${metadata.name}`;
 }

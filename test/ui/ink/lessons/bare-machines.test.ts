@@ -3,13 +3,12 @@ import { expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import { clusterRemark } from '../../../../src/ui/cluster/cluster-map.ts';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
-import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 
 test('bare machines are well although no kubelet runs', () => {
   const world = createWorld(NAMED_CLUSTERS.bare, 1);
   const look = createClusterReader(() => world);
   for (let i = 0; i < 6; i++) {
     world.advance(7_000_000);
-    expect(clusterRemark(look(), textFor('en'))).toBe('3 nodes · 0 pods · all well');
+    expect(clusterRemark(look(), 'en')).toBe('3 nodes · 0 pods · all well');
   }
 });

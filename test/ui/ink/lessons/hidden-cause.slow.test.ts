@@ -34,8 +34,8 @@ async function open(id: string) {
     run,
     typeStep,
     map,
-    remark: () => clusterRemark(look(), text),
-    spoken: () => describeCluster(look(), text, false),
+    remark: () => clusterRemark(look(), text.language),
+    spoken: () => describeCluster(look(), text.language, false),
   };
 }
 

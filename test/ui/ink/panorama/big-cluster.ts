@@ -3,11 +3,12 @@
 import type { ClusterView, NodeView, PartView, PodView } from '../../../../src/ui/cluster/parts-view.ts';
 import type { Health } from '../../../../src/ui/words/health.ts';
 
-const part = (host: string, name: string, state: string, health: Health = 'good', isLeader = false): PartView => ({
+const part = (host: string, name: string, chartState: string, health: Health = 'good', isLeader = false): PartView => ({
   id: `${host}/${name}`,
   host,
   name,
-  state,
+  state: 'running',
+  chartState,
   health,
   isLeader,
 });
@@ -15,9 +16,9 @@ const part = (host: string, name: string, state: string, health: Health = 'good'
 const onNodes = (host: string) => ['kubelet', 'kube-proxy', 'containerd'].map((name) => part(host, name, 'running'));
 
 /** Unhealthy nodes, by number. */
-const unhealthy: Readonly<Record<number, readonly [Health, string]>> = {
+const unhealthy: Readonly<Record<number, readonly [Health, NodeView['state']]>> = {
   17: ['broken', 'NotReady'],
-  41: ['off', 'powered off'],
+  41: ['off', 'off'],
   78: ['warning', 'Ready,SchedulingDisabled'],
 };
 

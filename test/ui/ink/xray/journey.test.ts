@@ -2,7 +2,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
-import { closeUpsEnglish } from '../../../../src/ui/pictures/close-ups/words.ts';
 import { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
 import { fakeLesson, fakeProvider } from '../fake-cluster.ts';
 import { openFake, openStep } from '../open-fake.ts';
@@ -133,7 +132,7 @@ test('a close-up shows the moment that the timeline has selected', () => {
   const cluster = new WorldProvider({ world, openShell: () => fakeProvider().shell(), speed: 1, earliestUs: 0 });
   const headline = () => {
     const view = cluster.inspect('cp-1/kube-controller-manager')?.view;
-    return view?.kind === 'closeUp' ? view.describe(closeUpsEnglish).headline.text : '';
+    return view?.kind === 'closeUp' ? view.describe('en').headline.text : '';
   };
   const now = headline();
   expect(now).toContain('nothing to do');

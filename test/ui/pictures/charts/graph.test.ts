@@ -2,10 +2,11 @@
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { isLit, lanesOf, tokensIn } from '../../../../src/ui/pictures/charts/chart.ts';
-import { chartOf, chartsOfTab } from '../../../../src/ui/pictures/charts/chart-of.ts';
+import { chartOf } from '../../../../src/ui/pictures/charts/chart-of.ts';
 import { columnOf } from '../../../../src/ui/pictures/charts/column.ts';
 import { completed, machineOf, namesOf, withWayIn } from '../../../../src/ui/pictures/charts/graph.ts';
 import { causeOf, reduce } from '../../../../src/ui/pictures/charts/reduce.ts';
+import { chartsOfTab } from '../../../../src/ui/pictures/xray/machine.ts';
 import { realMachine, tokenOf } from './tokens.ts';
 
 /** `a` leads to `d` in two ways, and on to `h` in one. Each state leads to `z`. */

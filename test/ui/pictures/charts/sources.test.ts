@@ -6,8 +6,8 @@ import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { chartMechanism } from '../../../../src/ui/pictures/charts/mechanism.ts';
 import { sourceOf } from '../../../../src/ui/pictures/charts/sources.ts';
 import type { PictureControl } from '../../../../src/ui/pictures/controls/control.ts';
-import { controlsOf } from '../../../../src/ui/pictures/controls/controls-of.ts';
 import { switchOf } from '../../../../src/ui/pictures/controls/switches.ts';
+import { controlsOf } from '../../../../src/ui/pictures/scene/controls-of.ts';
 import { webCluster } from '../../cluster/web-cluster.ts';
 
 const healthy = webCluster();

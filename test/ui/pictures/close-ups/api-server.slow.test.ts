@@ -273,12 +273,12 @@ test.each([1, 2, 3])(
       const output = await cluster.type(`kubectl ${command} ${who} -o jsonpath={.metadata.resourceVersion}`, 0.2);
       const picture = cluster.picture();
       const { marks = [], end } = picture.rows.find(({ rank }) => rank === 0) ?? {};
-      const story = `${command} ${who}\n${output}\n${drawn(picture)}`;
+      const context = `${command} ${who}\n${output}\n${drawn(picture)}`;
       const gate = gateByOutput.find(([pattern]) => pattern.test(output))?.[1];
-      expect([GATES[marks.length], end?.health], story).toEqual(gate ? [gate, 'broken'] : ['storage', 'good']);
-      if (!gate && verb === 'create') expect(end?.texts, story).toContain(output);
+      expect([GATES[marks.length], end?.health], context).toEqual(gate ? [gate, 'broken'] : ['storage', 'good']);
+      if (!gate && verb === 'create') expect(end?.texts, context).toContain(output);
       const answer = await cluster.type(`kubectl auth can-i ${verb} pods ${who}`, 0.2);
-      expect(marks.length > GATES.indexOf('authorization'), story).toBe(answer.trim() === 'yes');
+      expect(marks.length > GATES.indexOf('authorization'), context).toBe(answer.trim() === 'yes');
       expectToFit(cluster.picture('es'));
       await cluster.type('fault heal all', 0.2);
     }

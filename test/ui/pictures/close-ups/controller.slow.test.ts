@@ -22,7 +22,7 @@ beforeAll(async () => {
 const open = (entries = ['deployment/web']) => watch(controllerMechanism, world.fork(), entries);
 
 /** The sentences of a command's replay, and the picture afterwards. */
-async function story(cluster: ReturnType<typeof open>, line: string, seconds = 5): Promise<string> {
+async function film(cluster: ReturnType<typeof open>, line: string, seconds = 5): Promise<string> {
   cluster.world.keyframe();
   cluster.world.advance(1_000);
   await cluster.type(line, seconds);
@@ -40,7 +40,7 @@ test('a deleted pod goes round the loop, also in a session that has no record of
   for (const { memory } of processesRunning(cluster.world.kernel.state, 'kube-controller-manager'))
     delete memory.rounds;
   expect(drawn(cluster.picture())).toContain('idle');
-  expect(await story(cluster, `kubectl delete ${aPod}`)).toMatchInlineSnapshot(`
+  expect(await film(cluster, `kubectl delete ${aPod}`)).toMatchInlineSnapshot(`
     "
     The watch tells this controller that a pod was deleted.
     It updates its cache: it decides from this copy, not from the API.
@@ -73,14 +73,14 @@ test('the controls scale the workload, stop the manager and delete each pod', ()
 
 test('a pod is released with its label, and adopted with it', VARIATION, async () => {
   const cluster = open();
-  expect(await story(cluster, `kubectl label ${aPod} app-`)).toMatch(/no longer matches.*1 more without owner/s);
-  expect(await story(cluster, 'kubectl label pods --all app=web')).toMatch(/adopts 1 pod.*1 too many.*found {2}3/s);
+  expect(await film(cluster, `kubectl label ${aPod} app-`)).toMatch(/no longer matches.*1 more without owner/s);
+  expect(await film(cluster, 'kubectl label pods --all app=web')).toMatch(/adopts 1 pod.*1 too many.*found {2}3/s);
 });
 
 test('a refused write shows its error and its back-off', async () => {
   const cluster = open();
   await cluster.type('kubectl create quota few --hard=pods=3', 2);
-  expect(await story(cluster, scale(5), 7)).toMatchInlineSnapshot(`
+  expect(await film(cluster, scale(5), 7)).toMatchInlineSnapshot(`
     "
     The watch tells this controller that a Deployment was scaled.
     The Deployment wants 5, and its ReplicaSet says 3.
@@ -124,7 +124,7 @@ test('a large room gets a ring of boxes', () => {
 test('a frozen manager keeps its stale cache', VARIATION, async () => {
   const cluster = open();
   await cluster.type(freeze);
-  expect(await story(cluster, scale(5))).toMatchInlineSnapshot(`
+  expect(await film(cluster, scale(5))).toMatchInlineSnapshot(`
     "
     The API server only stores it: 5 wanted, and 3 pods.
     The controller manager is frozen: its cache stays as it was.
@@ -140,12 +140,12 @@ test('a frozen manager keeps its stale cache', VARIATION, async () => {
 test('a manager that returns sees only the last number', VARIATION, async () => {
   const cluster = open();
   for (const line of [stop, scale(9), scale(1), scale(4)]) await cluster.type(line, 2);
-  expect(await story(cluster, start, 25)).toMatch(/Lease.*latest number, 4.*from 3 to 4.*create 1 pod/s);
+  expect(await film(cluster, start, 25)).toMatch(/Lease.*latest number, 4.*from 3 to 4.*create 1 pod/s);
 });
 
 test('a rollout is told by the Deployment controller, and a deletion by the garbage collector', VARIATION, async () => {
   const cluster = open();
-  expect(await story(cluster, 'kubectl set image deployment/web nginx=nginx:1.28', 20)).toMatchInlineSnapshot(`
+  expect(await film(cluster, 'kubectl set image deployment/web nginx=nginx:1.28', 20)).toMatchInlineSnapshot(`
     "
     The watch tells this controller that a Deployment was edited.
     No ReplicaSet has the Deployment’s pod template yet.
@@ -162,7 +162,7 @@ test('a rollout is told by the Deployment controller, and a deletion by the garb
     ╰─ API server now: wants 3, has 3 ●●● ◂──────────────────────────────────────╯
     "
   `);
-  expect(await story(cluster, 'kubectl delete deployment web')).toMatch(
+  expect(await film(cluster, 'kubectl delete deployment web')).toMatch(
     /delete 1 ReplicaSet.*delete 1 pod.*garbage-collector/s,
   );
 });
@@ -171,7 +171,7 @@ test('a finalizer keeps a namespace', async () => {
   const cluster = open(['namespace/trial']);
   await cluster.type('kubectl create namespace trial; kubectl -n trial create configmap kept');
   await cluster.type(`kubectl -n trial patch configmap kept -p '{"metadata":{"finalizers":["example.com/keep"]}}'`);
-  expect(await story(cluster, 'kubectl delete namespace trial --wait=false', 8)).toMatchInlineSnapshot(`
+  expect(await film(cluster, 'kubectl delete namespace trial --wait=false', 8)).toMatchInlineSnapshot(`
     "
     The namespace is Terminating: it stays until it is empty.
     The controller deletes what the namespace holds, pods first.
@@ -202,13 +202,13 @@ test.each([
 ])('without entries, the picture follows %s', VARIATION, async (_, before, line, expected) => {
   const cluster = open([]);
   await cluster.type(before, 1);
-  expect(await story(cluster, line)).toMatch(expected);
+  expect(await film(cluster, line)).toMatch(expected);
 });
 
 test('an orphaned ReplicaSet still replaces its pods', VARIATION, async () => {
   const cluster = open();
   await cluster.type('kubectl delete deployment web --cascade=orphan', 1);
-  expect(await story(cluster, `kubectl delete ${aPod}`, 1)).toMatch(/create 1 pod.*no web, 3 pods left/s);
+  expect(await film(cluster, `kubectl delete ${aPod}`, 1)).toMatch(/create 1 pod.*no web, 3 pods left/s);
 });
 
 const commands = [

@@ -442,8 +442,8 @@ cases(
       sumIn(picture),
       outline(moves),
       ...stations
-        .map((station) => sentenceAt(station, round, words.story))
-        .filter((each) => each !== words.story.cached),
+        .map((station) => sentenceAt(station, round, words.narration))
+        .filter((each) => each !== words.narration.cached),
     ];
   },
   [
@@ -613,12 +613,12 @@ cases('the spoken loop', (steps: Arrange[]) => pictureOf(arranged(...steps), WEB
   [
     'leaves out a round that is over while the cache is stale',
     [ran(), stores(pod('c'))],
-    ['replicaset-controller, Deployment web.', words.story.stale],
+    ['replicaset-controller, Deployment web.', words.narration.stale],
   ],
   [
     'leaves out the round of another workload',
     [ran({ ...fails(), ...shop })],
-    ['replicaset-controller, Deployment web.', words.story.resumed],
+    ['replicaset-controller, Deployment web.', words.narration.resumed],
   ],
   [
     'says that a rollout is not done',

@@ -5,7 +5,7 @@ import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { apiServerMechanism } from '../../../../src/ui/pictures/close-ups/api-server/mechanism.ts';
 import { etcdCloseUp } from '../../../../src/ui/pictures/close-ups/etcd/etcd.ts';
 import { etcdMechanism } from '../../../../src/ui/pictures/close-ups/etcd/mechanism.ts';
-import type { Subject } from '../../../../src/ui/pictures/scene/subject.ts';
+import type { Subject } from '../../../../src/ui/pictures/subject/subject.ts';
 import { watch } from './watched-cluster.ts';
 
 let world: World;

@@ -15,7 +15,7 @@ beforeAll(() => {
 function cluster() {
   const watched = watch(etcdMechanism, healthy.fork());
   const named = (role: string) => watched.picture().members.find((member) => member.role === role)?.name;
-  const story = () => {
+  const film = () => {
     expectToFit(watched.picture('es'));
     const stills = watched.stills();
     for (const { picture } of stills) expectToFit(picture);
@@ -27,7 +27,7 @@ function cluster() {
       '',
     ].join('\n');
   };
-  return { ...watched, named, story };
+  return { ...watched, named, film };
 }
 
 const wayOf = (move: Move | undefined) =>
@@ -37,9 +37,9 @@ const drop = (host: string | undefined, chain: string, verb = '-I') =>
   `ssh ${host} iptables ${verb} ${chain} -p tcp --dport 2380 -j DROP`;
 
 test('a write goes through the leader to a majority', async () => {
-  const { type, named, story } = cluster();
+  const { type, named, film } = cluster();
   await type(`ssh ${named('follower')} etcdctl put k v`, 3);
-  expect(story()).toMatchInlineSnapshot(`
+  expect(film()).toMatchInlineSnapshot(`
     "
     cp-1 gets the write, but only the leader may add to the log. [client → cp-1: write]
     cp-1 forwards it. cp-3 adds entry 412, which does not count yet. [cp-1 → cp-3: write]
@@ -66,11 +66,11 @@ test("the controllers' reactions do not take the place of the user's entry", VAR
 });
 
 test('the leader loses power, then a second member, and one returns', async () => {
-  const { type, named, story } = cluster();
+  const { type, named, film } = cluster();
   const first = named('leader');
   await type('kubectl create configmap hello', 1);
   await type(`fault inject power ${first}`, 5);
-  expect(story()).toMatchInlineSnapshot(`
+  expect(film()).toMatchInlineSnapshot(`
     "
     The heartbeats of cp-3 stop. Each follower waits a random time. [cp-3 ✗ cp-1 cp-2: heartbeat]
     After 1.57 s of silence, cp-1 asks: would you vote for me? [cp-1 → cp-2: pre-vote?]
@@ -87,7 +87,7 @@ test('the leader loses power, then a second member, and one returns', async () =
     "
   `);
   await type(`fault inject power ${named('follower')}`, 5);
-  expect(story()).toMatchInlineSnapshot(`
+  expect(film()).toMatchInlineSnapshot(`
     "
     cp-2 stops. Its log stays on its disk, and it is still a member. [cp-1 ✗ cp-2: heartbeat]
     cp-1 no longer hears from a majority, so it steps down. [cp-1 ✗ cp-2 cp-3: heartbeat]
@@ -102,7 +102,7 @@ test('the leader loses power, then a second member, and one returns', async () =
     "
   `);
   await type(`fault heal power ${first}`);
-  expect(story()).toContain(`The leader sends ${first} the entries that it has missed.`);
+  expect(film()).toContain(`The leader sends ${first} the entries that it has missed.`);
 });
 
 test('the timers run down without heartbeats, and the shortest one calls the election', VARIATION, async () => {
@@ -159,13 +159,13 @@ test("a client's write is lost when no member is left to send anything", VARIATI
 });
 
 test('a leader that is stopped cleanly hands over', VARIATION, async () => {
-  const { type, named, story } = cluster();
+  const { type, named, film } = cluster();
   await type(`ssh ${named('leader')} mv /etc/kubernetes/manifests/etcd.yaml /root`);
-  expect(story()).toMatch(/stopped cleanly.*\n.*waits for no timeout/);
+  expect(film()).toMatch(/stopped cleanly.*\n.*waits for no timeout/);
 });
 
 test('the entry of a leader behind a firewall is replaced', VARIATION, async () => {
-  const { type, named, story, picture } = cluster();
+  const { type, named, film, picture } = cluster();
   const old = named('leader');
   await type(`${drop(old, 'INPUT')}; ${drop(old, 'OUTPUT')}; ssh ${old} etcdctl put año 1`);
   expect(`\n${drawn(picture())}\n`).toMatchInlineSnapshot(`
@@ -178,7 +178,7 @@ test('the entry of a leader behind a firewall is replaced', VARIATION, async () 
     "
   `);
   await type(`${drop(old, 'INPUT', '-D')}; ${drop(old, 'OUTPUT', '-D')}`);
-  expect(story()).toMatch(/drops \d+ uncommitted/);
+  expect(film()).toMatch(/drops \d+ uncommitted/);
 });
 
 test('a command that does not concern etcd has no steps', VARIATION, async () => {

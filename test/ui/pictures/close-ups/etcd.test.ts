@@ -16,7 +16,7 @@ import { createNarrator } from '../../../../src/ui/pictures/close-ups/etcd/narra
 import { aboutRevisions } from '../../../../src/ui/pictures/close-ups/etcd/revisions.ts';
 import { etcdWords } from '../../../../src/ui/pictures/close-ups/etcd/words.ts';
 import { followWrite } from '../../../../src/ui/pictures/close-ups/etcd/write-steps.ts';
-import type { TracedEvent } from '../../../../src/ui/pictures/slowly/narrator.ts';
+import type { TracedEvent } from '../../../../src/ui/pictures/mechanism/mechanism.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, eventFor, plainCluster } from './plain-cluster.ts';
 

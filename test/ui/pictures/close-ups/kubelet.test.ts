@@ -8,8 +8,8 @@ import { type Emphasis, kubeletCloseUp, pictureOfNode } from '../../../../src/ui
 import { kubeletMechanism } from '../../../../src/ui/pictures/close-ups/kubelet/mechanism.ts';
 import { messageOf, moveOf } from '../../../../src/ui/pictures/close-ups/kubelet/moves.ts';
 import type { NodeReading } from '../../../../src/ui/pictures/close-ups/kubelet/node.ts';
+import { PodNarrator } from '../../../../src/ui/pictures/close-ups/kubelet/pod-narrator.ts';
 import { termsOf, wordingOf } from '../../../../src/ui/pictures/close-ups/kubelet/pod-row.ts';
-import { PodStory } from '../../../../src/ui/pictures/close-ups/kubelet/pod-story.ts';
 import { situationOf } from '../../../../src/ui/pictures/close-ups/kubelet/situation.ts';
 import { pictureOfStandIn } from '../../../../src/ui/pictures/close-ups/kubelet/stand-in.ts';
 import { kubeletWords } from '../../../../src/ui/pictures/close-ups/kubelet/words.ts';
@@ -871,15 +871,15 @@ const exits = (id: string) => stuck('Running', ended(1, { id }));
 const isStatic = { isStatic: true, stored: undefined };
 
 cases(
-  'the story of a pod',
+  'the narrator of a pod',
   ([first, ...moments]: (Case | undefined)[]) => {
     const nodeAt = (given?: Case) => nodeWith(given ? [pod(given[0])] : [], given?.[1]);
     const before = first && { pod: pod(first[0]), situation: situationOf(nodeAt(first), pod(first[0])) };
-    const story = new PodStory('web', before, words);
-    const stills = moments.flatMap((moment) => story.stepsAt(nodeAt(moment)));
+    const narrator = new PodNarrator('web', before, words);
+    const stills = moments.flatMap((moment) => narrator.stepsAt(nodeAt(moment)));
     return [
       ...stills.map(({ sentence, picture: { move } }) => `${sentence} [${move?.from.key} → ${move?.to[0]?.name}]`),
-      `waits ${story.patienceSeconds} s`,
+      `waits ${narrator.patienceSeconds} s`,
     ];
   },
   [

@@ -2,9 +2,9 @@
 import type { KubeObject, Pod } from '../../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { CONTAINERD_DISK } from '../../../../src/sim/linux/containerd/containerd-state.ts';
-import type { Subject } from '../../../../src/ui/pictures/scene/subject.ts';
-import type { Change } from '../../../../src/ui/pictures/slowly/change.ts';
-import type { TracedEvent } from '../../../../src/ui/pictures/slowly/narrator.ts';
+import type { Change } from '../../../../src/ui/pictures/mechanism/change.ts';
+import type { TracedEvent } from '../../../../src/ui/pictures/mechanism/mechanism.ts';
+import type { Subject } from '../../../../src/ui/pictures/subject/subject.ts';
 import { timeAt } from '../../../support/plain-objects.ts';
 import { plainWorld } from '../../../support/plain-world.ts';
 

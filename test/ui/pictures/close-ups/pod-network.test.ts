@@ -8,7 +8,7 @@ import { podNetworkMechanism } from '../../../../src/ui/pictures/close-ups/pod-n
 import { closeUpOfCrossing, podNetworkCloseUp } from '../../../../src/ui/pictures/close-ups/pod-network/pod-network.ts';
 import { routeText } from '../../../../src/ui/pictures/close-ups/pod-network/routes.ts';
 import { podNetworkWords } from '../../../../src/ui/pictures/close-ups/pod-network/words.ts';
-import type { Still } from '../../../../src/ui/pictures/slowly/narrator.ts';
+import type { Still } from '../../../../src/ui/pictures/mechanism/mechanism.ts';
 import { podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, has, sends, together } from './plain-cluster.ts';

@@ -9,9 +9,9 @@ import { closeUpInScene } from '../../../../src/ui/ink/close-ups/in-scene/close-
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { Chart } from '../../../../src/ui/pictures/charts/chart.ts';
 import type { CloseUp } from '../../../../src/ui/pictures/close-ups/close-up.ts';
-import { changesIn, type Typed } from '../../../../src/ui/pictures/slowly/change.ts';
-import type { Mechanism } from '../../../../src/ui/pictures/slowly/narrator.ts';
-import { stillsOf } from '../../../../src/ui/pictures/slowly/stills.ts';
+import { changesIn, type Typed } from '../../../../src/ui/pictures/mechanism/change.ts';
+import type { Mechanism } from '../../../../src/ui/pictures/mechanism/mechanism.ts';
+import { stillsOf } from '../../../../src/ui/pictures/mechanism/stills.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
 
 const SECOND = 1_000_000;

@@ -42,8 +42,9 @@ test('the words of etcd follow their numbers', () => {
 });
 
 test('the words of a controller follow its numbers and actions', () => {
-  const { ago, corrected, created, deleted, differs, loop, story } = controllerWords.es;
-  const wrote = (verb: string, fields: object = {}) => story.wrote({ verb, kind: 'Pod', count: 2, ...fields } as never);
+  const { ago, corrected, created, deleted, differs, loop, narration } = controllerWords.es;
+  const wrote = (verb: string, fields: object = {}) =>
+    narration.wrote({ verb, kind: 'Pod', count: 2, ...fields } as never);
   expect([
     differs(1),
     differs(-2),
@@ -55,25 +56,25 @@ test('the words of a controller follow its numbers and actions', () => {
     ago(120),
     loop.absent('web', 0),
     loop.absent('web', 2),
-    story.absent(0),
-    story.absent(1),
-    story.refused(0),
-    story.refused(403),
-    ...['listed', 'deleted'].map((type) => story.heard({ type, kind: 'Pod' } as never)),
-    story.compared(3, 1),
-    story.compared(2, 3),
-    story.compared(2, 2),
-    story.rolled(1, 2),
-    story.rolled(2, 1),
+    narration.absent(0),
+    narration.absent(1),
+    narration.refused(0),
+    narration.refused(403),
+    ...['listed', 'deleted'].map((type) => narration.heard({ type, kind: 'Pod' } as never)),
+    narration.compared(3, 1),
+    narration.compared(2, 3),
+    narration.compared(2, 2),
+    narration.rolled(1, 2),
+    narration.rolled(2, 1),
     wrote('scale', { replicas: { from: 1, to: 2 } }),
     wrote('release'),
     wrote('adopt'),
     wrote('create'),
     controllerWords.en.ago(119),
     controllerWords.en.ago(120),
-    controllerWords.en.story.compared(2, 2),
-    controllerWords.en.story.rolled(2, 1),
-    controllerWords.en.story.absent(0),
+    controllerWords.en.narration.compared(2, 2),
+    controllerWords.en.narration.rolled(2, 1),
+    controllerWords.en.narration.absent(0),
   ]).toEqual([
     '1 por crear',
     '2 por borrar',

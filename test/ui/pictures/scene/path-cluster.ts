@@ -6,10 +6,10 @@ import { unseen, updatedGoal } from '../../../../src/lessons/goals/goal-state.ts
 import { check } from '../../../../src/lessons/goals/goals.ts';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
-import type { Focus } from '../../../../src/ui/pictures/scene/focus.ts';
 import { type Path, type Place, placesOf, type Scene } from '../../../../src/ui/pictures/scene/scene.ts';
 import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
 import { signOfNote } from '../../../../src/ui/pictures/scene/signs.ts';
+import type { Focus } from '../../../../src/ui/pictures/subject/focus.ts';
 
 type Sketch = Focus['lesson'];
 

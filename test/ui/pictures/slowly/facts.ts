@@ -1,6 +1,6 @@
 /** Facts and stories as plain data. */
 import type { Fact, FactKind } from '../../../../src/sim/cluster/observe/consequences/fact.ts';
-import type { Beat } from '../../../../src/ui/pictures/slowly/beats.ts';
+import type { Hop } from '../../../../src/ui/pictures/slowly/hops.ts';
 import type { Story } from '../../../../src/ui/pictures/slowly/story.ts';
 
 export const MANAGER = 'cp-1/kube-controller-manager';
@@ -12,9 +12,9 @@ export function factOf(kind: FactKind, object: string, actor = MANAGER, detail =
   return { kind, atUs: seconds * 1e6, subject: { kind: objectKind, namespace: 'default', name }, actor, detail };
 }
 
-/** A beat of the facts' kind, at the time of the last. */
-export const beatOf = (...facts: Fact[]): Beat => ({ kind: facts[0]!.kind, facts, atUs: facts.at(-1)!.atUs });
+/** A hop of the facts' kind, at the time of the last. */
+export const hopOf = (...facts: Fact[]): Hop => ({ kind: facts[0]!.kind, facts, atUs: facts.at(-1)!.atUs });
 
-export function storyWith(beats: readonly Beat[], more: object = {}): Story {
-  return { kind: 'story', change: { line: 'ls', hosts: [] }, beats, isPartial: false, nowUs: 0, ...more } as never;
+export function storyWith(hops: readonly Hop[], more: object = {}): Story {
+  return { kind: 'story', change: { line: 'ls', hosts: [] }, hops, isPartial: false, nowUs: 0, ...more } as never;
 }

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { runAllSteps } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
-import { changesIn } from '../../../../src/ui/pictures/slowly/change.ts';
+import { changesIn } from '../../../../src/ui/pictures/mechanism/change.ts';
+import { stillsOf } from '../../../../src/ui/pictures/mechanism/stills.ts';
 import { type ReplayRequest, SlowlyPlayer } from '../../../../src/ui/pictures/slowly/player.ts';
 import { filmOfLast, findReplay, mayHaveFilm, sentenceOf } from '../../../../src/ui/pictures/slowly/replay.ts';
-import { stillsOf } from '../../../../src/ui/pictures/slowly/stills.ts';
 import { webCluster } from '../../cluster/web-cluster.ts';
 
 const [SCALE, READ] = ['kubectl scale deployment web --replicas=3', 'kubectl get pods'];
@@ -29,7 +29,7 @@ const scaling = typed.slice(0, 1);
 const subjectWith = (entries: readonly string[], focus?: object) =>
   ({ world, language: 'en', entries, focus }) as never;
 const film = runAllSteps(filmOfLast(subjectWith(CHART), scaling))!;
-const hops = film.beats.length;
+const hops = film.hops.length;
 
 describe('the replay', () => {
   test('is the film of the last command that has one, but a step asks only for that of the very last', () => {
@@ -51,7 +51,7 @@ describe('the replay', () => {
   test('is a story if the picture has no steps for it, without what might give a secret away', () => {
     const kinds = (isSecret: boolean) => {
       const story = runAllSteps(findReplay(subjectWith(['chart/etcd']), typed, isSecret));
-      return story?.kind === 'story' && [story.isPartial, story.beats.map(({ kind }) => kind).join(' ')];
+      return story?.kind === 'story' && [story.isPartial, story.hops.map(({ kind }) => kind).join(' ')];
     };
     expect(kinds(false)).toEqual([
       false,
@@ -106,7 +106,7 @@ function playerOf(commands = scaling, own = world) {
     player.play({
       language: () => 'en',
       onPlaying: (isPlaying) => calls.push(isPlaying ? 'playing' : 'not playing'),
-      onBeat: (_, index) => calls.push(`beat ${index}`),
+      onHop: (_, index) => calls.push(`hop ${index}`),
       onEnd: (replay) => calls.push(`end of ${replay?.kind}`),
       ...more,
     });
@@ -140,7 +140,7 @@ describe('the player', () => {
       undefined,
     ]);
     expect([pass(), flags(), player.traffic()]).toEqual([0, 'isPlaying hasHops holdsClock', undefined]);
-    const { sentence } = film.beats[0]!;
+    const { sentence } = film.hops[0]!;
     expect(player.scene(subjectWith(CHART))).toMatchObject({
       kind: 'chart',
       replayed: { index: 0, count: hops, sentence },
@@ -153,11 +153,11 @@ describe('the player', () => {
       revision + 1,
     ]);
     for (let hop = 0; hop < hops; hop++) pass(10_000);
-    expect(calls).toEqual(['playing', ...film.beats.map((_, index) => `beat ${index}`), 'end of film', 'not playing']);
+    expect(calls).toEqual(['playing', ...film.hops.map((_, index) => `hop ${index}`), 'end of film', 'not playing']);
     expect([flags(), player.shownKind, player.step(1)]).toEqual(['isAtLastHop hasHops', 'film', false]);
   });
 
-  test('waits after an arrow key, and tells neither a beat nor the end twice', () => {
+  test('waits after an arrow key, and tells neither a hop nor the end twice', () => {
     const { calls, flags, pass, play, player, toLastHop } = playerOf();
     play();
     expect([pass(), player.step(-1), pass(10_000), player.step(1), flags(), pass(10_000)]).toEqual([
@@ -206,10 +206,10 @@ describe('the player', () => {
     expect([pass(), pass(), flags()]).toEqual([undefined, undefined, 'hasHops']);
     expect(calls).toEqual([
       'playing',
-      `skip to ${film.beats[0]?.atUs}`,
-      'beat 0',
+      `skip to ${film.hops[0]?.atUs}`,
+      'hop 0',
       'not playing',
-      `skip to ${film.beats.at(-1)?.atUs}`,
+      `skip to ${film.hops.at(-1)?.atUs}`,
     ]);
     player.step(-1);
     expect(flags()).toBe('isPlaying hasHops holdsClock');
@@ -219,7 +219,7 @@ describe('the player', () => {
   });
 
   test.each([
-    [{ isOfStep: true }, [`skip to ${film.beats.at(-1)?.atUs}`]],
+    [{ isOfStep: true }, [`skip to ${film.hops.at(-1)?.atUs}`]],
     [{ isOfStep: true, leavesClock: true }, []],
     [{}, []],
   ])(
@@ -270,14 +270,14 @@ describe('the player', () => {
   });
 });
 
-test('during a story the cluster stands still, and the screens show the moment of each beat', async () => {
+test('during a story the cluster stands still, and the screens show the moment of each hop', async () => {
   const { cluster: own, world: present } = await after(['kubectl create service clusterip db --tcp=80']);
   const { slowly } = own;
   const nowUs = present.now;
   const shown = () => {
     own.pass(100, 60_000);
     return [
-      own.traffic().beat?.index,
+      own.traffic().replayed?.index,
       own.cluster().services,
       own.scene('en').notes[0]?.text.match(/^\d\//)?.[0],
       present.now - nowUs,
@@ -305,7 +305,7 @@ test("in a lesson, a step's film replaces the scene, and the cluster follows its
   own.slowly.play({ language: () => 'en', isOfStep: true });
   for (let hop = 0; hop < 3; hop++) own.pass(10_000, 60_000);
   expect(own.scene('en')).toMatchObject({ kind: 'chart', replayed: { index: 2 } });
-  expect(present.now).toBe(own.slowly.shown?.replay.beats[2]?.atUs);
+  expect(present.now).toBe(own.slowly.shown?.replay.hops[2]?.atUs);
   own.history.look(present.now - 1);
   expect(own.scene('en')).not.toHaveProperty('replayed');
   own.rewind(1);

@@ -5,7 +5,7 @@ import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../../ink/open-tutor.ts';
 
 let app: OpenTutor;
-const beat = () => app.tutor.cluster.traffic().beat;
+const hop = () => app.tutor.cluster.traffic().replayed;
 const webPods = () => app.tutor.cluster.cluster().pods.filter(({ name }) => name.startsWith('web-')).length;
 
 beforeEach(async () => {
@@ -18,21 +18,21 @@ afterEach(() => {
   expect(app.bug()).toBeUndefined();
 });
 
-test('the cluster stands still while each beat shows its moment, and the arrows go back and forth', async () => {
+test('the cluster stands still while each hop shows its moment, and the arrows go back and forth', async () => {
   const { cluster } = app.tutor;
   await app.run('slowly');
   const moment = cluster.moment();
   await app.sees('1/4 You ask the API server');
   expect(app.screen()).toContain('next hop');
-  expect([webPods(), beat()?.index, cluster.traffic().flying[0]?.from]).toEqual([0, 0, 'laptop']);
+  expect([webPods(), hop()?.index, cluster.traffic().flying[0]?.from]).toEqual([0, 0, 'laptop']);
   app.press('enter', 'enter', 'enter');
   await app.sees('4/4 The ReplicaSet controller');
   expect([webPods(), cluster.moment(), app.tutor.state.lesson?.stepIndex]).toEqual([3, moment, 0]);
   app.press('left', 'left', 'left');
-  await expect.poll(() => [beat()?.index, webPods()], { timeout: 60_000 }).toEqual([0, 0]);
+  await expect.poll(() => [hop()?.index, webPods()], { timeout: 60_000 }).toEqual([0, 0]);
   app.press('right', 'right', 'right', 'enter');
   await app.sees('Failures are left out');
-  expect([beat(), app.tutor.state.isSlowly]).toEqual([undefined, false]);
+  expect([hop(), app.tutor.state.isSlowly]).toEqual([undefined, false]);
   await expect.poll(() => cluster.moment().atUs).toBeGreaterThan(moment.atUs);
 });
 
@@ -40,7 +40,7 @@ test.each([['esc'], ['ctrl+c'], [...'ls', 'enter'], ['f6']])('%s… ends it', VA
   await app.run('despacio');
   await app.sees('1/4');
   app.press(...keys);
-  expect([beat(), app.tutor.state.isSlowly, webPods(), app.quits()]).toEqual([undefined, false, 3, 0]);
+  expect([hop(), app.tutor.state.isSlowly, webPods(), app.quits()]).toEqual([undefined, false, 3, 0]);
 });
 
 test('a step offers it like a command, and goes on after it', async () => {

@@ -1,4 +1,4 @@
-/** The sentences, captions, notes and messages of a story's beats. */
+/** The sentences, captions, notes and messages of a story's hops. */
 import { expect, test } from 'vitest';
 import type { Fact, FactKind } from '../../../../src/sim/cluster/observe/consequences/fact.ts';
 import { FAULTS } from '../../../../src/sim/cluster/world.ts';
@@ -8,7 +8,7 @@ import { trafficAt } from '../../../../src/ui/pictures/slowly/traffic.ts';
 import { slowlyWords } from '../../../../src/ui/pictures/slowly/words.ts';
 import { withOutcomeOf } from '../../../../src/ui/tutor/modes/lesson/held-outcome.ts';
 import { fakeLesson } from '../../ink/fake-cluster.ts';
-import { beatOf, factOf, MANAGER, SCHEDULER, storyWith } from './facts.ts';
+import { factOf, hopOf, MANAGER, SCHEDULER, storyWith } from './facts.ts';
 
 /** The kubelet of n1 acts on the pod p1, and so on. */
 const kubelets = (kind: FactKind, count: number, detail = '') =>
@@ -20,7 +20,7 @@ const program = (kind: FactKind, host: string, detail: string) => [
   { ...factOf(kind, 'Pod p1', `${host}/mine.sh`, detail), isProgram: true },
 ];
 const one = (...parts: Parameters<typeof factOf>) => [factOf(...parts)];
-const storyOf = (facts: readonly Fact[]) => storyWith([beatOf(...facts)]);
+const storyOf = (facts: readonly Fact[]) => storyWith([hopOf(...facts)]);
 
 // biome-ignore format: one line for each case
 test.each<[Fact[], string, string]>([
@@ -72,7 +72,7 @@ test.each<[Fact[], string, string]>([
   [one('programStarted', ' etcd', 'cp-2/etcd'), 'A new process of etcd on cp-2 starts.', 'Arranca un proceso nuevo de etcd en cp-2.'],
   [one('balanced', ' cp-1', 'lb/haproxy', 'up'), 'The load balancer sends requests to cp-1 again.', 'El balanceador vuelve a enviar peticiones a cp-1.'],
   [one('balanced', ' cp-1', 'lb/haproxy', 'down'), 'The load balancer stops sending requests to cp-1.', 'El balanceador deja de enviar peticiones a cp-1.'],
-])('a beat is told in both languages (%#)', (facts, english, spanish) => {
+])('a hop is told in both languages (%#)', (facts, english, spanish) => {
   expect([sentenceAt(storyOf(facts), 0, 'en'), sentenceAt(storyOf(facts), 0, 'es')]).toEqual([english, spanish]);
 });
 
@@ -103,20 +103,20 @@ test.each([
   expect([sentenceAt(story, 0, 'en'), sentenceAt(story, 1, 'en')]).toEqual([sentence, '']);
 });
 
-const startAt = (seconds: number) => beatOf(factOf('started', 'Pod a', 'n1/kubelet', '', seconds));
+const startAt = (seconds: number) => hopOf(factOf('started', 'Pod a', 'n1/kubelet', '', seconds));
 
 test.each([
   [1.9, 'The'],
   [2, 'After 2 s, the'],
   [119, 'After 119 s, the'],
   [120, 'After 2 min, the'],
-])('a beat that comes %d s later begins with “%s”', (seconds, start) => {
+])('a hop that comes %d s later begins with “%s”', (seconds, start) => {
   const story = storyWith([startAt(10), startAt(10 + seconds)]);
   expect(sentenceAt(story, 1, 'en')).toBe(`${start} kubelet of n1 starts pod a.`);
   expect(sentenceAt(story, 1, 'en', 'kinds')).toBe('The kubelet starts the pod.');
 });
 
-test('neither the first beat nor the repetition mentions a wait', () => {
+test('neither the first hop nor the repetition mentions a wait', () => {
   const story = storyWith([startAt(10), { ...startAt(60), kind: 'again' }]);
   const told = [0, 1].map((index) => sentenceAt(story, index, 'en'));
   expect(told).toEqual(['The kubelet of n1 starts pod a.', 'The same steps follow for pod a.']);
@@ -135,27 +135,27 @@ test.each([
 
 test('the notes have a title, and say once that the rest has not happened yet', () => {
   const { ahead, nothing, partial } = slowlyWords.en;
-  const beats = [14, 15, 16, 17].map(startAt);
+  const hops = [14, 15, 16, 17].map(startAt);
   const [first, second, third, fourth] = [1, 2, 3, 4].map(
     (number) => `**${number}/4** The kubelet of n1 starts pod a.`,
   );
-  const story = storyWith(beats, { change: { line: 'kubectl  run\na' }, nowUs: 5e6 });
+  const story = storyWith(hops, { change: { line: 'kubectl  run\na' }, nowUs: 5e6 });
   const notes = ['**Slowly:** kubectl run a', first, second, `*${ahead}*`, third, fourth];
   expect(allNotes(story, 'en')).toEqual(notes);
   expect(allNotes({ ...story, isPartial: true }, 'en')).toEqual([...notes, `*${partial}*`]);
   expect(allNotes(undefined, 'en')).toEqual([nothing]);
-  const film = { ...story, kind: 'film', beats: [{ atUs: 16e6, sentence: 'One.' }] } as never;
+  const film = { ...story, kind: 'film', hops: [{ atUs: 16e6, sentence: 'One.' }] } as never;
   expect(allNotes(film, 'en')).toEqual([notes[0], `*${ahead}*`, '**1/1** One.']);
 });
 
-test("a beat's messages fly for 1.2 s, one on each connection", () => {
+test("a hop's messages fly for 1.2 s, one on each connection", () => {
   const hop = { from: 'api', to: 'n1/kubelet', act: 'isNew', object: '' } as const;
   const [fact] = kubelets('started', 1);
-  const beat = beatOf({ ...fact!, hop }, { ...fact!, hop }, fact!);
-  const story = storyWith([beat, { ...beat, kind: 'again' }]);
+  const told = hopOf({ ...fact!, hop }, { ...fact!, hop }, fact!);
+  const story = storyWith([told, { ...told, kind: 'again' }]);
   const at = (index: number, shownMs: number) => trafficAt(story, { index, shownMs } as never, 'en');
-  expect(at(0, 300)).toMatchObject({ flying: [hop], progress: 0.25, arrived: [], beat: { index: 0, count: 2 } });
-  expect(at(0, 300)?.beat?.targets[0]).toBe('pod/default/p1');
+  expect(at(0, 300)).toMatchObject({ flying: [hop], progress: 0.25, arrived: [], replayed: { index: 0, count: 2 } });
+  expect(at(0, 300)?.replayed?.targets[0]).toBe('pod/default/p1');
   expect(at(1, 5_000)).toMatchObject({ flying: [], progress: 1 });
   expect(at(2, 0)).toBeUndefined();
 });

@@ -4,13 +4,13 @@ import { beforeEach, expect, test } from 'vitest';
 import { createRun } from '../../../../src/lessons/run/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { followInPieces, runAllSteps } from '../../../../src/sim/cluster/world.ts';
-import { sceneAtBeat } from '../../../../src/ui/pictures/scene/machines/beat.ts';
+import type { Typed } from '../../../../src/ui/pictures/mechanism/change.ts';
 import { placesOf } from '../../../../src/ui/pictures/scene/scene.ts';
-import { subjectOf } from '../../../../src/ui/pictures/scene/subject.ts';
-import type { Typed } from '../../../../src/ui/pictures/slowly/change.ts';
 import { allNotes } from '../../../../src/ui/pictures/slowly/notes.ts';
 import { findReplay } from '../../../../src/ui/pictures/slowly/replay.ts';
+import { sceneAtHop } from '../../../../src/ui/pictures/slowly/scene-at-hop.ts';
 import { captionAt, sentenceAt } from '../../../../src/ui/pictures/slowly/sentences.ts';
+import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
 import { createDemonstrator } from '../../../../src/ui/tutor/modes/lesson/demonstrator.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { oneIn, sweep, VARIATION } from '../../../support/sweep.ts';
@@ -31,12 +31,12 @@ function story(isSecret = false) {
 }
 const kinds = (isSecret = false) =>
   story(isSecret)
-    ?.beats.map(({ kind }) => kind)
+    ?.hops.map(({ kind }) => kind)
     .join(' ');
 function sentences(language: 'en' | 'es' = 'en') {
   const found = story()!;
-  for (const index of found.beats.keys()) expect(captionAt(found, index, language).length).toBeLessThanOrEqual(66);
-  return found.beats.map((_, index) => sentenceAt(found, index, language));
+  for (const index of found.hops.keys()) expect(captionAt(found, index, language).length).toBeLessThanOrEqual(66);
+  return found.hops.map((_, index) => sentenceAt(found, index, language));
 }
 
 beforeEach(async () => {
@@ -73,7 +73,7 @@ test(
       'kube-proxy rewrites the rules for Service web on 4 nodes.',
     ]);
     const [, node, end] = /elige (\S+) para web-…-(\w+)/.exec(sentences('es').join()) ?? [];
-    expect(story()?.beats.map(({ facts }) => facts[0]?.hop?.to.replace('cp-1/', ''))).toEqual([
+    expect(story()?.hops.map(({ facts }) => facts[0]?.hop?.to.replace('cp-1/', ''))).toEqual([
       ...['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-controller-manager', 'kube-scheduler'],
       ...[`${node}/kubelet`, 'kube-apiserver', 'kube-controller-manager', expect.stringContaining('kube-proxy')],
     ]);
@@ -98,26 +98,26 @@ test.each(
     ],
     oneIn(5),
   ),
-)('%s has between 6 and 15 beats', async (line, expected) => {
+)('%s has between 6 and 15 hops', async (line, expected) => {
   await withWeb();
   await type(line, 0);
   expect(kinds()).toMatch(expected);
-  expect(story()?.beats.length).toBeLessThanOrEqual(15);
-  expect(story()?.beats.length).toBeGreaterThanOrEqual(6);
+  expect(story()?.hops.length).toBeLessThanOrEqual(15);
+  expect(story()?.hops.length).toBeGreaterThanOrEqual(6);
 });
 
-test('in the scene, each beat lights the place that acts, with a sentence that fits its row', async () => {
+test('in the scene, each hop lights the place that acts, with a sentence that fits its row', async () => {
   await withWeb();
   await type('kubectl scale deployment web --replicas=9');
   const found = story()!;
-  const beats = found.beats.map(({ atUs }, index) => {
+  const hops = found.hops.map(({ atUs }, index) => {
     runAllSteps(followInPieces(found.start, found.inputs, atUs));
-    const scene = sceneAtBeat({ world: found.start, language: 'es', focus: undefined }, found, index);
+    const scene = sceneAtHop({ world: found.start, language: 'es', focus: undefined }, found, index);
     const [{ at, text } = { at: '', text: '' }] = scene.notes;
     const place = placesOf(scene).find(({ key }) => key === at);
     return `${place?.name.replace(/-\d/, '')}: ${text}`;
   });
-  expect(beats).toMatchInlineSnapshot(`
+  expect(hops).toMatchInlineSnapshot(`
     [
       "tú: 1/9 Pides al API server que escale el Deployment web.",
       "etcd: 2/9 El API server guarda el cambio en etcd y te responde.",
@@ -171,8 +171,8 @@ test('a hop in which the scheduler finds no node is shown before any pod has one
   await type('kubectl apply -f web.yaml');
   await type('kubectl uncordon node-1');
   const found = story()!;
-  const index = found.beats.findIndex(({ kind }) => kind === 'warning');
-  const firstBinding = found.beats.find(({ kind }) => kind === 'bound')?.facts[0];
-  expect(found.beats[index]?.atUs).toBeLessThan(firstBinding?.atUs ?? 0);
+  const index = found.hops.findIndex(({ kind }) => kind === 'warning');
+  const firstBinding = found.hops.find(({ kind }) => kind === 'bound')?.facts[0];
+  expect(found.hops[index]?.atUs).toBeLessThan(firstBinding?.atUs ?? 0);
   expect(captionAt(found, index, 'en')).toContain('finds no node');
 });

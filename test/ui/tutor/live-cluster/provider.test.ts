@@ -35,7 +35,7 @@ describe('the view', () => {
     expect(unwell(cluster.cluster())).toEqual(['node-1/kubelet frozen']);
     expect(cluster.cluster().nodes[2]).toBe(view.nodes[2]);
     inject({ kind: 'power', host: 'cp-1' });
-    expect(cluster.cluster().nodes[0]?.state).toBe('powered off');
+    expect(cluster.cluster().nodes[0]?.state).toBe('off');
     expect(partsOf(cluster.cluster()).filter(({ isLeader }) => isLeader)).toEqual([]);
   });
 
@@ -57,7 +57,12 @@ describe('the view', () => {
       'up 6',
       'down',
     ],
-    ['a bare machine expects no kubelet before kubeadm has configured it', { machines: 'bare' }, 'Ready 7', 'not yet'],
+    [
+      'a bare machine expects no kubelet before kubeadm has configured it',
+      { machines: 'bare' },
+      'Ready 7',
+      'notStarted',
+    ],
   ])('knows that %s', async (_, spec, controlPlane, kubelet) => {
     const { type, world } = webCluster();
     await type('ssh node-1 "systemctl stop kubelet; rm /var/lib/kubelet/config.yaml"');

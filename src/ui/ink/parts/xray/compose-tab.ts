@@ -1,7 +1,8 @@
 /** Draws any X-ray tab: a close-up, or the tab's statecharts and blocks. */
-import { chartsOfTab } from '../../../pictures/charts/chart-of.ts';
+
 import type { TabView } from '../../../pictures/xray/inspection.ts';
 import type { MachineTab } from '../../../pictures/xray/machine.ts';
+import { chartsOfTab } from '../../../pictures/xray/machine.ts';
 import { tabContent } from '../../../pictures/xray/tabs/tab-content.ts';
 import type { Text } from '../../../tutor/app/text/text.ts';
 import { type PaintedLine, terminalLines } from '../../blocks/terminal-lines.ts';
@@ -18,8 +19,8 @@ export const markWidth = 2;
  * @param height  visible rows, to which a close-up adapts
  */
 export function composeTab(view: TabView, width: number, theme: Theme, text: Text, height: number): TabLines {
-  if (view.kind === 'closeUp') return composeCloseUp(view.describe(text.xray.closeUps), { width, height }, theme);
-  const { blocks, keepsColumns, startsAtEnd } = tabContent(view, text);
+  if (view.kind === 'closeUp') return composeCloseUp(view.describe(text.language), { width, height }, theme);
+  const { blocks, keepsColumns, startsAtEnd } = tabContent(view, text.language);
   const painted = terminalLines(blocks, width - markWidth, theme);
   const charts = view.kind === 'machine' ? chartLines(view, width - markWidth, theme, text) : [];
   const body = [...charts, ...painted.filter(({ isPinned }) => !isPinned)];

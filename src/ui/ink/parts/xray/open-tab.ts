@@ -34,8 +34,8 @@ export function openTab(model: TerminalModel): OpenTab | undefined {
   const inspection = inspectionOf(model);
   if (!inspection) return undefined;
   const size = { width: state.width - 2, height: Math.max(0, xrayLayout(model).pane - 1) };
-  const whole = wholeTab(withMemoryAsAsked(inspection.view, state), size, theme, text);
   const query = state.find.filters.xray ?? '';
+  const whole = wholeTab(withMemoryAsAsked(inspection.view, state.xray, query), size, theme, text);
   const tab = query === '' ? whole : filterLines(whole, (line) => holds(line, query));
   const head = tab.head && tab.head.length <= size.height / 2 ? tab.head : [];
   return { inspection, tab, head, rows: size.height - head.length };

@@ -4,8 +4,8 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { PictureControl, Press } from '../../controls/control.ts';
 import { replicasOf } from '../../controls/objects.ts';
 import { switchOf } from '../../controls/switches.ts';
-import type { Subject } from '../../scene/subject.ts';
-import { workloadsNamed } from '../../scene/workloads.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { workloadsNamed } from '../../subject/workloads.ts';
 import { serversOf, storageFaultOf } from './servers.ts';
 import type { ApiServerWords } from './words.ts';
 

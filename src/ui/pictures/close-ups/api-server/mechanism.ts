@@ -1,5 +1,5 @@
-import type { Subject } from '../../scene/subject.ts';
-import type { Mechanism } from '../../slowly/narrator.ts';
+import type { Mechanism } from '../../mechanism/mechanism.ts';
+import type { Subject } from '../../subject/subject.ts';
 import { apiServerCloseUp } from './api-server.ts';
 import { apiServerControls } from './controls.ts';
 import type { ApiServerCloseUp } from './data.ts';

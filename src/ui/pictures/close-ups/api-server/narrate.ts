@@ -10,8 +10,8 @@ import {
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
 import { shortened } from '../../../words/shortened.ts';
-import type { Change } from '../../slowly/change.ts';
-import type { Narrator, Still } from '../../slowly/narrator.ts';
+import type { Change } from '../../mechanism/change.ts';
+import type { Narrator, Still } from '../../mechanism/mechanism.ts';
 import type { Move, Stop } from '../frame.ts';
 import { apiServerCloseUp, type Choice } from './api-server.ts';
 import { type ApiServerCloseUp, markSigns, type RequestRow, userGate } from './data.ts';

@@ -1,7 +1,8 @@
 /** The loop of a workload's controller: at present, or in a replay with a past round in it. */
 import { keyStatus, type Round } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
+import { byAge } from '../../subject/pods.ts';
 import type { PodTile } from '../frame.ts';
-import { byAge, missingTile, tileOf } from '../pieces.ts';
+import { missingTile, tileOf } from '../pieces.ts';
 import {
   apiCell,
   type Contents,

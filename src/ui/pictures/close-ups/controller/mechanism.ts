@@ -2,11 +2,11 @@
 
 import { workloadKindIn } from '../../../../sim/cluster/observe/close-ups/tally.ts';
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { copySwitchesOf } from '../../controls/copy-switches.ts';
 import { deletionOf as podDeletionOf, replicasOf } from '../../controls/objects.ts';
-import type { Subject } from '../../scene/subject.ts';
-import { workloadNamed } from '../../scene/workloads.ts';
-import type { Mechanism } from '../../slowly/narrator.ts';
-import { copySwitchesOf } from '../copy-switches.ts';
+import type { Mechanism } from '../../mechanism/mechanism.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { workloadNamed } from '../../subject/workloads.ts';
 import { correctionCloseUp, workloadCloseUp } from './controller.ts';
 import type { ControllerCloseUp } from './data.ts';
 import { deletionOf, namespaceCloseUp } from './namespace.ts';

@@ -1,7 +1,7 @@
 /** Tells each phase of a namespace's deletion once. */
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
-import type { Narrator } from '../../slowly/narrator.ts';
+import type { Narrator } from '../../mechanism/mechanism.ts';
 import type { Move } from '../frame.ts';
 import { namesOf } from './cells.ts';
 import type { ControllerCloseUp, Part } from './data.ts';
@@ -25,7 +25,7 @@ export function narrateNamespace(
     const isEarly = phase === 'waiting' ? key?.dueInUs === undefined : phase === 'held';
     if (seen.has(phase) || (isEarly && !isEnd)) return [];
     seen.add(phase);
-    const sentence = halt ? words.story.halts[halt] : words.story.namespace[phase];
+    const sentence = halt ? words.narration.halts[halt] : words.narration.namespace[phase];
     const picture = namespaceCloseUp(deletion, words, isEnd ? undefined : litParts[phase]);
     const move = halt
       ? moveBetween('api', 'watch', [words.loop.moves.news], words.loop, true)

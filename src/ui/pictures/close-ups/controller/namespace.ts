@@ -66,7 +66,7 @@ export function namespaceCloseUp(deletion: Deletion, all: ControllerWords, lit?:
   const { state, name, phase, halt, key, held, found } = deletion;
   const words = all.loop;
   const isTerminating = phase !== 'active' && phase !== 'gone';
-  const point = halt ? all.story.halts[halt] : all.story.namespace[phase];
+  const point = halt ? all.narration.halts[halt] : all.narration.namespace[phase];
   const status =
     phase === 'held'
       ? cell('warning', `▲ ${words.awaitsFinalizer}`)

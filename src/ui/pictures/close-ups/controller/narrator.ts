@@ -8,8 +8,8 @@ import {
 } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
-import type { Change } from '../../slowly/change.ts';
-import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
+import type { Change } from '../../mechanism/change.ts';
+import type { Narrator, Still, TracedEvent } from '../../mechanism/mechanism.ts';
 import type { Move } from '../frame.ts';
 import { actingCopy } from '../pieces.ts';
 import { workloadCloseUp } from './controller.ts';
@@ -80,14 +80,14 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
   end(): Step[] {
     const now = this.#now();
     const { stored, halt, isStale } = now;
-    const { story } = this.#words;
+    const { narration } = this.#words;
     const hasChanged = outlineOf(stored) !== outlineOf(this.#before.stored);
     const isUnheard = hasChanged && (halt !== undefined || isStale) && this.#told.length === 0;
     const hasRecovered = hasChanged && this.#before.round?.failure !== undefined;
     if (this.#steps === 0 && !isUnheard && !hasRecovered && halt === this.#before.halt) return [];
     return [
-      ...(isUnheard && stored ? [this.#still(now, story.stored(stored.wanted, stored.found), 'api')] : []),
-      this.#still(now, outcomeOf(now, story)),
+      ...(isUnheard && stored ? [this.#still(now, narration.stored(stored.wanted, stored.found), 'api')] : []),
+      this.#still(now, outcomeOf(now, narration)),
     ];
   }
 
@@ -100,7 +100,7 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
       this.#lastNumber = roundsOf(manager).findLast(({ atUs }) => atUs < this.#state.now)?.number ?? 0;
     this.#manager = manager;
     this.#halt = halt;
-    return isNews && this.#change.direct ? [this.#still(this.#now(), this.#words.story.halts[halt])] : [];
+    return isNews && this.#change.direct ? [this.#still(this.#now(), this.#words.narration.halts[halt])] : [];
   }
 
   #tell(round: Round): Step[] {
@@ -115,9 +115,9 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
     const stations = stationsToTell(round, this.#told);
     this.#told.push(round);
     const situation = { ...this.#now(), round };
-    const { story, loop } = this.#words;
+    const { narration, loop } = this.#words;
     return stations.map((station) =>
-      this.#still(situation, sentenceAt(station, round, story), station, moveTo(station, round, loop)),
+      this.#still(situation, sentenceAt(station, round, narration), station, moveTo(station, round, loop)),
     );
   }
 
@@ -126,9 +126,9 @@ export class WorkloadNarrator implements Narrator<ControllerCloseUp> {
     if (this.#hasToldFailure || status === conflict || !this.#told.some(({ number }) => number === round.number))
       return [];
     this.#hasToldFailure = true;
-    const { story, loop } = this.#words;
+    const { narration, loop } = this.#words;
     const move = moveBetween('api', 'write', [status === 0 ? loop.moves.noAnswer : String(status)], loop, true);
-    return [this.#still({ ...this.#now(), round }, story.refused(status), 'api', move)];
+    return [this.#still({ ...this.#now(), round }, narration.refused(status), 'api', move)];
   }
 
   #now(): Situation {

@@ -2,11 +2,11 @@
 import type { Round } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
 import { errorCell } from './cells.ts';
 import type { Station } from './data.ts';
+import type { NarrationWords } from './narration-words.ts';
 import type { Situation } from './situation.ts';
-import type { StoryWords } from './story-words.ts';
 import type { ControllerWords } from './words.ts';
 
-export function sentenceAt(station: Station['id'], round: Round, words: StoryWords): string {
+export function sentenceAt(station: Station['id'], round: Round, words: NarrationWords): string {
   const { trigger, finding, action } = round;
   switch (station) {
     case 'watch':
@@ -29,7 +29,7 @@ export function isRollout({ finding }: Round): boolean {
   return finding.of === 'replicas' && finding.old > 0;
 }
 
-function reasonOf({ finding, action, kind }: Round, words: StoryWords): string {
+function reasonOf({ finding, action, kind }: Round, words: NarrationWords): string {
   if (finding.of !== 'pods' && finding.of !== 'replicas')
     return finding.of === 'deletedOwner' ? words.deletedOwner(kind) : words.orphanPolicy;
   if (action.verb === 'release') return words.mismatch(action.kind);
@@ -40,7 +40,7 @@ function reasonOf({ finding, action, kind }: Round, words: StoryWords): string {
 }
 
 /** How things are left. */
-export function outcomeOf({ halt, isStale, round, stored, strays }: Situation, words: StoryWords): string {
+export function outcomeOf({ halt, isStale, round, stored, strays }: Situation, words: NarrationWords): string {
   if (halt) return words.halts[halt];
   if (round?.failure) return words.backsOff;
   if (round?.isOver === false) return words.unsettled;
@@ -54,17 +54,17 @@ export function isSettled({ wanted, found, sets }: NonNullable<Situation['stored
   return wanted === found && sets[0]?.found === found;
 }
 
-export function spokenOf(situation: Situation, { story, loop }: ControllerWords): string[] {
+export function spokenOf(situation: Situation, { narration, loop }: ControllerWords): string[] {
   const { round, stored, strays } = situation;
   const { controller, kind, name } = round ?? situation;
   const steps = round
-    ? (['watch', 'reconcile', 'write'] as const).map((station) => sentenceAt(station, round, story))
+    ? (['watch', 'reconcile', 'write'] as const).map((station) => sentenceAt(station, round, narration))
     : [];
   return [
     name === '' ? `${controller}.` : `${controller}, ${kind} ${name}.`,
-    ...(round ? [[story.lastRound, ...steps].join(' ')] : []),
-    ...(round?.failure ? [story.refused(round.failure.status), ...errorCell(round.failure).texts.slice(0, 1)] : []),
-    outcomeOf(situation, story),
+    ...(round ? [[narration.lastRound, ...steps].join(' ')] : []),
+    ...(round?.failure ? [narration.refused(round.failure.status), ...errorCell(round.failure).texts.slice(0, 1)] : []),
+    outcomeOf(situation, narration),
     ...(stored && strays.length > 0 ? [`Pods: ${loop.strays(strays.length)}.`] : []),
   ];
 }

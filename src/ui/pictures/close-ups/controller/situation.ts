@@ -11,7 +11,8 @@ import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { actingCopy, storedPods } from '../pieces.ts';
+import { storedPods } from '../../subject/pods.ts';
+import { actingCopy } from '../pieces.ts';
 
 export interface Situation {
   readonly state: KernelState;

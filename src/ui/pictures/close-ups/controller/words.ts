@@ -3,11 +3,11 @@
 import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 import { loopWords } from './loop-words.ts';
-import { stillWords } from './story-words.ts';
+import { narrationWords } from './narration-words.ts';
 
 const english = {
   loop: loopWords.en,
-  story: stillWords.en,
+  narration: narrationWords.en,
   absent: (kind: string, name: string) => `There is no ${kind} ${name}`,
   noWorkload: 'There is no workload to look after',
   down: 'no controller manager is at work',
@@ -49,7 +49,7 @@ export type ControllerWords = typeof english;
 
 const spanish: ControllerWords = {
   loop: loopWords.es,
-  story: stillWords.es,
+  narration: narrationWords.es,
   absent: (kind, name) => `No existe el ${kind} ${name}`,
   noWorkload: 'No hay ninguna carga de trabajo que cuidar',
   down: 'ningún controller manager trabaja',

@@ -3,7 +3,7 @@ import type { EtcdCluster } from '../../../../sim/cluster/observe/close-ups/etcd
 import { userWritesIn } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
 import type { PictureControl, Press } from '../../controls/control.ts';
 import { switchOf } from '../../controls/switches.ts';
-import type { Subject } from '../../scene/subject.ts';
+import type { Subject } from '../../subject/subject.ts';
 import { obstacleOf } from './etcd.ts';
 import type { EtcdWords } from './words.ts';
 

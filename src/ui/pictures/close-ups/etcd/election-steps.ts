@@ -6,7 +6,7 @@ import {
   type Seat,
 } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import { at } from '../../../../sim/lib/fields.ts';
-import type { TracedEvent } from '../../slowly/narrator.ts';
+import type { TracedEvent } from '../../mechanism/mechanism.ts';
 import type { Step } from './etcd.ts';
 import type { EtcdWords } from './words.ts';
 

@@ -2,9 +2,9 @@ import { type EtcdCluster, etcdClusterOf } from '../../../../sim/cluster/observe
 import { lastWatchedRevision, userWritesIn } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { PictureControl } from '../../controls/control.ts';
-import { hostsOf } from '../../scene/hosts.ts';
-import type { Subject } from '../../scene/subject.ts';
-import type { Mechanism } from '../../slowly/narrator.ts';
+import type { Mechanism } from '../../mechanism/mechanism.ts';
+import { hostsOf } from '../../subject/hosts.ts';
+import type { Subject } from '../../subject/subject.ts';
 import { etcdControls } from './controls.ts';
 import type { EtcdCloseUp } from './data.ts';
 import { pictureOfCluster, pictureWithoutData, type Step } from './etcd.ts';

@@ -4,8 +4,8 @@ import { userWritesIn } from '../../../../sim/cluster/observe/close-ups/etcd-wri
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
-import type { Change } from '../../slowly/change.ts';
-import type { Narrator, TracedEvent } from '../../slowly/narrator.ts';
+import type { Change } from '../../mechanism/change.ts';
+import type { Narrator, TracedEvent } from '../../mechanism/mechanism.ts';
 import type { EtcdCloseUp } from './data.ts';
 import { electionSteps } from './election-steps.ts';
 import type { Step } from './etcd.ts';

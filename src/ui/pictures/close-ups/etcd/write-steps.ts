@@ -7,7 +7,7 @@ import {
   type UserWrite,
 } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
 import { at, integer, text } from '../../../../sim/lib/fields.ts';
-import type { TracedEvent } from '../../slowly/narrator.ts';
+import type { TracedEvent } from '../../mechanism/mechanism.ts';
 import { obstacleOf, type Step } from './etcd.ts';
 import { labelOfEntry, type Message } from './messages.ts';
 import type { EtcdWords } from './words.ts';

@@ -6,11 +6,11 @@ import { CRI_PORT } from '../../../../sim/k8s/api/protocols/cri.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { hostsOf, namedHosts } from '../../scene/hosts.ts';
-import type { Subject } from '../../scene/subject.ts';
-import { isOfSystem, podsOfEntry } from '../../scene/workloads.ts';
-import { hostsOf as hostsOfInput } from '../../slowly/change.ts';
-import { byAge, storedPods } from '../pieces.ts';
+import { hostsOf as hostsOfInput } from '../../mechanism/change.ts';
+import { hostsOf, namedHosts } from '../../subject/hosts.ts';
+import { byAge, storedPods } from '../../subject/pods.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { isOfSystem, podsOfEntry } from '../../subject/workloads.ts';
 import { outagesOn } from './node.ts';
 
 interface Choice {

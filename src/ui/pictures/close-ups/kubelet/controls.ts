@@ -5,7 +5,7 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import type { PictureControl, Press } from '../../controls/control.ts';
 import { deletionOf } from '../../controls/objects.ts';
 import { switchOf } from '../../controls/switches.ts';
-import { endOfName } from '../pieces.ts';
+import { endOfName } from '../../subject/pods.ts';
 import { leadingPods } from './data.ts';
 import { rankedPods } from './kubelet.ts';
 import type { NodeReading } from './node.ts';

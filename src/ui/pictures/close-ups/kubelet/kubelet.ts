@@ -4,7 +4,7 @@ import { uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.t
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { isOfSystem } from '../../scene/workloads.ts';
+import { isOfSystem } from '../../subject/workloads.ts';
 import type { Statement } from '../frame.ts';
 import { podLink } from '../pieces.ts';
 import { type KubeletCloseUp, type NodeFact, STATIONS } from './data.ts';

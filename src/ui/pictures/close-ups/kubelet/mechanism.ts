@@ -1,5 +1,5 @@
-import { standInOn } from '../../scene/programs.ts';
-import type { Mechanism } from '../../slowly/narrator.ts';
+import type { Mechanism } from '../../mechanism/mechanism.ts';
+import { standInOn } from '../../subject/programs.ts';
 import { choiceOf } from './choice.ts';
 import { controlsOfNode } from './controls.ts';
 import type { KubeletCloseUp } from './data.ts';

@@ -5,16 +5,16 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
-import type { Subject } from '../../scene/subject.ts';
-import type { Change } from '../../slowly/change.ts';
-import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
-import { storedPods } from '../pieces.ts';
+import type { Change } from '../../mechanism/change.ts';
+import type { Narrator, Still, TracedEvent } from '../../mechanism/mechanism.ts';
+import { storedPods } from '../../subject/pods.ts';
+import type { Subject } from '../../subject/subject.ts';
 import { addressedPods, candidateHosts, choiceOf, touchedHosts } from './choice.ts';
 import type { KubeletCloseUp } from './data.ts';
 import { type Emphasis, pictureOfNode, rankedPods } from './kubelet.ts';
 import { type Message, messageAcross, moveOf } from './moves.ts';
 import { type NodeReading, readNode } from './node.ts';
-import { PodStory } from './pod-story.ts';
+import { PodNarrator } from './pod-narrator.ts';
 import type { SituationKind } from './situation.ts';
 import type { KubeletWords } from './words.ts';
 import { kubeletWords } from './words.ts';
@@ -37,7 +37,7 @@ export class KubeletNarrator implements Narrator<KubeletCloseUp> {
   #before: ReturnType<typeof rankedPods> = [];
   #restless = new Set<string>();
   #lookedUs = 0;
-  #story: PodStory | undefined;
+  #podNarrator: PodNarrator | undefined;
   readonly #told = new Set<string>();
   /** The command was aimed at the node itself. */
   readonly #tellsNode: boolean;
@@ -63,7 +63,7 @@ export class KubeletNarrator implements Narrator<KubeletCloseUp> {
   }
 
   after(event: TracedEvent | undefined): Still<KubeletCloseUp>[] {
-    const isFound = !this.#story && event?.row.to.includes('etcd') && this.#findInApi();
+    const isFound = !this.#podNarrator && event?.row.to.includes('etcd') && this.#findInApi();
     const last = this.#node;
     if (!last) return [];
     const isHere = !event || event.row.to === `${last.host}/kubelet` || event.row.to === `${last.host}/containerd`;
@@ -71,8 +71,8 @@ export class KubeletNarrator implements Narrator<KubeletCloseUp> {
     this.#lookedUs = this.#state.now;
     const node = readNode(this.#state, last.host);
     this.#node = node;
-    this.#story ??= this.#findOn(node);
-    return [...(this.#tellsNode ? this.#nodeSteps(last, node) : []), ...(this.#story?.stepsAt(node) ?? [])];
+    this.#podNarrator ??= this.#findOn(node);
+    return [...(this.#tellsNode ? this.#nodeSteps(last, node) : []), ...(this.#podNarrator?.stepsAt(node) ?? [])];
   }
 
   patienceUs(): number {
@@ -80,7 +80,7 @@ export class KubeletNarrator implements Narrator<KubeletCloseUp> {
     const isFailing = outages.length > 0 || lease?.isLate === true;
     const isSettled = isFailing ? isTainted : isReady && !isTainted;
     const forNode = this.#told.size > 0 && !isSettled ? 50 : 2;
-    return SECOND * Math.max(forNode, this.#story?.patienceSeconds ?? (this.#showsLate ? 15 : 0));
+    return SECOND * Math.max(forNode, this.#podNarrator?.patienceSeconds ?? (this.#showsLate ? 15 : 0));
   }
 
   #turnTo(host: string): void {
@@ -107,16 +107,16 @@ export class KubeletNarrator implements Narrator<KubeletCloseUp> {
     const uid = uidOnNode(found);
     const stored = this.#stored.get(uid);
     const before = stored?.spec.nodeName ? this.#before.find(({ pod }) => pod.uid === uid) : undefined;
-    this.#story = new PodStory(uid, before && { ...before, pod: { ...before.pod, stored } }, this.#words);
+    this.#podNarrator = new PodNarrator(uid, before && { ...before, pod: { ...before.pod, stored } }, this.#words);
     return true;
   }
 
   /** Looks for a pod that is new on the node, or has left its rest. When a daemon stops or starts, all do, so the first is taken. */
-  #findOn(node: NodeReading): PodStory | undefined {
+  #findOn(node: NodeReading): PodNarrator | undefined {
     for (const { pod, situation } of rankedPods(node, { chosen: this.#chosen })) {
       const before = this.#before.find((each) => each.pod.uid === pod.uid);
       const hasMoved = before?.situation.kind !== situation.kind && !this.#restless.has(pod.uid);
-      if (hasMoved || this.#told.size > 0) return new PodStory(pod.uid, before, this.#words);
+      if (hasMoved || this.#told.size > 0) return new PodNarrator(pod.uid, before, this.#words);
     }
     return undefined;
   }
@@ -128,7 +128,7 @@ export class KubeletNarrator implements Narrator<KubeletCloseUp> {
     return steps.flatMap(([lit, sentence, message]) => {
       if (this.#told.has(sentence)) return [];
       this.#told.add(sentence);
-      const picture = pictureOfNode(node, { chosen: this.#chosen, followed: this.#story?.uid, lit }, this.#words);
+      const picture = pictureOfNode(node, { chosen: this.#chosen, followed: this.#podNarrator?.uid, lit }, this.#words);
       return { sentence, picture: { ...picture, move: moveOf(message, node) } };
     });
   }

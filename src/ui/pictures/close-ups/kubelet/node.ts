@@ -6,7 +6,7 @@ import { type KernelState, type Process, wallMs } from '../../../../sim/cluster/
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { integer, objects, text } from '../../../../sim/lib/fields.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { storedPods } from '../pieces.ts';
+import { storedPods } from '../../subject/pods.ts';
 
 export type Outage = 'api' | 'kubeletFrozen' | 'kubeletStopped' | 'power' | 'runtimeFrozen' | 'runtimeStopped';
 export type NodeReading = ReturnType<typeof readNode>;

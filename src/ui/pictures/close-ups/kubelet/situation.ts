@@ -7,7 +7,7 @@ import {
 } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import type { Health } from '../../../words/health.ts';
-import { isOfSystem } from '../../scene/workloads.ts';
+import { isOfSystem } from '../../subject/workloads.ts';
 import { eventsAbout } from '../pieces.ts';
 import type { Station } from './data.ts';
 import type { NodeReading } from './node.ts';

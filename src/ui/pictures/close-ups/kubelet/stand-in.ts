@@ -1,7 +1,7 @@
 /** The kubelet's close-up in a project, where a program of the learner does the kubelet's work. */
 import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 import type { ProgramView } from '../../../cluster/parts-view.ts';
-import { statusOfProgram } from '../../scene/programs.ts';
+import { statusOfProgram } from '../../subject/programs.ts';
 import type { KubeletCloseUp } from './data.ts';
 import { type Emphasis, pictureOfNode } from './kubelet.ts';
 import type { NodeReading } from './node.ts';

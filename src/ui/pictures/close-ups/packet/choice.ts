@@ -9,8 +9,8 @@ import { type KernelState, wallMs } from '../../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { splitHostPort } from '../../../../sim/lib/address.ts';
 import { at, text } from '../../../../sim/lib/fields.ts';
-import { textsAt } from '../../scene/objects.ts';
-import { isOfSystem } from '../../scene/workloads.ts';
+import { textsAt } from '../../subject/objects.ts';
+import { isOfSystem } from '../../subject/workloads.ts';
 
 /** What a lesson or the X-ray asks for. */
 export interface PacketWish {

@@ -3,8 +3,8 @@ import { type SentPacket, sentPacketsOf } from '../../../../sim/cluster/observe/
 import { machineAt } from '../../../../sim/cluster/observe/packets/services.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';
-import type { Change } from '../../slowly/change.ts';
-import type { Narrator, Still } from '../../slowly/narrator.ts';
+import type { Change } from '../../mechanism/change.ts';
+import type { Narrator, Still } from '../../mechanism/mechanism.ts';
 import { isFailure, resultOf } from './branches.ts';
 import { choiceOf, type PacketWish, packetsToServices } from './choice.ts';
 import type { ActingPart, PacketCloseUp, PacketWay } from './data.ts';

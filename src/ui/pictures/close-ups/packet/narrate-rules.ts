@@ -8,10 +8,11 @@ import {
 } from '../../../../sim/cluster/observe/packets/forwarding.ts';
 import { isChange, type KernelState } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';
-import { valuesAt } from '../../scene/objects.ts';
-import type { Change } from '../../slowly/change.ts';
-import type { Narrator, Still, TracedEvent } from '../../slowly/narrator.ts';
-import { endOfName, storedPods, tileOf } from '../pieces.ts';
+import type { Change } from '../../mechanism/change.ts';
+import type { Narrator, Still, TracedEvent } from '../../mechanism/mechanism.ts';
+import { valuesAt } from '../../subject/objects.ts';
+import { endOfName, storedPods } from '../../subject/pods.ts';
+import { tileOf } from '../pieces.ts';
 import { isFailure } from './branches.ts';
 import { choose, hasPower, type PacketChoice, type PacketWish } from './choice.ts';
 import type { ActingPart, PacketCloseUp, PacketWay } from './data.ts';

@@ -3,8 +3,8 @@ import { isInRange } from '../../../../sim/cluster/observe/close-ups/pod-network
 import { objectsOf, untilChanged } from '../../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
-import { textsAt } from '../../scene/objects.ts';
-import { keyOf, storedPods } from '../pieces.ts';
+import { textsAt } from '../../subject/objects.ts';
+import { keyOf, storedPods } from '../../subject/pods.ts';
 
 /** By id and by address. A finished pod has given its address back. */
 const podIndexOf = untilChanged(['pods'], (state) => {

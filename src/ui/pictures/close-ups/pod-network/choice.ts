@@ -5,9 +5,9 @@ import { isInServiceRange, serviceIndexOf } from '../../../../sim/cluster/observ
 import { isChange, type KernelState, type LoggedInput } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { isLoopback, parseIp } from '../../../../sim/lib/address.ts';
-import { isOfSystem } from '../../scene/workloads.ts';
+import { keyOf, storedPods } from '../../subject/pods.ts';
+import { isOfSystem } from '../../subject/workloads.ts';
 import { heldUs } from '../packet/choice.ts';
-import { keyOf, storedPods } from '../pieces.ts';
 import { nodeWithRangeOf, podAt, podWithId } from './addresses.ts';
 import { type Call, type Crossing, crossingOf } from './crossing.ts';
 
@@ -35,39 +35,55 @@ const DNS_PORT = 53;
 const silenceUs = 10_000_000;
 
 export function choose(state: KernelState, wish: Wish): Crossing | undefined {
-  const packets = madeCallsOf(state);
-  const own = ownCall(state, wish, packets);
-  if (own) return crossingOf(state, own);
-  const steady = packets.filter(({ atUs, isOfCommand }) => !isOfCommand && state.now - atUs < silenceUs);
-  const caller = wish.caller ?? anyCaller(state, steady, wish.target);
+  const madeCalls = madeCallsOf(state);
+  const typedCall = typedCallOf(state, wish, madeCalls);
+  if (typedCall) return crossingOf(state, typedCall);
+  const clientCalls = madeCalls.filter(({ atUs, isOfCommand }) => !isOfCommand && state.now - atUs < silenceUs);
+  const caller = wish.caller ?? anyCaller(state, clientCalls, wish.target);
   if (caller === undefined) return undefined;
-  const calls = steady.filter((sent) => sent.caller === idOf(caller));
-  const call = wishedCall(state, { ...wish, caller }, calls);
-  const named = call && crossingOf(state, call);
-  // The picture must not say that all is well while the caller's real requests are lost, such as its lookups.
-  const last = calls.at(-1);
-  const failing = last?.isLost ? callOf(state, last) : undefined;
-  if (!failing || !(failing.isLookup || (named?.trip && !named.failure))) return named;
-  // Without its veth the caller loses every packet alike, and a lookup never learns to which machine it would go.
-  if (named?.failure?.direction === 'there' && named.failure.cause.kind === 'unplugged') return named;
-  const lost = crossingOf(state, failing);
-  return lost.failure ? lost : named;
+  const callerCalls = clientCalls.filter((sent) => sent.caller === idOf(caller));
+  const wishedCall = wishedCallOf(state, { ...wish, caller }, callerCalls);
+  const wishedCrossing = wishedCall && crossingOf(state, wishedCall);
+  return failureInstead(state, callerCalls.at(-1), wishedCrossing) ?? wishedCrossing;
 }
 
-/** After the user has changed something, the picture returns to the caller that the lesson is about. */
-function ownCall(state: KernelState, wish: Wish, packets: readonly MadeCall[]): SentCall | undefined {
+/**
+ * The picture must not say that all is well while the caller's real requests are lost. So a lost call is drawn instead of a wished one that arrives.
+ * A lost lookup is drawn instead of any wished call, because the caller never gets as far as that.
+ */
+function failureInstead(
+  state: KernelState,
+  latestCall: MadeCall | undefined,
+  wished: Crossing | undefined,
+): Crossing | undefined {
+  const failedCall = latestCall?.isLost ? callOf(state, latestCall) : undefined;
+  const looksWell = wished?.trip && !wished.failure;
+  if (!failedCall || !(failedCall.isLookup || looksWell)) return undefined;
+  // Without its veth the caller loses every packet alike, and a lookup never learns to which machine it would go.
+  if (wished?.failure?.direction === 'there' && wished.failure.cause.kind === 'unplugged') return undefined;
+  const crossing = crossingOf(state, failedCall);
+  // The fault may have been repaired since the call was lost.
+  return crossing.failure ? crossing : undefined;
+}
+
+/**
+ * The latest call that a command of the user has made, while it is held on screen.
+ * If the wish names no caller, a call to a pod or a Service is held for good. If it names another caller, the user's next change ends the hold.
+ */
+function typedCallOf(state: KernelState, wish: Wish, madeCalls: readonly MadeCall[]): SentCall | undefined {
   const { caller, inputs = [], sinceUs = 0 } = wish;
-  const recorded = packets.findLast((sent) => sent.isOfCommand && callOf(state, sent));
+  const recorded = madeCalls.findLast((sent) => sent.isOfCommand && callOf(state, sent));
   const input = inputs.findLast((each) => callOfInput(state, each));
-  const [own] = [recorded && callOf(state, recorded), input && callOfInput(state, input)]
+  const [latest] = [recorded && callOf(state, recorded), input && callOfInput(state, input)]
     .flatMap((call) => (call && call.atUs >= sinceUs ? call : []))
     .sort((a, b) => b.atUs - a.atUs);
-  if (!own) return undefined;
-  const isRecent = state.now - own.atUs < heldUs;
-  if (caller === undefined) return isRecent || !state.hostByIp.has(own.ip ?? '') ? own : undefined;
+  if (!latest) return undefined;
+  const isRecent = state.now - latest.atUs < heldUs;
+  const isToMachine = state.hostByIp.has(latest.ip ?? '');
+  if (caller === undefined) return isRecent || !isToMachine ? latest : undefined;
   const isOutdated =
-    idOf(own.caller) !== idOf(caller) && inputs.some((each) => each.at > own.atUs && isChange(each.input));
-  return isRecent && !isOutdated ? own : undefined;
+    idOf(latest.caller) !== idOf(caller) && inputs.some((each) => each.at > latest.atUs && isChange(each.input));
+  return isRecent && !isOutdated ? latest : undefined;
 }
 
 /** @returns undefined if its caller is gone, or if it has called something outside of the cluster */
@@ -102,8 +118,8 @@ function idOf(caller: Pod | string): string {
 }
 
 /** The first by name of the pods that call, so that the picture does not flicker between them. */
-function anyCaller(state: KernelState, steady: readonly MadeCall[], target: Pod | undefined): Pod | undefined {
-  const callers = steady.flatMap((sent) => (callOf(state, sent) && podWithId(state, sent.caller)) ?? []);
+function anyCaller(state: KernelState, clientCalls: readonly MadeCall[], target: Pod | undefined): Pod | undefined {
+  const callers = clientCalls.flatMap((sent) => (callOf(state, sent) && podWithId(state, sent.caller)) ?? []);
   const others = callers.filter((pod) => pod !== target).sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   return others[0] ?? podApartFrom(state, target);
 }
@@ -113,41 +129,45 @@ export function callerOn(state: KernelState, host: string): Pod | string {
   return podApartFrom(state, undefined, host) ?? host;
 }
 
-/** A pod with its own network: if possible one of the user's, and on another node. */
-function podApartFrom(state: KernelState, other: Pod | string | undefined, only?: string): Pod | undefined {
-  const host = typeof other === 'object' ? other.spec.nodeName : other;
+/** A running pod with its own network. One on another node than `other` is preferred, and then one of the user's. */
+function podApartFrom(state: KernelState, other: Pod | string | undefined, onNode?: string): Pod | undefined {
+  const otherNode = typeof other === 'object' ? other.spec.nodeName : other;
   let [best, bestRank]: [Pod | undefined, number] = [undefined, -1];
   for (const pod of storedPods(state)) {
     const { metadata, spec, status } = pod;
-    if (spec.hostNetwork || status?.phase !== 'Running' || (only ?? spec.nodeName) !== spec.nodeName) continue;
+    if (spec.hostNetwork || status?.phase !== 'Running') continue;
+    if (onNode !== undefined && spec.nodeName !== onNode) continue;
     if (other !== undefined && idOf(other) === idOf(pod)) continue;
-    const rank = 2 * Number(spec.nodeName !== host) + Number(!isOfSystem(metadata.namespace));
+    const rank = 2 * Number(spec.nodeName !== otherNode) + Number(!isOfSystem(metadata.namespace));
     if (rank === 3) return pod;
     if (rank > bestRank) [best, bestRank] = [pod, rank];
   }
   return best;
 }
 
-/** @param calls  the caller's latest ones */
-function wishedCall(
+/** A call to the wished Service, else to the wished pod, else to the address that the caller has called last, else to any pod. */
+function wishedCallOf(
   state: KernelState,
   { caller, service, target }: Wish & Pick<Call, 'caller'>,
-  calls: readonly MadeCall[],
+  callerCalls: readonly MadeCall[],
 ): Call | undefined {
   const port = serviceIndexOf(state).ports.get(service ?? '')?.[0];
   if (port) {
     const protocol = port.protocol === 'udp' || port.protocol === 'sctp' ? port.protocol : 'tcp';
     return { caller, ip: port.clusterIP, port: port.port, protocol, meant: target, isLookup: port.port === DNS_PORT };
   }
-  const usual = target ? undefined : calls.findLast((sent) => !sent.isLookup && callOf(state, sent));
-  const call = usual && callOf(state, usual);
-  if (call) return { ...call, endpoint: undefined };
-  const meant = target ?? podApartFrom(state, caller);
-  if (!meant) return undefined;
-  const { containers, hostNetwork, nodeName = '' } = meant.spec;
-  const ip = hostNetwork ? state.hosts.get(nodeName)?.ip : (sandboxAddressOf(state, meant) ?? meant.status?.podIP);
-  const declared = containers.flatMap(({ ports = [] }) => ports).find(({ protocol = 'TCP' }) => protocol === 'TCP');
-  const called = calls.findLast(({ attempt }) => attempt.ip === ip && attempt.protocol === 'tcp');
-  const number = called?.attempt.port ?? declared?.containerPort ?? 0;
-  return { caller, ip, port: number, protocol: number === 0 ? 'icmp' : 'tcp', meant };
+  const latestRequest = target ? undefined : callerCalls.findLast((sent) => !sent.isLookup && callOf(state, sent));
+  const repeatedCall = latestRequest && callOf(state, latestRequest);
+  if (repeatedCall) return { ...repeatedCall, endpoint: undefined };
+  const targetPod = target ?? podApartFrom(state, caller);
+  if (!targetPod) return undefined;
+  const { containers, hostNetwork, nodeName = '' } = targetPod.spec;
+  const ip = hostNetwork
+    ? state.hosts.get(nodeName)?.ip
+    : (sandboxAddressOf(state, targetPod) ?? targetPod.status?.podIP);
+  const declaredPort = containers.flatMap(({ ports = [] }) => ports).find(({ protocol = 'TCP' }) => protocol === 'TCP');
+  // The port that was really called counts more than the declared one. Without a port, the call is a ping.
+  const latestToPod = callerCalls.findLast(({ attempt }) => attempt.ip === ip && attempt.protocol === 'tcp');
+  const targetPort = latestToPod?.attempt.port ?? declaredPort?.containerPort ?? 0;
+  return { caller, ip, port: targetPort, protocol: targetPort === 0 ? 'icmp' : 'tcp', meant: targetPod };
 }

@@ -8,7 +8,7 @@ import { joinHostPort } from '../../../../sim/lib/address.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { PictureControl, Press, Switch } from '../../controls/control.ts';
 import { switchOf } from '../../controls/switches.ts';
-import { endOfName } from '../pieces.ts';
+import { endOfName } from '../../subject/pods.ts';
 import type { Call, Crossing, Side } from './crossing.ts';
 import { nameOf } from './names.ts';
 import { type NeededRoute, neededRouteOf } from './routes.ts';

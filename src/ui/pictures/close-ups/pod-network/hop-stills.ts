@@ -3,7 +3,7 @@ import type { Direction, PacketHop } from '../../../../sim/cluster/observe/packe
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { isDefaultRange } from '../../../../sim/lib/address.ts';
 import { clip } from '../../../words/line.ts';
-import type { Still } from '../../slowly/narrator.ts';
+import type { Still } from '../../mechanism/mechanism.ts';
 import type { Move } from '../frame.ts';
 import type { Crossing } from './crossing.ts';
 import type { Leg, Place, PodNetworkCloseUp, PodWay } from './data.ts';

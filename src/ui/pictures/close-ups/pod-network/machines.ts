@@ -3,7 +3,7 @@
 import { cableOf, linksOf, ownRouteTo } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { isDefaultRange } from '../../../../sim/lib/address.ts';
-import { keyOf } from '../pieces.ts';
+import { keyOf } from '../../subject/pods.ts';
 import type { Crossing, Side } from './crossing.ts';
 import type { Machine, Part, RouteLine } from './data.ts';
 import { nameOf, shortName } from './names.ts';

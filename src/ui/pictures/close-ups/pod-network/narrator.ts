@@ -7,8 +7,8 @@ import {
   sandboxAddressOf,
 } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
-import type { Change } from '../../slowly/change.ts';
-import type { Narrator, Still } from '../../slowly/narrator.ts';
+import type { Change } from '../../mechanism/change.ts';
+import type { Narrator, Still } from '../../mechanism/mechanism.ts';
 import { callOf, callOfInput, choose, type Wish } from './choice.ts';
 import { type Crossing, crossingOf, type Side } from './crossing.ts';
 import type { Place, PodNetworkCloseUp } from './data.ts';

@@ -1,13 +1,13 @@
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { PictureControl } from '../../controls/control.ts';
+import { copySwitchesOf } from '../../controls/copy-switches.ts';
 import { deletionOf, replicasOf } from '../../controls/objects.ts';
 import { switchOf } from '../../controls/switches.ts';
-import type { Subject } from '../../scene/subject.ts';
-import { ownerOf, workloadsNamed } from '../../scene/workloads.ts';
-import type { Mechanism } from '../../slowly/narrator.ts';
-import { copySwitchesOf } from '../copy-switches.ts';
-import { keyOf, storedPods } from '../pieces.ts';
+import type { Mechanism } from '../../mechanism/mechanism.ts';
+import { keyOf, storedPods } from '../../subject/pods.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { ownerOf, workloadsNamed } from '../../subject/workloads.ts';
 import type { SchedulerCloseUp } from './data.ts';
 import { SchedulerNarrator } from './narrator.ts';
 import { namedPods, podInFocus } from './pods.ts';

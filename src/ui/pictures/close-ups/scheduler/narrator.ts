@@ -3,10 +3,10 @@ import { clusterStore, type EtcdStore } from '../../../../sim/cluster/observe/et
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
-import type { Subject } from '../../scene/subject.ts';
-import type { Change } from '../../slowly/change.ts';
-import type { Narrator, TracedEvent } from '../../slowly/narrator.ts';
-import { storedPods } from '../pieces.ts';
+import type { Change } from '../../mechanism/change.ts';
+import type { Narrator, TracedEvent } from '../../mechanism/mechanism.ts';
+import { storedPods } from '../../subject/pods.ts';
+import type { Subject } from '../../subject/subject.ts';
 import type { SchedulerCloseUp } from './data.ts';
 import { moveOf, sumMove, watchMove } from './moves.ts';
 import { isStatic, isWaiting, namedPods, podInFocus, shortName } from './pods.ts';

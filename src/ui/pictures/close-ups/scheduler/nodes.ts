@@ -1,9 +1,10 @@
 /** A node at present: its pods as blocks, and what keeps new pods away. */
 import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import type { Node, Pod } from '../../../../sim/k8s/api/types.ts';
-import { isOfSystem } from '../../scene/workloads.ts';
+import { byAge, keyOf } from '../../subject/pods.ts';
+import { isOfSystem } from '../../subject/workloads.ts';
 import type { Statement } from '../frame.ts';
-import { byAge, keyOf, some, tileOf } from '../pieces.ts';
+import { some, tileOf } from '../pieces.ts';
 import type { NodeNow, PodBlock } from './data.ts';
 import { allocatableOf, amountOf, requestedBy, rounded, shareOf } from './loads.ts';
 import { isSibling, ownerName } from './pods.ts';

@@ -1,7 +1,8 @@
 /** Puts a pod's situation into words. */
 import type { Health } from '../../../words/health.ts';
+import { endOfName } from '../../subject/pods.ts';
 import type { Statement } from '../frame.ts';
-import { endOfName, some } from '../pieces.ts';
+import { some } from '../pieces.ts';
 import type { Choice, SchedulerCloseUp } from './data.ts';
 import { scheduledCondition, shortName } from './pods.ts';
 import { listOf } from './rows.ts';

@@ -5,9 +5,9 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { shortPodName } from '../../../words/pod-name.ts';
-import type { Subject } from '../../scene/subject.ts';
-import { isOfSystem, podsOfEntry, workloadNamed } from '../../scene/workloads.ts';
-import { keyOf, storedPods } from '../pieces.ts';
+import { keyOf, storedPods } from '../../subject/pods.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { isOfSystem, podsOfEntry, workloadNamed } from '../../subject/workloads.ts';
 
 const longestName = 20;
 const lastNamed = memoizeLast<readonly Pod[]>();

@@ -5,7 +5,8 @@ import { type DecisionRecord, strategyOf } from '../../../../sim/cluster/observe
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { parseTime } from '../../../../sim/lib/time/time.ts';
-import { eventsAbout, keyOf } from '../pieces.ts';
+import { keyOf } from '../../subject/pods.ts';
+import { eventsAbout } from '../pieces.ts';
 import { scheduledCondition } from './pods.ts';
 
 export type Schedulers = readonly ProcessOf<'kube-scheduler'>[];

@@ -1,5 +1,5 @@
 /** The steps of one decision. The scheduler makes it within one event, so they uncover one picture part by part. */
-import type { Still } from '../../slowly/narrator.ts';
+import type { Still } from '../../mechanism/mechanism.ts';
 import type { SchedulerCloseUp, Step } from './data.ts';
 import { filterKey } from './groups.ts';
 import { moveOf } from './moves.ts';

@@ -5,8 +5,8 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import { createClusterReader } from '../../../cluster/cluster-view.ts';
 import type { ClusterView, PartView } from '../../../cluster/parts-view.ts';
 import { withStandIns } from '../../../cluster/stand-ins.ts';
+import type { Subject } from '../../subject/subject.ts';
 import type { Note, Tone } from '../scene.ts';
-import type { Subject } from '../subject.ts';
 import { type MachineWords, machineWordsIn } from './words.ts';
 
 export interface Context extends Subject {

@@ -1,8 +1,8 @@
 /** What a scheduler counts: the CPU that the pods of a node have requested, against the node's size. */
 import type { Load } from '../../close-ups/scheduler/data.ts';
 import { allocatableOf, requestedBy } from '../../close-ups/scheduler/loads.ts';
-import { all } from '../objects.ts';
-import type { Subject } from '../subject.ts';
+import { all } from '../../subject/objects.ts';
+import type { Subject } from '../../subject/subject.ts';
 
 /** The nodes show their CPU where the learner's program is the scheduler. */
 export function showsCpu({ focus }: Subject): boolean {

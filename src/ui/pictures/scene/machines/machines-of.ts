@@ -1,10 +1,10 @@
 /** The machines: a subject in the control plane or on a node. A pod is wanted at the controllers, waits at the scheduler, and runs on a node. */
 import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
-import { all, targetOf } from '../objects.ts';
+import { all, targetOf } from '../../subject/objects.ts';
+import type { Subject } from '../../subject/subject.ts';
 import { pathOf } from '../path/path-of.ts';
 import { podsOf } from '../pods.ts';
 import type { MachinesScene, Note, Visitor } from '../scene.ts';
-import type { Subject } from '../subject.ts';
 import { type Context, contextOf, noteOf } from './context.ts';
 import { apiServerOf, etcdOf, watcherOf, youOf } from './control-plane.ts';
 import { nodesOf, targetsOfHost } from './nodes.ts';

@@ -6,10 +6,8 @@ import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts
 import type { Pod as ApiPod, ReplicaSet } from '../../../../sim/k8s/api/types.ts';
 import { isPart } from '../../../cluster/cluster-map.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
-import { isOfMachines } from '../entries.ts';
-import { all, targetOf, textAt } from '../objects.ts';
-import { podOf } from '../pods.ts';
-import type { Pod } from '../scene.ts';
+import { isOfMachines } from '../../subject/entries.ts';
+import { all, targetOf, textAt } from '../../subject/objects.ts';
 import {
   isOfSystem,
   matchesPattern,
@@ -20,7 +18,9 @@ import {
   type WorkloadObject,
   workloadNamed,
   workloadsIn,
-} from '../workloads.ts';
+} from '../../subject/workloads.ts';
+import { podOf } from '../pods.ts';
+import type { Pod } from '../scene.ts';
 import type { Context } from './context.ts';
 
 export interface SubjectPods {

@@ -26,15 +26,6 @@ const english = {
   fails: 'fails',
   changesFail: 'changes fail',
   // The learner's programs
-  program: {
-    running: 'running',
-    paused: 'paused',
-    waiting: 'ended',
-    stopped: 'stopped',
-    unstarted: 'not started',
-    connecting: 'starting, no request yet',
-    attached: 'left to your terminal',
-  },
   real: (names: string) => `The real ${names}, in a cluster that has it`,
   // Nodes
   cpuLegend: 'CPU: requested/size',
@@ -70,15 +61,6 @@ const spanish: MachineWords = {
   votes: (up, all, leader) => `votan ${up} de ${all}, lidera ${leader}`,
   fails: 'falla',
   changesFail: 'los cambios fallan',
-  program: {
-    running: 'en marcha',
-    paused: 'en pausa',
-    waiting: 'terminado',
-    stopped: 'detenido',
-    unstarted: 'sin arrancar',
-    connecting: 'arranca, aún sin peticiones',
-    attached: 'queda para tu terminal',
-  },
   real: (names) => `El ${names} real, en un clúster que lo tiene`,
   cpuLegend: 'CPU: pedida/total',
   cpu: (requested, size) => `${requested} de ${size} CPU pedidas`,

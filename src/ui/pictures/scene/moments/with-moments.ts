@@ -4,9 +4,9 @@ import type { Moment, Repair } from '../../../../lessons/run/moments/moment.ts';
 import { isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/run/moments/target.ts';
 import { isChange } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import type { Subject } from '../../subject/subject.ts';
 import { type Note, type PathScene, placesOf, type Scene, type Tier } from '../scene.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
-import type { Subject } from '../subject.ts';
 import { placeFor } from './places.ts';
 import { withoutRed } from './without-red.ts';
 

@@ -3,7 +3,7 @@ import type { PredicateOf } from '../../../../lessons/format/task/goal.ts';
 import { rulesAllow } from '../../../../sim/cluster/observe/components.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { RbacSubject, RoleBindingObject } from '../../../../sim/k8s/api/types.ts';
-import { all, named, targetOf } from '../objects.ts';
+import { all, named, targetOf } from '../../subject/objects.ts';
 import type { Path, Pill, Visitor } from '../scene.ts';
 import { absence, fact, type Noted, noted, type PathContext } from './context.ts';
 import { pillOf } from './pills.ts';

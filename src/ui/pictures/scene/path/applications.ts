@@ -3,8 +3,8 @@ import { customObjects, objectNamed } from '../../../../sim/cluster/observe/obje
 import type { Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
-import { all, targetOf, textAt, textsAt, valuesAt } from '../objects.ts';
-import { isOfSystem, podsOfEntry, templateOf, workloadNamed, workloadsIn } from '../workloads.ts';
+import { all, targetOf, textAt, textsAt, valuesAt } from '../../subject/objects.ts';
+import { isOfSystem, podsOfEntry, templateOf, workloadNamed, workloadsIn } from '../../subject/workloads.ts';
 import { boxKeyOf } from './boxes.ts';
 import { referencesOf } from './references.ts';
 import { calleeOf, callerOf, endsOf, recentWays } from './requests.ts';

@@ -5,10 +5,8 @@ import { summarizePod } from '../../../../sim/k8s/api/pods/pod-row.ts';
 import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
 import type { Pod as PodObject } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
-import { byAge } from '../../close-ups/pieces.ts';
-import { all, idOf, targetOf, textAt, textsAt } from '../objects.ts';
-import { podOf, podsOf } from '../pods.ts';
-import { isTrouble, type Pod, type Workload } from '../scene.ts';
+import { all, idOf, targetOf, textAt, textsAt } from '../../subject/objects.ts';
+import { byAge } from '../../subject/pods.ts';
 import {
   childrenOf,
   matchesPattern,
@@ -21,7 +19,9 @@ import {
   workloadKindOf,
   workloadNamed,
   workloadsIn,
-} from '../workloads.ts';
+} from '../../subject/workloads.ts';
+import { podOf, podsOf } from '../pods.ts';
+import { isTrouble, type Pod, type Workload } from '../scene.ts';
 import {
   absence,
   fact,

@@ -3,8 +3,8 @@
 import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import { wallMs } from '../../../../sim/cluster/world.ts';
+import type { Subject } from '../../subject/subject.ts';
 import type { Note, Place, Tone } from '../scene.ts';
-import type { Subject } from '../subject.ts';
 import { type PathWords, pathWords } from './words.ts';
 
 export interface PathContext extends Subject {

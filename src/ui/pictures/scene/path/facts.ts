@@ -2,7 +2,7 @@
 import { processesOfPod } from '../../../../sim/cluster/observe/processes.ts';
 import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 import { decodeBase64 } from '../../../../sim/lib/base64.ts';
-import { all, targetOf, textAt, valuesAt } from '../objects.ts';
+import { all, targetOf, textAt, valuesAt } from '../../subject/objects.ts';
 import { fact, type PathContext, type Status, waiting } from './context.ts';
 import { referencesOf } from './references.ts';
 

@@ -2,17 +2,19 @@
  * The path of a request, or of another subject in the application. A lesson's entries name the subject. Without entries, it is the objects that the user
  * has made.
  */
-import { all } from '../objects.ts';
+
+import { all } from '../../subject/objects.ts';
+import { serviceNamed } from '../../subject/services.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { partsOfEntry } from '../../subject/workloads.ts';
 import { isTrouble, type Note, type Path, type PathScene, type Place, placesOfTier, type Tier } from '../scene.ts';
-import type { Subject } from '../subject.ts';
-import { partsOfEntry } from '../workloads.ts';
 import { accessPaths } from './access.ts';
 import { applicationsIn, withCustomOwners } from './applications.ts';
 import { boxOf, boxOfSelection, isBox } from './boxes.ts';
 import { contextOf, fact, failing, hasNoPower, type Noted, noted, type PathContext } from './context.ts';
 import { pillOf, statusOf } from './pills.ts';
 import { type Route, routesOf, type Stop } from './routes.ts';
-import { backendsOf, hasEndpoints, otherBackendsOf, serviceNamed } from './services.ts';
+import { backendsOf, hasEndpoints, otherBackendsOf } from './services.ts';
 import { visitOf } from './visitor.ts';
 
 const mostPaths = 3;

@@ -2,9 +2,9 @@
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
-import { all, idOf, targetOf, textAt, valuesAt } from '../objects.ts';
+import { all, idOf, targetOf, textAt, valuesAt } from '../../subject/objects.ts';
+import { podsOfEntry } from '../../subject/workloads.ts';
 import type { Pill } from '../scene.ts';
-import { podsOfEntry } from '../workloads.ts';
 import { podNow, troubleOfPods } from './boxes.ts';
 import {
   absence,

@@ -3,8 +3,8 @@ import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
-import { all, targetOf, textAt, valuesAt } from '../objects.ts';
-import { workloadsIn } from '../workloads.ts';
+import { all, targetOf, textAt, valuesAt } from '../../subject/objects.ts';
+import { workloadsIn } from '../../subject/workloads.ts';
 
 interface Reference {
   /** The field holds a name, or an object with `name` and perhaps `kind` and `namespace`. */

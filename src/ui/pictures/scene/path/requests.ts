@@ -4,7 +4,7 @@ import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { failedCallOf, hasFailed, type Way, waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { statusText } from '../../../../sim/lib/network/http.ts';
-import { all, named, targetOf } from '../objects.ts';
+import { all, named, targetOf } from '../../subject/objects.ts';
 import { placesOfTier, type Tier } from '../scene.ts';
 import { boxKeyOf } from './boxes.ts';
 import { serviceAt, targetsOfUrl } from './services.ts';

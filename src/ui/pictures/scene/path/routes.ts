@@ -2,8 +2,8 @@
 
 import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
-import { valuesAt } from '../objects.ts';
-import { partsOfEntry, podsOfEntry, templateOf, workloadNamed } from '../workloads.ts';
+import { valuesAt } from '../../subject/objects.ts';
+import { partsOfEntry, podsOfEntry, templateOf, workloadNamed } from '../../subject/workloads.ts';
 import { boxesOfPods, isBox } from './boxes.ts';
 import { causesOf, type PathContext } from './context.ts';
 import { variableOf } from './facts.ts';

@@ -1,22 +1,13 @@
 /** Which workload a Service is meant for, and which objects stand behind a URL. */
+
 import { customObjects, isOver, isTrue, objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Service } from '../../../../sim/k8s/api/types.ts';
-import { all, named, targetOf, textAt, textsAt, valuesAt } from '../objects.ts';
-import { podsOfEntry, templateOf, workloadsIn } from '../workloads.ts';
+import { all, named, targetOf, textAt, textsAt, valuesAt } from '../../subject/objects.ts';
+import { selectionOf, serviceNamed } from '../../subject/services.ts';
+import { podsOfEntry, templateOf, workloadsIn } from '../../subject/workloads.ts';
 import { boxesOfPods, boxKeyOf } from './boxes.ts';
 import { referencesOf } from './references.ts';
-
-export function serviceNamed(world: World, target: string): Service | undefined {
-  const { kind, namespace, name } = partsOfTarget(target);
-  return kind === 'service' ? named(all(world, 'Service', namespace), name) : undefined;
-}
-
-/** @returns `pods/shop/app=web`; undefined without a selector */
-export function selectionOf(world: World, target: string): string | undefined {
-  const pairs = Object.entries(serviceNamed(world, target)?.spec.selector ?? {}).map((pair) => pair.join('='));
-  return pairs.length === 0 ? undefined : `pods/${partsOfTarget(target).namespace}/${pairs.join(',')}`;
-}
 
 /** The boxes of the pods that the Service selects. */
 export function selectedBy(world: World, target: string): string[] {

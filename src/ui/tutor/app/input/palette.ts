@@ -1,6 +1,7 @@
 /** The search for anything: the tutor's words and keys, lessons, the glossary's terms, and parts and objects of the cluster. */
+
 import { partsInOrder } from '../../../cluster/cluster-map.ts';
-import { stateIn } from '../../../cluster/translate-state.ts';
+import { describePart } from '../../../cluster/describe-state.ts';
 import { neutralise } from '../../../words/line.ts';
 import { rank } from '../../../words/matching.ts';
 import { isAtPrompt } from '../../core/common-state.ts';
@@ -75,7 +76,7 @@ function lessonRows({ text, allLessons }: ViewModel): PaletteRow[] {
 
 /** The components, and for a query also every API object. Each opens its X-ray. */
 function clusterRows({ cluster, text }: ViewModel, query: string): PaletteRow[] {
-  const states = new Map(partsInOrder(cluster.cluster()).map(({ id, state }) => [id, stateIn(text, state)]));
+  const states = new Map(partsInOrder(cluster.cluster()).map((part) => [part.id, describePart(part, text.language)]));
   return [...new Set([...states.keys(), ...(query === '' ? [] : cluster.subjects())])].map((id) => ({
     action: { kind: 'command', command: 'xray', argument: id },
     label: neutralise(id),

@@ -5,9 +5,9 @@ import { demonstrate } from '../../../../lessons/run/script/demonstration.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import { runAllSteps } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { subjectOf } from '../../../pictures/scene/subject.ts';
-import type { Typed } from '../../../pictures/slowly/change.ts';
+import type { Typed } from '../../../pictures/mechanism/change.ts';
 import { filmOfLast, findReplay, sentenceOf } from '../../../pictures/slowly/replay.ts';
+import { subjectOf } from '../../../pictures/subject/subject.ts';
 import { focusOf } from './lesson-frame.ts';
 
 /** @returns a function like `demonstrate` */

@@ -9,7 +9,7 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { TaskView } from '../../../cluster/task-view.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
-import type { Focus } from '../../../pictures/scene/focus.ts';
+import type { Focus } from '../../../pictures/subject/focus.ts';
 import { type Attach, WorldProvider } from '../../live-cluster/provider.ts';
 import type { ProgressStore } from '../../saving/progress-store.ts';
 import type { OpenedLesson } from '../../saving/saved-lesson.ts';

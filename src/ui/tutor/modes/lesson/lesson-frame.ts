@@ -8,7 +8,7 @@ import type { Moment } from '../../../../lessons/run/moments/moment.ts';
 import { sentenceToKeep } from '../../../../lessons/run/recheck.ts';
 import { isHypothesis, verdictOn } from '../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { Focus } from '../../../pictures/scene/focus.ts';
+import type { Focus } from '../../../pictures/subject/focus.ts';
 import { explanationOf, textBefore } from '../talk/text-before.ts';
 import { learningWords } from './learning-words.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';

@@ -20,7 +20,7 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { Leader } from '../../../cluster/leader.ts';
 import { componentOf } from '../../../pictures/scene/component-of.ts';
-import type { Focus } from '../../../pictures/scene/focus.ts';
+import type { Focus } from '../../../pictures/subject/focus.ts';
 import { POLICIES, type Policy } from '../../core/policy.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import { commandsOfLesson } from '../../prompt/shell/composing.ts';

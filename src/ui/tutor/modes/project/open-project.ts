@@ -15,7 +15,7 @@ import { isYes } from '../../../../shell/laptop/own-messages.ts';
 import type { Shell } from '../../../../shell/laptop/shell.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { ProgramView } from '../../../cluster/parts-view.ts';
-import type { Focus } from '../../../pictures/scene/focus.ts';
+import type { Focus } from '../../../pictures/subject/focus.ts';
 import { literal } from '../../../words/markdown.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';

@@ -3,7 +3,7 @@ import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { setUp } from '../../../../lessons/start/set-up.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import type { Focus } from '../../../pictures/scene/focus.ts';
+import type { Focus } from '../../../pictures/subject/focus.ts';
 
 export class RealCluster {
   readonly #files: Files;

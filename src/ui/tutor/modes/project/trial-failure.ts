@@ -8,11 +8,11 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { isFailure } from '../../../pictures/close-ups/packet/branches.ts';
-import type { Focus } from '../../../pictures/scene/focus.ts';
 import { placeFor } from '../../../pictures/scene/moments/places.ts';
-import { targetOf } from '../../../pictures/scene/objects.ts';
 import { type CloseUpScene, isTrouble, type Note, type Path, type Scene } from '../../../pictures/scene/scene.ts';
 import { sceneOf } from '../../../pictures/scene/scene-of.ts';
+import type { Focus } from '../../../pictures/subject/focus.ts';
+import { targetOf } from '../../../pictures/subject/objects.ts';
 import { projectWords } from './words.ts';
 
 /** Of the objects with one name, the first kind is meant. */

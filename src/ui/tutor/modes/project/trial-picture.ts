@@ -10,10 +10,10 @@ import type { ProgramView } from '../../../cluster/parts-view.ts';
 import { DrawingMemo } from '../../../pictures/drawing-memo.ts';
 import type { Panorama } from '../../../pictures/panorama/panorama.ts';
 import { panoramaOf } from '../../../pictures/panorama/panorama-of.ts';
-import { isOfMachines } from '../../../pictures/scene/entries.ts';
-import type { Focus } from '../../../pictures/scene/focus.ts';
 import type { Path, Scene, Tier } from '../../../pictures/scene/scene.ts';
 import { sceneOf } from '../../../pictures/scene/scene-of.ts';
+import { isOfMachines } from '../../../pictures/subject/entries.ts';
+import type { Focus } from '../../../pictures/subject/focus.ts';
 import type { Drawings } from './project-view.ts';
 import { sceneOfFailure, worldOfFailure } from './trial-failure.ts';
 

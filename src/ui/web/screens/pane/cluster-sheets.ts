@@ -1,7 +1,7 @@
 /** The views of the scene, of the trace and of the causes of a problem. */
 
 import { clusterRemark } from '../../../cluster/cluster-map.ts';
-import { traceWords } from '../../../cluster/trace-words.ts';
+import { describeRow } from '../../../cluster/describe-trace.ts';
 import { paneText } from '../../../pictures/xray/pane-words.ts';
 import { traceInSight } from '../../../tutor/live-cluster/trace-scroll.ts';
 import { line, table, tree } from '../../../words/data-blocks.ts';
@@ -21,7 +21,7 @@ export function mapSheet(model: PageModel): Sheet {
   return {
     id: 'map',
     title: paneText[state.language].tabs.scene,
-    remark: clusterRemark(cluster.cluster(), text),
+    remark: clusterRemark(cluster.cluster(), state.language),
     blocks: [clusterFigure(model)],
   };
 }
@@ -42,7 +42,7 @@ export function traceSheet(model: PageModel): Sheet {
   const { columns } = paneText[state.language];
   const top = state.find.filters.trace ? undefined : state.trace;
   const rows = traceInSight(cluster, top, maxRows).rows.map((row) => {
-    const { message, receiver, sender, time } = traceWords(row, text);
+    const { message, receiver, sender, time } = describeRow(row, text.language);
     return [dim(time), [strong(sender), receiver], message];
   });
   return {

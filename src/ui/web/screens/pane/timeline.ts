@@ -147,7 +147,7 @@ function differenceBlocks(model: PageModel): DataBlock[] {
       .flatMap(({ change, fields, subject }) => [
         subtitle({ text: `${signs[change][0]} ${words.change[change]}`, tone: signs[change][1] }, strong(subject)),
         ...(fields.length > 0
-          ? [definitionList(fields.map((field) => [key(field.path), changeOf(field, model.text)]))]
+          ? [definitionList(fields.map((field) => [key(field.path), changeOf(field, model.state.language)]))]
           : []),
       ]),
     ...(all.length > maxDifferences ? [line(dim(words.more(all.length - maxDifferences)))] : []),

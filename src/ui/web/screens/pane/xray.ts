@@ -1,7 +1,7 @@
 /** The X-ray of a component, a node or an object. */
 
-import { chartsOfTab } from '../../../pictures/charts/chart-of.ts';
 import type { TabView } from '../../../pictures/xray/inspection.ts';
+import { chartsOfTab } from '../../../pictures/xray/machine.ts';
 import { type TabContent, tabContent } from '../../../pictures/xray/tabs/tab-content.ts';
 import { line } from '../../../words/data-blocks.ts';
 import { matching } from '../../../words/filter-blocks.ts';
@@ -23,7 +23,7 @@ export function xraySheet(model: PageModel): Sheet {
   const head = { title: text.xray.title(id), buttons };
   if (!inspection) return { ...head, id: `xray ${id}`, blocks: [line(dim(text.xray.none))] };
   const { health, tabs, view } = inspection;
-  const content = tabContent(view, text);
+  const content = tabContent(view, state.language);
   return {
     ...head,
     id: `xray ${id} ${view.kind}`,
@@ -40,7 +40,7 @@ export function xraySheet(model: PageModel): Sheet {
 }
 
 function tabBlocks(view: TabView, { blocks }: TabContent, { pixels, state, text }: PageModel): readonly Block[] {
-  if (view.kind === 'closeUp') return [{ kind: 'closeUp', closeUp: view.describe(text.xray.closeUps) }];
+  if (view.kind === 'closeUp') return [{ kind: 'closeUp', closeUp: view.describe(text.language) }];
   const query = state.find.filters.xray ?? '';
   if (query !== '') {
     const found = matching(blocks, query);

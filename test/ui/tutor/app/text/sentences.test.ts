@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { doctorText } from '../../../../../src/host/cli/commands/doctor-words.ts';
 import { ON_CLUSTER_TEXT } from '../../../../../src/host/cli/on-cluster/words.ts';
 import type { Language } from '../../../../../src/sim/lib/language.ts';
-import { paneText, paneTextOf } from '../../../../../src/ui/pictures/xray/pane-words.ts';
 import { plainTexts } from '../../../../../src/ui/plain/words.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { pageText } from '../../../../../src/ui/web/words/page-words.ts';
@@ -141,7 +140,7 @@ test.each<[string | undefined, Record<string, string>, Language | undefined, Lan
 });
 
 test.each(['en', 'es'] as const)('the texts in %s know their language', (language) => {
-  expect([textFor(language).language, paneTextOf(textFor(language))]).toEqual([language, paneText[language]]);
+  expect(textFor(language).language).toBe(language);
 });
 
 test('the first letter is capitalized, unless a number comes before it', () => {

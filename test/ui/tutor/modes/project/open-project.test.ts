@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Lesson, plainStep } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import type { Project, Stage } from '../../../../../src/lessons/format/lesson/project.ts';
 import type { OutsideCommand } from '../../../../../src/lessons/projects/outside-command.ts';
-import type { Focus } from '../../../../../src/ui/pictures/scene/focus.ts';
+import type { Focus } from '../../../../../src/ui/pictures/subject/focus.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { OpenProject } from '../../../../../src/ui/tutor/modes/project/open-project.ts';
 import type { ProjectView } from '../../../../../src/ui/tutor/modes/project/project-view.ts';

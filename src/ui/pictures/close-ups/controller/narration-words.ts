@@ -78,9 +78,9 @@ const english = {
   },
 };
 
-export type StoryWords = typeof english;
+export type NarrationWords = typeof english;
 
-const spanish: StoryWords = {
+const spanish: NarrationWords = {
   heard: ({ type, kind }) => {
     if (type === 'listed') return 'No oyó nada mientras no estaba: lista lo que existe ahora.';
     const news = {
@@ -152,4 +152,4 @@ const spanish: StoryWords = {
   },
 };
 
-export const stillWords: Bilingual<StoryWords> = { en: english, es: spanish };
+export const narrationWords: Bilingual<NarrationWords> = { en: english, es: spanish };

@@ -1,3 +1,4 @@
+/** The machines of a cluster by their role, and those that a picture names. */
 import { allHostsOf, type World } from '../../../sim/cluster/world.ts';
 
 export function hostsOf({ spec }: World, role: 'controlPlane' | 'worker'): string[] {

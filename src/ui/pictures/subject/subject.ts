@@ -1,4 +1,4 @@
-/** The input of the functions that build a scene. */
+/** The input of every picture: a world, and what to show of it. */
 
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
 import type { CloseUpTab } from '../../../../src/ui/pictures/close-ups/close-up.ts';
-import { actingCopy, endOfName } from '../../../../src/ui/pictures/close-ups/pieces.ts';
-import { closeUpOfObject, closeUpOfPart } from '../../../../src/ui/pictures/close-ups/tabs.ts';
+import { actingCopy } from '../../../../src/ui/pictures/close-ups/pieces.ts';
+import { endOfName } from '../../../../src/ui/pictures/subject/pods.ts';
+import { closeUpOfObject, closeUpOfPart } from '../../../../src/ui/pictures/xray/close-up-tabs.ts';
 import type { LazyTab } from '../../../../src/ui/pictures/xray/inspection.ts';
 import { objectOf, podOf } from '../../../support/plain-objects.ts';
-import { cases } from './cases.ts';
-import { plainCluster } from './plain-cluster.ts';
+import { cases } from '../close-ups/cases.ts';
+import { plainCluster } from '../close-ups/plain-cluster.ts';
 
 const kindOf = ([tab]: LazyTab[]) => (tab?.[1]() as CloseUpTab | undefined)?.describe('en').of;
 

@@ -1,8 +1,8 @@
-/** Merges the facts that a change has set off into a few beats. Pods that go through the same steps together share their beats. */
+/** Merges the facts that a change has set off into a few hops. Pods that go through the same steps together share their hops. */
 import type { Fact, FactKind } from '../../../sim/cluster/observe/consequences/fact.ts';
-import type { Change } from './change.ts';
+import type { Change } from '../mechanism/change.ts';
 
-export interface Beat {
+export interface Hop {
   /** `direct`: the user's change on a machine. `again`: later pods go the way of the first ones. */
   readonly kind: FactKind | 'again' | 'direct';
   readonly facts: readonly Fact[];
@@ -10,34 +10,34 @@ export interface Beat {
   readonly atUs: number;
 }
 
-interface OpenBeat extends Beat {
+interface OpenHop extends Hop {
   readonly facts: Fact[];
   atUs: number;
-  /** The beat in which its pods were first named. */
-  wave?: OpenBeat | undefined;
+  /** The hop in which its pods were first named. */
+  wave?: OpenHop | undefined;
 }
 
-const mostBeats = 15;
-/** Equal facts within this time are one beat. */
+const mostHops = 15;
+/** Equal facts within this time are one hop. */
 const togetherUs = 500_000;
 /** A kube-proxy that has just written its rules waits this long before it does so again. */
 const syncPeriodUs = 1_100_000;
 /** The kinds that are dropped first from a story that is too long. */
-const dispensable: readonly Beat['kind'][] = ['removed', 'pulling', 'stopping', 'rules', 'balanced', 'scaled', 'phase'];
+const dispensable: readonly Hop['kind'][] = ['removed', 'pulling', 'stopping', 'rules', 'balanced', 'scaled', 'phase'];
 
-export interface Beats {
+export interface Hops {
   /** @returns false if it only repeats what is known */
   add(fact: Fact): boolean;
-  all(): readonly Beat[];
+  all(): readonly Hop[];
 }
 
-export function createBeats({ direct, atUs }: Change): Beats {
-  const beats: OpenBeat[] = direct ? [{ kind: 'direct', facts: [], atUs }] : [];
-  const byTopic = new Map<string, OpenBeat>();
-  const waves = new Map<string, OpenBeat>();
+export function createHops({ direct, atUs }: Change): Hops {
+  const hops: OpenHop[] = direct ? [{ kind: 'direct', facts: [], atUs }] : [];
+  const byTopic = new Map<string, OpenHop>();
+  const waves = new Map<string, OpenHop>();
   const known = new Set<string>();
   const bound = new Set<string>();
-  /** The last fact of each pod that repeats an earlier beat. */
+  /** The last fact of each pod that repeats an earlier hop. */
   const repeated = new Map<string, Fact>();
   /** The last new change of a Service. kube-proxy writes its rules more often, but only this makes them differ. */
   let serviceChange = '';
@@ -56,42 +56,41 @@ export function createBeats({ direct, atUs }: Change): Beats {
       if (isUnschedulable(fact) && bound.has(name)) return false;
       const isPod = subject.kind === 'Pod';
       const told = byTopic.get(topic);
-      const beat: OpenBeat = told ?? { kind, facts: [], atUs: fact.atUs };
+      const hop: OpenHop = told ?? { kind, facts: [], atUs: fact.atUs };
       const wave = isPod ? waves.get(name) : undefined;
       // Each time that a rollout scales a ReplicaSet, another round begins.
-      const isSameRound =
-        kind === 'scaled' || !beats.slice(beats.indexOf(beat)).some((later) => later.kind === 'scaled');
-      const isTogether = isSameRound && fact.atUs - beat.atUs <= (kind === 'rules' ? syncPeriodUs : togetherUs);
+      const isSameRound = kind === 'scaled' || !hops.slice(hops.indexOf(hop)).some((later) => later.kind === 'scaled');
+      const isTogether = isSameRound && fact.atUs - hop.atUs <= (kind === 'rules' ? syncPeriodUs : togetherUs);
       if (told && !isTogether && (!wave || wave !== told.wave)) {
         if (isPod) repeated.set(name, fact);
-        if (isPod && !wave) waves.set(name, { ...beat });
+        if (isPod && !wave) waves.set(name, { ...hop });
         return isPod;
       }
       if (!told) {
-        beats.push(beat);
-        byTopic.set(topic, beat);
-        beat.wave = wave ?? beat;
+        hops.push(hop);
+        byTopic.set(topic, hop);
+        hop.wave = wave ?? hop;
         if (kind === 'joined' || kind === 'left') serviceChange = kind;
       }
-      if (isPod && !wave && beat.wave) waves.set(name, beat.wave);
+      if (isPod && !wave && hop.wave) waves.set(name, hop.wave);
       if (kind === 'stored' && subject.kind === 'Service') serviceChange ||= kind;
-      beat.facts.push(fact);
-      if (!isUnschedulable(fact)) beat.atUs = fact.atUs;
+      hop.facts.push(fact);
+      if (!isUnschedulable(fact)) hop.atUs = fact.atUs;
       return true;
     },
     all() {
       const facts = [...repeated.values()].filter(
-        ({ subject }) => !beats.some((beat) => beat.facts.some((told) => told.subject.name === subject.name)),
+        ({ subject }) => !hops.some((hop) => hop.facts.some((told) => told.subject.name === subject.name)),
       );
       const endUs = Math.max(...[...repeated.values()].map((fact) => fact.atUs));
-      const again: Beat[] = facts.length > 0 ? [{ kind: 'again', facts, atUs: endUs }] : [];
+      const again: Hop[] = facts.length > 0 ? [{ kind: 'again', facts, atUs: endUs }] : [];
       // The rules of a new Service are written again at once, with its endpoints.
       const early = byTopic.has('rules joined') ? byTopic.get('rules stored') : undefined;
       let latestUs = 0;
       return [
         ...shortened(
-          beats.filter((beat) => beat !== early),
-          mostBeats - again.length,
+          hops.filter((hop) => hop !== early),
+          mostHops - again.length,
         ),
         ...again,
       ].map(({ kind, facts, atUs }) => {
@@ -103,7 +102,7 @@ export function createBeats({ direct, atUs }: Change): Beats {
 }
 
 /** @returns `kubectl`, programs as `HOST/PROGRAM` or `PROGRAM`, or the names of machines */
-export function actorsOf({ facts, kind }: Beat, change: Change): readonly string[] {
+export function actorsOf({ facts, kind }: Hop, change: Change): readonly string[] {
   if (kind === 'direct') return change.hosts;
   if (kind === 'asked' || kind === 'unanswered') return ['kubectl'];
   return kind === 'stored' ? ['etcd'] : facts.map(({ actor }) => actor);
@@ -136,11 +135,11 @@ function topicOf({ kind, subject, actor, detail }: Fact): string {
   }
 }
 
-function shortened(all: readonly Beat[], most: number): Beat[] {
-  const beats = [...all];
+function shortened(all: readonly Hop[], most: number): Hop[] {
+  const hops = [...all];
   for (const kind of dispensable) {
-    const last = beats.findLastIndex((beat) => beat.kind === kind);
-    if (beats.length > most && last >= 0) beats.splice(last, 1);
+    const last = hops.findLastIndex((hop) => hop.kind === kind);
+    if (hops.length > most && last >= 0) hops.splice(last, 1);
   }
-  return beats.slice(0, most);
+  return hops.slice(0, most);
 }

@@ -1,13 +1,14 @@
 /** The controls that belong to the scene of a cluster. A mechanism names its own, and the path and the machines share theirs. */
-import { hostsOf } from '../scene/hosts.ts';
-import { mechanismOf } from '../scene/mechanism-of.ts';
-import { pathOf } from '../scene/path/path-of.ts';
-import { isMechanism, type PathScene, type Scene } from '../scene/scene.ts';
-import type { Subject } from '../scene/subject.ts';
-import { podsOfWorkload, workloadsNamed } from '../scene/workloads.ts';
-import type { PictureControl } from './control.ts';
-import { deletionOf, replicasOf } from './objects.ts';
-import { switchOf } from './switches.ts';
+
+import type { PictureControl } from '../controls/control.ts';
+import { deletionOf, replicasOf } from '../controls/objects.ts';
+import { switchOf } from '../controls/switches.ts';
+import { hostsOf } from '../subject/hosts.ts';
+import type { Subject } from '../subject/subject.ts';
+import { podsOfWorkload, workloadsNamed } from '../subject/workloads.ts';
+import { mechanismOf } from './mechanism-of.ts';
+import { pathOf } from './path/path-of.ts';
+import { isMechanism, type PathScene, type Scene } from './scene.ts';
 
 const mostNodes = 3;
 const mostControlPlanes = 3;

@@ -1,11 +1,11 @@
-/** The facts about a lesson that its scene depends on. */
+/** The facts about a lesson that its pictures depend on. */
 import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
 import type { Moment } from '../../../lessons/run/moments/moment.ts';
 import type { RunState } from '../../../lessons/run/run-state.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { ProgramView } from '../../cluster/parts-view.ts';
 
-/** A lesson at one of its steps, as far as its scene depends on it. */
+/** A lesson at one of its steps, as far as its pictures depend on it. */
 export interface Focus {
   readonly lesson: Pick<Lesson, 'demo' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
   /** The lesson's own picture, which that of a step replaces. */

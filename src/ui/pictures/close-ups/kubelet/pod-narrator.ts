@@ -1,5 +1,5 @@
 /** The steps of one pod in a replay. Only an exit and Ready are told more than once. */
-import type { Still } from '../../slowly/narrator.ts';
+import type { Still } from '../../mechanism/mechanism.ts';
 import type { KubeletCloseUp } from './data.ts';
 import { pictureOfNode } from './kubelet.ts';
 import { type Message, messageOf, moveOf } from './moves.ts';
@@ -24,7 +24,7 @@ const shortWaits: Partial<Record<SituationKind, number>> = {
 };
 const longWaitSeconds = 40;
 
-export class PodStory {
+export class PodNarrator {
   readonly uid: string;
   readonly #words: KubeletWords;
   readonly #told = new Set<string>();

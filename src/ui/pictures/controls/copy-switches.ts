@@ -2,8 +2,8 @@
 
 import type { KernelState } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { Switch } from '../controls/control.ts';
-import { switchOf } from '../controls/switches.ts';
+import type { Switch } from './control.ts';
+import { switchOf } from './switches.ts';
 
 /** A picture has room for three switches. */
 const machines = ['cp-1', 'cp-2', 'cp-3'];

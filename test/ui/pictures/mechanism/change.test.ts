@@ -1,6 +1,6 @@
 /** What the input log says about the user's commands and the learner's programs. */
 import { expect, test } from 'vitest';
-import { changesIn, hostsOf } from '../../../../src/ui/pictures/slowly/change.ts';
+import { changesIn, hostsOf } from '../../../../src/ui/pictures/mechanism/change.ts';
 import { commandsOfPrograms, requestsOfPrograms } from '../../../../src/ui/pictures/slowly/program-facts.ts';
 
 const machines = ['laptop', 'node-1', 'node-2'];

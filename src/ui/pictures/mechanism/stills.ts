@@ -1,9 +1,9 @@
 /** Replays a command in a fork of the world, and collects the steps that a picture has for it. */
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
 import { followInPieces } from '../../../sim/cluster/world.ts';
-import type { Subject } from '../scene/subject.ts';
+import type { Subject } from '../subject/subject.ts';
 import type { Change } from './change.ts';
-import type { Mechanism, Still } from './narrator.ts';
+import type { Mechanism, Still } from './mechanism.ts';
 
 /** The narrator is asked this often whether it still waits. */
 const sliceUs = 100_000;

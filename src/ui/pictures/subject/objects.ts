@@ -1,9 +1,11 @@
-/** Reads the cluster's objects for a scene. A list is read again only after an object of its kind has changed. */
+/** Reads the cluster's objects for a picture. A list is read again only after an object of its kind has changed. */
+
 import { objectsOf, untilChanged } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
+import type { Kind } from '../../../sim/k8s/api/kind.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type * as Api from '../../../sim/k8s/api/types.ts';
-import { subjectId } from '../xray/subjects.ts';
+import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 
 interface Kinds {
   ClusterRole: Api.RoleObject;
@@ -85,4 +87,10 @@ export function textsAt(object: unknown, path: string): string[] {
 
 export function textAt(object: unknown, path: string): string {
   return textsAt(object, path)[0] ?? '';
+}
+
+export function subjectId(kind: Pick<Kind, 'singular' | 'namespaced'>, { metadata }: KubeObject): string {
+  return kind.namespaced
+    ? `${kind.singular}/${metadata.namespace}/${metadata.name}`
+    : `${kind.singular}/${metadata.name}`;
 }

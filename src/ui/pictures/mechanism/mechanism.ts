@@ -1,7 +1,7 @@
 /** What a close-up or a statechart contributes to `slowly`: its own steps, each with a sentence. */
 import type { Trace } from '../../../sim/cluster/world.ts';
 import type { PictureControl } from '../controls/control.ts';
-import type { Subject } from '../scene/subject.ts';
+import type { Subject } from '../subject/subject.ts';
 import type { Change } from './change.ts';
 
 /** A picture that can be shown live, and replayed. */

@@ -1,0 +1,28 @@
+/** The stored pods, their order and their short names. */
+
+import { createStoreReader } from '../../../sim/cluster/observe/changes.ts';
+import { clusterStore } from '../../../sim/cluster/observe/etcd.ts';
+import type { KernelState } from '../../../sim/cluster/world.ts';
+import type { Pod } from '../../../sim/k8s/api/types.ts';
+
+const podReader = createStoreReader('pods', (object) => object as Pod);
+
+/** @returns the same array until a pod changes */
+export function storedPods(state: KernelState): readonly Pod[] {
+  return podReader.read(clusterStore(state));
+}
+
+export function byAge(a: Pod, b: Pod): number {
+  const [first = '', second = ''] = [a.metadata.creationTimestamp, b.metadata.creationTimestamp];
+  return first < second ? -1 : first > second ? 1 : 0;
+}
+
+export function keyOf({ metadata }: Pod): string {
+  return `${metadata.namespace}/${metadata.name}`;
+}
+
+/** `web-7d4b9c6f5-jw7zc` → `jw7zc`. A short name stays whole, and a name that ends in a number keeps the word before it. */
+export function endOfName(name: string): string {
+  const end = name.length <= 7 ? name : (/[^-]+(-\d+)?$/.exec(name)?.[0] ?? name);
+  return end.length <= 7 ? end : `…${end.slice(-6)}`;
+}
