@@ -6,8 +6,8 @@ import { bodyName, lessonAssets } from '../../lessons/format/load/build-output.t
 import type { Language } from '../../sim/lib/language.ts';
 import { composeLastSlide } from '../../ui/ink/parts/last-slide.ts';
 import { textFor } from '../../ui/tutor/app/text/text.ts';
-import { invitationTo } from '../../ui/tutor/modes/talk/room-stage.ts';
-import type { LinkSlide } from '../../ui/tutor/modes/talk/stage-state.ts';
+import type { LinkSlide } from '../../ui/tutor/modes/talk/big-screen/big-screen-state.ts';
+import { invitationTo } from '../../ui/tutor/modes/talk/room/room-link.ts';
 import { addressOf, type Link } from '../../ui/web/site/link.ts';
 import { speakerFilesPath } from '../../ui/web/site/speaker-files.ts';
 import { type Listening, type PageServer, servePage } from '../serve/page/page-server.ts';

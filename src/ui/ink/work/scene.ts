@@ -3,7 +3,7 @@
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isMechanism, type Scene } from '../../pictures/scene/scene.ts';
 import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
-import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/scenery.ts';
+import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/big-screen/scenery.ts';
 import { cells } from '../../words/line.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import type { PaneSize } from '../parts/pane.ts';
@@ -75,7 +75,7 @@ function roomOfMechanism(model: TerminalModel): PaneSize {
   const { lesson, state } = model;
   const width = widthOfScene(model);
   // An opener teaches with its picture, and other lessons also with their output.
-  const ofFurtherRows = lesson?.isOpener ? (isSideBySide(model) ? 6 / 7 : 2 / 3) : 1 / 3;
+  const ofFurtherRows = model.policy.isPictureFirst ? (isSideBySide(model) ? 6 / 7 : 2 / 3) : 1 / 3;
   const share = sceneSize.height + Math.floor(Math.max(0, state.height - usualHeight) * ofFurtherRows);
   // A stage needs its rows for the verdicts.
   const isPageOfProject = lesson?.project !== undefined && lesson.project.stageId === undefined;

@@ -13,7 +13,6 @@ import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
 import { noCluster } from '../live-cluster/static-cluster.ts';
 import { lastChange } from '../live-cluster/trace-scroll.ts';
 import { OpenExam } from '../modes/exam/open-exam.ts';
-import { WelcomeDemo } from '../modes/home/website/welcome-website.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
 import { withOutcomeOf } from '../modes/lesson/held-outcome.ts';
 import { LessonAnnouncer } from '../modes/lesson/lesson-announcer.ts';
@@ -23,6 +22,7 @@ import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { ProjectControls } from '../modes/project/project-view.ts';
 import { Sandbox } from '../modes/sandbox/sandbox.ts';
 import type { TalkActor } from '../modes/talk/talk.machine.ts';
+import { WelcomeDemo } from '../modes/website/welcome-website.ts';
 import { LessonList } from '../modes/workspaces/lesson-list.ts';
 import { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { Folding } from '../prompt/shell/folding.ts';
@@ -254,8 +254,8 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   }
 
   #pagesOf(model: ViewModel): readonly number[] {
-    const { band, height, isLarge, isZoomed, language, stage, width } = model.state;
-    const content = [model.screen, model.lesson, model.textPage?.text, model.exam?.openTask?.task, stage, language];
+    const { band, height, isLarge, isZoomed, language, bigScreen, width } = model.state;
+    const content = [model.screen, model.lesson, model.textPage?.text, model.exam?.openTask?.task, bigScreen, language];
     return this.#lastPages([...content, width, height, isLarge, isZoomed, band], () => this.view.pages(model));
   }
 

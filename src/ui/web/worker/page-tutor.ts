@@ -3,8 +3,8 @@ import { openLessons, projectsIn } from '../../../lessons/format/load/open-lesso
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
 import type { Remote } from '../../tutor/app/medium/remote.ts';
 import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/app/set-up.ts';
-import { readBoard } from '../../tutor/modes/talk/board.ts';
-import type { Follower } from '../../tutor/modes/talk/follow.ts';
+import { readBoard } from '../../tutor/modes/talk/notes/board.ts';
+import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
 import type { Start } from '../frame/messages.ts';
 import { widePixels } from '../screens/parts.ts';
 import { notesOf } from '../screens/talk.ts';
@@ -73,7 +73,7 @@ export async function startPageTutor(
     setInterval(() => {
       const language = remote.language();
       const lesson = lessons.lessonOf(remote.run()?.id ?? '')?.id;
-      const step = remote.run()?.view(language).isLinked ? link.step : undefined;
+      const step = remote.run()?.view(language).mode.policy.isVisit ? link.step : undefined;
       show({
         language,
         status: '',
@@ -103,7 +103,7 @@ function reportLessons(remote: Remote, counts: (id: string) => boolean): void {
     if (run !== opened) send({ type: 'opened', lesson: view.id });
     opened = run;
     // The script has solved the tasks before a linked step.
-    if (run === solved || view.isLinked || !(view.isSolved || view.isFinished)) return;
+    if (run === solved || view.mode.policy.isVisit || !(view.isSolved || view.isFinished)) return;
     send({ type: 'solved', lesson: view.id });
     solved = run;
   }, reportEveryMs);

@@ -5,8 +5,8 @@ import { createShell } from '../../../../src/shell/laptop/shell.ts';
 import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';
 import { createWorld, type Fault, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
+import { drawCloseUp } from '../../../../src/ui/ink/big-screen/close-ups/draw-close-up.ts';
 import { composeCloseUp } from '../../../../src/ui/ink/close-ups/compose-close-up.ts';
-import { drawCloseUp } from '../../../../src/ui/ink/stage/close-ups/draw-close-up.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { CloseUp } from '../../../../src/ui/pictures/close-ups/close-up.ts';
 import { captionsOf } from '../../../../src/ui/pictures/close-ups/etcd/columns.ts';
@@ -314,7 +314,7 @@ describe('in the terminal', () => {
     }
   });
 
-  test('on the stage, every close-up keeps to its rows, and is harmless', () => {
+  test('on the big screen, every close-up keeps to its rows, and is harmless', () => {
     for (const closeUp of seen) {
       const evil: CloseUp = JSON.parse(JSON.stringify(closeUp).replace(/web|cp-|node-/g, '$&\\u001b]0;\\u0007'));
       for (const size of [

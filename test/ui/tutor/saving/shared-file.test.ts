@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { whileLocked } from '../../../../src/host/nodejs/save-file.ts';
-import { readTalk, type SavedTalk, shareTalkFile } from '../../../../src/ui/tutor/modes/talk/saved-talk.ts';
+import { readTalk, type SavedTalk, shareTalkFile } from '../../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { savedMoments } from '../../../../src/ui/tutor/saving/sandbox-files.ts';
 import { shareFile } from '../../../../src/ui/tutor/saving/shared-file.ts';
 import { memoryFiles } from '../../../support/memory-platform.ts';
@@ -66,12 +66,12 @@ const talkWith = (session: string): SavedTalk => ({
 
 test("the talk that went on last can continue, and the other's cluster is in the sandbox", () => {
   const { files, menu, present, told } = computer();
-  const [stage, rehearsal] = [present(), present()];
+  const [speaker, rehearsal] = [present(), present()];
   rehearsal.save(talkWith('rehearsal'));
-  stage.save(talkWith('beat 1'));
-  stage.save(talkWith('beat 2'));
+  speaker.save(talkWith('beat 1'));
+  speaker.save(talkWith('beat 2'));
   rehearsal.forget();
-  expect(stage.keepIfReplaced()).toBeUndefined();
+  expect(speaker.keepIfReplaced()).toBeUndefined();
   expect(readTalk(files, '/kept', ['first-look'], 0)?.session).toBe('beat 2');
   expect([menu(), told]).toEqual([{ talk: 'rehearsal' }, ['talk']]);
 });

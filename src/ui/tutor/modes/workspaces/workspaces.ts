@@ -10,12 +10,13 @@ import type { Tutor } from '../../app/tutor.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
+import { returnToList } from '../course/list-state.ts';
 import { lessonAfter } from '../course/next-lesson.ts';
-import { returnToList, showRow } from '../home/lists/show-list.ts';
+import type { TextPage } from '../course/text-page.ts';
+import { showRow } from '../home/lists/show-list.ts';
 import { aboutArrival } from '../lesson/arrival.ts';
 import type { LessonRun } from '../lesson/lesson-run.ts';
 import { isSeries } from '../practice/ids.ts';
-import type { TextPage } from '../practice/series.ts';
 
 export interface Workspace {
   readonly cluster: ClusterProvider;
@@ -108,7 +109,7 @@ export class Workspaces {
     const opening = this.openWebsite().then(() => {
       if (tutor.sandbox.hasLastCluster) tutor.say(tutor.text().sandbox.lastKept);
     });
-    void tutor.load(opening, tutor.text().demo.preparing);
+    void tutor.load(opening, tutor.text().website.preparing);
   }
 
   /** Replaces the sandbox's cluster with a new copy of the first screen's, and opens the sandbox. */
@@ -172,7 +173,7 @@ export class Workspaces {
       this.#endChosenTalk();
       return;
     }
-    if (lesson?.isReview) {
+    if (lesson?.mode.policy.isAfterExam) {
       tutor.send({ type: 'screen.opened', screen: 'examResult' });
       return;
     }
@@ -296,7 +297,7 @@ export class Workspaces {
     const tutor = this.#tutor;
     const workspace = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
     // The lists lead to the learner's own lesson, not to the one that a link has opened.
-    if (!tutor.chosenTalk && !run.view(tutor.state.language).isLinked) this.#lastLesson = workspace;
+    if (!tutor.chosenTalk && !run.view(tutor.state.language).mode.policy.isVisit) this.#lastLesson = workspace;
     this.#enter(workspace);
     const news = aboutArrival(run, tutor.state.language);
     if (news !== '') tutor.say(news);
