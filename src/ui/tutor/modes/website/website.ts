@@ -2,8 +2,6 @@
 
 import { openCluster } from '../../../../lessons/start/open-cluster.ts';
 import type { Prepared } from '../../../../lessons/start/prepare.ts';
-import type { Focus } from '../../../../pictures/subject/focus.ts';
-import { podsOfEntry } from '../../../../pictures/subject/workloads.ts';
 import type { Files } from '../../../../platform/files.ts';
 import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
@@ -12,6 +10,8 @@ import type { Switch } from '../../../pictures/controls/control.ts';
 import { deletionOf } from '../../../pictures/controls/objects.ts';
 import { switchOf } from '../../../pictures/controls/switches.ts';
 import type { Panorama } from '../../../pictures/panorama/panorama.ts';
+import type { Focus } from '../../../pictures/subject/focus.ts';
+import { podsOfEntry } from '../../../pictures/subject/workloads.ts';
 import { WorldProvider } from '../../live-cluster/provider.ts';
 import { type Flip, switchAfter } from './website-key.ts';
 import { demoLesson, visitFromLaptop, websiteSpeed, websiteSwitches } from './website-world.ts';
