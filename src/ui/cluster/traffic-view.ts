@@ -11,10 +11,11 @@ export interface TrafficView {
   /** Connections used recently, as `from>to`, at speeds too fast to show single messages. */
   readonly busy: ReadonlySet<string>;
   /** Set while `slowly` plays. */
-  readonly beat?: SlowBeat;
+  readonly replayed?: ReplayedHop;
 }
 
-export interface SlowBeat {
+/** The hop of a story that is on screen. It may send several messages, or none. */
+export interface ReplayedHop {
   /** Counts from 0. */
   readonly index: number;
   readonly count: number;

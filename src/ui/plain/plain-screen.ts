@@ -76,7 +76,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
     const cluster: Statement = {
       kind: 'text',
       key: place,
-      line: describeCluster(model.cluster.cluster(), text, false).join(' '),
+      line: describeCluster(model.cluster.cluster(), text.language, false).join(' '),
     };
     return [
       [...statements('text', [headerLine(model), ...spoken(text.home.sandboxAbout)]), ...greeting, cluster],

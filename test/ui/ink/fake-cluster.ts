@@ -25,13 +25,14 @@ import { createScrollback, print } from '../../../src/ui/tutor/prompt/shell/scro
 import type { Health } from '../../../src/ui/words/health.ts';
 import { inMode } from '../tutor/modes/lesson/in-mode.ts';
 
-const part = (host: string, name: string, state: string, health: Health = 'good') => ({
+const part = (host: string, name: string, chartState: string, health: Health = 'good') => ({
   id: `${host}/${name}`,
   host,
   name,
-  state,
+  state: 'running' as const,
+  chartState,
   health,
-  isLeader: state === 'leader' || state === 'leading',
+  isLeader: chartState === 'leader' || chartState === 'leading',
 });
 
 const worker = (name: string, health: Health = 'good'): NodeView => ({

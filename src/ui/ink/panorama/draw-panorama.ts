@@ -42,8 +42,8 @@ function draw(panorama: Panorama, { height, theme, traffic, width }: DrawOptions
   drawLayout(sketch, panorama, rows);
   if (traffic) {
     drawMessages(sketch, traffic);
-    // In slow motion, only the message of the beat moves.
-    if (!traffic.beat) drawTrip(sketch, trips.at(-1));
+    // In slow motion, only the message of the hop moves.
+    if (!traffic.replayed) drawTrip(sketch, trips.at(-1));
   }
   return [...strip(rows.requests), ...canvas.rows(theme).slice(rows.requests)];
 }

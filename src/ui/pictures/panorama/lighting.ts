@@ -2,7 +2,7 @@
 
 import { fullTarget } from '../../../lessons/run/moments/target.ts';
 import { partOfProgram } from '../../cluster/stand-ins.ts';
-import type { SlowBeat } from '../../cluster/traffic-view.ts';
+import type { ReplayedHop } from '../../cluster/traffic-view.ts';
 import { selectedBy } from '../scene/path/services.ts';
 import { targetOf } from '../subject/objects.ts';
 import type { Subject } from '../subject/subject.ts';
@@ -29,7 +29,7 @@ export function withOnlySubjectLit(panorama: Panorama, subject: Subject): Panora
 }
 
 /** While `slowly` plays, the subject is the components that act, and the object on which they act. */
-export function withBeat(panorama: Panorama, beat: SlowBeat): Panorama {
+export function withBeat(panorama: Panorama, beat: ReplayedHop): Panorama {
   const actors = beat.actors.flatMap((actor) => [...(meanings[actor] ?? []), actor, `node/${actor}`]);
   const keys = new Set([...actors, ...beat.targets]);
   const played = { ...panorama, closeUp: undefined, beat };

@@ -4,7 +4,7 @@
  */
 
 import type { Language } from '../../../sim/lib/language.ts';
-import type { SlowBeat } from '../../cluster/traffic-view.ts';
+import type { ReplayedHop } from '../../cluster/traffic-view.ts';
 import type { Health } from '../../words/health.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 
@@ -29,7 +29,7 @@ export interface Panorama {
   readonly trips: readonly Trip[];
   readonly closeUp?: CloseUp | undefined;
   /** Set while `slowly` plays. */
-  readonly beat?: SlowBeat | undefined;
+  readonly beat?: ReplayedHop | undefined;
 }
 
 /** `word` names the state, and is empty if `health` is `unrevealed`. */

@@ -43,7 +43,7 @@ export function drawPanorama(panorama: Panorama, options: DrawOptions): Drawing 
       ]
     : [];
   const ends = new Set(
-    traffic?.beat
+    traffic?.replayed
       ? traffic.flying.flatMap(({ from, to }) => [from, to].flatMap((id) => [id, `frame ${id.split('/')[1]}`]))
       : [],
   );

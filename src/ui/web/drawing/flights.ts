@@ -70,10 +70,10 @@ export function flightsOfMessages(sketch: Sketch, traffic: TrafficView): Flight[
       ? []
       : [{ key: `${key} ${hop.from}>${hop.to}`, path: pathOf(way), health: 'working', ...rest }];
   };
-  const { beat, flying } = traffic;
+  const { replayed, flying } = traffic;
   if (flying.length > 0) {
     const flights = flying.flatMap((hop) =>
-      flightOf(hop, `${beat?.index} ${hop.act} ${hop.object}`, { turn: 0, isSlow: beat !== undefined }),
+      flightOf(hop, `${replayed?.index} ${hop.act} ${hop.object}`, { turn: 0, isSlow: replayed !== undefined }),
     );
     // The lit wire shows the hop also where nothing may move.
     for (const { path } of flights) sketch.wires.push({ kind: 'request', health: 'working', path });

@@ -13,7 +13,6 @@ import { captionsOf } from '../../../../src/ui/pictures/close-ups/etcd/columns.t
 import { copyThatMatters } from '../../../../src/ui/pictures/xray/copy-that-matters.ts';
 import { inspect } from '../../../../src/ui/pictures/xray/inspect.ts';
 import { subjectsOf } from '../../../../src/ui/pictures/xray/subjects.ts';
-import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
 
 const SECOND = 1_000_000;
@@ -40,7 +39,7 @@ const idOf = (start: string) => subjectsOf(world).find((id) => id.startsWith(sta
 function look<Of extends CloseUp['of']>(id: string, of: Of): Extract<CloseUp, { readonly of: Of }> {
   const view = inspect(world, id)?.view;
   if (view?.kind !== 'closeUp') throw new Error(`the first tab of ${id} is no close-up`);
-  const [english, spanish] = [view.describe(textFor('en').xray.closeUps), view.describe(textFor('es').xray.closeUps)];
+  const [english, spanish] = [view.describe('en'), view.describe('es')];
   seen.push(english, spanish);
   expect(english.of).toBe(of);
   return english as Extract<CloseUp, { readonly of: Of }>;
@@ -294,7 +293,7 @@ test('every component has a close-up while the machines boot, and before there i
 test("a Node's close-up shows a call of one of its pods", () => {
   const view = inspect(world, 'node/cp-1', 'closeUp')?.view;
   if (view?.kind !== 'closeUp') throw new Error('the Node has no close-up');
-  const closeUps = (['en', 'es'] as const).map((language) => view.describe(textFor(language).xray.closeUps));
+  const closeUps = (['en', 'es'] as const).map((language) => view.describe(language));
   seen.push(...closeUps);
   for (const closeUp of closeUps) expect(closeUp.of === 'podNetwork' && closeUp.way?.machines[0]?.name).toBe('cp-1');
 });

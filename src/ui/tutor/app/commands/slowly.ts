@@ -54,7 +54,7 @@ function replay(tutor: Tutor, asked: Pick<ReplayRequest, 'entries' | 'isOfStep' 
     language,
     waitsForKeys: !hasPicture,
     onPlaying: (isPlaying) => tutor.send({ type: isPlaying ? 'slowly.began' : 'slowly.ended' }),
-    onBeat(played, index) {
+    onHop(played, index) {
       // A film has its sentences in the picture, and that of a step leaves the rows below to the command's output.
       if (!hasPicture || played.kind === 'story') tell(notesAt(played, index, language()));
       else if (!asked.isOfStep) tell(remarksAt(played, index, language()));

@@ -3,7 +3,6 @@
 import { whyWords } from '../../../../shell/why/print/words.ts';
 import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 import { clockWords } from '../../../cluster/clock-words.ts';
-import { machineWords } from '../../../cluster/machine-words.ts';
 import { spokenWords } from '../../../cluster/spoken-words.ts';
 import { stateWords } from '../../../cluster/state-words.ts';
 import { timelineWords } from '../../../cluster/timeline-words.ts';
@@ -47,7 +46,6 @@ function collect(language: Language) {
     incident: onCallWords[language],
     learning: learningWords[language],
     lesson: lessonWords[language],
-    map: machineWords[language],
     outsideEditor: outsideEditorWords[language],
     practice: practiceWords[language],
     present: talkWords[language],

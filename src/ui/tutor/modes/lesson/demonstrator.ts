@@ -23,7 +23,6 @@ export function createDemonstrator(run: LessonPlay, language: Language) {
     typed.push({ line, inputs: prepared.world.inputCount });
     await demonstrate(prepared, line, write);
     const replay = replayAfter(line);
-    if (replay)
-      for (const index of replay.beats.keys()) write(`${index + 1}. ${sentenceOf(replay, index, language)}\n`);
+    if (replay) for (const index of replay.hops.keys()) write(`${index + 1}. ${sentenceOf(replay, index, language)}\n`);
   };
 }

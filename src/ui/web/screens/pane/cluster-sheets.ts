@@ -17,7 +17,7 @@ const maxRows = 200;
 
 /** For the screens that have no pane. */
 export function mapSheet(model: PageModel): Sheet {
-  const { cluster, state, text } = model;
+  const { cluster, state } = model;
   return {
     id: 'map',
     title: paneText[state.language].tabs.scene,
