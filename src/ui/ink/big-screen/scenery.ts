@@ -42,7 +42,7 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
   const { cluster, isImprovising, state, text, theme } = model;
   if (height <= 0) return [];
   const traffic = cluster.traffic();
-  if (state.bigScreen.pane === 'trace' && !traffic.beat) {
+  if (state.bigScreen.pane === 'trace' && !traffic.replayed) {
     const { rows } = traceInSight(cluster, state.trace, height);
     return composeTrace(rows, width, height, theme, text, state.trace !== undefined);
   }
@@ -81,7 +81,7 @@ export function belowScene(caption: readonly string[], room: Room, model: Termin
   return [...drawn, ...blank(drawn.length > 0 && drawn.length < left ? 1 : 0), ...lines];
 }
 
-/** The scene has the sentence of a beat among its notes. The panorama has it below. */
+/** The scene has the sentence of a hop among its notes. The panorama has it below. */
 export function beatLines({ width }: Room, model: TerminalModel): string[] {
   const { theme } = model;
   const beat = sceneryOf(model).panorama?.beat;

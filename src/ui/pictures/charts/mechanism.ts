@@ -1,3 +1,4 @@
+/** A statechart as a mechanism: its picture, its narrator and its controls. */
 import { controlsOfEtcd } from '../close-ups/etcd/mechanism.ts';
 import type { PictureControl } from '../controls/control.ts';
 import { deletionOf, replicasOf } from '../controls/objects.ts';

@@ -1,4 +1,4 @@
-/** What a close-up or a statechart contributes to `slowly`: its own steps, each with a sentence. */
+/** The contract of a close-up or a statechart: its picture, its controls, and its steps for `slowly`. */
 import type { Trace } from '../../../sim/cluster/world.ts';
 import type { PictureControl } from '../controls/control.ts';
 import type { Subject } from '../subject/subject.ts';

@@ -86,7 +86,7 @@ cases(
   'the picture of etcd',
   (cluster: EtcdCluster) => {
     const { title, headline, notes, majority, obstacle, wires } = pictureOfCluster(cluster, [], words);
-    const links = wires.map(({ from, to, state, beat = '' }) => `${from}-${to} ${state} ${beat}`.trim());
+    const links = wires.map(({ from, to, state, heartbeat = '' }) => `${from}-${to} ${state} ${heartbeat}`.trim());
     return outlines(title, headline, notes, `${majority.health}: ${majority.text}`, obstacle, links.join(', '));
   },
   [

@@ -94,7 +94,7 @@ export interface Wire {
   /** `vote`: `from` has given its vote to the candidate `to`. `leads`: `from` replicates its log to `to`. */
   readonly state: 'cut' | 'dead' | 'idle' | 'leads' | 'vote';
   /** Only for `leads`: the simulated second of the last heartbeat. */
-  readonly beat?: number;
+  readonly heartbeat?: number;
 }
 
 export type EntryState = 'absent' | 'committed' | 'conflict' | 'written';

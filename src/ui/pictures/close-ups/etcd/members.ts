@@ -145,7 +145,7 @@ export function wiresOf({ seats }: EtcdCluster): Wire[] {
     for (const [one, other] of [[a, b] as const, [b, a] as const]) {
       if (isCandidate(other) && other.votes.includes(one.name)) return wire(one, other, 'vote');
       if (one.role === 'leader' && other.follows === one.name)
-        return { ...wire(one, other, 'leads'), beat: Math.floor(other.heardAtUs / SECOND) };
+        return { ...wire(one, other, 'leads'), heartbeat: Math.floor(other.heardAtUs / SECOND) };
     }
     return wire(a, b, 'idle');
   };

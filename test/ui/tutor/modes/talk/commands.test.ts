@@ -129,7 +129,7 @@ test.each([
   if (isOfStep) replayIfExpected(tutor);
   else commands.slowly();
   calls.length = 0;
-  requests[0]?.onBeat?.(film, 0);
+  requests[0]?.onHop?.(film, 0);
   requests[0]?.onEnd?.(undefined);
   expect(calls).toEqual(expected);
 });

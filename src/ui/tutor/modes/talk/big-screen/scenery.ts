@@ -34,8 +34,8 @@ export function sceneryOf({ cluster, state }: ViewModel): Scenery {
   const panorama = cluster.panorama(state.language, isWhole);
   const isFilm = cluster.slowly?.shownKind === 'film' || cluster.slowly?.isBeforeOutcome;
   if (!isWhole && (!panorama.isAskedFor || isFilm)) return { scene: cluster.scene(state.language) };
-  const { beat } = cluster.traffic();
-  if (beat) return { panorama: withBeat(panorama, beat) };
+  const { replayed } = cluster.traffic();
+  if (replayed) return { panorama: withBeat(panorama, replayed) };
   // The question stands over the whole cluster. The close-up comes with the command.
   const isAsking = state.bigScreen.before !== undefined && state.bigScreen.pane === 'lesson' && panorama.closeUp;
   return { panorama: isAsking ? lastQuestion([panorama], () => ({ ...panorama, closeUp: undefined })) : panorama };
