@@ -4,9 +4,9 @@ import { byChapter, type Chapter } from '../../../../lessons/format/lesson/cours
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { TutorState } from '../../app/state.ts';
+import type { TutorState } from '../../app/statechart/state.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { Onward } from '../../app/view-model.ts';
+import type { Onward } from '../../app/views/view-model.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { chapterEndAfter, chapterEndOf } from '../course/chapter-end.ts';
 import { searchLessons } from '../course/lesson-search.ts';

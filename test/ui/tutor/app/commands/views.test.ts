@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { memoryLink } from '../../../../../src/ui/pictures/xray/machine.ts';
 import { attachCommands } from '../../../../../src/ui/tutor/app/commands/attach.ts';
+import { editorCommands } from '../../../../../src/ui/tutor/app/commands/editor.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
-import { editorCommands } from '../../../../../src/ui/tutor/prompt/commands/editor.ts';
 import { pressInDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import { Editors } from '../../../../../src/ui/tutor/prompt/text-editor/editors.ts';
 import { fakeProvider } from '../../../ink/fake-cluster.ts';
@@ -99,7 +99,7 @@ test('a cluster is attached once, until another one is on the screen', async () 
     return { setUp: [], example: '', close: () => closed++ };
   };
   const { tutor } = stubTutor();
-  const commands = attachCommands(tutor);
+  const commands = attachCommands(tutor, tutor.folding, '/state', () => {});
   const [first, second] = [{ attach }, { attach }];
   for (const cluster of [first, first, second]) {
     Object.assign(tutor, { cluster });
