@@ -1,7 +1,7 @@
 /** What each tab of the X-ray says, in all media. Close-ups and statecharts are drawings, which each medium lays out itself. */
 
 import type { Language } from '../../../../sim/lib/language.ts';
-import { type Blocks, type DataBlock, blocksOf } from '../../../words/data-blocks.ts';
+import { type Blocks, blocksOf, type DataBlock } from '../../../words/data-blocks.ts';
 import type { TabView } from '../inspection.ts';
 import type { XRayState } from '../position.ts';
 import { configBlocks } from './config.ts';
