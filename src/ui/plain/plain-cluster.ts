@@ -51,7 +51,7 @@ export class ClusterAnnouncer {
     if (this.#isQuiet || !this.#tutor().model().terminal) return [];
     const known = this.meet();
     const now = known.of.cluster();
-    if (now !== known.seen && describeChanges(known.seen, now, this.#text).length > 0)
+    if (now !== known.seen && describeChanges(known.seen, now, this.#text.language).length > 0)
       this.#settledAtMs = performance.now() + settleMs;
     known.seen = now;
     return performance.now() > this.#settledAtMs ? this.#takeChanges() : [];
@@ -69,7 +69,7 @@ export class ClusterAnnouncer {
 
   describe(isWhole: boolean): void {
     this.#takeChanges();
-    this.#say(...describeCluster(this.#tutor().cluster.cluster(), this.#text, isWhole));
+    this.#say(...describeCluster(this.#tutor().cluster.cluster(), this.#text.language, isWhole));
   }
 
   clock(): void {
@@ -107,7 +107,7 @@ export class ClusterAnnouncer {
     const known = this.meet();
     const before = known.announced;
     known.announced = known.of.cluster();
-    return describeChanges(before, known.announced, this.#text);
+    return describeChanges(before, known.announced, this.#text.language);
   }
 }
 
@@ -140,7 +140,7 @@ function xrayLines(query: string, tutor: AppChannel): string[] {
     if (view && tab === 'machine') lines.push(...drawingLines(view, model));
   } else if (view) {
     if (view.kind === 'machine') lines.push(...drawingLines(view, model));
-    lines.push(...plainLines(tabContent(view, model.text).blocks));
+    lines.push(...plainLines(tabContent(view, model.state.language).blocks));
   }
   return lines;
 }

@@ -75,7 +75,7 @@ function Ring(etcd: EtcdCloseUp) {
             member={member}
             point={points[at] ?? { x: 0, y: 0 }}
             log={log}
-            beat={wires.find(({ state, to }) => state === 'leads' && to === at)?.beat}
+            heartbeat={wires.find(({ state, to }) => state === 'leads' && to === at)?.heartbeat}
           />
         ))}
       </div>
@@ -99,7 +99,7 @@ function pointsOf(count: number): Point[] {
 }
 
 function WireView({
-  wire: { beat, state },
+  wire: { heartbeat, state },
   from,
   to,
 }: {
@@ -115,7 +115,7 @@ function WireView({
         <line x1={percent(from.x)} y1={percent(from.y)} x2={percent(to.x)} y2={percent(to.y)} />
       </svg>
       {(state === 'cut' || state === 'dead') && <i data-sign="✗" />}
-      {beat !== undefined && <span key={beat} className="cu-raft-beat" />}
+      {heartbeat !== undefined && <span key={heartbeat} className="cu-raft-beat" />}
     </div>
   );
 }
@@ -144,10 +144,10 @@ interface CardProps {
   readonly point: Point;
   readonly log: Log;
   /** The last heartbeat that it has got. */
-  readonly beat: Wire['beat'];
+  readonly heartbeat: Wire['heartbeat'];
 }
 
-function Card({ member, point, log, beat }: CardProps) {
+function Card({ member, point, log, heartbeat }: CardProps) {
   const { name, host, health, isLeader, isLit, remark, role, term, timer } = member;
   const cell = (column: Column) => <Cell key={column.from} column={column} member={member} log={log} />;
   return (
@@ -156,7 +156,7 @@ function Card({ member, point, log, beat }: CardProps) {
       style={variables({ '--x': point.x, '--y': point.y })}
       data-place={name}
     >
-      <Dial member={member} beat={beat} />
+      <Dial member={member} heartbeat={heartbeat} />
       <b>{name}</b>
       <ControlsAt at={host} />
       <span className="cu-raft-role">
@@ -180,14 +180,14 @@ function Card({ member, point, log, beat }: CardProps) {
 }
 
 /** The election timer as a ring that empties, and that each heartbeat fills again. A member without one has its sign there. */
-function Dial({ member: { health, isLeader, timer }, beat }: Pick<CardProps, 'beat' | 'member'>) {
+function Dial({ member: { health, isLeader, timer }, heartbeat }: Pick<CardProps, 'heartbeat' | 'member'>) {
   const phase = timer && (timer.left === 0 ? 'out' : timer.left < 1 ? 'running' : 'full');
   return (
     <svg className="cu-raft-dial" viewBox="0 0 40 40" data-timer={phase} aria-hidden="true">
       <circle cx={20} cy={20} r={17} />
       {timer && <circle cx={20} cy={20} r={17} pathLength={1} style={variables({ '--left': timer.left })} />}
-      {timer && beat !== undefined && (
-        <circle key={beat} className="cu-raft-drain" cx={20} cy={20} r={17} pathLength={1} />
+      {timer && heartbeat !== undefined && (
+        <circle key={heartbeat} className="cu-raft-drain" cx={20} cy={20} r={17} pathLength={1} />
       )}
       {timer ? (
         <path d="M20 11v9l6 4" />
