@@ -52,12 +52,12 @@ function textFaults(lesson: WrittenLesson, language: Language): string[] {
       ...(tooMany > 0 ? [`${id} does not fit 80×24: ${tooMany} rows too many`] : []),
     ];
   });
-  // The story of a stage stands in the place of its text, and leaves the explanation to that.
+  // The situation of a stage stands in the place of its text, and leaves the explanation to that.
   for (const { id } of lesson.project?.stages ?? []) {
-    const [story = '', index] = [text.before?.[id], lesson.steps.findIndex((step) => step.id === id)];
-    if (wordsIn(story) > MAX_WORDS.step[language] || rowsTooMany(lesson, index, story, language) > 0)
+    const [situation = '', index] = [text.before?.[id], lesson.steps.findIndex((step) => step.id === id)];
+    if (wordsIn(situation) > MAX_WORDS.step[language] || rowsTooMany(lesson, index, situation, language) > 0)
       faults.push(`before ${id} is longer than a step may be`);
-    if (commandsIn(story).length > 0) faults.push(`before ${id} has commands, which nobody is offered`);
+    if (commandsIn(situation).length > 0) faults.push(`before ${id} has commands, which nobody is offered`);
   }
   const all = [
     text.summary,

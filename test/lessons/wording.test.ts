@@ -28,7 +28,7 @@ const spanish = [
 const word = (stems: string) => new RegExp(`(?<!\\p{L})(${stems})(?!\\p{L})`, 'giu');
 
 /** @returns `file:line: what was found` */
-function findings(files: readonly string[], unwanted: RegExp): string[] {
+function matchesIn(files: readonly string[], unwanted: RegExp): string[] {
   return files.flatMap((file) =>
     readFileSync(file, 'utf8')
       .split('\n')
@@ -42,32 +42,32 @@ test('Spanish texts avoid "coger", which is obscene in many countries, but not "
   const coger = word('cog(?:e[rs]?|en|emos|éis|í|iste|ió|imos|ieron|iendo|ía[ns]?|id[oa]s?|er\\p{L}+)|coj[oa]\\p{L}*');
   expect('Un scheduler solo coge los pods, los cogió y los cogerá'.match(coger)).toEqual(['coge', 'cogió', 'cogerá']);
   expect('Escoge un nodo y recoge lo que encoge'.match(coger)).toBeNull();
-  expect(findings(spanish, coger)).toEqual([]);
+  expect(matchesIn(spanish, coger)).toEqual([]);
 });
 
 test('Spanish texts do not translate "wanted pods" with "querer", which also means "to love"', () => {
   const loved = word('se (?:siguen? )?qu(?:iere|ieren|eriendo|ería|erían)');
   expect('Se quieren ocho, y los pods se siguen queriendo'.match(loved)).toHaveLength(2);
-  expect(findings(spanish, loved)).toEqual([]);
+  expect(matchesIn(spanish, loved)).toEqual([]);
 });
 
 test('lessons do not mention a talk or slides, which their readers have not seen', () => {
   const lessons = lessonFiles.filter((name) => name.endsWith('.md'));
-  expect(findings(lessons, word('the (?:talk|slides?)|la charla|diapositivas?'))).toEqual([]);
+  expect(matchesIn(lessons, word('the (?:talk|slides?)|la charla|diapositivas?'))).toEqual([]);
 });
 
 test('English texts use English quotation marks, and "fix" instead of "mend"', () => {
-  expect(findings(english, /«[^»]*»/g)).toEqual([]);
-  expect(findings(english, word('mend(?:s|ed|ing)?|anew'))).toEqual([]);
+  expect(matchesIn(english, /«[^»]*»/g)).toEqual([]);
+  expect(matchesIn(english, word('mend(?:s|ed|ing)?|anew'))).toEqual([]);
 });
 
 test('Spanish texts use the English names of API server, control plane, service accounts and static pods', () => {
   expect(
-    findings(spanish, word('servidor(?:es)? de API|planos? de control|cuentas? de servicio|pods? estáticos?')),
+    matchesIn(spanish, word('servidor(?:es)? de API|planos? de control|cuentas? de servicio|pods? estáticos?')),
   ).toEqual([]);
 });
 
 test('Spanish texts say "la release", "la ServiceAccount", "el CRD" and, like the prompt, "la laptop"', () => {
   const masculine = '(?:el|los|un|del|al|este|otro|ningún) \\**(?:releases?|ServiceAccounts?|laptop)';
-  expect(findings(spanish, word(`${masculine}|(?:las?|una) CRDs?|portátil`))).toEqual([]);
+  expect(matchesIn(spanish, word(`${masculine}|(?:las?|una) CRDs?|portátil`))).toEqual([]);
 });

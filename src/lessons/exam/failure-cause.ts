@@ -22,16 +22,16 @@ import type { LocalizedText } from '../texts/localized-text.ts';
 import { domainOf } from './certificates.ts';
 import type { ExamTask } from './task.ts';
 
-/** @returns a function that gives the whole finding of a failed goal, and does not change the world */
+/** @returns a function that gives the whole lack of a failed goal, and does not change the world */
 export function explainerOf(task: ExamTask) {
-  return async (world: World, id: string, finding: GoalFinding): Promise<LocalizedText> => {
-    const symptom = disclosed(finding, 'explained');
+  return async (world: World, id: string, result: GoalFinding): Promise<LocalizedText> => {
+    const symptom = disclosed(result, 'explained');
     // The judge has explained the other goal of such a repair already.
     if (task.goalsFrom?.kind === 'incident')
       return id === 'served' ? explainOutage(world.fork(), task.goalsFrom.draft, symptom) : symptom;
     const mistake = await diagnose(task.goals[id], (predicate) => check(world, predicate));
     if (mistake) return mistake;
-    const failed = predicatesOf(task, id)[finding.passed ?? -1];
+    const failed = predicatesOf(task, id)[result.passed ?? -1];
     const reason = failed && (await reasonOf(world, failed, task));
     if (!reason) return symptom;
     const [en, es] = [sentenceOf(reason, 'en'), sentenceOf(reason, 'es')];
@@ -62,7 +62,7 @@ async function reasonOf(world: World, failed: Predicate, { certs }: ExamTask): P
       return reasonOfLastRequest(copy, world.now);
     }
     case 'like': {
-      // Outside a repair, and for a wrong field, the finding names the cause already.
+      // Outside a repair, and for a wrong field, the lack names the cause already.
       const isRepair = domainOf(certs, 'CKA')?.name === 'Troubleshooting';
       return isRepair && checkPassive(world, { ...failed, ready: false }).met ? reasonOfCluster(world) : undefined;
     }

@@ -30,7 +30,7 @@ interface GradeOptions {
   /** The inventory from the start of the task. Without it, the task's `shortCuts` are not checked. */
   readonly before?: Inventory | undefined;
   /** Looks for the cause, once for each goal that has failed in the end. Proofs leave it out, because it takes time. */
-  readonly explain?: (world: World, id: string, finding: GoalFinding) => Promise<LocalizedText>;
+  readonly explain?: (world: World, id: string, result: GoalFinding) => Promise<LocalizedText>;
 }
 
 const SECOND = 1_000_000;
@@ -40,14 +40,14 @@ const LOOK_SECONDS = 5;
 
 /** @returns the ids of the unmet goals; the world does not change */
 export async function unmetGoals(world: World, task: Work): Promise<string[]> {
-  const findings = await unmetForAWhile(createGateway(world.fork()), task, new Set());
-  return Object.keys(task.goals).filter((id) => findings.has(id));
+  const results = await unmetForAWhile(createGateway(world.fork()), task, new Set());
+  return Object.keys(task.goals).filter((id) => results.has(id));
 }
 
 /**
  * A goal counts only if it holds for the whole time that the goals demand: a pod that keeps crashing is Ready now and then.
  * @param held  collects the goals that held at some moment
- * @returns the findings of the unmet goals
+ * @returns the results of the unmet goals
  */
 async function unmetForAWhile(copy: Gateway, task: Work, held: Set<string>): Promise<Map<string, GoalFinding>> {
   const end = copy.world.now + stableSeconds(task) * SECOND;
@@ -59,7 +59,7 @@ async function unmetForAWhile(copy: Gateway, task: Work, held: Set<string>): Pro
   for (;;) {
     const isLast = copy.world.now >= end;
     const goals = Object.fromEntries(checks.filter(([id]) => !unmet.has(id)));
-    for await (const finding of unmetIn(copy, { goals, weak: task.weak })) unmet.set(finding.id, finding);
+    for await (const result of unmetIn(copy, { goals, weak: task.weak })) unmet.set(result.id, result);
     for (const id of Object.keys(goals)) if (!unmet.has(id)) held.add(id);
     if (isLast || unmet.size === Object.keys(task.goals).length) return unmet;
     await advanceInPieces(copy.world, LOOK_SECONDS * SECOND);
@@ -80,15 +80,15 @@ export async function grade(
   const copy = createGateway(world);
   const end = world.now + patienceSeconds * SECOND;
   const held = new Set<string>();
-  let findings = await unmetForAWhile(copy, task, held);
-  for (let pauseUs = LOOK_SECONDS * SECOND; findings.size > 0 && world.now < end; pauseUs *= 2) {
+  let results = await unmetForAWhile(copy, task, held);
+  for (let pauseUs = LOOK_SECONDS * SECOND; results.size > 0 && world.now < end; pauseUs *= 2) {
     await advanceInPieces(world, Math.min(pauseUs, end - world.now));
-    findings = await unmetForAWhile(copy, task, held);
+    results = await unmetForAWhile(copy, task, held);
   }
-  const unmet = Object.keys(task.goals).filter((id) => findings.has(id));
+  const unmet = Object.keys(task.goals).filter((id) => results.has(id));
   const found: Record<string, LocalizedText> = {};
-  for (const [id, finding] of findings) {
-    const { en, es } = (await explain?.(world, id, finding)) ?? disclosed(finding, 'explained');
+  for (const [id, result] of results) {
+    const { en, es } = (await explain?.(world, id, result)) ?? disclosed(result, 'explained');
     const text = localized((words) => `${held.has(id) ? words.heldAtTimes : ''} ${words.ofLanguage(en, es)}`.trim());
     if (text.en !== '') found[id] = text;
   }

@@ -24,12 +24,12 @@ async function unmetGoalsIn(world: World, lesson: Lesson, language: Language): P
   for (const [id, { predicate }] of Object.entries(lesson.goals)) {
     // The judge of an incident plays a whole night.
     if (predicate.kind === 'judged') continue;
-    const finding = await checkGoal(lesson, id, (each) => check(world, each));
-    if (finding.met) continue;
+    const result = await checkGoal(lesson, id, (each) => check(world, each));
+    if (result.met) continue;
     unmet.push({
       sentence: (lesson.texts[language].goals[id] ?? id).replaceAll('`', ''),
-      found: disclosed(finding, 'explained')[language],
-      request: requestOf(predicatesOf(lesson, id)[finding.passed ?? -1]),
+      found: disclosed(result, 'explained')[language],
+      request: requestOf(predicatesOf(lesson, id)[result.passed ?? -1]),
     });
   }
   return unmet;

@@ -93,7 +93,7 @@ function textOf({ goals, steps, changeLog, texts }: WrittenLesson, work: Work, l
   };
 }
 
-/** A lesson's goal speaks of its story. Without the lesson's steps, the learner needs the request that tests it. */
+/** A lesson's goal speaks of its setting. Without the lesson's steps, the learner needs the request that tests it. */
 function requestOf(predicate: Predicate): string {
   const isRequest = predicate.kind === 'reach' || predicate.kind === 'share';
   return isRequest ? ` (\`${predicate.from}\` → \`${predicate.to}\`)` : '';

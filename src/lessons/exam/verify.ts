@@ -29,7 +29,7 @@ export interface TaskTrial {
   /** Also try the general wrong fixes and other spellings; they do not depend on the seed. */
   readonly withGeneral?: boolean;
   /** Also prove that every failed goal says what was found, as the result of an exam needs it. */
-  readonly withFindings?: boolean;
+  readonly withLacks?: boolean;
   /** A further check, which must not change the cluster of the start. */
   readonly proveStart?: (start: World) => Promise<CheckResult>;
 }
@@ -39,13 +39,13 @@ export function taskTrialsOf(template: TaskTemplate, seeds: Seeds): TaskTrial[] 
     task: template.draw(seed),
     seed,
     withGeneral: index === 0,
-    withFindings: true,
+    withLacks: true,
   }));
 }
 
 /** @param files  see `bootedWorld` */
 export async function runTaskTrial(trial: TaskTrial, files?: Files): Promise<readonly Check[]> {
-  const { task, seed, withGeneral, withFindings, proveStart } = trial;
+  const { task, seed, withGeneral, withLacks, proveStart } = trial;
   const { situation, goals } = task.texts.en;
   const checks = await inCopiesOf(task, files, async (start, copyOf) => {
     const arrival: Arrival = { start, copy: async () => copyOf(start), type: typeScript };
@@ -54,7 +54,7 @@ export async function runTaskTrial(trial: TaskTrial, files?: Files): Promise<rea
     const { results, general } = await proveTask(task, arrival, await examGrader(task, arrival, wrong));
     return [
       ...results,
-      ...(withFindings ? [proveFindings(wrong)] : []),
+      ...(withLacks ? [proveLacks(wrong)] : []),
       ...atStart,
       ...(withGeneral ? await general([situation, ...Object.values(goals)].join('\n')) : []),
     ];
@@ -62,7 +62,7 @@ export async function runTaskTrial(trial: TaskTrial, files?: Files): Promise<rea
   return withSeed(seed, checks);
 }
 
-function proveFindings(grades: readonly Grade[]): CheckResult {
+function proveLacks(grades: readonly Grade[]): CheckResult {
   const silent = grades.flatMap(({ unmet, found }) => unmet.filter((id) => !found[id]?.en || !found[id].es));
   return result(
     'every failed goal says what was found',

@@ -11,10 +11,10 @@ import { explainAnswer, explainMissingFile } from './explanations/files.ts';
 import { explainMismatch } from './explanations/mismatch.ts';
 import { excerpt, explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
 import { isApplied, readManifest } from './manifest-file.ts';
+import { mismatchWords } from './mismatch-sentences.ts';
 import { absence } from './object-goals.ts';
 import { isLike, mismatchOf } from './object-pattern.ts';
 import { isSameQuantity, shortImage } from './spellings.ts';
-import { mismatchWords } from './words/mismatch.ts';
 
 export function unmetAnswer(world: World, { host, path, words: wanted, areNames }: PredicateOf<'answer'>) {
   const content = fileOn(world.kernel.state, host, normalPath(path));

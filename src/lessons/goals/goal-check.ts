@@ -20,10 +20,10 @@ type Goals = Pick<Work, 'goals' | 'weak'>;
 
 export async function checkGoal(task: Goals, id: string, check: Checker): Promise<GoalFinding> {
   for (const [passed, predicate] of predicatesOf(task, id).entries()) {
-    const finding = await check(predicate);
-    if (finding.met) continue;
+    const result = await check(predicate);
+    if (result.met) continue;
     const explained = await diagnose(task.goals[id], check);
-    return { ...finding, ...(explained && { explained }), passed };
+    return { ...result, ...(explained && { explained }), passed };
   }
   for (const { say, when, keepsOpen } of task.weak ?? [])
     if (keepsOpen === id && (await allHold(when, check))) return { ...resultOf(lack(nothing)), reason: say };

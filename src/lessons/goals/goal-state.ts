@@ -31,10 +31,10 @@ export const unseen: GoalState = {
 };
 
 /** @returns `before` itself if nothing has changed */
-export function updatedGoal(before: GoalState, finding: GoalFinding, now: number, stableForSeconds: number): GoalState {
-  const { detail, found, compared, explained, outcome, repair, passed, reason } = finding;
+export function updatedGoal(before: GoalState, result: GoalFinding, now: number, stableForSeconds: number): GoalState {
+  const { detail, found, compared, explained, outcome, repair, passed, reason } = result;
   const { expectedAt = 0, since = now, wasOpen, passedAtFirst = passed } = before;
-  const next: GoalState = finding.met
+  const next: GoalState = result.met
     ? { since, detail, met: now - since >= stableForSeconds * SECOND, wasOpen, passedAtFirst }
     : {
         since: undefined,

@@ -12,7 +12,7 @@ import { check, checkByRequest, violation } from './goals.ts';
 const READING_REQUESTS: readonly Predicate['kind'][] = ['reach', 'answers', 'canI'];
 
 /**
- * Yields the unmet goals with their findings, first those that reading reveals, so that a caller who needs only one can stop early.
+ * Yields the unmet goals with their results, first those that reading reveals, so that a caller who needs only one can stop early.
  * @param copy  connected to a world that nobody else uses; requests let its time pass
  */
 export async function* unmetIn(
@@ -23,13 +23,13 @@ export async function* unmetIn(
     READING_REQUESTS.includes(predicate.kind) ? checkByRequest(copy, predicate) : check(copy.world, predicate);
   const undecided: string[] = [];
   for (const id of Object.keys(task.goals)) {
-    const finding = await checkByReading(task, id, checker);
-    if (!finding.met) yield { ...finding, id };
+    const result = await checkByReading(task, id, checker);
+    if (!result.met) yield { ...result, id };
     else if (sendsRequests(task, id)) undecided.push(id);
   }
   for (const id of undecided) {
-    const finding = await checkGoal(task, id, checker);
-    if (!finding.met) yield { ...finding, id };
+    const result = await checkGoal(task, id, checker);
+    if (!result.met) yield { ...result, id };
   }
 }
 

@@ -12,11 +12,11 @@ import { explainMismatch } from './explanations/mismatch.ts';
 import { explainAbsence, explainSet, relatedKinds, titleOf } from './explanations/objects.ts';
 import { explainUnready } from './explanations/readiness.ts';
 import { explain, joined, lack, nothing, type Sentence } from './lack.ts';
+import { mismatchWords } from './mismatch-sentences.ts';
 import { fieldAt, fieldText } from './object-field.ts';
 import { isLike, isRolledOut, type Mismatch, mismatchOf } from './object-pattern.ts';
 import { firstTrouble, shortTarget } from './pod-goals.ts';
 import { hasText, isAbsent, isSameScalar, isScalar } from './spellings.ts';
-import { mismatchWords } from './words/mismatch.ts';
 
 export function unmetExistence(cluster: ClusterView, { target }: PredicateOf<'exists'>): Lack | undefined {
   return cluster.named(target) ? undefined : absence(cluster, target);

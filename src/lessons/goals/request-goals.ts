@@ -17,8 +17,8 @@ import { excerpt, explain, joined, lack, nothing, plainText, type Sentence } fro
 import { absence } from './object-goals.ts';
 import { podTrouble, serviceTrouble } from './pod-goals.ts';
 import { type Access, groupsOf } from './rights.ts';
-import { scriptError, statedFinding, statedMissingFile, withReports } from './script-error.ts';
-import type { Words } from './words/en.ts';
+import { scriptError, statedLack, statedMissingFile, withReports } from './script-error.ts';
+import type { Words } from './words-en.ts';
 
 const ADMIN = '/root/.kube/config';
 const PROBE_TIMEOUT_MS = 3_000;
@@ -103,7 +103,7 @@ export async function unmetScript(
   if (exitCode === 0) return undefined;
   const file = statedMissingFile(stderr);
   if (file) return missingFile(trial.world, file.host, file.path);
-  const lacking = lack(nothing, statedFinding(stderr) ?? scriptError(script, stderr));
+  const lacking = lack(nothing, statedLack(stderr) ?? scriptError(script, stderr));
   return trial.world.now < deadline ? lacking : explain(lacking, (words) => words.noAnswerWithin(limitSeconds));
 }
 

@@ -8,7 +8,7 @@ import type { LocalizedText } from '../texts/localized-text.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { titleOf } from './explanations/objects.ts';
 import { joined, lack, localized, type Sentence } from './lack.ts';
-import type { Words } from './words/en.ts';
+import type { Words } from './words-en.ts';
 
 export type Access = Readonly<Record<'as' | 'verb' | 'resource' | 'namespace', string>>;
 

@@ -23,7 +23,7 @@ export function statedMissingFile(stderr: string): Readonly<Record<'host' | 'pat
 }
 
 /** The sentence that the script gave to `found`, with the output, or else the script's last error, in the place of `%s`. */
-export function statedFinding(stderr: string): Sentence | undefined {
+export function statedLack(stderr: string): Sentence | undefined {
   const [errors = '', en, es, output] = stderr.split(MARK);
   if (en === undefined || es === undefined) return undefined;
   const message = (output || lastError(errors)).replace(

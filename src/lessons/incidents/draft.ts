@@ -1,4 +1,4 @@
-/** Draws a system, causes and harmless changes from a seed, and puts them in the order of a story. No cluster runs here. */
+/** Draws a system, causes and harmless changes from a seed, and puts them in the order of a backstory. No cluster runs here. */
 
 import { hashText } from '../../sim/kernel/hash.ts';
 import { nextFloat, nextInt, type RandomStream, randomStream } from '../../sim/kernel/random.ts';
@@ -8,7 +8,7 @@ import { catalogueOf, markOf } from './drawing/catalogue-mark.ts';
 import { harmlessScript, hasHarmlessForm } from './drawing/harmless-form.ts';
 import { canCoexist, mustPrecede, restartsSomething } from './drawing/interference.ts';
 import { type Chance, chanceOf, ranked } from './drawing/ranking.ts';
-import type { Catalogue, Cause, Draft, Entry, InnocentChange, StoryChange, System } from './incident.ts';
+import type { Catalogue, Cause, Draft, Entry, InnocentChange, BackstoryChange, System } from './incident.ts';
 import { type Area, type IncidentPlan, incidentId } from './plan.ts';
 import { localized } from './words.ts';
 
@@ -74,7 +74,7 @@ export function draftOf(whole: Catalogue, plan: IncidentPlan, attempt: number): 
     .filter((change) => fits(system, change))
     .slice(0, freeLines - acquitted.length)
     .map((change) => filled(change, system, chance('values', change.id)));
-  return { ...storyOf(system, { causes, acquitted, innocent }, chance), catalogueMark: markOf(catalogue) };
+  return { ...backstoryOf(system, { causes, acquitted, innocent }, chance), catalogueMark: markOf(catalogue) };
 }
 
 /** The first that can coexist. A cause that develops gives way if there are too few that can coexist with it. */
@@ -107,17 +107,17 @@ export function draftOfCause({ systems }: Catalogue, cause: Cause, seed: number)
   const usable = systems.filter((system) => fits(system, cause));
   const system = usable[(hashText(cause.id) + seed) % usable.length];
   const causes = system && [drawnCause(cause, system, randomStream(seed, cause.id))];
-  return causes && storyOf(system, { causes }, chanceOf(seed, cause.id));
+  return causes && backstoryOf(system, { causes }, chanceOf(seed, cause.id));
 }
 
 /** The same system with only this cause. */
 export function aloneIn({ system }: Draft, cause: Cause): Draft {
-  return storyOf(system, { causes: [cause] }, chanceOf(1, cause.id));
+  return backstoryOf(system, { causes: [cause] }, chanceOf(1, cause.id));
 }
 
 /** The same system without a fault: this cause appears in its harmless form. */
 export function acquittedIn({ system }: Draft, cause: Cause): Draft {
-  return storyOf(system, { causes: [], acquitted: [cause] }, chanceOf(1, cause.id));
+  return backstoryOf(system, { causes: [], acquitted: [cause] }, chanceOf(1, cause.id));
 }
 
 export function releaseCommand({ namespace, released }: System): string {
@@ -135,9 +135,9 @@ interface Cast {
  * The edits come in random order. The release follows them, because many harm only new pods; only edits that restart nothing may come later.
  * Then an outage may begin to develop. An edit that stops the API is the last.
  */
-function storyOf(system: System, { causes, acquitted = [], innocent = [] }: Cast, chance: Chance): Draft {
+function backstoryOf(system: System, { causes, acquitted = [], innocent = [] }: Cast, chance: Chance): Draft {
   const placeOf = (id: string) => nextFloat(chance('place', id));
-  const change = (id: string, script: string, log: StoryChange['log'], waitSeconds: number): StoryChange => ({
+  const change = (id: string, script: string, log: BackstoryChange['log'], waitSeconds: number): BackstoryChange => ({
     script,
     log,
     waitSeconds,

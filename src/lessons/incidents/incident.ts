@@ -148,15 +148,15 @@ export interface InnocentChange extends Entry {
   readonly stays: { readonly target: string; readonly has: unknown };
 }
 
-/** A cause, a harmless change or the release, as the story tells it. */
-export type StoryChange = Change & Required<Pick<Change, 'waitSeconds'>>;
+/** A cause, a harmless change or the release, as the backstory tells it. */
+export type BackstoryChange = Change & Required<Pick<Change, 'waitSeconds'>>;
 
 export interface Draft {
   readonly system: System;
   /** In the order of their cures. */
   readonly causes: readonly Cause[];
   readonly innocent: readonly InnocentChange[];
-  readonly changes: readonly StoryChange[];
+  readonly changes: readonly BackstoryChange[];
   /** Identifies the catalogue from which the draft was drawn. An incident saved by release 1.1.0 has none. */
   readonly catalogueMark?: string | undefined;
   /** The parts of the night that an exam's task does not ask for. An incident has none. */
@@ -197,7 +197,7 @@ export type Hop = { readonly at: string } & (
   | { readonly kind: 'fence'; readonly fence: LocalizedText }
 );
 
-/** A draft that has passed the proof, with the findings of the proof. Unfinished incidents are saved with it, so its fields keep their names. */
+/** A draft that has passed the proof, with what the proof has found. Unfinished incidents are saved with it, so its fields keep their names. */
 export interface Incident extends Draft {
   readonly plan: IncidentPlan;
   readonly symptom: Symptom;

@@ -13,7 +13,7 @@ import { PATIENCE_SECONDS } from './judge/service.ts';
 import { formerKeys } from './judge/successors.ts';
 import { startOf } from './system-world.ts';
 
-interface Story {
+interface Baseline {
   /** The guards that the cluster has when the learner is called. */
   readonly guards: readonly Trait[];
   readonly cured: readonly Trait[];
@@ -21,7 +21,7 @@ interface Story {
 
 /** By the parts of a draft, which its incident shares. */
 const healthyTraits = new WeakMap<Draft['system'], readonly Trait[]>();
-const stories = new WeakMap<Draft['changes'], Story>();
+const baselines = new WeakMap<Draft['changes'], Baseline>();
 const settledTraits = new WeakMap<Draft['changes'], readonly Trait[]>();
 
 /**
@@ -41,7 +41,7 @@ export async function judgeShortCuts(
   const now = traitsOf(world.kernel.state, formerKeys(world, draft.system));
   const rulings = draft.causes.map(({ shortCuts = {} }) => shortCuts);
   const keepsGuards = rulings.some(({ newGuard }) => newGuard === 'refuse');
-  const guards = keepsGuards ? (await storyOf(draft, files)).guards : [];
+  const guards = keepsGuards ? (await baselineOf(draft, files)).guards : [];
   const harms = harmsIn([...(await healthyOf(draft, files)), ...guards], now).filter(
     ({ kind }) => !rulings.some((ruling) => ruling[kind] === 'right'),
   );
@@ -50,17 +50,17 @@ export async function judgeShortCuts(
     const ids = new Set(harmsIn(allowed, now).map(idOf));
     return among.filter((harm) => ids.has(idOf(harm)));
   };
-  const own = beyond((await storyOf(draft, files)).cured, harms);
+  const own = beyond((await baselineOf(draft, files)).cured, harms);
   const isBuiltIn = [draft.system, ...draft.causes].every(({ origin }) => origin === 'built-in');
   if (own.length === 0 || isBuiltIn) return own[0]?.text;
   return beyond(await settledCureOf(draft, files), own)[0]?.text;
 }
 
 /** Spares `judgeShortCuts` from setting up the draft's cluster and running its cure again. */
-export function rememberCure({ changes }: Draft, start: World, cured: World): Story {
-  const story = { guards: guardTraits(start.kernel.state), cured: traitsOf(cured.kernel.state) };
-  stories.set(changes, story);
-  return story;
+export function rememberCure({ changes }: Draft, start: World, cured: World): Baseline {
+  const baseline = { guards: guardTraits(start.kernel.state), cured: traitsOf(cured.kernel.state) };
+  baselines.set(changes, baseline);
+  return baseline;
 }
 
 async function healthyOf(draft: Draft, files: Files | undefined): Promise<readonly Trait[]> {
@@ -70,8 +70,8 @@ async function healthyOf(draft: Draft, files: Files | undefined): Promise<readon
 }
 
 /** Takes a second or more, so it is called only for a cluster that looks worse than the healthy one. */
-async function storyOf(draft: Draft, files: Files | undefined): Promise<Story> {
-  const known = stories.get(draft.changes);
+async function baselineOf(draft: Draft, files: Files | undefined): Promise<Baseline> {
+  const known = baselines.get(draft.changes);
   if (known) return known;
   const start = await worldWith(draft, draft.changes, files);
   const cured = start.fork();

@@ -18,7 +18,7 @@ import { hasNextHint, isRequestHintNext, nextHint } from './hints/next-hint.ts';
 import { type WorkaroundWatch, watchWorkarounds } from './hints/workaround-watch.ts';
 import { hopNow } from './hop.ts';
 import type { Cause, Hop, Incident } from './incident.ts';
-import { morningFinding } from './judge/live-goals.ts';
+import { morningLack } from './judge/live-goals.ts';
 import { causesLeft } from './judge.ts';
 import { endOf } from './post-mortem/end.ts';
 import { resultLine } from './post-mortem/post-mortem.ts';
@@ -77,7 +77,7 @@ export class IncidentRun extends Run {
     const backAtUs = since === undefined ? undefined : Math.min(since, this.#trail.backAtUs ?? since);
     this.#trail = { ...this.#trail, backAtUs };
     const before = this.#trail;
-    const morning = morningFinding(this.state.goals['holds']) ?? before.morning;
+    const morning = morningLack(this.state.goals['holds']) ?? before.morning;
     const end = this.isSolved() ? (before.end ?? this.#endNow()) : undefined;
     this.#trail = { ...before, morning, end };
     if (end !== before.end) this.#rewrite();
@@ -97,7 +97,7 @@ export class IncidentRun extends Run {
       given,
       left: this.#left(),
       hop: this.#hop,
-      morning: morningFinding(this.state.goals['holds']),
+      morning: morningLack(this.state.goals['holds']),
     });
     if (!isRequestHintNext(situation())) await this.#workarounds.finished();
     const hint = await nextHint(situation());
@@ -194,7 +194,7 @@ export class IncidentRun extends Run {
   /** The causes to which hints lead. If the repair does not hold, the way around a cause may be the reason. */
   #left(): Cause[] {
     const harmful = this.#causesWithout(harmlessCauses(this.#trail));
-    const isRefused = morningFinding(this.state.goals['holds']) !== undefined;
+    const isRefused = morningLack(this.state.goals['holds']) !== undefined;
     return harmful.length === 0 && isRefused ? this.#causesWithout(this.#trail.gone) : harmful;
   }
 

@@ -98,7 +98,7 @@ async function problemOfOwnSystem({ sources }: Catalogue, system: System, files?
   return (await proof).problems[0];
 }
 
-/** Only as much of the proof as a player has to wait for: the story runs, and somebody notices it. @throws InputError with the part that fails */
+/** Only as much of the proof as a player has to wait for: the backstory runs, and somebody notices it. @throws InputError with the part that fails */
 export async function setUpDraft(
   draft: Draft,
   plan: IncidentPlan,

@@ -1,4 +1,4 @@
-/** The task that a draft sets: its system with the changes of its story, and the judge's checks as goals. */
+/** The task that a draft sets: its system with the changes of its backstory, and the judge's checks as goals. */
 
 import type { Files } from '../../platform/files.ts';
 import { rulingForAll } from '../format/task/rulings.ts';

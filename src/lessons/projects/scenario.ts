@@ -40,7 +40,7 @@ const FAILED_STATUS = 1;
 const LONG_WAIT_SECONDS = 10;
 const LIVED_SECONDS = 3;
 
-export interface Finding {
+export interface TrialLack {
   readonly found: LocalizedText;
   /** The object that was asked for. */
   readonly subject?: string | undefined;
@@ -49,7 +49,7 @@ export interface Finding {
   readonly firstLoss?: RequestTimes | undefined;
 }
 
-export interface StorySettings {
+export interface ScenarioSettings {
   readonly drawn: Values;
   readonly functions: string;
   /** The learner's. */
@@ -58,15 +58,15 @@ export interface StorySettings {
   readonly onWait?: WaitListener | undefined;
 }
 
-interface StoryFrame {
+interface ScenarioFrame {
   readonly limits: TrialLimits;
   readonly signal: AbortSignal;
   readonly clock: OutsideClock | undefined;
   end(): void;
 }
 
-/** A story is a task of its cluster's gateway, so it takes turns with the learner's programs in a fixed order. Call `end` when it is over. */
-export function beginStory(world: World, settings: StorySettings): Promise<Story> {
+/** A scenario is a task of its cluster's gateway, so it takes turns with the learner's programs in a fixed order. Call `end` when it is over. */
+export function beginScenario(world: World, settings: ScenarioSettings): Promise<Scenario> {
   const limits = new TrialLimits(world);
   const ending = new AbortController();
   const signal = AbortSignal.any([limits.signal, ending.signal, ...(settings.signal ? [settings.signal] : [])]);
@@ -75,7 +75,7 @@ export function beginStory(world: World, settings: StorySettings): Promise<Story
     const play = (own: Gateway) =>
       new Promise((leave) => {
         ending.signal.addEventListener('abort', leave);
-        resolve(new Story(own, { limits, signal, clock, end: () => ending.abort() }, settings));
+        resolve(new Scenario(own, { limits, signal, clock, end: () => ending.abort() }, settings));
       });
     void createGateway(world, clock ? withClock(limits, clock) : limits).runInTurn(play);
   });
@@ -89,14 +89,14 @@ function withClock(limits: TrialLimits, clock: OutsideClock): Outside {
   };
 }
 
-export class Story {
+export class Scenario {
   readonly prepared: Prepared;
   readonly programs: Programs;
   readonly limits: TrialLimits;
   /** Aborted by the learner, at a limit, and at the end. */
   readonly signal: AbortSignal;
   readonly end: () => void;
-  readonly #settings: StorySettings;
+  readonly #settings: ScenarioSettings;
   readonly #kept = new Map<string, string>();
   readonly #client: Client;
   readonly #traps: Traps;
@@ -105,7 +105,7 @@ export class Story {
   #clientSettings: TrialClient | undefined;
   #waitedUs = 0;
 
-  constructor(gateway: Gateway, { clock, end, limits, signal }: StoryFrame, settings: StorySettings) {
+  constructor(gateway: Gateway, { clock, end, limits, signal }: ScenarioFrame, settings: ScenarioSettings) {
     this.prepared = { world: gateway.world, gateway, shell: createShell(gateway) };
     this.programs = new Programs(gateway, clock);
     this.programs.log.onEntry = (entry) => {
@@ -145,12 +145,12 @@ export class Story {
   }
 
   /** Plays all of a part but its `start`. @returns undefined if all went well */
-  async play(part: TrialPart): Promise<Finding | undefined> {
+  async play(part: TrialPart): Promise<TrialLack | undefined> {
     if (!part.lateWatch) return this.#playRounds(part);
     const trap = await this.#delayWatch(part.lateWatch);
-    const finding = await this.#playRounds(part);
+    const lack = await this.#playRounds(part);
     const cause = trap.remove();
-    return finding && { ...finding, cause: finding.cause ?? cause };
+    return lack && { ...lack, cause: lack.cause ?? cause };
   }
 
   /** A wrong name would delay nothing, and the trial would seem to have tested it. */
@@ -166,7 +166,7 @@ export class Story {
     return this.#traps.delayWatch(watch);
   }
 
-  async #playRounds(part: TrialPart): Promise<Finding | undefined> {
+  async #playRounds(part: TrialPart): Promise<TrialLack | undefined> {
     const rounds = part.killAfterWrites ?? part.failReads ?? part.failWrites;
     if (rounds === undefined) return this.#playOnce(part);
     for (let round = 1; round <= rounds && !this.signal.aborted; round++) {
@@ -174,16 +174,16 @@ export class Story {
       const trap = part.killAfterWrites
         ? await this.#traps.killAfterWrites(round)
         : this.#traps.failRequest(part.failReads ? 'read' : 'write', round);
-      const finding = await this.#playOnce(part, trap);
+      const lack = await this.#playOnce(part, trap);
       const cause = trap.remove();
-      if (finding) return { ...finding, cause };
+      if (lack) return { ...lack, cause };
       // The program has no further write or read.
       if (!cause) break;
     }
     return undefined;
   }
 
-  async #playOnce(part: TrialPart, trap?: Trap): Promise<Finding | undefined> {
+  async #playOnce(part: TrialPart, trap?: Trap): Promise<TrialLack | undefined> {
     const failed = part.run === undefined ? undefined : await this.#run(part.run, part);
     if (failed) return failed;
     const { fault, heal, program, client } = part;
@@ -205,17 +205,17 @@ export class Story {
     return found ? { found } : this.#check(part);
   }
 
-  async #check(part: TrialPart): Promise<Finding | undefined> {
+  async #check(part: TrialPart): Promise<TrialLack | undefined> {
     const { until, expect, withinSeconds, lost } = part;
     const sinceUs = this.prepared.world.now;
-    const finding =
+    const lack =
       (until === undefined ? undefined : await this.#repeat(until, part)) ??
       (expect && (await this.#await(this.filled(expect), withinSeconds)));
     this.#waitedUs += Math.max(0, this.programs.requests.lastWriteUs - sinceUs);
-    return finding ?? (lost === undefined ? undefined : this.#countLost(lost));
+    return lack ?? (lost === undefined ? undefined : this.#countLost(lost));
   }
 
-  async #repeat(script: string, part: TrialPart): Promise<Finding | undefined> {
+  async #repeat(script: string, part: TrialPart): Promise<TrialLack | undefined> {
     const { gateway, world } = this.prepared;
     const endUs = world.now + part.withinSeconds * SECOND;
     for (;;) {
@@ -225,7 +225,7 @@ export class Story {
     }
   }
 
-  async #run(written: string, { keep, withinSeconds, failure }: TrialPart): Promise<Finding | undefined> {
+  async #run(written: string, { keep, withinSeconds, failure }: TrialPart): Promise<TrialLack | undefined> {
     const { gateway, shell, world } = this.prepared;
     const [script, functions] = [this.filled(written), this.filled(this.#settings.functions)];
     const endUs = world.now + withinSeconds * SECOND;
@@ -264,7 +264,7 @@ export class Story {
   }
 
   /** A goal that begins to hold in time may go on to prove that it is stable. */
-  async #await(goal: Goal, withinSeconds: number): Promise<Finding | undefined> {
+  async #await(goal: Goal, withinSeconds: number): Promise<TrialLack | undefined> {
     const { gateway, world } = this.prepared;
     const endUs = world.now + withinSeconds * SECOND;
     for (let sinceUs: number | undefined; !this.signal.aborted; await gateway.sleep(1_000, this.signal)) {
@@ -276,7 +276,7 @@ export class Story {
     return undefined;
   }
 
-  async #firstUnmet({ predicate: first, and = [] }: Goal): Promise<Finding | undefined> {
+  async #firstUnmet({ predicate: first, and = [] }: Goal): Promise<TrialLack | undefined> {
     const { gateway } = this.prepared;
     for (const predicate of [first, ...and]) {
       const result =
@@ -288,7 +288,7 @@ export class Story {
     return undefined;
   }
 
-  async #countLost(allowed: number): Promise<Finding | undefined> {
+  async #countLost(allowed: number): Promise<TrialLack | undefined> {
     const { sent, losses } = await this.#client.count(this.signal);
     if (losses.length <= allowed || this.#clientSettings === undefined) return undefined;
     const found = said((words) => words.lost(losses.length, sent, allowed, losses[0]?.outcome ?? ''));
@@ -296,13 +296,13 @@ export class Story {
   }
 }
 
-function ofPredicate(predicate: Predicate, found: LocalizedText): Finding {
+function ofPredicate(predicate: Predicate, found: LocalizedText): TrialLack {
   if ('to' in predicate) return ofRequest(predicate, found);
   if (predicate.kind === 'podsReady') return { found, subject: predicate.of };
   return { found, subject: 'target' in predicate ? predicate.target : undefined };
 }
 
-function ofRequest(request: Pick<TrialClient, 'from' | 'to'>, { en, es }: LocalizedText): Finding {
+function ofRequest(request: Pick<TrialClient, 'from' | 'to'>, { en, es }: LocalizedText): TrialLack {
   const asked = said((words) => words.request(request.from, request.to));
   return { found: { en: `${asked.en} ${en}`, es: `${asked.es} ${es}` }, subject: serviceOf(request) };
 }
@@ -313,7 +313,7 @@ function serviceOf({ from, to }: Pick<TrialClient, 'from' | 'to'>): string {
 }
 
 /** The author's sentence, with what was found in the place of `<found>` or below it. */
-export function withFinding(failure: LocalizedText | undefined, found: LocalizedText): LocalizedText {
+export function withFound(failure: LocalizedText | undefined, found: LocalizedText): LocalizedText {
   const place = `<${FOUND}>`;
   const join = (sentence: string | undefined, text: string) => {
     if (sentence === undefined) return text;

@@ -1,4 +1,4 @@
-/** Runs the trials of a project's stages. Each starts a fresh cluster, gives it the files, and plays its story. */
+/** Runs the trials of a project's stages. Each starts a fresh cluster, gives it the files, and plays its scenario. */
 
 import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -14,7 +14,7 @@ import { lastSigns } from './last-signs.ts';
 import { type Manifest, manifestsOf, readManifests } from './manifests.ts';
 import { givenManifests, type OutsideCommand, takesCommand } from './outside-command.ts';
 import { stopReasonOf } from './program-mistakes.ts';
-import { beginStory, type Story, withFinding } from './scenario.ts';
+import { beginScenario, type Scenario, withFound } from './scenario.ts';
 import { encodingMistakeIn } from './script-encoding.ts';
 import { startProject } from './start-project.ts';
 import type { WaitListener } from './start-wait.ts';
@@ -65,22 +65,22 @@ export async function* tryStages(
     const { world } = (await unlessAborted(setUp(start, platformFiles), signal)) ?? {};
     if (world === undefined) return;
     const drawn = drawValues(project.draw, randomStream(seed, id), NAMES);
-    const story = await beginStory(world, { drawn, functions: project.functions, signal, command, onWait });
+    const scenario = await beginScenario(world, { drawn, functions: project.functions, signal, command, onWait });
     let result: StageResult;
     try {
-      writeFiles(story.prepared.gateway, files);
-      yield { kind: 'cluster', id, gateway: story.prepared.gateway, programs: story.programs };
-      const failure = yield* playTrial(story, started, stage);
+      writeFiles(scenario.prepared.gateway, files);
+      yield { kind: 'cluster', id, gateway: scenario.prepared.gateway, programs: scenario.programs };
+      const failure = yield* playTrial(scenario, started, stage);
       if (signal?.aborted) return;
       const detail = failure && inLines(encodingMistakeIn(files, started, stage), failure.text);
-      const success = stage.success && story.filled(stage.success);
-      const end = { id, world, log: [...story.programs.log.entries], copies: story.programs.copies };
+      const success = stage.success && scenario.filled(stage.success);
+      const end = { id, world, log: [...scenario.programs.log.entries], copies: scenario.programs.copies };
       result =
         failure && detail
           ? { ...end, ok: false, detail, failure: failure.point }
-          : { ...end, ok: true, detail: PASSED, success, effort: story.effort, remarks: story.remarks };
+          : { ...end, ok: true, detail: PASSED, success, effort: scenario.effort, remarks: scenario.remarks };
     } finally {
-      story.end();
+      scenario.end();
     }
     yield { kind: 'result', result: command ? { ...result, leftFiles: command.leftFiles() } : result };
   }
@@ -98,35 +98,35 @@ function mistakeIn(
 
 /** @returns what went wrong */
 async function* playTrial(
-  story: Story,
+  scenario: Scenario,
   project: Project,
   { id, trial }: Stage,
 ): AsyncGenerator<TryNews, { readonly text: PlacedText; readonly point: FailurePoint } | undefined> {
-  const { limits, prepared, programs, signal } = story;
+  const { limits, prepared, programs, signal } = scenario;
   const { world } = prepared;
   const startsLater = trial.some(({ start }) => start);
   let doing: FailurePoint['doing'];
   for (const [index, part] of [...trial, ...project.invariant].entries()) {
     if (part.doing) {
-      doing = story.filled(part.doing);
+      doing = scenario.filled(part.doing);
       yield { kind: 'progress', id, doing };
     }
     const point = { doing, sinceUs: world.now, names: [] };
     const starts = startsLater ? part.start : index === 0;
     const refused = starts ? await startProject(prepared, project, programs, () => filesOf(world), signal) : undefined;
-    const finding = refused || signal.aborted ? undefined : await story.play(part);
+    const lack = refused || signal.aborted ? undefined : await scenario.play(part);
     const signs = () => lastSigns(programs, world.now);
     // The manifests are not to blame for a program that had to be stopped.
     if (programs.log.entries.some(stopReasonOf)) return { text: inLines(limits.exceeded, signs()), point };
     if (limits.exceeded)
       return { text: inLines(limits.exceeded, diagnoseLoad(world, manifestsIn(world)), signs()), point };
     if (refused || signal.aborted) return refused && { text: refused, point };
-    if (finding === undefined) continue;
-    const told = withFinding(part.failure && story.filled(part.failure), finding.found);
+    if (lack === undefined) continue;
+    const told = withFound(part.failure && scenario.filled(part.failure), lack.found);
     // The author's sentence, with what the author's check has found.
     const failure = { ...told, mentions: [{ foreignText: told.en }] };
-    const { cause, firstLoss, subject } = finding;
-    const names = story.filled(part.failure?.en.match(WORD_WITH_VALUE) ?? []);
+    const { cause, firstLoss, subject } = lack;
+    const names = scenario.filled(part.failure?.en.match(WORD_WITH_VALUE) ?? []);
     const text = inLines(cause, failure, diagnose(world, manifestsIn(world), subject), signs());
     return { text, point: { ...point, names, subject, firstLoss } };
   }

@@ -43,7 +43,7 @@ export async function showCure(lesson: Lesson, world: World, language: Language)
  * @param repaired  the world in which the goals are met
  * @returns         why the command of `## success` does not show the repair; undefined if it does, or if the lesson has no such command
  */
-export async function cureProblem(
+export async function recheckProblem(
   lesson: Pick<Lesson, 'texts'>,
   broken: World,
   repaired: World,

@@ -29,7 +29,7 @@ const RARE = new Map([
   ['kubelet', 'exercise-kubelet-max-pods'],
 ]);
 
-interface Findings {
+interface Assessment {
   /** The skills whose task was solved unaided. */
   readonly shown: readonly Skill[];
   /** The skills on which the shown skills build, and which were not asked. */
@@ -39,7 +39,7 @@ interface Findings {
   readonly isExperienced: boolean;
 }
 
-export interface PlacementOutcome extends Findings {
+export interface PlacementOutcome extends Assessment {
   /** Ids of the lessons that may be skipped. */
   readonly placed: readonly string[];
   /** Id of a lesson: for an experienced user the first lesson on the inside of the cluster, and else the first step that is needed. */
@@ -56,7 +56,7 @@ export function nextPlacementTask(
   done: readonly Attempt[],
   nowMs: number,
 ): PlannedExercise | undefined {
-  const { gaps, implied, isExperienced } = findingsOf(skills, done);
+  const { gaps, implied, isExperienced } = assessmentOf(skills, done);
   if (done.length >= PLACEMENT_TASKS || gaps.length >= LAST_MISS) return undefined;
   const isOpen = (skill: Skill) =>
     !implied.includes(skill) &&
@@ -86,8 +86,8 @@ export function placementOutcome(
   lessons: readonly Pick<LessonHead, 'id' | 'skills'>[],
   done: readonly Attempt[],
 ): PlacementOutcome {
-  const findings = findingsOf(skills, done);
-  const { gaps, implied, isExperienced, shown } = findings;
+  const assessment = assessmentOf(skills, done);
+  const { gaps, implied, isExperienced, shown } = assessment;
   const known = [...shown, ...implied];
   const isKnown = (id: string) => known.some((skill) => skill.id === id);
   // The placement asks what the learner can do, and not how a component works.
@@ -100,10 +100,10 @@ export function placementOutcome(
   const firstSteps = FIRST_STEPS.lessons.filter((id) => !placed.includes(id));
   const needed = gaps.flatMap((gap) => [gap, ...basesOf(gap, skills)]).filter((skill) => !known.includes(skill));
   const firstNeeded = firstSteps.find((id) => needed.some((skill) => skill.lessons[0] === id));
-  return { ...findings, placed, beginWith: isExperienced ? inside[0] : (firstNeeded ?? firstSteps[0]) };
+  return { ...assessment, placed, beginWith: isExperienced ? inside[0] : (firstNeeded ?? firstSteps[0]) };
 }
 
-function findingsOf(skills: readonly Skill[], done: readonly Attempt[]): Findings {
+function assessmentOf(skills: readonly Skill[], done: readonly Attempt[]): Assessment {
   const attemptsAt = ({ id }: Skill) => done.filter((attempt) => attempt.skills.includes(id));
   const missed = skills.filter((skill) => attemptsAt(skill).some(({ outcome }) => outcome !== 'unaided'));
   const shown = skills.filter((skill) => attemptsAt(skill).length > 0 && !missed.includes(skill));

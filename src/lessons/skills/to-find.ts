@@ -55,8 +55,8 @@ export async function proveNothingShown(
 ): Promise<CheckResult> {
   const problems = givenAway.map((value) => `the text gives ${value}`);
   for (const id of toFind.length > 0 ? Object.keys(task.goals) : []) {
-    const finding = await checkGoal(task, id, (predicate) => check(start, predicate));
-    const { en, es } = findingWithout(unstated, finding, isSecret);
+    const checked = await checkGoal(task, id, (predicate) => check(start, predicate));
+    const { en, es } = findingWithout(unstated, checked, isSecret);
     const said = toFind.filter((value) => mentions(`${en}\n${es}`, value));
     problems.push(...said.map((value) => `the goal ${id} says ${value}: ${en}`));
   }

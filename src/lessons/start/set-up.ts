@@ -56,7 +56,7 @@ async function makeChanges(
   const changeLog: LoggedChange[] = [];
   for (const [index, { script, log, minutesBefore, waitSeconds }] of changes.entries()) {
     onShare?.((index + 1) / (changes.length + 1));
-    // The machines are suspended meanwhile, so the objects get the ages of the story at no cost.
+    // The machines are suspended meanwhile, so the objects get the ages of the backstory at no cost.
     if (minutesBefore !== undefined) gateway.inject({ type: 'sleep', ms: minutesBefore * MINUTE_MS });
     const time = new Date(gateway.now('laptop')).toISOString().slice(11, 16);
     const { exitCode, stderr } = await runIn(world, `set -e\n${script}`, CHANGE_LIMIT_SECONDS);

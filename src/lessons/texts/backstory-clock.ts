@@ -1,4 +1,4 @@
-/** Times of day in a lesson's story. The machines are suspended between them, so that objects have the age the story needs. */
+/** Times of day in a lesson's backstory. The machines are suspended between them, so that objects have the age the backstory needs. */
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import type { Shell } from '../../shell/laptop/shell.ts';
 import { objectsOf } from '../../sim/cluster/observe/objects.ts';

@@ -1,10 +1,7 @@
 import type { Bilingual } from '../../sim/lib/language.ts';
 
 /** A text in each language of the lessons. */
-export interface LocalizedText {
-  readonly en: string;
-  readonly es: string;
-}
+export type LocalizedText = Bilingual<string>;
 
 /** @returns a function that builds a sentence from these words in both languages */
 export function localizer<W>(words: Bilingual<W>) {

@@ -1,4 +1,5 @@
 /** A line in the list of recent changes. */
+import type { Language } from '../../sim/lib/language.ts';
 import type { LocalizedText } from './localized-text.ts';
 
 export interface LoggedChange extends LocalizedText {
@@ -10,6 +11,6 @@ export interface LoggedChange extends LocalizedText {
 const WRITTEN_TIME = /^((\S+ )?\d+:\d\d(?= )|(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Lun|Mar|Mié|Jue|Vie|Sáb|Dom)(?= (?!\d)))/;
 
 /** @returns the beginning of its text that says when it was made; empty if there is none */
-export function timeOfChange(change: LoggedChange, language: keyof LocalizedText): string {
+export function timeOfChange(change: LoggedChange, language: Language): string {
   return change.time ?? WRITTEN_TIME.exec(change[language])?.[0] ?? '';
 }

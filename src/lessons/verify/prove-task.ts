@@ -8,7 +8,7 @@ import type { World } from '../../sim/cluster/world.ts';
 import { LANGUAGES } from '../../sim/lib/language.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
 import type { Work } from '../format/task/task.ts';
-import { cureProblem } from '../run/recheck.ts';
+import { recheckProblem } from '../run/recheck.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { commandsIn } from '../texts/commands-in.ts';
 import { type GeneralTrial, proveGeneral } from './general/prove-general.ts';
@@ -95,7 +95,7 @@ export async function proveBeforePlay(task: Work, arrival: Arrival, grader: Quic
 
 async function proveSuccess(texts: Lesson['texts'], { start }: Arrival, solved: Prepared): Promise<CheckResult[]> {
   if (LANGUAGES.every((language) => commandsIn(texts[language].success ?? '').length === 0)) return [];
-  return [checkOf('the command of success shows the repair', await cureProblem({ texts }, start, solved.world))];
+  return [checkOf('the command of success shows the repair', await recheckProblem({ texts }, start, solved.world))];
 }
 
 function playerOf(task: Work, arrival: Arrival): GeneralTrial['play'] {

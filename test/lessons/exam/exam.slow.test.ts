@@ -195,7 +195,7 @@ decoys: ["kubectl create configmap a; echo b a > /opt/answer"]`,
   const failed = (await runTaskTrial({ task, seed: 1 })).filter(({ ok }) => !ok);
   expect(failed.map(({ name }) => name)).toEqual(['solution 1 earns full credit', 'decoy 1 does not earn full credit']);
   const goals = { mute: { predicate: { kind: 'succeeds', script: 'false' }, stableForSeconds: 0 } } as const;
-  const mute = await runTaskTrial({ task: { ...task, goals, solutions: [], decoys: [] }, seed: 1, withFindings: true });
+  const mute = await runTaskTrial({ task: { ...task, goals, solutions: [], decoys: [] }, seed: 1, withLacks: true });
   expect(mute.filter(({ ok }) => !ok)).toMatchObject([{ detail: 'no finding for mute' }]);
 });
 

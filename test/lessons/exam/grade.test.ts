@@ -95,11 +95,11 @@ test.each<[string, string, Goal, Partial<ExamTask>, RegExp]>([
   ['the outage of an incident', BROKEN, hasMap('one'), outage, /^Symptom\. .*typo/],
 ])('the explanation of %s', async (_, script, served, fields, text) => {
   const explain = explainerOf(examTask('explained', { goals: { served }, ...fields }));
-  const finding = { met: false, detail: both('Symptom.'), passed: 0 };
-  expect((await explain(await kioskAfter(script), 'served', finding)).en).toMatch(text);
+  const lack = { met: false, detail: both('Symptom.'), passed: 0 };
+  expect((await explain(await kioskAfter(script), 'served', lack)).en).toMatch(text);
 });
 
-test('verify fails a solution with an error, a decoy that passes and a goal without a finding', async () => {
+test('verify fails a solution with an error, a decoy that passes and a goal without a lack', async () => {
   const task = examTask('proved', {
     goals: { one: goalOf({ kind: 'succeeds', script: 'test -f one' }) },
     solutions: [['touch one'], ['ls two', 'touch one']],

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import type { Lesson, Mode } from '../../../src/lessons/format/lesson/lesson.ts';
+import type { Lesson, Guidance } from '../../../src/lessons/format/lesson/lesson.ts';
 import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import type { Predicate } from '../../../src/lessons/format/task/goal.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
@@ -21,14 +21,14 @@ beforeAll(async () => {
   world = await bootedWorld(NAMED_CLUSTERS.single, 1);
 });
 
-test.each<[Mode, boolean, string]>([
+test.each<[Guidance, boolean, string]>([
   ['learn', false, 'In configmap/today, data.special is cake, not soup.'],
   ['learn', true, 'In configmap/today, data.special is cake.'],
   ['fix', false, 'In configmap/today, data.special is cake.'],
   ['fix', true, ''],
   ['symptom', false, ''],
   ['incident', false, ''],
-])('in the mode %s, with symptomOnly %s, a wrong value gets "%s"', async (mode, symptomOnly, finding) => {
+])('in the mode %s, with symptomOnly %s, a wrong value gets "%s"', async (mode, symptomOnly, said) => {
   const lesson: Lesson = {
     ...template!,
     ...{ mode, hints: [], weak: [], forbid: [] },
@@ -39,5 +39,5 @@ test.each<[Mode, boolean, string]>([
   await run.observe();
   await run.prepared.shell.runScript('kubectl create configmap today --from-literal=special=cake');
   await run.observe();
-  expect(viewOf(run, 0, 'en').goals[0]?.detail).toBe(finding);
+  expect(viewOf(run, 0, 'en').goals[0]?.detail).toBe(said);
 });

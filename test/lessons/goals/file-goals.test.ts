@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { readManifest } from '../../../src/lessons/goals/manifest-file.ts';
 import { parseObject } from '../../support/plain-objects.ts';
-import { findingsOf } from './lack-of.ts';
+import { lacksOf } from './lack-of.ts';
 
 const wrong = (seen: string, explanation: string) => [
   `/a says “${seen}”. That is not the answer.`,
@@ -26,8 +26,8 @@ test.each<[string, string, string[]]>([
   ['is: one two', 'one', wrong('one', '/a does not have “two”.')],
   ['is: one', '\n', ['/a is empty.', '=', '=', '/a is empty. The answer is “one”.']],
   [`is: ${'x'.repeat(50)} one`, `${'x'.repeat(50)} two`, wrong(`${'x'.repeat(39)}…`, '/a says “two”, not “one”.')],
-])('the answer %s, with %j in the file', (fields, content, findings) => {
-  expect(findingsOf(`answer: { path: /a, ${fields} }`, { files: { 'laptop:/a': content } })).toEqual(findings);
+])('the answer %s, with %j in the file', (fields, content, texts) => {
+  expect(lacksOf(`answer: { path: /a, ${fields} }`, { files: { 'laptop:/a': content } })).toEqual(texts);
 });
 
 test.each([
@@ -37,7 +37,7 @@ test.each([
   ['laptop:/root/.cache/answer', '.'],
   ['laptop:/opt/bin/answer', '.'],
 ])('a missing answer is looked for at %s', (file, ending) => {
-  expect(findingsOf('answer: { is: a }', { files: { [file]: 'a' } }).at(-1)).toBe(
+  expect(lacksOf('answer: { is: a }', { files: { [file]: 'a' } }).at(-1)).toBe(
     `There is no /opt/answer on your laptop${ending}`,
   );
 });
@@ -52,9 +52,9 @@ test.each<[string, string, string, string[]]>([
   ['/a', 'has: "[a]"', '', ['']],
   ['/a', 'lacks: luna', 'sol', []],
   ['/a', 'lacks: luna', 'a\n# bHVuYQ==\nb', ['', 'Line 2 of cp-1:/a still has “bHVuYQ==”.']],
-])('the file %s with %s and the content %j', (path, fields, content, findings) => {
+])('the file %s with %s and the content %j', (path, fields, content, texts) => {
   const files = { [`cp-1:${path}`]: content };
-  expect(findingsOf(`file: { host: cp-1, path: ${path}, ${fields} }`, { files })).toEqual(findings);
+  expect(lacksOf(`file: { host: cp-1, path: ${path}, ${fields} }`, { files })).toEqual(texts);
 });
 
 const manifest = (name: string, more = '', kind = 'ConfigMap') =>
@@ -97,10 +97,10 @@ test.each<[string, string | undefined, string[], string[]]>([
   ['applied: true', PEA, [live('soup: pea, cake: lime', WITH_CAKE)], [NOT_APPLIED]],
   ['applied: true', PEA, [live('soup: pea', WITH_CAKE)], []],
   ['applied: true, has: { data: { cake: null } }', PEA, [live('soup: pea, cake: lime')], [NOT_APPLIED]],
-])('a manifest with { %s }, the content %j and the objects %j', (fields, content, objects, findings) => {
+])('a manifest with { %s }, the content %j and the objects %j', (fields, content, objects, texts) => {
   const files = content === undefined ? {} : { 'laptop:/m.yaml': content };
   const goal = `manifest: { path: /m.yaml, target: configmap/menu, ${fields} }`;
-  expect(findingsOf(goal, { files, objects })).toEqual(findings.length === 0 ? [] : ['', ...findings]);
+  expect(lacksOf(goal, { files, objects })).toEqual(texts.length === 0 ? [] : ['', ...texts]);
 });
 
 test.each([
@@ -111,7 +111,7 @@ test.each([
 ])('a container with { %s } is applied if the live one has { %s }: %s', (written, stored, isApplied) => {
   const spec = (fields: string) => `spec: { containers: [{ name: a, image: a, ${fields} }] }`;
   const contents = { files: { 'laptop:/m': manifest('a', spec(written), 'Pod') }, objects: [`pod/a ${spec(stored)}`] };
-  expect(findingsOf('manifest: { path: /m, target: pod/a, applied: true }', contents).length === 0).toBe(isApplied);
+  expect(lacksOf('manifest: { path: /m, target: pod/a, applied: true }', contents).length === 0).toBe(isApplied);
 });
 
 test.each([

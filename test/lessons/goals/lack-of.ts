@@ -17,7 +17,7 @@ export function goalOf(yaml: string): Goal {
 }
 
 /**
- * @returns the English symptom, finding, comparison and explanation. `=` stands for the text before it, and is left out at the end.
+ * @returns the English symptom, actual state, comparison and explanation. `=` stands for the text before it, and is left out at the end.
  *          A goal that is met has no texts.
  */
 export function degreesOf(lack: Lack | undefined): string[] {
@@ -28,7 +28,7 @@ export function degreesOf(lack: Lack | undefined): string[] {
 }
 
 /** @returns see `degreesOf` */
-export function findingsOf(yaml: string, contents: Contents): string[] {
+export function lacksOf(yaml: string, contents: Contents): string[] {
   const result = checkPassive(plainWorld(contents).world, goalOf(yaml).predicate as PassivePredicate);
   return degreesOf(result.met ? undefined : result);
 }

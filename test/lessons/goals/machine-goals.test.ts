@@ -4,7 +4,7 @@ import { unmetKey } from '../../../src/lessons/goals/etcd-goals.ts';
 import { isOnlyMirror } from '../../../src/lessons/goals/mirror-pod.ts';
 import { NONE } from '../../../src/sim/k8s/etcd/raft/message.ts';
 import { type Contents, plainWorld } from '../../support/plain-world.ts';
-import { degreesOf, findingsOf } from './lack-of.ts';
+import { degreesOf, lacksOf } from './lack-of.ts';
 
 const LOG = '/var/log/pods/default_web-1_uid/app/0.log';
 const WEB = { 'node-1/nginx': { log: LOG }, 'cp-1/redis': { log: '/var/log/pods/default_db-1_uid/app/0.log' } };
@@ -62,8 +62,8 @@ test.each<[string, Contents, string[]]>([
   ['reservations: node-9', {}, ['']],
   ['encrypted: { keys: /registry/secrets/ }', { objects: ['pod/a'] }, ['0 of 0 objects are stored that way.']],
   ['encrypted: { keys: /registry/secrets/ }', { objects: ['secret/a'] }, ['0 of 1 objects are stored that way.']],
-])('%s in %j', (goal, contents, findings) => {
-  expect(findingsOf(goal, contents)).toEqual(findings);
+])('%s in %j', (goal, contents, texts) => {
+  expect(lacksOf(goal, contents)).toEqual(texts);
 });
 
 const manager = (flags: Record<string, string>) => ({
@@ -84,9 +84,9 @@ test.each<[string, string[]]>([
   ['name: --port, sameAs: node-1/m', []],
   ['name: --dir, sameAs: node-1/m', ['', `${RUNS_WITH} node-1/m runs without --dir.`]],
   ['name: --dir, sameAs: node-2/m', ['', 'node-2/m is not running.']],
-])('a setting with %s', (fields, findings) => {
+])('a setting with %s', (fields, texts) => {
   const processes = { 'cp-1/m': manager({ dir: '/a//b' }), 'node-1/m': manager({}) };
-  expect(findingsOf(`setting: { of: cp-1/m, ${fields} }`, { processes })).toEqual(findings);
+  expect(lacksOf(`setting: { of: cp-1/m, ${fields} }`, { processes })).toEqual(texts);
 });
 
 function member(state: string, { lead = 'a', appliedIndex = 500, clusterId = 'one', size = 2, ...more } = {}) {
@@ -119,9 +119,9 @@ test.each<[string, object[], string[]]>([
   ['etcdLeader: { machine: cp-1, leads: false }', [FOLLOWER, LEADER], []],
   ['etcdLeader: { machine: cp-1, leads: false }', [LEADER, LEADER], ['cp-1, cp-2 leads.']],
   ['etcdLeader: { machine: cp-1, leads: false }', [FOLLOWER, { ...LEADER, program: 'kube-scheduler' }], NO_LEADER],
-])('%s, case %#', (goal, members, findings) => {
+])('%s, case %#', (goal, members, texts) => {
   const processes = Object.fromEntries(members.map((each, index) => [`cp-${index + 1}/etcd`, each]));
-  expect(findingsOf(goal, { processes })).toEqual(findings);
+  expect(lacksOf(goal, { processes })).toEqual(texts);
 });
 
 test.each([
@@ -131,10 +131,10 @@ test.each([
   ['node-1', '/lock', 'mine', ['The key does not exist.']],
   ['', '/lock', '', ['The key is still there.']],
   ['', '/lock', 'yours', ['', '/lock is “mine”.']],
-])('on the machine "%s", the key %s should be "%s"', (machine, key, equals, findings) => {
+])('on the machine "%s", the key %s should be "%s"', (machine, key, equals, texts) => {
   const { world, writeKey } = plainWorld();
   writeKey('/lock', 'mine');
-  expect(degreesOf(unmetKey(world, { kind: 'etcdKey', machine, key, equals }))).toEqual(findings);
+  expect(degreesOf(unmetKey(world, { kind: 'etcdKey', machine, key, equals }))).toEqual(texts);
 });
 
 test.each([

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { described, explainMismatch } from '../../../src/lessons/goals/explanations/mismatch.ts';
 import { explain, lack, nothing } from '../../../src/lessons/goals/lack.ts';
+import { mismatchWords } from '../../../src/lessons/goals/mismatch-sentences.ts';
 import { isLike, mismatchOf } from '../../../src/lessons/goals/object-pattern.ts';
-import { english } from '../../../src/lessons/goals/words/en.ts';
-import { mismatchWords } from '../../../src/lessons/goals/words/mismatch.ts';
+import { english } from '../../../src/lessons/goals/words-en.ts';
 import { parseObject } from '../../support/plain-objects.ts';
 import { degreesOf } from './lack-of.ts';
 
@@ -218,10 +218,10 @@ test.each<[string, string, string[]]>([
       'it is not a static pod: it does not come from a file of the kubelet.',
     ],
   ],
-])('{ %s } differs from { %s }', (object, pattern, findings) => {
+])('{ %s } differs from { %s }', (object, pattern, texts) => {
   const mismatch = mismatchOf(map(object), map(pattern))!;
   const lacking = explain(lack(nothing, ...mismatchWords('it', mismatch)), explainMismatch('it', mismatch));
-  expect(degreesOf(lacking)).toEqual(['', ...findings]);
+  expect(degreesOf(lacking)).toEqual(['', ...texts]);
 });
 
 test.each([

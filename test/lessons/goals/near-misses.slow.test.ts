@@ -12,7 +12,7 @@ import { typeScript } from '../../../src/lessons/verify/proving.ts';
 import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 
 /** Grades the first solution with one text replaced. */
-async function findingsOf(task: ExamTask, right: string | RegExp, wrong: string): Promise<string> {
+async function lacksOf(task: ExamTask, right: string | RegExp, wrong: string): Promise<string> {
   const prepared = enter((await setUp(task, nodeFiles)).world);
   await typeScript(prepared, [task.solutions[0]!.join('\n').replace(right, wrong), 'sleep 15']);
   const { found } = await grade(prepared.world, task, [], { patienceSeconds: 0, explain: explainerOf(task) });
@@ -62,16 +62,16 @@ const MISTAKES = [
 
 test.each(sweep(MISTAKES, oneIn(7)))(
   'the result of %s names the mistake at %s',
-  async (name, right, wrong, finding) => {
+  async (name, right, wrong, said) => {
     const [template] = loadTasks(nodeFiles, [], [`exam-${name}`]);
-    expect(await findingsOf(template!.draw(1), right, wrong)).toMatch(finding);
+    expect(await lacksOf(template!.draw(1), right, wrong)).toMatch(said);
   },
 );
 
 test('a failed lookup gets the cause of its full name', async () => {
   const task = loadTasks(nodeFiles, [], ['exam-dns-entry'])[0]!.draw(1);
   const { diagnosis: _diagnosis, ...entry } = task.goals['entry']!;
-  expect(await findingsOf({ ...task, goals: { ...task.goals, entry } }, 'fallthrough', '')).toMatch(
+  expect(await lacksOf({ ...task, goals: { ...task.goals, entry } }, 'fallthrough', '')).toMatch(
     /SERVFAIL”, not 10.96.0.1. The hosts block of CoreDNS has no entry and no fallthrough for kubernetes.default.svc.cluster.local.$/,
   );
 });
@@ -79,6 +79,6 @@ test('a failed lookup gets the cause of its full name', async () => {
 test('a repair names the stuck pod of a corrected StatefulSet, and counts for a competence', VARIATION, async () => {
   const template = repairTemplates(openCatalogue(nodeFiles), nodeFiles).find(({ id }) => id === 'incident-workloads');
   const task = template!.draw(1, 7702);
-  expect(await findingsOf(task, /.*delete pod.*/, '')).toMatch('HTTP 502. pod/ledger-0 has an earlier template');
+  expect(await lacksOf(task, /.*delete pod.*/, '')).toMatch('HTTP 502. pod/ledger-0 has an earlier template');
   expect(task.certs).toContain('CKA/self-healing');
 });

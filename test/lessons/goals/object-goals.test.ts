@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { findingsOf } from './lack-of.ts';
+import { lacksOf } from './lack-of.ts';
 
-type Row = [goal: string, objects: string[], findings: string[]];
+type Row = [goal: string, objects: string[], texts: string[]];
 
 const CRD =
   'customresourcedefinition/hives.bees.example spec: { group: bees.example, scope: Namespaced, names: { kind: Hive, plural: hives, singular: hive } }';
@@ -46,8 +46,8 @@ test.each<Row>([
   ],
   ['hive/a', [], ['There is no hive/a.', '=', '=', 'The cluster has no resource type hive.']],
   ['hive/a', [CRD], ['There is no hive/a.', '=', '=', 'There is no Hive a in default.']],
-])('exists: %s among %j', (target, objects, findings) => {
-  expect(findingsOf(`exists: ${target}`, { objects })).toEqual(findings);
+])('exists: %s among %j', (target, objects, texts) => {
+  expect(lacksOf(`exists: ${target}`, { objects })).toEqual(texts);
 });
 
 const WAITING = 'pod/a labels: { app: web }, status: { phase: Pending }';
@@ -117,17 +117,17 @@ describe('object', () => {
       [web('conditions: [{ type: Other, status: "False" }, { type: Available, status: "True" }]')],
       ['', '=', '=', 'In deployment/web, status.conditions.Available.status is True, not False.'],
     ],
-  ])('a Deployment with %s among %j', (fields, objects, findings) => {
-    expect(findingsOf(`object: { target: deployment/web, ${fields} }`, { objects })).toEqual(findings);
+  ])('a Deployment with %s among %j', (fields, objects, texts) => {
+    expect(lacksOf(`object: { target: deployment/web, ${fields} }`, { objects })).toEqual(texts);
   });
 
   test.each([
     ['phase: Pending', ['It is Pending.']],
     ['containerStatuses: [{ state: { waiting: { reason: ErrImagePull } } }]', ['Its status is ErrImagePull.']],
     ['', ['', '=', '=', 'pod/a has no status.phase; it should be Running.']],
-  ])('the phase of a pod with the status { %s }', (status, findings) => {
+  ])('the phase of a pod with the status { %s }', (status, texts) => {
     const objects = [WAITING.replace('/a', '/b'), `pod/a status: { ${status} }`];
-    expect(findingsOf('object: { target: pod/a, path: status.phase, equals: Running }', { objects })).toEqual(findings);
+    expect(lacksOf('object: { target: pod/a, path: status.phase, equals: Running }', { objects })).toEqual(texts);
   });
 });
 
@@ -171,8 +171,8 @@ describe('like', () => {
       [WAITING],
       ['', 'In pod/a, metadata.labels.app is web.', 'In pod/a, metadata.labels.app is web, not db.'],
     ],
-  ])('%s among %j', (fields, objects, findings) => {
-    expect(findingsOf(`like: { target: ${fields} }`, { objects })).toEqual(findings);
+  ])('%s among %j', (fields, objects, texts) => {
+    expect(lacksOf(`like: { target: ${fields} }`, { objects })).toEqual(texts);
   });
 });
 
@@ -226,13 +226,13 @@ describe('objects', () => {
         'The task does not allow the ConfigMap a in default: it has soup: pea.',
       ],
     ],
-  ])('ConfigMaps with %s among %j', (fields, objects, findings) => {
-    expect(findingsOf(`objects: { kind: configmaps, ${fields} }`, { objects })).toEqual(findings);
+  ])('ConfigMaps with %s among %j', (fields, objects, texts) => {
+    expect(lacksOf(`objects: { kind: configmaps, ${fields} }`, { objects })).toEqual(texts);
   });
 
   test('a pod that must leave its node is named with that node', () => {
     const goal = 'objects: { kind: pods, where: { spec: { nodeName: node-1 } }, count: 0 }';
-    expect(findingsOf(goal, { objects: ['pod/a spec: { nodeName: node-1 }'] }).at(-1)).toBe(
+    expect(lacksOf(goal, { objects: ['pod/a spec: { nodeName: node-1 }'] }).at(-1)).toBe(
       'Pod a in default is still on node-1.',
     );
   });
@@ -255,6 +255,6 @@ test.each<[string[], string[]]>([
     [revision(1, 'deployed', undefined, 'far')],
     ['Helm knows no release shop.', 'There is no release/shop in default, but there is one in far.'],
   ],
-])('the newest revision of a release counts among %j', (objects, findings) => {
-  expect(findingsOf('release: { name: shop }', { objects })).toEqual(findings);
+])('the newest revision of a release counts among %j', (objects, texts) => {
+  expect(lacksOf('release: { name: shop }', { objects })).toEqual(texts);
 });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { serviceTrouble } from '../../../src/lessons/goals/pod-goals.ts';
-import { english } from '../../../src/lessons/goals/words/en.ts';
+import { english } from '../../../src/lessons/goals/words-en.ts';
 import { parseObject } from '../../support/plain-objects.ts';
-import { findingsOf } from './lack-of.ts';
+import { lacksOf } from './lack-of.ts';
 
 const WEB = 'labels: { app: web }';
 const ready = (name: string, more = '') => `pod/${name} ${WEB}, ready: true, ${more}`;
@@ -89,8 +89,8 @@ describe('podsReady', () => {
       [ready('a', 'spec: { nodeName: x }'), ready('b', 'spec: { nodeName: x }')],
       ['They run on 1 node, not 2.'],
     ],
-  ])('with %s among %j', (fields, objects, findings) => {
-    expect(findingsOf(`podsReady: { selector: app=web, ${fields} }`, { objects })).toEqual(findings);
+  ])('with %s among %j', (fields, objects, texts) => {
+    expect(lacksOf(`podsReady: { selector: app=web, ${fields} }`, { objects })).toEqual(texts);
   });
 });
 
@@ -126,14 +126,14 @@ describe('endpoints', () => {
       ['', 'service/web looks for mine=x, which later pods may not have.'],
     ],
     ['the hash of a template', [service('pod-template-hash: x'), slice(TO_A), ready('a', OWNED)], []],
-  ])('with %s', (_, objects, findings) => {
+  ])('with %s', (_, objects, texts) => {
     const goal = 'endpoints: { target: service/web, of: [deployment/web] }';
-    expect(findingsOf(goal, { objects: [...DEPLOYMENT, ...objects] })).toEqual(findings);
+    expect(lacksOf(goal, { objects: [...DEPLOYMENT, ...objects] })).toEqual(texts);
   });
 
   test('a single pod may be one of the owners, and then no template is compared', () => {
     const goal = 'endpoints: { target: service/web, of: [deployment/web, pod/a] }';
-    expect(findingsOf(goal, { objects: [...DEPLOYMENT, service('mine: x'), slice(TO_A), ready('a')] })).toEqual([]);
+    expect(lacksOf(goal, { objects: [...DEPLOYMENT, service('mine: x'), slice(TO_A), ready('a')] })).toEqual([]);
   });
 });
 

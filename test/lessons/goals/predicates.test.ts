@@ -3,8 +3,8 @@ import { grade } from '../../../src/lessons/exam/grade.ts';
 import { goal } from '../../../src/lessons/format/schema/predicate-shapes.ts';
 import { check } from '../../../src/lessons/goals/goals.ts';
 import { disclosed } from '../../../src/lessons/goals/lack.ts';
-import { english } from '../../../src/lessons/goals/words/en.ts';
-import { spanish } from '../../../src/lessons/goals/words/es.ts';
+import { english } from '../../../src/lessons/goals/words-en.ts';
+import { spanish } from '../../../src/lessons/goals/words-es.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
@@ -67,8 +67,8 @@ async function resultOf(yaml: string, change?: string) {
   return check(copy.world, predicate);
 }
 
-/** The most detailed finding; empty if the goal is met. */
-async function findingOf(yaml: string, change?: string): Promise<string> {
+/** The most detailed lack; empty if the goal is met. */
+async function lackOf(yaml: string, change?: string): Promise<string> {
   const { met, detail, found = detail, compared = found } = await resultOf(yaml, change);
   expect(compared.es === '').toBe(met);
   for (const { en, es } of [detail, found, compared]) expect(`${en} ${es}`).not.toMatch(/[{}[\]|$\\]/);
@@ -90,7 +90,7 @@ test.each([
   'object: { target: deployment/web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.27" }',
   'podsReady: { selector: app=web, count: 1, of: deployment/web, runs: "nginx:1.27", probe: "80" }',
 ])('another spelling meets %s', async (yaml) => {
-  expect(await findingOf(yaml)).toBe('');
+  expect(await lackOf(yaml)).toBe('');
 });
 
 test.each([
@@ -148,15 +148,15 @@ test.each([
     'There is 1 such pod, not 2.',
   ],
   ['objects: { kind: pods, namespace: reef, names: [] }', ''],
-])('%s says %s', async (yaml, finding) => {
-  if (typeof finding === 'string') expect(await findingOf(yaml)).toBe(finding);
-  else expect(await findingOf(yaml)).toMatch(finding);
+])('%s says %s', async (yaml, said) => {
+  if (typeof said === 'string') expect(await lackOf(yaml)).toBe(said);
+  else expect(await lackOf(yaml)).toMatch(said);
 });
 
 test('during a rollout, a goal describes the new pod rather than the old one that is still Ready', async () => {
   const probe = '{ containers: [{ name: web, readinessProbe: { httpGet: { path: /ready, port: 81 } } }] }';
   const change = `kubectl patch deployment web -p 'spec: { template: { spec: ${probe} } }'; sleep 10`;
-  expect(await findingOf('podsReady: { selector: app=web, count: 1, probe: /ready }', change)).toBe(
+  expect(await lackOf('podsReady: { selector: app=web, count: 1, probe: /ready }', change)).toBe(
     'web-… runs, but is not Ready. The readiness probe checks :81/ready.',
   );
 });
@@ -222,9 +222,9 @@ describe('the review of an exam', () => {
   });
 
   test('gives the answer, which a lesson never does', async () => {
-    const finding = await resultOf('answer: { is: luna }', 'echo sol > /opt/answer');
-    expect(disclosed(finding, 'explained').es).toBe('/opt/answer dice «sol», no «luna».');
-    expect(disclosed(finding, 'compared').es).not.toContain('luna');
+    const said = await resultOf('answer: { is: luna }', 'echo sol > /opt/answer');
+    expect(disclosed(said, 'explained').es).toBe('/opt/answer dice «sol», no «luna».');
+    expect(disclosed(said, 'compared').es).not.toContain('luna');
   });
 
   test('says that a goal held only part of the time', async () => {
@@ -242,43 +242,43 @@ describe('rights', () => {
   const robot = 'system:serviceaccount:reef:robot';
 
   test('what everyone may do does not count, but a missing verb does', async () => {
-    expect([await findingOf(rights('heron')), await findingOf(rights(robot))]).toEqual(['', '']);
-    expect(await findingOf(rights('heron', 'create, delete, get'))).toBe('heron may not get statefulsets in reef.');
+    expect([await lackOf(rights('heron')), await lackOf(rights(robot))]).toEqual(['', '']);
+    expect(await lackOf(rights('heron', 'create, delete, get'))).toBe('heron may not get statefulsets in reef.');
   });
 
   test.each([
     ['heron', '-n reef create rolebinding a --clusterrole admin --user heron', /in reef, through RoleBinding a/],
     ['heron', '-n kube-system create rolebinding a --clusterrole condor --user heron', /in kube-system/],
     [robot, 'create clusterrolebinding a --clusterrole view --group system:serviceaccounts', /in the whole cluster/],
-  ])('%s has too many after kubectl %s', async (user, command, finding) => {
-    expect(await findingOf(rights(user), `kubectl ${command}`)).toMatch(finding);
+  ])('%s has too many after kubectl %s', async (user, command, said) => {
+    expect(await lackOf(rights(user), `kubectl ${command}`)).toMatch(said);
   });
 });
 
 test('a Service must also find the later pods of the Deployment', async () => {
   expect(
-    await findingOf(
+    await lackOf(
       'endpoints: { target: service/web, of: [deployment/web] }',
       'kubectl label pod -l app=web mine=yes; kubectl set selector service web mine=yes; sleep 2',
     ),
   ).toBe('service/web looks for mine=yes, which later pods may not have.');
 });
 
-test('a finding names the namespace of a namesake, and the machine of a file', async () => {
+test('a lack names the namespace of a namesake, and the machine of a file', async () => {
   expect(
-    await findingOf(
+    await lackOf(
       'objects: { kind: services, where: { metadata: { name: web } }, count: 0 }',
       'kubectl create service clusterip web --tcp=80 -n kube-public',
     ),
   ).toBe('service/web in default should not exist.');
-  expect(await findingOf('file: { host: cp-1, path: /etc/hosts, has: nowhere }')).toContain('cp-1:/etc/hosts');
+  expect(await lackOf('file: { host: cp-1, path: /etc/hosts, has: nowhere }')).toContain('cp-1:/etc/hosts');
 });
 
 test('a pod that only has the labels is no endpoint of the Deployment', async () => {
   const endpoints = 'endpoints: { target: service/web, of: [deployment/web] }';
-  expect(await findingOf(endpoints)).toBe('');
+  expect(await lackOf(endpoints)).toBe('');
   expect(
-    await findingOf(
+    await lackOf(
       endpoints,
       'kubectl run fake --image=nginx:1.27 --port=80 -l app=web; kubectl patch service web --type=merge -p \'{"spec":{"ports":[{"port":80}]}}\'; sleep 8',
     ),
@@ -300,9 +300,9 @@ test.each([
     'Line 13 of web.yaml still has “moby-dick”.',
   ],
   ['service/web', '', 'sed -i s/stringData/text/ web.yaml', 'kubectl would reject web.yaml: unknown field "text"'],
-])('the manifest of %s with {%s}, after %s, says "%s"', async (target, more, change, finding) => {
+])('the manifest of %s with {%s}, after %s, says "%s"', async (target, more, change, said) => {
   const yaml = `manifest: { path: /root/web.yaml, target: ${target}, applied: true, ${more} }`;
-  expect(await findingOf(yaml, change)).toBe(finding);
+  expect(await lackOf(yaml, change)).toBe(said);
 });
 
 test.each([
@@ -314,8 +314,8 @@ test.each([
   ],
   ['answer: { path: /root/a, is: /var/lib/etcd }', '/var/lib//etcd/', ''],
   ['answer: { path: /root/a, is: 128Mi }', '128M', '/root/a says “128M”. That is not the answer.'],
-])('%s, with %s in the file, says "%s"', async (yaml, content, finding) => {
-  expect(await findingOf(yaml, `echo '${content}' > a`)).toBe(finding);
+])('%s, with %s in the file, says "%s"', async (yaml, content, said) => {
+  expect(await lackOf(yaml, `echo '${content}' > a`)).toBe(said);
 });
 
 const FLAG = 'echo KUBELET_EXTRA_ARGS=--max-pods=50 > /etc/default/kubelet';
@@ -333,10 +333,8 @@ test.each([
     'cp-1/kubelet would not start again with the files that it has now.',
   ],
   ['systemctl stop kubelet', 'cp-1/kubelet is not running.'],
-])('the setting of a kubelet, after %s, says "%s"', async (change, finding) => {
-  expect(await findingOf('setting: { of: cp-1/kubelet, name: maxPods, equals: 50 }', `ssh cp-1 '${change}'`)).toBe(
-    finding,
-  );
+])('the setting of a kubelet, after %s, says "%s"', async (change, said) => {
+  expect(await lackOf('setting: { of: cp-1/kubelet, name: maxPods, equals: 50 }', `ssh cp-1 '${change}'`)).toBe(said);
 });
 
 test.each([
@@ -348,6 +346,6 @@ test.each([
     'cp-1/kube-scheduler, name: --secure-port, sameAs: cp-1/kube-apiserver',
     'cp-1/kube-scheduler runs with --secure-port=10259. cp-1/kube-apiserver runs with --secure-port=6443.',
   ],
-])('the setting of %s says "%s"', async (setting, finding) => {
-  expect(await findingOf(`setting: { of: ${setting} }`)).toBe(finding);
+])('the setting of %s says "%s"', async (setting, said) => {
+  expect(await lackOf(`setting: { of: ${setting} }`)).toBe(said);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { explainUnready } from '../../../src/lessons/goals/explanations/readiness.ts';
-import { english } from '../../../src/lessons/goals/words/en.ts';
+import { english } from '../../../src/lessons/goals/words-en.ts';
 import { parseObject } from '../../support/plain-objects.ts';
 
 const warning = (uid: string, message: string, type = 'Warning') =>

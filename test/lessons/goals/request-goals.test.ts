@@ -135,9 +135,9 @@ test.each<[string, Answer[], string[], (string | number)?]>([
     ],
   ],
   ['exists: pod/client', [], []],
-])('%s, answered with %j', async (yaml, answers, findings, outcome = undefined) => {
+])('%s, answered with %j', async (yaml, answers, texts, outcome = undefined) => {
   const result = await checkByRequest(gatewayWith(answers).gateway, goalOf(yaml).predicate);
-  expect([degreesOf(result.met ? undefined : result), result.outcome]).toEqual([findings, outcome]);
+  expect([degreesOf(result.met ? undefined : result), result.outcome]).toEqual([texts, outcome]);
 });
 
 test('a request comes from a machine, or from a pod that has an address on one', () => {

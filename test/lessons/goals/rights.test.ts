@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { viewOfObjects } from '../../../src/lessons/goals/cluster-view.ts';
 import { explainDenial, groupsOf, tooMuchAccess, unmetAccess } from '../../../src/lessons/goals/rights.ts';
-import { english } from '../../../src/lessons/goals/words/en.ts';
+import { english } from '../../../src/lessons/goals/words-en.ts';
 import { parseObject } from '../../support/plain-objects.ts';
-import { degreesOf, findingsOf } from './lack-of.ts';
+import { degreesOf, lacksOf } from './lack-of.ts';
 
 const ANA = 'kind: User, name: ana';
 const binding = (subject: string, kind = 'rolebinding') =>
@@ -41,9 +41,9 @@ test.each<[string, string, string[]]>([
   ['only: [{ namespace: "", verbs: ["*"], resources: ["*"] }]', rule('get', 'deployments', 'apps'), []],
   ['exactly: [{ verbs: [get], resources: [deployments/scale] }]', rule('get', 'deployments/scale', 'apps'), []],
   ['exactly: [{ verbs: [get], resources: [hives.bees.example] }]', rule('get', 'hives', 'bees.example'), []],
-])('the goal %s, with a RoleBinding to the rule { %s }', (fields, granted, findings) => {
+])('the goal %s, with a RoleBinding to the rule { %s }', (fields, granted, texts) => {
   const objects = [binding(ANA), `clusterrole/r rules: [{ ${granted} }]`];
-  expect(findingsOf(`rights: { as: ana, ${fields} }`, { objects })).toEqual(findings);
+  expect(lacksOf(`rights: { as: ana, ${fields} }`, { objects })).toEqual(texts);
 });
 
 test.each<[string, string, string[]]>([
@@ -54,9 +54,9 @@ test.each<[string, string, string[]]>([
     more('get /metrics in the whole cluster', 'ClusterRoleBinding'),
   ],
   ['[{ namespace: "", verbs: [get], resources: [/metrics] }]', 'verbs: [get], nonResourceURLs: [/metrics]', []],
-])('the goal only: %s, with a ClusterRoleBinding to the rule { %s }', (grants, granted, findings) => {
+])('the goal only: %s, with a ClusterRoleBinding to the rule { %s }', (grants, granted, texts) => {
   const objects = [binding(ANA, 'clusterrolebinding'), `clusterrole/r rules: [{ ${granted} }]`];
-  expect(findingsOf(`rights: { as: ana, only: ${grants} }`, { objects })).toEqual(findings);
+  expect(lacksOf(`rights: { as: ana, only: ${grants} }`, { objects })).toEqual(texts);
 });
 
 const ROBOT = 'system:serviceaccount:default:robot';
@@ -70,7 +70,7 @@ test.each([
   [ROBOT, 'kind: ServiceAccount, name: robot, namespace: shop', false],
 ])('%s is the subject { %s }: %s', (user, subject, isBound) => {
   const objects = [binding(subject), `clusterrole/r rules: [{ ${rule('get', 'pods')} }]`];
-  expect(findingsOf(`rights: { as: ${user}, exactly: ${GET_PODS} }`, { objects }).length === 0).toBe(isBound);
+  expect(lacksOf(`rights: { as: ${user}, exactly: ${GET_PODS} }`, { objects }).length === 0).toBe(isBound);
 });
 
 const access = { as: ROBOT, verb: 'get', resource: 'pods', namespace: 'shop' };
@@ -80,8 +80,8 @@ test.each([
   [false, false, []],
   [true, false, ['The API server still allows it.', 'robot may still get pods in shop.']],
   [false, true, ['The API server forbids it.', 'robot may not get pods in shop.']],
-])('access that is %s and should be %s', (isAllowed, allowed, findings) => {
-  expect(degreesOf(unmetAccess(isAllowed, { kind: 'canI', ...access, allowed }))).toEqual(findings);
+])('access that is %s and should be %s', (isAllowed, allowed, texts) => {
+  expect(degreesOf(unmetAccess(isAllowed, { kind: 'canI', ...access, allowed }))).toEqual(texts);
 });
 
 test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { scriptError, statedFinding, statedMissingFile, withReports } from '../../../src/lessons/goals/script-error.ts';
-import { english } from '../../../src/lessons/goals/words/en.ts';
+import { scriptError, statedLack, statedMissingFile, withReports } from '../../../src/lessons/goals/script-error.ts';
+import { english } from '../../../src/lessons/goals/words-en.ts';
 
 test.each([
   ['kubectl get pod a', 'error: no pod\n \ncommand terminated with exit code 1\n', 'kubectl says “error: no pod”'],
@@ -28,7 +28,7 @@ test.each([
   [`curl: (60) bad\nMore details\n${found('')}`, 'It says “curl: (60) bad”.'],
   [found(''), 'It says nothing.'],
 ])('the output %j states: %s', (stderr, sentence) => {
-  expect(statedFinding(stderr)?.(english)).toBe(sentence);
+  expect(statedLack(stderr)?.(english)).toBe(sentence);
 });
 
 test('a missing file is on the laptop unless the script names a machine', () => {

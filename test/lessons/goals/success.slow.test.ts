@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { WrittenLesson } from '../../../src/lessons/format/lesson/lesson.ts';
-import { cureProblem, sentenceToKeep, showCure } from '../../../src/lessons/run/recheck.ts';
+import { recheckProblem, sentenceToKeep, showCure } from '../../../src/lessons/run/recheck.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { commandsIn } from '../../../src/lessons/texts/commands-in.ts';
 import { LANGUAGES } from '../../../src/sim/lib/language.ts';
@@ -103,7 +103,7 @@ describe('the command shown on success', { timeout: 60_000 }, () => {
 
   it('must work after the repair and print something else than before', async () => {
     const { broken, world } = await repairedFirstLook();
-    const problemOf = (command: string | undefined) => cureProblem(showing(command), broken, world);
+    const problemOf = (command: string | undefined) => recheckProblem(showing(command), broken, world);
     expect(await problemOf('kubectl get deployment web')).toBeUndefined();
     expect(await problemOf(undefined)).toBeUndefined();
     expect(await problemOf('kubectl get deployment other')).toContain('fails after the repair');

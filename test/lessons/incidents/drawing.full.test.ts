@@ -16,7 +16,7 @@ const causeOf = (id: string) => all.causes.find((cause) => cause.id === id)!;
 const draftsOf = (catalogue: Catalogue, level: number, count: number, area?: Area) =>
   Array.from({ length: count }, (_, seed) => draftOf(catalogue, { seed, level, area }, 0)!);
 const linesOf = ({ changes }: Draft) => changes.flatMap(({ log }) => log?.en ?? []);
-const storyOf = ({ system, changes }: Draft) => JSON.stringify([system.id, changes]);
+const backstoryOf = ({ system, changes }: Draft) => JSON.stringify([system.id, changes]);
 const seeds = Array.from({ length: 200 }, (_, seed) => seed);
 const first = draftsOf(all, 1, 150);
 const third = draftsOf(all, 3, 100);
@@ -80,7 +80,7 @@ test('an outage that develops comes only with causes that misdirect requests', (
 test('a new cause changes only the drafts in which it appears', () => {
   const added: Cause = { ...causeOf('scaled-to-zero'), id: 'added', weight: 5, log: { en: 'added', es: 'nueva' } };
   const drafts = draftsOf({ ...all, causes: [added, ...all.causes] }, 1, first.length);
-  const changed = drafts.filter((draft, seed) => storyOf(draft) !== storyOf(first[seed]!));
+  const changed = drafts.filter((draft, seed) => backstoryOf(draft) !== backstoryOf(first[seed]!));
   expect(changed.filter((draft) => !linesOf(draft).includes('added'))).toEqual([]);
   expect(changed.length).toBeGreaterThan(0);
   expect(changed.length).toBeLessThan(first.length / 5);
@@ -88,7 +88,7 @@ test('a new cause changes only the drafts in which it appears', () => {
 
 test('a new system changes only the drafts that are set in it', () => {
   const drafts = draftsOf({ ...all, systems: [{ ...all.systems[0]!, id: 'added' }, ...all.systems] }, 1, 60);
-  const changed = drafts.filter((draft, seed) => storyOf(draft) !== storyOf(first[seed]!));
+  const changed = drafts.filter((draft, seed) => backstoryOf(draft) !== backstoryOf(first[seed]!));
   expect([...new Set(changed.map(({ system }) => system.id))]).toEqual(['added']);
   expect(changed.length).toBeLessThan(25);
 });

@@ -130,7 +130,7 @@ test.each([
   [stopping, ['release', 'Node/b']],
   [growing, ['Node/a', 'release', 'onset']],
   [{ ...growing, breaks: '', stopsApi: true }, ['release', 'onset']],
-])('the story of $subject: case %#', (only, scripts) => {
+])('the backstory of $subject: case %#', (only, scripts) => {
   expect(scriptsOf(draftOfCause(catalogueOf(), only, 1))).toEqual(scripts);
 });
 

@@ -106,7 +106,7 @@ export const innocent: InnocentChange = {
   stays: { target: 'configmap/kiosk/prices', has: {} },
 };
 
-/** Its story only runs the causes, and its night is only a release, which takes little time. */
+/** Its backstory only runs the causes, and its night is only a release, which takes little time. */
 export function incidentWith(causes: readonly Cause[] = [], fields: Partial<Incident> = {}): Incident {
   return {
     system: kiosk,

@@ -1,4 +1,4 @@
-/** Trials, their findings, `verify` and the command `try`, with the project that AUTHORING.md shows. */
+/** Trials, their lacks, `verify` and the command `try`, with the project that AUTHORING.md shows. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';

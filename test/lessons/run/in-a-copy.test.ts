@@ -3,7 +3,7 @@ import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { emptyWorld } from '../../../src/lessons/format/task/task.ts';
 import { check } from '../../../src/lessons/goals/goals.ts';
 import { lookAhead } from '../../../src/lessons/goals/predict-goals.ts';
-import { cureProblem, showCure } from '../../../src/lessons/run/recheck.ts';
+import { recheckProblem, showCure } from '../../../src/lessons/run/recheck.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
@@ -100,8 +100,8 @@ describe('the command of a success', () => {
     ['echo own', { command: 'echo own', output: 'own' }],
     ['echo a; false', undefined],
     ['true', undefined],
-  ])('%s shows %j', async (command, cure) => {
-    expect(await showCure(lessonWith(command), world, 'en')).toEqual(cure);
+  ])('%s shows %j', async (command, recheck) => {
+    expect(await showCure(lessonWith(command), world, 'en')).toEqual(recheck);
   });
 
   test.each([
@@ -110,7 +110,7 @@ describe('the command of a success', () => {
     ['true', 'true: prints nothing after the repair'],
     ['echo b', 'echo b: prints the same before and after the repair'],
   ])('%s has the problem: %s', async (command, problem) => {
-    expect(await cureProblem(lessonWith(command), world, await copyAfter('echo a > a'))).toBe(problem);
+    expect(await recheckProblem(lessonWith(command), world, await copyAfter('echo a > a'))).toBe(problem);
   });
 });
 

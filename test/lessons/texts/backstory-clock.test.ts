@@ -6,7 +6,7 @@ import { boot, enter, prepare } from '../../../src/lessons/start/prepare.ts';
 import { nextMoment, sleepUntil } from '../../../src/lessons/texts/backstory-clock.ts';
 import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
 
-describe("a time in a lesson's story", () => {
+describe("a time in a lesson's backstory", () => {
   const now = Date.parse('2026-01-01T09:02:30Z');
   it.each([
     ['09:15', '2026-01-01T09:15:00Z'],
@@ -33,7 +33,7 @@ it('no node looks silent after a suspension, whenever it begins', async () => {
   }
 }, 60_000);
 
-it('objects have the age the story needs, and controllers continue after each suspension', async () => {
+it('objects have the age the backstory needs, and controllers continue after each suspension', async () => {
   const folder = fileURLToPath(new URL('../../../lessons-content/apiserver/03-absent-guard', import.meta.url));
   const { shell } = await prepare(loadLesson(nodeFiles, folder, [])!);
   const run = async (command: string) => (await shell.runScript(command)).stdout.trim();

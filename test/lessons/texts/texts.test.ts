@@ -182,7 +182,7 @@ describe('a talk', () => {
     ]);
   });
 
-  test('shows its opening and its slides on the stage, after the commands of their steps', () => {
+  test('shows its opening and its slides on the big screen, after the commands of their steps', () => {
     const staged = (text: object) => stageVersionOf(fakeLesson(steps, {}, text)).texts.en;
     expect(staged({ opening: 'Hello' }).summary).toBe('Hello');
     expect(staged({ slides: { intro: 'A', one: 'B' } }).steps).toMatchObject({

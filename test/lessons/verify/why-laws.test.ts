@@ -125,7 +125,7 @@ describe('other names', () => {
     expect(await problemWith(() => [], 4)).toMatch(/, why statefulset jobs\/sync-29453760 omits: usual$/);
   });
 
-  test.each(['orchard', 'blog'])('need a cluster that takes the story in %s', async (refused) => {
+  test.each(['orchard', 'blog'])('need a cluster that takes the case in %s', async (refused) => {
     expect(await problemWith(() => usual, 0, cluster(refused))).toBe('the cluster refuses a story');
   });
 });

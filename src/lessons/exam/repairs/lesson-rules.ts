@@ -24,7 +24,7 @@ export function prohibitionsOf({ forbid = [], shortCuts = {} }: Work, language: 
   ];
 }
 
-/** A weak fix that keeps a goal open becomes the goal's last check, with the lesson's remark as its finding. */
+/** A weak fix that keeps a goal open becomes the goal's last check, with the lesson's remark as its lack. */
 export function withWeakFixesAsChecks(
   { goals, weak = [] }: Work,
   texts: WrittenLesson['texts'],

@@ -1,4 +1,4 @@
-/** The sentences of the repairs that come from incidents and from the lessons of packs. Markdown, but for the findings. */
+/** The sentences of the repairs that come from incidents and from the lessons of packs. Markdown, but for the lacks. */
 import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const series = (items: readonly string[], and: string) =>

@@ -36,14 +36,15 @@ export const TRACKS = [
   'projects',
 ] as const;
 
-export const MODES = ['learn', 'worked', 'faded', 'fix', 'symptom', 'incident'] as const;
-export type Mode = (typeof MODES)[number];
+/** How much a lesson guides the learner, from the most to the least. */
+export const GUIDANCES = ['learn', 'worked', 'faded', 'fix', 'symptom', 'incident'] as const;
+export type Guidance = (typeof GUIDANCES)[number];
 
 /** Steps around a task. `tasks.ts` divides the task further if steps have solutions of their own. */
 export interface Lesson extends Task {
   readonly track: string;
   readonly minutes: number;
-  readonly mode: Mode;
+  readonly mode: Guidance;
   /** The entries of the scene, such as `service/web` or `etcd`; if empty, they follow from the goals. */
   readonly picture: readonly string[];
   /** The causes that the scene shows once they are no secret. `tasks.ts` gives each to its task. */
@@ -310,7 +311,7 @@ export interface LessonText {
   readonly notes?: Readonly<Record<string, string>>;
   /** The text that a talk shows until the result of a step is there, by step id. */
   readonly before?: Readonly<Record<string, string>>;
-  /** Replaces the summary in a talk, see `texts/stage-version.ts`. */
+  /** Replaces the summary in a talk, see `big-screen.ts`. */
   readonly opening?: string;
   /** They replace the texts of the steps in a talk, by step id. */
   readonly slides?: Readonly<Record<string, string>>;

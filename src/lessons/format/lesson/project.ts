@@ -100,7 +100,7 @@ export function worldOfStage(world: TaskWorld, { cluster = world.cluster }: Stag
   return { ...world, cluster };
 }
 
-/** A part of a trial's story. What it has happens in the order of these fields. */
+/** A part of a trial's scenario. What it has happens in the order of these fields. */
 export interface TrialPart {
   /** The line of progress. */
   readonly doing?: LocalizedText | undefined;
@@ -213,9 +213,9 @@ export interface LeftFiles {
 
 /** What a try reports while it runs. */
 export type TryNews =
-  /** `doing` names the part of the trial's story that has just begun. */
+  /** `doing` names the part of the trial's scenario that has just begun. */
   | { readonly kind: 'progress'; readonly id: string; readonly doing: LocalizedText }
-  /** The trial's cluster is there, and its story is about to begin. */
+  /** The trial's cluster is there, and its scenario is about to begin. */
   | {
       readonly kind: 'cluster';
       readonly id: string;

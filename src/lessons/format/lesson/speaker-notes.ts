@@ -7,7 +7,7 @@ export function hasOwnNotes({ demo, isFromPack, texts }: WrittenLesson): boolean
   return Boolean(demo ?? isFromPack) && LANGUAGES.some((language) => Object.keys(texts[language].notes).length > 0);
 }
 
-/** The commands in a pack's notes stay, because the presenter types them on the stage. */
+/** The commands in a pack's notes stay, because the presenter types them on the big screen. */
 export function withoutOwnNotes(lesson: WrittenLesson): WrittenLesson {
   const { en, es } = lesson.texts;
   return hasOwnNotes(lesson) ? { ...lesson, texts: { en: withoutNotes(en), es: withoutNotes(es) } } : lesson;

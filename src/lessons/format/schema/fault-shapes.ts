@@ -23,7 +23,7 @@ import { CLOCK } from '../../texts/backstory-clock.ts';
 import type { TimelineEntry } from '../task/task.ts';
 
 const at = seconds('The time after the manifests have settled: 5s, 2m', 0);
-/** A time of day in the lesson's story. */
+/** A time of day in the lesson's backstory. */
 export function clock(description: string): Shape<string> {
   const { schema, read, ...shape } = text(`${description}: 09:15, Tue 10:00 or 2026-12-30 09:00 (UTC)`);
   return {

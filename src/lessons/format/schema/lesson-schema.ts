@@ -13,7 +13,7 @@ import {
   optional,
   text,
 } from '../../../sim/lib/schema/shape.ts';
-import { MODES, TRACKS } from '../lesson/lesson.ts';
+import { GUIDANCES, TRACKS } from '../lesson/lesson.ts';
 import { marksField } from '../task/mark.ts';
 import { explained } from './clear-complaints.ts';
 import { clock } from './fault-shapes.ts';
@@ -87,7 +87,7 @@ export const lessonShape = fields('A lesson', {
   teaches: vocabulary('What its texts explain'),
   needs: vocabulary('What it uses without explaining it'),
   certs: list('The competences of exams that it covers', text('An exam and a competence: CKA/services')),
-  mode: optional(choice('How much guidance the learner gets, from learn (the most) to incident (the least)', MODES)),
+  mode: optional(choice('How much guidance the learner gets, from learn (the most) to incident (the least)', GUIDANCES)),
   sources: list('Where the idea comes from', text('A source')),
   world: fields('The cluster, and what breaks in it', {
     cluster: text(

@@ -46,7 +46,7 @@ export interface TaskWorld {
   /** Id of the lesson whose world this one includes. */
   readonly after?: string | undefined;
   readonly seed: number;
-  /** Wall-clock time when the manifests are applied, see story-clock.ts. */
+  /** Wall-clock time when the manifests are applied, see `texts/backstory-clock.ts`. */
   readonly clock?: string | undefined;
   /** Contents of the manifest files, in order. */
   readonly manifests: readonly { readonly name: string; readonly text: string }[];

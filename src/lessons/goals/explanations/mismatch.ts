@@ -2,10 +2,10 @@
 import { at, record, text } from '../../../sim/lib/fields.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
 import { excerpt, type Sentence } from '../lack.ts';
+import { fieldIn } from '../mismatch-sentences.ts';
 import { compare, isLike, type Mismatch } from '../object-pattern.ts';
 import { isScalar, type Place } from '../spellings.ts';
-import type { Words } from '../words/en.ts';
-import { fieldIn } from '../words/mismatch.ts';
+import type { Words } from '../words-en.ts';
 
 const VALUE_LENGTH = 90;
 /** For a sentence with a single value. */

@@ -8,7 +8,7 @@ import type { PredicateOf } from '../../format/task/goal.ts';
 import type { ClusterView } from '../cluster-view.ts';
 import { excerpt, type Sentence } from '../lack.ts';
 import { isLike, mismatchOf } from '../object-pattern.ts';
-import type { Words } from '../words/en.ts';
+import type { Words } from '../words-en.ts';
 import { described, explainMismatch } from './mismatch.ts';
 
 /** Kinds that beginners create in place of each other. */

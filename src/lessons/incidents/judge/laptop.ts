@@ -15,10 +15,10 @@ const LAPTOP = 'laptop';
 const HOSTS = '/etc/hosts';
 const KUBECONFIG = '/root/.kube/config';
 const PROGRAMS = ['/usr/local/bin', '/usr/bin', '/bin'];
-/** A story that names one of these may break the laptop on purpose, and its repair is then judged as it is. */
+/** A backstory that names one of these may break the laptop on purpose, and its repair is then judged as it is. */
 const ABOUT_LAPTOP = /\/etc\/hosts|\.kube\/|kubectl.* config |\.bashrc|\/usr\/local\/bin/;
 /** A learner comes at least this long after the system's namespace was created. */
-const STORY_MS = 120_000;
+const BACKSTORY_MS = 120_000;
 
 const healthyStates = new WeakMap<System, KernelState>();
 
@@ -53,7 +53,7 @@ export async function neutralCopyOf(
 function editedPaths(state: KernelState, system: System): string[] {
   const files = state.hosts.get(LAPTOP)?.files;
   const createdMs = Date.parse(objectNamed(state, `namespace/${system.namespace}`)?.metadata.creationTimestamp ?? '');
-  const isNew = (path: string) => (files?.get(path)?.modifiedMs ?? 0) > createdMs + STORY_MS;
+  const isNew = (path: string) => (files?.get(path)?.modifiedMs ?? 0) > createdMs + BACKSTORY_MS;
   const programs = PROGRAMS.flatMap((directory) => pathsOn(state, LAPTOP, directory));
   return [
     ...[KUBECONFIG, '/root/.bashrc', ...programs].filter(isNew),

@@ -43,7 +43,7 @@ export function goalsOf(draft: Draft, files: Files | undefined, isWatched: boole
 }
 
 /** @returns why the repair does not hold; undefined if it does, or if that is not known yet */
-export function morningFinding(holds: GoalState | undefined): LocalizedText | undefined {
+export function morningLack(holds: GoalState | undefined): LocalizedText | undefined {
   return holds?.repair === 'refused' ? holds.detail : undefined;
 }
 

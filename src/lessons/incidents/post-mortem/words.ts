@@ -18,7 +18,7 @@ const english = {
   restored: (time: string, lost: number, slow: number) =>
     `✓ **Service was back** after ${time}. Requests: ${lost} failed${slow > 0 ? `, ${slow} slow` : ''}.`,
   holds: '✓ **It holds** until the next morning.',
-  earlierTry: (finding: string) => `An earlier try did not. ${finding}`,
+  earlierTry: (lack: string) => `An earlier try did not. ${lack}`,
   cause: '**Cause:**',
   inBrief: (marks: string) => `${marks}. \`more\` explains it.`,
   fix: (change: string) => (change === '' ? '**Fixed.**' : `**Fix:** ${change}.`),
@@ -57,7 +57,7 @@ const spanish: typeof english = {
   restored: (time, lost, slow) =>
     `✓ **El servicio volvió** en ${time}. Peticiones: ${counted(lost, 'fallida')}${slow > 0 ? `, ${counted(slow, 'lenta')}` : ''}.`,
   holds: '✓ **Aguanta** hasta la mañana siguiente.',
-  earlierTry: (finding) => `Un intento anterior no aguantó. ${finding}`,
+  earlierTry: (lack) => `Un intento anterior no aguantó. ${lack}`,
   cause: '**Causa:**',
   inBrief: (marks) => `${marks}. \`más\` la explica.`,
   fix: (change) => (change === '' ? '**Arreglado.**' : `**Arreglo:** ${change}.`),

@@ -26,7 +26,7 @@ export interface SystemProof {
   readonly warnings: readonly string[];
 }
 
-interface Finding {
+interface Complaint {
   /** A key of `SystemSource`. */
   readonly field: string;
   /** Within the text of that field, from 1. */
@@ -43,7 +43,7 @@ export async function proveSystem(
   source: SystemSource | undefined,
   files?: Files,
 ): Promise<SystemProof> {
-  const placed = ({ field, line, message }: Finding) => {
+  const placed = ({ field, line, message }: Complaint) => {
     const place = source?.[field] ?? { file: `systems/${system.id}.yaml`, line: 0, field, isBlock: false };
     return formatSchemaError({ ...place, line: place.line + (place.isBlock ? (line ?? 0) : 0), message });
   };
@@ -53,30 +53,30 @@ export async function proveSystem(
   });
   if (typeof world === 'string') return { problems: [placed({ field: 'cluster', message: world })], warnings: [] };
   const { failed, isFinished } = await traceSetUp(world, system);
-  const findings = failed.map((each) => explained(each, world, system));
+  const complaints = failed.map((each) => explained(each, world, system));
   const healthy: Draft = { system, causes: [], innocent: [], changes: [] };
-  const illness = isFinished ? await illnessOf(world, healthy, files) : findings.at(-1);
+  const illness = isFinished ? await illnessOf(world, healthy, files) : complaints.at(-1);
   if (illness === undefined) {
     const ofNight = (await warningsAboutCure(healthy, files)).map((message) => ({ field: 'manifests', message }));
-    return { problems: [], warnings: [...findings, ...idleFences(world, system), ...ofNight].map(placed) };
+    return { problems: [], warnings: [...complaints, ...idleFences(world, system), ...ofNight].map(placed) };
   }
   // Without the door's address no request can succeed, so those failures say nothing.
   const door = isFinished ? closedDoor(world, system) : undefined;
-  const all = door ? [...findings.filter(({ field }) => field !== 'after'), door] : findings;
+  const all = door ? [...complaints.filter(({ field }) => field !== 'after'), door] : complaints;
   // A later failure in a field often follows from the first, but the first may also be harmless.
-  const firsts = all.filter((finding) => finding === all.find(({ field }) => field === finding.field));
+  const firsts = all.filter((complaint) => complaint === all.find(({ field }) => field === complaint.field));
   return { problems: [...new Set(door ? firsts : [...firsts, illness])].map(placed), warnings: [] };
 }
 
 /** The commands for the manifests are ours, so the author is told of the object instead. */
-function explained({ field, line, message }: FailedLine, world: World, system: System): Finding {
+function explained({ field, line, message }: FailedLine, world: World, system: System): Complaint {
   if (field === 'before' || field === 'after') return { field, line, message };
   const [, kind, name] = /(\w+)(?:\.[\w.]+)? "([^"]+)" is invalid/.exec(message) ?? [];
   if (kind && name) return { field, line: lineOfObject(system, kind, name), message };
   return (message.includes('rollout status') && unreadyWorkload(world, system, message)) || { field, message };
 }
 
-function unreadyWorkload(world: World, system: System, message: string): Finding | undefined {
+function unreadyWorkload(world: World, system: System, message: string): Complaint | undefined {
   if (message.includes('(NotFound)')) return undefined;
   for (const namespace of new Set([system.namespace, doorOf(system).namespace]))
     for (const [kind, plural] of Object.entries(WORKLOADS)) {
@@ -114,7 +114,7 @@ function lineOfObject({ manifests }: System, kind: string, name: string): number
   return undefined;
 }
 
-function closedDoor(world: World, system: System): Finding | undefined {
+function closedDoor(world: World, system: System): Complaint | undefined {
   const { namespace, name } = doorOf(system);
   const service = doorService(world, system);
   if (service?.status?.loadBalancer?.ingress?.[0]?.ip !== undefined) return undefined;
@@ -125,7 +125,7 @@ function closedDoor(world: World, system: System): Finding | undefined {
 }
 
 /** The checks of the judge, which every repair must pass. */
-async function illnessOf(world: World, healthy: Draft, files: Files | undefined): Promise<Finding | undefined> {
+async function illnessOf(world: World, healthy: Draft, files: Files | undefined): Promise<Complaint | undefined> {
   const { system } = healthy;
   const missing = system.released.find(
     (name) => !objectNamed(world.kernel.state, `deployment/${system.namespace}/${name}`),
@@ -156,7 +156,7 @@ async function illnessOf(world: World, healthy: Draft, files: Files | undefined)
 
 const shellWord = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
 
-function idleFences(world: World, { fences, namespace }: System): Finding[] {
+function idleFences(world: World, { fences, namespace }: System): Complaint[] {
   return fences.flatMap(({ pods }, index) =>
     pods !== '' && podsOf(world, namespace, pods).length === 0
       ? [{ field: `fences.${index}`, message: `no pod has the labels ${pods}, so this fence checks nothing` }]

@@ -1,70 +1,48 @@
 /** Says a change in a few characters: `port 8888 → 8080`, `--policy-config-file removed`, `Secret cafe-ca created`. */
+
 import type { LocalizedText } from '../../texts/localized-text.ts';
 import type { Change } from './edit.ts';
+import { type RepairWords, repairWords, spanishFeminine } from './repair-words.ts';
 import type { Difference } from './text-differences.ts';
 
 export const LONGEST_REPAIR = 44;
 /** The most values that may be counted after the first one. */
 const MOST_UNNAMED = 3;
 
-const en = {
-  added: (what: string) => `${what} added`,
-  removed: (what: string) => `${what} removed`,
-  changed: (what: string) => `${what} changed`,
-  created: 'created',
-  deleted: 'deleted',
-  started: 'stopped → running',
-  more: (count: number) => ` and ${count} more`,
-  temporary: ' for a while',
-};
-
-/** A participle would have to agree with the gender and number of a field's name. */
-const es: typeof en = {
-  added: (what) => `añadiste ${what}`,
-  removed: (what) => `quitaste ${what}`,
-  changed: (what) => `cambiaste ${what}`,
-  created: 'creado',
-  deleted: 'borrado',
-  started: 'parado → en marcha',
-  more: (count) => ` y ${count} más`,
-  temporary: ' por un rato',
-};
-
 /** The lessons say "la NetworkPolicy", "la ServiceAccount", "la StorageClass" and "la ResourceQuota". */
 const feminineKind = /^\w+(Policy|Account|Class|Quota|Configuration) /;
-const esFeminine: typeof en = { ...es, created: 'creada', deleted: 'borrada' };
-
 /** @returns empty texts if the change is not one short value */
 export function describeChange(change: Change, differences: readonly Difference[], isTemporary = false): LocalizedText {
-  const inWords = (words: typeof en) => {
-    const text = wordingsOf(change, differences, words).find((each) => fits(each.replace(/ \w+ \d (more|más)$/, '')));
+  const inWords = (words: RepairWords) => {
+    const text = wordingOf(change, differences, words);
     return text ? `${text}${isTemporary ? words.temporary : ''}` : '';
   };
-  return { en: inWords(en), es: inWords(feminineKind.test(change.name) ? esFeminine : es) };
+  return { en: inWords(repairWords.en), es: inWords(feminineKind.test(change.name) ? spanishFeminine : repairWords.es) };
 }
 
-function fits(text: string): boolean {
-  return text.length <= LONGEST_REPAIR;
+/** @param wordings  the most exact first */
+function firstFitting(...wordings: string[]): string | undefined {
+  return wordings.find(({ length }) => length <= LONGEST_REPAIR);
 }
 
-/** @returns the ways to say it, the most exact first */
-function wordingsOf({ kind, name, before, after }: Change, differences: readonly Difference[], words: typeof en) {
-  if (kind === 'action' || kind === 'restart') return [name];
-  if (kind === 'start') return [`${name} ${words.started}`];
-  if (kind === 'rename') return [`${before} → ${after}`, `→ ${after}`];
+function wordingOf({ kind, name, before, after }: Change, differences: readonly Difference[], words: RepairWords) {
+  if (kind === 'action' || kind === 'restart') return firstFitting(name);
+  if (kind === 'start') return firstFitting(`${name} ${words.started}`);
+  if (kind === 'rename') return firstFitting(`${before} → ${after}`, `→ ${after}`);
   if (before === undefined || after === undefined) {
-    if (kind === 'file') return [(before === undefined ? words.added : words.removed)(name)];
-    return [name, ...name.split(' ')].map((part) => `${part} ${before === undefined ? words.created : words.deleted}`);
+    if (kind === 'file') return firstFitting((before === undefined ? words.added : words.removed)(name));
+    const verb = before === undefined ? words.created : words.deleted;
+ return firstFitting(...[name, ...name.split(' ')].map((part) => `${part} ${verb}`));
   }
-  return [...wordingsOfValues(name, differences, words), ...(kind === 'file' ? [words.changed(name)] : [])];
+  return wordingOfValues(name, differences, words) ?? (kind === 'file' ? firstFitting(words.changed(name)) : undefined);
 }
 
-function wordingsOfValues(name: string, differences: readonly Difference[], words: typeof en): string[] {
+function wordingOfValues(name: string, differences: readonly Difference[], words: RepairWords): string | undefined {
   const [{ label = '' } = {}] = differences;
   // The single words of a command line mean nothing by themselves.
   const isUntold = ({ before, after }: Difference) => /^(command|args)$/.test(label) || (!before && !after);
   if (differences.length > 1 && differences.every((each) => each.label === label && isUntold(each)))
-    return [(differences.every(({ before }) => before === undefined) ? words.added : words.changed)(label)];
+    return firstFitting((differences.every(({ before }) => before === undefined) ? words.added : words.changed)(label));
   // A changed value tells most, and a removed one least. Replicas and requests often change along with the repair.
   const rankOf = ({ label: name, before, after }: Difference) =>
     (after === undefined ? 4 : before === undefined ? 2 : 0) + Number(/^(replicas$|requests\.)/.test(name));
@@ -72,16 +50,15 @@ function wordingsOfValues(name: string, differences: readonly Difference[], word
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .flatMap(
       (difference) =>
-        [...wordingsOfDifference(difference, words), words.changed(difference.within ?? name)].find(fits) ?? [],
+        firstFitting(...wordingsOfDifference(difference, words), words.changed(difference.within ?? name)) ?? [],
     );
   const [first = '', ...others] = new Set(each);
-  return [
-    [first, ...others].join(', '),
-    ...(others.length <= MOST_UNNAMED ? [`${first}${words.more(others.length)}`] : []),
-  ];
+  // The count of the others may exceed the longest repair.
+  const firstOnly = others.length <= MOST_UNNAMED ? `${first}${words.more(others.length)}` : undefined;
+  return firstFitting([first, ...others].join(', ')) ?? firstOnly;
 }
 
-function wordingsOfDifference({ label: whole, before, after }: Difference, words: typeof en): string[] {
+function wordingsOfDifference({ label: whole, before, after }: Difference, words: RepairWords): string[] {
   // The domain of a label or an annotation says little.
   const label = whole.slice(whole.lastIndexOf('/') + 1);
   if (before === undefined || after === undefined) {

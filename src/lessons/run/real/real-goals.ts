@@ -1,4 +1,4 @@
-/** Checks a lesson's goals on a real cluster, with the same findings as in the simulation. It stores nothing there. */
+/** Checks a lesson's goals on a real cluster, with the same lacks as in the simulation. It stores nothing there. */
 
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';

@@ -36,8 +36,8 @@ export function awaitedAt(lesson: Lesson, index: number): AwaitedState {
 /** @returns the part of the awaited state that is missing, in English; undefined if that state is reached */
 export async function missingOf(world: World, state: AwaitedState): Promise<string | undefined> {
   for (const id of Object.keys(state.goals)) {
-    const finding = await checkGoal(state, id, (predicate) => check(world, predicate));
-    if (!finding.met) return disclosed(finding, 'compared').en || 'not met';
+    const result = await checkGoal(state, id, (predicate) => check(world, predicate));
+    if (!result.met) return disclosed(result, 'compared').en || 'not met';
   }
   return undefined;
 }

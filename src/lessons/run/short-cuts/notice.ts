@@ -7,7 +7,6 @@ import { at } from '../../../sim/lib/fields.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { HARMS, type Ruling, type ShortCutKind } from '../../format/task/rulings.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
-import { localizer } from '../../texts/localized-text.ts';
 import { type Inventory, inventoryOf, isBare, pathOf, targetOf, WORKLOADS } from './inventory.ts';
 import { guardTraits, rightsTraits } from './traits/access.ts';
 import { accountTraits } from './traits/accounts.ts';
@@ -16,12 +15,9 @@ import { networkTraits } from './traits/network.ts';
 import { nodeFileTraits } from './traits/node-files.ts';
 import { settingsTraits } from './traits/settings.ts';
 import { risk, type Trait, workloadsIn, worseTraits } from './traits/trait.ts';
-import { english } from './traits/words-en.ts';
-import { spanish } from './traits/words-es.ts';
+import { inBoth } from './traits/words.ts';
 import { workloadTraits } from './traits/workloads.ts';
 import { localized } from './words.ts';
-
-const inBoth = localizer({ en: english, es: spanish });
 
 export interface TakenShortCut {
   readonly kind: ShortCutKind | 'untilRestart';

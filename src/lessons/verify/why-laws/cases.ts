@@ -1,6 +1,6 @@
-/** What the law Y4 tries: short stories of an application, and awkward names for two of them. */
+/** What the law Y4 tries: short cases of an application, and awkward names for two of them. */
 
-/** The variables of a story's scripts. Each object also gets the label `app: $app`, which no renaming changes. */
+/** The variables of a case's scripts. Each object also gets the label `app: $app`, which no renaming changes. */
 export interface Names {
   readonly namespace: string;
   /** Of the workload. */
@@ -9,7 +9,7 @@ export interface Names {
   readonly part: string;
 }
 
-export interface Story {
+export interface Case {
   readonly title: string;
   readonly kind: 'Deployment' | 'StatefulSet' | 'Job' | 'Pod';
   readonly before: string;
@@ -33,18 +33,18 @@ function template(container: string, restartPolicy = 'Always'): string {
   return `template: {metadata: {${LABELS}}, spec: ${spec}}`;
 }
 
-function workload(kind: Story['kind'], container = NGINX): string {
+function workload(kind: Case['kind'], container = NGINX): string {
   return create('apps/v1', kind, '$name', `spec: {selector: {matchLabels: {app: $app}}, ${template(container)}}`);
 }
 
-function fault(title: string, kind: Story['kind'], before: string, change: string): Story {
+function fault(title: string, kind: Case['kind'], before: string, change: string): Case {
   return { title, kind, before, change, seconds: 30 };
 }
 
 const service = create('v1', 'Service', '$part', 'spec: {selector: {app: $app}, ports: [{port: 80}]}');
 const configMap = create('v1', 'ConfigMap', '$part', 'data: {MODE: fast}');
 
-export const FAULTY_STORIES: readonly Story[] = [
+export const FAULTY_CASES: readonly Case[] = [
   fault('a wrong image', 'Deployment', workload('Deployment'), `${kubectl} set image deploy $name main=nginx:1.277`),
   fault(
     'a deleted ConfigMap',
@@ -78,7 +78,7 @@ export const FAULTY_STORIES: readonly Story[] = [
   ),
 ];
 
-export const STORIES: readonly Story[] = [
+export const CASES: readonly Case[] = [
   {
     title: 'a healthy rollout',
     kind: 'Deployment',
@@ -86,7 +86,7 @@ export const STORIES: readonly Story[] = [
     change: `${kubectl} set env deploy $name MODE=slow`,
     seconds: 10,
   },
-  ...FAULTY_STORIES,
+  ...FAULTY_CASES,
 ];
 
 export type Naming = readonly [Names, Names];
@@ -101,7 +101,7 @@ function named(namespace: string, name: string): Names {
   return { namespace, name, part: name };
 }
 
-/** Their number shares no factor with those of the stories, so the turns reach every combination. */
+/** Their number shares no factor with those of the cases, so the turns reach every combination. */
 export const AWKWARD_NAMES: readonly Naming[] = [
   // One name begins or ends with the other.
   [named('blog', 'wordpress'), named('blog', 'wordpress-mysql')],

@@ -1,4 +1,4 @@
-/** The law Y4 of docs/INVARIANTS.md: two stories get the same whole answer with plain names and with awkward ones. */
+/** The law Y4 of docs/INVARIANTS.md: two cases get the same whole answer with plain names and with awkward ones. */
 
 import { objectsLike } from '../../../shell/why/object-refs.ts';
 import { groupOf } from '../../../shell/why/origins/topics.ts';
@@ -7,7 +7,7 @@ import { whyEnglish } from '../../../shell/why/print/words-en.ts';
 import { allLines, why, whyAnything } from '../../../shell/why/why.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { letPass } from '../../start/unseen.ts';
-import { AWKWARD_NAMES, FAULTY_STORIES, type Names, type Naming, PLAIN_NAMES, STORIES, type Story } from './cases.ts';
+import { AWKWARD_NAMES, FAULTY_CASES, type Names, type Naming, PLAIN_NAMES, CASES, type Case } from './cases.ts';
 import { inTurn, type LawResult, succeeds } from './laws.ts';
 
 /** Tests pass one with a planted bug. */
@@ -18,15 +18,15 @@ export function wholeAnswer(world: World, subject: string | undefined): readonly
 }
 
 export interface Renaming {
-  readonly stories: readonly [Story, Story];
+  readonly cases: readonly [Case, Case];
   readonly naming: Naming;
-  /** Whether the question names the workload of the second story. */
+  /** Whether the question names the workload of the second case. */
   readonly isAskedByName: boolean;
 }
 
 export function renamingOf(turn: number): Renaming {
   return {
-    stories: [inTurn(FAULTY_STORIES, turn), inTurn(STORIES, turn)],
+    cases: [inTurn(FAULTY_CASES, turn), inTurn(CASES, turn)],
     naming: inTurn(AWKWARD_NAMES, turn),
     isAskedByName: turn % 5 === 4,
   };
@@ -56,7 +56,7 @@ export async function ignoresNames(
     if (changes.length === 0) return { law: 'Y4', problem: undefined };
     difference ??= changes.join(' It ');
   }
-  const cast = renaming.naming.map(({ namespace, name }, i) => `${renaming.stories[i]?.title} in ${namespace}/${name}`);
+  const cast = renaming.naming.map(({ namespace, name }, i) => `${renaming.cases[i]?.title} in ${namespace}/${name}`);
   const question = awkward.subject === undefined ? 'why' : `why ${awkward.subject}`;
   return { law: 'Y4', problem: `with ${cast.join(' and ')}, ${question} ${difference}` };
 }
@@ -68,8 +68,8 @@ interface Played {
   readonly subject: string | undefined;
 }
 
-async function play(healthy: World, { stories, naming, isAskedByName }: Renaming): Promise<Played | undefined> {
-  const [first, second] = stories;
+async function play(healthy: World, { cases, naming, isAskedByName }: Renaming): Promise<Played | undefined> {
+  const [first, second] = cases;
   const asFirst = variablesOf('first', naming[0]);
   const asSecond = variablesOf('second', naming[1]);
   const namespaces = new Set(naming.map(({ namespace }) => `kubectl create namespace ${namespace}`));

@@ -94,12 +94,12 @@ test.each([
   ['another kubeconfig', 'echo > .kube/config', 'true', true],
   ['a new program', 'echo true > /usr/local/bin/mine', 'true', true],
   ['a hosts file that still leads to the door', 'echo 10.9.9.9 mine >> /etc/hosts', 'true', false],
-  ['a change after a story about the laptop', 'echo > .kube/config', 'kubectl config use-context other', false],
+  ['a change after a backstory about the laptop', 'echo > .kube/config', 'kubectl config use-context other', false],
 ])('the judge takes back %s on the laptop, or not', async (_, script, breaks, isTakenBack) => {
   const world = await kioskAfter();
   world.inject({ type: 'sleep', ms: 600_000 });
   const healthy = await run(world, LAPTOP);
   await run(world, script);
-  const copy = await neutralCopyOf(world, draftIn({}, [cause('other'), cause('story', { breaks })]), undefined);
+  const copy = await neutralCopyOf(world, draftIn({}, [cause('other'), cause('backstory', { breaks })]), undefined);
   expect(await run(copy, LAPTOP)).toBe(isTakenBack ? healthy : await run(world, LAPTOP));
 });

@@ -86,8 +86,8 @@ test.each([
   [BROKEN, { met: false, detail: { en: 'It is tried once service is back.' } }],
   [UNDONE, { met: false, repair: 'refused', detail: { en: 'This change is undone: "prices: created".' } }],
   ['', { met: true }],
-])('the second goal after `%s`', async (script, finding) => {
-  expect(await check(await kioskAfter(script), holdsOf(incident, false))).toMatchObject(finding);
+])('the second goal after `%s`', async (script, expected) => {
+  expect(await check(await kioskAfter(script), holdsOf(incident, false))).toMatchObject(expected);
 });
 
 test('a learner sees for six seconds that the night is tried, and a further change begins it again', async () => {

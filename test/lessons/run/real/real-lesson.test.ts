@@ -246,8 +246,8 @@ it.each([
   ['log: { pods: default/web, has: open }', 'a\nclosed\n', 'web last logged: “closed”'],
   ['log: { pods: default/web, has: "", within: 5s }', 'open', 'web has logged nothing yet.'],
   ['log: { pods: default/db, has: open }', 'open', 'No container of db runs.'],
-])('on a real cluster, %s with the output %j finds: %s', async (yaml, output, finding) => {
-  expect(degreesOf(await unmetOn(kubectlWith(output), goalOf(yaml).predicate)).find(Boolean)).toBe(finding);
+])('on a real cluster, %s with the output %j finds: %s', async (yaml, output, said) => {
+  expect(degreesOf(await unmetOn(kubectlWith(output), goalOf(yaml).predicate)).find(Boolean)).toBe(said);
 });
 
 it.each([

@@ -1,5 +1,5 @@
 /** The sentences that explain why a goal is not met, in English. Each sentence states a fact of the cluster; none merely says that the goal is open. */
-import { counted, plural } from '../../../sim/lib/language.ts';
+import { counted, plural } from '../../sim/lib/language.ts';
 
 /** Writes a lesson's KIND/NAMESPACE/NAME as KIND/NAME, the form that kubectl accepts, followed by the namespace. */
 export function located(target: string, preposition: string): string {
@@ -28,11 +28,11 @@ export const english = {
   phase: (phase: string) => `It is ${phase}.`,
   waiting: (reason: string) => `Its status is ${reason}.`,
   stillRunning: (running: number, whose: string) =>
-    `${running} ${running === 1 ? `container of ${whose} still runs` : `containers of ${whose} still run`}.`,
+    `${counted(running, 'container')} of ${whose} still ${plural(running, 'runs', 'run')}.`,
   containers: (running: number, wanted: number, whose: string) =>
     running === 0
       ? `No container of ${whose} runs.`
-      : `${running} ${running === 1 ? `container of ${whose} runs` : `containers of ${whose} run`}, not ${wanted}.`,
+      : `${counted(running, 'container')} of ${whose} ${plural(running, 'runs', 'run')}, not ${wanted}.`,
   full: 'There is not enough free space.',
   noLeader: 'etcd has no leader.',
   members: (running: number, wanted: number) =>
@@ -117,7 +117,7 @@ export const english = {
   counted: (seen: number, wanted: number, one: string, many: string) =>
     seen === 0
       ? `There is no such ${one} yet.`
-      : `There ${seen === 1 ? `is 1 such ${one}` : `are ${seen} such ${many}`}, not ${wanted}.`,
+      : `There ${plural(seen, 'is', 'are')} ${seen} such ${plural(seen, one, many)}, not ${wanted}.`,
   moreRights: (who: string) => `${who} has a right that it does not need.`,
   fewerRights: (who: string) => `${who} lacks a right that it needs.`,
   right: (verb: string, resource: string, namespace: string) =>

@@ -1,6 +1,8 @@
 /** The sentences that explain why a goal is not met, in Spanish. */
-import { counted, plural } from '../../../sim/lib/language.ts';
-import { located, type Words } from './en.ts';
+import { counted, plural } from '../../sim/lib/language.ts';
+import { located, type Words } from './words-en.ts';
+
+const containers = (count: number) => counted(count, 'contenedor', 'contenedores');
 
 export const spanish: Words = {
   podsReady: (ready, wanted, whose = '') =>
@@ -20,11 +22,11 @@ export const spanish: Words = {
   phase: (phase) => `Está en ${phase}.`,
   waiting: (reason) => `Su estado es ${reason}.`,
   stillRunning: (running, whose) =>
-    `${running} ${running === 1 ? `contenedor de ${whose} sigue` : `contenedores de ${whose} siguen`} en marcha.`,
+    `${containers(running)} de ${whose} ${plural(running, 'sigue', 'siguen')} en marcha.`,
   containers: (running, wanted, whose) =>
     running === 0
       ? `No corre ningún contenedor de ${whose}.`
-      : `${running === 1 ? 'Corre 1 contenedor' : `Corren ${running} contenedores`} de ${whose}, no ${wanted}.`,
+      : `${plural(running, 'Corre', 'Corren')} ${containers(running)} de ${whose}, no ${wanted}.`,
   full: 'No hay suficiente espacio libre.',
   noLeader: 'etcd no tiene líder.',
   members: (running, wanted) =>
@@ -99,7 +101,7 @@ export const spanish: Words = {
   oneTooMany: (target) => `Sobra ${located(target, 'en')}.`,
   notAmong: (what) => `Falta ${what}.`,
   counted: (seen, wanted, one, many) =>
-    seen === 0 ? `Todavía no hay ${many} así.` : `Hay ${seen} ${seen === 1 ? one : many} así, no ${wanted}.`,
+    seen === 0 ? `Todavía no hay ${many} así.` : `Hay ${counted(seen, one, many)} así, no ${wanted}.`,
   moreRights: (who) => `${who} tiene permisos de más.`,
   fewerRights: (who) => `A ${who} le faltan permisos.`,
   right: (verb, resource, namespace) =>
@@ -174,7 +176,7 @@ export const spanish: Words = {
   otherAnswer: (path, seen, wanted) => `${path} dice «${seen}», no «${wanted}».`,
   longerAnswer: (path, extra) => `${path} tiene algo más que la respuesta: «${extra}».`,
   containersOn: (pods, host, running, wanted) =>
-    `En ${host} ${running === 1 ? 'corre 1 contenedor' : `corren ${running} contenedores`} de ${pods}, no ${wanted}.`,
+    `En ${host} ${plural(running, 'corre', 'corren')} ${containers(running)} de ${pods}, no ${wanted}.`,
   logLacks: (pods, wanted, line) => `Al log de ${pods} le falta «${wanted}». Termina con «${line}».`,
   stillReaches: (sender, url) => `${sender} todavía llega a ${url}, y la tarea no lo permite.`,
   sender: (pod, namespace) => `El pod ${pod} de ${namespace}`,

@@ -1,11 +1,11 @@
 /** Says where an object differs from what a goal wants, without ever showing the goal's pattern. */
-import { record, text } from '../../../sim/lib/fields.ts';
-import { isRecord } from '../../../sim/lib/is-record.ts';
-import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
-import { excerpt, nothing, plainText, type Sentence } from '../lack.ts';
-import type { Mismatch } from '../object-pattern.ts';
-import { isScalar, type Place } from '../spellings.ts';
-import type { Words } from './en.ts';
+import { record, text } from '../../sim/lib/fields.ts';
+import { isRecord } from '../../sim/lib/is-record.ts';
+import { similarTo } from '../../sim/lib/schema/did-you-mean.ts';
+import { excerpt, nothing, plainText, type Sentence } from './lack.ts';
+import type { Mismatch } from './object-pattern.ts';
+import { isScalar, type Place } from './spellings.ts';
+import type { Words } from './words-en.ts';
 
 type Sentences = [found: Sentence, compared?: Sentence];
 
