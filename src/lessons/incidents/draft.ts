@@ -8,7 +8,7 @@ import { catalogueOf, markOf } from './drawing/catalogue-mark.ts';
 import { harmlessScript, hasHarmlessForm } from './drawing/harmless-form.ts';
 import { canCoexist, mustPrecede, restartsSomething } from './drawing/interference.ts';
 import { type Chance, chanceOf, ranked } from './drawing/ranking.ts';
-import type { Catalogue, Cause, Draft, Entry, InnocentChange, BackstoryChange, System } from './incident.ts';
+import type { BackstoryChange, Catalogue, Cause, Draft, Entry, InnocentChange, System } from './incident.ts';
 import { type Area, type IncidentPlan, incidentId } from './plan.ts';
 import { localized } from './words.ts';
 

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import type { Lesson, Guidance } from '../../../src/lessons/format/lesson/lesson.ts';
+import type { Guidance, Lesson } from '../../../src/lessons/format/lesson/lesson.ts';
 import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import type { Predicate } from '../../../src/lessons/format/task/goal.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';

@@ -60,13 +60,10 @@ const MISTAKES = [
   ['upgrade-worker', 'systemctl restart kubelet', 'true', 'it was not restarted'],
 ] as const;
 
-test.each(sweep(MISTAKES, oneIn(7)))(
-  'the result of %s names the mistake at %s',
-  async (name, right, wrong, said) => {
-    const [template] = loadTasks(nodeFiles, [], [`exam-${name}`]);
-    expect(await lacksOf(template!.draw(1), right, wrong)).toMatch(said);
-  },
-);
+test.each(sweep(MISTAKES, oneIn(7)))('the result of %s names the mistake at %s', async (name, right, wrong, said) => {
+  const [template] = loadTasks(nodeFiles, [], [`exam-${name}`]);
+  expect(await lacksOf(template!.draw(1), right, wrong)).toMatch(said);
+});
 
 test('a failed lookup gets the cause of its full name', async () => {
   const task = loadTasks(nodeFiles, [], ['exam-dns-entry'])[0]!.draw(1);

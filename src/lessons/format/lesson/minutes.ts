@@ -2,7 +2,7 @@
 
 import { commandsIn, withoutCommands } from '../../texts/commands-in.ts';
 import { splitDebrief } from './debrief.ts';
-import type { Lesson, Guidance } from './lesson.ts';
+import type { Guidance, Lesson } from './lesson.ts';
 import { hasGoals } from './tasks.ts';
 
 /** Technical prose is read more slowly than a novel. */
@@ -10,7 +10,14 @@ const WORDS_PER_MINUTE = 150;
 /** Minutes to run a command and read its output, to watch a replay, and to choose an answer. */
 const MINUTES = { command: 0.25, replay: 0.25, question: 0.2 };
 /** A task takes longer the less guidance it has. */
-const TASK_MINUTES: Readonly<Record<Guidance, number>> = { learn: 1, worked: 2, faded: 3, fix: 3, symptom: 6, incident: 9 };
+const TASK_MINUTES: Readonly<Record<Guidance, number>> = {
+  learn: 1,
+  worked: 2,
+  faded: 3,
+  fix: 3,
+  symptom: 6,
+  incident: 9,
+};
 
 export function minutesOf(lesson: Pick<Lesson, 'id' | 'isFromPack' | 'mode' | 'steps' | 'texts' | 'track'>): number {
   const { options, steps: texts } = lesson.texts.en;

@@ -87,7 +87,9 @@ export const lessonShape = fields('A lesson', {
   teaches: vocabulary('What its texts explain'),
   needs: vocabulary('What it uses without explaining it'),
   certs: list('The competences of exams that it covers', text('An exam and a competence: CKA/services')),
-  mode: optional(choice('How much guidance the learner gets, from learn (the most) to incident (the least)', GUIDANCES)),
+  mode: optional(
+    choice('How much guidance the learner gets, from learn (the most) to incident (the least)', GUIDANCES),
+  ),
   sources: list('Where the idea comes from', text('A source')),
   world: fields('The cluster, and what breaks in it', {
     cluster: text(

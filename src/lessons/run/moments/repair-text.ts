@@ -17,7 +17,10 @@ export function describeChange(change: Change, differences: readonly Difference[
     const text = wordingOf(change, differences, words);
     return text ? `${text}${isTemporary ? words.temporary : ''}` : '';
   };
-  return { en: inWords(repairWords.en), es: inWords(feminineKind.test(change.name) ? spanishFeminine : repairWords.es) };
+  return {
+    en: inWords(repairWords.en),
+    es: inWords(feminineKind.test(change.name) ? spanishFeminine : repairWords.es),
+  };
 }
 
 /** @param wordings  the most exact first */
@@ -32,7 +35,7 @@ function wordingOf({ kind, name, before, after }: Change, differences: readonly 
   if (before === undefined || after === undefined) {
     if (kind === 'file') return firstFitting((before === undefined ? words.added : words.removed)(name));
     const verb = before === undefined ? words.created : words.deleted;
- return firstFitting(...[name, ...name.split(' ')].map((part) => `${part} ${verb}`));
+    return firstFitting(...[name, ...name.split(' ')].map((part) => `${part} ${verb}`));
   }
   return wordingOfValues(name, differences, words) ?? (kind === 'file' ? firstFitting(words.changed(name)) : undefined);
 }

@@ -1,5 +1,6 @@
 /** The few words in which a repair is told. */
 import type { Bilingual } from '../../../sim/lib/language.ts';
+
 const english = {
   added: (what: string) => `${what} added`,
   removed: (what: string) => `${what} removed`,

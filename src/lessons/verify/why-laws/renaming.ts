@@ -7,7 +7,7 @@ import { whyEnglish } from '../../../shell/why/print/words-en.ts';
 import { allLines, why, whyAnything } from '../../../shell/why/why.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { letPass } from '../../start/unseen.ts';
-import { AWKWARD_NAMES, FAULTY_CASES, type Names, type Naming, PLAIN_NAMES, CASES, type Case } from './cases.ts';
+import { AWKWARD_NAMES, CASES, type Case, FAULTY_CASES, type Names, type Naming, PLAIN_NAMES } from './cases.ts';
 import { inTurn, type LawResult, succeeds } from './laws.ts';
 
 /** Tests pass one with a planted bug. */
