@@ -4,8 +4,7 @@
  */
 
 import type { Lack, LackTexts, PredicateResult } from '../format/task/predicate-result.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
-import { localizer } from '../texts/localized-text.ts';
+import { type LocalizedText, localizer } from '../texts/localized-text.ts';
 import { english, type Words } from './words-en.ts';
 import { spanish } from './words-es.ts';
 

@@ -14,8 +14,7 @@ import type {
   TrialClient,
   TrialPart,
 } from '../format/lesson/project.ts';
-import type { Goal, Predicate } from '../format/task/goal.ts';
-import { partsOfUrl } from '../format/task/goal.ts';
+import { type Goal, type Predicate, partsOfUrl } from '../format/task/goal.ts';
 import { type Values, withValues } from '../format/task/values.ts';
 import { checkByRequest } from '../goals/goals.ts';
 import { disclosed, excerpt, resultOf } from '../goals/lack.ts';

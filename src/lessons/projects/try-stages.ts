@@ -4,8 +4,16 @@ import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { randomStream } from '../../sim/kernel/random.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
-import type { FailurePoint, PlacedText, StageResult } from '../format/lesson/project.ts';
-import { type Project, type ProjectFiles, type Stage, type TryNews, worldOfStage } from '../format/lesson/project.ts';
+import {
+  type FailurePoint,
+  type PlacedText,
+  type Project,
+  type ProjectFiles,
+  type Stage,
+  type StageResult,
+  type TryNews,
+  worldOfStage,
+} from '../format/lesson/project.ts';
 import { drawValues, NAMES } from '../format/task/values.ts';
 import { setUp } from '../start/set-up.ts';
 import { diagnose, diagnoseLoad } from './diagnosis.ts';

@@ -64,15 +64,17 @@ async function isBroken({ predicate, and = [] }: Goal, before: World, after: Wor
 
 /** A copy whose shell is on the learner's machine and in their directory, with their aliases and plain variables. */
 async function copyAtPlace({ shell, world }: Prepared): Promise<Prepared | undefined> {
-  const [, host = '', directory = '~'] = /^[\w-]+@([\w.-]+):(.*)[#$] $/.exec(shell.prompt()) ?? [];
-  if (isTooLargeToFork(world.kernel.state) || !world.kernel.state.hosts.has(host)) return undefined;
+  const place = shell.place();
+  if (!place || isTooLargeToFork(world.kernel.state) || !world.kernel.state.hosts.has(place.host)) return undefined;
+  const { user, host, directory } = place;
   const copy = enter(world.fork());
   const settings = shell
     .history()
     .filter((line) => /^(alias |export )?\w+=('[^']*'|"[^"`(]*"|[^\s'"`(;&|]*)$/.test(line));
   for (const line of [...(host === 'laptop' ? [] : [`ssh ${host}`]), `cd ${directory}`, ...settings])
     await typeInCopy(copy, line);
-  return copy.shell.prompt() === shell.prompt() ? copy : undefined;
+  const reached = copy.shell.place();
+  return reached?.user === user && reached.host === host && reached.directory === directory ? copy : undefined;
 }
 
 export async function typeInCopy(

@@ -63,6 +63,7 @@ function shellOnDemand(gateway: Gateway, options: ShellOptions): Shell {
   return {
     home: () => open().home(),
     prompt: () => shell?.prompt() ?? laptopPrompt,
+    place: () => (shell ? shell.place() : { user: 'root', host: 'laptop', directory: '/root' }),
     isNested: () => shell?.isNested() === true,
     outlook: () => shell?.outlook() ?? 'ends',
     inputReader: () => shell?.inputReader(),

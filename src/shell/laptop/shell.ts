@@ -68,9 +68,17 @@ export interface ScriptResult {
   readonly exitCode: number;
 }
 
+interface ShellPlace {
+  readonly user: string;
+  readonly host: string;
+  readonly directory: string;
+}
+
 export interface Shell {
   home(): LaptopHome;
   prompt(): string;
+  /** Where the next line starts a command; undefined if it goes to a pod, answers a question or continues an unfinished line. */
+  place(): ShellPlace | undefined;
   /** Whether `exit` would return to another shell: after `ssh` or `sudo -i`, or in a pod. */
   isNested(): boolean;
   /** Whether the running line will end by itself. */
@@ -292,6 +300,11 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       if (pod !== undefined) return pod.terminal.prompt();
       const where = machine.task.cwd.replace(/^\/root(?=\/|$)/, '~');
       return `${machine.user}@${machine.host}:${where}${machine.user === 'root' ? '#' : '$'} `;
+    },
+    place() {
+      const { machine, pod, question } = last();
+      if (unfinished !== '' || pod !== undefined || question !== undefined) return undefined;
+      return { user: machine.user, host: machine.host, directory: machine.task.cwd };
     },
     isNested: () => terminals.length > 1,
     outlook: () => last().pod?.terminal.outlook() ?? last().machine.outlook(),
