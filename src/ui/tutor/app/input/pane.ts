@@ -3,10 +3,10 @@
 import { paneText } from '../../../pictures/xray/pane-words.ts';
 import { textFor } from '../text/text.ts';
 import type { Tutor } from '../tutor.ts';
-import type { PaneTab } from './action.ts';
+import type { PaneTab } from '../views/action.ts';
 import { cancelInputLine, clearFilter } from './input-line.ts';
 
-export function selectPaneTab(tutor: Tutor, tab: PaneTab): void {
+export function selectPaneTab(tutor: Tutor, tab: PaneTab, showsTraceAsScene?: () => boolean): void {
   const { overlay, state } = tutor.model();
   // Only the timeline shows the past, and `why` would explain the past.
   tutor.cluster.history.look(undefined);
@@ -16,7 +16,7 @@ export function selectPaneTab(tutor: Tutor, tab: PaneTab): void {
   else if (tab !== 'scene') tutor.give(tab, textFor(state.language).inQuotes(paneText[state.language].tabs[tab]));
   else {
     tutor.send({ type: 'overlays.closed' });
-    if (tutor.view.showsTraceAsScene?.() && overlay !== 'map') tutor.give('map');
+    if (showsTraceAsScene?.() && overlay !== 'map') tutor.give('map');
   }
 }
 

@@ -11,9 +11,9 @@ import { neutraliseLine } from '../../../words/line.ts';
 import { literal } from '../../../words/markdown.ts';
 import { lessonOffer, type Offer } from '../../../words/offer.ts';
 import type { Text } from '../../app/text/text.ts';
-import type { ViewModel } from '../../app/view-model.ts';
-import type { ExamScore } from '../../saving/exam/scores.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
+import type { ExamScore } from '../../saving/progress/exam-scores.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { practiceOf } from '../practice/ids.ts';
 import type {
