@@ -168,7 +168,8 @@ const spanish: LoopWords = {
   old: (pods) => counted(pods, 'antiguo'),
   unready: (pods) => `${pods} no Ready`,
   strays: (pods) => `${pods} más sin dueño`,
-  absent: (name, pods) => `no hay ${name}${pods > 0 ? `, ${plural(pods, 'queda')} ${counted(pods, 'pod')}` : ''}`,
+  absent: (name, pods) =>
+    `no hay ${name}${pods > 0 ? `, ${plural(pods, 'queda', 'quedan')} ${counted(pods, 'pod')}` : ''}`,
   remains: (object) => `queda ${object}`,
   noWorkload: 'sin cargas de trabajo',
 };

@@ -102,7 +102,7 @@ const spanish: NarrationWords = {
   queued: (kind) => `La cola recibe el nombre del ${noun(kind)}, pero no lo que pasó.`,
   compared: (wanted, found) => {
     const difference = Math.abs(wanted - found);
-    const result = `así que ${plural(difference, wanted > found ? 'falta' : 'sobra')} ${difference}`;
+    const result = `así que ${wanted > found ? plural(difference, 'falta', 'faltan') : plural(difference, 'sobra', 'sobran')} ${difference}`;
     return `Cuenta de nuevo: quiere ${wanted} y halla ${found}, ${difference === 0 ? 'pero un pod debe cambiar' : result}.`;
   },
   comparedSet: (wanted, found) => `El Deployment pide ${wanted}, y su ReplicaSet dice ${found}.`,
@@ -131,7 +131,7 @@ const spanish: NarrationWords = {
   unsettled: 'Aún no termina: seguirá cuando el watch traiga más avisos.',
   stored: (wanted, found) => `El API server solo lo guarda: pide ${wanted}, y hay ${counted(found, 'pod')}.`,
   absent: (pods) =>
-    `La carga de trabajo ya no existe, y ${pods === 0 ? 'sus pods tampoco' : `aún ${plural(pods, 'queda')} ${counted(pods, 'pod')}`}.`,
+    `La carga de trabajo ya no existe, y ${pods === 0 ? 'sus pods tampoco' : `aún ${plural(pods, 'queda', 'quedan')} ${counted(pods, 'pod')}`}.`,
   stale: 'El aviso no ha llegado a su caché, así que no ve nada que hacer.',
   resumed: 'El controlador funciona y espera avisos.',
   lastRound: 'Su última vuelta:',

@@ -57,7 +57,7 @@ const spanish: ControllerWords = {
   switchedOff: (controller) => `${controller} está desactivado`,
   wants: (name, wanted, found) => `${name} pide ${counted(wanted, 'pod')} y tiene ${found}`,
   differs: (difference) => (difference > 0 ? `${difference} por crear` : `${-difference} por borrar`),
-  unready: (pods) => `${pods} no ${plural(pods, 'está')} Ready`,
+  unready: (pods) => `${pods} no ${plural(pods, 'está', 'están')} Ready`,
   content: 'nada que hacer',
   corrected: (name, wanted, found) =>
     `${name} pedía ${counted(wanted, 'pod')} y tenía ${found}: ${wanted > found ? 'creó' : 'borró'} ${Math.abs(wanted - found)}`,

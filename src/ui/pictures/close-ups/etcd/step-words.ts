@@ -106,7 +106,7 @@ const spanish: typeof english = {
   stopsWithoutData: (name) => `${name} se detiene, y su log se perdió. Sigue siendo miembro.`,
   freezes: (name) => `${name} está congelado: no responde, pero sigue siendo miembro.`,
   starts: (name, behind) =>
-    `${name} arranca con el log de su disco${behind > 0 ? `: le ${plural(behind, 'falta')} ${counted(behind, 'entrada')}` : ''}.`,
+    `${name} arranca con el log de su disco${behind > 0 ? `: le ${plural(behind, 'falta', 'faltan')} ${counted(behind, 'entrada')}` : ''}.`,
   startsAnew: (name) => `${name} arranca con un log nuevo.`,
   newCluster: (revision) => `Este es otro clúster de etcd, con otro ID, en la revisión ${revision}.`,
   wakes: (name) => `${name} continúa desde donde quedó congelado.`,

@@ -140,7 +140,7 @@ const spanish: EtcdWords = {
       ? `${name} lidera en solitario el mandato ${term}`
       : `${name} lidera el mandato ${term}, con ${able} de ${all} miembros`,
   leadsAlone: (name, able, all) => `${name} aún lidera, pero solo alcanza a ${able} de ${all} miembros`,
-  noLeader: (able, all) => `Sin líder: ${able} de ${counted(all, 'miembro')} ${plural(able, 'puede')} votar`,
+  noLeader: (able, all) => `Sin líder: ${able} de ${counted(all, 'miembro')} ${plural(able, 'puede', 'pueden')} votar`,
   campaigns: (name, votes, needed) => `Elección: ${name} tiene ${counted(votes, 'voto')} y necesita ${needed}`,
   waits: 'Sin líder: pedirá votos el primer miembro cuyo plazo venza',
   cut: (pairs) => `Sin enlace: ${pairs}`,
@@ -211,8 +211,8 @@ const spanish: EtcdWords = {
     },
     deposed: (term) => `sigue en mandato ${term}`,
     noHeartbeat: 'sin latidos',
-    behind: (entries) => `le ${plural(entries, 'falta')} ${entries}`,
-    conflicts: (entries) => `${plural(entries, 'sobra')} ${counted(entries, 'entrada')}`,
+    behind: (entries) => `le ${plural(entries, 'falta', 'faltan')} ${entries}`,
+    conflicts: (entries) => `${plural(entries, 'sobra', 'sobran')} ${counted(entries, 'entrada')}`,
     votes: (votes, needed) => `${counted(votes, 'voto')}, necesita ${needed}`,
     asks: 'pide prevotos',
     refuses: 'dice que no',
@@ -245,7 +245,7 @@ const spanish: EtcdWords = {
     yourWatch: 'tu watch',
     from: (revision) => `desde ${revision}`,
     clientsAhead: (clients) =>
-      `${counted(clients, 'cliente')} ${plural(clients, 'ha')} visto revisiones a las que etcd no ha llegado`,
+      `${counted(clients, 'cliente')} ${plural(clients, 'ha', 'han')} visto revisiones a las que etcd no ha llegado`,
     compactedBefore: (revision) => `etcd olvidó los cambios anteriores a la revisión ${revision}`,
     allKept: 'Cada cambio recibe la siguiente revisión',
     upTo: (revision, label) => `Hasta la revisión ${revision}: ${label}`,

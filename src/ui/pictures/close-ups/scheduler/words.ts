@@ -250,7 +250,7 @@ const spanish: SchedulerWords = {
     sum: (bound, waiting) =>
       bound === 0
         ? `En total, ${waiting} pods siguen en Pending.`
-        : `Cada pod se asigna por separado: ${bound} ${plural(bound, 'tiene')} nodo, ${waiting} en Pending.`,
+        : `Cada pod se asigna por separado: ${bound} ${plural(bound, 'tiene', 'tienen')} nodo, ${waiting} en Pending.`,
   },
   results: {
     bound: (node) => `El binding escribe ${node} en el pod. El scheduler terminó.`,
