@@ -14,12 +14,13 @@ import { followMembers } from '../../../../src/ui/pictures/close-ups/etcd/member
 import { labelOfEntry, moveOf } from '../../../../src/ui/pictures/close-ups/etcd/messages.ts';
 import { createNarrator } from '../../../../src/ui/pictures/close-ups/etcd/narrator.ts';
 import { aboutRevisions } from '../../../../src/ui/pictures/close-ups/etcd/revisions.ts';
-import { etcdEnglish as words } from '../../../../src/ui/pictures/close-ups/etcd/words.ts';
+import { etcdWords } from '../../../../src/ui/pictures/close-ups/etcd/words.ts';
 import { followWrite } from '../../../../src/ui/pictures/close-ups/etcd/write-steps.ts';
-import type { TracedEvent } from '../../../../src/ui/pictures/slowly/narrator.ts';
+import type { TracedEvent } from '../../../../src/ui/pictures/mechanism/mechanism.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, eventFor, plainCluster } from './plain-cluster.ts';
 
+const words = etcdWords.en;
 const put = (key: string) => ({ method: 'Put', key });
 
 /** @param entries  `2:k` puts the key `k` in term 2, and `2:` is empty */
@@ -85,7 +86,7 @@ cases(
   'the picture of etcd',
   (cluster: EtcdCluster) => {
     const { title, headline, notes, majority, obstacle, wires } = pictureOfCluster(cluster, [], words);
-    const links = wires.map(({ from, to, state, beat = '' }) => `${from}-${to} ${state} ${beat}`.trim());
+    const links = wires.map(({ from, to, state, heartbeat = '' }) => `${from}-${to} ${state} ${heartbeat}`.trim());
     return outlines(title, headline, notes, `${majority.health}: ${majority.text}`, obstacle, links.join(', '));
   },
   [

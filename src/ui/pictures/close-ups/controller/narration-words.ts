@@ -1,12 +1,13 @@
 /** The sentences of a replay, which a screen reader gets too. */
 
 import type { Action, Trigger } from '../../../../sim/cluster/observe/close-ups/control-loop.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
 import { counted, plural } from '../../../../sim/lib/language.ts';
 import { spanishVerbs } from './loop-words.ts';
 
 const noun = (kind: string) => (kind === 'Pod' ? 'pod' : kind);
 
-export const storyEnglish = {
+const english = {
   heard: ({ type, kind }: Trigger): string => {
     if (type === 'listed') return 'It heard no events while it was away: it lists what exists now.';
     const news = {
@@ -77,9 +78,9 @@ export const storyEnglish = {
   },
 };
 
-export type StoryWords = typeof storyEnglish;
+export type NarrationWords = typeof english;
 
-export const storySpanish: StoryWords = {
+const spanish: NarrationWords = {
   heard: ({ type, kind }) => {
     if (type === 'listed') return 'No oyó nada mientras no estaba: lista lo que existe ahora.';
     const news = {
@@ -101,7 +102,7 @@ export const storySpanish: StoryWords = {
   queued: (kind) => `La cola recibe el nombre del ${noun(kind)}, pero no lo que pasó.`,
   compared: (wanted, found) => {
     const difference = Math.abs(wanted - found);
-    const result = `así que ${plural(difference, wanted > found ? 'falta' : 'sobra')} ${difference}`;
+    const result = `así que ${wanted > found ? plural(difference, 'falta', 'faltan') : plural(difference, 'sobra', 'sobran')} ${difference}`;
     return `Cuenta de nuevo: quiere ${wanted} y halla ${found}, ${difference === 0 ? 'pero un pod debe cambiar' : result}.`;
   },
   comparedSet: (wanted, found) => `El Deployment pide ${wanted}, y su ReplicaSet dice ${found}.`,
@@ -130,7 +131,7 @@ export const storySpanish: StoryWords = {
   unsettled: 'Aún no termina: seguirá cuando el watch traiga más avisos.',
   stored: (wanted, found) => `El API server solo lo guarda: pide ${wanted}, y hay ${counted(found, 'pod')}.`,
   absent: (pods) =>
-    `La carga de trabajo ya no existe, y ${pods === 0 ? 'sus pods tampoco' : `aún ${plural(pods, 'queda')} ${counted(pods, 'pod')}`}.`,
+    `La carga de trabajo ya no existe, y ${pods === 0 ? 'sus pods tampoco' : `aún ${plural(pods, 'queda', 'quedan')} ${counted(pods, 'pod')}`}.`,
   stale: 'El aviso no ha llegado a su caché, así que no ve nada que hacer.',
   resumed: 'El controlador funciona y espera avisos.',
   lastRound: 'Su última vuelta:',
@@ -150,3 +151,5 @@ export const storySpanish: StoryWords = {
     gone: 'El namespace no existe, así que no queda nada que hacer.',
   },
 };
+
+export const narrationWords: Bilingual<NarrationWords> = { en: english, es: spanish };
