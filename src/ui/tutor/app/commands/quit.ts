@@ -1,8 +1,8 @@
 /** Commands that quit, or throw unfinished work away. They ask the exam, the talk and the progress what would be lost. */
 import { folderOf } from '../../../../platform/path.ts';
-import type { Tutor } from '../tutor.ts';
 import { shownAs } from '../../core/tutor-words.ts';
 import { isGraded } from '../../saving/exam/sitting-file.ts';
+import type { Tutor } from '../tutor.ts';
 
 export function quitCommands(tutor: Tutor) {
   return {

@@ -1,19 +1,20 @@
 /** Commands of the first screen and of the lists behind it. */
-import { promptWords } from '../../prompt/words.ts';
-import { learningWords } from '../lesson/learning-words.ts';
-import { websiteWords } from '../website/words.ts';
-import type { Workspaces } from '../workspaces/workspaces.ts';
-import type { LessonProvider } from '../workspaces/provider-types.ts';
-import type { HomeChannel } from './model.ts';
-import type { WelcomeDemo } from '../website/welcome-website.ts';
+
 import { CERTIFICATES } from '../../../../lessons/exam/certificates.ts';
+import { promptWords } from '../../prompt/words.ts';
 import { arrange } from '../course/lesson-order.ts';
 import { taughtStage } from '../course/project-route.ts';
+import { learningWords } from '../lesson/learning-words.ts';
 import { PLACEMENT, TODAY } from '../practice/ids.ts';
+import type { WelcomeDemo } from '../website/welcome-website.ts';
+import { websiteWords } from '../website/words.ts';
+import type { LessonProvider } from '../workspaces/provider-types.ts';
+import type { Workspaces } from '../workspaces/workspaces.ts';
 import { firstEntry } from './lists/entries.ts';
 import type { RowPath } from './lists/folding.ts';
 import { leadsToList, listAbove, rowsInSight } from './lists/list.ts';
 import type { Destination } from './lists/row.ts';
+import type { HomeChannel } from './model.ts';
 import { nextRowIn, showList, showRow } from './show-list.ts';
 import { selectedSkill } from './skills/skill-map.ts';
 

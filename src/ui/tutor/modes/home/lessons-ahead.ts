@@ -1,11 +1,11 @@
 /** Has the lessons that the learner will probably open next prepared in the background. */
-import type { LessonProvider } from '../workspaces/provider-types.ts';
-import type { HomeChannel } from './model.ts';
-import type { HomeModel } from './model.ts';
+
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import { lessonAfter, nextLesson } from '../course/next-lesson.ts';
 import { TODAY } from '../practice/ids.ts';
+import type { LessonProvider } from '../workspaces/provider-types.ts';
 import { rowsInSight } from './lists/list.ts';
+import type { HomeChannel, HomeModel } from './model.ts';
 import { openSeriesOf } from './model.ts';
 
 /** A lesson is prepared when it has been the likely one at two looks, so not while the learner scrolls past it. */
@@ -24,7 +24,11 @@ export function prepareAhead(tutor: HomeChannel, lessons: LessonProvider, talk?:
   return () => clearInterval(timer);
 }
 
-export function lessonsAhead(model: HomeModel, incidentOf: LessonProvider['nextIncident'], talk: readonly string[] = []): readonly string[] {
+export function lessonsAhead(
+  model: HomeModel,
+  incidentOf: LessonProvider['nextIncident'],
+  talk: readonly string[] = [],
+): readonly string[] {
   const { isLoading, lesson, screen, state } = model;
   if (isLoading) return [];
   if (screen === 'welcome' || screen === 'list') {

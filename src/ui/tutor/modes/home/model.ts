@@ -1,18 +1,14 @@
 /** What the first screen, the lists and the map of skills read of the view model, and the events that they send. */
 
 import type { Channel } from '../../core/channel.ts';
-import type { CommonModel } from '../../core/common-state.ts';
-import type { CommonState } from '../../core/common-state.ts';
 import type { EventOf } from '../../core/common-events.ts';
-import type { ListState } from '../course/list-state.ts';
-import type { ListEvents } from '../course/list-state.ts';
-import type { PromptState } from '../../prompt/prompt-state.ts';
-import type { PromptEvents } from '../../prompt/prompt-state.ts';
+import type { CommonModel, CommonState } from '../../core/common-state.ts';
+import type { PromptEvents, PromptState } from '../../prompt/prompt-state.ts';
+import type { ListEvents, ListState } from '../course/list-state.ts';
+import type { Onward, TextPageView } from '../course/text-page.ts';
 import type { LessonView } from '../lesson/step-view.ts';
-import type { ListSource } from './lists/list.ts';
 import type { SkillsOverview } from '../practice/overview.ts';
-import type { Onward } from '../course/text-page.ts';
-import type { TextPageView } from '../course/text-page.ts';
+import type { ListSource } from './lists/list.ts';
 
 export interface HomeModel extends CommonModel, ListSource {
   /** `skills` has the selected row of the map of skills. */

@@ -1,17 +1,16 @@
 /** Opens the lists, and decides which row is selected. */
 
-import type { HomeChannel } from './model.ts';
-import type { LessonList } from '../workspaces/lesson-list.ts';
-import type { Left } from '../workspaces/workspaces.ts';
-import { lessonAfter } from '../course/next-lesson.ts';
-import type { Learner } from './lists/row.ts';
 import type { Arrangement } from '../course/arrangements.ts';
 import { isOpen } from '../course/lesson-order.ts';
 import { returnToList } from '../course/list-state.ts';
+import { lessonAfter } from '../course/next-lesson.ts';
 import { projectUnderWay } from '../course/project-route.ts';
+import type { LessonList } from '../workspaces/lesson-list.ts';
+import type { Left } from '../workspaces/workspaces.ts';
 import { pathTo, positionOf, type RowPath } from './lists/folding.ts';
 import { rowsOf } from './lists/list.ts';
-import type { Choice, ListRow } from './lists/row.ts';
+import type { Choice, Learner, ListRow } from './lists/row.ts';
+import type { HomeChannel } from './model.ts';
 
 /** A longer group stays folded when its list opens, because it would push the other groups off the screen. */
 const longestUnfoldedGroup = 8;
@@ -23,7 +22,12 @@ export function showList(tutor: HomeChannel, arrangement: Arrangement, path = pl
 }
 
 /** Shows the first of these lists that has the wanted row, and selects that row. @returns false if none has it */
-export function showRow(tutor: HomeChannel, lists: readonly Arrangement[], isWanted: (row: Choice) => boolean, learner: Learner = tutor.model()): boolean {
+export function showRow(
+  tutor: HomeChannel,
+  lists: readonly Arrangement[],
+  isWanted: (row: Choice) => boolean,
+  learner: Learner = tutor.model(),
+): boolean {
   for (const list of lists) {
     const path = pathTo(rowsOf(list, learner, tutor.state.language), isWanted);
     if (!path) continue;

@@ -1,22 +1,16 @@
 /** Commands of the sandbox menus: inject a fault; save, share and reopen a cluster; write a demo. */
 
-import { sandboxWords } from './words.ts';
-import { saveWords } from '../../saving/save-words.ts';
-import type { Channel } from '../../core/channel.ts';
-import type { EventOf } from '../../core/common-events.ts';
-import type { PromptEvents } from '../../prompt/prompt-state.ts';
-import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
-import type { Sandbox } from './sandbox.ts';
-import type { MenuEvents } from './menu-state.ts';
-import type { MenuModel } from './menu.ts';
-import type { SandboxOptions } from './sandbox.ts';
 import { quotePath } from '../../../../platform/path.ts';
 import { keyFolderBeside } from '../../../../shell/laptop/sessions/exact-state.ts';
 import { sessionFromText } from '../../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../../sim/cluster/world.ts';
 import { formatTime } from '../../../words/format-time.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { EventOf } from '../../core/common-events.ts';
 import type { MenuKind } from '../../core/screens.ts';
+import type { PromptEvents } from '../../prompt/prompt-state.ts';
+import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import {
   lastMomentPath,
   momentName,
@@ -25,8 +19,13 @@ import {
   saveMoment,
 } from '../../saving/clusters/sandbox-files.ts';
 import { keepLastAside } from '../../saving/clusters/unopened-session.ts';
+import { saveWords } from '../../saving/save-words.ts';
 import { demoLesson, visitFromLaptop } from '../website/website-world.ts';
+import type { MenuModel } from './menu.ts';
 import { type MenuChoice, menuRows } from './menu.ts';
+import type { MenuEvents } from './menu-state.ts';
+import type { Sandbox, SandboxOptions } from './sandbox.ts';
+import { sandboxWords } from './words.ts';
 
 interface MenuParts {
   readonly sandbox: Sandbox;
@@ -88,7 +87,9 @@ export function menuCommands(
       return tutor.say([...gaps, words().demoDownloaded(name)].join(' '));
     }
     const path = saveDemo(files, sharedFolder?.path ?? '.', words().demoName, markdown);
-    tutor.say(typeof path === 'string' ? [...gaps, words().demoSaved(quotePath(path))].join(' ') : aboutSaving().problem(path));
+    tutor.say(
+      typeof path === 'string' ? [...gaps, words().demoSaved(quotePath(path))].join(' ') : aboutSaving().problem(path),
+    );
   };
   const proposedName = () => `${tutor.cluster.cluster().name}-${timeNow()}`;
   /** @returns the path; undefined after showing an error */
@@ -118,8 +119,7 @@ export function menuCommands(
   const openFile = async (path: string) => {
     const opened = await tryToOpen(await sessionFromText(files.read(path) ?? '', brotli), {
       keyFolder: keyFolder(),
-      onShare: (share) =>
-        tutor.send({ type: 'loading.progressed', sticky: words().opening(Math.floor(100 * share)) }),
+      onShare: (share) => tutor.send({ type: 'loading.progressed', sticky: words().opening(Math.floor(100 * share)) }),
     });
     if (!opened.ok) {
       const aside = path === lastMomentPath(directory) ? keepLastAside(files, directory, opened) : undefined;
@@ -132,9 +132,7 @@ export function menuCommands(
   };
   const tell = (work: Promise<void>) =>
     tutor.load(
-      work.catch((error: unknown) =>
-        tutor.say(words().failed(error instanceof Error ? error.message : String(error))),
-      ),
+      work.catch((error: unknown) => tutor.say(words().failed(error instanceof Error ? error.message : String(error)))),
     );
   const choose = (choice: MenuChoice) => {
     switch (choice.kind) {
@@ -144,9 +142,9 @@ export function menuCommands(
         return type(choice.line, choice.isWhole);
       case 'cluster':
         return void replaceCluster(() => {
-sandbox.replaceCluster(createWorld(NAMED_CLUSTERS[choice.name], 1), false, []);
-enterSandbox();
-}).catch((error) => tutor.fail(error));
+          sandbox.replaceCluster(createWorld(NAMED_CLUSTERS[choice.name], 1), false, []);
+          enterSandbox();
+        }).catch((error) => tutor.fail(error));
       case 'website':
         return void tell(replaceCluster(() => enterWebsite(tutor, sandbox, enterSandbox)));
       case 'open':

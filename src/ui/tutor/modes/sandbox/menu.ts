@@ -1,14 +1,12 @@
 /** The two sandbox menus: faults to inject, and actions for the whole cluster. */
 
-import { sandboxWords } from './words.ts';
-import type { CommonModel } from '../../core/common-state.ts';
-import type { CommonState } from '../../core/common-state.ts';
-import type { PromptState } from '../../prompt/prompt-state.ts';
-import type { MenuState } from './menu-state.ts';
-import type { SavedMoment } from '../../saving/clusters/sandbox-files.ts';
 import { formatTime } from '../../../words/format-time.ts';
 import { holds } from '../../../words/matching.ts';
-import type { MenuModel } from '../../app/views/view-model.ts';
+import type { CommonModel, CommonState } from '../../core/common-state.ts';
+import type { PromptState } from '../../prompt/prompt-state.ts';
+import type { SavedMoment } from '../../saving/clusters/sandbox-files.ts';
+import type { MenuState } from './menu-state.ts';
+import { sandboxWords } from './words.ts';
 
 export interface MenuModel extends CommonModel {
   readonly state: CommonState & PromptState & { readonly menu: MenuState };

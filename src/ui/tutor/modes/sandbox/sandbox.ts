@@ -1,7 +1,6 @@
 /** The cluster of the sandbox, and its saved file. The cluster stands still while a lesson is open. */
 import type { TutorPlatform } from '../../../../platform/platform.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import type { SandboxOptions } from '../../app/options.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { type LastCluster, openLastCluster } from '../../saving/clusters/last-cluster.ts';
 import {

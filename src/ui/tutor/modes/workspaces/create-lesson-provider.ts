@@ -1,6 +1,5 @@
 /** Loads lessons, starts them on a new cluster and saves progress after every step. */
 
-import type { PracticeSeries } from '../practice/practice.ts';
 import type { ReviewRequest, TaskReview } from '../../../../lessons/exam/review.ts';
 import type { Lesson, LessonHead } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Project } from '../../../../lessons/format/lesson/project.ts';
@@ -28,6 +27,7 @@ import { soloVersionOf } from '../lesson/own-demo.ts';
 import { isSeries } from '../practice/ids.ts';
 import type { OwnOptions, PracticeOptions } from '../practice/options.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
+import type { PracticeSeries } from '../practice/practice.ts';
 import type { OpenProject } from '../project/open-project.ts';
 import type { LessonProvider } from './provider-types.ts';
 

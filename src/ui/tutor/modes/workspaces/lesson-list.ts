@@ -1,21 +1,21 @@
 /** The lessons with the learner's progress in them. The list is read again only when the progress may have changed. */
 
-import { courseWords } from '../course/words.ts';
-import { onCallWords } from '../incident/words.ts';
-import type { CommonState } from '../../core/common-state.ts';
-import type { ListState } from '../course/list-state.ts';
-import type { PromptState } from '../../prompt/prompt-state.ts';
 import { byChapter, type Chapter } from '../../../../lessons/format/lesson/course.ts';
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import type { CommonState } from '../../core/common-state.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
+import type { PromptState } from '../../prompt/prompt-state.ts';
 import { chapterEndAfter, chapterEndOf } from '../course/chapter-end.ts';
 import { searchLessons } from '../course/lesson-search.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
+import type { ListState } from '../course/list-state.ts';
 import { chosenPath, lessonAfter } from '../course/next-lesson.ts';
 import { lessonAfterStage, projectAfter, taughtStage } from '../course/project-route.ts';
 import type { Onward, TextPage, TextPageView } from '../course/text-page.ts';
+import { courseWords } from '../course/words.ts';
+import { onCallWords } from '../incident/words.ts';
 import type { LessonView } from '../lesson/step-view.ts';
 import type { LessonProvider } from './provider-types.ts';
 
@@ -65,7 +65,10 @@ export class LessonList {
   }
 
   /** @returns the lesson, page, exercise or incident that follows a finished lesson */
-  after({ following, id, mode }: LessonView, { arrangement, language }: CommonState & ListState): LessonView['following'] {
+  after(
+    { following, id, mode }: LessonView,
+    { arrangement, language }: CommonState & ListState,
+  ): LessonView['following'] {
     if (following || mode.policy.isAfterExam) return following;
     const plan = planOfId(id);
     if (plan) return { id: incidentId(planAfter(plan)), title: onCallWords[language].next };

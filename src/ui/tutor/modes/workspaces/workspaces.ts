@@ -1,37 +1,36 @@
 /** Opens and leaves the workspaces: a lesson, a page of text or the sandbox, each with its cluster and its shell. */
-import type { Language } from '../../../../sim/lib/language.ts';
-import { onCallWords } from '../incident/words.ts';
-import { learningWords } from '../lesson/learning-words.ts';
-import { practiceWords } from '../practice/words.ts';
-import { websiteWords } from '../website/words.ts';
-import { sandboxWords } from '../sandbox/words.ts';
-import { saveWords } from '../../saving/save-words.ts';
-import { lessonWords } from '../lesson/words.ts';
-import { reviewWords } from '../lesson/review-words.ts';
-import { projectWords } from '../project/words.ts';
-import type { Channel } from '../../core/channel.ts';
-import type { CommonModel } from '../../core/common-state.ts';
-import type { CommonState } from '../../core/common-state.ts';
-import type { LessonProvider } from './provider-types.ts';
-import type { LessonSummary } from '../course/lesson-summary.ts';
-import type { LessonView } from '../lesson/step-view.ts';
-import type { LessonList } from './lesson-list.ts';
-import type { Sandbox } from '../sandbox/sandbox.ts';
-import { enterWebsite } from '../sandbox/commands.ts';
-import type { SandboxOptions } from '../sandbox/sandbox.ts';
+
 import type { ReviewRequest } from '../../../../lessons/exam/review.ts';
 import { previewOfIncident } from '../../../../lessons/incidents/ahead/preview.ts';
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { OnPreview } from '../../../../lessons/texts/preview.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import { openPrompt } from '../../app/open-prompt.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { CommonModel, CommonState } from '../../core/common-state.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
+import { saveWords } from '../../saving/save-words.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
 import type { TextPage } from '../course/text-page.ts';
+import { onCallWords } from '../incident/words.ts';
 import { aboutArrival } from '../lesson/arrival.ts';
+import { learningWords } from '../lesson/learning-words.ts';
 import type { LessonRun } from '../lesson/lesson-run.ts';
+import { reviewWords } from '../lesson/review-words.ts';
+import type { LessonView } from '../lesson/step-view.ts';
+import { lessonWords } from '../lesson/words.ts';
 import { isSeries } from '../practice/ids.ts';
+import { practiceWords } from '../practice/words.ts';
+import { projectWords } from '../project/words.ts';
+import { enterWebsite } from '../sandbox/commands.ts';
+import type { Sandbox, SandboxOptions } from '../sandbox/sandbox.ts';
+import { sandboxWords } from '../sandbox/words.ts';
+import { websiteWords } from '../website/words.ts';
+import type { LessonList } from './lesson-list.ts';
+import type { LessonProvider } from './provider-types.ts';
 
 export interface Workspace {
   readonly cluster: ClusterProvider;
@@ -219,7 +218,10 @@ export class Workspaces {
   loadLesson(id: string, sharedMark?: string, linkedStep?: number): Promise<void> {
     const tutor = this.#tutor;
     const onShare = (share: number) =>
-      tutor.send({ type: 'loading.progressed', sticky: lessonWords[this.#language].comingBack(Math.floor(100 * share)) });
+      tutor.send({
+        type: 'loading.progressed',
+        sticky: lessonWords[this.#language].comingBack(Math.floor(100 * share)),
+      });
     const opening = this.#options.lessons.start(id, onShare, this.#showPreview, linkedStep).then((run) => {
       if (!run) return;
       this.#enterLesson(run);
@@ -267,7 +269,10 @@ export class Workspaces {
     const tutor = this.#tutor;
     tutor.send({ type: 'loading.previewed', preview });
     if (share !== undefined)
-      tutor.send({ type: 'loading.progressed', sticky: onCallWords[this.#language].preparing(Math.floor(100 * share)) });
+      tutor.send({
+        type: 'loading.progressed',
+        sticky: onCallWords[this.#language].preparing(Math.floor(100 * share)),
+      });
   };
 
   async #loadSeries(id: string, isContinued: boolean): Promise<void> {

@@ -1,15 +1,16 @@
 /** The words of the first screen and of the lists behind it. */
 
-import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { type Bilingual, counted } from '../../../../../sim/lib/language.ts';
 import { courseWords } from '../../course/words.ts';
+import type { Sandbox } from '../../sandbox/sandbox.ts';
 
 const english = {
   motto: 'Kubernetes, taken apart. Break it, watch it, fix it.',
   begin: 'Start',
   goOn: 'Continue',
   firstRepair: 'Fix your first broken cluster',
-  sizeOfToday: (exercises: number, minutes: number) => `${counted(exercises, 'exercise')}, ${counted(minutes, 'minute')}`,
+  sizeOfToday: (exercises: number, minutes: number) =>
+    `${counted(exercises, 'exercise')}, ${counted(minutes, 'minute')}`,
   dueToday: (size: string) => `Today: ${size} · incidents, exams`,
   sandbox: 'Sandbox',
   sandboxNote: 'Play with a copy of this cluster',

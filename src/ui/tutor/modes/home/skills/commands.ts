@@ -1,9 +1,9 @@
 /** Commands of the map of skills. */
 
-import type { HomeChannel } from '../model.ts';
 import { returnToList } from '../../course/list-state.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import type { Workspaces } from '../../workspaces/workspaces.ts';
+import type { HomeChannel } from '../model.ts';
 import { firstRowOf, type MappedSkill, nextStepOf, selectedSkill, skillMapOn } from './skill-map.ts';
 
 export function skillCommands(tutor: HomeChannel, workspaces: Workspaces, hasShell: () => boolean) {

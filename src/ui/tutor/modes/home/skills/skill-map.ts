@@ -1,6 +1,5 @@
 /** The map of skills as data: the areas, the three skills to work on, and how much of the route and of each exam is solid. */
 
-import type { HomeModel } from '../model.ts';
 import { EXAMS } from '../../../../../lessons/exam/plan.ts';
 import type { SkillStanding, SkillState } from '../../../../../lessons/skills/learner.ts';
 import { SKILL_AREAS, type SkillArea } from '../../../../../lessons/skills/skill.ts';
@@ -10,6 +9,7 @@ import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { countSolid, type RouteProgress, routeOf, type SolidCount, solidOn } from '../../course/route-progress.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import type { SkillsOverview } from '../../practice/overview.ts';
+import type { HomeModel } from '../model.ts';
 
 export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' | 'state'> {
   readonly id: string;
