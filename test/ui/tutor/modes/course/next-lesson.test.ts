@@ -83,7 +83,7 @@ test.each([
   ['fits-nowhere', 'course', 'etcd', 'drain-hangs'],
   ['elective-2', 'course', 'etcd', 'first-look'],
 ] as const)('after %s from the list %s, with "%s" solved, Enter opens %s', (id, list, done, next) => {
-  expect(lessonAfter(lessonsAfter(done, { etcd: { isNext: true } }), id, list, text)?.id).toBe(next);
+  expect(lessonAfter(lessonsAfter(done, { etcd: { isNext: true } }), id, list)?.id).toBe(next);
 });
 
 test.each([
@@ -95,7 +95,7 @@ test.each([
   ['elective', {}, `${text.tracks['network']} 0 of 2`],
   ['own', {}, 'Your own lessons 0 of 2'],
 ])('the route of %s with %j is %s', (id, changes, label) => {
-  expect(routeOf(lessonsAfter('first-look scheduler', changes), text, id)?.label).toBe(label);
+  expect(routeOf(lessonsAfter('first-look scheduler', changes), 'en', id)?.label).toBe(label);
 });
 
 describe('a path', () => {
@@ -106,7 +106,7 @@ describe('a path', () => {
     ['on-call', 'etcd scheduler'],
   ] as const)('%s has the lessons %s', (path, ids) => {
     const lessons = lessonsAfter('', { scheduler: { mode: 'incident', level: 2 }, etcd: { mode: 'incident' } });
-    expect(idsOf(arrange(lessons, path, text))).toBe(ids);
+    expect(idsOf(arrange(lessons, path))).toBe(ids);
   });
 
   test('to a certificate goes by domain, with a symptom of the same domain after two guided repairs', () => {
@@ -116,7 +116,7 @@ describe('a path', () => {
       summary('other', { certs: ['CKAD/images'] }),
       ...Object.entries({ ...modes, h: 'fix' }).map(([id, mode]) => summary(id, { certs: ['CKA/rbac'], mode })),
     ];
-    expect(idsOf(arrange(lessons, 'CKA', text))).toBe('a b c d f e g h last');
+    expect(idsOf(arrange(lessons, 'CKA'))).toBe('a b c d f e g h last');
   });
 
   test('counts a lesson that may be skipped as done', () => {
@@ -149,7 +149,7 @@ describe("a chapter's last page", () => {
     ['first-pod', '', undefined],
     ['fits-nowhere', '', undefined],
   ])('follows %s with "%s" solved: %j', (id, done, end) => {
-    expect(chapterEndAfter(lessonsAfter(done), id, text)).toEqual(end);
+    expect(chapterEndAfter(lessonsAfter(done), id, 'en')).toEqual(end);
   });
 
   test('has the sentences to keep, and offers the next chapter, the project and the open cases', () => {

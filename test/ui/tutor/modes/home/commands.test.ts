@@ -7,10 +7,8 @@ import { type Parts, type Spy, stubTutor, text } from '../../stub-tutor.ts';
 
 const base = (spy: Spy): Parts => ({
   model: { screen: 'welcome', allLessons: fakeLessons, overview: () => emptyOverview, found: () => [] },
-  lessonList: { all: () => fakeLessons },
   workspaces: spies(spy, 'leave beginWithWebsite'),
-  exam: { warningBeforeQuit: () => undefined },
-  options: { onQuit: spy('quit') },
+  options: { lessons: { nextIncident: () => 'incident-1' } },
   demo: { opened: { flipNext: spy('flip', Promise.resolve()) } },
 });
 
@@ -20,15 +18,13 @@ const shows = (arrangement: string) => [
 ];
 const again = (command: string) => ({ state: { askedBefore: command } });
 const inList = (arrangement: string) => ({ state: { arrangement } });
-const next = (id: string | undefined) => ({ options: { lessons: { nextIncident: () => id } } });
 
 test.each<Row>([
   ['breakDemo', {}, ['flip']],
   ['breakDemo', { model: { isLoading: true } }, []],
   ['breakDemo', { demo: undefined }, []],
   ['breakDemo', { demo: { opened: undefined, open: async () => {} } }, [`load ${text.website.preparing}`]],
-  ['incident', next('incident-1'), ['begin incident-1']],
-  ['incident', next(undefined), []],
+  ['incident', {}, ['begin incident-1']],
   ['recommended', {}, ['begin etcd-quorum']],
   ['recommended', { model: { allLessons: [] } }, shows('course')],
   ['project', {}, shows('projects')],
@@ -40,12 +36,6 @@ test.each<Row>([
   ['lessons esc', again('lessons'), ['leave']],
   ['lessons lessons', {}, ['leave', ...shows('course')]],
   ['lessons lessons', { model: { screen: 'list' } }, ['leave']],
-  ['quit quit', {}, ['quit 0']],
-  ['quit ctrl+c', {}, [`ask ${text.quitAgain('Ctrl-C')}`]],
-  ['quit q', again('quit'), ['quit 0']],
-  ['quit q', { options: { lessons: { saveProgress: () => false } } }, [`ask ${text.quitUnsaved('q')}`]],
-  ['quit quit', { options: { talk: {} } }, [`ask ${text.present.quitAgain}`]],
-  ['quit quit', { exam: { warningBeforeQuit: () => 'The exam runs.' } }, ['ask The exam runs.']],
 ])('%s acts on the first screen (%#)', async (line, parts, calls) => {
   expect(await callsOf(line, base, parts)).toEqual(calls);
 });

@@ -1,3 +1,4 @@
+import type { HomeModel } from '../../../../../src/ui/tutor/modes/home/model.ts';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { incidentId, planAfter } from '../../../../../src/lessons/incidents/plan.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
@@ -6,27 +7,29 @@ import { fakeLesson, fakeModel } from '../../../ink/fake-cluster.ts';
 import { openTutor } from '../../../ink/open-tutor.ts';
 import { inMode } from '../lesson/in-mode.ts';
 
+const ahead = (model: HomeModel, talk?: string[]) => lessonsAhead(model, (level) => `incident of ${level}`, talk);
+
 test('the lessons to prepare are the recommended one, the marked one, and the one that follows the open one', async () => {
   const app = await openTutor(1);
   onTestFinished(app.close);
   const { tutor } = app;
-  expect(lessonsAhead(tutor.model())).toEqual(['first-look']);
+  expect(ahead(tutor.model())).toEqual(['first-look']);
   app.press('tab', 'enter');
-  expect(lessonsAhead(tutor.model())).toEqual(['first-look']);
+  expect(ahead(tutor.model())).toEqual(['first-look']);
   app.press('up');
-  expect(lessonsAhead(tutor.model())).toEqual([]);
+  expect(ahead(tutor.model())).toEqual([]);
   tutor.begin('inside-a-pod');
-  expect(lessonsAhead(tutor.model())).toEqual([]);
+  expect(ahead(tutor.model())).toEqual([]);
   await app.settled();
-  expect(lessonsAhead(tutor.model())).toEqual(['inside-a-pod', 'first-manifest']);
+  expect(ahead(tutor.model())).toEqual(['inside-a-pod', 'first-manifest']);
   const talk = ['first-look', 'inside-a-pod', 'first-job'];
-  expect(lessonsAhead({ ...tutor.model(), screen: 'talk', policy: POLICIES.talk }, talk)).toEqual([
+  expect(ahead({ ...tutor.model(), screen: 'talk', policy: POLICIES.talk }, talk)).toEqual([
     'inside-a-pod',
     'first-job',
   ]);
   const [model, plan] = [tutor.model(), { seed: 2, level: 1 }];
   const inIncident = (isSolved: boolean) =>
-    lessonsAhead({ ...model, lesson: { ...model.lesson!, id: incidentId(plan), isSolved } });
+    ahead({ ...model, lesson: { ...model.lesson!, id: incidentId(plan), isSolved } });
   expect(inIncident(false)).toEqual([incidentId(plan)]);
   expect(inIncident(true)).toEqual([incidentId(planAfter(plan))]);
 });
@@ -51,7 +54,7 @@ test.each<[string, object, object, string[]]>([
   ['a lesson', {}, { screen: 'lesson', lesson: fakeLesson }, [fakeLesson.id, 'etcd-quorum']],
   ["a talk's last lesson", {}, { screen: 'talk', lesson: fakeLesson }, [fakeLesson.id]],
 ])('what is prepared at %s', (_, state, model, ids) => {
-  expect(lessonsAhead(fakeModel(state, model), [], (level) => `incident of ${level}`)).toEqual(ids);
+  expect(ahead(fakeModel(state, model))).toEqual(ids);
 });
 
 test('a lesson is prepared once, when it has been the likely one at two looks', () => {
@@ -60,7 +63,7 @@ test('a lesson is prepared once, when it has been the likely one at two looks', 
   const prepare = vi.fn();
   const rows = [5, 0, 0, 0];
   const model = () => fakeModel({ homeRow: rows.shift() ?? 5 });
-  const stop = prepareAhead({ options: { lessons: { prepare } }, model } as never);
+  const stop = prepareAhead({ model } as never, { prepare } as never);
   vi.advanceTimersByTime(1_000);
   expect(prepare).not.toHaveBeenCalled();
   vi.advanceTimersByTime(1_000);

@@ -12,7 +12,7 @@ const shown = (...skills: string[]) => skills.map((skill) => attemptOn(skill, 'u
 function seriesOf(lessons: LessonSummary[] = [], laterMs = 0) {
   const heads = [{ id: 'inside-a-pod', skills: ['logs'] }] as never;
   const options = { heads, list: () => lessons, nextIncident: () => 'incident-1-1', nowMs: () => nowMs + laterMs };
-  return placementSeries({ ...options, place, skills: tinySkills });
+  return placementSeries({ ...options, place }, tinySkills);
 }
 
 test.each([

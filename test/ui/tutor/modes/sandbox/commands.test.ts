@@ -28,8 +28,8 @@ const base = (spy: Spy): Parts => ({
     save: () => '{}',
   },
   shell: spies(spy, 'submit suggest'),
-  sandbox: { markAsSaved: () => {} },
-  workspaces: spies(spy, 'openWebsite'),
+  sandbox: { markAsSaved: () => {}, replaceByWebsite: spy('website') },
+  workspaces: { enterNewSandbox: spy('enter') },
 });
 
 const menu = (kind: string, query = '', path: string[] = []) => ({
@@ -88,12 +88,12 @@ test.each<Row>([
     ['overlays.closed', 'submit share', `say ${sandbox.sharedInBrowser}`],
   ],
   ['menuChoose', { ...menu('sandbox', sandbox.shareAbout), ...diskFull }, [unsaved]],
-  ['menuChoose', website, ['openWebsite', 'load']],
-  ['menuChoose', { ...website, ...changed }, ['openWebsite', 'load', `say ${sandbox.previousKept(name)}`]],
+  ['menuChoose', website, ['website', 'load', 'enter', `say ${sandbox.invitation}`]],
+  ['menuChoose', { ...website, ...changed }, ['website', 'load', 'enter', `say ${sandbox.invitation}`, `say ${sandbox.previousKept(name)}`]],
   ['menuChoose', { ...website, ...changed, ...diskFull }, [unsaved, 'overlays.closed', 'load']],
   [
     'menuChoose',
-    { ...website, workspaces: { openWebsite: () => Promise.reject(new Error('no file')) } },
+    { ...website, sandbox: { replaceByWebsite: () => Promise.reject(new Error('no file')) } },
     ['load', `say ${sandbox.failed('no file')}`],
   ],
   ['saveAs - ../my: day', {}, [`say ${sandbox.saved(pathOf('my-day'))}`]],

@@ -1,12 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { nextTurn } from '../../../../../src/platform/next-turn.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import { emptyOverview } from '../../../../../src/ui/tutor/modes/practice/empty-overview.ts';
 import { Sandbox } from '../../../../../src/ui/tutor/modes/sandbox/sandbox.ts';
-import { LessonList } from '../../../../../src/ui/tutor/modes/workspaces/lesson-list.ts';
 import { Workspaces } from '../../../../../src/ui/tutor/modes/workspaces/workspaces.ts';
 import { memoryPlatform } from '../../../../support/memory-platform.ts';
-import { fakeLessons } from '../../../ink/fake-cluster.ts';
 import { inMode } from '../lesson/in-mode.ts';
 
 const text = textFor('en');
@@ -33,6 +30,7 @@ function start(more: object = {}, runs: object = {}) {
   const lessons = {
     keep: () => {},
     start: load('start'),
+    previewOf: () => undefined,
     review: async () => runOf('task'),
     practise: async (id: string, { isContinued }: { isContinued: boolean }) =>
       id === 'placement' ? { series: id, cluster: toyCluster() } : load(isContinued ? 'continue' : 'practise')(id),
@@ -42,32 +40,35 @@ function start(more: object = {}, runs: object = {}) {
     progressPath: '/state/progress.json',
     lessons,
     openCluster: () => toyCluster(),
+    presented: '',
     ...more,
   };
-  const model = { allLessons: [], isLoading: false, policy: {}, screen: 'list', text };
-  const state = { arrangement: 'present', language: 'en', exam: { page: 0 }, lesson: undefined as object | undefined };
+  const model = { allLessons: [], isLoading: false, policy: {}, screen: 'list' };
+  const state = { language: 'en' };
+  const sandbox = new Sandbox(options as never);
+  const isInChosenTalk = vi.fn(() => false);
   const tutor = {
-    options,
     state,
-    chosenTalk: undefined as object | undefined,
-    sandbox: new Sandbox(options as never),
-    lessonList: new LessonList({ list: () => [] } as never),
-    view: {},
-    get run(): unknown {
-      return workspaces.open?.run;
-    },
     model: () => model,
-    text: () => text,
     say: note,
     give: note,
     load: (work: Promise<void>) => work,
     begin: (id: string | undefined): void => workspaces.begin(id),
     send({ screen, sticky, type }: { type: string; screen?: string; sticky?: string }) {
       if (screen) model.screen = screen;
-      if (type !== 'filter.changed') note(screen ?? sticky ?? type);
+      note(screen ?? sticky ?? type);
     },
   };
-  const workspaces: Workspaces = new Workspaces(tutor as never);
+  const workspaces: Workspaces = new Workspaces(tutor as never, {
+    options: () => options as never,
+    lessonList: {} as never,
+    sandbox,
+    shell: () => undefined,
+    openPrompt: () => ({ terminal: { editor: {} } }) as never,
+    isPresented: (id) => id === options.presented,
+    isInChosenTalk,
+    onLeft: () => note('left'),
+  });
   const after = async (action: () => unknown) => {
     await action();
     await nextTurn();
@@ -76,9 +77,11 @@ function start(more: object = {}, runs: object = {}) {
   return {
     after,
     begin: (id?: string, mark?: string) => after(() => workspaces.begin(id, mark)),
+    isInChosenTalk,
     model,
+    options,
+    sandbox,
     state,
-    tutor,
     workspaces,
   };
 }
@@ -86,8 +89,8 @@ function start(more: object = {}, runs: object = {}) {
 test.each<[string | undefined, object, string[]]>([
   ['one', {}, ['start one', 'lesson']],
   ['missing', {}, ['start missing']],
-  ['one', { talk: { lessonOf: () => ({}) } }, ['start one', 'talk']],
-  ['practice', { talk: { lessonOf: () => undefined } }, ['practise practice', 'lesson']],
+  ['one', { presented: 'one' }, ['start one', 'talk']],
+  ['practice', { presented: 'one' }, ['practise practice', 'lesson']],
   ['placement', {}, ['textPage']],
   ['incident-1-1', {}, ['start incident-1-1', 'loading.previewed', text.incident.preparing(0), 'lesson']],
   [undefined, {}, ['sandbox']],
@@ -107,15 +110,16 @@ test.each<[object, string[]]>([
   expect(await begin('one')).toEqual(calls);
 });
 
-test('a talk from the list neither takes nor replaces the last lesson, and ends when it is left', async () => {
-  const { after, begin, tutor, workspaces } = start();
+test('a talk from the list neither takes nor replaces the last lesson', async () => {
+  const { after, begin, isInChosenTalk, workspaces } = start();
   await begin('one');
-  const { run } = tutor;
-  tutor.chosenTalk = {};
+  const run = workspaces.open?.run;
+  isInChosenTalk.mockReturnValue(true);
   expect(await begin('one')).toEqual(['start one', 'lesson']);
-  expect(await after(() => workspaces.leave())).toEqual(['list', 'talk.ended']);
+  expect(await after(() => workspaces.leave())).toEqual(['left']);
+  isInChosenTalk.mockReturnValue(false);
   await begin('one');
-  expect(tutor.run).toBe(run);
+  expect(workspaces.open?.run).toBe(run);
 });
 
 test('a series is continued from its own exercise, and a lesson of that name is no series', async () => {
@@ -163,7 +167,7 @@ test('nothing opens or restarts while a lesson loads', async () => {
 
 test.each<[string, Partial<Record<'run' | 'model' | 'state', object>>, string[]]>([
   ['one', {}, ['lesson', text.lesson.restarted]],
-  ['one', { run: { project: {} } }, ['lesson', text.project.restarted]],
+  ['one', { run: { project: { setShown() {}, stopTry() {} } } }, ['lesson', text.project.restarted]],
   ['one', { model: { policy: { isAfterExam: true } } }, ['lesson', text.review.asItStarts]],
   ['one', { state: { lesson: { offersRestart: true } } }, ['lesson', text.lesson.restarted, 'solution']],
   ['placement', {}, ['textPage', text.lesson.restarted]],
@@ -183,12 +187,12 @@ test('the cluster is exchanged if the lesson has another, unless the learner has
   Object.assign(workspaces.open?.run ?? {}, { returnToOwnCluster: async () => {} });
   expect(
     await after(() => [expect(workspaces.returnToOwnCluster()).toBe(true), workspaces.restart(), workspaces.leave()]),
-  ).toEqual(['list']);
+  ).toEqual(['left']);
 });
 
 test.each<[string, Partial<Record<'model' | 'terminal' | 'options' | 'run', object>>, string[]]>([
-  ['one', {}, ['list', 'start one', 'lesson', text.incident.redrawn]],
-  ['practice', {}, ['list', 'practise practice', 'lesson', text.incident.redrawn]],
+  ['one', {}, ['left', 'start one', 'lesson', text.incident.redrawn]],
+  ['practice', {}, ['left', 'practise practice', 'lesson', text.incident.redrawn]],
   ['one', { options: { isOnlyLesson: true } }, ['start one', 'lesson', text.incident.redrawn]],
   ['one', { options: { isOnlyLesson: true }, run: { id: 'missing' } }, ['start missing']],
   ['one', { run: { isRefused: () => false } }, []],
@@ -206,32 +210,23 @@ test.each<[string, Partial<Record<'model' | 'terminal' | 'options' | 'run', obje
 });
 
 test.each([
-  ['examResult', 0, true, ['lesson', text.review.asLeft]],
-  ['examResult', 0, false, ['lesson', text.review.asItStarts]],
-  ['examResult', 1, true, []],
-  ['list', 0, true, []],
-])(
-  'a review that has loaded at %s, page %i, of a begun task (%s) opens by %j',
-  async (screen, page, isBegun, calls) => {
-    const { after, model, state, workspaces } = start();
-    const loading = workspaces.loadReview({ isBegun } as never);
-    model.screen = screen;
-    state.exam.page = page;
-    expect(await after(() => loading)).toEqual(calls);
-    state.lesson = inMode('review');
-    expect(await after(() => workspaces.leave())).toEqual(['examResult']);
-  },
-);
+  [true, true, ['lesson', text.review.asLeft]],
+  [true, false, ['lesson', text.review.asItStarts]],
+  [false, true, []],
+])('a review that is still wanted (%s), of a begun task (%s), opens by %j', async (isWanted, isBegun, calls) => {
+  const { after, workspaces } = start();
+  expect(await after(() => workspaces.loadReview({ isBegun } as never, () => isWanted))).toEqual(calls);
+});
 
 test('the first visit of the sandbox names the last cluster, and says if that is damaged', async () => {
-  const { begin, tutor } = start();
-  tutor.options.platform.files.save(LAST, '{');
+  const { begin, options, sandbox } = start();
+  options.platform.files.save(LAST, '{');
   expect(await begin()).toEqual(['sandbox', expect.stringContaining('last-cluster.k8sd.damaged-1')]);
-  tutor.sandbox.save();
+  sandbox.save();
   expect(await begin()).toEqual(['sandbox']);
   for (const isSandbox of [false, true]) {
     const other = start({ isSandbox });
-    vi.spyOn(other.tutor.sandbox, 'hasLastCluster', 'get').mockReturnValue(true);
+    vi.spyOn(other.sandbox, 'hasLastCluster', 'get').mockReturnValue(true);
     expect(await other.begin()).toEqual(isSandbox ? ['sandbox'] : ['sandbox', text.sandbox.lastKept]);
   }
 });
@@ -243,12 +238,12 @@ test.each<[object, boolean, boolean]>([
   [{ isOnlyLesson: true }, false, false],
   [{ openWebsite: undefined }, false, false],
 ])('with %j, after a visit (%s), the sandbox begins with the website: %s', async (options, isVisited, isWebsite) => {
-  const { after, begin, tutor, workspaces } = start({ openWebsite: async () => toyCluster(), ...options });
+  const { after, begin, sandbox, workspaces } = start({ openWebsite: async () => toyCluster(), ...options });
   if (isVisited) await begin();
   expect(await after(() => workspaces.beginWithWebsite())).toEqual(
     isWebsite ? ['sandbox', text.sandbox.invitation] : ['sandbox'],
   );
-  expect([tutor.sandbox.isWebsite, tutor.sandbox.isUnchangedWebsite]).toEqual([isWebsite, isWebsite]);
+  expect([sandbox.isWebsite, sandbox.isUnchangedWebsite]).toEqual([isWebsite, isWebsite]);
 });
 
 test.each([
@@ -257,7 +252,7 @@ test.each([
   ['goal', false],
 ])('the mark of a %s is a change of the sandbox: %s', async (kind, isChange) => {
   const website = toyCluster();
-  const { options, sandbox } = start({ openWebsite: async () => website }).tutor;
+  const { options, sandbox } = start({ openWebsite: async () => website });
   expect(sandbox.isWebsite).toBe(false);
   await sandbox.replaceByWebsite();
   sandbox.claimFile();
@@ -282,51 +277,12 @@ test.each([
   expect(sandbox.isWebsite).toBe(false);
 });
 
-const route = { number: 2, title: 'Door', after: 's1', offeredBy: ['one'] };
-const listWith = (missing?: string) =>
-  new LessonList({
-    list: () => [
-      { id: 'cafe', title: 'Café', stages: { route: { ...route, missing } } },
-      { id: 'two', title: 'Two' },
-    ],
-  } as never);
-
-test.each([
-  [{ id: 'one', isFinished: true }, undefined, { id: 'cafe', title: 'Café, stage 2: Door', declinedBy: 'skip' }],
-  [{ id: 'one', isFinished: true }, 'two', undefined],
-  [{ id: 'one', isStepDone: true }, undefined, undefined],
-  [
-    { id: 'cafe', isStepDone: true, project: { stageId: 's1' } },
-    'two',
-    { id: 'two', title: 'Two', declinedBy: 'next' },
-  ],
-  [{ id: 'cafe', isStepDone: false, project: { stageId: 's1' } }, 'two', undefined],
-])('after %j, with the lesson %s missing, the route turns to %j', (view, missing, turn) => {
-  expect(listWith(missing).turnAfter(view as never, { language: 'en' } as never)).toEqual(turn);
-});
-
-test.each([
-  [{ id: 'incident-1-1', following: { id: 'own' } }, 'own'],
-  [{ id: 'incident-1-1', ...inMode('review') }, undefined],
-  [{ id: 'incident-1-1' }, expect.stringMatching(/^incident-/)],
-])('%j is followed by %s', (view, id) => {
-  expect(listWith().after({ ...inMode('lesson'), ...view } as never, { language: 'en' } as never)?.id).toEqual(id);
-});
-
-test('the list is read again only in another language, or after the progress has changed', () => {
-  const list = vi.fn((_language: string) => []);
-  const lessons = new LessonList({ list } as never);
-  for (const language of ['en', 'en', 'es'] as const) lessons.all(language);
-  lessons.invalidate();
-  lessons.all('es');
-  expect(list.mock.calls.flat()).toEqual(['en', 'es', 'es']);
-});
-
 test("leaving a project stops its try and its command, and keeps the learner's work", async () => {
-  const { begin, tutor, workspaces } = start();
-  await begin('one');
   const project = { setShown: vi.fn(), stopTry: vi.fn() };
-  const keep = vi.spyOn(Object.assign(tutor, { project }).options.lessons, 'keep');
+  const { begin, options, workspaces } = start({}, { project });
+  await begin('one');
+  project.setShown.mockClear();
+  const keep = vi.spyOn(options.lessons, 'keep');
   workspaces.leave();
   expect([project.stopTry.mock.calls.length, keep.mock.calls.length, project.setShown.mock.calls[0]]).toEqual([
     1,
@@ -339,27 +295,7 @@ test.each([
   [undefined, ['start one', 'loading.previewed', 'lesson', text.incident.otherCatalogue]],
   [2, ['start one', 'lesson', text.incident.otherCatalogue]],
 ])('a lesson that is linked at step %s loads by %j', async (step, calls) => {
-  const { after, tutor, workspaces } = start();
-  Object.assign(tutor.options.lessons, { previewOf: () => ({}) });
+  const { after, options, workspaces } = start();
+  Object.assign(options.lessons, { previewOf: () => ({}) });
   expect(await after(() => workspaces.loadLesson('one', 'theirs', step))).toEqual(calls);
-});
-
-test.each([
-  ['projects', 'a', false, 'a'],
-  ['projects', 'a', true, 'b'],
-  ['projects', 'unlisted', false, undefined],
-  ['practice', 'unlisted', true, undefined],
-  ['present', 'a', false, undefined],
-])('the list %s, after the lesson %s (finished: %s), selects %s', (arrangement, id, isFinished, selected) => {
-  const { model, state, tutor, workspaces } = start();
-  const ids = ['a', 'b'];
-  const list = () =>
-    ids.map((each) => ({ ...fakeLessons[0], id: each, track: 'projects', standing: 'new', isNext: false, stages: {} }));
-  const send = vi.fn();
-  Object.assign(tutor, { send, lessonList: new LessonList({ list } as never) });
-  Object.assign(model, { overview: () => emptyOverview });
-  Object.assign(state, { arrangement, lesson: { id, isFinished } });
-  workspaces.leave();
-  const arranged = send.mock.calls.flat().find(({ type }) => type === 'list.arranged');
-  expect(arranged).toEqual(selected && expect.objectContaining({ arrangement, row: ids.indexOf(selected) }));
 });

@@ -116,11 +116,11 @@ describe('a list', () => {
     ['CKAD', withExam(), [text.exam.title, 'Find my level', '+ Title descomponiendo | 5 min']],
     ['by-hand', {}, ['Title hand-kubelet | 5 min']],
   ])('%s has its rows (%#)', (list, more, expected) => {
-    expect(outline(rowsOf(list, learnerWith(more), text))).toEqual(expected);
+    expect(outline(rowsOf(list, learnerWith(more), 'en'))).toEqual(expected);
   });
 
   test('of a certificate begins with its unfinished exam, and has a group for each domain', () => {
-    expect(rowsOf('CKA', learnerWith(withExam()), text)).toMatchObject([
+    expect(rowsOf('CKA', learnerWith(withExam()), 'en')).toMatchObject([
       { name: 'Continue', note: `${text.exam.practiceFor('CKA')}, 2 min left` },
       { name: 'Find my level' },
       ...Array(2).fill({ kind: 'group', about: '1 lesson, about 5 min left.' }),
@@ -129,15 +129,15 @@ describe('a list', () => {
 
   test('of the course shows signs for a short chapter, and marks the electives only if no chapter has the place', () => {
     const electivesOf = (id: string) =>
-      rowsOf('course', learnerWith({ allLessons: [project(id, { isNext: true })] }), text).find(
+      rowsOf('course', learnerWith({ allLessons: [project(id, { isNext: true })] }), 'en').find(
         ({ name }) => name === 'Electives',
       );
     expect([electivesOf('my-scheduler')?.advice, electivesOf('other')?.advice]).toEqual(['', 'continue here']);
-    expect(rowsOf('course', learnerWith(), text).slice(1, 3)).toMatchObject([{ hasSigns: false }, { hasSigns: true }]);
+    expect(rowsOf('course', learnerWith(), 'en').slice(1, 3)).toMatchObject([{ hasSigns: false }, { hasSigns: true }]);
   });
 
   test("of practice has today's size, the unfinished incident, and what the lessons cover of an exam", () => {
-    const rows = rowsOf('practice', learnerWith({ ...withToday, ...withIncident() }), text);
+    const rows = rowsOf('practice', learnerWith({ ...withToday, ...withIncident() }), 'en');
     expect([rows[0]?.note, rows[4]?.about, rows.at(-1)?.about]).toEqual([
       '2 exercises, 3 minutes',
       expect.stringContaining('competences'),
@@ -151,7 +151,7 @@ describe('a list', () => {
   });
 
   test('of talks names the command of each length', () => {
-    expect(rowsOf('present', learnerWith(), text).slice(1, 3)).toMatchObject([
+    expect(rowsOf('present', learnerWith(), 'en').slice(1, 3)).toMatchObject([
       { about: expect.stringContaining('learn descomponiendo --present') },
       { about: expect.stringContaining('learn descomponiendo --minutes 10 --present'), leadsTo: { minutes: 10 } },
     ]);
@@ -191,7 +191,7 @@ describe('a list', () => {
     ['by-hand', 'start', 'projects'],
     ['KCNA', 'course', 'start'],
   ] as const)('%s that was opened from %s is below %s', (arrangement, listBefore, above) => {
-    expect(listAbove({ arrangement, listBefore }, learnerWith(), text)).toBe(above);
+    expect(listAbove({ arrangement, listBefore }, learnerWith(), 'en')).toBe(above);
   });
 });
 
@@ -214,13 +214,13 @@ describe('the first screen', () => {
     ['an incident', withIncident(true), ['Continue', 'Incident 7, still open', undefined]],
     ['an earlier exam and incident', { ...withExam(), ...withIncident() }, ['Continue', 'Title scheduler', '5 min']],
   ])('goes on after %s', (_, more, expected) => {
-    const [first] = rowsOf('start', learnerWith(more), text);
+    const [first] = rowsOf('start', learnerWith(more), 'en');
     expect([first?.name, first?.note, first?.figure]).toEqual(expected);
   });
 
   test('says what waits behind its entries', () => {
     const behind = (more: object) =>
-      rowsOf('start', learnerWith(more), text)
+      rowsOf('start', learnerWith(more), 'en')
         .slice(1, 4)
         .map((row) => row.figure ?? row.note);
     expect(behind(withToday)).toEqual(['1 of 5', 'Title my-cafe, stage 2', home.dueToday('2 exercises, 3 minutes')]);
@@ -233,11 +233,11 @@ test.each([
   [summary('a', { isNext: true, isLatest: true }), 'start here'],
   [summary('a', { isNext: true, isLatest: true, standing: 'started' }), 'continue here'],
 ])('the recommended lesson says whether it is a beginning (%#)', (lesson, advice) => {
-  expect(rowsOf('pack', learnerWith({ allLessons: [{ ...lesson, isFromPack: true }] }), text)[0]?.advice).toBe(advice);
+  expect(rowsOf('pack', learnerWith({ allLessons: [{ ...lesson, isFromPack: true }] }), 'en')[0]?.advice).toBe(advice);
 });
 
 test('a finished project stays at its last stage', () => {
-  expect(titleWithStage(project('a', { stages: { count: 3, passed: 3 } }), text)).toBe('Title a, stage 3');
+  expect(titleWithStage(project('a', { stages: { count: 3, passed: 3 } }), 'en')).toBe('Title a, stage 3');
 });
 
 test.each([
@@ -258,7 +258,7 @@ test('a group is also described in Spanish', () => {
 
 test('only the groups on the path to a row are unfolded', () => {
   const { row, unfolded } = positionOf([3, 3, 0]);
-  const visible = visibleRows(rowsOf('course', learnerWith(), text), unfolded);
+  const visible = visibleRows(rowsOf('course', learnerWith(), 'en'), unfolded);
   expect([visible[row]?.row.name, visible[row]?.path, visible.length]).toEqual(['Subject fits-nowhere', [3, 3, 0], 13]);
 });
 

@@ -26,7 +26,7 @@ const lessons = [
 const overviewOf = (standings: object[], today: string[] = []) =>
   ({ standings, today: today.map((skill) => ({ skill })) }) as never;
 const viewOf = (standings: object[], today: string[] = [], list: LessonSummary[] = lessons) =>
-  skillsViewOf(skillMapOf(overviewOf(standings, today), list, 'en'), text);
+  skillsViewOf(skillMapOf(overviewOf(standings, today), list, 'en'), 'en');
 const three = [
   standing('a', { state: 'solid', dueInDays: 9 }, { lessons: ['elective', 'first-pod'], certs: ['CKAD/x', 'KCNA/y'] }),
   standing('b', {}, { area: 'network', lessons: ['first-look'], certs: ['CKA/x'] }),
@@ -116,11 +116,11 @@ test.each([
     'Continue here · Subject a · 1 of 3 stages · level 1 · 5 min',
   ],
 ])("a lesson's card names its standing and its size (%#)", (lesson, label, remark) => {
-  const card = lessonCardOf(lesson, text);
+  const card = lessonCardOf(lesson, 'en');
   expect([card.label, card.remark.replaceAll('\u00a0', ' ')]).toEqual([label, remark]);
 });
 
-function commandsAt(row: number, more: object = {}) {
+function commandsAt(row: number, hasShell = false) {
   const done: unknown[] = [];
   const state = { language: 'en', skills: { row } };
   const tutor = {
@@ -128,10 +128,9 @@ function commandsAt(row: number, more: object = {}) {
     model: () => ({ allLessons: lessons, overview: () => overviewOf(three), state }),
     send: (event: { row?: number; screen?: string }) => done.push(event.row ?? event.screen),
     begin: (id: string) => done.push(id),
-    workspaces: { leave: () => done.push('leave') },
-    ...more,
   };
-  return { done, ...skillCommands(tutor as never) };
+  const workspaces = { leave: () => done.push('leave') };
+  return { done, ...skillCommands(tutor as never, workspaces as never, () => hasShell) };
 }
 
 test.each([
@@ -158,10 +157,10 @@ test.each([
 });
 
 test.each([
-  [{}, ['skills', 0]],
-  [{ shell: {} }, ['leave']],
-])('the map opens only once the shell is left: %j', (more, expected) => {
-  const { done, skills } = commandsAt(0, more);
+  [false, ['skills', 0]],
+  [true, ['leave']],
+])('the map opens only once the shell is left: %j', (hasShell, expected) => {
+  const { done, skills } = commandsAt(0, hasShell);
   skills();
   expect(done).toEqual(expected);
 });
