@@ -113,8 +113,6 @@ const spanishVerbs: Readonly<Record<Verb, string>> = {
   scale: 'escale',
   uncordon: 'libere',
 };
-/** The ending of a Spanish verb in the third person. */
-const n = (actors: number) => (actors === 1 ? '' : 'n');
 
 const spanishNoun = (kind: string, count: number) =>
   `${kind === 'node' ? 'nodo' : kind}${count > 1 && !kind.endsWith('s') ? 's' : ''}`;
@@ -151,27 +149,28 @@ const spanish: SlowlyWords = {
   theDeletion: 'el borrado',
   refused: (why) => `El API server se niega: «${why}».`,
   unanswered: (why) => `No recibes respuesta: «${why}».`,
-  created: (who, what, actors) => `${who} crea${n(actors)} ${what}.`,
-  deleted: (who, what, actors) => `${who} borra${n(actors)} ${what}.`,
-  removed: (who, what, actors) => `${who} quita${n(actors)} ${what} de la API para siempre.`,
+  created: (who, what, actors) => `${who} ${plural(actors, 'crea', 'crean')} ${what}.`,
+  deleted: (who, what, actors) => `${who} ${plural(actors, 'borra', 'borran')} ${what}.`,
+  removed: (who, what, actors) => `${who} ${plural(actors, 'quita', 'quitan')} ${what} de la API para siempre.`,
   scaled: (who, what, from, to) => `${who} escala ${what} de ${from} a ${to}.`,
   phase: (who, what, phase) => `${who} marca ${what} como ${phase}.`,
   choice: (node, pod) => `${node} para ${pod}`,
   bound: (choices) => `El scheduler elige ${choices}.`,
   binds: (who, what, nodes) => `${who} asigna ${what} a ${nodes}.`,
   ran: (who, command) => `${who} ejecuta ${command}.`,
-  pulling: (who, images, actors) => `${who} tiene${n(actors)} que descargar primero ${images}.`,
-  started: (who, what, actors) => `${who} arranca${n(actors)} ${what}.`,
-  stopping: (who, what, actors) => `${who} detiene${n(actors)} ${what}.`,
+  pulling: (who, images, actors) => `${who} ${plural(actors, 'tiene', 'tienen')} que descargar primero ${images}.`,
+  started: (who, what, actors) => `${who} ${plural(actors, 'arranca', 'arrancan')} ${what}.`,
+  stopping: (who, what, actors) => `${who} ${plural(actors, 'detiene', 'detienen')} ${what}.`,
   ended: (what, how) => `Termina un contenedor en ${what}: ${how}.`,
-  ready: (who, what, actors) => `${who} declara${n(actors)} Ready ${what}.`,
-  unready: (who, what, actors) => `${who} marca${n(actors)} ${what} como no Ready.`,
+  ready: (who, what, actors) => `${who} ${plural(actors, 'declara', 'declaran')} Ready ${what}.`,
+  unready: (who, what, actors) => `${who} ${plural(actors, 'marca', 'marcan')} ${what} como no Ready.`,
   nodeLost: (nodes) => `El controller manager no sabe nada de ${nodes}: NotReady.`,
   joined: (what, services) => `El controlador de EndpointSlice añade ${what} al Service ${services}.`,
   left: (what, services) => `El controlador de EndpointSlice saca ${what} del Service ${services}.`,
   rules: (hosts, what) => `kube-proxy reescribe en ${hosts} las reglas para ${what}.`,
   unschedulable: (what, why) => `El scheduler no encuentra nodo para ${what}: «${why}».`,
-  warning: (who, what, why, actors) => `${who} avisa${n(actors)} de un problema con ${what}: «${why}».`,
+  warning: (who, what, why, actors) =>
+    `${who} ${plural(actors, 'avisa', 'avisan')} de un problema con ${what}: «${why}».`,
   leader: (who) => `${who} pasa a ser el líder.`,
   programEnded: (who) => `Termina el proceso de ${who}.`,
   programStarted: (who) => `Arranca un proceso nuevo de ${who}.`,

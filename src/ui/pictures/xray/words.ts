@@ -1,6 +1,6 @@
 /** Texts of the X-ray. Terms from the logs of Kubernetes components and etcd are not translated. */
 
-import type { Bilingual } from '../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 
 const english = {
   title: (id: string) => `X-ray: ${id}`,
@@ -59,7 +59,7 @@ const english = {
     onlyTimes: '(only times and the server’s own counts)',
     compacted: (revision: number) => `What came before was compacted away at revision ${revision}.`,
     unknownManager: 'somebody the trace no longer knows',
-    set: (count: number) => (count === 1 ? 'set 1 field' : `set ${count} fields`),
+    set: (count: number) => `set ${counted(count, 'field')}`,
     at: (revision: number) => `revision ${revision}`,
     managed:
       'As metadata.managedFields has them (kubectl get -o yaml --show-managed-fields); a field that nobody manages belongs to whoever wrote it.',
@@ -79,7 +79,7 @@ const english = {
     none: 'Nobody is watching.',
     head: (revision: number) =>
       `who watches what, and up to which revision they know; the server itself is at ${revision}`,
-    watches: (count: number) => (count === 1 ? '1 watch' : `${count} watches`),
+    watches: (count: number) => counted(count, 'watch', 'watches'),
   },
   node: {
     since: (span: string) => `for ${span}`,
@@ -87,7 +87,7 @@ const english = {
     noLease: 'no lease',
     taint: (taint: string) => `taint ${taint}`,
     requested: 'Requested by its pods, of what it can give',
-    restarts: (count: number) => (count === 1 ? '1 restart' : `${count} restarts`),
+    restarts: (count: number) => counted(count, 'restart'),
   },
   caches: {
     objects: 'objects',
@@ -198,7 +198,7 @@ const spanish: typeof english = {
     onlyTimes: '(solo horas y cuentas del propio servidor)',
     compacted: (revision) => `Lo anterior se compactó en la revisión ${revision}.`,
     unknownManager: 'alguien que la traza ya no recuerda',
-    set: (count) => (count === 1 ? 'puso 1 campo' : `puso ${count} campos`),
+    set: (count) => `puso ${counted(count, 'campo')}`,
     at: (revision) => `revisión ${revision}`,
     managed:
       'Como están en metadata.managedFields (kubectl get -o yaml --show-managed-fields); un campo que nadie gestiona es de quien lo escribió.',
@@ -217,7 +217,7 @@ const spanish: typeof english = {
   watchers: {
     none: 'Nadie está mirando.',
     head: (revision) => `quién mira qué, y hasta qué revisión lo sabe; el propio servidor va por ${revision}`,
-    watches: (count) => (count === 1 ? '1 watch' : `${count} watches`),
+    watches: (count) => counted(count, 'watch', 'watches'),
   },
   node: {
     since: (span) => `desde hace ${span}`,
@@ -225,7 +225,7 @@ const spanish: typeof english = {
     noLease: 'sin lease',
     taint: (taint) => `taint ${taint}`,
     requested: 'Lo que piden sus pods, de lo que puede dar',
-    restarts: (count) => (count === 1 ? '1 reinicio' : `${count} reinicios`),
+    restarts: (count) => counted(count, 'reinicio'),
   },
   caches: {
     objects: 'objetos',
