@@ -83,7 +83,7 @@ export async function runPlainExam(
   const result = resultOf(sitting, grades, language, loadSkills(files));
   if (isJson) context.stdout.write(`${JSON.stringify(result, undefined, 2)}\n`);
   else say(...reportLines(result, look));
-  for (const line of closeProgress(store, text)) context.stderr.write(`${line}\n`);
+  for (const line of closeProgress(store, language)) context.stderr.write(`${line}\n`);
   return exitStatus.good;
 }
 
@@ -124,7 +124,7 @@ async function runSavedExam(
     const words = [...commandWordsOf(planToContinue(last)), ...lastingWords];
     say(text.exam.toContinue(returnCommand(process.argv[1] ?? '', words, language, context)));
   }
-  for (const line of closeProgress(store.progress, text)) context.stderr.write(`${line}\n`);
+  for (const line of closeProgress(store.progress, language)) context.stderr.write(`${line}\n`);
   return saver?.isHandedIn === true && !saver.isTaken && !problem && last !== undefined && isGraded(last);
 }
 

@@ -1,12 +1,10 @@
 /** Typing in the shell: completion, unfinished commands and input typed ahead. */
 import { expect, test, vi } from 'vitest';
 import type { TutorShell } from '../../../src/ui/cluster/tutor-shell.ts';
-import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { ShellPane } from '../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { fakeModel } from './fake-cluster.ts';
 import { partsOf } from './work/parts.ts';
 
-const text = textFor('en');
 const soon = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 function open(changes: Partial<TutorShell> = {}) {
@@ -26,7 +24,7 @@ function open(changes: Partial<TutorShell> = {}) {
     ...changes,
   };
   const pane = new ShellPane(session, [], {
-    text: () => text,
+    language: () => 'en',
     obey: () => false,
     words: () => [],
     onLeave: () => left++,

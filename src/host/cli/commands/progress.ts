@@ -3,7 +3,6 @@
 import type { Projects } from '../../../lessons/format/lesson/project.ts';
 import { openLessons, projectsIn } from '../../../lessons/format/load/open-lessons.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { solvedCounts } from '../../../ui/tutor/modes/incident/incident-choice.ts';
 import { packProgress, unpackProgress } from '../../../ui/tutor/saving/progress/portable-progress.ts';
 import { isEmpty, type Progress } from '../../../ui/tutor/saving/progress/progress-file.ts';
@@ -13,6 +12,7 @@ import { progressWords } from '../../../ui/tutor/saving/progress/words.ts';
 import { exportProjects, importProjects } from '../../../ui/tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotices } from '../../../ui/tutor/saving/projects/project-notices.ts';
 import { recordedProjects } from '../../../ui/tutor/saving/projects/record-file.ts';
+import { saveWords } from '../../../ui/tutor/saving/save-words.ts';
 import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { readText } from '../../nodejs/read-text.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
@@ -65,8 +65,8 @@ async function importProgress(
   store.join(other.progress);
   for (const line of describeProjectNotices(other.notices, language)) complain(context, line, exitStatus.good);
   for (const notice of store.takeNotices())
-    if ('keptAs' in notice) complain(context, describeNotice(notice, textFor(language)), exitStatus.good);
-  if (store.problem) return complain(context, textFor(language).save.problem(store.problem), exitStatus.failed);
+    if ('keptAs' in notice) complain(context, describeNotice(notice, language), exitStatus.good);
+  if (store.problem) return complain(context, saveWords[language].problem(store.problem), exitStatus.failed);
   if ([...other.notices.values()].flat().some(({ kind }) => kind === 'unsaved')) return exitStatus.failed;
   const { lessons, incidents } = solvedCounts(store.progress);
   context.stdout.write(`${words.joined(lessons, incidents)}\n`);

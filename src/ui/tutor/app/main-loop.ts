@@ -49,7 +49,8 @@ export function startClock(tutor: Tutor): () => void {
 
 function sayNews(tutor: Tutor): void {
   for (const sentence of tutor.takeCopies()) tutor.say(sentence);
-  for (const notice of tutor.options.lessons.takeNotices?.() ?? []) tutor.say(describeNotice(notice, tutor.text()));
+  for (const notice of tutor.options.lessons.takeNotices?.() ?? [])
+    tutor.say(describeNotice(notice, tutor.state.language));
 }
 
 /** Opens what the command line or the link named. */

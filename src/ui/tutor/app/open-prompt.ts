@@ -8,6 +8,7 @@ import { commandRunBy } from '../modes/lesson/step.ts';
 import { endPagedInput, pressInPager, takePaged } from '../prompt/paging.ts';
 import { continuedPrompt } from '../prompt/shell/place.ts';
 import { ShellPane } from '../prompt/shell/shell-pane.ts';
+import { saveWords } from '../saving/save-words.ts';
 import { expectReplayIfStepAsks, replayIfExpected } from './commands/slowly.ts';
 import type { Tutor } from './tutor.ts';
 
@@ -55,7 +56,8 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
   };
 
   const pane: ShellPane = new ShellPane(withHelp(shell), history, {
-    text: () => tutor.text(),
+    language: () => tutor.state.language,
+    firstLine: shell.lost?.length ? saveWords[tutor.state.language].notCarriedOver(shell.lost) : undefined,
     echo: tutor.view.echo,
     onChange: tutor.view.onChange,
     obey,

@@ -144,7 +144,10 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     close(isAfterBug) {
       const text = textFor(language);
       const problem = isAfterBug ? undefined : [lessons.keep(), exams?.keep()].find(Boolean);
-      const lines = [...(problem ? [text.save.problem(problem)] : []), ...(store ? closeProgress(store, text) : [])];
+      const lines = [
+        ...(problem ? [text.save.problem(problem)] : []),
+        ...(store ? closeProgress(store, language) : []),
+      ];
       for (const line of lines) platform.program.complain(`${line}\n`);
       return !problem && !store?.problem;
     },

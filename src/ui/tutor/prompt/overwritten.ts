@@ -3,7 +3,6 @@
 import type { ProjectFiles } from '../../../lessons/format/lesson/project.ts';
 import { objectNamesIn } from '../../../lessons/projects/object-names.ts';
 import { fileNameOf } from '../../../platform/path.ts';
-import { hasWork } from '../modes/project/drafts.ts';
 
 export interface OverwrittenFile {
   readonly path: string;
@@ -30,4 +29,9 @@ export function overwrittenFiles(
     const lost = objectNamesIn({ [path]: old }).filter((name) => !kept.includes(name));
     return hasFailed || isEmpty || lost.length > 0 ? [{ path, isEmpty, lost }] : [];
   });
+}
+
+/** Whether the text has more than comments and separators. */
+export function hasWork(text = ''): boolean {
+  return text.split('\n').some((line) => !/^(#|---$|$)/.test(line.trim()));
 }

@@ -2,11 +2,7 @@
 
 import type { ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
 import { objectNamesIn } from '../../../../lessons/projects/object-names.ts';
-
-/** Whether the text has more than comments and separators. */
-export function hasWork(text = ''): boolean {
-  return text.split('\n').some((line) => !/^(#|---$|$)/.test(line.trim()));
-}
+import { hasWork } from '../../prompt/overwritten.ts';
 
 /** @returns the indexes of the commands whose file is written, or whose objects are in another file */
 export function writtenDrafts(commands: readonly string[], files: ProjectFiles, solution: ProjectFiles): number[] {

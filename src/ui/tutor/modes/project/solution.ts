@@ -6,8 +6,8 @@ import { hasManifestEnding, isManifest } from '../../../../lessons/projects/mani
 import { fileOfText, type SharedFiles } from '../../../../platform/shared-folder.ts';
 import { withoutByteOrderMark } from '../../../../sim/lib/bytes.ts';
 import { unifiedDiff } from '../../../../sim/lib/unified-diff.ts';
+import { hasWork } from '../../prompt/overwritten.ts';
 import type { FileChange } from '../../saving/projects/changes.ts';
-import { hasWork } from './drafts.ts';
 
 const contextLines = 2;
 

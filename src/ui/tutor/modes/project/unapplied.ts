@@ -3,7 +3,7 @@
 import type { ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
 import { documentsIn, hasManifestEnding, isManifest } from '../../../../lessons/projects/manifests.ts';
 import { literal } from '../../../words/markdown.ts';
-import { hasWork } from './drafts.ts';
+import { hasWork } from '../../prompt/overwritten.ts';
 import { remark, type Telling } from './notes.ts';
 
 /** @returns a note on the first such file. A backup, which is a copy of another file, gets none */

@@ -39,10 +39,6 @@ const english = {
   },
   withoutCommand: (id: string) =>
     `**Now \`try\` tests the bash script, not your own program.** For yours, quit and run this in its folder: \`npx k8s-descompuesto learn ${id} --run "COMMAND"\``,
-  otherLanguage: (flags: string) =>
-    `This shell runs only bash. For that language, quit and run this on your computer: \`npx k8s-descompuesto learn ${flags}\``,
-  otherTerminal: (program: string) => `This shell is simulated, so use \`${program}\` in another terminal.`,
-  tutorRunsCommand: 'The tutor runs your program by itself.',
   needsPod: (file: string) =>
     `This stage needs a simulated pod, where your command cannot run. In its trial, our ${file} from the stage before stands in. Use \`look\` to examine that pod.`,
   writeProgram: 'Write your program in your editor, then type `try`.',
@@ -180,10 +176,6 @@ const spanish: ProjectWords = {
   },
   withoutCommand: (id) =>
     `**Ahora \`probar\` usa el script de bash, no tu programa.** Para usar el tuyo, sal y ejecuta en su carpeta: \`npx k8s-descompuesto learn ${id} --run "COMANDO"\``,
-  otherLanguage: (flags) =>
-    `Esta shell solo ejecuta bash. Para usar ese lenguaje, sal y ejecuta en tu equipo: \`npx k8s-descompuesto learn ${flags}\``,
-  otherTerminal: (program) => `Esta shell es simulada, así que usa \`${program}\` en otra terminal.`,
-  tutorRunsCommand: 'El tutor ya ejecuta tu programa.',
   needsPod: (file) =>
     `Esta etapa necesita un pod simulado, donde tu comando no puede ejecutarse. En su prueba lo sustituye nuestro ${file} de la etapa anterior. Usa \`mirar\` para examinar ese pod.`,
   writeProgram: 'Guarda tu programa en tu editor y luego escribe `probar`.',

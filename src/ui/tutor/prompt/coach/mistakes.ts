@@ -2,7 +2,6 @@
 
 import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { readWord, wordsOf } from '../../core/tutor-words.ts';
-import { projectWords } from '../../modes/project/words.ts';
 import { lessonIdIn } from '../learn-command.ts';
 import { LAPTOP, targetOf } from '../shell/place.ts';
 import { shellWords } from '../shell/words.ts';
@@ -79,7 +78,7 @@ function aboutRealTool({ course, hasFailed, language, line }: Situation): string
   if (!hasFailed) return undefined;
   const { id = '', project } = course?.open ?? {};
   const [program = ''] = line.split(' ');
-  const words = projectWords[language];
+  const words = coachWords[language];
   if (program === 'git' && (project?.hasCommand || project?.hasFolder)) return words.otherTerminal(program);
   if (!project?.takesCommand || !runtimes.includes(program)) return undefined;
   if (project.hasCommand) return `${words.otherTerminal(program)} ${words.tutorRunsCommand}`;

@@ -50,6 +50,10 @@ export const coachEnglish = {
     `This step needs ${name}, which you deleted. \`undo\` takes back a change; \`next\` goes on.`,
   findLesson: (id: string) =>
     `That command starts the tutor. From here, type \`lessons\`, press / and search for \`${id}\`.`,
+  otherLanguage: (flags: string) =>
+    `This shell runs only bash. For that language, quit and run this on your computer: \`npx k8s-descompuesto learn ${flags}\``,
+  otherTerminal: (program: string) => `This shell is simulated, so use \`${program}\` in another terminal.`,
+  tutorRunsCommand: 'The tutor runs your program by itself.',
   tooEarly: 'The pod has not started yet. Wait a moment, and press Enter to try again.',
 
   errors: {

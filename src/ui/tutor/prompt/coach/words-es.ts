@@ -48,6 +48,10 @@ export const coachSpanish: typeof coachEnglish = {
   nameInPods: (form) => `El nombre de un Service solo se resuelve en los pods: ${form}.`,
   deleted: (name) => `Este paso necesita ${name}, que borraste. Usa \`deshacer\`, o continúa con \`siguiente\`.`,
   findLesson: (id) => `Ese comando inicia el tutor. Desde aquí, escribe \`lecciones\`, pulsa / y busca \`${id}\`.`,
+  otherLanguage: (flags) =>
+    `Esta shell solo ejecuta bash. Para usar ese lenguaje, sal y ejecuta en tu equipo: \`npx k8s-descompuesto learn ${flags}\``,
+  otherTerminal: (program) => `Esta shell es simulada, así que usa \`${program}\` en otra terminal.`,
+  tutorRunsCommand: 'El tutor ya ejecuta tu programa.',
   tooEarly: 'El pod todavía no arrancó. Espera un momento y repite con Enter.',
 
   errors: {

@@ -2,10 +2,10 @@
 
 import { CLEAR_SCREEN } from '../../../../shell/laptop/clean-text.ts';
 import type { KubectlFailure } from '../../../../sim/k8s/kubectl/client.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import type { PagedPiece } from '../../../../sim/lib/linux/paged-output.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import { withoutColours } from '../../../words/line.ts';
-import type { Text } from '../../app/text/text.ts';
 import { commandsOfLine, type WordCommand } from '../../core/tutor-words.ts';
 import type { Pager } from '../pager/pager.ts';
 import { type CompletionMenu, withCandidates, withNextCandidate } from './completion.ts';
@@ -26,6 +26,7 @@ import {
   removeNote,
   type Scrollback,
 } from './scrollback.ts';
+import { shellWords } from './words.ts';
 
 /** Most bytes that can be copied: as base64 they make the 74,994 that xterm accepts. Other terminals accept at least that. */
 export const copyLimit = 56_244;
@@ -69,7 +70,9 @@ export interface EndedLine {
 
 /** What a pane needs from the tutor. */
 export interface ShellHost {
-  readonly text: () => Text;
+  readonly language: () => Language;
+  /** Printed before the first prompt. */
+  readonly firstLine?: string | undefined;
   /** Called when the pane may look different. */
   readonly onChange: () => void;
   /** Offers a line to the tutor first. @returns false if it is for the shell */
@@ -118,7 +121,7 @@ export class ShellPane {
       prompt: this.#homePrompt,
       isBusy: false,
     };
-    if (shell.lost?.length) this.#write(`${host.text().save.notCarriedOver(shell.lost)}\n`);
+    if (host.firstLine) this.#write(`${host.firstLine}\n`);
     void shell.returning?.then(() => this.showPrompt());
   }
 
@@ -332,7 +335,7 @@ export class ShellPane {
 
   #discardLine(line: string): void {
     const { prompt, scrollback } = this.terminal;
-    const { howToQuit, interrupted } = this.#host.text().shell;
+    const { howToQuit, interrupted } = shellWords[this.#host.language()];
     print(scrollback, `${prompt}${withContinuedPrompts(line)}${interrupted}\n`);
     if (line === '' && prompt === this.#homePrompt) this.tell({ tone: 'info', markdown: howToQuit });
     void this.cancelInput();
@@ -402,7 +405,7 @@ export class ShellPane {
         if (signal.aborted) break;
       }
     } catch (error) {
-      this.#write(`${host.text().shell.crashed(error instanceof Error ? error.message : String(error))}\n`);
+      this.#write(`${shellWords[host.language()].crashed(error instanceof Error ? error.message : String(error))}\n`);
     }
     freshLine(terminal.scrollback);
     clearTimeout(longer);

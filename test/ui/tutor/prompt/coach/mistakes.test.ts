@@ -9,7 +9,6 @@ import { aboutFailure } from '../../../../../src/ui/tutor/prompt/coach/last-reso
 import { remarkOn, wrongShell } from '../../../../../src/ui/tutor/prompt/coach/mistakes.ts';
 import type { Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
 import { coachEnglish as words } from '../../../../../src/ui/tutor/prompt/coach/words-en.ts';
-import { text } from '../../stub-tutor.ts';
 import { having, searching, secret, solvedBy } from './kubectl/compare.ts';
 import { at, clusterWith, notFound, object, situation, task } from './situations.ts';
 
@@ -74,7 +73,7 @@ test.each<Row>([
 ])('%s may be typed in the wrong place (%#)', (...row) => check(wrongShell, ...row));
 
 const inProject = (project: object) => ({ course: { lessons: [], open: { id: 'cafe', project } } }) as never;
-const ownStarter = (language: string) => text.project.otherLanguage(`cafe --starter ${language}`);
+const ownStarter = (language: string) => words.otherLanguage(`cafe --starter ${language}`);
 const edited = (...seen: string[]) => ({
   cluster: clusterWith({ 'laptop /root/a.yaml': 'metadata:\n  name: xyzzy\n' }),
   past: { seen: new Set(seen), givenFiles: new Map(), unapplied: ['/root/b.yaml', '/root/a.yaml'] },
@@ -84,8 +83,8 @@ const noPod = (name: string) => `${said.absent('Pod', `\`${name}\``, '`default`'
 const failed = (program: string) => said.failed(`\`${program}\``);
 
 test.each<Row>([
-  ['git log', '', text.project.otherTerminal('git'), inProject({ hasFolder: true })],
-  ['git log', '', text.project.otherTerminal('git'), inProject({ hasCommand: true })],
+  ['git log', '', words.otherTerminal('git'), inProject({ hasFolder: true })],
+  ['git log', '', words.otherTerminal('git'), inProject({ hasCommand: true })],
   ['git log', '', failed('git'), inProject({ takesCommand: true })],
   ['go run', '', ownStarter('go'), inProject({ takesCommand: true })],
   ['npm test', '', ownStarter('javascript'), inProject({ takesCommand: true })],
@@ -94,7 +93,7 @@ test.each<Row>([
   [
     'go run',
     '',
-    `${text.project.otherTerminal('go')} ${text.project.tutorRunsCommand}`,
+    `${words.otherTerminal('go')} ${words.tutorRunsCommand}`,
     inProject({ takesCommand: true, hasCommand: true }),
   ],
   ['go run', '', undefined, { ...(inProject({ takesCommand: true }) as object), ...worked }],

@@ -12,7 +12,7 @@ import {
   type ShellHost,
   ShellPane,
 } from '../../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
-import { text } from '../../stub-tutor.ts';
+import { shellWords } from '../../../../../src/ui/tutor/prompt/shell/words.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -36,7 +36,7 @@ function open(changes: Partial<TutorShell> = {}, host: Partial<ShellHost> = {}) 
     ...changes,
   };
   const pane = new ShellPane(shell, [], {
-    text: () => text,
+    language: () => 'en',
     obey: (line) => /^ ?(goal|\d)$/.test(line) && calls.push(`obey ${line.trim()}`) > 0,
     words: (start) => ('goal'.startsWith(start) ? ['goal'] : []),
     onLeave: () => calls.push('leave'),
@@ -91,9 +91,9 @@ test.each([
   moveTo(prompt);
   pane.suggest(line);
   press('ctrl+c');
-  const notes = saysHow ? [{ tone: 'info', markdown: text.shell.howToQuit }] : [];
+  const notes = saysHow ? [{ tone: 'info', markdown: shellWords.en.howToQuit }] : [];
   expect([terminal.scrollback.lines, calls]).toEqual([
-    [prompt + line + text.shell.interrupted, ...notes, ''],
+    [prompt + line + shellWords.en.interrupted, ...notes, ''],
     expected,
   ]);
 });
@@ -201,7 +201,7 @@ test('a shell that throws is reported, and Ctrl-L clears that', async () => {
   const { pane, press, terminal } = open({ run: () => Promise.reject(new Error('broken')) });
   pane.submit('x');
   await pass();
-  expect([terminal.scrollback.lines[1], terminal.isBusy]).toEqual([text.shell.crashed('broken'), false]);
+  expect([terminal.scrollback.lines[1], terminal.isBusy]).toEqual([shellWords.en.crashed('broken'), false]);
   press('ctrl+l');
   expect(terminal.scrollback.lines).toEqual(['']);
 });

@@ -5,7 +5,6 @@ import { type Attempt, attemptsIn, isMiss, keyOf, type Outcome } from '../../../
 import { planDay } from '../../../../../src/lessons/skills/day.ts';
 import { learnerOf, type SkillStanding, standingsOf } from '../../../../../src/lessons/skills/learner.ts';
 import type { Files } from '../../../../../src/platform/files.ts';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { packProgress, unpackProgress } from '../../../../../src/ui/tutor/saving/progress/portable-progress.ts';
 import type { Progress } from '../../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { closeProgress } from '../../../../../src/ui/tutor/saving/progress/progress-notices.ts';
@@ -98,7 +97,7 @@ describe('a write that fails', () => {
     machine.files.isFull = true;
     store.record([machine.attempt('unaided')]);
     store.changeLesson('first-look', solved);
-    const [problem, , command = ''] = closeProgress(store, textFor(language));
+    const [problem, , command = ''] = closeProgress(store, language);
     expect(problem).toMatch(language === 'en' ? /cannot be saved: the disk is full/ : /^No se puede guardar/);
     machine.files.isFull = false;
     machine.open().join(unpacked(command.replace('k8s-descompuesto progress import ', '')));

@@ -1,7 +1,6 @@
 /** The format of the progress, and what is recorded in it. `./progress-store.test.ts` has failing disks and wrong clocks. */
 import { expect, test } from 'vitest';
 import type { Attempt } from '../../../../../src/lessons/skills/attempt.ts';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { adviceIn, visitedIn } from '../../../../../src/ui/tutor/saving/progress/advice.ts';
 import { joinProgress } from '../../../../../src/ui/tutor/saving/progress/join-progress.ts';
 import { hasOpenHelp, wasHelpedAt, wasHelpedToday } from '../../../../../src/ui/tutor/saving/progress/open-help.ts';
@@ -18,10 +17,10 @@ import { ProgressRecorder } from '../../../../../src/ui/tutor/saving/progress/pr
 import { ProgressStore, readProgress } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { salvageProgress } from '../../../../../src/ui/tutor/saving/progress/salvage-progress.ts';
 import { progressWords } from '../../../../../src/ui/tutor/saving/progress/words.ts';
+import { saveWords } from '../../../../../src/ui/tutor/saving/save-words.ts';
 import { diskThatFills } from '../disk.ts';
 
 const PATH = '/state/progress.json';
-const text = textFor('en');
 const [NOON, LATER, TOMORROW] = ['2020-01-01T12:00:00Z', '2020-01-01T12:01:00Z', '2020-01-02T12:00:00Z'];
 const begun = { step: 1, done: false, unaided: [] };
 const solved = { step: 0, done: true, unaided: [] };
@@ -186,10 +185,10 @@ test.each([
 
 test('a full disk leaves exactly the new results to be rescued', () => {
   const { disk, store } = open({ lessons: { old: solved }, placed: ['p'], exams: [score] });
-  expect(closeProgress(store, text)).toEqual([]);
+  expect(closeProgress(store, 'en')).toEqual([]);
   disk.isFull = true;
   store.changeLesson('begun', begun);
-  expect([store.unsaved(), closeProgress(store, text).length]).toEqual([emptyProgress, 1]);
+  expect([store.unsaved(), closeProgress(store, 'en').length]).toEqual([emptyProgress, 1]);
   store.changeLesson('a', solved);
   store.add('placed', ['q']);
   store.addScore({ ...score, at: LATER } as never);
@@ -198,14 +197,14 @@ test('a full disk leaves exactly the new results to be rescued', () => {
   );
   disk.isFull = false;
   store.save();
-  expect([store.takeNotices().map((notice) => describeNotice(notice, text)), store.unsaved()]).toEqual([
-    [text.save.savedNow],
+  expect([store.takeNotices().map((notice) => describeNotice(notice, 'en')), store.unsaved()]).toEqual([
+    [saveWords.en.savedNow],
     emptyProgress,
   ]);
 });
 
 test('a file that was set aside is named at the exit', () => {
-  expect(closeProgress(open({ version: 2 }).store, text)).toEqual([text.save.newer('progress.json.newer-1')]);
+  expect(closeProgress(open({ version: 2 }).store, 'en')).toEqual([saveWords.en.newer('progress.json.newer-1')]);
 });
 
 test.each<[object, boolean]>([
