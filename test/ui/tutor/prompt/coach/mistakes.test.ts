@@ -9,6 +9,8 @@ import { aboutFailure } from '../../../../../src/ui/tutor/prompt/coach/last-reso
 import { remarkOn, wrongShell } from '../../../../../src/ui/tutor/prompt/coach/mistakes.ts';
 import type { Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
 import { coachEnglish as words } from '../../../../../src/ui/tutor/prompt/coach/words-en.ts';
+import { shellWords } from '../../../../../src/ui/tutor/prompt/shell/words.ts';
+import { aboutWords } from '../../../../../src/ui/tutor/core/about-words.ts';
 import { having, searching, secret, solvedBy } from './kubectl/compare.ts';
 import { at, clusterWith, notFound, object, situation, task } from './situations.ts';
 
@@ -114,7 +116,7 @@ test.each<Row>([
   ['$ ls', '', undefined, worked],
   ['kind: Pod', undefined, words.pastedYaml('`nano FILE`', '`kubectl apply -f FILE`')],
   ['kind: Pod', '', undefined, worked],
-  ['exit', '', text.shell.howToQuit, worked],
+  ['exit', '', shellWords.en.howToQuit, worked],
   ['exit', 'logout', undefined, worked],
   ['exit', '', undefined, { ...worked, ...onNode }],
   ['web.yaml', undefined, words.isFile('`web.yaml`', '`nano web.yaml`')],
@@ -124,7 +126,7 @@ test.each<Row>([
   ['help me', '', undefined, worked],
   ['(what) is', 'syntax error', words.lost.task],
   ['(a) b', 'syntax error', said.failures.syntax],
-  [':q', '', words.tutorWord('quit', text.wordsAbout.quit), worked],
+  [':q', '', words.tutorWord('quit', aboutWords.en.quit), worked],
   ['dir', undefined, said.otherProgram('`dir`', '`ls`')],
   ['ls | FINDSTR a', 'bash: FINDSTR: command not found', said.otherProgram('`FINDSTR`', '`ls | grep a`')],
   ['emacs a', 'not simulated: emacs', said.otherProgram('`emacs`', '`nano a`')],
