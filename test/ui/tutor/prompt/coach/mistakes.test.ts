@@ -1,5 +1,6 @@
 /** The whole remark on a line, by the rule that gives it, and the like lines on which that rule is silent. */
 import { expect, test } from 'vitest';
+import { aboutWords } from '../../../../../src/ui/tutor/core/about-words.ts';
 import { adviceOf } from '../../../../../src/ui/tutor/prompt/coach/advice.ts';
 import { correctionsEnglish as said } from '../../../../../src/ui/tutor/prompt/coach/correction-words-en.ts';
 import { besideTask, nearOffered } from '../../../../../src/ui/tutor/prompt/coach/kubectl/against-task.ts';
@@ -10,7 +11,6 @@ import { remarkOn, wrongShell } from '../../../../../src/ui/tutor/prompt/coach/m
 import type { Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
 import { coachEnglish as words } from '../../../../../src/ui/tutor/prompt/coach/words-en.ts';
 import { shellWords } from '../../../../../src/ui/tutor/prompt/shell/words.ts';
-import { aboutWords } from '../../../../../src/ui/tutor/core/about-words.ts';
 import { having, searching, secret, solvedBy } from './kubectl/compare.ts';
 import { at, clusterWith, notFound, object, situation, task } from './situations.ts';
 
