@@ -11,7 +11,8 @@ import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { nodeHealth, podHealth } from '../../cluster/cluster-view.ts';
-import { closeUpOfObject } from '../close-ups/tabs.ts';
+import { describeNode } from '../../cluster/describe-state.ts';
+import { closeUpOfObject } from './close-up-tabs.ts';
 import { eventsTabOf } from './events.ts';
 import { fieldsTabOf, historyTabOf } from './history.ts';
 import type { LazyTab, Subject } from './inspection.ts';
@@ -69,7 +70,8 @@ function nodeSubject(world: World, node: Node & KubeObject, looks: readonly Lazy
   const host = state.hosts.get(name);
   const own: LazyTab[] = [['node', () => nodeTabOf(state, node)]];
   if (host?.powered === true) own.push(['iptables', () => iptablesOf(state, name)]);
-  return { ...nodeHealth(node, host?.powered !== false), looks: [...own, ...looks] };
+  const status = nodeHealth(node, host?.powered !== false);
+  return { health: status.health, state: describeNode(status, 'en'), looks: [...own, ...looks] };
 }
 
 function isPod(found: StoredObject): found is StoredObject & { readonly object: Pod & KubeObject } {

@@ -11,7 +11,8 @@ import { watchersOf } from '../../../sim/cluster/observe/watchers.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject, Node } from '../../../sim/k8s/api/types.ts';
 import { partView } from '../../cluster/cluster-view.ts';
-import { closeUpOfPart } from '../close-ups/tabs.ts';
+import { describePart } from '../../cluster/describe-state.ts';
+import { closeUpOfPart } from './close-up-tabs.ts';
 import { configTabOf } from './config.ts';
 import { objectSubject } from './inspect-object.ts';
 import type { Inspection, LazyTab, Subject, TabId } from './inspection.ts';
@@ -63,5 +64,5 @@ function partSubject(world: World, id: string, isSecret: boolean): Subject | und
   // If the component is down, show its log before its settings.
   looks.push(...(process ? [config, log] : [log, config]));
   if (!areStatesEarly) looks.push(...states);
-  return { health: part.health, state: part.state, looks };
+  return { health: part.health, state: describePart(part, 'en'), looks };
 }

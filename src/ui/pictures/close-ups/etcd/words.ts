@@ -1,7 +1,10 @@
-import { counted, plural } from '../../../../sim/lib/language.ts';
-import { seconds, stepsEnglish, stepsSpanish } from './step-words.ts';
+/** The words of the close-up of etcd. */
 
-export const etcdEnglish = {
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { counted, plural } from '../../../../sim/lib/language.ts';
+import { seconds, stepWords } from './step-words.ts';
+
+const english = {
   noData: (host: string) => `etcd has no data on ${host}`,
   leads: (name: string, term: number, able: number, all: number) =>
     all === 1 ? `${name} leads alone in term ${term}` : `${name} leads in term ${term}, with ${able} of ${all} members`,
@@ -125,19 +128,19 @@ export const etcdEnglish = {
     absent: 'missing',
     conflict: 'must go',
   },
-  steps: stepsEnglish,
+  steps: stepWords.en,
 };
 
-export type EtcdWords = typeof etcdEnglish;
+export type EtcdWords = typeof english;
 
-export const etcdSpanish: EtcdWords = {
+const spanish: EtcdWords = {
   noData: (host) => `etcd no tiene datos en ${host}`,
   leads: (name, term, able, all) =>
     all === 1
       ? `${name} lidera en solitario el mandato ${term}`
       : `${name} lidera el mandato ${term}, con ${able} de ${all} miembros`,
   leadsAlone: (name, able, all) => `${name} aún lidera, pero solo alcanza a ${able} de ${all} miembros`,
-  noLeader: (able, all) => `Sin líder: ${able} de ${counted(all, 'miembro')} ${plural(able, 'puede')} votar`,
+  noLeader: (able, all) => `Sin líder: ${able} de ${counted(all, 'miembro')} ${plural(able, 'puede', 'pueden')} votar`,
   campaigns: (name, votes, needed) => `Elección: ${name} tiene ${counted(votes, 'voto')} y necesita ${needed}`,
   waits: 'Sin líder: pedirá votos el primer miembro cuyo plazo venza',
   cut: (pairs) => `Sin enlace: ${pairs}`,
@@ -208,8 +211,8 @@ export const etcdSpanish: EtcdWords = {
     },
     deposed: (term) => `sigue en mandato ${term}`,
     noHeartbeat: 'sin latidos',
-    behind: (entries) => `le ${plural(entries, 'falta')} ${entries}`,
-    conflicts: (entries) => `${plural(entries, 'sobra')} ${counted(entries, 'entrada')}`,
+    behind: (entries) => `le ${plural(entries, 'falta', 'faltan')} ${entries}`,
+    conflicts: (entries) => `${plural(entries, 'sobra', 'sobran')} ${counted(entries, 'entrada')}`,
     votes: (votes, needed) => `${counted(votes, 'voto')}, necesita ${needed}`,
     asks: 'pide prevotos',
     refuses: 'dice que no',
@@ -242,7 +245,7 @@ export const etcdSpanish: EtcdWords = {
     yourWatch: 'tu watch',
     from: (revision) => `desde ${revision}`,
     clientsAhead: (clients) =>
-      `${counted(clients, 'cliente')} ${plural(clients, 'ha')} visto revisiones a las que etcd no ha llegado`,
+      `${counted(clients, 'cliente')} ${plural(clients, 'ha', 'han')} visto revisiones a las que etcd no ha llegado`,
     compactedBefore: (revision) => `etcd olvidó los cambios anteriores a la revisión ${revision}`,
     allKept: 'Cada cambio recibe la siguiente revisión',
     upTo: (revision, label) => `Hasta la revisión ${revision}: ${label}`,
@@ -254,5 +257,7 @@ export const etcdSpanish: EtcdWords = {
     absent: 'falta',
     conflict: 'sobra',
   },
-  steps: stepsSpanish,
+  steps: stepWords.es,
 };
+
+export const etcdWords: Bilingual<EtcdWords> = { en: english, es: spanish };
