@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
+import { goOnAfterLeaving } from '../../../../src/ui/tutor/app/after-leaving.ts';
 import { emptyOverview } from '../../../../src/ui/tutor/modes/practice/empty-overview.ts';
 import { LessonList } from '../../../../src/ui/tutor/modes/workspaces/lesson-list.ts';
 import { fakeLessons } from '../../ink/fake-cluster.ts';
 import { inMode } from '../modes/lesson/in-mode.ts';
-import { goOnAfterLeaving } from '../../../../src/ui/tutor/app/after-leaving.ts';
 import { stubTutor } from '../stub-tutor.ts';
 
 test('a talk from the list ends when it is left', () => {

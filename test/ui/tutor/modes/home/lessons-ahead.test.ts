@@ -1,8 +1,8 @@
-import type { HomeModel } from '../../../../../src/ui/tutor/modes/home/model.ts';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { incidentId, planAfter } from '../../../../../src/lessons/incidents/plan.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { lessonsAhead, prepareAhead } from '../../../../../src/ui/tutor/modes/home/lessons-ahead.ts';
+import type { HomeModel } from '../../../../../src/ui/tutor/modes/home/model.ts';
 import { fakeLesson, fakeModel } from '../../../ink/fake-cluster.ts';
 import { openTutor } from '../../../ink/open-tutor.ts';
 import { inMode } from '../lesson/in-mode.ts';

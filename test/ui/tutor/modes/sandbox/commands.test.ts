@@ -89,7 +89,11 @@ test.each<Row>([
   ],
   ['menuChoose', { ...menu('sandbox', sandbox.shareAbout), ...diskFull }, [unsaved]],
   ['menuChoose', website, ['website', 'load', 'enter', `say ${sandbox.invitation}`]],
-  ['menuChoose', { ...website, ...changed }, ['website', 'load', 'enter', `say ${sandbox.invitation}`, `say ${sandbox.previousKept(name)}`]],
+  [
+    'menuChoose',
+    { ...website, ...changed },
+    ['website', 'load', 'enter', `say ${sandbox.invitation}`, `say ${sandbox.previousKept(name)}`],
+  ],
   ['menuChoose', { ...website, ...changed, ...diskFull }, [unsaved, 'overlays.closed', 'load']],
   [
     'menuChoose',
