@@ -6,7 +6,6 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import type { Advice } from '../../saving/progress/advice.ts';
 import type { Progress } from '../../saving/progress/progress-file.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
-import { nextIncident } from '../incident/incident-choice.ts';
 import type { OpenLesson, OpenLessonOptions } from '../lesson/open-lesson.ts';
 import type { SkillsOverview } from './overview.ts';
 

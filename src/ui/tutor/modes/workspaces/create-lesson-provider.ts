@@ -31,6 +31,8 @@ import type { PracticeSeries } from '../practice/practice.ts';
 import type { OpenProject } from '../project/open-project.ts';
 import type { LessonProvider } from './provider-types.ts';
 
+type Practice = Pick<PracticeSeries, 'next' | 'prepare'>;
+
 export interface LessonProviderOptions extends LessonServices {
   /** Metadata for the list of lessons. */
   readonly heads: readonly LessonHead[];
@@ -45,7 +47,7 @@ export interface LessonProviderOptions extends LessonServices {
   /** Loads the code that opens a task of a graded exam. */
   readonly review?: (request: ReviewRequest) => Promise<TaskReview>;
   /** Loads the code of exercises. */
-  readonly practice?: (options: PracticeOptions) => Promise<PracticeSeries>;
+  readonly practice?: (options: PracticeOptions) => Promise<Practice>;
 }
 
 /** An incident has no files to watch, and is a follower's own work, which a reload must not lose. */
@@ -92,7 +94,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     await keysRead();
     return opened;
   };
-  let practice: Promise<PracticeSeries> | undefined;
+  let practice: Promise<Practice> | undefined;
   const loadPractice = () => {
     practice ??= options.practice?.({
       files,
@@ -186,7 +188,7 @@ function rememberOverview(files: Files, progress: () => Progress, nowMs: () => n
 function prepareInBackground(
   ids: readonly string[],
   options: LessonProviderOptions,
-  loadPractice: () => Promise<PracticeSeries> | undefined,
+  loadPractice: () => Promise<Practice> | undefined,
 ): void {
   const { files, lessonOf, store } = options;
   const ignore = () => {};

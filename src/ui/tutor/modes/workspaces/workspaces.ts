@@ -6,7 +6,6 @@ import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { OnPreview } from '../../../../lessons/texts/preview.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
-import { openPrompt } from '../../app/open-prompt.ts';
 import type { Channel } from '../../core/channel.ts';
 import type { CommonModel, CommonState } from '../../core/common-state.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';

@@ -2,7 +2,6 @@
 
 import { type Bilingual, counted } from '../../../../../sim/lib/language.ts';
 import { courseWords } from '../../course/words.ts';
-import type { Sandbox } from '../../sandbox/sandbox.ts';
 
 const english = {
   motto: 'Kubernetes, taken apart. Break it, watch it, fix it.',
