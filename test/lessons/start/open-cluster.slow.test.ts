@@ -40,6 +40,16 @@ async function typed({ shell }: Prepared, line: string): Promise<string> {
   return output;
 }
 
+it('the shell knows its place before its first command, and has none in an unfinished line', async () => {
+  const lesson = tiny({});
+  const prepared = await openAnew(lesson, await makeSnapshot(lessonRecipe(lesson)));
+  const place = prepared.shell.place();
+  await typed(prepared, 'true');
+  expect(prepared.shell.place()).toEqual(place);
+  await typed(prepared, 'echo "');
+  expect(prepared.shell.place()).toBeUndefined();
+});
+
 describe.each(sweep(['first-look', 'port-6443', 'first-ingress'], oneIn(3)).map(lessonOf))('$id', (lesson) => {
   it('runs in the same way from a snapshot, from a cold start and as verify sets it up', async () => {
     const fromSnapshot = await openAnew(lesson, await makeSnapshot(lessonRecipe(lesson)));
