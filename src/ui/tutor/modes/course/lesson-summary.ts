@@ -28,7 +28,7 @@ export interface LessonSummary {
   readonly standing: Standing;
   /** `CKA/services`, … */
   readonly certs: readonly string[];
-  /** On the path of a certificate, the name of its domain. */
+  /** Heading of its group, if it is not grouped by track. */
   readonly heading?: string;
   /** Present if it is a project. */
   readonly stages?: StagesSummary | undefined;

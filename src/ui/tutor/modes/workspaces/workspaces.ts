@@ -142,7 +142,7 @@ export class Workspaces {
     // There may be nothing to replace it with.
     if (!this.#options.isOnlyLesson) this.leave();
     void (isSeries(run.id) ? this.#loadSeries(run.id, false) : this.loadLesson(run.id)).then(() => {
-      if (this.#open?.run && this.#open?.run !== run) tutor.say(onCallWords[this.#language].redrawn);
+      if (this.#open?.run && this.#open.run !== run) tutor.say(onCallWords[this.#language].redrawn);
     });
   }
 
@@ -216,11 +216,7 @@ export class Workspaces {
   /** Unlike `begin`, it never returns to the lesson that is still in memory. */
   loadLesson(id: string, sharedMark?: string, linkedStep?: number): Promise<void> {
     const tutor = this.#tutor;
-    const onShare = (share: number) =>
-      tutor.send({
-        type: 'loading.progressed',
-        sticky: lessonWords[this.#language].comingBack(Math.floor(100 * share)),
-      });
+    const onShare = (share: number) => this.#showShare(lessonWords[this.#language].comingBack, share);
     const opening = this.#options.lessons.start(id, onShare, this.#showPreview, linkedStep).then((run) => {
       if (!run) return;
       this.#enterLesson(run);
@@ -265,14 +261,13 @@ export class Workspaces {
   }
 
   readonly #showPreview: OnPreview = (preview, share) => {
-    const tutor = this.#tutor;
-    tutor.send({ type: 'loading.previewed', preview });
-    if (share !== undefined)
-      tutor.send({
-        type: 'loading.progressed',
-        sticky: onCallWords[this.#language].preparing(Math.floor(100 * share)),
-      });
+    this.#tutor.send({ type: 'loading.previewed', preview });
+    if (share !== undefined) this.#showShare(onCallWords[this.#language].preparing, share);
   };
+
+  #showShare(describe: (percent: number) => string, share: number): void {
+    this.#tutor.send({ type: 'loading.progressed', sticky: describe(Math.floor(100 * share)) });
+  }
 
   async #loadSeries(id: string, isContinued: boolean): Promise<void> {
     const request = {

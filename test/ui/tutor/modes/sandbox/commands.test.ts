@@ -1,6 +1,6 @@
 /** The rows of the sandbox's menus, and what choosing them does. */
+import { createCommands } from '../../../../../src/ui/tutor/app/commands/commands.ts';
 import { expect, test } from 'vitest';
-import { menuCommands } from '../../../../../src/ui/tutor/modes/sandbox/commands.ts';
 import { menuRows } from '../../../../../src/ui/tutor/modes/sandbox/menu.ts';
 import { memoryFiles, memoryPlatform } from '../../../../support/memory-platform.ts';
 import { callsOf, type Row, spies } from '../../app/commands/give.ts';
@@ -121,7 +121,7 @@ test.each([
       loading = work;
     },
   }));
-  menuCommands(tutor).menuChoose();
+  createCommands(tutor).menuChoose('', '');
   await loading;
   expect(calls).toEqual(expected);
 });
