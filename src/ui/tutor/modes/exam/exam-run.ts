@@ -10,7 +10,6 @@ import { loadSkills } from '../../../../lessons/skills/load-skills.ts';
 import type { Files } from '../../../../platform/files.ts';
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../app/text/text.ts';
 import { WorldProvider } from '../../live-cluster/provider.ts';
 import type { ExamStore } from '../../saving/exam/exam-store.ts';
 import { beginSaved, openSaved, type SittingSaver } from '../../saving/exam/sitting-saver.ts';
@@ -28,7 +27,7 @@ export interface ExamRunOptions {
 /** Starts the clock. @param plan  undefined for the saved sitting. @returns undefined if that cannot be opened */
 export function openExamRun(plan: ExamPlan | undefined, options: ExamRunOptions): ExamRun | undefined {
   const { exams, files, lessons, shellOptions } = options;
-  const withoutAids = { ...shellOptions, replacements: disabledAids(textFor) };
+  const withoutAids = { ...shellOptions, replacements: disabledAids() };
   const library = openExamLibrary(files, lessons);
   const saver = plan ? beginSaved(exams, library, plan, withoutAids) : openSaved(exams, library, withoutAids);
   return saver && new ExamRun(saver, options);

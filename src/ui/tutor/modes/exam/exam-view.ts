@@ -4,6 +4,10 @@ import { type ExamPlan, USUAL_TASKS } from '../../../../lessons/exam/plan.ts';
 import type { ExamResult } from '../../../../lessons/exam/result.ts';
 import type { ExamTask } from '../../../../lessons/exam/task.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import { type CommonModel, type CommonState } from '../../core/common-state.ts';
+import type { ListState } from '../course/list-state.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
+import type { SavedExams } from '../../saving/exam/exam-store.ts';
 
 /** The context of the exam's machine. */
 export interface ExamContext {
@@ -44,6 +48,17 @@ export interface ExamView {
   contextOf(index: number): string | undefined;
   /** @returns undefined until the tasks are graded */
   result(language: Language): ExamResult | undefined;
+}
+
+/** The part of the tutor's model that the exam reads. */
+export interface ExamModel extends CommonModel {
+  readonly state: CommonState & ListState & { readonly exam: ExamState };
+  readonly allLessons: readonly LessonSummary[];
+  /** The practice exam, from its start until its result is closed. */
+  readonly exam?: ExamView | undefined;
+  savedExams?(): SavedExams | undefined;
+  /** @returns the command that `kubectl edit` opens in an exam; undefined for the built-in editor */
+  examEditor?(): string | undefined;
 }
 
 export function stateOfTask({ isBegun, isFlagged }: ExamTaskView): 'flagged' | 'new' | 'open' {

@@ -7,7 +7,10 @@ import { castDraft, produce } from 'immer';
 import { assertEvent, assign, sendParent, setup } from 'xstate';
 import type { ExamPlan } from '../../../../lessons/exam/plan.ts';
 import { requestEffect } from '../../core/effect-request.ts';
-import { type ExamContext, NO_EXAM } from './exam-view.ts';
+import { type ExamContext, type ExamModel, NO_EXAM } from './exam-view.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { EventOf } from '../../core/common-events.ts';
+import type { PromptEvents } from '../../prompt/prompt-state.ts';
 
 export type ExamEvent =
   | { readonly type: 'exam.planned'; readonly plan: ExamPlan }
@@ -29,7 +32,9 @@ export type ExamEvent =
   | { readonly type: 'exam.graded' }
   | { readonly type: 'exam.closed' };
 
-/** The commands of `commands/exam.ts` that the exam asks the tutor for. */
+export type ExamChannel = Channel<ExamModel, ExamEvent | EventOf<PromptEvents>>;
+
+/** The commands of `commands.ts` that the exam asks the tutor for. */
 export type ExamEffect = 'examDiscard' | 'examGrade' | 'examOpenTask' | 'examPrepare' | 'examRestore';
 
 const request = requestEffect<ExamEffect>;

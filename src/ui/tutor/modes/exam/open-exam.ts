@@ -1,7 +1,6 @@
 /** Carries out the effects of the exam's statechart, and holds what is not plain data: the clusters and a shell for each task. */
 
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { Tutor } from '../../app/tutor.ts';
 import { laptopShell } from '../../prompt/shell/laptop-shell.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { isContinuedBy } from '../../saving/exam/sitting-file.ts';
@@ -10,17 +9,36 @@ import type { ExamRun } from './exam-run.ts';
 import { withExamCommand } from './exam-shell.ts';
 import type { ExamState, ExamView } from './exam-view.ts';
 import { describeExamNotice } from './typed-commands.ts';
+import { examWords } from './words.ts';
+import type { ExamChannel } from './exam.machine.ts';
+import { learningWords } from '../lesson/learning-words.ts';
+import type { ExamStore } from '../../saving/exam/exam-store.ts';
+import type { Editors } from '../../prompt/text-editor/editors.ts';
+import type { Workspaces } from '../workspaces/workspaces.ts';
+import type { ExamPlan } from '../../../../lessons/exam/plan.ts';
+
+export interface ExamOptions {
+  readonly exams?: ExamStore | undefined;
+  /** @returns a function that begins a practice exam, or without a plan opens the saved one */
+  readonly loadExam?: () => Promise<(plan: ExamPlan | undefined) => ExamRun | undefined>;
+  /** The editors that the shells open. */
+  readonly editors?: Editors | undefined;
+}
 
 export class OpenExam {
-  readonly #tutor: Tutor;
+  readonly #tutor: ExamChannel;
+  readonly #options: ExamOptions;
+  readonly #workspaces: Workspaces;
   #run: ExamRun | undefined;
   readonly #shells = new Map<number, ShellPane>();
   #shell: ShellPane | undefined;
   #shownSeconds = 0;
   readonly #lastView = memoizeLast<ExamView>();
 
-  constructor(tutor: Tutor) {
+  constructor(tutor: ExamChannel, options: ExamOptions, workspaces: Workspaces) {
     this.#tutor = tutor;
+    this.#options = options;
+    this.#workspaces = workspaces;
   }
 
   /** Undefined before an exam begins and after its result is closed. */
@@ -31,6 +49,10 @@ export class OpenExam {
   /** The shell of the open task. */
   get shell(): ShellPane | undefined {
     return this.#shell;
+  }
+
+  get #words() {
+    return examWords[this.#tutor.state.language];
   }
 
   /** @returns the same object for the same state; undefined before an exam begins and after its result is closed */
@@ -59,7 +81,7 @@ export class OpenExam {
    */
   show(mayContinue = false): void {
     const tutor = this.#tutor;
-    const last = tutor.options.exams?.refresh();
+    const last = this.#options.exams?.refresh();
     tutor.send({ type: 'screen.opened', screen: this.#run ? 'examResult' : 'examStart' });
     if (mayContinue && last && isContinuedBy(last, tutor.state.exam.plan)) tutor.send({ type: 'exam.reopened' });
   }
@@ -74,7 +96,7 @@ export class OpenExam {
       return;
     }
     tutor.send({ type: 'exam.cancelled' });
-    if (run) tutor.say(tutor.text().learning.noLessonsFor(plan.certificate));
+    if (run) tutor.say(learningWords[tutor.state.language].noLessonsFor(plan.certificate));
   }
 
   async restore(): Promise<void> {
@@ -86,14 +108,14 @@ export class OpenExam {
     const plan = { certificate: sitting.certificate, tasks: sitting.tasks.length };
     const marks = sitting.tasks.map(({ isBegun, isFlagged }) => ({ isBegun, isFlagged }));
     tutor.send({ type: 'exam.restored', saved: { plan, marks, page: sitting.openIndex }, isHandedIn });
-    if (!isHandedIn) tutor.say(tutor.text().exam.continued);
+    if (!isHandedIn) tutor.say(this.#words.continued);
   }
 
   /** @returns undefined if the learner has left the page while the code was loading; no file has changed then */
   async #load(phase: 'preparing' | 'restoring'): Promise<ExamRun | undefined> {
     const tutor = this.#tutor;
     try {
-      const open = await tutor.options.loadExam?.();
+      const open = await this.#options.loadExam?.();
       if (tutor.model().screen !== 'examStart' || tutor.state.exam.phase !== phase) return undefined;
       return open?.(phase === 'preparing' ? tutor.state.exam.plan : undefined);
     } catch (error) {
@@ -110,16 +132,16 @@ export class OpenExam {
     if (saver?.isTaken && tutor.state.exam.phase === 'working') {
       this.#closeShells();
       tutor.send({ type: 'exam.taken' });
-      tutor.say(tutor.text().exam.taken);
+      tutor.say(this.#words.taken);
     }
-    for (const notice of tutor.options.exams?.notices.splice(0) ?? [])
-      tutor.say(describeExamNotice(notice, tutor.text()));
+    for (const notice of this.#options.exams?.notices.splice(0) ?? [])
+      tutor.say(describeExamNotice(notice, tutor.state.language));
   }
 
   /** Saves the exam. @returns undefined unless its clock runs */
   warningBeforeQuit(how: string): string | undefined {
     if (this.#tutor.state.exam.phase !== 'working') return undefined;
-    const { quitAgain, quitUnsaved } = this.#tutor.text().exam;
+    const { quitAgain, quitUnsaved } = this.#words;
     this.#copyMarks();
     return this.#run?.saver.save() ? quitUnsaved(how) : quitAgain(how);
   }
@@ -138,13 +160,11 @@ export class OpenExam {
     const { exam } = tutor.state;
     const opening = this.#run?.open(exam.page);
     if (!opening) return;
-    opening.then(
-      () => tutor.view.onChange(),
-      (error) => tutor.fail(error),
-    );
+    opening.then(tutor.onChange, (error) => tutor.fail(error));
+    const onCommand = () => this.#run?.saver.noticeCommand();
     const laptop = () => laptopShell(async () => (await opening).shell());
     const before = this.#shell;
-    this.#shell = this.#shells.get(exam.page) ?? tutor.workspaces.openShell(withExamCommand(laptop(), tutor));
+    this.#shell = this.#shells.get(exam.page) ?? this.#workspaces.openShell(withExamCommand(laptop(), tutor, onCommand));
     this.#shells.set(exam.page, this.#shell);
     before?.leave(this.#shell);
     if (tutor.model().screen === 'examStart') tutor.send({ type: 'screen.opened', screen: 'exam' });
@@ -155,20 +175,20 @@ export class OpenExam {
     this.#closeShells();
     tutor.send({ type: 'screen.opened', screen: 'examResult' });
     tutor.send({ type: 'inputLine.closed' });
-    await run?.grade(() => tutor.view.onChange()).catch((error) => tutor.fail(error));
+    await run?.grade(tutor.onChange).catch((error) => tutor.fail(error));
     if (run === this.#run) tutor.send({ type: 'exam.graded' });
-    tutor.view.onChange();
+    tutor.onChange();
   }
 
   #closeShells(): void {
-    this.#tutor.options.editors?.closeOutside();
+    this.#options.editors?.closeOutside();
     this.#shell?.leave();
     this.#shell = undefined;
     this.#shells.clear();
   }
 
   discard(): void {
-    this.#tutor.options.exams?.refresh();
+    this.#options.exams?.refresh();
     this.#run = undefined;
     returnToList(this.#tutor);
   }
@@ -181,9 +201,9 @@ export class OpenExam {
     const seconds = Math.ceil(this.#run.leftMs() / 1_000);
     if (seconds === 0) {
       tutor.send({ type: 'exam.timedOut' });
-      tutor.say(tutor.text().exam.timeIsUp);
+      tutor.say(this.#words.timeIsUp);
     }
-    if (seconds !== this.#shownSeconds) tutor.view.onChange();
+    if (seconds !== this.#shownSeconds) tutor.onChange();
     this.#shownSeconds = seconds;
   }
 }

@@ -1,4 +1,4 @@
-/** The blocks of a practice exam's pages. `exam.ts` fills them. */
+/** The blocks of a practice exam's pages. `pages.ts` fills them. */
 import type { LessonOffer, Offer } from '../../../words/offer.ts';
 
 export interface ExamPage {

@@ -10,8 +10,6 @@ import { formatCountdown } from '../../../words/format-time.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { literal } from '../../../words/markdown.ts';
 import { lessonOffer, type Offer } from '../../../words/offer.ts';
-import type { Text } from '../../app/text/text.ts';
-import type { ViewModel } from '../../app/view-model.ts';
 import type { ExamScore } from '../../saving/exam/scores.ts';
 import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
@@ -28,6 +26,11 @@ import type {
   TaskPart,
 } from './page-blocks.ts';
 import { describeSitting } from './typed-commands.ts';
+import { type ExamWords, examWords } from './words.ts';
+import { reviewWords } from '../lesson/review-words.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import type { ExamModel } from './exam-view.ts';
+import { inQuotes } from '../../../words/in-quotes.ts';
 
 export interface ExamResultView {
   /** `Practice for CKA` */
@@ -48,24 +51,25 @@ const costlySkillsShown = 6;
 const earlierScoresShown = 20;
 const DAY_MS = 86_400_000;
 
-export function examStartOf({ examEditor, savedExams, state, text }: ViewModel): ExamPage {
+export function examStartOf({ examEditor, savedExams, state }: ExamModel): ExamPage {
+  const exam = examWords[state.language];
   const { last, scores = [] } = savedExams?.() ?? {};
-  const { howItWorks, isPractice, rules, title } = text.exam;
   return {
     id: 'exam',
-    title,
-    remark: isPractice,
+    title: exam.title,
+    remark: exam.isPractice,
     blocks: [
-      ...(last ? [lastExamBlock(last, text)] : []),
-      planBlock(state.exam.plan, last, text),
-      ...earlierScoresOf(scores, text),
-      { kind: 'rules', title: howItWorks, text: `${text.exam.editor(examEditor?.())} ${rules}` },
+      ...(last ? [lastExamBlock(last, exam)] : []),
+      planBlock(state.exam.plan, last, state.language),
+      ...earlierScoresOf(scores, exam),
+      { kind: 'rules', title: exam.howItWorks, text: `${exam.editor(examEditor?.())} ${exam.rules}` },
     ],
   };
 }
 
-export function examResultOf({ allLessons, exam, state, text }: ViewModel): ExamResultView {
-  const { closeResult, grading, practiceFor, score, tasks } = text.exam;
+export function examResultOf({ allLessons, exam, state }: ExamModel): ExamResultView {
+  const words = examWords[state.language];
+  const { closeResult, grading, practiceFor, score, tasks } = words;
   const title = practiceFor(state.exam.plan.certificate);
   const result = exam?.result(state.language);
   const current = result?.tasks[state.exam.page - 1];
@@ -75,21 +79,20 @@ export function examResultOf({ allLessons, exam, state, text }: ViewModel): Exam
     title,
     score: result ? `${result.percent} %` : '',
     tasksTitle: tasks,
-    tasks: result?.tasks.map((task) => gradedRow(task, task === current, text)) ?? [],
+    tasks: result?.tasks.map((task) => gradedRow(task, task === current, words)) ?? [],
     toScore: { label: score, action: { kind: 'examPage', index: 0 } },
     close: result && commandOffer('examClose', closeResult),
-    page: current ? debriefOf(current, text, allLessons) : result ? scoreOf(result, text) : waiting,
+    page: current ? debriefOf(current, state.language, allLessons) : result ? scoreOf(result, words) : waiting,
   };
 }
 
 /** @param howToRepeat  Markdown for a task that lost points */
 export function scoreOf(
   result: ExamResult,
-  text: Text,
-  howToRepeat = (task: GradedTask) => nameOf(task, text),
+  exam: ExamWords,
+  howToRepeat = (task: GradedTask) => nameOf(task, exam),
 ): ExamPage {
   const { certificate, competences, minutes, needed, seed, skills, tasks } = result;
-  const { exam } = text;
   const costly = skills.slice(0, costlySkillsShown).map(
     ({ id, lost, name }): Advice => ({
       ...lessonOffer(name, practiceOf(id)),
@@ -103,12 +106,12 @@ export function scoreOf(
     title: exam.score,
     remark: exam.practiceFor(certificate),
     blocks: [
-      scoreBlock(result, text),
+      scoreBlock(result, exam),
       { kind: 'advice', title: exam.bySkill, items: costly },
       {
         kind: 'gradedTasks',
         title: exam.tasks,
-        tasks: tasks.map((task) => gradedRow(task, false, text)),
+        tasks: tasks.map((task) => gradedRow(task, false, exam)),
         competences: scoreBars(exam.byCompetence, competences, needed),
         repeat: { title: exam.repeat, items: tasks.filter(({ credit }) => credit < 1).map(howToRepeat) },
       },
@@ -118,9 +121,9 @@ export function scoreOf(
 }
 
 /** The task again with the parts that were missed, a solution, and the lessons to study. */
-export function debriefOf(task: GradedTask, text: Text, lessons: readonly LessonSummary[] = []): ExamPage {
+export function debriefOf(task: GradedTask, language: Language, lessons: readonly LessonSummary[] = []): ExamPage {
   const { credit, isBegun, note, shortCut, situation, solution, weight } = task;
-  const { exam, review } = text;
+  const [exam, review] = [examWords[language], reviewWords[language]];
   const debrief = ['```sh', ...solution.map((command) => `$ ${command}`), '```', '', note].join('\n').trim();
   const reason = isBegun ? '' : exam.notBegun;
   const parts = task.parts.map(
@@ -141,11 +144,11 @@ export function debriefOf(task: GradedTask, text: Text, lessons: readonly Lesson
   );
   return {
     id: `result ${task.task}`,
-    title: nameOf(task, text),
+    title: nameOf(task, exam),
     remark: `${exam.earned(credit * weight, weight)} ${reason}`.trim(),
     blocks: [
       { kind: 'parts', situation, parts },
-      { kind: 'buttons', buttons: [{ ...commandOffer('examReview', text.keys.examReview), isPrimary: true }] },
+      { kind: 'buttons', buttons: [{ ...commandOffer('examReview', exam.keys.examReview), isPrimary: true }] },
       { kind: 'markdown', title: exam.solution, text: debrief },
       { kind: 'advice', title: exam.study, items: study },
     ],
@@ -153,7 +156,7 @@ export function debriefOf(task: GradedTask, text: Text, lessons: readonly Lesson
 }
 
 /** @returns no block before the first score */
-export function earlierScoresOf(scores: readonly ExamScore[], { exam }: Text): EarlierScoresBlock[] {
+export function earlierScoresOf(scores: readonly ExamScore[], exam: ExamWords): EarlierScoresBlock[] {
   const exams = scores.slice(0, earlierScoresShown).map((score) => {
     const day = new Date(dayOf(score.at) * DAY_MS).toISOString().slice(0, 10);
     const facts = [day, exam.shortSize(score.certificate, score.tasks), `${score.percent} %`];
@@ -165,22 +168,23 @@ export function earlierScoresOf(scores: readonly ExamScore[], { exam }: Text): E
   return exams.length === 0 ? [] : [{ kind: 'earlierScores', title: exam.earlierScores, exams }];
 }
 
-function lastExamBlock(last: SavedSitting, text: Text): LastExamBlock {
-  const { continueIt, openResult } = text.exam;
+function lastExamBlock(last: SavedSitting, exam: ExamWords): LastExamBlock {
+  const { continueIt, openResult } = exam;
   const isUnfinished = !isGraded(last);
   const open = { ...commandOffer('examLast', isUnfinished ? continueIt : openResult), isPrimary: isUnfinished };
-  return { kind: 'lastExam', text: describeSitting(last, text), open, key: isUnfinished ? '⏎' : 'r' };
+  return { kind: 'lastExam', text: describeSitting(last, exam), open, key: isUnfinished ? '⏎' : 'r' };
 }
 
-function waysToBegin(last: SavedSitting | undefined, { exam, keys }: Text) {
+function waysToBegin(last: SavedSitting | undefined, exam: ExamWords) {
+  const { keys } = exam;
   return last && !isGraded(last)
     ? { begin: commandOffer('discard', exam.replaceIt), key: 'D', warn: exam.pressToReplace }
     : { begin: { ...commandOffer('examBegin', keys.examBegin), isPrimary: true }, key: '⏎', warn: exam.pressToBegin };
 }
 
-function planBlock(plan: ExamPlan, last: SavedSitting | undefined, text: Text): PlanBlock {
-  const { exam, keys } = text;
-  const { begin, key, warn } = waysToBegin(last, text);
+function planBlock(plan: ExamPlan, last: SavedSitting | undefined, language: Language): PlanBlock {
+  const exam = examWords[language];
+  const { begin, key, warn } = waysToBegin(last, exam);
   const { certificate, tasks } = plan;
   const choices = EXAMS.map((name) => ({ ...commandOffer('examOther', name), isPrimary: name === certificate }));
   const bars = curricula[certificate].map(({ name, weight }) => ({ name, percent: weight, tone: 'working' }) as const);
@@ -191,17 +195,17 @@ function planBlock(plan: ExamPlan, last: SavedSitting | undefined, text: Text): 
     tasks: {
       label: exam.tasks,
       value: String(tasks),
-      fewer: commandOffer('examShorter', keys.examShorter),
-      more: commandOffer('examLonger', keys.examLonger),
+      fewer: commandOffer('examShorter', exam.keys.examShorter),
+      more: commandOffer('examLonger', exam.keys.examLonger),
     },
     time: { label: exam.time, value: formatCountdown(minutesOf(plan) * 60_000) },
     begin,
-    warning: { forKey: warn(key), forButton: warn(text.inQuotes(begin.label)) },
+    warning: { forKey: warn(key), forButton: warn(inQuotes(begin.label, language)) },
     weights: { title: exam.weights, bars, full: Math.max(...bars.map(({ percent }) => percent)) },
   };
 }
 
-function scoreBlock({ domains, interruptions, needed, percent }: ExamResult, { exam }: Text): ScoreBlock {
+function scoreBlock({ domains, interruptions, needed, percent }: ExamResult, exam: ExamWords): ScoreBlock {
   return {
     kind: 'score',
     percent,
@@ -220,7 +224,7 @@ function scoreBars(title: string, scores: readonly Score[], needed: number): Bar
   return { title, bars, full: 100, needed };
 }
 
-function gradedRow(task: GradedTask, isCurrent: boolean, { exam }: Text): GradedRow {
+function gradedRow(task: GradedTask, isCurrent: boolean, exam: ExamWords): GradedRow {
   const { credit, domain, isBegun, task: number, title, weight } = task;
   const [lesson] = task.study;
   const percent = Math.round(100 * credit);
@@ -243,7 +247,7 @@ function toneOf(percent: number, needed: number): 'good' | 'warning' {
   return percent >= needed ? 'good' : 'warning';
 }
 
-function nameOf({ task, title }: GradedTask, { exam }: Text): string {
+function nameOf({ task, title }: GradedTask, exam: ExamWords): string {
   return `${exam.taskNumber(task)}: ${title}`;
 }
 

@@ -10,7 +10,7 @@ const english = {
     'Tasks for CKA or CKAD against the clock, without hints: create, change, find and repair. At the end you get a score and a solution of each task. It is practice, not the real exam.',
   practiceFor: (name: string) => `Practice for ${name}`,
   size: (name: string, tasks: number, minutes: number) =>
-    `Practice for ${name}: ${tasks === 1 ? '1 task' : `${tasks} tasks`}, ${minutes} min`,
+    `Practice for ${name}: ${counted(tasks, 'task')}, ${minutes} min`,
   certificate: 'Exam',
   names: { CKA: 'Certified Kubernetes Administrator', CKAD: 'Certified Kubernetes Application Developer' },
   time: 'Time',
@@ -50,7 +50,7 @@ const english = {
     `${untouched + flagged > 0 ? `Not begun: ${untouched}. Flagged: ${flagged}. ` : ''}${how === '' ? 'End the exam?' : `${how} again ends the exam.`}`,
   quitAgain: (how: string) => `${how} again quits. The exam is saved, and its clock stops.`,
   quitUnsaved: (how: string) => `${how} again quits. The exam is not saved.`,
-  shortSize: (name: string, tasks: number) => `${name}, ${tasks === 1 ? '1 task' : `${tasks} tasks`}`,
+  shortSize: (name: string, tasks: number) => `${name}, ${counted(tasks, 'task')}`,
   unfinished: (exam: string, minutes: number) => `You have an unfinished exam: ${exam}, ${minutes} min left.`,
   aboutUnfinished: 'Your unfinished exam continues with its clusters, its files and the time that was left.',
   lastResult: (exam: string, percent: number) =>
@@ -81,7 +81,7 @@ const english = {
   passMark: (needed: number) => `pass mark ${needed} %`,
   /** @param lead  percentage points above the pass mark */
   distance: (lead: number): string =>
-    lead >= 0 ? 'You reached the pass mark' : `${-lead} ${lead === -1 ? 'point' : 'points'} below the pass mark`,
+    lead >= 0 ? 'You reached the pass mark' : `${counted(-lead, 'point')} below the pass mark`,
   points: (points: number, weight: number) => `${Number(points.toFixed(1))} / ${weight}`,
   lesson: (title: string) => `Lesson: ${title}`,
   closeResult: 'Close the result',
@@ -99,6 +99,8 @@ const english = {
   chooseTask: 'Choose a task with → first.',
   closeAgain: (key: string) => `The result is not saved. ${key === '' ? 'Close it?' : `${key} again closes it.`}`,
   again: 'The same exam again',
+  /** The labels of the commands that have both a key and a button. */
+  keys: { examBegin: 'begin', examLonger: 'more tasks', examReview: 'open its cluster', examShorter: 'fewer tasks' },
 };
 
 const decimal = (points: number) => String(Number(points.toFixed(1))).replace('.', ',');
@@ -194,6 +196,7 @@ const spanish: ExamWords = {
   chooseTask: 'Primero elige una tarea con →.',
   closeAgain: (key) => `El resultado no está guardado. ${key === '' ? '¿Cerrarlo?' : `${key} otra vez lo cierra.`}`,
   again: 'El mismo examen otra vez',
+  keys: { examBegin: 'empezar', examLonger: 'más tareas', examReview: 'abrir su clúster', examShorter: 'menos tareas' },
 };
 
 export const examWords: Bilingual<ExamWords> = { en: english, es: spanish };

@@ -1,11 +1,12 @@
 /** Commands of `learn --present`. They become events of the talk's machine, and do nothing without a talk. */
 
-import type { Tutor } from '../../app/tutor.ts';
-import { BIG_SCREEN_PANES } from './big-screen/big-screen-state.ts';
+import { BIG_SCREEN_PANES, type TalkModel } from './big-screen/big-screen-state.ts';
 import type { TalkEvent } from './talk-state.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { TalkActor } from './talk.machine.ts';
 
-export function presentCommands(tutor: Tutor) {
-  const send = (event: TalkEvent) => tutor.talk?.send(event);
+export function talkCommands(tutor: Channel<TalkModel>, actor: () => TalkActor | undefined) {
+  const send = (event: TalkEvent) => actor()?.send(event);
   return {
     // These keys go through a replay first.
     beatForward(key: string) {
@@ -35,22 +36,16 @@ export function presentCommands(tutor: Tutor) {
       const next = (BIG_SCREEN_PANES.indexOf(tutor.state.bigScreen.pane) + 1) % BIG_SCREEN_PANES.indexOf('shell');
       const pane = BIG_SCREEN_PANES[key === 'v' ? next : Number(key.slice(-1)) - 1] ?? 'shell';
       if (pane !== 'shell') send({ type: 'pane.chosen', pane });
-      else if (interruptTalk(tutor)) send({ type: 'shell.opened' });
+      else if (interruptTalk(actor())) send({ type: 'shell.opened' });
     },
     leaveShell: () => (tutor.state.isSlowly ? tutor.give('endSlowly') : send({ type: 'shell.closed' })),
-    leaveTalk() {
-      const { endAgain, leaveAgain } = tutor.text().present;
-      if (!tutor.confirms('leaveTalk', tutor.chosenTalk ? endAgain : leaveAgain)) return;
-      if (tutor.chosenTalk) tutor.talk?.getSnapshot().context.presenter.forget();
-      tutor.workspaces.leave();
-    },
     /** The tutor's machine emits this effect whenever it opens a screen during a talk. */
     updateBigScreen: () => send({ type: 'screen.changed' }),
   };
 }
 
 /** Call before the speaker types or injects a fault. @returns false without a talk, and while its commands run unseen */
-export function interruptTalk({ talk }: Tutor): boolean {
+export function interruptTalk(talk: TalkActor | undefined): boolean {
   talk?.send({ type: 'speaker.interrupted' });
   return talk?.getSnapshot().hasTag('offstage') === false;
 }

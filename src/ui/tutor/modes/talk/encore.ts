@@ -1,13 +1,14 @@
 /** Starts an incident after a talk. `RoomLink` then sends it to the followers. */
 import { until } from '../../app/medium/remote.ts';
-import type { Tutor } from '../../app/tutor.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { TalkParts } from './talk.ts';
 
-export function startEncore(tutor: Tutor): void {
-  const id = tutor.options.lessons.nextIncident?.(1);
+export function startEncore(tutor: Channel, { nextIncident, workspaces }: TalkParts): void {
+  const id = nextIncident();
   if (id === undefined || tutor.model().isLoading) return;
   tutor.begin(id);
   until(() => !tutor.model().isLoading)
     // The clusters of a talk begin paused.
-    .then(() => tutor.run?.id === id && tutor.cluster.setPaused(false))
-    .catch(tutor.options.onBug);
+    .then(() => workspaces.open?.run?.id === id && tutor.cluster.setPaused(false))
+    .catch(tutor.onBug);
 }

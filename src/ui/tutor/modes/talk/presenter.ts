@@ -7,7 +7,6 @@ import { soon } from '../../../../platform/next-turn.ts';
 import { fileNameOf } from '../../../../platform/path.ts';
 import { PACKAGE_ADDRESS } from '../../../../sim/lib/project-address.ts';
 import { neutralise } from '../../../words/line.ts';
-import type { Tutor } from '../../app/tutor.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import { replaceLines } from '../../prompt/shell/scrollback.ts';
@@ -24,11 +23,13 @@ import { invitationTo, RoomLink } from './room/room-link.ts';
 import { type Script, scriptOf } from './script/beats.ts';
 import { learnCommandOf } from './script/learn-command.ts';
 import { SpeakerNotes } from './speaker-notes.ts';
-import type { Talk } from './talk.ts';
-import type { PresentedLesson, PresenterPort, Remark, Report, Stop, TalkEvent } from './talk-state.ts';
+import type { Talk, TalkParts } from './talk.ts';
+import type { PresentedLesson, PresenterPort, Remark, Report, Stop, TalkChannel, TalkEvent } from './talk-state.ts';
+import { talkWords } from './words.ts';
+import { saveWords } from '../../saving/save-words.ts';
 
 /** Lets the tutor's machine invoke the talk. */
-export function present(tutor: Tutor, talk: Talk): void {
+export function present(tutor: TalkChannel, parts: TalkParts, talk: Talk): void {
   const link = talk.link ?? PACKAGE_ADDRESS;
   const first = talk.lessonOf(talk.lessons[0] ?? '');
   // The room must not read the speaker's paths.
@@ -37,22 +38,23 @@ export function present(tutor: Tutor, talk: Talk): void {
   tutor.send({
     type: 'talk.loaded',
     talk: {
-      presenter: new Presenter(tutor, talk),
+      presenter: new Presenter(tutor, parts, talk),
       firstCover: talk.firstSlide ?? 'black',
       lastSlide: { link, command, title, code: encode(link, { border: 0 }).data },
       invitation: talk.room && invitationTo(talk.room),
       speaker: talk.speaker === undefined ? undefined : neutralise(talk.speaker.replace(/\s+/g, ' ').trim()),
     },
   });
-  let page = tutor.talk?.getSnapshot().context.page;
+  const actor = parts.actor();
+  let page = actor?.getSnapshot().context.page;
   // The view divides the big screen's page into pieces that fit, so a piece can be chosen only after the tutor has the new big screen.
-  tutor.talk?.subscribe(({ context }) => {
+  actor?.subscribe(({ context }) => {
     tutor.refresh();
     if (context.page === page) return;
     page = context.page;
     tutor.send({ type: 'page.turned', page: page.isAtEnd ? Number.POSITIVE_INFINITY : 0 });
   });
-  tutor.talk?.send({ type: 'screen.changed' });
+  actor?.send({ type: 'screen.changed' });
 }
 
 interface OpenedLesson extends PresentedLesson {
@@ -71,7 +73,8 @@ function beatAfterEdit(script: Script, before: OpenedLesson): number {
 const hasWorld = (cluster: ClusterProvider): cluster is WorldProvider => 'world' in cluster;
 
 class Presenter implements PresenterPort {
-  readonly #tutor: Tutor;
+  readonly #tutor: TalkChannel;
+  readonly #parts: TalkParts;
   readonly #talk: Talk;
   readonly #notes: SpeakerNotes;
   readonly #file: TalkFile;
@@ -89,13 +92,14 @@ class Presenter implements PresenterPort {
   #isOpen = false;
   #isClosed = false;
 
-  constructor(tutor: Tutor, talk: Talk) {
-    const { files, program } = tutor.options.platform;
-    const words = () => tutor.text().save.otherTutor;
+  constructor(tutor: TalkChannel, parts: TalkParts, talk: Talk) {
+    const { files, program } = parts.platform;
+    const words = () => saveWords[tutor.state.language].otherTutor;
     this.#tutor = tutor;
+    this.#parts = parts;
     this.#talk = talk;
     this.#program = [...talk.lessons];
-    this.#notes = new SpeakerNotes(tutor, talk);
+    this.#notes = new SpeakerNotes(tutor, talk, parts.platform);
     this.#file = shareTalkFile(files, talk.directory, (name) => tutor.say(words().otherTalk(name)));
     program.onExit(() => {
       if (this.#isClosed) return;
@@ -108,7 +112,7 @@ class Presenter implements PresenterPort {
 
   followScreen(): void {
     const event = this.#lessonOnScreen();
-    if (event) this.#tutor.talk?.send(event);
+    if (event) this.#parts.actor()?.send(event);
   }
 
   hasNextLesson(): boolean {
@@ -120,7 +124,7 @@ class Presenter implements PresenterPort {
   }
 
   startEncore(): void {
-    startEncore(this.#tutor);
+    startEncore(this.#tutor, this.#parts);
   }
 
   forget(): void {
@@ -156,12 +160,18 @@ class Presenter implements PresenterPort {
 
   watchRoom(report: Report): Stop | undefined {
     const { room } = this.#talk;
-    const link = room && new RoomLink(this.#tutor, room, this.#notes);
-    return link && everyTick(() => link.tick(report));
+    if (!room) return undefined;
+    const { actor, workspaces } = this.#parts;
+    const link = new RoomLink(this.#tutor, room, {
+      lines: () => workspaces.open?.shell.terminal.scrollback.lines ?? [],
+      isTravelling: () => actor()?.getSnapshot().matches({ script: { open: 'travelling' } }) === true,
+      showAudience: (audience) => this.#notes.showAudience(audience),
+    });
+    return everyTick(() => link.tick(report));
   }
 
   get #words() {
-    return this.#tutor.text().present;
+    return talkWords[this.#tutor.state.language];
   }
 
   #lessonAfter(id = ''): string | undefined {
@@ -170,7 +180,8 @@ class Presenter implements PresenterPort {
 
   /** @returns undefined if the lesson on the big screen is still the same */
   #lessonOnScreen(): TalkEvent | undefined {
-    const { cluster, run, shell } = this.#tutor;
+    const { cluster } = this.#tutor;
+    const { run, shell } = this.#parts.workspaces.open ?? {};
     const lesson = this.#tutor.model().screen === 'talk' && run ? this.#talk.lessonOf(run.id) : undefined;
     const wasOpen = this.#isOpen;
     this.#isOpen = lesson !== undefined;
@@ -195,7 +206,7 @@ class Presenter implements PresenterPort {
     this.#watched.add(lesson.id);
     if (!this.#program.includes(lesson.id))
       this.#program.splice(this.#program.indexOf(this.#last?.id ?? '') + 1, 0, lesson.id);
-    const projector = new Projector(tutor, this.#talk, script, saved?.votes);
+    const projector = new Projector(tutor, this.#parts, this.#talk, script, saved?.votes);
     const player = new Player({
       script,
       lesson,
@@ -209,10 +220,10 @@ class Presenter implements PresenterPort {
       },
       onRest: (progress) => {
         this.#save(script, { ...progress, votes: projector.voteCounts() });
-        tutor.view.onChange();
+        tutor.onChange();
       },
-      onChange: () => tutor.view.onChange(),
-      onBug: tutor.options.onBug,
+      onChange: tutor.onChange,
+      onBug: tutor.onBug,
     });
     const hasEncore = Boolean(lesson.presenter.encore);
     this.#last = { id: lesson.id, script, beatCount: beats.length, checkpoints, hasEncore, player, projector };
@@ -225,18 +236,17 @@ class Presenter implements PresenterPort {
 
   /** The beats before the speaker's place are played again in a new cluster, because their commands may have changed. */
   #reload(read: WrittenLesson | string): void {
-    const tutor = this.#tutor;
     this.#reloading = this.#reloading.then(() => {
-      if (typeof read === 'string') return tutor.say(read);
+      if (typeof read === 'string') return this.#tutor.say(read);
       if (!this.#isOpen || this.#last?.id !== read.id) return undefined;
       this.#edited = this.#last;
-      return tutor.workspaces.loadLesson(read.id);
+      return this.#parts.workspaces.loadLesson(read.id);
     });
   }
 
   /** Call before the first beat, which overwrites the board of the interrupted talk. */
   #resume(script: Script, resumed: SavedTalk, shell: ShellPane): Progress {
-    const board = readBoard(this.#tutor.options.platform.files, this.#talk.directory);
+    const board = readBoard(this.#parts.platform.files, this.#talk.directory);
     const progress = progressIn(script, resumed, board);
     if (progress.bookmarks.length > 0) replaceLines(shell.terminal.scrollback, 0, resumed.screen);
     return { ...progress, votes: resumed.progress.votes };
@@ -244,7 +254,9 @@ class Presenter implements PresenterPort {
 
   #save(script: Script, progress: Progress): void {
     const { directory, isUnsaved, lessonOf, lessons, now } = this.#talk;
-    const { cluster, options, shell } = this.#tutor;
+    const { cluster } = this.#tutor;
+    const { platform, workspaces } = this.#parts;
+    const shell = workspaces.open?.shell;
     const { clock } = this.#notes;
     const { beats, lesson } = script;
     if (isUnsaved) return;
@@ -265,7 +277,7 @@ class Presenter implements PresenterPort {
         steps: stepsOfBeats(script),
         screen: shell?.terminal.scrollback.lines.filter((line) => typeof line === 'string') ?? [''],
         // A talk with fresh parts plays its part again, and needs no exact state.
-        session: cluster.save(lesson.presenter.freshParts ? undefined : { files: options.platform.files, directory }),
+        session: cluster.save(lesson.presenter.freshParts ? undefined : { files: platform.files, directory }),
       });
     };
     // Draw the frame first, because saving the cluster takes a moment.

@@ -1,15 +1,15 @@
 /** Opens the step of a beat in the tutor's lesson, and turns the pages of its text and its output. */
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { Tutor } from '../../app/tutor.ts';
 import { isLastPage } from '../lesson/step.ts';
 import { isLiveOutput } from './big-screen/big-screen-output.ts';
 import { pagesOfStep } from './big-screen/big-screen-view.ts';
 import { type Ballots, createBallots, type VoteCounts } from './big-screen/votes.ts';
 import { everyTick } from './player/take.ts';
 import { opensStep, partOf, partTitles, type Script } from './script/beats.ts';
-import type { Talk } from './talk.ts';
-import type { ProjectorPort, Report, ShownBeat, Stop, TalkEvent } from './talk-state.ts';
+import type { Talk, TalkParts } from './talk.ts';
+import type { ProjectorPort, Report, ShownBeat, Stop, TalkChannel, TalkEvent } from './talk-state.ts';
 import { textBefore } from './text-before.ts';
+import { talkWords } from './words.ts';
 
 /** Time to read a text, in ticks per character, with a minimum and a maximum. */
 const readingTicks = { perCharacter: 0.3, fewest: 30, most: 400 };
@@ -21,14 +21,16 @@ const watchingTicks = 120;
 type Turn = () => void;
 
 export class Projector implements ProjectorPort {
-  readonly #tutor: Tutor;
+  readonly #tutor: TalkChannel;
+  readonly #parts: TalkParts;
   readonly #talk: Talk;
   readonly #script: Script;
   readonly #ballots: Ballots;
   #shown: { readonly beat: number; readonly firstLine: number } | undefined;
 
-  constructor(tutor: Tutor, talk: Talk, script: Script, savedVotes: VoteCounts | undefined) {
+  constructor(tutor: TalkChannel, parts: TalkParts, talk: Talk, script: Script, savedVotes: VoteCounts | undefined) {
     this.#tutor = tutor;
+    this.#parts = parts;
     this.#talk = talk;
     this.#script = script;
     this.#ballots = createBallots(script.lesson, savedVotes);
@@ -72,8 +74,8 @@ export class Projector implements ProjectorPort {
   }
 
   scrollToStart(): void {
-    const { shell } = this.#tutor;
-    shell?.scrollTo(isLiveOutput(shell.terminal) ? 0 : (this.#overflow?.above ?? 0));
+    const shell = this.#shell;
+    shell?.scrollTo(isLiveOutput(shell.terminal) ? 0 : (this.#parts.overflow()?.above ?? 0));
   }
 
   watchReading(report: Report): Stop {
@@ -82,7 +84,7 @@ export class Projector implements ProjectorPort {
       if (!this.#talk.isAuto || ticks++ < this.#ticksToRead() || this.#tutor.cluster.slowly?.isPlaying) return;
       ticks = 0;
       report({ type: 'page.read' });
-      this.#tutor.view.onChange();
+      this.#tutor.onChange();
     });
   }
 
@@ -116,8 +118,8 @@ export class Projector implements ProjectorPort {
     return Math.min(this.#tutor.state.bigScreen.page ?? 0, this.#pages.length - 1);
   }
 
-  get #overflow() {
-    return this.#tutor.view.overflow?.(this.#tutor.model());
+  get #shell() {
+    return this.#parts.workspaces.open?.shell;
   }
 
   /** The right option of the step's question, once a beat has shown it. */
@@ -128,9 +130,9 @@ export class Projector implements ProjectorPort {
   }
 
   #openStep(): void {
-    const { run, state } = this.#tutor;
+    const run = this.#parts.workspaces.open?.run;
     const [step, answer] = [this.#step, this.#answer];
-    let index = run?.view(state.language).stepIndex ?? step;
+    let index = run?.view(this.#tutor.state.language).stepIndex ?? step;
     for (; index < step; index++) run?.next();
     for (; index > step; index--) run?.back();
     if (answer !== undefined) run?.answer(answer);
@@ -139,7 +141,7 @@ export class Projector implements ProjectorPort {
   #describe(language: Language): ShownBeat {
     const [tutor, script, now] = [this.#tutor, this.#script, this.#beat];
     const { beat = 0, firstLine } = this.#shown ?? {};
-    const { encore, packagePage } = tutor.text().present;
+    const { encore, packagePage } = talkWords[language];
     const lastWords = [this.#talk.link === undefined && packagePage, script.lesson.presenter.encore && encore];
     const before = now?.result && textBefore(script.lesson, now.step, language);
     const reveal = now?.question === undefined ? undefined : this.#ballots.reveal(now.question, language);
@@ -160,10 +162,10 @@ export class Projector implements ProjectorPort {
 
   /** The rest of a long output comes first, then the rest of a divided page, the next page, and the rest of a debrief. */
   #nextTurn(): Turn | undefined {
-    const { shell, state } = this.#tutor;
+    const [shell, { state }] = [this.#shell, this.#tutor];
     const below = shell?.terminal.scrollback.offset ?? 0;
     if (below > 0 && state.bigScreen.pane === 'shell')
-      return () => shell?.scrollTo(Math.max(0, below - Math.max(1, this.#overflow?.height ?? below)));
+      return () => shell?.scrollTo(Math.max(0, below - Math.max(1, this.#parts.overflow()?.height ?? below)));
     if (!this.#isText) return undefined;
     if (!isLastPage(state)) return () => this.#turnWithinPage(1);
     if (this.#page < this.#pages.length - 1) return () => this.#turnTo(this.#page + 1, false);
@@ -183,18 +185,18 @@ export class Projector implements ProjectorPort {
   }
 
   #turnTo(index: number, isAtEnd: boolean): void {
-    this.#tutor.talk?.send({ type: 'page.turned', page: { index, isAtEnd } });
+    this.#parts.actor()?.send({ type: 'page.turned', page: { index, isAtEnd } });
   }
 
   /** After the pages of a debrief come the pages that a learner opens with `more`. */
   #showMore(isShown: boolean): void {
-    this.#tutor.run?.showMore(isShown);
+    this.#parts.workspaces.open?.run?.showMore(isShown);
     this.#tutor.refresh();
     this.#turnTo(isShown ? 0 : this.#pages.length - 1, !isShown);
   }
 
   #ticksToRead(): number {
-    if (this.#tutor.shell?.terminal.isBusy) return watchingTicks;
+    if (this.#shell?.terminal.isBusy) return watchingTicks;
     const isRead = this.#beat?.result !== 'arrives' && !opensStep(this.#script.beats, this.#shown?.beat ?? 0);
     if (!this.#isText && isRead) return lookingTicks;
     const { headline = '', text = '' } = this.#pages[this.#page] ?? {};

@@ -3,18 +3,22 @@
 import type { WrittenLesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import type { Files } from '../../../../platform/files.ts';
-import type { Tutor } from '../../app/tutor.ts';
 import { firstLineOf } from '../../prompt/shell/long-commands.ts';
 import { boardPath, keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './notes/board.ts';
 import { createTalkClock, isRehearsal, type PlannedLesson, planFor, type TalkClock } from './notes/talk-clock.ts';
 import { type Beat, openingHeadlineOf, type Script } from './script/beats.ts';
 import type { Talk } from './talk.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { TalkModel } from './big-screen/big-screen-state.ts';
+import { talkWords } from './words.ts';
+import type { TutorPlatform } from '../../../../platform/platform.ts';
 
 export class SpeakerNotes {
   readonly clock: TalkClock;
-  readonly #tutor: Tutor;
+  readonly #tutor: Channel<TalkModel>;
   readonly #talk: Talk;
   readonly #files: Files;
+  readonly #pid: number;
   /** Seconds per step by lesson id, as they were before this talk. */
   readonly #rehearsed = new Map<string, readonly number[]>();
   /** Lessons presented to their last beat. */
@@ -25,11 +29,12 @@ export class SpeakerNotes {
   /** The remark stays above the notes until the next beat. */
   #remark = '';
 
-  constructor(tutor: Tutor, talk: Talk) {
+  constructor(tutor: Channel<TalkModel>, talk: Talk, { files, program }: TutorPlatform) {
     this.clock = createTalkClock(talk.now, talk.resumed);
     this.#tutor = tutor;
     this.#talk = talk;
-    this.#files = tutor.options.platform.files;
+    this.#files = files;
+    this.#pid = program.id;
   }
 
   /** @param program  the ids of the talk's lessons, in order */
@@ -47,7 +52,7 @@ export class SpeakerNotes {
     this.keepRehearsals();
     this.#board = {
       version: 2,
-      pid: this.#tutor.options.platform.program.id,
+      pid: this.#pid,
       language,
       title: lesson.texts[language].title,
       step,
@@ -116,14 +121,14 @@ export class SpeakerNotes {
     const { id = '', ask } = lesson.steps[step] ?? {};
     const options = state.lesson?.question?.options ?? [];
     const shownAt = options.findIndex((option) => option.id === ask?.answer);
-    const answer = ask && this.#tutor.text().present.rightAnswer(shownAt + 1, options[shownAt]?.text ?? '');
+    const answer = ask && talkWords[state.language].rightAnswer(shownAt + 1, options[shownAt]?.text ?? '');
     return [answer, notes[id] ?? steps[id]].filter((part) => part !== undefined && part !== '').join('\n\n');
   }
 
   /** @returns what the next keypress shows */
   #describeNext(lesson: WrittenLesson, beat: Beat | undefined, nextLessonId = ''): string {
     const { language } = this.#tutor.state;
-    const words = this.#tutor.text().present;
+    const words = talkWords[language];
     if (beat?.kind === 'command') return `$ ${firstLineOf(beat.line)}`;
     if (beat?.kind === 'answer') return beat.question === beat.step ? words.room : words.verdict;
     if (beat) return openingHeadlineOf(lesson, beat, language) || lesson.texts[language].title;

@@ -1,5 +1,18 @@
-/** The context and the events of the talk's machine, and what the machine needs from the presenter. */
-import type { BigScreenState, LinkSlide } from './big-screen/big-screen-state.ts';
+/** The context and the events of the talk's machine, the events that start it, and what the machine needs from the presenter. */
+import type { BigScreenState, LinkSlide, TalkModel } from './big-screen/big-screen-state.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { EventOf } from '../../core/common-events.ts';
+import type { LessonEvent } from '../lesson/lesson.machine.ts';
+
+/** The events with which the tutor's machine starts and ends the talk's. */
+export interface TalkLifeEvents {
+  /** `cover` hides the screen until the talk's code is loaded. */
+  'talk.requested': { cover: BigScreenState['cover'] };
+  'talk.loaded': { talk: TalkInput };
+  'talk.ended': unknown;
+}
+
+export type TalkChannel = Channel<TalkModel, EventOf<TalkLifeEvents> | LessonEvent>;
 
 export type TalkEvent = SpeakerEvent | PlayerEvent | BigScreenEvent;
 
@@ -112,7 +125,7 @@ export type Report = (event: TalkEvent) => void;
 /** Cancels the work that returned it. */
 export type Stop = () => void;
 
-/** Sentences for the speaker's notes, by their keys in `text/present-en.ts`. */
+/** Sentences for the speaker's notes, by their keys in `words.ts`. */
 export type Remark = 'beginning' | 'cameBack' | 'encoreKey' | 'noCheckpoint' | 'notMet';
 
 /** Acts on the tutor for the whole talk. `presenter.ts` implements it. */
@@ -146,7 +159,7 @@ export interface PresentedLesson {
   readonly projector: ProjectorPort;
 }
 
-/** Moves the cluster and the shell of one lesson. `player.ts` implements it. */
+/** Moves the cluster and the shell of one lesson. `player/player.ts` implements it. */
 export interface PlayerPort {
   /** Brings them to the beginning or the end of a beat, and reports `beat.shown`. */
   travel(beat: number, isAtEnd: boolean, report: Report): Stop;

@@ -1,9 +1,12 @@
-/** The options of a talk of one or more lessons. `talk.machine.ts` says how a talk goes. */
+/** The options of a talk of one or more lessons, and the parts of the tutor that it uses. `talk.machine.ts` says how a talk goes. */
 import type { WrittenLesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Watch } from '../lesson/lesson-reload.ts';
 import type { LinkSlide } from './big-screen/big-screen-state.ts';
 import type { SavedTalk } from './player/saved-talk.ts';
 import type { Room } from './room/room.ts';
+import type { TutorPlatform } from '../../../../platform/platform.ts';
+import type { Workspaces } from '../workspaces/workspaces.ts';
+import type { TalkActor } from './talk.machine.ts';
 
 export interface Talk {
   /** Lesson ids in order. */
@@ -36,4 +39,15 @@ export interface Talk {
   readonly firstBeat?: number | undefined;
   /** This talk must not replace the file of an interrupted one: it begins where a link says, or that file does not open because of our bug. */
   readonly isUnsaved?: boolean;
+}
+
+export interface TalkParts {
+  readonly platform: TutorPlatform;
+  readonly workspaces: Workspaces;
+  /** @returns the id of the incident for the encore */
+  nextIncident(): string | undefined;
+  /** @returns the talk's machine, which the tutor's machine invokes */
+  actor(): TalkActor | undefined;
+  /** @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */
+  overflow(): { readonly height: number; readonly above: number } | undefined;
 }

@@ -1,4 +1,13 @@
-/** What the audience of a talk sees. */
+/** What the audience of a talk sees on the big screen, and the part of the tutor's model that a talk reads. */
+
+import type { CommonModel, CommonState } from '../../../core/common-state.ts';
+import type { AtStep } from '../../lesson/step.ts';
+import type { LessonView } from '../../lesson/step-view.ts';
+
+export interface TalkModel extends CommonModel {
+  readonly state: CommonState & AtStep & { readonly bigScreen: BigScreenState };
+  readonly lesson: LessonView | undefined;
+}
 
 /** A slide with a link: the last one of a talk, or the one that invites the audience to its room. */
 export interface LinkSlide {
@@ -25,7 +34,7 @@ export interface VoteOption {
   readonly isRight: boolean | undefined;
 }
 
-/** What the audience of a talk sees. `bigScreenStateOf` derives it from the talk's machine, and views read it through `bigScreenViewOf`. */
+/** `bigScreenStateOf` derives it from the talk's machine, and views read it through `bigScreenViewOf`. */
 export interface BigScreenState {
   /** The titles of the lesson's parts, and the index of the current one. */
   readonly parts?: { readonly titles: readonly string[]; readonly current: number } | undefined;

@@ -1,13 +1,12 @@
 /** The content of the big screen at this moment of a talk. The terminal and the page only draw it. */
 import { debriefParts } from '../../../../../lessons/format/lesson/debrief.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
-import type { ViewModel } from '../../../app/view-model.ts';
 import { splitQuestion } from '../../lesson/sentences.ts';
 import { type Slide, type SlidePage, slideOf } from '../script/slide.ts';
-import type { LinkSlide, VoteOption } from './big-screen-state.ts';
+import type { LinkSlide, TalkModel, VoteOption } from './big-screen-state.ts';
 import { votesOn } from './votes.ts';
-
-export type { VoteOption };
+import { talkWords } from '../words.ts';
+import { lessonWords } from '../../lesson/words.ts';
 
 /** Each `text` is Markdown, without the headline and the commands. */
 export type BigScreenBody =
@@ -59,9 +58,7 @@ export interface BigScreenView {
   readonly verdict: VoteVerdict | undefined;
 }
 
-type BigScreenModel = Pick<ViewModel, 'cluster' | 'isImprovising' | 'lesson' | 'state' | 'text'>;
-
-export function bigScreenViewOf(model: BigScreenModel): BigScreenView {
+export function bigScreenViewOf(model: TalkModel): BigScreenView {
   const { isPaused = false, isWaiting = false, parts, progress = 0 } = model.state.bigScreen;
   const title = parts?.titles[parts.current];
   const part = parts && title !== undefined ? { title, index: parts.current, count: parts.titles.length } : undefined;
@@ -71,21 +68,22 @@ export function bigScreenViewOf(model: BigScreenModel): BigScreenView {
 }
 
 /** A replay has its sentences in the picture. That of a step leaves the command's output on the big screen. */
-export function replayFillsBigScreen({ cluster, state }: Pick<BigScreenModel, 'cluster' | 'state'>): boolean {
+export function replayFillsBigScreen({ cluster, state }: TalkModel): boolean {
   return state.isSlowly && !cluster.slowly?.isOfStep;
 }
 
-function verdictOf(model: BigScreenModel): VoteVerdict | undefined {
+function verdictOf(model: TalkModel): VoteVerdict | undefined {
   const { isWithResult, options = [] } = model.state.bigScreen.reveal ?? {};
   const answer = options.find(({ isRight }) => isRight)?.text ?? '';
   return isWithResult ? { answer, count: countOf(options, model), options } : undefined;
 }
 
-function countOf(options: readonly VoteOption[], { text: { present } }: BigScreenModel): string {
+function countOf(options: readonly VoteOption[], { state }: TalkModel): string {
+  const { howManyRight, roomWasRight } = talkWords[state.language];
   const sum = (some: readonly VoteOption[]) => some.reduce((all, { votes }) => all + votes, 0);
   const [right, all] = [sum(options.filter(({ isRight }) => isRight)), sum(options)];
   if (all === 0) return '';
-  return right === all ? present.roomWasRight : present.howManyRight(right, all);
+  return right === all ? roomWasRight : howManyRight(right, all);
 }
 
 interface PageWithHeadline extends SlidePage, Pick<Slide, 'headline' | 'isTitle'> {}
@@ -97,7 +95,7 @@ const lastPages = memoizeLast<readonly PageWithHeadline[]>();
  * @param before  stands in for the step's text
  */
 export function pagesOfStep(
-  { lesson, text: words }: Pick<BigScreenModel, 'lesson' | 'text'>,
+  { lesson, state }: TalkModel,
   before?: string,
 ): readonly PageWithHeadline[] {
   const { changeLog = [], kind, question, stepIndex, summary = '', title = '' } = lesson ?? {};
@@ -110,7 +108,7 @@ export function pagesOfStep(
     const [first] = slides;
     const opening = [
       ...(first?.isTitle ? [] : debriefParts(`# ${title}\n\n${summary}`)),
-      ...(changes === '' ? [] : [`**${words.lesson.changeLog}**\n\n${changes}`]),
+      ...(changes === '' ? [] : [`**${lessonWords[state.language].changeLog}**\n\n${changes}`]),
     ].map((markdown) => slideOf(markdown, false));
     const withOpening = first?.isTitle && !question ? [...slides, ...opening] : [...opening, ...slides];
     const all = stepIndex === 0 && !isVoteAlone ? withOpening : slides;
@@ -122,16 +120,17 @@ export function pagesOfStep(
   });
 }
 
-function contentOf(model: BigScreenModel): [string, BigScreenBody] {
+function contentOf(model: TalkModel): [string, BigScreenBody] {
   const { isImprovising, lesson } = model;
-  const [{ bigScreen }, { present }] = [model.state, model.text];
+  const { bigScreen, language } = model.state;
+  const words = talkWords[language];
   const { cover, encore, markedPart, pane, parts, reveal, speaker } = bigScreen;
   if (parts && markedPart !== undefined)
-    return [present.parts, { layout: 'parts', parts: parts.titles, marked: markedPart, current: parts.current }];
+    return [words.parts, { layout: 'parts', parts: parts.titles, marked: markedPart, current: parts.current }];
   if (typeof cover === 'object')
     return cover.followers === undefined
-      ? [present.tryIt, { layout: 'link', slide: cover, speaker, encore }]
-      : [present.join, { layout: 'link', slide: cover, speaker, encore: undefined }];
+      ? [words.tryIt, { layout: 'link', slide: cover, speaker, encore }]
+      : [words.join, { layout: 'link', slide: cover, speaker, encore: undefined }];
   if (cover || !lesson) return ['', { layout: 'black' }];
   const pages = pagesOfStep(
     model,

@@ -1,6 +1,5 @@
 /** What the speaker's notes say about the time and the audience. */
 
-import type { Text } from '../../../app/text/text.ts';
 import type { TalkWords } from '../words.ts';
 import type { Presentation } from './board.ts';
 
@@ -10,11 +9,11 @@ export type NotesLine = readonly {
   readonly style?: 'accent' | 'bold' | 'dim' | 'good' | 'warn';
 }[];
 
-export function notesClock(board: Presentation, nowMs: number, { present }: Text): NotesLine[] {
-  const lines = timeLines(board, nowMs, present);
+export function notesClock(board: Presentation, nowMs: number, words: TalkWords): NotesLine[] {
+  const lines = timeLines(board, nowMs, words);
   if (!board.room) return lines;
   const { followers, solved } = board.room;
-  const audience = solved === undefined ? present.followers(followers) : present.solvedBy(solved, followers);
+  const audience = solved === undefined ? words.followers(followers) : words.solvedBy(solved, followers);
   return [...lines, [{ text: audience, style: 'accent' }]];
 }
 

@@ -10,10 +10,9 @@ import { demonstrationOf, movesShell } from '../../../../../lessons/run/script/d
 import { commandsEqualTo } from '../../../../../lessons/texts/same-command.ts';
 import type { Leader } from '../../../../cluster/leader.ts';
 import type { Remote } from '../../../app/medium/remote.ts';
-import { textFor } from '../../../app/text/text.ts';
 import type { LessonRun } from '../../lesson/lesson-run.ts';
 import type { LessonView } from '../../lesson/step-view.ts';
-import type { VoteOption } from '../big-screen/big-screen-view.ts';
+import type { VoteOption } from '../big-screen/big-screen-state.ts';
 import type { Scenery } from '../big-screen/scenery.ts';
 import { slideOf } from '../script/slide.ts';
 import { textBefore } from '../text-before.ts';
@@ -24,6 +23,7 @@ import {
   type SpeakerMessage,
   type SpeakerPosition,
 } from './room.ts';
+import { talkWords } from '../words.ts';
 
 /** The speaker's beat in the follower's language. Its texts are Markdown. */
 export interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {
@@ -269,7 +269,7 @@ export class Follower {
   #replaceOutput(step: number, output: readonly string[]): void {
     if (output.join('\n') === (this.#shownOutput.get(step) ?? '')) return;
     this.#shownOutput.set(step, output.join('\n'));
-    const markdown = `**${textFor(this.#remote.language()).present.speakersOutput}**`;
+    const markdown = `**${talkWords[this.#remote.language()].speakersOutput}**`;
     this.#remote.replaceNote(`speaker ${step}`, output.length > 0 ? { tone: 'hint', markdown, output } : undefined);
   }
 

@@ -7,18 +7,18 @@ import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import type { SpeakerMoment } from '../../../../cluster/leader.ts';
 import { textOfInput } from '../../../../cluster/mirror.ts';
 import { clip, withoutColours } from '../../../../words/line.ts';
-import type { Tutor } from '../../../app/tutor.ts';
-import type { ViewModel } from '../../../app/view-model.ts';
 import type { ClusterProvider } from '../../../live-cluster/cluster-provider.ts';
 import { WorldProvider } from '../../../live-cluster/provider.ts';
 import type { LessonView } from '../../lesson/step-view.ts';
 import { bigScreenLinesOf } from '../big-screen/big-screen-output.ts';
-import type { LinkSlide } from '../big-screen/big-screen-state.ts';
+import type { LinkSlide, TalkModel } from '../big-screen/big-screen-state.ts';
 import { bigScreenViewOf } from '../big-screen/big-screen-view.ts';
 import { type Scenery, sceneryOf } from '../big-screen/scenery.ts';
-import type { SpeakerNotes } from '../speaker-notes.ts';
 import type { Report } from '../talk-state.ts';
 import type { Room, SpeakerBeat, SpeakerPosition } from './room.ts';
+import type { Channel } from '../../../core/channel.ts';
+import type { Scrollback } from '../../../prompt/shell/scrollback.ts';
+import type { Presentation } from '../notes/board.ts';
 
 /** Count the audience twice a second, however many messages it sends. */
 const ticksPerCount = 10;
@@ -42,19 +42,28 @@ export function invitationTo({ address, otherAddresses = [] }: Pick<Room, 'addre
   return { link: address, otherLinks: otherAddresses, code: encode(address, { border: 0 }).data, followers: 0 };
 }
 
+interface Speaker {
+  /** The shell's output. */
+  lines(): Readonly<Scrollback['lines']>;
+  /** Whether the beats on the way to another beat are running. */
+  isTravelling(): boolean;
+  /** Shows the counts in the speaker's notes. */
+  showAudience(audience: Presentation['room']): void;
+}
+
 export class RoomLink {
-  readonly #tutor: Tutor;
+  readonly #tutor: Channel<TalkModel>;
   readonly #room: Room;
-  readonly #notes: SpeakerNotes;
+  readonly #speaker: Speaker;
   readonly #lastCluster = memoizeLast<ShownCluster>();
   #ticks = 0;
   /** The last count, as JSON. */
   #counted = '';
 
-  constructor(tutor: Tutor, room: Room, notes: SpeakerNotes) {
+  constructor(tutor: Channel<TalkModel>, room: Room, speaker: Speaker) {
     this.#tutor = tutor;
     this.#room = room;
-    this.#notes = notes;
+    this.#speaker = speaker;
   }
 
   tick(report: Report): void {
@@ -66,19 +75,19 @@ export class RoomLink {
       this.#room.moveTo({ lesson: model.lesson.id, step: 0, stepCount: 1, isOver: false }, 0);
     if (!model.lesson || !model.policy.isScripted) return;
     // The beats on the way to another beat run behind a black screen, so followers must not see them either.
-    if (this.#tutor.talk?.getSnapshot().matches({ script: { open: 'travelling' } })) return;
+    if (this.#speaker.isTravelling()) return;
     this.#sendPosition(model, model.lesson);
     this.#count(model.lesson, report);
   }
 
-  #sendPosition(model: ViewModel, { id, question, stepCount, stepIndex }: LessonView): void {
-    const { answer, cover, reveal } = model.state.bigScreen;
+  #sendPosition(model: TalkModel, { id, question, stepCount, stepIndex }: LessonView): void {
+    const { answer, cover, firstLine, reveal } = model.state.bigScreen;
     const position: SpeakerPosition = {
       lesson: id,
       step: stepIndex,
       stepCount,
       isOver: typeof cover === 'object' && cover.followers === undefined,
-      output: outputOfStep(this.#tutor),
+      output: outputOfStep(this.#speaker.lines(), firstLine),
       revealed: reveal?.step,
       beat: beatOf(model),
     };
@@ -97,7 +106,7 @@ export class RoomLink {
     const counted = JSON.stringify([audience, guesses]);
     const hasChanged = counted !== this.#counted;
     this.#counted = counted;
-    if (hasChanged) this.#notes.showAudience(audience);
+    if (hasChanged) this.#speaker.showAudience(audience);
     if (hasChanged || !this.#tutor.state.bigScreen.guesses) report({ type: 'vote.counted', guesses, followers });
   }
 }
@@ -114,7 +123,7 @@ function historyOf(cluster: ClusterProvider): Omit<ShownCluster, 'scenery'> | un
 }
 
 /** Followers keep the step while an invitation, the list of parts or a black screen covers it. */
-function beatOf(model: ViewModel): SpeakerBeat {
+function beatOf(model: TalkModel): SpeakerBeat {
   const bigScreen = { ...model.state.bigScreen, cover: undefined, markedPart: undefined };
   const { body, isPaused, verdict } = bigScreenViewOf({ ...model, state: { ...model.state, bigScreen } });
   const options = ('options' in body ? body.options : (verdict?.options ?? [])).map(({ id, isRight, votes }) => ({
@@ -132,9 +141,7 @@ function beatOf(model: ViewModel): SpeakerBeat {
   };
 }
 
-function outputOfStep({ shell, state }: Tutor): string[] {
-  const { lines = [] } = shell?.terminal.scrollback ?? {};
-  const { firstLine = 0 } = state.bigScreen;
+function outputOfStep(lines: Readonly<Scrollback['lines']>, firstLine = 0): string[] {
   // A command may have cleared the screen. The last line is unfinished.
   return bigScreenLinesOf(lines.slice(firstLine < lines.length ? firstLine : 0, -1))
     .slice(-maxLines)
