@@ -2,8 +2,8 @@
 
 import type { Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
-import { offeredControls } from '../../tutor/app/input/offered-controls.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
+import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { isLiveOutput } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';
 import {
   type BigScreenBody,

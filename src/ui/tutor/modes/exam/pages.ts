@@ -4,33 +4,23 @@ import { curricula } from '../../../../lessons/exam/certificates.ts';
 import { EXAMS, type ExamPlan, minutesOf } from '../../../../lessons/exam/plan.ts';
 import type { ExamResult, GradedTask, Score } from '../../../../lessons/exam/result.ts';
 import { dayOf } from '../../../../lessons/skills/memory.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import type { CommandId } from '../../../words/command-id.ts';
 import { formatCountdown } from '../../../words/format-time.ts';
+import { inQuotes } from '../../../words/in-quotes.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { literal } from '../../../words/markdown.ts';
-import { lessonOffer, type Offer } from '../../../words/offer.ts';
-import type { ExamScore } from '../../saving/exam/scores.ts';
-import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
+import { type Offer, lessonOffer } from '../../../words/offer.ts';
+import { type SavedSitting, isGraded } from '../../saving/exam/sitting-file.ts';
+import type { ExamScore } from '../../saving/progress/exam-scores.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
+import { reviewWords } from '../lesson/review-words.ts';
 import { practiceOf } from '../practice/ids.ts';
-import type {
-  Advice,
-  Bars,
-  EarlierScoresBlock,
-  ExamPage,
-  GradedRow,
-  LastExamBlock,
-  PlanBlock,
-  ScoreBlock,
-  TaskPart,
-} from './page-blocks.ts';
+import type { ExamModel } from './exam-view.ts';
+import type { Advice, Bars, EarlierScoresBlock, ExamPage, GradedRow, LastExamBlock, PlanBlock, ScoreBlock, TaskPart } from './page-blocks.ts';
 import { describeSitting } from './typed-commands.ts';
 import { type ExamWords, examWords } from './words.ts';
-import { reviewWords } from '../lesson/review-words.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
-import type { ExamModel } from './exam-view.ts';
-import { inQuotes } from '../../../words/in-quotes.ts';
 
 export interface ExamResultView {
   /** `Practice for CKA` */

@@ -1,7 +1,7 @@
 /** Has the lessons that the learner will probably open next prepared in the background. */
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { Tutor } from '../../app/tutor.ts';
-import { openSeriesOf, type ViewModel } from '../../app/view-model.ts';
+import { openSeriesOf, type ViewModel } from '../../app/views/view-model.ts';
 import { lessonAfter, nextLesson } from '../course/next-lesson.ts';
 import { TODAY } from '../practice/ids.ts';
 import { rowsInSight } from './lists/list.ts';
@@ -41,7 +41,7 @@ export function lessonsAhead(
   // A series prepares its own exercises.
   const series = openSeriesOf(model);
   if (series !== undefined) return model.following && model.following.id !== series ? [model.following.id] : [];
-  if (lesson === undefined || lesson.isReview) return [];
+  if (lesson === undefined || lesson.mode.policy.isAfterExam) return [];
   const plan = planOfId(lesson.id);
   // Each proof plays a whole night, so the next incident waits until this one is solved.
   if (plan) return [lesson.isSolved ? incidentId(planAfter(plan)) : lesson.id];

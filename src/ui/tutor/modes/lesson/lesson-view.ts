@@ -1,6 +1,5 @@
 /** Creates the `StepView` of the current step for the screens. */
 
-import { OPENERS } from '../../../../lessons/format/lesson/course.ts';
 import { optionOrder } from '../../../../lessons/format/lesson/option-order.ts';
 import { showsMechanism } from '../../../../lessons/format/lesson/pictures.ts';
 import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../../lessons/format/lesson/tasks.ts';
@@ -28,7 +27,7 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import type { TaskView } from '../../../cluster/task-view.ts';
 import { clip } from '../../../words/line.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
-import { hostAfter } from '../../prompt/coach/place.ts';
+import { hostAfter } from '../../prompt/shell/place.ts';
 import { describeDifference } from './difference.ts';
 import { learningWords } from './learning-words.ts';
 import { splitQuestion } from './sentences.ts';
@@ -123,7 +122,6 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
     show: step.show,
     hasMechanism: showsMechanism(lesson, state.stepIndex),
-    isOpener: OPENERS.includes(lesson.id),
     isDemo,
     playsSlowly: step.slowly,
     isStepDone: run.isStepDone(),

@@ -2,7 +2,7 @@
 
 import { withoutCommands } from '../../../../lessons/texts/commands-in.ts';
 import { mentions, withoutCodeSpans } from '../../../../lessons/texts/terms.ts';
-import type { ViewModel } from '../../app/view-model.ts';
+import type { ViewModel } from '../../app/views/view-model.ts';
 import { taskMarkdown } from '../exam/typed-commands.ts';
 import { splitQuestion } from './sentences.ts';
 import type { GoalView } from './task-view.ts';

@@ -4,9 +4,9 @@ import { byChapter, type Chapter } from '../../../../lessons/format/lesson/cours
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { TutorState } from '../../app/state.ts';
+import type { TutorState } from '../../app/statechart/state.ts';
 import { textFor } from '../../app/text/text.ts';
-import type { Onward } from '../../app/view-model.ts';
+import type { Onward } from '../../app/views/view-model.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { chapterEndAfter, chapterEndOf } from '../course/chapter-end.ts';
 import { searchLessons } from '../course/lesson-search.ts';
@@ -64,8 +64,8 @@ export class LessonList {
   }
 
   /** @returns the lesson, page, exercise or incident that follows a finished lesson */
-  after({ following, id, isReview }: LessonView, { arrangement, language }: TutorState): LessonView['following'] {
-    if (following || isReview) return following;
+  after({ following, id, mode }: LessonView, { arrangement, language }: TutorState): LessonView['following'] {
+    if (following || mode.policy.isAfterExam) return following;
     const plan = planOfId(id);
     const text = textFor(language);
     if (plan) return { id: incidentId(planAfter(plan)), title: text.incident.next };

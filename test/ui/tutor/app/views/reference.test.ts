@@ -1,9 +1,9 @@
 /** The sections of the help and the glossary. */
 import { expect, test } from 'vitest';
-import type { Binding } from '../../../../../src/ui/tutor/app/input/keymap.ts';
-import { createState } from '../../../../../src/ui/tutor/app/state.ts';
+import { createState } from '../../../../../src/ui/tutor/app/statechart/state.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { mainWordsOf, promptEntries, type Section } from '../../../../../src/ui/tutor/app/views/help.ts';
+import type { Binding } from '../../../../../src/ui/tutor/app/views/keymap.ts';
 import { referenceOf } from '../../../../../src/ui/tutor/app/views/reference.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { words } from '../../../../../src/ui/tutor/core/tutor-words.ts';
@@ -76,7 +76,7 @@ test("the glossary has the page's terms first, and the others once, by the alpha
 });
 
 test.each([
-  [{ ticket: {} }, POLICIES.lesson, 'goal hint solution map xray timeline lessons quit'],
+  [{ ticket: {} }, POLICIES.incident, 'goal hint solution map xray timeline lessons quit'],
   [{ ticket: {} }, POLICIES.exercise, POLICIES.exercise.mainWords.join(' ')],
   [{}, POLICIES.project, POLICIES.project.mainWords.join(' ')],
   [{}, POLICIES.lesson, 'hint back undo word lessons quit'],

@@ -2,11 +2,11 @@
 import { debriefParts } from '../../../../../lessons/format/lesson/debrief.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import { splitQuestion } from '../../lesson/sentences.ts';
+import { lessonWords } from '../../lesson/words.ts';
 import { type Slide, type SlidePage, slideOf } from '../script/slide.ts';
+import { talkWords } from '../words.ts';
 import type { LinkSlide, TalkModel, VoteOption } from './big-screen-state.ts';
 import { votesOn } from './votes.ts';
-import { talkWords } from '../words.ts';
-import { lessonWords } from '../../lesson/words.ts';
 
 /** Each `text` is Markdown, without the headline and the commands. */
 export type BigScreenBody =

@@ -1,24 +1,24 @@
 /** Connects a talk to its room: tells the followers the step and the moment of the cluster, and counts them and their guesses. */
 
-import { encode } from 'uqr';
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { laptopPrompt } from '../../../../../shell/laptop/machine/laptop-prompt.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import type { SpeakerMoment } from '../../../../cluster/leader.ts';
 import { textOfInput } from '../../../../cluster/mirror.ts';
 import { clip, withoutColours } from '../../../../words/line.ts';
+import type { Channel } from '../../../core/channel.ts';
 import type { ClusterProvider } from '../../../live-cluster/cluster-provider.ts';
 import { WorldProvider } from '../../../live-cluster/provider.ts';
+import type { Scrollback } from '../../../prompt/shell/scrollback.ts';
 import type { LessonView } from '../../lesson/step-view.ts';
 import { bigScreenLinesOf } from '../big-screen/big-screen-output.ts';
 import type { LinkSlide, TalkModel } from '../big-screen/big-screen-state.ts';
 import { bigScreenViewOf } from '../big-screen/big-screen-view.ts';
 import { type Scenery, sceneryOf } from '../big-screen/scenery.ts';
+import type { Presentation } from '../notes/board.ts';
 import type { Report } from '../talk-state.ts';
 import type { Room, SpeakerBeat, SpeakerPosition } from './room.ts';
-import type { Channel } from '../../../core/channel.ts';
-import type { Scrollback } from '../../../prompt/shell/scrollback.ts';
-import type { Presentation } from '../notes/board.ts';
+import { encode } from 'uqr';
 
 /** Count the audience twice a second, however many messages it sends. */
 const ticksPerCount = 10;
