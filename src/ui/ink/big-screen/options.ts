@@ -1,6 +1,7 @@
 /** Draws the options of a vote with the room's bars, as large as the screen allows. */
 
-import type { VoteOption, VoteVerdict } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
+import type { VoteOption } from '../../tutor/modes/talk/big-screen/big-screen-state.ts';
+import type { VoteVerdict } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { cells, toWidth, withoutColours } from '../../words/line.ts';
 import { inlineLines } from '../../words/markdown-lines.ts';
 import { bigLetters, lowLetters } from '../parts/big-letters.ts';

@@ -3,7 +3,7 @@
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isMechanism, type Scene } from '../../pictures/scene/scene.ts';
 import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
-import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/big-screen/scenery.ts';
+import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/project/project-scene.ts';
 import { cells } from '../../words/line.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import type { PaneSize } from '../parts/pane.ts';

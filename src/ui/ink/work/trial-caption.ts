@@ -1,6 +1,6 @@
 /** The row above the scene that says that it shows a trial. */
 
-import { drawnTrialOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
+import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import { cells, clip } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 

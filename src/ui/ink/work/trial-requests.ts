@@ -1,6 +1,6 @@
 /** The rows below the scene of a trial that list what the learner's program asks the API server. */
 import type { LoggedRequest } from '../../../shell/laptop/background/logged-request.ts';
-import { drawnTrialOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
+import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import { cells, clip } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 

@@ -2,7 +2,7 @@
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isTyping, screenContextOf } from '../../tutor/app/views/key-context.ts';
-import { drawnTrialOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
+import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
 import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
 import { withoutColours } from '../../words/line.ts';

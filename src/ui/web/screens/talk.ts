@@ -5,11 +5,8 @@ import type { PictureControl } from '../../pictures/controls/control.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
 import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { isLiveOutput } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';
-import {
-  type BigScreenBody,
-  bigScreenViewOf,
-  type VoteOption,
-} from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
+import type { VoteOption } from '../../tutor/modes/talk/big-screen/big-screen-state.ts';
+import { type BigScreenBody, bigScreenViewOf } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { type Scenery, sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
 import type { Presentation } from '../../tutor/modes/talk/notes/board.ts';
 import { notesClock } from '../../tutor/modes/talk/notes/notes-clock.ts';

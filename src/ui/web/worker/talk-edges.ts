@@ -1,7 +1,7 @@
 /** An embedded talk is a slide of another page, which gets the clicks that lead out of the talk. */
 
+import { presentCommands } from '../../../host/cli/command-table/present.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
-import { presentCommands } from '../../tutor/modes/talk/commands.ts';
 import { send } from './scope.ts';
 
 /** These functions replace the tutor's commands. */

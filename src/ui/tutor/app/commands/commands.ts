@@ -1,5 +1,6 @@
 /** The effects that the machine emits: they read or change the cluster, the lesson, the shell or files. Each file beside this one has those of one subject. */
 
+import { presentCommands } from '../../../../host/cli/command-table/present.ts';
 import { folderOf } from '../../../../platform/path.ts';
 import type { Commands } from '../../core/channel.ts';
 import { examCommands } from '../../modes/exam/commands.ts';
@@ -7,7 +8,6 @@ import { homeCommands } from '../../modes/home/commands.ts';
 import { skillCommands } from '../../modes/home/skills/commands.ts';
 import { projectCommands } from '../../modes/project/commands.ts';
 import { menuCommands } from '../../modes/sandbox/commands.ts';
-import { presentCommands } from '../../modes/talk/commands.ts';
 import { pagerCommands } from '../../prompt/paging.ts';
 import type { DecidedCommand } from '../statechart/decide.ts';
 import type { Tutor } from '../tutor.ts';

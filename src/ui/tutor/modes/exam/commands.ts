@@ -2,13 +2,13 @@
 
 import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../../lessons/exam/plan.ts';
 import { shownAs } from '../../core/tutor-words.ts';
+import type { ExamStore } from '../../saving/exam/exam-store.ts';
 import { isGraded, planToContinue } from '../../saving/exam/sitting-file.ts';
+import type { Workspaces } from '../workspaces/workspaces.ts';
+import type { ExamChannel } from './exam.machine.ts';
+import type { OpenExam } from './open-exam.ts';
 import { endWarning, reviewTexts } from './typed-commands.ts';
 import { examWords } from './words.ts';
-import type { ExamChannel } from './exam.machine.ts';
-import type { ExamStore } from '../../saving/exam/exam-store.ts';
-import type { Workspaces } from '../workspaces/workspaces.ts';
-import type { OpenExam } from './open-exam.ts';
 
 export function examCommands(tutor: ExamChannel, open: OpenExam, exams: ExamStore | undefined, workspaces: Workspaces) {
   const words = () => examWords[tutor.state.language];

@@ -1,10 +1,10 @@
 /** Adds the command `exam` to the shell of a task. */
 
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
+import type { ExamChannel } from './exam.machine.ts';
 import type { ExamView } from './exam-view.ts';
 import { endCommandOf, endWarning, examWordOf, taskListLines } from './typed-commands.ts';
 import { examWords } from './words.ts';
-import type { ExamChannel } from './exam.machine.ts';
 
 /** @param onCommand  is called after each line that the shell has run itself */
 export function withExamCommand(shell: TutorShell, tutor: ExamChannel, onCommand: () => void): TutorShell {
@@ -16,8 +16,7 @@ export function withExamCommand(shell: TutorShell, tutor: ExamChannel, onCommand
       const word = examWordOf(line, shell.isNested?.() !== true && shell.prompt() !== '> ');
       const isConfirmed = hasAskedToEnd;
       hasAskedToEnd = word === 'end';
-      if (word === undefined)
-        return shell.run(line, write, signal).finally(onCommand);
+      if (word === undefined) return shell.run(line, write, signal).finally(onCommand);
       const { exam, state } = tutor.model();
       if (!exam) return 0;
       const words = examWords[state.language];

@@ -4,10 +4,10 @@ import { type ExamPlan, USUAL_TASKS } from '../../../../lessons/exam/plan.ts';
 import type { ExamResult } from '../../../../lessons/exam/result.ts';
 import type { ExamTask } from '../../../../lessons/exam/task.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { type CommonModel, type CommonState } from '../../core/common-state.ts';
-import type { ListState } from '../course/list-state.ts';
-import type { LessonSummary } from '../course/lesson-summary.ts';
+import type { CommonModel, CommonState } from '../../core/common-state.ts';
 import type { SavedExams } from '../../saving/exam/exam-store.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
+import type { ListState } from '../course/list-state.ts';
 
 /** The context of the exam's machine. */
 export interface ExamContext {

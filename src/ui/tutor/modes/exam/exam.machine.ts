@@ -6,11 +6,11 @@
 import { castDraft, produce } from 'immer';
 import { assertEvent, assign, sendParent, setup } from 'xstate';
 import type { ExamPlan } from '../../../../lessons/exam/plan.ts';
-import { requestEffect } from '../../core/effect-request.ts';
-import { type ExamContext, type ExamModel, NO_EXAM } from './exam-view.ts';
 import type { Channel } from '../../core/channel.ts';
 import type { EventOf } from '../../core/common-events.ts';
+import { requestEffect } from '../../core/effect-request.ts';
 import type { PromptEvents } from '../../prompt/prompt-state.ts';
+import { type ExamContext, type ExamModel, NO_EXAM } from './exam-view.ts';
 
 export type ExamEvent =
   | { readonly type: 'exam.planned'; readonly plan: ExamPlan }

@@ -1,21 +1,21 @@
 /** Carries out the effects of the exam's statechart, and holds what is not plain data: the clusters and a shell for each task. */
 
+import type { ExamPlan } from '../../../../lessons/exam/plan.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { laptopShell } from '../../prompt/shell/laptop-shell.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
+import type { Editors } from '../../prompt/text-editor/editors.ts';
+import type { ExamStore } from '../../saving/exam/exam-store.ts';
 import { isContinuedBy } from '../../saving/exam/sitting-file.ts';
 import { returnToList } from '../course/list-state.ts';
+import { learningWords } from '../lesson/learning-words.ts';
+import type { Workspaces } from '../workspaces/workspaces.ts';
+import type { ExamChannel } from './exam.machine.ts';
 import type { ExamRun } from './exam-run.ts';
 import { withExamCommand } from './exam-shell.ts';
 import type { ExamState, ExamView } from './exam-view.ts';
 import { describeExamNotice } from './typed-commands.ts';
 import { examWords } from './words.ts';
-import type { ExamChannel } from './exam.machine.ts';
-import { learningWords } from '../lesson/learning-words.ts';
-import type { ExamStore } from '../../saving/exam/exam-store.ts';
-import type { Editors } from '../../prompt/text-editor/editors.ts';
-import type { Workspaces } from '../workspaces/workspaces.ts';
-import type { ExamPlan } from '../../../../lessons/exam/plan.ts';
 
 export interface ExamOptions {
   readonly exams?: ExamStore | undefined;
@@ -164,7 +164,8 @@ export class OpenExam {
     const onCommand = () => this.#run?.saver.noticeCommand();
     const laptop = () => laptopShell(async () => (await opening).shell());
     const before = this.#shell;
-    this.#shell = this.#shells.get(exam.page) ?? this.#workspaces.openShell(withExamCommand(laptop(), tutor, onCommand));
+    this.#shell =
+      this.#shells.get(exam.page) ?? this.#workspaces.openShell(withExamCommand(laptop(), tutor, onCommand));
     this.#shells.set(exam.page, this.#shell);
     before?.leave(this.#shell);
     if (tutor.model().screen === 'examStart') tutor.send({ type: 'screen.opened', screen: 'exam' });

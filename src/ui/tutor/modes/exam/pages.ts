@@ -11,14 +11,24 @@ import { formatCountdown } from '../../../words/format-time.ts';
 import { inQuotes } from '../../../words/in-quotes.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { literal } from '../../../words/markdown.ts';
-import { type Offer, lessonOffer } from '../../../words/offer.ts';
-import { type SavedSitting, isGraded } from '../../saving/exam/sitting-file.ts';
+import { lessonOffer, type Offer } from '../../../words/offer.ts';
+import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
 import type { ExamScore } from '../../saving/progress/exam-scores.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { reviewWords } from '../lesson/review-words.ts';
 import { practiceOf } from '../practice/ids.ts';
 import type { ExamModel } from './exam-view.ts';
-import type { Advice, Bars, EarlierScoresBlock, ExamPage, GradedRow, LastExamBlock, PlanBlock, ScoreBlock, TaskPart } from './page-blocks.ts';
+import type {
+  Advice,
+  Bars,
+  EarlierScoresBlock,
+  ExamPage,
+  GradedRow,
+  LastExamBlock,
+  PlanBlock,
+  ScoreBlock,
+  TaskPart,
+} from './page-blocks.ts';
 import { describeSitting } from './typed-commands.ts';
 import { type ExamWords, examWords } from './words.ts';
 

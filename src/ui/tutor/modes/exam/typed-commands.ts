@@ -7,10 +7,10 @@ import { literal } from '../../../words/markdown.ts';
 import { readWord } from '../../core/tutor-words.ts';
 import type { ExamNotice } from '../../saving/exam/exam-store.ts';
 import type { SavedSitting } from '../../saving/exam/sitting-file.ts';
-import { type ExamTaskView, stateOfTask } from './exam-view.ts';
-import { type ExamWords, examWords } from './words.ts';
 import { saveWords } from '../../saving/save-words.ts';
 import { reviewWords } from '../lesson/review-words.ts';
+import { type ExamTaskView, stateOfTask } from './exam-view.ts';
+import { type ExamWords, examWords } from './words.ts';
 
 /**
  * @param isOutermost  whether the line is typed at the prompt of the first shell, where `exit` asks to end the exam
@@ -28,7 +28,10 @@ const AIDS = ['why', 'explain', 'trace', 'fault', 'rewind', 'fork'];
 
 /** @param language  by default, that of the shell. @returns commands that take the place of the aids in the exam's shell */
 export function disabledAids(language?: Language): ShellCommand[] {
-  return AIDS.map((name) => ({ name, run: (_args, io) => fail(io, examWords[language ?? io.memory.language()].noAid(name)) }));
+  return AIDS.map((name) => ({
+    name,
+    run: (_args, io) => fail(io, examWords[language ?? io.memory.language()].noAid(name)),
+  }));
 }
 
 /** @returns all that a task tells, as Markdown: where to work, the situation and what to do, but not its title */

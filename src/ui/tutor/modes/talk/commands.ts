@@ -1,9 +1,9 @@
 /** Commands of `learn --present`. They become events of the talk's machine, and do nothing without a talk. */
 
-import { BIG_SCREEN_PANES, type TalkModel } from './big-screen/big-screen-state.ts';
-import type { TalkEvent } from './talk-state.ts';
 import type { Channel } from '../../core/channel.ts';
+import { BIG_SCREEN_PANES, type TalkModel } from './big-screen/big-screen-state.ts';
 import type { TalkActor } from './talk.machine.ts';
+import type { TalkEvent } from './talk-state.ts';
 
 export function talkCommands(tutor: Channel<TalkModel>, actor: () => TalkActor | undefined) {
   const send = (event: TalkEvent) => actor()?.send(event);

@@ -11,6 +11,7 @@ import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import { replaceLines } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
+import { saveWords } from '../../saving/save-words.ts';
 import { startEncore } from './encore.ts';
 import { readBoard } from './notes/board.ts';
 import type { Progress } from './player/bookmarks.ts';
@@ -26,7 +27,6 @@ import { SpeakerNotes } from './speaker-notes.ts';
 import type { Talk, TalkParts } from './talk.ts';
 import type { PresentedLesson, PresenterPort, Remark, Report, Stop, TalkChannel, TalkEvent } from './talk-state.ts';
 import { talkWords } from './words.ts';
-import { saveWords } from '../../saving/save-words.ts';
 
 /** Lets the tutor's machine invoke the talk. */
 export function present(tutor: TalkChannel, parts: TalkParts, talk: Talk): void {
@@ -164,7 +164,10 @@ class Presenter implements PresenterPort {
     const { actor, workspaces } = this.#parts;
     const link = new RoomLink(this.#tutor, room, {
       lines: () => workspaces.open?.shell.terminal.scrollback.lines ?? [],
-      isTravelling: () => actor()?.getSnapshot().matches({ script: { open: 'travelling' } }) === true,
+      isTravelling: () =>
+        actor()
+          ?.getSnapshot()
+          .matches({ script: { open: 'travelling' } }) === true,
       showAudience: (audience) => this.#notes.showAudience(audience),
     });
     return everyTick(() => link.tick(report));

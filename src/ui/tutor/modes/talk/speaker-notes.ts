@@ -3,15 +3,15 @@
 import type { WrittenLesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import type { Files } from '../../../../platform/files.ts';
+import type { TutorPlatform } from '../../../../platform/platform.ts';
+import type { Channel } from '../../core/channel.ts';
 import { firstLineOf } from '../../prompt/shell/long-commands.ts';
+import type { TalkModel } from './big-screen/big-screen-state.ts';
 import { boardPath, keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './notes/board.ts';
 import { createTalkClock, isRehearsal, type PlannedLesson, planFor, type TalkClock } from './notes/talk-clock.ts';
 import { type Beat, openingHeadlineOf, type Script } from './script/beats.ts';
 import type { Talk } from './talk.ts';
-import type { Channel } from '../../core/channel.ts';
-import type { TalkModel } from './big-screen/big-screen-state.ts';
 import { talkWords } from './words.ts';
-import type { TutorPlatform } from '../../../../platform/platform.ts';
 
 export class SpeakerNotes {
   readonly clock: TalkClock;

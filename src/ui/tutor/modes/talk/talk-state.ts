@@ -1,8 +1,9 @@
 /** The context and the events of the talk's machine, the events that start it, and what the machine needs from the presenter. */
-import type { BigScreenState, LinkSlide, TalkModel } from './big-screen/big-screen-state.ts';
+
 import type { Channel } from '../../core/channel.ts';
 import type { EventOf } from '../../core/common-events.ts';
 import type { LessonEvent } from '../lesson/lesson.machine.ts';
+import type { BigScreenState, LinkSlide, TalkModel } from './big-screen/big-screen-state.ts';
 
 /** The events with which the tutor's machine starts and ends the talk's. */
 export interface TalkLifeEvents {

@@ -6,9 +6,9 @@ import {
   describeExamNotice,
   describeSitting,
   examWordOf,
-  reviewWords,
   taskMarkdown,
 } from '../../../../../src/ui/tutor/modes/exam/typed-commands.ts';
+import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
 import { examTask } from '../../../../lessons/exam/small-exam.ts';
 
 const text = textFor('en');

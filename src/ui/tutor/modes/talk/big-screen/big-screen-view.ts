@@ -94,10 +94,7 @@ const lastPages = memoizeLast<readonly PageWithHeadline[]>();
  * A lesson without a title slide gets a slide with its title and summary. Each part of a summary or a debrief has its own headline.
  * @param before  stands in for the step's text
  */
-export function pagesOfStep(
-  { lesson, state }: TalkModel,
-  before?: string,
-): readonly PageWithHeadline[] {
+export function pagesOfStep({ lesson, state }: TalkModel, before?: string): readonly PageWithHeadline[] {
   const { changeLog = [], kind, question, stepIndex, summary = '', title = '' } = lesson ?? {};
   const isVoteAlone = before === undefined && lesson?.hasExplanation === true;
   const text = isVoteAlone ? splitQuestion(lesson.text)[1] : (before ?? lesson?.text ?? '');

@@ -16,6 +16,7 @@ import type { VoteOption } from '../big-screen/big-screen-state.ts';
 import type { Scenery } from '../big-screen/scenery.ts';
 import { slideOf } from '../script/slide.ts';
 import { textBefore } from '../text-before.ts';
+import { talkWords } from '../words.ts';
 import {
   type FollowerReport,
   inputsAfter,
@@ -23,7 +24,6 @@ import {
   type SpeakerMessage,
   type SpeakerPosition,
 } from './room.ts';
-import { talkWords } from '../words.ts';
 
 /** The speaker's beat in the follower's language. Its texts are Markdown. */
 export interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {

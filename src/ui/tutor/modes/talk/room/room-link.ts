@@ -1,5 +1,6 @@
 /** Connects a talk to its room: tells the followers the step and the moment of the cluster, and counts them and their guesses. */
 
+import { encode } from 'uqr';
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { laptopPrompt } from '../../../../../shell/laptop/machine/laptop-prompt.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
@@ -18,7 +19,6 @@ import { type Scenery, sceneryOf } from '../big-screen/scenery.ts';
 import type { Presentation } from '../notes/board.ts';
 import type { Report } from '../talk-state.ts';
 import type { Room, SpeakerBeat, SpeakerPosition } from './room.ts';
-import { encode } from 'uqr';
 
 /** Count the audience twice a second, however many messages it sends. */
 const ticksPerCount = 10;

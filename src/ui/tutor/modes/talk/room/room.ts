@@ -2,9 +2,9 @@
 import { NAMES } from '../../../../../lessons/format/task/values.ts';
 import { hashText } from '../../../../../sim/kernel/hash.ts';
 import type { SpeakerMoment } from '../../../../cluster/leader.ts';
+import type { VoteOption } from '../big-screen/big-screen-state.ts';
 import type { BigScreenBody } from '../big-screen/big-screen-view.ts';
 import type { Scenery } from '../big-screen/scenery.ts';
-import type { VoteOption } from '../big-screen/big-screen-state.ts';
 
 export interface SpeakerPosition {
   readonly lesson: string;

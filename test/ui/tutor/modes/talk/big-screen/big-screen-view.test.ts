@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../../src/ui/tutor/app/views/view-model.ts';
+import { drawnTrialOf, panoramaOfProject } from '../../../../../../src/ui/tutor/modes/project/project-scene.ts';
 import { isLiveOutput } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-output.ts';
 import { bigScreenViewOf, pagesOfStep } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-view.ts';
-import {
-  drawnTrialOf,
-  panoramaOfProject,
-  sceneryOf,
-} from '../../../../../../src/ui/tutor/modes/talk/big-screen/scenery.ts';
+import { sceneryOf } from '../../../../../../src/ui/tutor/modes/talk/big-screen/scenery.ts';
 
 type Parts = Partial<Record<'bigScreen' | 'lesson' | 'slowly' | 'state' | 'cluster' | 'model', object>>;
 
