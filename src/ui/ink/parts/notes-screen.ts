@@ -26,7 +26,7 @@ export function composeNotes(board: Presentation | undefined, nowMs: number, roo
   const inner = inside(width, 3).width;
   const next = wrap(neutralise(board.next), inner).slice(0, 2);
   const nextHeight = next.length + 2;
-  const clock = notesClock(board, nowMs, text).map((line) =>
+  const clock = notesClock(board, nowMs, text.present).map((line) =>
     line.map((piece) => (piece.style ? theme.paint(piece.style, piece.text) : piece.text)).join(''),
   );
   const notesHeight = height - 2 - nextHeight - (clock.length + 2);

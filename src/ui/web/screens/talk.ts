@@ -210,7 +210,7 @@ export function notesOf(board: Presentation | undefined, nowMs: number, language
   const { present } = text;
   if (!board)
     return { id: 'notes', title: present.notes, blocks: [{ kind: 'text', text: [pageText[language].noTalk] }] };
-  const clock = notesClock(board, nowMs, text).map((line) => line.map((piece) => piece.text).join(''));
+  const clock = notesClock(board, nowMs, text.present).map((line) => line.map((piece) => piece.text).join(''));
   const content = [
     ...richOf(board.notes || present.noNotes),
     element('h2', present.next),

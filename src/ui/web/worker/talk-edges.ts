@@ -1,15 +1,16 @@
 /** An embedded talk is a slide of another page, which gets the clicks that lead out of the talk. */
 
-import { presentCommands } from '../../../host/cli/command-table/present.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
 import { send } from './scope.ts';
+import { talkCommands } from '../../tutor/modes/talk/commands.ts';
 
 /** These functions replace the tutor's commands. */
 export function talkEdgeCommands(tutor: () => Tutor) {
   const tell = (type: 'ended' | 'rewound') => send({ type, lesson: tutor().run?.id ?? '' });
+  const usual = () => talkCommands(tutor(), () => tutor().talk);
   return {
-    beatForward: (key: string) => (isAtEnd(tutor()) ? tell('ended') : presentCommands(tutor()).beatForward(key)),
-    beatBack: (key: string) => (isAtStart(tutor()) ? tell('rewound') : presentCommands(tutor()).beatBack(key)),
+    beatForward: (key: string) => (isAtEnd(tutor()) ? tell('ended') : usual().beatForward(key)),
+    beatBack: (key: string) => (isAtStart(tutor()) ? tell('rewound') : usual().beatBack(key)),
   };
 }
 

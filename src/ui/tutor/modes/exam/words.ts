@@ -1,8 +1,7 @@
 /** Texts of the practice exam. */
 
 import { MODELLED_RELEASE } from '../../../../sim/cluster/spec/releases.ts';
-import type { Bilingual } from '../../../../sim/lib/language.ts';
-import { counted } from '../../../../sim/lib/language.ts';
+import { type Bilingual, counted, plural } from '../../../../sim/lib/language.ts';
 
 const english = {
   title: 'Practice exam',
@@ -66,7 +65,7 @@ const english = {
   toContinue: (command: string) => `The exam is saved. To continue it: ${command}`,
   continued: 'Your exam continues. The shell is back on the laptop, in its home directory.',
   interrupted: (times: number) =>
-    `The exam was interrupted ${times === 1 ? 'once' : `${times} times`}, and its clock stopped meanwhile.`,
+    `The exam was interrupted ${plural(times, 'once', `${times} times`)}, and its clock stopped meanwhile.`,
   wasInterrupted: 'interrupted',
   earlierScores: 'Earlier scores',
   noneSaved: 'No exam is saved yet.',
@@ -113,7 +112,7 @@ const spanish: ExamWords = {
     'Tareas para CKA o CKAD contra el reloj, sin pistas: crear, cambiar, buscar y reparar. Al final recibes una puntuación y una solución de cada tarea. Es una práctica, no el examen real.',
   practiceFor: (name) => `Práctica para ${name}`,
   size: (name, tasks, minutes) =>
-    `Práctica para ${name}: ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}, ${minutes} min`,
+    `Práctica para ${name}: ${counted(tasks, 'tarea')}, ${minutes} min`,
   certificate: 'Examen',
   names: { CKA: 'Certified Kubernetes Administrator', CKAD: 'Certified Kubernetes Application Developer' },
   time: 'Tiempo',
@@ -149,7 +148,7 @@ const spanish: ExamWords = {
     `${untouched + flagged > 0 ? `Sin empezar: ${untouched}. Marcadas: ${flagged}. ` : ''}${how === '' ? '¿Terminar el examen?' : `Repite ${how} para terminar el examen.`}`,
   quitAgain: (how) => `Repite ${how} para cerrar. El examen está guardado y su reloj se para.`,
   quitUnsaved: (how) => `Repite ${how} para cerrar. El examen no está guardado.`,
-  shortSize: (name, tasks) => `${name}, ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}`,
+  shortSize: (name, tasks) => `${name}, ${counted(tasks, 'tarea')}`,
   unfinished: (exam, minutes) => `Tienes un examen sin terminar: ${exam}, quedan ${minutes} min.`,
   aboutUnfinished: 'Tu examen sin terminar continúa con sus clústeres, sus archivos y el tiempo que quedaba.',
   lastResult: (exam, percent) => `Tu último examen: ${exam}, ${percent} %. Si empiezas otro, solo queda su nota.`,
@@ -164,7 +163,7 @@ const spanish: ExamWords = {
   toContinue: (command) => `El examen está guardado. Para continuarlo: ${command}`,
   continued: 'Tu examen continúa. La shell vuelve a laptop, a tu directorio de inicio.',
   interrupted: (times) =>
-    `El examen se interrumpió ${times === 1 ? 'una vez' : `${times} veces`}, y mientras tanto su reloj estuvo parado.`,
+    `El examen se interrumpió ${plural(times, 'una vez', `${times} veces`)}, y mientras tanto su reloj estuvo parado.`,
   wasInterrupted: 'interrumpido',
   earlierScores: 'Notas anteriores',
   noneSaved: 'Todavía no hay ningún examen guardado.',
@@ -178,14 +177,14 @@ const spanish: ExamWords = {
   onlyPractice: 'Esta práctica dice cómo te va aquí, no cómo te iría en el examen real.',
   passMark: (needed) => `mínimo: ${needed} %`,
   distance: (lead) =>
-    lead >= 0 ? 'Alcanzaste el mínimo para aprobar' : `A ${-lead} ${lead === -1 ? 'punto' : 'puntos'} de aprobar`,
+    lead >= 0 ? 'Alcanzaste el mínimo para aprobar' : `A ${counted(-lead, 'punto')} de aprobar`,
   points: (points, weight) => `${decimal(points)} / ${weight}`,
   lesson: (title) => `Lección: ${title}`,
   closeResult: 'Cerrar el resultado',
   byDomain: 'Por dominio',
   byCompetence: 'Por competencia, de peor a mejor',
   bySkill: 'Habilidades que costaron más puntos',
-  pointsLost: (points) => `${decimal(points)} ${points === 1 ? 'punto' : 'puntos'}`,
+  pointsLost: (points) => `${decimal(points)} ${plural(points, 'punto')}`,
   practise: 'Practícala ahora',
   earned: (points, weight) => `${decimal(points)} de ${weight} puntos.`,
   solution: 'Una solución',

@@ -4,6 +4,8 @@ import type { Channel } from '../../core/channel.ts';
 import { BIG_SCREEN_PANES, type TalkModel } from './big-screen/big-screen-state.ts';
 import type { TalkActor } from './talk.machine.ts';
 import type { TalkEvent } from './talk-state.ts';
+import { talkWords } from './words.ts';
+import type { Workspaces } from '../workspaces/workspaces.ts';
 
 export function talkCommands(tutor: Channel<TalkModel>, actor: () => TalkActor | undefined) {
   const send = (event: TalkEvent) => actor()?.send(event);
@@ -42,6 +44,14 @@ export function talkCommands(tutor: Channel<TalkModel>, actor: () => TalkActor |
     /** The tutor's machine emits this effect whenever it opens a screen during a talk. */
     updateBigScreen: () => send({ type: 'screen.changed' }),
   };
+}
+
+/** @param chosen  the talk, if it was chosen from the list. Such a talk ends when the speaker leaves it */
+export function leaveTalk(tutor: Channel, workspaces: Workspaces, chosen: TalkActor | undefined): void {
+  const { endAgain, leaveAgain } = talkWords[tutor.state.language];
+  if (!tutor.confirms('leaveTalk', chosen ? endAgain : leaveAgain)) return;
+  chosen?.getSnapshot().context.presenter.forget();
+  workspaces.leave();
 }
 
 /** Call before the speaker types or injects a fault. @returns false without a talk, and while its commands run unseen */

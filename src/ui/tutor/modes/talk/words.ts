@@ -1,6 +1,6 @@
 /** Texts of presentations. */
 
-import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { type Bilingual, plural } from '../../../../sim/lib/language.ts';
 
 const english = {
   busy: 'Commands are running out of sight. Try again in a moment.',
@@ -32,7 +32,7 @@ const english = {
   noneInterrupted: 'There is no interrupted talk to discard.',
   needsScreen: '--present needs the full screen, so the talk opens as an ordinary lesson.',
   quitAgain: 'The same key again ends the talk. Started again within an hour, it can go on here.',
-  howManyRight: (right: number, all: number) => `${right} of ${all} ${right === 1 ? 'was' : 'were'} right.`,
+  howManyRight: (right: number, all: number) => `${right} of ${all} ${plural(right, 'was', 'were')} right.`,
   paused: 'paused',
   running: 'running',
   parts: 'Parts',
@@ -98,7 +98,7 @@ const spanish: TalkWords = {
   noneInterrupted: 'No hay ninguna charla interrumpida que descartar.',
   needsScreen: '--present necesita la pantalla completa, así que la charla se abre como una lección normal.',
   quitAgain: 'La misma tecla otra vez termina la charla. Si vuelves en menos de una hora, puede seguir aquí.',
-  howManyRight: (right, all) => `${right} de ${all} ${right === 1 ? 'acertó' : 'acertaron'}.`,
+  howManyRight: (right, all) => `${right} de ${all} ${plural(right, 'acertó', 'acertaron')}.`,
   paused: 'en pausa',
   running: 'en marcha',
   parts: 'Partes',

@@ -34,7 +34,7 @@ test.each<Row>([
   ['examLast', {}, [`say ${text.exam.noneSaved}`]],
   ['examNext', {}, [{ type: 'exam.turned', page: 3 }]],
   ['examPrevious', {}, [{ type: 'exam.turned', page: 1 }]],
-  ['examEnd f9', {}, [`ask ${endWarning([], 'F9', text)}`]],
+  ['examEnd f9', {}, [`ask ${endWarning([], 'F9', text.exam)}`]],
   ['examEnd f9', { state: { askedBefore: 'examEnd' } }, ['exam.handedIn']],
   ['examReview', { model: result }, [`say ${text.exam.chooseTask}`]],
   ['examReview', { exam: { run: { tasks: [{}, {}] } } }, [`say ${text.exam.chooseTask}`]],

@@ -1,7 +1,6 @@
 /** The effects of the exam's statechart, with a real run of made-up tasks and a tutor that only takes notes. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ExamPlan } from '../../../../../src/lessons/exam/plan.ts';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { ExamRun } from '../../../../../src/ui/tutor/modes/exam/exam-run.ts';
 import type { ExamState } from '../../../../../src/ui/tutor/modes/exam/exam-view.ts';
 import { OpenExam } from '../../../../../src/ui/tutor/modes/exam/open-exam.ts';
@@ -10,8 +9,11 @@ import { beginSaved, openSaved } from '../../../../../src/ui/tutor/saving/exam/s
 import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { examTask, templateOf } from '../../../../lessons/exam/small-exam.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
+import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
+import { learningWords } from '../../../../../src/ui/tutor/modes/lesson/learning-words.ts';
+import { saveWords } from '../../../../../src/ui/tutor/saving/save-words.ts';
 
-const text = textFor('en');
+const words = examWords.en;
 const plan: ExamPlan = { certificate: 'CKA', tasks: 2, seed: 1 };
 const marks = [
   { isBegun: true, isFlagged: false },
@@ -28,17 +30,16 @@ function tutorOn(files = memoryFiles(), ids = ['first', 'second']) {
   const notes: unknown[] = [];
   const page = { screen: 'examStart', redraws: 0 };
   const state = { plan, marks, page: 0, top: 0, phase: 'planning' } as ExamState;
-  const exam = new OpenExam({
-    state: { exam: state },
-    options: { exams, loadExam: async () => open },
+  const tutor = {
+    state: { language: 'en', exam: state },
     model: () => page,
-    text: () => text,
-    view: { onChange: () => page.redraws++ },
-    workspaces: { openShell: () => ({ leave: () => notes.push('leaves a shell') }) },
+    onChange: () => page.redraws++,
     send: ({ type, ...rest }: { type: string }) => notes.push(Object.keys(rest).length === 0 ? type : rest),
     say: (sentence: string) => notes.push(sentence),
     fail: (error: unknown) => notes.push(error),
-  } as never);
+  };
+  const workspaces = { openShell: () => ({ leave: () => notes.push('leaves a shell') }) };
+  const exam = new OpenExam(tutor as never, { exams, loadExam: async () => open }, workspaces as never);
   /** @returns what the tutor is told by this action, in this state */
   const during = async (fields: Partial<ExamState>, action: () => unknown) => {
     Object.assign(state, fields);
@@ -52,7 +53,7 @@ function tutorOn(files = memoryFiles(), ids = ['first', 'second']) {
 
 test('an exam is prepared only if it has tasks and the learner still waits for it', async () => {
   expect(await tutorOn().prepare()).toEqual([{ taskCount: 2 }]);
-  expect(await tutorOn(memoryFiles(), []).prepare()).toEqual(['exam.cancelled', text.learning.noLessonsFor('CKA')]);
+  expect(await tutorOn(memoryFiles(), []).prepare()).toEqual(['exam.cancelled', learningWords.en.noLessonsFor('CKA')]);
   const { during, exam, exams, page, prepare } = tutorOn();
   expect(await during({ phase: 'planning' }, () => exam.prepare())).toEqual(['exam.cancelled']);
   page.screen = 'home';
@@ -65,7 +66,7 @@ test('a second tutor continues with the saved flags and page, and the first one 
   await first.prepare();
   expect(first.exam.warningBeforeQuit('q')).toBeUndefined();
   expect(await first.during({ phase: 'working', page: 1 }, () => first.exam.saveIfDue())).toEqual([]);
-  expect(first.exam.warningBeforeQuit('q')).toBe(text.exam.quitAgain('q'));
+  expect(first.exam.warningBeforeQuit('q')).toBe(words.quitAgain('q'));
 
   const second = tutorOn(first.files);
   const start = { screen: 'examStart' };
@@ -77,11 +78,11 @@ test('a second tutor continues with the saved flags and page, and the first one 
     page: 1,
     marks: [false, true].map((isFlagged) => ({ isBegun: false, isFlagged })),
   };
-  expect(await second.restore()).toEqual([{ saved, isHandedIn: false }, text.exam.continued]);
+  expect(await second.restore()).toEqual([{ saved, isHandedIn: false }, words.continued]);
 
-  expect(await first.during({ page: 0 }, () => first.exam.saveIfDue())).toEqual(['exam.taken', text.exam.taken]);
+  expect(await first.during({ page: 0 }, () => first.exam.saveIfDue())).toEqual(['exam.taken', words.taken]);
   first.exams.notices.push({ kind: 'saved' });
-  expect(await first.during({ phase: 'planning' }, () => first.exam.saveIfDue())).toEqual([text.save.savedNow]);
+  expect(await first.during({ phase: 'planning' }, () => first.exam.saveIfDue())).toEqual([saveWords.en.savedNow]);
 });
 
 test('each task has its own shell and cluster, and the result shows once the exam is graded', async () => {
@@ -121,5 +122,5 @@ test('the clock is drawn again once a second, and ends the exam at zero', async 
   expect(await after(0)).toEqual([0]);
   await prepare();
   expect([await after(1), await after(998), await after(15 * 60_000 - 1_000)]).toEqual([[1], [1], [2]]);
-  expect(await after(1)).toEqual(['exam.timedOut', text.exam.timeIsUp, 3]);
+  expect(await after(1)).toEqual(['exam.timedOut', words.timeIsUp, 3]);
 });

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import {
   debriefOf,
   earlierScoresOf,
@@ -8,9 +7,10 @@ import {
   scoreOf,
 } from '../../../../../src/ui/tutor/modes/exam/pages.ts';
 import { summary } from '../lesson/summaries.ts';
+import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
+import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
 
-const text = textFor('en');
-const { exam, review } = text;
+const [exam, review] = [examWords.en, reviewWords.en];
 const plan = { certificate: 'CKAD', tasks: 2, minutes: 3 };
 const taskOf = (task: number, credit: number, more = {}) => ({
   ...{ task, credit, title: 'Title', domain: 'Domain', weight: 4, isBegun: true, situation: 'Situation.' },
@@ -24,7 +24,7 @@ const tasks = [
 const resultOf = (more = {}) =>
   ({ ...plan, seed: 7, percent: 50, needed: 66, domains: [], competences: [], skills: [], tasks, ...more }) as never;
 const startWith = (last?: object) =>
-  examStartOf({ text, state: { exam: { plan } }, savedExams: () => ({ last }) } as never).blocks;
+  examStartOf({ state: { language: 'en', exam: { plan } }, savedExams: () => ({ last }) } as never).blocks;
 
 test("the plan has its certificate, its time and the domains' weights", () => {
   expect(startWith()).toMatchObject([
@@ -69,7 +69,7 @@ test('earlier scores have their day and their interruptions, twenty at most', ()
     needed: 66,
     domains: [],
   };
-  const [block] = earlierScoresOf([{ ...score, interruptions: 1 }, ...Array(20).fill(score)] as never, text);
+  const [block] = earlierScoresOf([{ ...score, interruptions: 1 }, ...Array(20).fill(score)] as never, exam);
   const title = `2027-01-04 · ${exam.shortSize('CKA', 2)} · 50 %`;
   expect(block?.exams.map((each) => each.title)).toEqual([
     `${title} · ${exam.wasInterrupted}`,
@@ -81,13 +81,13 @@ test.each([
   [65, undefined, 'warning', `▲ ${exam.distance(-1)}`, exam.onlyPractice],
   [66, 2, 'good', `✓ ${exam.distance(0)}`, `${exam.interrupted(2)} ${exam.onlyPractice}`],
 ])('a score of %i is compared with the pass mark', (percent, interruptions, tone, distance, remark) => {
-  const [score] = scoreOf(resultOf({ percent, interruptions, domains: [{ name: 'Domain', percent }] }), text).blocks;
+  const [score] = scoreOf(resultOf({ percent, interruptions, domains: [{ name: 'Domain', percent }] }), exam).blocks;
   expect(score).toMatchObject({ tone, distance, remark, domains: { bars: [{ percent, tone }], needed: 66 } });
 });
 
 test('the score lists six skills, each task with its points, the tasks to repeat, and the command for the same exam', () => {
   const skills = Array(7).fill({ id: 'pods', name: 'Pods', lost: 2 });
-  const [, advice, graded, again] = scoreOf(resultOf({ skills }), text).blocks;
+  const [, advice, graded, again] = scoreOf(resultOf({ skills }), exam).blocks;
   expect(advice).toMatchObject({ items: Array(6).fill({ action: { id: 'practice:pods' } }) });
   expect(graded).toMatchObject({
     tasks: [
@@ -106,7 +106,7 @@ test('a debrief begins with the short cut, marks each part, and names the lesson
     { text: 'Two.', isMet: false, found: 'less' },
   ];
   const task = { ...tasks[1], parts, shortCut: 'deleted' } as never;
-  expect(debriefOf(task, text, [summary('other'), summary('etcd')])).toMatchObject({
+  expect(debriefOf(task, 'en', [summary('other'), summary('etcd')])).toMatchObject({
     remark: exam.earned(2, 4),
     blocks: [
       {
@@ -121,7 +121,7 @@ test('a debrief begins with the short cut, marks each part, and names the lesson
       { items: [{ label: 'Raft', about: 'Subject etcd' }] },
     ],
   });
-  expect(debriefOf(tasks[2] as never, text)).toMatchObject({
+  expect(debriefOf(tasks[2] as never, 'en')).toMatchObject({
     remark: `${exam.earned(0, 4)} ${exam.notBegun}`,
     blocks: [{ parts: [] }, {}, {}, {}],
   });
@@ -137,7 +137,6 @@ test.each([
   [resultOf(), 2, { tasks: [false, true, false].map((isCurrent) => ({ isCurrent })), page: { id: 'result 2' } }],
 ])('the result shows the progress of grading, the score, or a debrief (%#)', (result, page, expected) => {
   const model = {
-    text,
     state: { exam: { plan, page, marks: [{}, {}] } },
     exam: { result: () => result, gradedCount: () => 1 },
   };

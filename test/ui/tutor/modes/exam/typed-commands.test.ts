@@ -1,6 +1,5 @@
 /** The command `exam`, and the sentences about an exam. */
 import { expect, test } from 'vitest';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { withExamCommand } from '../../../../../src/ui/tutor/modes/exam/exam-shell.ts';
 import {
   describeExamNotice,
@@ -8,10 +7,12 @@ import {
   examWordOf,
   taskMarkdown,
 } from '../../../../../src/ui/tutor/modes/exam/typed-commands.ts';
-import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
+import { reviewTexts } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
 import { examTask } from '../../../../lessons/exam/small-exam.ts';
+import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
+import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
 
-const text = textFor('en');
+const words = examWords.en;
 
 test.each([
   ['exit 1', true, 'end'],
@@ -31,14 +32,9 @@ async function effectsOf(lines: readonly string[], shellFields: object = {}, has
   const effects: unknown[] = [];
   const tasks = [{ isBegun: true, isFlagged: true }, { isBegun: true }, {}];
   const shell = { prompt: () => '$ ', run: async (line: string) => effects.push(`runs ${line}`), ...shellFields };
-  const tutor = {
-    exam: { run: { saver: { noticeCommand: () => effects.push('saves') } } },
-    state: { exam: { page: 1 } },
-    model: () => ({ exam: hasExam ? { tasks } : undefined, text }),
-    text: () => text,
-    send: (event: object) => effects.push(event),
-  };
-  const { run } = withExamCommand(...([shell, tutor] as unknown as Parameters<typeof withExamCommand>));
+  const state = { language: 'en', exam: { page: 1 } };
+  const tutor = { state, model: () => ({ exam: hasExam ? { tasks } : undefined, state }), send: effects.push.bind(effects) };
+  const { run } = withExamCommand(shell as never, tutor as never, () => effects.push('saves'));
   for (const line of lines) await run(line, (output) => effects.push(output.trimEnd()), new AbortController().signal);
   return effects;
 }
@@ -55,7 +51,7 @@ test.each<[string[], unknown[]]>([
   ],
   [
     ['exam 4', 'exam 0'],
-    [text.exam.noTask(3), text.exam.noTask(3)],
+    [words.noTask(3), words.noTask(3)],
   ],
   [
     ['exam flag', 'exam task'],
@@ -87,11 +83,11 @@ test('a task tells its place, its goals and the recent changes, and its review l
     texts: { ...task.texts, en: { ...task.texts.en, changes: ['renamed'] } },
   };
   const head = (place: string) => `**Weight 7 %** · on host \`laptop\`${place}  \nSomething is missing.`;
-  expect(taskMarkdown({ task: changed, weight: 7 }, 'en', text)).toBe(
+  expect(taskMarkdown({ task: changed, weight: 7 }, 'en')).toBe(
     `${head(' · in namespace `shop`')}\n\n- Make one.\n\n**Recent changes:** renamed`,
   );
-  expect(reviewWords({ task, weight: 7 } as never, 2, textFor)('en')).toEqual({
-    title: text.review.title(2),
+  expect(reviewTexts({ task, weight: 7 } as never, 2)('en')).toEqual({
+    title: reviewWords.en.title(2),
     subject: 'Title of maps',
     text: head(''),
   });
@@ -101,7 +97,7 @@ test.each([
   [undefined, 'You have an unfinished exam: CKA, 1 task, 2 min left.'],
   [0, 'Your last exam: CKA, 1 task, 0 %.'],
 ])('the sentence about a saved sitting with the score %s', (percent, sentence) => {
-  expect(describeSitting({ certificate: 'CKA', leftMs: 61_000, tasks: [{}], percent } as never, text)).toContain(
+  expect(describeSitting({ certificate: 'CKA', leftMs: 61_000, tasks: [{}], percent } as never, words)).toContain(
     sentence,
   );
 });
@@ -111,5 +107,5 @@ test.each([
   [2, 'Task 2 starts again'],
 ])('the notice of a damaged file of task %s', (task, sentence) => {
   const aside = { problem: 'damaged', file: 'a.json' };
-  expect(describeExamNotice({ kind: 'unopened', task, aside } as never, text)).toContain(sentence);
+  expect(describeExamNotice({ kind: 'unopened', task, aside } as never, 'en')).toContain(sentence);
 });

@@ -1,7 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { nextTurn } from '../../../../../src/platform/next-turn.ts';
 import { startChosenTalk } from '../../../../../src/ui/tutor/app/chosen-talk.ts';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { startEncore } from '../../../../../src/ui/tutor/modes/talk/encore.ts';
 import { readBoard } from '../../../../../src/ui/tutor/modes/talk/notes/board.ts';
 import { recentTalk } from '../../../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
@@ -10,9 +9,10 @@ import type { TalkEvent, TalkInput } from '../../../../../src/ui/tutor/modes/tal
 import { memoryPlatform } from '../../../../support/memory-platform.ts';
 import { freshParts, smallLesson } from './small-lesson.ts';
 import { ticksUntil, toyCluster } from './toy-cluster.ts';
+import { talkWords } from '../../../../../src/ui/tutor/modes/talk/words.ts';
 
 type Opened = Extract<TalkEvent, { type: 'lesson.opened' }>;
-const text = textFor('en');
+const words = talkWords.en;
 /** The beats: 0 a text, 1 `ls`, 2 and 3 texts. */
 const steps = { a: { commands: ['ls'] }, b: {}, c: {} };
 const bookmarks = [0, 1, 2].map(() => ({ atUs: 0, inputs: 0, lines: 2 }));
@@ -43,12 +43,20 @@ function giveTalk(given: object = {}, lessonOptions: object = {}) {
     screen: 'talk',
     isLoading: false,
     run: undefined as object | undefined,
-    options: { platform: { ...platform, program }, onBug: vi.fn(), lessons: {} },
-    view: { onChange: () => {} },
-    workspaces: { loadLesson: vi.fn(), leave: vi.fn() },
+    options: { platform: { ...platform, program } },
+    view: {},
+    onChange: () => {},
+    onBug: vi.fn(),
+    workspaces: {
+      get open(): object {
+        return tutor;
+      },
+      loadLesson: vi.fn(),
+      leave: vi.fn(),
+    },
     talk: { getSnapshot: () => snapshot, subscribe: vi.fn(), send: (event: TalkEvent) => toTalk.push(event) },
-    model: (): object => ({ screen: tutor.screen, isLoading: tutor.isLoading, state, text }),
-    text: () => text,
+    model: (): object => ({ screen: tutor.screen, isLoading: tutor.isLoading, state }),
+    text: () => ({ present: words }),
     send: (event: (typeof sent)[number]) => sent.push(event),
     refresh: () => {},
     load: (work: Promise<void>) => work,
@@ -57,7 +65,8 @@ function giveTalk(given: object = {}, lessonOptions: object = {}) {
     askFor: vi.fn(),
   };
   const talk = { lessons: ['one'], directory: '/state', now: () => 0, lessonOf, ...given };
-  present(tutor as never, talk as never);
+  const parts = { ...tutor.options, workspaces: tutor.workspaces, actor: () => tutor.talk };
+  present(tutor as never, parts as never, talk as never);
   const input = sent.pop()?.talk as TalkInput;
   const { presenter } = input;
   const follow = () => {
@@ -157,7 +166,7 @@ test.each([
   expect(talk && [talk.session, talk.progress.beat, talk.steps, talk.screen]).toEqual(
     session && [session, beat, saved.steps, ['laptop:~$ ls', 'ls ran', '']],
   );
-  expect(tutor.options.onBug).not.toHaveBeenCalled();
+  expect(tutor.onBug).not.toHaveBeenCalled();
 });
 
 test.each([false, true])('a talk that is not saved (%s) leaves the saved one in its place', (isUnsaved) => {
@@ -199,7 +208,7 @@ test.each([true, false])('the notes say who can join a room that is public: %s',
   const { files, open, presenter, restAt } = giveTalk({ room: { address: 'http://room/', isPublic } });
   await restAt(open('one'), 0);
   presenter.describeRoom();
-  expect(readBoard(files, '/state')?.notes).toContain(text.present[isPublic ? 'roomIsPublic' : 'roomIsLocal']);
+  expect(readBoard(files, '/state')?.notes).toContain(words[isPublic ? 'roomIsPublic' : 'roomIsLocal']);
 });
 
 test('only the message about hidden commands is cleared after them', () => {
@@ -209,7 +218,7 @@ test('only the message about hidden commands is cleared after them', () => {
     presenter.clearBusyMessage();
     return sent.length > 0;
   };
-  expect(['other', text.present.busy].map(isCleared)).toEqual([false, true]);
+  expect(['other', words.busy].map(isCleared)).toEqual([false, true]);
 });
 
 test.each([
@@ -221,8 +230,8 @@ test.each([
   'the encore %s, while a lesson loads (%s), with %s open, begins %i times',
   async (id, isLoading, openId, count, isPaused) => {
     const { tutor } = giveTalk();
-    Object.assign(tutor, { isLoading, run: { id: openId } }).options.lessons = { nextIncident: () => id };
-    startEncore(tutor as never);
+    Object.assign(tutor, { isLoading, run: { id: openId } });
+    startEncore(tutor as never, { workspaces: tutor.workspaces, nextIncident: () => id } as never);
     await nextTurn();
     expect([tutor.begin.mock.calls.length, tutor.clock.isPaused]).toEqual([count, isPaused]);
   },
@@ -230,11 +239,11 @@ test.each([
 
 test.each<[string, object, string | undefined, string[]]>([
   ['starts', {}, undefined, ['load']],
-  ['continues if it was interrupted', {}, 'one', ['load', text.present.goesOn]],
+  ['continues if it was interrupted', {}, 'one', ['load', words.goesOn]],
   ['asks to discard another one', {}, 'two', ['discard']],
   ['ends if its lesson does not open', { run: undefined }, undefined, ['load', 'leave']],
   ['waits for a lesson that loads', { isLoading: true }, undefined, []],
-  ['is a lesson in the plain tutor', { view: { echo: () => {} } }, undefined, [text.present.needsScreen, 'begin']],
+  ['is a lesson in the plain tutor', { view: { echo: () => {} } }, undefined, [words.needsScreen, 'begin']],
   ['joins the talk of the command line', { options: { talk: {} } }, undefined, ['begin']],
 ])('a talk from the list %s', async (_, given, interrupted, calls) => {
   const { files, talk, tutor } = giveTalk();

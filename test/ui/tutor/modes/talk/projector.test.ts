@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { Projector } from '../../../../../src/ui/tutor/modes/talk/projector.ts';
 import type { TalkEvent } from '../../../../../src/ui/tutor/modes/talk/talk-state.ts';
 import { question } from '../../../../lessons/tiny-lesson.ts';
 import { fakeTimers } from '../../../../support/fake-timers.ts';
 import { smallScript } from './small-lesson.ts';
+import { talkWords } from '../../../../../src/ui/tutor/modes/talk/words.ts';
 
 /** Its beats: 0 the title and a text, 1 `ls`, 2 a vote, 3 the text before 4 `pwd`, 5 a long vote, 6 its answer. */
 const script = smallScript(
@@ -40,22 +40,24 @@ function project(talk: object = {}, savedVotes = {}) {
   const tutor = {
     state,
     refresh,
-    text: () => textFor('en'),
-    model: () => ({ state, lesson: state.lesson, text: textFor('en') }),
-    run: {
-      view: () => ({ stepIndex }),
-      next: () => stepIndex++,
-      back: () => stepIndex--,
-      answer: note('answer'),
-      showMore: note('more'),
-    },
+    model: () => ({ state, lesson: state.lesson }),
     cluster: { slowly },
-    shell: { terminal, scrollTo: note('scroll') },
-    view: { overflow: () => ({ above: 7, height: 4 }), onChange: () => {} },
+    onChange: () => {},
     send: ({ page }: { page?: number }) => page !== undefined && note('piece')(page),
-    talk: { send: ({ page }: { page: object }) => note('page')(page) },
   };
-  const projector = new Projector(tutor as never, talk as never, script, savedVotes);
+  const run = {
+    view: () => ({ stepIndex }),
+    next: () => stepIndex++,
+    back: () => stepIndex--,
+    answer: note('answer'),
+    showMore: note('more'),
+  };
+  const parts = {
+    workspaces: { open: { run, shell: { terminal, scrollTo: note('scroll') } } },
+    overflow: () => ({ above: 7, height: 4 }),
+    actor: () => ({ send: ({ page }: { page: object }) => note('page')(page) }),
+  };
+  const projector = new Projector(tutor as never, parts as never, talk as never, script, savedVotes);
   const show = (beat: number, isAtEnd = false) =>
     projector.show(beat, isAtEnd, 3) as Extract<TalkEvent, { type: 'beat.shown' }>;
   return { calls, projector, show, slowly, state, terminal };
@@ -87,7 +89,7 @@ test('only a text that is about to be played begins at its first page', () => {
 });
 
 test('the last slide explains its code unless the talk has a link of its own', () => {
-  const { encore, packagePage } = textFor('en').present;
+  const { encore, packagePage } = talkWords.en;
   expect([{}, { link: 'a' }].map((talk) => project(talk).show(0).shown.encore)).toEqual([
     `${packagePage} ${encore}`,
     encore,

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { keepRehearsal, readBoard, rehearsalOf } from '../../../../../src/ui/tutor/modes/talk/notes/board.ts';
 import { SpeakerNotes } from '../../../../../src/ui/tutor/modes/talk/speaker-notes.ts';
 import { question } from '../../../../lessons/tiny-lesson.ts';
@@ -16,14 +15,13 @@ const BOARD = '/state/presentation.json';
 
 function giveTalk(files = memoryFiles()) {
   const state = { language: 'en', lesson: { question: { options: [{ id: 'yes' }, { id: 'no', text: 'No' }] } } };
-  const tutor = { state, text: () => textFor('en'), options: { platform: { ...memoryPlatform(), files } } };
   let nowMs = 0;
   const talk = {
     directory: '/state',
     now: () => nowMs,
     lessonOf: (id: string) => (id ? { ...script.lesson, id } : undefined),
   };
-  const notes = new SpeakerNotes(tutor as never, talk as never);
+  const notes = new SpeakerNotes({ state } as never, talk as never, { ...memoryPlatform(), files } as never);
   const board = () => readBoard(files, '/state');
   const show = (beat: number, seconds = 0, program = ['small']) => {
     nowMs = seconds * 1_000;

@@ -1,22 +1,21 @@
 import { expect, test } from 'vitest';
-import { textFor } from '../../../../../../src/ui/tutor/app/text/text.ts';
-import type { ViewModel } from '../../../../../../src/ui/tutor/app/views/view-model.ts';
-import { drawnTrialOf, panoramaOfProject } from '../../../../../../src/ui/tutor/modes/project/project-scene.ts';
+import type { TalkModel } from '../../../../../../src/ui/tutor/app/views/view-model.ts';
 import { isLiveOutput } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-output.ts';
 import { bigScreenViewOf, pagesOfStep } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-view.ts';
 import { sceneryOf } from '../../../../../../src/ui/tutor/modes/talk/big-screen/scenery.ts';
+import type { TalkModel } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-state.ts';
+import { lessonWords } from '../../../../../../src/ui/tutor/modes/lesson/words.ts';
 
 type Parts = Partial<Record<'bigScreen' | 'lesson' | 'slowly' | 'state' | 'cluster' | 'model', object>>;
 
-function modelOf({ bigScreen, lesson, slowly, state, cluster, model }: Parts): ViewModel {
+function modelOf({ bigScreen, lesson, slowly, state, cluster, model }: Parts): TalkModel {
   return {
-    text: textFor('en'),
     isImprovising: false,
     lesson: { title: 'Title', summary: 'Summary.', stepIndex: 1, text: 'Head. Text.', ...lesson },
-    state: { overlays: [], isSlowly: false, bigScreen: { pane: 'lesson', votes: {}, ...bigScreen }, ...state },
+    state: { language: 'en', overlays: [], isSlowly: false, bigScreen: { pane: 'lesson', votes: {}, ...bigScreen }, ...state },
     cluster: { slowly, history: {}, ...cluster },
     ...model,
-  } as unknown as ViewModel;
+  } as unknown as TalkModel;
 }
 
 const question = {
@@ -133,7 +132,7 @@ test('the big screen names its part, and its pause unless the speaker improvises
   expect(bigScreenViewOf(modelOf({ bigScreen, model: { isImprovising: true } })).isPaused).toBe(false);
 });
 
-const changes = textFor('en').lesson.changeLog;
+const changes = lessonWords.en.changeLog;
 const explained = { hasExplanation: true, question, text: 'Look.\n\nWhy?' };
 const sections = '**Cause.** One.\n\n**Fix.** Two.';
 
@@ -182,20 +181,4 @@ test.each<[boolean, Parts, object]>([
   [true, { bigScreen: { before: 'Why?', pane: 'shell' } }, panorama(true, false, 'etcd')],
 ])('a step that asks for the panorama (%s) has with %j the scenery %j', (isAskedFor, given, scenery) => {
   expect(sceneryOf(modelOf({ ...given, cluster: drawing(isAskedFor) }))).toEqual(scenery);
-});
-
-test.each<[Parts, boolean, boolean]>([
-  [{}, true, true],
-  [{ lesson: {} }, false, false],
-  [{ state: { isSlowly: true } }, false, false],
-  [{ state: { overlays: ['map'] } }, false, true],
-  [{ slowly: { shownKind: 'film' } }, true, false],
-  [{ cluster: { history: { lookingAtUs: 0 } } }, true, false],
-])('with %j, a project has its panorama (%s) and its trial (%s)', (given, hasPanorama, hasTrial) => {
-  const project = { showsPanorama: true, drawnTrial: 'trial' };
-  const model = modelOf({ lesson: { project }, ...given, cluster: { panorama: () => 'panorama', ...given.cluster } });
-  expect([panoramaOfProject(model), drawnTrialOf(model)]).toEqual([
-    hasPanorama ? 'panorama' : undefined,
-    hasTrial ? 'trial' : undefined,
-  ]);
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { textFor } from '../../../../../../src/ui/tutor/app/text/text.ts';
 import type { Presentation } from '../../../../../../src/ui/tutor/modes/talk/notes/board.ts';
 import { notesClock } from '../../../../../../src/ui/tutor/modes/talk/notes/notes-clock.ts';
 import { createTalkClock, isRehearsal, planFor } from '../../../../../../src/ui/tutor/modes/talk/notes/talk-clock.ts';
 import { smallLesson } from '../small-lesson.ts';
+import { talkWords } from '../../../../../../src/ui/tutor/modes/talk/words.ts';
 
 test('the clock starts with the first key, and adds up the visits of each step', () => {
   let nowMs = 0;
@@ -72,5 +72,5 @@ test.each([
   ],
 ])('the notes show the time for %j', (more, lines) => {
   const board = { startedAtMs: 1_000, stepAtMs: 61_000, stepSeconds: 5, ...more } as Presentation;
-  expect(notesClock(board, 76_000, textFor('en')).map((line) => line.map(({ text }) => text).join(''))).toEqual(lines);
+  expect(notesClock(board, 76_000, talkWords.en).map((line) => line.map(({ text }) => text).join(''))).toEqual(lines);
 });

@@ -1,9 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { textFor } from '../../../../../../src/ui/tutor/app/text/text.ts';
 import { WorldProvider } from '../../../../../../src/ui/tutor/live-cluster/provider.ts';
 import { RoomLink } from '../../../../../../src/ui/tutor/modes/talk/room/room-link.ts';
 
-type Parts = Partial<Record<'bigScreen' | 'lesson' | 'world' | 'cluster' | 'model' | 'tutor', object>>;
+type Parts = Partial<Record<'bigScreen' | 'lesson' | 'world' | 'cluster' | 'model' | 'speaker', object>>;
 
 function link(given: Parts = {}, lines: unknown[] = ['']) {
   const world = {
@@ -21,13 +20,14 @@ function link(given: Parts = {}, lines: unknown[] = ['']) {
     scene: () => 'scene',
     ...given.cluster,
   });
-  const state = { overlays: [], bigScreen: { pane: 'lesson', votes: {}, guesses: [], ...given.bigScreen } };
+  const state = { language: 'en', overlays: [], bigScreen: { pane: 'lesson', votes: {}, guesses: [], ...given.bigScreen } };
   const lesson = { id: 'one', stepIndex: 1, stepCount: 3, text: 'Why?', goals: [], ...given.lesson };
-  const model = { cluster, lesson, state, policy: { isScripted: true }, text: textFor('en'), ...given.model };
-  const tutor = { cluster, state, model: () => model, shell: { terminal: { scrollback: { lines } } }, ...given.tutor };
+  const model = { cluster, lesson, state, policy: { isScripted: true }, ...given.model };
+  const tutor = { cluster, state, model: () => model };
   const tally = { followers: 2, solved: 1, guesses: [0, 2] };
   const [moveTo, showAudience, report] = [vi.fn(), vi.fn(), vi.fn()];
-  const roomLink = new RoomLink(tutor as never, { moveTo, tally: () => tally } as never, { showAudience } as never);
+  const speaker = { lines: () => lines, isTravelling: () => false, showAudience, ...given.speaker };
+  const roomLink = new RoomLink(tutor as never, { moveTo, tally: () => tally } as never, speaker as never);
   const tick = (count = 1) => {
     for (let left = count; left > 0; left--) roomLink.tick(report);
     return moveTo.mock.lastCall;
@@ -98,7 +98,7 @@ test.each<[string, Parts, unknown]>([
   ],
   ['no exercise', { model: { policy: {} } }, undefined],
   ['nothing without a lesson', { model: { lesson: undefined } }, undefined],
-  ['no skipped beat', { tutor: { talk: { getSnapshot: () => ({ matches: () => true }) } } }, undefined],
+  ['no skipped beat', { speaker: { isTravelling: () => true } }, undefined],
 ])('followers hear of %s', (_, given, move) => {
   expect(link(given).tick()).toEqual(move);
 });
