@@ -1,8 +1,8 @@
 /** An embedded talk is a slide of another page, which gets the clicks that lead out of the talk. */
 
 import type { Tutor } from '../../tutor/app/tutor.ts';
-import { send } from './scope.ts';
 import { talkCommands } from '../../tutor/modes/talk/commands.ts';
+import { send } from './scope.ts';
 
 /** These functions replace the tutor's commands. */
 export function talkEdgeCommands(tutor: () => Tutor) {

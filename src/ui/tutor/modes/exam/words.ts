@@ -111,8 +111,7 @@ const spanish: ExamWords = {
   about:
     'Tareas para CKA o CKAD contra el reloj, sin pistas: crear, cambiar, buscar y reparar. Al final recibes una puntuación y una solución de cada tarea. Es una práctica, no el examen real.',
   practiceFor: (name) => `Práctica para ${name}`,
-  size: (name, tasks, minutes) =>
-    `Práctica para ${name}: ${counted(tasks, 'tarea')}, ${minutes} min`,
+  size: (name, tasks, minutes) => `Práctica para ${name}: ${counted(tasks, 'tarea')}, ${minutes} min`,
   certificate: 'Examen',
   names: { CKA: 'Certified Kubernetes Administrator', CKAD: 'Certified Kubernetes Application Developer' },
   time: 'Tiempo',
@@ -176,8 +175,7 @@ const spanish: ExamWords = {
   result: (percent, needed) => `${percent} %. El examen real pide un ${needed} %.`,
   onlyPractice: 'Esta práctica dice cómo te va aquí, no cómo te iría en el examen real.',
   passMark: (needed) => `mínimo: ${needed} %`,
-  distance: (lead) =>
-    lead >= 0 ? 'Alcanzaste el mínimo para aprobar' : `A ${counted(-lead, 'punto')} de aprobar`,
+  distance: (lead) => (lead >= 0 ? 'Alcanzaste el mínimo para aprobar' : `A ${counted(-lead, 'punto')} de aprobar`),
   points: (points, weight) => `${decimal(points)} / ${weight}`,
   lesson: (title) => `Lección: ${title}`,
   closeResult: 'Cerrar el resultado',

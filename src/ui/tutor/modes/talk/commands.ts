@@ -1,11 +1,11 @@
 /** Commands of `learn --present`. They become events of the talk's machine, and do nothing without a talk. */
 
 import type { Channel } from '../../core/channel.ts';
+import type { Workspaces } from '../workspaces/workspaces.ts';
 import { BIG_SCREEN_PANES, type TalkModel } from './big-screen/big-screen-state.ts';
 import type { TalkActor } from './talk.machine.ts';
 import type { TalkEvent } from './talk-state.ts';
 import { talkWords } from './words.ts';
-import type { Workspaces } from '../workspaces/workspaces.ts';
 
 export function talkCommands(tutor: Channel<TalkModel>, actor: () => TalkActor | undefined) {
   const send = (event: TalkEvent) => actor()?.send(event);

@@ -4,14 +4,14 @@ import type { ExamPlan } from '../../../../../src/lessons/exam/plan.ts';
 import { ExamRun } from '../../../../../src/ui/tutor/modes/exam/exam-run.ts';
 import type { ExamState } from '../../../../../src/ui/tutor/modes/exam/exam-view.ts';
 import { OpenExam } from '../../../../../src/ui/tutor/modes/exam/open-exam.ts';
+import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
+import { learningWords } from '../../../../../src/ui/tutor/modes/lesson/learning-words.ts';
 import { ExamStore } from '../../../../../src/ui/tutor/saving/exam/exam-store.ts';
 import { beginSaved, openSaved } from '../../../../../src/ui/tutor/saving/exam/sitting-saver.ts';
 import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
+import { saveWords } from '../../../../../src/ui/tutor/saving/save-words.ts';
 import { examTask, templateOf } from '../../../../lessons/exam/small-exam.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
-import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
-import { learningWords } from '../../../../../src/ui/tutor/modes/lesson/learning-words.ts';
-import { saveWords } from '../../../../../src/ui/tutor/saving/save-words.ts';
 
 const words = examWords.en;
 const plan: ExamPlan = { certificate: 'CKA', tasks: 2, seed: 1 };

@@ -6,9 +6,9 @@ import {
   examStartOf,
   scoreOf,
 } from '../../../../../src/ui/tutor/modes/exam/pages.ts';
-import { summary } from '../lesson/summaries.ts';
 import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
 import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
+import { summary } from '../lesson/summaries.ts';
 
 const [exam, review] = [examWords.en, reviewWords.en];
 const plan = { certificate: 'CKAD', tasks: 2, minutes: 3 };

@@ -5,12 +5,12 @@ import {
   describeExamNotice,
   describeSitting,
   examWordOf,
+  reviewTexts,
   taskMarkdown,
 } from '../../../../../src/ui/tutor/modes/exam/typed-commands.ts';
-import { reviewTexts } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
-import { examTask } from '../../../../lessons/exam/small-exam.ts';
 import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
 import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
+import { examTask } from '../../../../lessons/exam/small-exam.ts';
 
 const words = examWords.en;
 
@@ -33,7 +33,11 @@ async function effectsOf(lines: readonly string[], shellFields: object = {}, has
   const tasks = [{ isBegun: true, isFlagged: true }, { isBegun: true }, {}];
   const shell = { prompt: () => '$ ', run: async (line: string) => effects.push(`runs ${line}`), ...shellFields };
   const state = { language: 'en', exam: { page: 1 } };
-  const tutor = { state, model: () => ({ exam: hasExam ? { tasks } : undefined, state }), send: effects.push.bind(effects) };
+  const tutor = {
+    state,
+    model: () => ({ exam: hasExam ? { tasks } : undefined, state }),
+    send: effects.push.bind(effects),
+  };
   const { run } = withExamCommand(shell as never, tutor as never, () => effects.push('saves'));
   for (const line of lines) await run(line, (output) => effects.push(output.trimEnd()), new AbortController().signal);
   return effects;

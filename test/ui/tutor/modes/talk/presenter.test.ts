@@ -6,10 +6,10 @@ import { readBoard } from '../../../../../src/ui/tutor/modes/talk/notes/board.ts
 import { recentTalk } from '../../../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { present } from '../../../../../src/ui/tutor/modes/talk/presenter.ts';
 import type { TalkEvent, TalkInput } from '../../../../../src/ui/tutor/modes/talk/talk-state.ts';
+import { talkWords } from '../../../../../src/ui/tutor/modes/talk/words.ts';
 import { memoryPlatform } from '../../../../support/memory-platform.ts';
 import { freshParts, smallLesson } from './small-lesson.ts';
 import { ticksUntil, toyCluster } from './toy-cluster.ts';
-import { talkWords } from '../../../../../src/ui/tutor/modes/talk/words.ts';
 
 type Opened = Extract<TalkEvent, { type: 'lesson.opened' }>;
 const words = talkWords.en;

@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
 import { Projector } from '../../../../../src/ui/tutor/modes/talk/projector.ts';
 import type { TalkEvent } from '../../../../../src/ui/tutor/modes/talk/talk-state.ts';
+import { talkWords } from '../../../../../src/ui/tutor/modes/talk/words.ts';
 import { question } from '../../../../lessons/tiny-lesson.ts';
 import { fakeTimers } from '../../../../support/fake-timers.ts';
 import { smallScript } from './small-lesson.ts';
-import { talkWords } from '../../../../../src/ui/tutor/modes/talk/words.ts';
 
 /** Its beats: 0 the title and a text, 1 `ls`, 2 a vote, 3 the text before 4 `pwd`, 5 a long vote, 6 its answer. */
 const script = smallScript(

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
-import type { TalkModel } from '../../../../../../src/ui/tutor/app/views/view-model.ts';
+import { lessonWords } from '../../../../../../src/ui/tutor/modes/lesson/words.ts';
 import { isLiveOutput } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-output.ts';
+import type { TalkModel, TalkModel } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-state.ts';
 import { bigScreenViewOf, pagesOfStep } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-view.ts';
 import { sceneryOf } from '../../../../../../src/ui/tutor/modes/talk/big-screen/scenery.ts';
-import type { TalkModel } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-state.ts';
-import { lessonWords } from '../../../../../../src/ui/tutor/modes/lesson/words.ts';
 
 type Parts = Partial<Record<'bigScreen' | 'lesson' | 'slowly' | 'state' | 'cluster' | 'model', object>>;
 

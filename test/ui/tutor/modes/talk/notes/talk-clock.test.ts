@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { Presentation } from '../../../../../../src/ui/tutor/modes/talk/notes/board.ts';
 import { notesClock } from '../../../../../../src/ui/tutor/modes/talk/notes/notes-clock.ts';
 import { createTalkClock, isRehearsal, planFor } from '../../../../../../src/ui/tutor/modes/talk/notes/talk-clock.ts';
-import { smallLesson } from '../small-lesson.ts';
 import { talkWords } from '../../../../../../src/ui/tutor/modes/talk/words.ts';
+import { smallLesson } from '../small-lesson.ts';
 
 test('the clock starts with the first key, and adds up the visits of each step', () => {
   let nowMs = 0;

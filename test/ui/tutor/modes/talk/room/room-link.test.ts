@@ -20,7 +20,11 @@ function link(given: Parts = {}, lines: unknown[] = ['']) {
     scene: () => 'scene',
     ...given.cluster,
   });
-  const state = { language: 'en', overlays: [], bigScreen: { pane: 'lesson', votes: {}, guesses: [], ...given.bigScreen } };
+  const state = {
+    language: 'en',
+    overlays: [],
+    bigScreen: { pane: 'lesson', votes: {}, guesses: [], ...given.bigScreen },
+  };
   const lesson = { id: 'one', stepIndex: 1, stepCount: 3, text: 'Why?', goals: [], ...given.lesson };
   const model = { cluster, lesson, state, policy: { isScripted: true }, ...given.model };
   const tutor = { cluster, state, model: () => model };
