@@ -137,7 +137,7 @@ test.each([
   [resultOf(), 2, { tasks: [false, true, false].map((isCurrent) => ({ isCurrent })), page: { id: 'result 2' } }],
 ])('the result shows the progress of grading, the score, or a debrief (%#)', (result, page, expected) => {
   const model = {
-    state: { exam: { plan, page, marks: [{}, {}] } },
+    state: { language: 'en', exam: { plan, page, marks: [{}, {}] } },
     exam: { result: () => result, gradedCount: () => 1 },
   };
   expect(examResultOf(model as never)).toMatchObject(expected);
