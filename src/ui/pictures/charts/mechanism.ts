@@ -1,10 +1,11 @@
+/** A statechart as a mechanism: its picture, its narrator and its controls. */
 import { controlsOfEtcd } from '../close-ups/etcd/mechanism.ts';
 import type { PictureControl } from '../controls/control.ts';
 import { deletionOf, replicasOf } from '../controls/objects.ts';
 import { switchOf } from '../controls/switches.ts';
-import type { Subject } from '../scene/subject.ts';
-import { workloadsNamed } from '../scene/workloads.ts';
-import type { Mechanism } from '../slowly/narrator.ts';
+import type { Mechanism } from '../mechanism/mechanism.ts';
+import type { Subject } from '../subject/subject.ts';
+import { workloadsNamed } from '../subject/workloads.ts';
 import type { Chart } from './chart.ts';
 import { chartOf } from './chart-of.ts';
 import { chosenPods } from './chosen.ts';

@@ -1,10 +1,10 @@
-import type { Subject } from '../../scene/subject.ts';
-import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
+import type { Mechanism } from '../../mechanism/mechanism.ts';
+import type { Subject } from '../../subject/subject.ts';
 import { apiServerCloseUp } from './api-server.ts';
 import { apiServerControls } from './controls.ts';
 import type { ApiServerCloseUp } from './data.ts';
 import { narrateRequest } from './narrate.ts';
+import { apiServerWords } from './words.ts';
 
 export const apiServerMechanism: Mechanism<ApiServerCloseUp> = {
   pictureOf: (subject) => apiServerCloseUp(subject.world.kernel.state, choiceOf(subject), wordsOf(subject)),
@@ -13,6 +13,6 @@ export const apiServerMechanism: Mechanism<ApiServerCloseUp> = {
   followsReads: true,
 };
 
-const wordsOf = ({ language }: Subject) => xrayWords[language].closeUps.apiServer;
+const wordsOf = ({ language }: Subject) => apiServerWords[language];
 
 const choiceOf = ({ focus }: Subject) => ({ sinceUs: focus?.beganAtUs ?? 0 });

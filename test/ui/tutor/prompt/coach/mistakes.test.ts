@@ -1,5 +1,6 @@
 /** The whole remark on a line, by the rule that gives it, and the like lines on which that rule is silent. */
 import { expect, test } from 'vitest';
+import { aboutWords } from '../../../../../src/ui/tutor/core/about-words.ts';
 import { adviceOf } from '../../../../../src/ui/tutor/prompt/coach/advice.ts';
 import { correctionsEnglish as said } from '../../../../../src/ui/tutor/prompt/coach/correction-words-en.ts';
 import { besideTask, nearOffered } from '../../../../../src/ui/tutor/prompt/coach/kubectl/against-task.ts';
@@ -9,7 +10,7 @@ import { aboutFailure } from '../../../../../src/ui/tutor/prompt/coach/last-reso
 import { remarkOn, wrongShell } from '../../../../../src/ui/tutor/prompt/coach/mistakes.ts';
 import type { Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
 import { coachEnglish as words } from '../../../../../src/ui/tutor/prompt/coach/words-en.ts';
-import { text } from '../../stub-tutor.ts';
+import { shellWords } from '../../../../../src/ui/tutor/prompt/shell/words.ts';
 import { having, searching, secret, solvedBy } from './kubectl/compare.ts';
 import { at, clusterWith, notFound, object, situation, task } from './situations.ts';
 
@@ -74,7 +75,7 @@ test.each<Row>([
 ])('%s may be typed in the wrong place (%#)', (...row) => check(wrongShell, ...row));
 
 const inProject = (project: object) => ({ course: { lessons: [], open: { id: 'cafe', project } } }) as never;
-const ownStarter = (language: string) => text.project.otherLanguage(`cafe --starter ${language}`);
+const ownStarter = (language: string) => words.otherLanguage(`cafe --starter ${language}`);
 const edited = (...seen: string[]) => ({
   cluster: clusterWith({ 'laptop /root/a.yaml': 'metadata:\n  name: xyzzy\n' }),
   past: { seen: new Set(seen), givenFiles: new Map(), unapplied: ['/root/b.yaml', '/root/a.yaml'] },
@@ -84,8 +85,8 @@ const noPod = (name: string) => `${said.absent('Pod', `\`${name}\``, '`default`'
 const failed = (program: string) => said.failed(`\`${program}\``);
 
 test.each<Row>([
-  ['git log', '', text.project.otherTerminal('git'), inProject({ hasFolder: true })],
-  ['git log', '', text.project.otherTerminal('git'), inProject({ hasCommand: true })],
+  ['git log', '', words.otherTerminal('git'), inProject({ hasFolder: true })],
+  ['git log', '', words.otherTerminal('git'), inProject({ hasCommand: true })],
   ['git log', '', failed('git'), inProject({ takesCommand: true })],
   ['go run', '', ownStarter('go'), inProject({ takesCommand: true })],
   ['npm test', '', ownStarter('javascript'), inProject({ takesCommand: true })],
@@ -94,7 +95,7 @@ test.each<Row>([
   [
     'go run',
     '',
-    `${text.project.otherTerminal('go')} ${text.project.tutorRunsCommand}`,
+    `${words.otherTerminal('go')} ${words.tutorRunsCommand}`,
     inProject({ takesCommand: true, hasCommand: true }),
   ],
   ['go run', '', undefined, { ...(inProject({ takesCommand: true }) as object), ...worked }],
@@ -115,7 +116,7 @@ test.each<Row>([
   ['$ ls', '', undefined, worked],
   ['kind: Pod', undefined, words.pastedYaml('`nano FILE`', '`kubectl apply -f FILE`')],
   ['kind: Pod', '', undefined, worked],
-  ['exit', '', text.shell.howToQuit, worked],
+  ['exit', '', shellWords.en.howToQuit, worked],
   ['exit', 'logout', undefined, worked],
   ['exit', '', undefined, { ...worked, ...onNode }],
   ['web.yaml', undefined, words.isFile('`web.yaml`', '`nano web.yaml`')],
@@ -125,7 +126,7 @@ test.each<Row>([
   ['help me', '', undefined, worked],
   ['(what) is', 'syntax error', words.lost.task],
   ['(a) b', 'syntax error', said.failures.syntax],
-  [':q', '', words.tutorWord('quit', text.wordsAbout.quit), worked],
+  [':q', '', words.tutorWord('quit', aboutWords.en.quit), worked],
   ['dir', undefined, said.otherProgram('`dir`', '`ls`')],
   ['ls | FINDSTR a', 'bash: FINDSTR: command not found', said.otherProgram('`FINDSTR`', '`ls | grep a`')],
   ['emacs a', 'not simulated: emacs', said.otherProgram('`emacs`', '`nano a`')],
