@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonWords } from '../../../../../../src/ui/tutor/modes/lesson/words.ts';
 import { isLiveOutput } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-output.ts';
-import type { TalkModel, TalkModel } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-state.ts';
+import type { TalkModel } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-state.ts';
 import { bigScreenViewOf, pagesOfStep } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-view.ts';
 import { sceneryOf } from '../../../../../../src/ui/tutor/modes/talk/big-screen/scenery.ts';
 
@@ -11,7 +11,13 @@ function modelOf({ bigScreen, lesson, slowly, state, cluster, model }: Parts): T
   return {
     isImprovising: false,
     lesson: { title: 'Title', summary: 'Summary.', stepIndex: 1, text: 'Head. Text.', ...lesson },
-    state: { language: 'en', overlays: [], isSlowly: false, bigScreen: { pane: 'lesson', votes: {}, ...bigScreen }, ...state },
+    state: {
+      language: 'en',
+      overlays: [],
+      isSlowly: false,
+      bigScreen: { pane: 'lesson', votes: {}, ...bigScreen },
+      ...state,
+    },
     cluster: { slowly, history: {}, ...cluster },
     ...model,
   } as unknown as TalkModel;
