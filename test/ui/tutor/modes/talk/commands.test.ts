@@ -118,7 +118,7 @@ test('without a player, the word says that there is nothing to play', () => {
   expect(calls).toEqual(['overlays.closed', `tell ${allNotes(undefined, 'en').join()}`]);
 });
 
-const film = { kind: 'film', beats: [{ atUs: 0 }], change: { line: 'ls' }, nowUs: 0 } as never;
+const film = { kind: 'film', hops: [{ atUs: 0 }], change: { line: 'ls' }, nowUs: 0 } as never;
 const title = `tell ${remarksAt(film, 0, 'en')}`;
 
 test.each([
