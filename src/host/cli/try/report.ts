@@ -8,7 +8,7 @@ import { takesCommand } from '../../../lessons/projects/outside-command.ts';
 import { remarksOn } from '../../../lessons/projects/remarks.ts';
 import { longWaitText, type StartWait } from '../../../lessons/projects/start-wait.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { logLines } from '../../../ui/tutor/modes/project/program-output.ts';
+import { logLines } from '../../../ui/tutor/modes/project/programs/program-output.ts';
 import { withoutBash } from '../../../ui/tutor/modes/project/without-bash.ts';
 import { wrap } from '../../../ui/words/line.ts';
 import { composeMarkdown } from '../../../ui/words/markdown-lines.ts';

@@ -31,7 +31,11 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...menuCommands(tutor),
     ...pagerCommands(tutor),
     ...presentCommands(tutor),
-    ...projectCommands(tutor),
+    ...projectCommands(tutor, {
+      project: () => tutor.project,
+      shell: () => tutor.shell,
+      isPlain: tutor.view.echo !== undefined,
+    }),
     ...skillCommands(tutor),
     ...slowlyCommands(tutor),
     ...timelineCommands(tutor),

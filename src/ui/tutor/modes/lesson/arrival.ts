@@ -1,10 +1,11 @@
 /** What the learner is told when a lesson opens: about the saved cluster, and about the file of a demo. */
 
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../app/text/text.ts';
 import { nameOf } from '../../core/tutor-words.ts';
+import { saveWords } from '../../saving/save-words.ts';
 import type { LessonRun } from './lesson-run.ts';
 import { aboutWarnings } from './own-demo.ts';
+import { lessonWords } from './words.ts';
 
 /** @returns '' if there is nothing to say */
 export function aboutArrival(run: LessonRun, language: Language): string {
@@ -14,7 +15,7 @@ export function aboutArrival(run: LessonRun, language: Language): string {
 
 function aboutCluster({ arrival, arrivalNotes }: LessonRun, language: Language): string {
   if (arrival === 'new') return '';
-  const { lesson, save } = textFor(language);
+  const [lesson, save] = [lessonWords[language], saveWords[language]];
   const { keptAside, lost = [], hasOldCluster } = arrivalNotes ?? {};
   if (keptAside) return `${lesson.arrival.fresh} ${save.keptAside(keptAside)}`;
   return [

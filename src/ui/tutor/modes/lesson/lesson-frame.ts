@@ -9,10 +9,10 @@ import { sentenceToKeep } from '../../../../lessons/run/recheck.ts';
 import { isHypothesis, verdictOn } from '../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Focus } from '../../../pictures/subject/focus.ts';
-import { explanationOf, textBefore } from '../talk/text-before.ts';
 import { learningWords } from './learning-words.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';
 import type { LessonView, StepView } from './step-view.ts';
+import { explanationOf, textBefore } from './text-before.ts';
 
 /**
  * @param showsMore  the learner has asked for the whole debrief

@@ -1,7 +1,8 @@
 /** Guards the command `why` in a lesson: it reveals the answer, so the first use only warns, and the second counts as help. */
+
 import type { Language } from '../../../../sim/lib/language.ts';
+import { timelineWords } from '../../../cluster/timeline-words.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
-import { textFor } from '../../app/text/text.ts';
 
 export interface WhyGuard {
   /** False once the lesson is solved; then `why` is not guarded. */
@@ -22,7 +23,7 @@ export function guardWhy(shell: TutorShell, guard: WhyGuard): TutorShell {
       if (!guard.isOpen() || !asksWhy.test(line)) return shell.run(line, write, signal);
       if (!wasWarned) {
         wasWarned = true;
-        write(`${textFor(guard.language()).time.why.answerInShell}\n`);
+        write(`${timelineWords[guard.language()].why.answerInShell}\n`);
         return 1;
       }
       let hasPrinted = false;

@@ -24,11 +24,12 @@ import { progressOf } from '../../saving/progress/progress-recorder.ts';
 import type { ProgressStore } from '../../saving/progress/progress-store.ts';
 import { openingStep } from '../lesson/lesson-preview.ts';
 import type { LessonView } from '../lesson/step-view.ts';
-import { withOurFiles } from './command-files.ts';
-import { writtenDrafts } from './drafts.ts';
+import { withOurFiles } from './files/command-files.ts';
+import { writtenDrafts } from './files/drafts.ts';
+import type { Home } from './files/home.ts';
+import { LearnerFiles } from './files/learner-files.ts';
+import { finishedSources, ownersNotes, standInsToEdit } from './files/sources.ts';
 import { GoSolutionOffer } from './go-solution.ts';
-import type { Home } from './home.ts';
-import { LearnerFiles } from './learner-files.ts';
 import {
   explanationNote,
   modelNotes,
@@ -41,15 +42,14 @@ import {
   undoneNotes,
 } from './notes.ts';
 import { OwnCluster } from './own-cluster.ts';
-import { OwnCommand } from './own-command.ts';
-import { outputNote } from './program-output.ts';
-import { programViews } from './program-views.ts';
+import { OwnCommand } from './programs/own-command.ts';
+import { outputNote } from './programs/program-output.ts';
+import { programViews } from './programs/program-views.ts';
 import type { ProjectControls, ProjectView, TryViewer } from './project-view.ts';
 import { RealCluster } from './real-cluster.ts';
 import { changesToSolution, fileToEdit } from './solution.ts';
-import { finishedSources, ownersNotes, standInsToEdit } from './sources.ts';
-import { Trials, type TrialsOptions } from './trials.ts';
-import { Try } from './try.ts';
+import { Trials, type TrialsOptions } from './trials/trials.ts';
+import { Try } from './trials/try.ts';
 import { projectWords } from './words.ts';
 
 export interface ProjectOptions extends TrialsOptions {

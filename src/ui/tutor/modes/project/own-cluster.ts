@@ -11,11 +11,11 @@ import { fileOfText } from '../../../../platform/shared-folder.ts';
 import type { ScriptLogEntry } from '../../../../shell/laptop/background/script-log.ts';
 import type { Shell } from '../../../../shell/laptop/shell.ts';
 import { overwrittenFiles } from '../../prompt/overwritten.ts';
-import { dueStarters } from './drafts.ts';
-import { Home } from './home.ts';
-import type { LearnerFiles } from './learner-files.ts';
+import { dueStarters } from './files/drafts.ts';
+import { Home } from './files/home.ts';
+import type { LearnerFiles } from './files/learner-files.ts';
+import { unappliedNote } from './files/unapplied.ts';
 import { excessNote, notStartedNote, overwrittenNote, remark, startedNote, type Telling } from './notes.ts';
-import { unappliedNote } from './unapplied.ts';
 
 const changesByHand = /\bk(ubectl)? +(create|expose|scale|autoscale|set|edit|patch|label|annotate) /;
 

@@ -2,6 +2,7 @@
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Tutor } from '../../app/tutor.ts';
 import { isLastPage } from '../lesson/step.ts';
+import { textBefore } from '../lesson/text-before.ts';
 import { isLiveOutput } from './big-screen/big-screen-output.ts';
 import { pagesOfStep } from './big-screen/big-screen-view.ts';
 import { type Ballots, createBallots, type VoteCounts } from './big-screen/votes.ts';
@@ -9,7 +10,6 @@ import { everyTick } from './player/take.ts';
 import { opensStep, partOf, partTitles, type Script } from './script/beats.ts';
 import type { Talk } from './talk.ts';
 import type { ProjectorPort, Report, ShownBeat, Stop, TalkEvent } from './talk-state.ts';
-import { textBefore } from './text-before.ts';
 
 /** Time to read a text, in ticks per character, with a minimum and a maximum. */
 const readingTicks = { perCharacter: 0.3, fewest: 30, most: 400 };

@@ -6,6 +6,7 @@ import type { ScriptLogEntry } from '../../../../../src/shell/laptop/background/
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
 import { projectCommands } from '../../../../../src/ui/tutor/modes/project/commands.ts';
+import { unappliedNote } from '../../../../../src/ui/tutor/modes/project/files/unapplied.ts';
 import {
   overwrittenNote,
   solutionNotes,
@@ -14,12 +15,11 @@ import {
   type Telling,
   undoneNotes,
 } from '../../../../../src/ui/tutor/modes/project/notes.ts';
-import { OwnCommand } from '../../../../../src/ui/tutor/modes/project/own-command.ts';
-import { logLines, outputNote } from '../../../../../src/ui/tutor/modes/project/program-output.ts';
-import { nameOfCommand, programViews } from '../../../../../src/ui/tutor/modes/project/program-views.ts';
+import { OwnCommand } from '../../../../../src/ui/tutor/modes/project/programs/own-command.ts';
+import { logLines, outputNote } from '../../../../../src/ui/tutor/modes/project/programs/program-output.ts';
+import { nameOfCommand, programViews } from '../../../../../src/ui/tutor/modes/project/programs/program-views.ts';
 import { decliningWordOf, projectAdviceOf, projectWordsOf } from '../../../../../src/ui/tutor/modes/project/to-do.ts';
-import { Try } from '../../../../../src/ui/tutor/modes/project/try.ts';
-import { unappliedNote } from '../../../../../src/ui/tutor/modes/project/unapplied.ts';
+import { Try } from '../../../../../src/ui/tutor/modes/project/trials/try.ts';
 import { withoutBash } from '../../../../../src/ui/tutor/modes/project/without-bash.ts';
 import { projectWords } from '../../../../../src/ui/tutor/modes/project/words.ts';
 import { createScrollback } from '../../../../../src/ui/tutor/prompt/shell/scrollback.ts';

@@ -1,4 +1,4 @@
-/** The rules for a project's files on plain data. `../../modes/project/own-folder.test.ts` plays them in real folders. */
+/** The rules for a project's files on plain data. `../../modes/project/files/own-folder.test.ts` plays them in real folders. */
 import { expect, test } from 'vitest';
 import { fileOfText } from '../../../../../src/platform/shared-folder.ts';
 import { type FileChange, planOf } from '../../../../../src/ui/tutor/saving/projects/changes.ts';

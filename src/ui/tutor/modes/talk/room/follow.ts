@@ -13,10 +13,10 @@ import type { Remote } from '../../../app/medium/remote.ts';
 import { textFor } from '../../../app/text/text.ts';
 import type { LessonRun } from '../../lesson/lesson-run.ts';
 import type { LessonView } from '../../lesson/step-view.ts';
+import { textBefore } from '../../lesson/text-before.ts';
 import type { VoteOption } from '../big-screen/big-screen-view.ts';
 import type { Scenery } from '../big-screen/scenery.ts';
 import { slideOf } from '../script/slide.ts';
-import { textBefore } from '../text-before.ts';
 import {
   type FollowerReport,
   inputsAfter,

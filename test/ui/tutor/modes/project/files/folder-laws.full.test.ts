@@ -3,8 +3,8 @@ import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { folderWith, textsIn, writeInto } from '../../../../support/folders.ts';
-import { Computer, filesIn, manifest, type OpenedProject } from './computer.ts';
+import { folderWith, textsIn, writeInto } from '../../../../../support/folders.ts';
+import { Computer, filesIn, manifest, type OpenedProject } from '../computer.ts';
 
 const SECRETS = ['.env', 'keys/tls.key'];
 const KINDS = [

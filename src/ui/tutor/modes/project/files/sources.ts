@@ -1,16 +1,16 @@
 /** Gives a project the learner's programs from the projects that they have finished, and says whose each program is. */
 
-import type { Project, ProjectFiles, Stage } from '../../../../lessons/format/lesson/project.ts';
-import { fileRuleOf, ownFiles } from '../../../../lessons/projects/own-files.ts';
-import { pathOf, standIns, withStandIns } from '../../../../lessons/projects/sources.ts';
-import { passedIn } from '../../saving/progress/progress-file.ts';
-import { progressOf } from '../../saving/progress/progress-recorder.ts';
-import type { ProgressStore } from '../../saving/progress/progress-store.ts';
-import type { FileChange } from '../../saving/projects/changes.ts';
-import { workOf } from '../../saving/projects/project-work.ts';
-import { RecordFile } from '../../saving/projects/record-file.ts';
+import type { Project, ProjectFiles, Stage } from '../../../../../lessons/format/lesson/project.ts';
+import { fileRuleOf, ownFiles } from '../../../../../lessons/projects/own-files.ts';
+import { pathOf, standIns, withStandIns } from '../../../../../lessons/projects/sources.ts';
+import { passedIn } from '../../../saving/progress/progress-file.ts';
+import { progressOf } from '../../../saving/progress/progress-recorder.ts';
+import type { ProgressStore } from '../../../saving/progress/progress-store.ts';
+import type { FileChange } from '../../../saving/projects/changes.ts';
+import { workOf } from '../../../saving/projects/project-work.ts';
+import { RecordFile } from '../../../saving/projects/record-file.ts';
+import { remark, type Telling } from '../notes.ts';
 import type { FilesOptions } from './learner-files.ts';
-import { remark, type Telling } from './notes.ts';
 
 type SourceOptions = Omit<FilesOptions, 'series'> & { readonly progress: ProgressStore };
 

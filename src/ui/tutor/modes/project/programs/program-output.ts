@@ -1,12 +1,12 @@
 /** The answer to `output`: the last lines that the learner's programs have printed, and what has happened to them. */
 
-import { stopReasonOf } from '../../../../lessons/projects/program-mistakes.ts';
-import type { ScriptLogEntry } from '../../../../shell/laptop/background/script-log.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
-import { formatTime } from '../../../words/format-time.ts';
-import { literal } from '../../../words/markdown.ts';
-import { remark, type Telling } from './notes.ts';
-import { projectWords } from './words.ts';
+import { stopReasonOf } from '../../../../../lessons/projects/program-mistakes.ts';
+import type { ScriptLogEntry } from '../../../../../shell/laptop/background/script-log.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { formatTime } from '../../../../words/format-time.ts';
+import { literal } from '../../../../words/markdown.ts';
+import { remark, type Telling } from '../notes.ts';
+import { projectWords } from '../words.ts';
 
 /** This many lines fit on a screen of 24 rows. */
 const mostLines = 15;

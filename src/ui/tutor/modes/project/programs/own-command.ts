@@ -1,11 +1,11 @@
 /** The command of `--run` in the learner's own cluster: whether it runs, and what the learner is told about it. */
-import type { BackgroundCommand, OutsideCommand } from '../../../../lessons/projects/outside-command.ts';
-import { RequestLog } from '../../../../shell/laptop/background/request-log.ts';
-import { ScriptLog } from '../../../../shell/laptop/background/script-log.ts';
-import type { World } from '../../../../sim/cluster/world.ts';
-import type { ProgramView } from '../../../cluster/parts-view.ts';
-import { literal } from '../../../words/markdown.ts';
-import { remark, type Telling } from './notes.ts';
+import type { BackgroundCommand, OutsideCommand } from '../../../../../lessons/projects/outside-command.ts';
+import { RequestLog } from '../../../../../shell/laptop/background/request-log.ts';
+import { ScriptLog } from '../../../../../shell/laptop/background/script-log.ts';
+import type { World } from '../../../../../sim/cluster/world.ts';
+import type { ProgramView } from '../../../../cluster/parts-view.ts';
+import { literal } from '../../../../words/markdown.ts';
+import { remark, type Telling } from '../notes.ts';
 import { nameOfCommand } from './program-views.ts';
 
 type News = 'running' | 'stopped' | 'waiting';

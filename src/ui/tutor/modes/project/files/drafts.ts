@@ -1,8 +1,8 @@
 /** A stage begins with drafts: its starters, and its commands that end in `> FILE`. No draft may replace or double the learner's work. */
 
-import type { ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
-import { objectNamesIn } from '../../../../lessons/projects/object-names.ts';
-import { hasWork } from '../../prompt/overwritten.ts';
+import type { ProjectFiles } from '../../../../../lessons/format/lesson/project.ts';
+import { objectNamesIn } from '../../../../../lessons/projects/object-names.ts';
+import { hasWork } from '../../../prompt/overwritten.ts';
 
 /** @returns the indexes of the commands whose file is written, or whose objects are in another file */
 export function writtenDrafts(commands: readonly string[], files: ProjectFiles, solution: ProjectFiles): number[] {

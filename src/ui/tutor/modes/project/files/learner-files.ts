@@ -1,16 +1,16 @@
 /** The learner's files of the open project: which folder they are in, and which of them are the project's. */
 
-import type { Project, ProjectFiles, Projects } from '../../../../lessons/format/lesson/project.ts';
-import { filesOfTexts } from '../../../../lessons/projects/files.ts';
-import { hasManifestEnding } from '../../../../lessons/projects/manifests.ts';
-import type { OutsideCommand } from '../../../../lessons/projects/outside-command.ts';
-import { type FileRule, fileRuleOf, ownFiles } from '../../../../lessons/projects/own-files.ts';
-import { folderOfProject } from '../../../../lessons/projects/project-folder.ts';
-import { isHidden, type SharedFiles, type SharedFolder } from '../../../../platform/shared-folder.ts';
-import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { ProjectStore } from '../../saving/projects/project-store.ts';
-import type { FolderAccess } from '../../saving/projects/project-work.ts';
-import { RecordFile } from '../../saving/projects/record-file.ts';
+import type { Project, ProjectFiles, Projects } from '../../../../../lessons/format/lesson/project.ts';
+import { filesOfTexts } from '../../../../../lessons/projects/files.ts';
+import { hasManifestEnding } from '../../../../../lessons/projects/manifests.ts';
+import type { OutsideCommand } from '../../../../../lessons/projects/outside-command.ts';
+import { type FileRule, fileRuleOf, ownFiles } from '../../../../../lessons/projects/own-files.ts';
+import { folderOfProject } from '../../../../../lessons/projects/project-folder.ts';
+import { isHidden, type SharedFiles, type SharedFolder } from '../../../../../platform/shared-folder.ts';
+import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
+import { ProjectStore } from '../../../saving/projects/project-store.ts';
+import type { FolderAccess } from '../../../saving/projects/project-work.ts';
+import { RecordFile } from '../../../saving/projects/record-file.ts';
 
 export interface FilesOptions extends FolderAccess {
   /** Where the progress is kept. */

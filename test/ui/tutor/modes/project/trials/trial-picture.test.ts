@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { tryStages } from '../../../../../src/lessons/projects/try-stages.ts';
-import { describeScene } from '../../../../../src/ui/pictures/scene/describe-scene.ts';
-import { placesOf } from '../../../../../src/ui/pictures/scene/scene.ts';
-import { programViews } from '../../../../../src/ui/tutor/modes/project/program-views.ts';
-import { drawingsOfTrial } from '../../../../../src/ui/tutor/modes/project/trial-picture.ts';
-import { lessons } from '../../../../lessons/all-lessons.ts';
+import { tryStages } from '../../../../../../src/lessons/projects/try-stages.ts';
+import { describeScene } from '../../../../../../src/ui/pictures/scene/describe-scene.ts';
+import { placesOf } from '../../../../../../src/ui/pictures/scene/scene.ts';
+import { programViews } from '../../../../../../src/ui/tutor/modes/project/programs/program-views.ts';
+import { drawingsOfTrial } from '../../../../../../src/ui/tutor/modes/project/trials/trial-picture.ts';
+import { lessons } from '../../../../../lessons/all-lessons.ts';
 
 /** @param edit  replaces a text in the stage's solution. Without it, the files of the stage before are tried. */
 async function tried(id: string, stageId: string, edit?: readonly [RegExp, string]) {

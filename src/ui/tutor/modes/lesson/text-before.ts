@@ -3,7 +3,7 @@
 import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { namesMechanism } from '../../../../lessons/format/lesson/pictures.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { splitQuestion } from '../lesson/sentences.ts';
+import { splitQuestion } from './sentences.ts';
 
 /** @returns the step's `## before`, or else its explanation */
 export function textBefore(lesson: Lesson, step: number, language: Language): string | undefined {

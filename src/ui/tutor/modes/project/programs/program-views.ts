@@ -1,7 +1,7 @@
 /** The learner's programs as the picture shows them. */
-import type { Program, ProgramCopy } from '../../../../lessons/format/lesson/project.ts';
-import type { ProgramView } from '../../../cluster/parts-view.ts';
-import { shortened } from '../../../words/shortened.ts';
+import type { Program, ProgramCopy } from '../../../../../lessons/format/lesson/project.ts';
+import type { ProgramView } from '../../../../cluster/parts-view.ts';
+import { shortened } from '../../../../words/shortened.ts';
 
 /** A longer name would push a node out of the scene. */
 const longestCommand = 20;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { commandsIn } from '../../../../../src/lessons/texts/commands-in.ts';
-import { dueStarters, writtenDrafts } from '../../../../../src/ui/tutor/modes/project/drafts.ts';
-import { lessons } from '../../../../lessons/all-lessons.ts';
+import { commandsIn } from '../../../../../../src/lessons/texts/commands-in.ts';
+import { dueStarters, writtenDrafts } from '../../../../../../src/ui/tutor/modes/project/files/drafts.ts';
+import { lessons } from '../../../../../lessons/all-lessons.ts';
 
 const cafe = lessons.find(({ id }) => id === 'my-cafe')!;
 const { stages } = cafe.project!;

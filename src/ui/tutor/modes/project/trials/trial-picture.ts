@@ -1,20 +1,20 @@
 /** Draws a trial's cluster in the place of the learner's own. It only reads the world, which the trial may still be running. */
 
-import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
-import { namesMechanism } from '../../../../lessons/format/lesson/pictures.ts';
-import type { FailurePoint } from '../../../../lessons/format/lesson/project.ts';
-import type { World } from '../../../../sim/cluster/world.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
-import { createClusterReader } from '../../../cluster/cluster-view.ts';
-import type { ProgramView } from '../../../cluster/parts-view.ts';
-import { DrawingMemo } from '../../../pictures/drawing-memo.ts';
-import type { Panorama } from '../../../pictures/panorama/panorama.ts';
-import { panoramaOf } from '../../../pictures/panorama/panorama-of.ts';
-import type { Path, Scene, Tier } from '../../../pictures/scene/scene.ts';
-import { sceneOf } from '../../../pictures/scene/scene-of.ts';
-import { isOfMachines } from '../../../pictures/subject/entries.ts';
-import type { Focus } from '../../../pictures/subject/focus.ts';
-import type { Drawings } from './project-view.ts';
+import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
+import { namesMechanism } from '../../../../../lessons/format/lesson/pictures.ts';
+import type { FailurePoint } from '../../../../../lessons/format/lesson/project.ts';
+import type { World } from '../../../../../sim/cluster/world.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { createClusterReader } from '../../../../cluster/cluster-view.ts';
+import type { ProgramView } from '../../../../cluster/parts-view.ts';
+import { DrawingMemo } from '../../../../pictures/drawing-memo.ts';
+import type { Panorama } from '../../../../pictures/panorama/panorama.ts';
+import { panoramaOf } from '../../../../pictures/panorama/panorama-of.ts';
+import type { Path, Scene, Tier } from '../../../../pictures/scene/scene.ts';
+import { sceneOf } from '../../../../pictures/scene/scene-of.ts';
+import { isOfMachines } from '../../../../pictures/subject/entries.ts';
+import type { Focus } from '../../../../pictures/subject/focus.ts';
+import type { Drawings } from '../project-view.ts';
 import { sceneOfFailure, worldOfFailure } from './trial-failure.ts';
 
 /** @param end  of a trial that has ended */

@@ -2,11 +2,11 @@
 import { chmodSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { openSharedFolder } from '../../../../../src/host/nodejs/folder/shared-folder.ts';
-import { folderOfProject } from '../../../../../src/lessons/projects/project-folder.ts';
-import type { SharedFolder } from '../../../../../src/platform/shared-folder.ts';
-import { folderWith, textsIn, writeInto } from '../../../../support/folders.ts';
-import { Computer, filesIn, manifest, projects } from './computer.ts';
+import { openSharedFolder } from '../../../../../../src/host/nodejs/folder/shared-folder.ts';
+import { folderOfProject } from '../../../../../../src/lessons/projects/project-folder.ts';
+import type { SharedFolder } from '../../../../../../src/platform/shared-folder.ts';
+import { folderWith, textsIn, writeInto } from '../../../../../support/folders.ts';
+import { Computer, filesIn, manifest, projects } from '../computer.ts';
 
 const shop = {
   '.gitignore': '*.key\n*.tfvars\nsecret.yaml\n',

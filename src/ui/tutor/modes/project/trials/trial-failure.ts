@@ -1,19 +1,19 @@
 /** Turns the picture of a failed trial to the failure: chooses its moment and its subject, and marks the place. */
 
-import type { FailurePoint } from '../../../../lessons/format/lesson/project.ts';
-import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
-import { sentPacketsOf } from '../../../../sim/cluster/observe/packets/connections.ts';
-import { serviceCalledBy, serviceIndexOf } from '../../../../sim/cluster/observe/packets/services.ts';
-import type { World } from '../../../../sim/cluster/world.ts';
-import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
-import { isFailure } from '../../../pictures/close-ups/packet/branches.ts';
-import { placeFor } from '../../../pictures/scene/moments/places.ts';
-import { type CloseUpScene, isTrouble, type Note, type Path, type Scene } from '../../../pictures/scene/scene.ts';
-import { sceneOf } from '../../../pictures/scene/scene-of.ts';
-import type { Focus } from '../../../pictures/subject/focus.ts';
-import { targetOf } from '../../../pictures/subject/objects.ts';
-import { projectWords } from './words.ts';
+import type { FailurePoint } from '../../../../../lessons/format/lesson/project.ts';
+import { objectNamed } from '../../../../../sim/cluster/observe/objects.ts';
+import { sentPacketsOf } from '../../../../../sim/cluster/observe/packets/connections.ts';
+import { serviceCalledBy, serviceIndexOf } from '../../../../../sim/cluster/observe/packets/services.ts';
+import type { World } from '../../../../../sim/cluster/world.ts';
+import type { KubeObject } from '../../../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { isFailure } from '../../../../pictures/close-ups/packet/branches.ts';
+import { placeFor } from '../../../../pictures/scene/moments/places.ts';
+import { type CloseUpScene, isTrouble, type Note, type Path, type Scene } from '../../../../pictures/scene/scene.ts';
+import { sceneOf } from '../../../../pictures/scene/scene-of.ts';
+import type { Focus } from '../../../../pictures/subject/focus.ts';
+import { targetOf } from '../../../../pictures/subject/objects.ts';
+import { projectWords } from '../words.ts';
 
 /** Of the objects with one name, the first kind is meant. */
 const kinds = ['pod', 'deployment', 'replicaset', 'service', 'node'];

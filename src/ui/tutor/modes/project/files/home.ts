@@ -1,15 +1,15 @@
 /** Keeps the home of one cluster's laptop in step with the learner's files. Going back in time takes back the cluster; only `undo` takes back a file. */
 
-import type { ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
-import { textsOf } from '../../../../lessons/projects/files.ts';
-import { watchRewinds } from '../../../../lessons/run/rewinds.ts';
-import type { Prepared } from '../../../../lessons/start/prepare.ts';
-import type { SharedFiles } from '../../../../platform/shared-folder.ts';
-import type { HomeContent, LaptopHome } from '../../../../shell/laptop/home/laptop-home.ts';
-import type { World } from '../../../../sim/cluster/world.ts';
-import { changesBetween, type FileChange, type Outcome } from '../../saving/projects/changes.ts';
-import type { ProjectStore } from '../../saving/projects/project-store.ts';
-import type { UndoneFiles } from './project-view.ts';
+import type { ProjectFiles } from '../../../../../lessons/format/lesson/project.ts';
+import { textsOf } from '../../../../../lessons/projects/files.ts';
+import { watchRewinds } from '../../../../../lessons/run/rewinds.ts';
+import type { Prepared } from '../../../../../lessons/start/prepare.ts';
+import type { SharedFiles } from '../../../../../platform/shared-folder.ts';
+import type { HomeContent, LaptopHome } from '../../../../../shell/laptop/home/laptop-home.ts';
+import type { World } from '../../../../../sim/cluster/world.ts';
+import { changesBetween, type FileChange, type Outcome } from '../../../saving/projects/changes.ts';
+import type { ProjectStore } from '../../../saving/projects/project-store.ts';
+import type { UndoneFiles } from '../project-view.ts';
 
 interface Edit {
   /** The number of the world's inputs after it. */

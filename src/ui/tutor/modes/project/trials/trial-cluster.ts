@@ -1,14 +1,14 @@
 /** The cluster of a trial, as `look` opens it: a paused copy, whose laptop has the learner's files. */
-import { enter } from '../../../../lessons/start/prepare.ts';
-import type { SharedFiles } from '../../../../platform/shared-folder.ts';
-import { HOME } from '../../../../shell/laptop/home/real-files.ts';
-import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
-import { describeFault, type World } from '../../../../sim/cluster/world.ts';
-import type { TypedCommand } from '../../../cluster/history.ts';
-import { WorldProvider, type WorldProviderOptions } from '../../live-cluster/provider.ts';
-import { changesBetween } from '../../saving/projects/changes.ts';
-import type { ProjectStore } from '../../saving/projects/project-store.ts';
-import { Home } from './home.ts';
+import { enter } from '../../../../../lessons/start/prepare.ts';
+import type { SharedFiles } from '../../../../../platform/shared-folder.ts';
+import { HOME } from '../../../../../shell/laptop/home/real-files.ts';
+import type { ShellOptions } from '../../../../../shell/laptop/shell.ts';
+import { describeFault, type World } from '../../../../../sim/cluster/world.ts';
+import type { TypedCommand } from '../../../../cluster/history.ts';
+import { WorldProvider, type WorldProviderOptions } from '../../../live-cluster/provider.ts';
+import { changesBetween } from '../../../saving/projects/changes.ts';
+import type { ProjectStore } from '../../../saving/projects/project-store.ts';
+import { Home } from '../files/home.ts';
 
 export interface TrialCluster {
   readonly cluster: WorldProvider;

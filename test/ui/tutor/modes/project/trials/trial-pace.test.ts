@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { tryStages } from '../../../../../src/lessons/projects/try-stages.ts';
-import { TrialPace } from '../../../../../src/ui/tutor/modes/project/trial-pace.ts';
-import { lessons } from '../../../../lessons/all-lessons.ts';
+import { tryStages } from '../../../../../../src/lessons/projects/try-stages.ts';
+import { TrialPace } from '../../../../../../src/ui/tutor/modes/project/trials/trial-pace.ts';
+import { lessons } from '../../../../../lessons/all-lessons.ts';
 
 async function play(isWatched: boolean) {
   const lesson = lessons.find(({ id }) => id === 'my-scheduler')!;
