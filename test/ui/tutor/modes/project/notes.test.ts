@@ -225,7 +225,7 @@ test('with a command, the texts and the hints leave bash out', () => {
 
 test.each<[keyof ReturnType<typeof projectCommands>, Record<string, unknown>, string[], string]>([
   ['try', {}, ['try with a picture'], '$ try'],
-  ['try', { echo: () => {} }, ['try'], ''],
+  ['try', { isPlain: true }, ['try'], ''],
   ['try', { isLooking: true }, ['interrupt', 'try with a picture'], '$ try'],
   ['try', { isTrying: true }, [words.isTrying], ''],
   ['look', { isBusy: true }, ['interrupt', 'look'], ''],
@@ -235,22 +235,21 @@ test.each<[keyof ReturnType<typeof projectCommands>, Record<string, unknown>, st
   const made: string[] = [];
   const note = (call: string) => void made.push(call);
   const terminal = { prompt: '$ ', scrollback: createScrollback(), ...given };
+  const project = {
+    try: ({ picture }: { picture?: object }) => note(picture ? 'try with a picture' : 'try'),
+    look: () => note('look'),
+    endLook: () => note('endLook'),
+    takeSolution: note,
+    ...given,
+  };
+  const shell = { terminal, showPrompt: () => {}, interrupt: () => note('interrupt') };
   const tutor = {
-    project: {
-      try: ({ picture }: { picture?: object }) => note(picture ? 'try with a picture' : 'try'),
-      look: () => note('look'),
-      endLook: () => note('endLook'),
-      takeSolution: note,
-      ...given,
-    },
-    shell: { terminal, showPrompt: () => {}, interrupt: () => note('interrupt') },
     cluster: { clock: () => ({}), history: {} },
-    view: { onChange: () => {}, ...given },
+    onChange: () => {},
     state: { language: 'en' },
-    text: () => textFor('en'),
     send: () => {},
     say: note,
   };
-  projectCommands(tutor as never)[name]();
+  projectCommands(tutor as never, { project: () => project, shell: () => shell, ...given } as never)[name]();
   expect([made, terminal.scrollback.lines[0]]).toEqual([calls, printed]);
 });
