@@ -50,4 +50,4 @@ const spanish: typeof english = {
   },
 };
 
-export const paneText: Bilingual<typeof english> = { en: english, es: spanish };
+export const paneWords: Bilingual<typeof english> = { en: english, es: spanish };

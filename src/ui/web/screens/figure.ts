@@ -4,7 +4,7 @@ import type { PictureControl } from '../../pictures/controls/control.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { describeScene } from '../../pictures/scene/describe-scene.ts';
 import type { Caption, CloseUpScene, MachinesScene, Note, Scene } from '../../pictures/scene/scene.ts';
-import { paneText } from '../../pictures/xray/pane-words.ts';
+import { paneWords } from '../../pictures/xray/pane-words.ts';
 import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import type { Drawings, TrialView } from '../../tutor/modes/project/project-view.ts';
 import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/talk/big-screen/scenery.ts';
@@ -38,12 +38,12 @@ export function figureOf(model: PageModel): Block[] {
   const trial = drawnTrialOf(model);
   const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
   if (scene.kind === 'empty' && policy.withholdsScene && lesson && !lesson.isSolved && !lesson.isFinished)
-    return [{ kind: 'text', text: [element('small', paneText[state.language].withheld)] }];
+    return [{ kind: 'text', text: [element('small', paneWords[state.language].withheld)] }];
   return sceneBlocks(model, scene, { controls: offeredControls(model), link: switchButton(scene, model), trial });
 }
 
 function switchButton({ kind }: Scene, { state }: PageModel): Button {
-  const { showMachines, showPath } = paneText[state.language];
+  const { showMachines, showPath } = paneWords[state.language];
   return commandButton('map', kind === 'machines' ? showPath : showMachines);
 }
 

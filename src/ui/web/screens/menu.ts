@@ -1,6 +1,6 @@
 /** The tutor's items in the page's menu. */
 
-import { paneText } from '../../pictures/xray/pane-words.ts';
+import { paneWords } from '../../pictures/xray/pane-words.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
 import { type WordCommand, wordsOf } from '../../tutor/core/tutor-words.ts';
 import { capitalized } from '../../words/capitalized.ts';
@@ -25,7 +25,7 @@ export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
     for (const command of commands.filter((each) => available.includes(each)))
       add(policy.texts === 'sandbox' && group === 'task' ? 'cluster' : group, command, wordButton(command, model));
   if (policy.hasScene && !policy.isScripted && available.includes('xray'))
-    add('cluster', 'help', { label: paneText[state.language].tabs.why, action: { kind: 'paneTab', tab: 'why' } });
+    add('cluster', 'help', { label: paneWords[state.language].tabs.why, action: { kind: 'paneTab', tab: 'why' } });
   if (policy.isScripted) {
     add('task', 'map', commandButton('stagePane', keys.stagePane, '4'));
     add('task', 'next', commandButton('checkpoint', keys.checkpoint));

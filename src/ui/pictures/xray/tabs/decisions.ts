@@ -16,7 +16,7 @@ import {
 } from '../../../words/data-blocks.ts';
 import { formatMoment } from '../../../words/format-time.ts';
 import { apart, arrow, type Content, cellOf, dim, linked, signed, strong, toned } from '../../../words/spans.ts';
-import { paneText } from '../pane-words.ts';
+import { paneWords } from '../pane-words.ts';
 import { xrayWords } from '../words.ts';
 
 /** The newest decisions are shown in full, up to about this many rows. The terminal gives older ones a line each. */
@@ -50,7 +50,7 @@ export function decisionBlocks({ decisions }: DecisionsView, language: Language)
 }
 
 function nodeMatrix(decision: DecisionView, language: Language): Matrix {
-  const { columns, plugins } = paneText[language];
+  const { columns, plugins } = paneWords[language];
   return {
     kind: 'matrix',
     title: plugins,
@@ -86,7 +86,7 @@ function nodeRow(rating: NodeRating, { filters, node }: DecisionView, language: 
     const reasons = refusal.reasons.join(', ');
     return row([], apart(toned('broken', reasons || refusal.plugin)), [signed('broken', refusal.plugin), reasons]);
   }
-  const filtered = toned('good', `✓ ${paneText[language].columns.filters} ${passed}/${filters.length}`);
+  const filtered = toned('good', `✓ ${paneWords[language].columns.filters} ${passed}/${filters.length}`);
   const chosen = name === node && toned('good', '←');
   if (total === undefined) return row([], apart(dim(words.onlyOne)), [filtered, dim(words.onlyOne), chosen]);
   return row([...scores, total], chosen, [filtered, strong(`${words.total} ${total}`), chosen]);

@@ -32,7 +32,7 @@ import {
   toned,
 } from '../../../words/spans.ts';
 import type { NodeTab, ResourceShare } from '../node.ts';
-import { paneText } from '../pane-words.ts';
+import { paneWords } from '../pane-words.ts';
 import { xrayWords } from '../words.ts';
 
 /** The node controller marks a node as unreachable when its lease is older than this. */
@@ -43,7 +43,7 @@ export function nodeBlocks(
   language: Language,
 ): Blocks {
   const words = xrayWords[language].node;
-  const { columns } = paneText[language];
+  const { columns } = paneWords[language];
   const conditionRows = conditions.map(({ forUs, isGood, message, reason, status, type }) => [
     padded(signed(isGood ? 'good' : status === 'Unknown' ? 'unknown' : 'broken', `${type}=${status}`), 24),
     [isGood ? reason : `${reason}: ${message}`, forUs !== undefined && apart(dim(words.since(formatDuration(forUs))))],

@@ -9,7 +9,7 @@ import { formatMoment } from '../../../words/format-time.ts';
 import { apart, dim, key, linked, signed, strong } from '../../../words/spans.ts';
 import type { EventsTab } from '../events.ts';
 import type { OwnersTab } from '../owners.ts';
-import { paneText } from '../pane-words.ts';
+import { paneWords } from '../pane-words.ts';
 import { xrayWords } from '../words.ts';
 import type { YamlTab } from '../yaml.ts';
 
@@ -33,7 +33,7 @@ export function ownerBlocks({ nodes }: OwnersTab, language: Language): Blocks {
 
 export function eventBlocks({ events }: EventsTab, language: Language): Blocks {
   if (events.length === 0) return line(dim(xrayWords[language].noEvents));
-  const { columns } = paneText[language];
+  const { columns } = paneWords[language];
   const rows = events.map(({ atUs, count, isWarning, message, reason, source }) => {
     const title = [isWarning ? signed('warning', reason) : strong(reason), count > 1 && `×${count}`];
     return row([dim(formatMoment(atUs)), title, apart(dim(source))], [message]);

@@ -42,7 +42,7 @@ import {
 } from '../../../words/spans.ts';
 import type { LogTab } from '../log.ts';
 import { type MachineTab, memoryLink } from '../machine.ts';
-import { paneText } from '../pane-words.ts';
+import { paneWords } from '../pane-words.ts';
 import { xrayWords } from '../words.ts';
 
 /** The blocks below the statecharts. */
@@ -67,7 +67,7 @@ export function machineBlocks(
 /** `0:42.000 candidate → leader  VOTE ← etcd@cp-2`, with the causes below. */
 function transitionTable(transitions: readonly TakenTransition[], language: Language): DataBlock {
   if (transitions.length === 0) return line(dim(xrayWords[language].noMoves));
-  const { columns } = paneText[language];
+  const { columns } = paneWords[language];
   const rows = transitions.map(({ atUs, causes, event, from, sender, to }, index) => {
     const states = from === to ? dim(to) : [from, arrow, strong(to)];
     const trigger = key(sender === '' ? event : `${event} ← ${sender}`);
@@ -104,7 +104,7 @@ const differencesShown = 12;
 /** A row per cache: its size, its revision and its differences from the store. */
 export function cacheBlocks({ caches, revision }: CachesView, language: Language): Blocks {
   const words = xrayWords[language].caches;
-  const { columns } = paneText[language];
+  const { columns } = paneWords[language];
   const rows = caches.map((cache) => {
     const state = [apart(freshnessOf(cache, revision, language)), apart(toned('broken', cache.error))];
     const count = rightAligned(`${cache.count}`, words.objects.length);
@@ -146,7 +146,7 @@ const queueHealth: Readonly<Record<QueueItem['state'], Health>> = {
 
 export function queueBlocks({ atUs, idle, items }: QueuesView, language: Language): Blocks {
   const words = xrayWords[language].queue;
-  const { columns } = paneText[language];
+  const { columns } = paneWords[language];
   const rows = items.map(({ dueUs, error, failures, key: name, opens, queue, state }) => {
     const status = padded(signed(queueHealth[state], words.states[state]), 2 + words.stateWidth);
     const item = [

@@ -1,6 +1,6 @@
 /** Actions of the pane, which shows a view of the cluster beside the shell, and of the dialogs above it. */
 
-import { paneText } from '../../../pictures/xray/pane-words.ts';
+import { paneWords } from '../../../pictures/xray/pane-words.ts';
 import { textFor } from '../text/text.ts';
 import type { Tutor } from '../tutor.ts';
 import type { PaneTab } from '../views/action.ts';
@@ -13,7 +13,7 @@ export function selectPaneTab(tutor: Tutor, tab: PaneTab, showsTraceAsScene?: ()
   // The X-ray returns to its last subject.
   if (tab === 'xray' && state.partId !== '' && !state.lesson?.areViewsHelp)
     tutor.send({ type: 'overlay.opened', overlay: 'xray', partId: state.partId });
-  else if (tab !== 'scene') tutor.give(tab, textFor(state.language).inQuotes(paneText[state.language].tabs[tab]));
+  else if (tab !== 'scene') tutor.give(tab, textFor(state.language).inQuotes(paneWords[state.language].tabs[tab]));
   else {
     tutor.send({ type: 'overlays.closed' });
     if (showsTraceAsScene?.() && overlay !== 'map') tutor.give('map');

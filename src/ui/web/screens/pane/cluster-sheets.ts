@@ -2,7 +2,7 @@
 
 import { clusterRemark } from '../../../cluster/cluster-map.ts';
 import { describeRow } from '../../../cluster/describe-trace.ts';
-import { paneText } from '../../../pictures/xray/pane-words.ts';
+import { paneWords } from '../../../pictures/xray/pane-words.ts';
 import { traceInSight } from '../../../tutor/live-cluster/trace-scroll.ts';
 import { line, table, tree } from '../../../words/data-blocks.ts';
 import { formatTime } from '../../../words/format-time.ts';
@@ -20,7 +20,7 @@ export function mapSheet(model: PageModel): Sheet {
   const { cluster, state } = model;
   return {
     id: 'map',
-    title: paneText[state.language].tabs.scene,
+    title: paneWords[state.language].tabs.scene,
     remark: clusterRemark(cluster.cluster(), state.language),
     blocks: [clusterFigure(model)],
   };
@@ -39,7 +39,7 @@ export function clusterFigure(model: PageModel): Block {
 /** Begins at the learner's last change, if there is one. A filter searches all rows. */
 export function traceSheet(model: PageModel): Sheet {
   const { cluster, state, text } = model;
-  const { columns } = paneText[state.language];
+  const { columns } = paneWords[state.language];
   const top = state.find.filters.trace ? undefined : state.trace;
   const rows = traceInSight(cluster, top, maxRows).rows.map((row) => {
     const { message, receiver, sender, time } = describeRow(row, text.language);

@@ -1,6 +1,6 @@
 /** The pane beside the shell. Its tabs are the tutor's overlays; without an overlay it shows the scene. */
 
-import { paneText } from '../../../pictures/xray/pane-words.ts';
+import { paneWords } from '../../../pictures/xray/pane-words.ts';
 import { screenContextOf } from '../../../tutor/app/views/key-context.ts';
 import type { ViewModel } from '../../../tutor/app/views/view-model.ts';
 import { type ClusterOverlay, isClusterOverlay } from '../../../tutor/core/screens.ts';
@@ -17,7 +17,7 @@ const sheets = { map: mapSheet, timeline: timelineSheet, trace: traceSheet, why:
 
 export function paneOf(model: PageModel): Pane {
   const { overlay, state } = model;
-  const words = paneText[state.language];
+  const words = paneWords[state.language];
   const shown = shownView(model);
   const tab = shown === undefined || shown === 'map' ? 'scene' : shown;
   return {
@@ -59,7 +59,7 @@ export function clockOf(model: ViewModel): Clock {
   const words = pageText[state.language];
   const button = (command: Exclude<keyof Clock['buttons'], 'pause'>) => commandButton(command, text.keys[command]);
   return {
-    label: paneText[state.language].clock,
+    label: paneWords[state.language].clock,
     isNeeded: needsClock(model),
     isPaused,
     speed: text.clock.speed(speed),

@@ -2,7 +2,7 @@
 
 import type { MarkView } from '../../../cluster/history-view.ts';
 import type { MarkKind } from '../../../cluster/mark-kind.ts';
-import { paneText } from '../../../pictures/xray/pane-words.ts';
+import { paneWords } from '../../../pictures/xray/pane-words.ts';
 import { changeOf } from '../../../pictures/xray/tabs/history.ts';
 import { shownSpan } from '../../../tutor/app/commands/timeline.ts';
 import { capitalized } from '../../../words/capitalized.ts';
@@ -48,7 +48,7 @@ export function timelineSheet(model: PageModel): Sheet {
 function trackOf(model: PageModel): TrackBlock {
   const { cluster, pixels, state, text } = model;
   const { lookingAtUs } = cluster.history;
-  const words = paneText[state.language];
+  const words = paneWords[state.language];
   const { fromUs, toUs: endUs } = shownSpan(model);
   // While time runs, the track changes once a second and not with every frame.
   const toUs = Math.max(fromUs + secondUs, Math.ceil(endUs / secondUs) * secondUs);
@@ -88,7 +88,7 @@ function pinsOf(marks: readonly PlacedMark[], gap: number, { state, text }: Page
     const lines = [first, ...rest.slice(0, 2)].map(
       (mark) => `${formatTime(mark.atUs, false)} ${text.time.marks[mark.kind]}: ${clip(wordsOf(mark), 90)}`,
     );
-    if (rest.length > 2) lines.push(paneText[state.language].andMore(rest.length - 2));
+    if (rest.length > 2) lines.push(paneWords[state.language].andMore(rest.length - 2));
     // A pin keeps its distance from the previous pin, and leaves room for the later pins.
     place = Math.min(Math.max(first.share, place + gap), 1 - (groups.length - 1 - index) * gap);
     return {
@@ -119,7 +119,7 @@ function wordsOf({ subject, what }: MarkView): string {
 
 /** The marks around the chosen moment. */
 function markList({ cluster: { history }, state, text }: PageModel): DataBlock {
-  const { allMarks, columns } = paneText[state.language];
+  const { allMarks, columns } = paneWords[state.language];
   const marks = history.marks();
   if (marks.length === 0) return line(dim(text.time.noMarks));
   const last = marks.findLastIndex(({ atUs }) => atUs <= (history.lookingAtUs ?? history.nowUs));
