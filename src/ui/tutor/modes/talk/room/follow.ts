@@ -12,18 +12,12 @@ import type { Leader } from '../../../../cluster/leader.ts';
 import type { Remote } from '../../../app/medium/remote.ts';
 import type { LessonRun } from '../../lesson/lesson-run.ts';
 import type { LessonView } from '../../lesson/step-view.ts';
+import { textBefore } from '../../lesson/text-before.ts';
 import type { VoteOption } from '../big-screen/big-screen-state.ts';
 import type { Scenery } from '../big-screen/scenery.ts';
 import { slideOf } from '../script/slide.ts';
-import { textBefore } from '../text-before.ts';
 import { talkWords } from '../words.ts';
-import {
-  type FollowerReport,
-  inputsAfter,
-  type SpeakerBeat,
-  type SpeakerMessage,
-  type SpeakerPosition,
-} from './room.ts';
+import { type FollowerReport, type SpeakerBeat, type SpeakerMessage, type SpeakerPosition, inputsAfter } from './room.ts';
 
 /** The speaker's beat in the follower's language. Its texts are Markdown. */
 export interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {
