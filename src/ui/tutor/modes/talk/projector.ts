@@ -4,11 +4,11 @@ import { isLastPage } from '../lesson/step.ts';
 import { textBefore } from '../lesson/text-before.ts';
 import { isLiveOutput } from './big-screen/big-screen-output.ts';
 import { pagesOfStep } from './big-screen/big-screen-view.ts';
-import { type Ballots, type VoteCounts, createBallots } from './big-screen/votes.ts';
+import { type Ballots, createBallots, type VoteCounts } from './big-screen/votes.ts';
 import { everyTick } from './player/take.ts';
-import { type Script, opensStep, partOf, partTitles } from './script/beats.ts';
-import type { ProjectorPort, Report, ShownBeat, Stop, TalkChannel, TalkEvent } from './talk-state.ts';
+import { opensStep, partOf, partTitles, type Script } from './script/beats.ts';
 import type { Talk, TalkParts } from './talk.ts';
+import type { ProjectorPort, Report, ShownBeat, Stop, TalkChannel, TalkEvent } from './talk-state.ts';
 import { talkWords } from './words.ts';
 
 /** Time to read a text, in ticks per character, with a minimum and a maximum. */

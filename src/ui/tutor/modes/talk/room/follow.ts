@@ -17,7 +17,13 @@ import type { VoteOption } from '../big-screen/big-screen-state.ts';
 import type { Scenery } from '../big-screen/scenery.ts';
 import { slideOf } from '../script/slide.ts';
 import { talkWords } from '../words.ts';
-import { type FollowerReport, type SpeakerBeat, type SpeakerMessage, type SpeakerPosition, inputsAfter } from './room.ts';
+import {
+  type FollowerReport,
+  inputsAfter,
+  type SpeakerBeat,
+  type SpeakerMessage,
+  type SpeakerPosition,
+} from './room.ts';
 
 /** The speaker's beat in the follower's language. Its texts are Markdown. */
 export interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {
