@@ -103,7 +103,7 @@ async function runSavedExam(
   const [{ files }, directory] = [context.platform, progressDirectory(context.environment)];
   const store = new ExamStore(files, directory, new ProgressStore(files, directory));
   const saving = { say, store, text };
-  const blocks = store.unfinished ? [] : earlierScoresOf(store.saved.scores.slice(0, earlierScoresShown), text);
+  const blocks = store.unfinished ? [] : earlierScoresOf(store.saved.scores.slice(0, earlierScoresShown), text.exam);
   if (blocks.length > 0) say(...examPageLines({ blocks, remark: '' }, look), '');
   const saver = await chooseSitting(plan, library, saving);
   sayNotices(saving);
@@ -152,7 +152,7 @@ async function workOn(
     // A script's shell keeps the language of its environment.
     language: process.stdin.isTTY ? () => output.language : undefined,
     output: process.stdout,
-    replacements: disabledAids(() => text),
+    replacements: disabledAids(text.language),
   });
   const first = await open(sitting.openIndex);
   if (first !== undefined) await runInteractiveShell(first, context, host);
@@ -177,14 +177,14 @@ function createHost(sitting: Sitting, { language, look, say }: Output) {
       item.role === 'countdown' ? item.rounded : item.text,
     );
     const heading = `── ${items.join(' · ')} ${'─'.repeat(30)}`;
-    say('', heading, ...composeMarkdown(taskMarkdown(task, language, look.text), look.width, look.theme));
+    say('', heading, ...composeMarkdown(taskMarkdown(task, language), look.width, look.theme));
     return world;
   };
   const obey = async (word: string, line: string): Promise<World | undefined> => {
     const at = sitting.openIndex;
     const task = tasks[at];
-    if (word === '') say(...taskListLines(tasks, at, look.text), timeLeft());
-    else if (word === 'end') say(endWarning(tasks, endCommandOf(line), look.text));
+    if (word === '') say(...taskListLines(tasks, at, text), timeLeft());
+    else if (word === 'end') say(endWarning(tasks, endCommandOf(line), text));
     else if (word === 'task') return open(at);
     else if (word === 'flag' && task) {
       task.isFlagged = !task.isFlagged;
@@ -226,8 +226,8 @@ function reportLines(result: ExamResult, look: Output['look']): string[] {
   const debriefs = result.tasks.flatMap((task) => [
     '',
     `── ${look.text.exam.task(task.task, result.tasks.length)}: ${task.title} · ${Math.round(100 * task.credit)} % ${'─'.repeat(20)}`,
-    ...examPageLines(debriefOf(task, look.text), look),
+    ...examPageLines(debriefOf(task, look.text.language), look),
   ]);
   const howToRepeat = ({ lesson, title }: GradedTask) => `${title}: k8s-descompuesto learn ${lesson}`;
-  return [...debriefs, '', ...examPageLines(scoreOf(result, look.text, howToRepeat), look)];
+  return [...debriefs, '', ...examPageLines(scoreOf(result, look.text.exam, howToRepeat), look)];
 }

@@ -31,7 +31,7 @@ export async function chooseSitting(
   const last = store.refresh();
   if (!last) return beginSaved(store, library, plan);
   if (isContinuedBy(last, plan)) return openSaved(store, library);
-  say(describeSitting(last, text));
+  say(describeSitting(last, text.exam));
   const answer = await ask(isGraded(last) ? text.exam.askToOpen : text.exam.askToReplace);
   if (answer === undefined) return undefined;
   // Another tutor may have begun an exam while the question was open.
@@ -71,5 +71,5 @@ export function withSaving(host: ShellHost, saver: SittingSaver, context: SavedE
 }
 
 export function sayNotices({ say, store, text }: SavedExamContext): void {
-  for (const notice of store.notices.splice(0)) say(describeExamNotice(notice, text));
+  for (const notice of store.notices.splice(0)) say(describeExamNotice(notice, text.language));
 }

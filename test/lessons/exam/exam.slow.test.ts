@@ -19,7 +19,6 @@ import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../../src/ui/ink/work/pages.ts';
-import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { taskMarkdown } from '../../../src/ui/tutor/modes/exam/typed-commands.ts';
 import { say } from '../../shell/laptop/story.ts';
 import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
@@ -78,7 +77,7 @@ describe('the tasks', () => {
       LANGUAGES.flatMap((language) => {
         const heights = seeds.slice(0, 5).map((seed) => {
           const view = { task: draw(seed), weight: 10, isBegun: true, isFlagged: false };
-          return markdownRows(taskMarkdown(view, language, textFor(language)), 78, theme).length;
+          return markdownRows(taskMarkdown(view, language), 78, theme).length;
         });
         return Math.max(...heights) > 9 ? [`${id} ${language}`] : [];
       }),

@@ -7,7 +7,6 @@ import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../../src/ui/ink/work/pages.ts';
-import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { taskMarkdown } from '../../../src/ui/tutor/modes/exam/typed-commands.ts';
 
 const catalogue = openCatalogue(nodeFiles);
@@ -26,7 +25,7 @@ test.each(LANGUAGES)(
   (language) => {
     const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
     for (const [id, task] of tasks) {
-      const text = taskMarkdown({ task, weight: 17 }, language, textFor(language));
+      const text = taskMarkdown({ task, weight: 17 }, language);
       expect(Object.keys(task.texts[language].goals), id).toEqual(Object.keys(task.goals));
       expect(text, id).not.toMatch(/undefined|<\w+>|node-\d|cp-1|kube-|etcd|DNS|Ingress|Policy/);
       expect(markdownRows(text, 78, theme).length, id).toBeLessThanOrEqual(9);

@@ -1,8 +1,8 @@
 /** How long a key waits for its frame: while the learner types, and while the tutor loads or judges. */
 
 import type { TerminalApp } from '../../../ui/ink/terminal-app.ts';
-import { until } from '../../../ui/tutor/app/medium/remote.ts';
 import { HARDENING } from '../../../ui/tutor/modes/practice/ids.ts';
+import { until } from '../../../ui/tutor/modes/workspaces/remote.ts';
 import { atMost, type Benchmark, cpuMs, pause, withoutGoal } from './benchmark.ts';
 import { longestTaskMs, mainThreadCpuMs } from './main-thread.ts';
 import { inLesson, withTutor } from './open-tutor.ts';

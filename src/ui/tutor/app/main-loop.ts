@@ -72,5 +72,12 @@ export function openFirstScreen(tutor: Tutor): void {
 /** Loads the code of a talk, and starts the talk. */
 export async function startTalk(tutor: Tutor, talk: Talk): Promise<void> {
   const { present } = await import('../modes/talk/presenter.ts');
-  present(tutor, talk);
+  const { lessons, platform } = tutor.options;
+  present(tutor, talk, {
+    platform,
+    workspaces: tutor.workspaces,
+    nextIncident: () => lessons.nextIncident?.(1),
+    actor: () => tutor.talk,
+    overflow: () => tutor.view.overflow?.(tutor.model()),
+  });
 }

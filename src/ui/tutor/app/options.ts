@@ -5,23 +5,19 @@ import type { TutorPlatform } from '../../../platform/platform.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
-import type { ExamRun } from '../modes/exam/exam-run.ts';
+import type { ExamOptions } from '../modes/exam/open-exam.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import type { Demo } from '../modes/website/website.ts';
 import type { LessonProvider } from '../modes/workspaces/provider-types.ts';
-import type { Editors } from '../prompt/text-editor/editors.ts';
-import type { ExamStore } from '../saving/exam/exam-store.ts';
 import type { Tutor } from './tutor.ts';
 
-export interface TutorOptions {
+export interface TutorOptions extends ExamOptions {
   readonly createCoach?: (tutor: Tutor) => Coach;
   readonly platform: TutorPlatform;
   readonly language: Language;
   /** Called when the user switches the language. */
   readonly onLanguage?: ((language: Language) => void) | undefined;
-  /** The editors that the shells open. */
-  readonly editors?: Editors | undefined;
   readonly lessons: LessonProvider;
   /** Opens the cluster of the first screen. Without it, that screen shows the sandbox's cluster. */
   readonly openDemo?: (() => Promise<Demo>) | undefined;
@@ -29,9 +25,6 @@ export interface TutorOptions {
   readonly openWebsite?: (() => Promise<ClusterProvider>) | undefined;
   /** Creates a cluster for the sandbox. */
   readonly openCluster: (world?: World, isOld?: boolean, lost?: readonly string[]) => ClusterProvider;
-  readonly exams?: ExamStore | undefined;
-  /** @returns a function that begins a practice exam, or without a plan opens the saved one */
-  readonly loadExam?: () => Promise<(plan: ExamPlan | undefined) => ExamRun | undefined>;
   /** Start on the page before this exam. */
   readonly exam?: ExamPlan | undefined;
   /** Start in the sandbox. */

@@ -46,7 +46,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly sandbox: Sandbox;
   readonly demo: WelcomeDemo | undefined;
   readonly workspaces: Workspaces = new Workspaces(this);
-  readonly exam: OpenExam = new OpenExam(this);
+  readonly exam: OpenExam;
   /** Replaces the options during a talk from the list. Its lessons neither read nor write the learner's progress. */
   chosenTalk: TutorOptions | undefined;
   readonly folding: Folding = new Folding({
@@ -76,6 +76,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
     this.demo = options.openDemo && new WelcomeDemo(options.openDemo, () => this.#showDemo());
+    this.exam = new OpenExam(this, options, this.workspaces);
     this.actor = createActor(tutorMachine, {
       input: {
         ...createState(options.language),

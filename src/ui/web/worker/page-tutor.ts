@@ -1,10 +1,10 @@
 /** Starts the tutor for the page, as HTML or as plain lines, and connects it to the course page and the room. */
 import { openLessons, projectsIn } from '../../../lessons/format/load/open-lessons.ts';
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
-import type { Remote } from '../../tutor/app/medium/remote.ts';
 import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/app/set-up.ts';
 import { readBoard } from '../../tutor/modes/talk/notes/board.ts';
 import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
+import type { Remote } from '../../tutor/modes/workspaces/remote.ts';
 import type { Start } from '../frame/messages.ts';
 import { widePixels } from '../screens/parts.ts';
 import { notesOf } from '../screens/talk.ts';

@@ -3,7 +3,6 @@
 import type { OpenedLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { Remote } from '../../tutor/app/medium/remote.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
 import { Follower } from '../../tutor/modes/talk/room/follow.ts';
 import {
@@ -15,6 +14,7 @@ import {
   type SpeakerPosition,
   type Tally,
 } from '../../tutor/modes/talk/room/room.ts';
+import type { Remote } from '../../tutor/modes/workspaces/remote.ts';
 import type { RoomBanner, Verdict } from '../frame/frame.ts';
 import { inlineOf } from '../frame/rich.ts';
 import { type PageText, pageText } from '../words/page-words.ts';

@@ -1,4 +1,4 @@
-import type { Remote } from '../../tutor/app/medium/remote.ts';
+import type { Remote } from '../../tutor/modes/workspaces/remote.ts';
 import { isLastMoment } from '../../tutor/saving/clusters/sandbox-files.ts';
 import { type Link, websiteLink } from '../site/link.ts';
 

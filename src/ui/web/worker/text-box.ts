@@ -5,7 +5,7 @@ import type { Edit, SaveEdited } from '../../../platform/edit.ts';
 import { fileNameOf } from '../../../platform/path.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import { type Remote, until } from '../../tutor/app/medium/remote.ts';
+import { type Remote, until } from '../../tutor/modes/workspaces/remote.ts';
 import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
 import { openDocument, textToSave } from '../../tutor/prompt/text-editor/document.ts';
 import { isManifest, objectIn } from '../../tutor/prompt/text-editor/manifest-files.ts';

@@ -10,10 +10,10 @@ import {
   sessionToText,
 } from '../../../shell/laptop/sessions/session-text.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { type Remote, until } from '../../tutor/app/medium/remote.ts';
 import type { TutorSettings } from '../../tutor/app/set-up.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
 import { noCluster } from '../../tutor/live-cluster/static-cluster.ts';
+import { type Remote, until } from '../../tutor/modes/workspaces/remote.ts';
 import { momentName, sandboxDirectory, saveMoment } from '../../tutor/saving/clusters/sandbox-files.ts';
 import { packProgress, unpackProgress } from '../../tutor/saving/progress/portable-progress.ts';
 import { progressPath } from '../../tutor/saving/progress/progress-file.ts';

@@ -1,6 +1,5 @@
 /** The effects that the machine emits: they read or change the cluster, the lesson, the shell or files. Each file beside this one has those of one subject. */
 
-import { presentCommands } from '../../../../host/cli/command-table/present.ts';
 import { folderOf } from '../../../../platform/path.ts';
 import type { Commands } from '../../core/channel.ts';
 import { examCommands } from '../../modes/exam/commands.ts';
@@ -8,6 +7,7 @@ import { homeCommands } from '../../modes/home/commands.ts';
 import { skillCommands } from '../../modes/home/skills/commands.ts';
 import { projectCommands } from '../../modes/project/commands.ts';
 import { menuCommands } from '../../modes/sandbox/commands.ts';
+import { leaveTalk, talkCommands } from '../../modes/talk/commands.ts';
 import { pagerCommands } from '../../prompt/paging.ts';
 import type { DecidedCommand } from '../statechart/decide.ts';
 import type { Tutor } from '../tutor.ts';
@@ -25,12 +25,13 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...attachCommands(tutor, tutor.folding, folderOf(tutor.options.progressPath), () => tutor.project?.noteAttach()),
     ...clockCommands(tutor),
     ...editorCommands(tutor),
-    ...examCommands(tutor),
+    ...examCommands(tutor, tutor.exam, tutor.options.exams, tutor.workspaces),
     ...homeCommands(tutor),
     ...lessonCommands(tutor),
     ...menuCommands(tutor),
     ...pagerCommands(tutor),
-    ...presentCommands(tutor),
+    ...talkCommands(tutor, () => tutor.talk),
+    leaveTalk: () => leaveTalk(tutor, tutor.workspaces, tutor.chosenTalk && tutor.talk),
     ...projectCommands(tutor, {
       project: () => tutor.project,
       shell: () => tutor.shell,

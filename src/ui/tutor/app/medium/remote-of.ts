@@ -1,7 +1,7 @@
 /** The `Remote` of a tutor. */
 
+import { type Remote, until } from '../../modes/workspaces/remote.ts';
 import type { Tutor } from '../tutor.ts';
-import { type Remote, until } from './remote.ts';
 
 export function remoteOf(tutor: Tutor): Remote {
   const untilLoaded = () => until(() => !tutor.model().isLoading);

@@ -1,13 +1,12 @@
 /** The events of the tutor's statechart, and the effect that it emits. */
 
 import type { CommandId } from '../../../words/command-id.ts';
-import type { CommonEvent } from '../../core/common-events.ts';
+import type { CommonEvent, EventOf } from '../../core/common-events.ts';
 import type { EffectRequest } from '../../core/effect-request.ts';
 import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
 import type { ExamEffect, ExamEvent } from '../../modes/exam/exam.machine.ts';
 import type { LessonEffect, LessonEvent } from '../../modes/lesson/lesson.machine.ts';
-import type { BigScreenState } from '../../modes/talk/big-screen/big-screen-state.ts';
-import type { TalkInput } from '../../modes/talk/talk-state.ts';
+import type { TalkLifeEvents } from '../../modes/talk/talk-state.ts';
 import type { ViewEvent } from './view-events.ts';
 
 export type TutorEvent =
@@ -16,10 +15,7 @@ export type TutorEvent =
   | (LessonEvent & { readonly trace?: TraceTop | undefined })
   | ExamEvent
   | EffectRequest<ExamEffect | LessonEffect>
-  /** `cover` hides the screen until the talk's code is loaded. */
-  | { readonly type: 'talk.requested'; readonly cover: BigScreenState['cover'] }
-  | { readonly type: 'talk.loaded'; readonly talk: TalkInput }
-  | { readonly type: 'talk.ended' }
+  | EventOf<TalkLifeEvents>
   | ViewEvent;
 
 /** Asks `Tutor` to carry out a command of `commands/`, or of the view. */

@@ -1,6 +1,7 @@
 /** The words of the help: its sections, the keys, and the places where they work. */
 
 import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { examWords } from '../../modes/exam/words.ts';
 
 type Entry = readonly [string, string];
 
@@ -70,19 +71,16 @@ const english = {
     copy: 'copy',
     ends: 'to the beginning, to the end',
     exam: 'practice exam',
-    examBegin: 'begin',
+    ...examWords.en.keys,
     examReplace: 'delete the unfinished exam and begin a new one',
     discardTalk: 'discard the interrupted talk',
     examEnd: 'end exam',
     examFlag: 'flag',
     examLast: 'open the last exam',
-    examLonger: 'more tasks',
     examNext: 'next task',
     examOther: 'CKA or CKAD',
     examPrevious: 'previous task',
-    examReview: 'open its cluster',
     examRepeat: 'lesson',
-    examShorter: 'fewer tasks',
     faster: 'faster',
     faults: 'break something',
     filter: 'filter',
@@ -268,19 +266,16 @@ const spanish: HelpWords = {
     copy: 'copiar',
     ends: 'al principio, al final',
     exam: 'examen de práctica',
-    examBegin: 'empezar',
+    ...examWords.es.keys,
     examReplace: 'borrar el examen sin terminar y empezar otro',
     discardTalk: 'descartar la charla interrumpida',
     examEnd: 'terminar',
     examFlag: 'marcar',
     examLast: 'abrir el último examen',
-    examLonger: 'más tareas',
     examNext: 'otra tarea',
     examOther: 'CKA o CKAD',
     examPrevious: 'anterior',
-    examReview: 'abrir su clúster',
     examRepeat: 'lección',
-    examShorter: 'menos tareas',
     faster: 'más rápido',
     faults: 'romper algo',
     filter: 'filtrar',

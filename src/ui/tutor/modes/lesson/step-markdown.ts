@@ -11,9 +11,9 @@ export const goalSigns: Readonly<Record<GoalView['state'], string>> = { open: 'â
 
 /** @returns the text of the open step without its question, or of the open task or page */
 export function markdownOf(model: ViewModel): string {
-  const { exam, lesson, state, text, textPage } = model;
+  const { exam, lesson, state, textPage } = model;
   const task = exam?.openTask;
-  if (task) return taskMarkdown(task, state.language, text);
+  if (task) return taskMarkdown(task, state.language);
   return lesson?.question ? splitQuestion(lesson.text)[0] : ((lesson ?? textPage)?.text ?? '');
 }
 

@@ -1,6 +1,7 @@
 /** Starts an incident after a talk. `RoomLink` then sends it to the followers. */
-import { until } from '../../app/medium/remote.ts';
+
 import type { Channel } from '../../core/channel.ts';
+import { until } from '../workspaces/remote.ts';
 import type { TalkParts } from './talk.ts';
 
 export function startEncore(tutor: Channel, { nextIncident, workspaces }: TalkParts): void {

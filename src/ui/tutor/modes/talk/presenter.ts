@@ -29,7 +29,7 @@ import type { PresentedLesson, PresenterPort, Remark, Report, Stop, TalkChannel,
 import { talkWords } from './words.ts';
 
 /** Lets the tutor's machine invoke the talk. */
-export function present(tutor: TalkChannel, parts: TalkParts, talk: Talk): void {
+export function present(tutor: TalkChannel, talk: Talk, parts: TalkParts): void {
   const link = talk.link ?? PACKAGE_ADDRESS;
   const first = talk.lessonOf(talk.lessons[0] ?? '');
   // The room must not read the speaker's paths.

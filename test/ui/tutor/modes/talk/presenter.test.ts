@@ -66,7 +66,7 @@ function giveTalk(given: object = {}, lessonOptions: object = {}) {
   };
   const talk = { lessons: ['one'], directory: '/state', now: () => 0, lessonOf, ...given };
   const parts = { ...tutor.options, workspaces: tutor.workspaces, actor: () => tutor.talk };
-  present(tutor as never, parts as never, talk as never);
+  present(tutor as never, talk as never, parts as never);
   const input = sent.pop()?.talk as TalkInput;
   const { presenter } = input;
   const follow = () => {

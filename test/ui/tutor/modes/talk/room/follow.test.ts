@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { Leader } from '../../../../../../src/ui/cluster/leader.ts';
-import type { Remote } from '../../../../../../src/ui/tutor/app/medium/remote.ts';
 import { Follower } from '../../../../../../src/ui/tutor/modes/talk/room/follow.ts';
 import {
   changeBetween,
@@ -8,6 +7,7 @@ import {
   nameOfSeat,
   type SpeakerMessage,
 } from '../../../../../../src/ui/tutor/modes/talk/room/room.ts';
+import type { Remote } from '../../../../../../src/ui/tutor/modes/workspaces/remote.ts';
 import { question } from '../../../../../lessons/tiny-lesson.ts';
 import { smallLesson } from '../small-lesson.ts';
 

@@ -1,10 +1,10 @@
 /** What a program around the tutor, such as the web page, can see and do. Both the full-screen tutor and the plain one offer it. */
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
-import type { LessonRun } from '../../modes/lesson/lesson-run.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../prompt/text-editor/document.ts';
+import type { LessonRun } from '../lesson/lesson-run.ts';
 
 export interface Remote {
   language(): Language;
