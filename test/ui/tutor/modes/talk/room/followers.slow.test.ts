@@ -6,7 +6,6 @@ import { openRoom } from '../../../../../../src/host/serve/page/room.ts';
 import { remoteOf } from '../../../../../../src/ui/tutor/app/medium/remote-of.ts';
 import type { WorldProvider } from '../../../../../../src/ui/tutor/live-cluster/provider.ts';
 import { bigScreenViewOf } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-view.ts';
-import { startEncore } from '../../../../../../src/ui/tutor/modes/talk/encore.ts';
 import { Follower } from '../../../../../../src/ui/tutor/modes/talk/room/follow.ts';
 import { until } from '../../../../../../src/ui/tutor/modes/workspaces/remote.ts';
 import { lessons } from '../../../../../lessons/all-lessons.ts';
@@ -127,7 +126,7 @@ test(
     // This lesson has no key for an incident, so the speaker opens one as the key does.
     vi.spyOn(speaker.tutor.options.lessons, 'nextIncident').mockReturnValue('incident-12-1');
     bea.leave();
-    startEncore(speaker.tutor);
+    speaker.tutor.talk?.getSnapshot().context.presenter.startEncore();
     await vi.waitFor(() => expect(ana.tutor.run?.id).toBe('incident-12-1'), patience);
     const { ticket } = ana.tutor.run?.view('en') ?? {};
     expect(ticket).toEqual({ ...speaker.tutor.state.lesson?.ticket, title: expect.any(String) });
