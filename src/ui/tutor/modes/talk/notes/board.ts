@@ -59,7 +59,7 @@ export function boardTime(files: Files, directory: string): number {
 
 /** Written atomically; errors are ignored, so as not to disturb the presentation. */
 export function writeBoard(files: Files, directory: string, presentation: Presentation): void {
-  writeJson(files, boardPath(directory), presentation);
+  files.save(boardPath(directory), JSON.stringify(presentation), true);
 }
 
 /** @returns seconds per step; empty before the first rehearsal */
@@ -71,7 +71,7 @@ export function rehearsalOf(files: Files, directory: string, lesson: string): re
 export function keepRehearsal(files: Files, directory: string, lesson: string, seconds: readonly number[]): void {
   const path = joinPath(directory, 'rehearsals.json');
   if (files.stat(path) !== undefined && readJson(files, path) === undefined) setAside(files, path, 'damaged');
-  writeJson(files, path, { ...rehearsals(files, directory), [lesson]: seconds });
+  files.save(path, JSON.stringify({ ...rehearsals(files, directory), [lesson]: seconds }), true);
 }
 
 function rehearsals(files: Files, directory: string): Readonly<Record<string, unknown>> {
@@ -86,11 +86,6 @@ export function readJson(files: Files, path: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-/** Errors are ignored: the notes stop updating, and the presentation continues. */
-function writeJson(files: Files, path: string, value: unknown): void {
-  files.save(path, JSON.stringify(value), true);
 }
 
 function isPresentation(value: unknown): value is Presentation {

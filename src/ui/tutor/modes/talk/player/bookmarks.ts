@@ -4,14 +4,15 @@ import type { Moment } from '../../../../cluster/history-view.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
 import { replaceLines, type Scrollback } from '../../../prompt/shell/scrollback.ts';
 import { freshBeatOf, type Script } from '../script/beats.ts';
+import type { VoteCounts } from '../big-screen/votes.ts';
 
 /** How far a lesson has been presented, as it is saved. */
 export interface Progress {
   readonly beat: number;
   /** The moments at which the beats began, followed by the current moment, each with the number of shell lines. */
   readonly bookmarks: readonly (Moment & { readonly lines: number })[];
-  /** The audience's votes, by step id and option id. Absent in older files. */
-  readonly votes?: Readonly<Record<string, Readonly<Record<string, number>>>> | undefined;
+  /** Absent in older files. */
+  readonly votes?: VoteCounts | undefined;
 }
 
 export interface Bookmark extends Moment {
