@@ -1,6 +1,6 @@
 /** The small functions that read and cut the texts of a lesson. */
 import { describe, expect, test } from 'vitest';
-import { stageVersionOf } from '../../../src/lessons/format/lesson/big-screen.ts';
+import { bigScreenVersionOf } from '../../../src/lessons/format/lesson/big-screen.ts';
 import { splitDebrief } from '../../../src/lessons/format/lesson/debrief.ts';
 import { headOf, newTermsByStep } from '../../../src/lessons/format/lesson/lesson.ts';
 import { minutesOf } from '../../../src/lessons/format/lesson/minutes.ts';
@@ -183,14 +183,14 @@ describe('a talk', () => {
   });
 
   test('shows its opening and its slides on the big screen, after the commands of their steps', () => {
-    const staged = (text: object) => stageVersionOf(fakeLesson(steps, {}, text)).texts.en;
+    const staged = (text: object) => bigScreenVersionOf(fakeLesson(steps, {}, text)).texts.en;
     expect(staged({ opening: 'Hello' }).summary).toBe('Hello');
     expect(staged({ slides: { intro: 'A', one: 'B' } }).steps).toMatchObject({
       intro: 'A',
       one: `${commandBlock(['ls'])}\n\nB`,
     });
     const plain = talkWith();
-    expect(stageVersionOf(plain)).toBe(plain);
+    expect(bigScreenVersionOf(plain)).toBe(plain);
   });
 
   test("of a pack loses its notes but for their commands, while a built-in talk's are public", () => {

@@ -4,7 +4,7 @@ import { commandBlock, commandsIn } from '../../texts/commands-in.ts';
 import type { Lesson, LessonText } from './lesson.ts';
 
 /** @returns the same lesson if it has no such sections, or is such a version already */
-export function stageVersionOf<Whole extends Lesson>(lesson: Whole): Whole {
+export function bigScreenVersionOf<Whole extends Lesson>(lesson: Whole): Whole {
   const { en, es } = lesson.texts;
   if ([en, es].every(({ opening, slides }) => opening === undefined && slides === undefined)) return lesson;
   return { ...lesson, texts: { en: bigScreenTextOf(en), es: bigScreenTextOf(es) } };

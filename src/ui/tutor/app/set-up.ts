@@ -1,7 +1,7 @@
 /** Creates the tutor on any platform: lessons, clusters, shells and saved progress. */
 
 import { commandWordsOf, type ExamPlan } from '../../../lessons/exam/plan.ts';
-import { stageVersionOf } from '../../../lessons/format/lesson/big-screen.ts';
+import { bigScreenVersionOf } from '../../../lessons/format/lesson/big-screen.ts';
 import type { Lesson, WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import { readBuildOutput } from '../../../lessons/format/load/build-output.ts';
 import { type OpenedLessons, openLessons, projectsIn, runOnlyText } from '../../../lessons/format/load/open-lessons.ts';
@@ -244,7 +244,7 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
 function withStageVersions(library: OpenedLessons, edited: ReadonlyMap<string, WrittenLesson>): OpenedLessons {
   const lessonOf = (id: string) => {
     const lesson = edited.get(id) ?? library.lessonOf(id);
-    return lesson && stageVersionOf(lesson);
+    return lesson && bigScreenVersionOf(lesson);
   };
   return { ...library, lessonOf };
 }

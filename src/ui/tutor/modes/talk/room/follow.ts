@@ -3,7 +3,7 @@
  * has their own until the next step. Followers who turn pages themselves, or are still working on a repair, stay where they are until they ask to catch up.
  */
 
-import { stageVersionOf } from '../../../../../lessons/format/lesson/big-screen.ts';
+import { bigScreenVersionOf } from '../../../../../lessons/format/lesson/big-screen.ts';
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { demonstrationOf, movesShell } from '../../../../../lessons/run/script/demonstration.ts';
@@ -117,7 +117,7 @@ export class Follower {
     const speaker = this.#speaker;
     const written = speaker && this.#lessonOf(speaker.lesson);
     if (!this.#isWatching || !written || !speaker.beat || speaker.isOver) return undefined;
-    const lesson = stageVersionOf(written);
+    const lesson = bigScreenVersionOf(written);
     // The follower has opened another lesson.
     if (this.#view && this.#view.id !== lesson.id && !this.#moving) return undefined;
     const { isBefore, isBeforeOutcome, isPaused, layout, options, page } = speaker.beat;

@@ -1,6 +1,6 @@
 /** Splits a lesson into the beats of a presentation: each keypress shows the next beat. */
 
-import { stageVersionOf } from '../../../../../lessons/format/lesson/big-screen.ts';
+import { bigScreenVersionOf } from '../../../../../lessons/format/lesson/big-screen.ts';
 import type { WrittenLesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { partStepsOf } from '../../../../../lessons/format/lesson/parts.ts';
 import { demonstrationOf } from '../../../../../lessons/run/script/demonstration.ts';
@@ -39,7 +39,7 @@ export interface Script {
 }
 
 export function scriptOf(written: WrittenLesson, language: Language): Script {
-  const lesson = stageVersionOf(written);
+  const lesson = bigScreenVersionOf(written);
   const beats = beatsOf(lesson, language);
   const partSteps = partStepsOf(lesson.steps, lesson.presenter.checkpoints);
   const checkpoints = beats.flatMap(({ step }, index) =>

@@ -1,7 +1,7 @@
 /** The demos of the Present menu speak to a room, although a learner plays the same lessons alone. */
 
 import { describe, expect, test } from 'vitest';
-import { stageVersionOf } from '../../../../../../src/lessons/format/lesson/big-screen.ts';
+import { bigScreenVersionOf } from '../../../../../../src/lessons/format/lesson/big-screen.ts';
 import { OPENERS } from '../../../../../../src/lessons/format/lesson/course.ts';
 import { debriefParts } from '../../../../../../src/lessons/format/lesson/debrief.ts';
 import { readLessonText } from '../../../../../../src/lessons/format/schema/lesson-text.ts';
@@ -96,10 +96,10 @@ test('a vote is answered by the command that fails, and not by the repair after 
 
 test('a slide keeps the commands of its step, and a lesson without slides stays as it is', () => {
   for (const lesson of demos) {
-    const shown = stageVersionOf(lesson);
+    const shown = bigScreenVersionOf(lesson);
     const commandsOf = ({ texts }: typeof lesson) => Object.values(texts.es.steps).map(commandsIn);
     expect(commandsOf(shown)).toEqual(commandsOf(lesson));
-    expect(stageVersionOf(shown)).toBe(shown);
+    expect(bigScreenVersionOf(shown)).toBe(shown);
   }
 });
 
