@@ -3,8 +3,8 @@ import type { World } from '../../../../../sim/cluster/world.ts';
 import type { Moment } from '../../../../cluster/history-view.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
 import { replaceLines, type Scrollback } from '../../../prompt/shell/scrollback.ts';
-import { freshBeatOf, type Script } from '../script/beats.ts';
 import type { VoteCounts } from '../big-screen/votes.ts';
+import { freshBeatOf, type Script } from '../script/beats.ts';
 
 /** How far a lesson has been presented, as it is saved. */
 export interface Progress {
