@@ -212,7 +212,7 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
   const { opening, settings } = shared;
   const { directory, platform } = settings;
   const edited = new Map<string, WrittenLesson>();
-  const library = withStageVersions(shared.library, edited);
+  const library = withBigScreenVersions(shared.library, edited);
   const watch = opening.isWatched ? await watchIn(platform.files, library.lessons()) : undefined;
   const hasFreshParts = asked.resumed && library.lessonOf(asked.resumed.lesson)?.presenter.freshParts;
   const { openTalk } = await import('../modes/talk/player/saved-talk.ts');
@@ -241,7 +241,7 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
 }
 
 /** @param edited  the lessons that `--watch` has read again, by id */
-function withStageVersions(library: OpenedLessons, edited: ReadonlyMap<string, WrittenLesson>): OpenedLessons {
+function withBigScreenVersions(library: OpenedLessons, edited: ReadonlyMap<string, WrittenLesson>): OpenedLessons {
   const lessonOf = (id: string) => {
     const lesson = edited.get(id) ?? library.lessonOf(id);
     return lesson && bigScreenVersionOf(lesson);
