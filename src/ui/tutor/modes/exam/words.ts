@@ -1,8 +1,7 @@
 /** Texts of the practice exam. */
 
 import { MODELLED_RELEASE } from '../../../../sim/cluster/spec/releases.ts';
-import type { Bilingual } from '../../../../sim/lib/language.ts';
-import { counted } from '../../../../sim/lib/language.ts';
+import { type Bilingual, counted, plural } from '../../../../sim/lib/language.ts';
 
 const english = {
   title: 'Practice exam',
@@ -10,7 +9,7 @@ const english = {
     'Tasks for CKA or CKAD against the clock, without hints: create, change, find and repair. At the end you get a score and a solution of each task. It is practice, not the real exam.',
   practiceFor: (name: string) => `Practice for ${name}`,
   size: (name: string, tasks: number, minutes: number) =>
-    `Practice for ${name}: ${tasks === 1 ? '1 task' : `${tasks} tasks`}, ${minutes} min`,
+    `Practice for ${name}: ${counted(tasks, 'task')}, ${minutes} min`,
   certificate: 'Exam',
   names: { CKA: 'Certified Kubernetes Administrator', CKAD: 'Certified Kubernetes Application Developer' },
   time: 'Time',
@@ -50,7 +49,7 @@ const english = {
     `${untouched + flagged > 0 ? `Not begun: ${untouched}. Flagged: ${flagged}. ` : ''}${how === '' ? 'End the exam?' : `${how} again ends the exam.`}`,
   quitAgain: (how: string) => `${how} again quits. The exam is saved, and its clock stops.`,
   quitUnsaved: (how: string) => `${how} again quits. The exam is not saved.`,
-  shortSize: (name: string, tasks: number) => `${name}, ${tasks === 1 ? '1 task' : `${tasks} tasks`}`,
+  shortSize: (name: string, tasks: number) => `${name}, ${counted(tasks, 'task')}`,
   unfinished: (exam: string, minutes: number) => `You have an unfinished exam: ${exam}, ${minutes} min left.`,
   aboutUnfinished: 'Your unfinished exam continues with its clusters, its files and the time that was left.',
   lastResult: (exam: string, percent: number) =>
@@ -66,7 +65,7 @@ const english = {
   toContinue: (command: string) => `The exam is saved. To continue it: ${command}`,
   continued: 'Your exam continues. The shell is back on the laptop, in its home directory.',
   interrupted: (times: number) =>
-    `The exam was interrupted ${times === 1 ? 'once' : `${times} times`}, and its clock stopped meanwhile.`,
+    `The exam was interrupted ${plural(times, 'once', `${times} times`)}, and its clock stopped meanwhile.`,
   wasInterrupted: 'interrupted',
   earlierScores: 'Earlier scores',
   noneSaved: 'No exam is saved yet.',
@@ -81,7 +80,7 @@ const english = {
   passMark: (needed: number) => `pass mark ${needed} %`,
   /** @param lead  percentage points above the pass mark */
   distance: (lead: number): string =>
-    lead >= 0 ? 'You reached the pass mark' : `${-lead} ${lead === -1 ? 'point' : 'points'} below the pass mark`,
+    lead >= 0 ? 'You reached the pass mark' : `${counted(-lead, 'point')} below the pass mark`,
   points: (points: number, weight: number) => `${Number(points.toFixed(1))} / ${weight}`,
   lesson: (title: string) => `Lesson: ${title}`,
   closeResult: 'Close the result',
@@ -99,6 +98,8 @@ const english = {
   chooseTask: 'Choose a task with → first.',
   closeAgain: (key: string) => `The result is not saved. ${key === '' ? 'Close it?' : `${key} again closes it.`}`,
   again: 'The same exam again',
+  /** The labels of the commands that have both a key and a button. */
+  keys: { examBegin: 'begin', examLonger: 'more tasks', examReview: 'open its cluster', examShorter: 'fewer tasks' },
 };
 
 const decimal = (points: number) => String(Number(points.toFixed(1))).replace('.', ',');
@@ -110,8 +111,7 @@ const spanish: ExamWords = {
   about:
     'Tareas para CKA o CKAD contra el reloj, sin pistas: crear, cambiar, buscar y reparar. Al final recibes una puntuación y una solución de cada tarea. Es una práctica, no el examen real.',
   practiceFor: (name) => `Práctica para ${name}`,
-  size: (name, tasks, minutes) =>
-    `Práctica para ${name}: ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}, ${minutes} min`,
+  size: (name, tasks, minutes) => `Práctica para ${name}: ${counted(tasks, 'tarea')}, ${minutes} min`,
   certificate: 'Examen',
   names: { CKA: 'Certified Kubernetes Administrator', CKAD: 'Certified Kubernetes Application Developer' },
   time: 'Tiempo',
@@ -147,7 +147,7 @@ const spanish: ExamWords = {
     `${untouched + flagged > 0 ? `Sin empezar: ${untouched}. Marcadas: ${flagged}. ` : ''}${how === '' ? '¿Terminar el examen?' : `Repite ${how} para terminar el examen.`}`,
   quitAgain: (how) => `Repite ${how} para cerrar. El examen está guardado y su reloj se para.`,
   quitUnsaved: (how) => `Repite ${how} para cerrar. El examen no está guardado.`,
-  shortSize: (name, tasks) => `${name}, ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}`,
+  shortSize: (name, tasks) => `${name}, ${counted(tasks, 'tarea')}`,
   unfinished: (exam, minutes) => `Tienes un examen sin terminar: ${exam}, quedan ${minutes} min.`,
   aboutUnfinished: 'Tu examen sin terminar continúa con sus clústeres, sus archivos y el tiempo que quedaba.',
   lastResult: (exam, percent) => `Tu último examen: ${exam}, ${percent} %. Si empiezas otro, solo queda su nota.`,
@@ -162,7 +162,7 @@ const spanish: ExamWords = {
   toContinue: (command) => `El examen está guardado. Para continuarlo: ${command}`,
   continued: 'Tu examen continúa. La shell vuelve a laptop, a tu directorio de inicio.',
   interrupted: (times) =>
-    `El examen se interrumpió ${times === 1 ? 'una vez' : `${times} veces`}, y mientras tanto su reloj estuvo parado.`,
+    `El examen se interrumpió ${plural(times, 'una vez', `${times} veces`)}, y mientras tanto su reloj estuvo parado.`,
   wasInterrupted: 'interrumpido',
   earlierScores: 'Notas anteriores',
   noneSaved: 'Todavía no hay ningún examen guardado.',
@@ -175,15 +175,14 @@ const spanish: ExamWords = {
   result: (percent, needed) => `${percent} %. El examen real pide un ${needed} %.`,
   onlyPractice: 'Esta práctica dice cómo te va aquí, no cómo te iría en el examen real.',
   passMark: (needed) => `mínimo: ${needed} %`,
-  distance: (lead) =>
-    lead >= 0 ? 'Alcanzaste el mínimo para aprobar' : `A ${-lead} ${lead === -1 ? 'punto' : 'puntos'} de aprobar`,
+  distance: (lead) => (lead >= 0 ? 'Alcanzaste el mínimo para aprobar' : `A ${counted(-lead, 'punto')} de aprobar`),
   points: (points, weight) => `${decimal(points)} / ${weight}`,
   lesson: (title) => `Lección: ${title}`,
   closeResult: 'Cerrar el resultado',
   byDomain: 'Por dominio',
   byCompetence: 'Por competencia, de peor a mejor',
   bySkill: 'Habilidades que costaron más puntos',
-  pointsLost: (points) => `${decimal(points)} ${points === 1 ? 'punto' : 'puntos'}`,
+  pointsLost: (points) => `${decimal(points)} ${plural(points, 'punto')}`,
   practise: 'Practícala ahora',
   earned: (points, weight) => `${decimal(points)} de ${weight} puntos.`,
   solution: 'Una solución',
@@ -194,6 +193,7 @@ const spanish: ExamWords = {
   chooseTask: 'Primero elige una tarea con →.',
   closeAgain: (key) => `El resultado no está guardado. ${key === '' ? '¿Cerrarlo?' : `${key} otra vez lo cierra.`}`,
   again: 'El mismo examen otra vez',
+  keys: { examBegin: 'empezar', examLonger: 'más tareas', examReview: 'abrir su clúster', examShorter: 'menos tareas' },
 };
 
 export const examWords: Bilingual<ExamWords> = { en: english, es: spanish };
