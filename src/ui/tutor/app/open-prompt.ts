@@ -4,15 +4,49 @@ import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
 import type { ClockView } from '../../cluster/cluster-clock.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { readWord, type WordCommand, wordsOf } from '../core/tutor-words.ts';
+import type { Coach } from '../modes/lesson/coach.ts';
+import type { LessonRun } from '../modes/lesson/lesson-run.ts';
+import type { Folding } from '../prompt/shell/folding.ts';
 import { commandRunBy } from '../modes/lesson/step.ts';
 import { endPagedInput, pressInPager, takePaged } from '../prompt/paging.ts';
 import { continuedPrompt } from '../prompt/shell/place.ts';
-import { ShellPane } from '../prompt/shell/shell-pane.ts';
+import { type ShellHost, ShellPane } from '../prompt/shell/shell-pane.ts';
 import { saveWords } from '../saving/save-words.ts';
 import { expectReplayIfStepAsks, replayIfExpected } from './commands/slowly.ts';
 import type { Tutor } from './tutor.ts';
+import { pagerKeyOf } from './views/keymap.ts';
+import type { AppChannel } from './views/view-model.ts';
+
+/** The parts that a prompt works with. Those that are functions change while the tutor runs. */
+export interface PromptParts {
+  readonly openShell: () => ShellPane | undefined;
+  readonly run: () => LessonRun | undefined;
+  readonly coach: Coach | undefined;
+  readonly folding: Folding;
+  readonly echo: ShellHost['echo'];
+  /** False if the medium has no pager, or the lesson plays by itself. */
+  readonly hasPager: () => boolean;
+  /** Called before a command runs, and when it has ended. */
+  readonly expectReplay: () => void;
+  readonly replayIfExpected: () => void;
+}
 
 export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly string[]): ShellPane {
+  const parts = {
+    openShell: () => tutor.shell,
+    run: () => tutor.run,
+    coach: tutor.coach,
+    folding: tutor.folding,
+    echo: tutor.view.echo,
+    hasPager: () => tutor.view.hasPager === true && !tutor.options.isAuto,
+    expectReplay: () => expectReplayIfStepAsks(tutor),
+    replayIfExpected: () => replayIfExpected(tutor),
+  };
+  return createPrompt(tutor, parts, shell, history);
+}
+
+function createPrompt(tutor: AppChannel, parts: PromptParts, shell: TutorShell, history: readonly string[]): ShellPane {
+  const { coach, folding, openShell, run } = parts;
   let clockBefore: ClockView | undefined;
   /** The step's command that is running. */
   let running: { readonly step: number | undefined; readonly index: number | undefined } | undefined;
@@ -22,7 +56,7 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     tutor.state.lesson?.commands.find((line) => readWord(line, [command])?.word.command === command);
 
   /** `exit` leaves the cluster of a trial or of a graded task, as it leaves `ssh`. */
-  const isVisit = () => tutor.project?.isLooking || tutor.model().policy.isAfterExam;
+  const isVisit = () => run()?.project?.isLooking || tutor.model().policy.isAfterExam;
 
   const obey = (line: string): boolean => {
     const { lesson, policy, text, textPage } = tutor.model();
@@ -58,15 +92,20 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
   const pane: ShellPane = new ShellPane(withHelp(shell), history, {
     language: () => tutor.state.language,
     firstLine: shell.lost?.length ? saveWords[tutor.state.language].notCarriedOver(shell.lost) : undefined,
-    echo: tutor.view.echo,
-    onChange: tutor.view.onChange,
+    echo: parts.echo,
+    onChange: tutor.onChange,
     obey,
     available: () => tutor.model().policy.words,
-    page: (piece) => takePaged(tutor, pane, piece),
-    pressInPager: (key, text) => pressInPager(tutor, key, text),
+    page(piece) {
+      const { isImprovising, policy } = tutor.model();
+      const hasReader = parts.hasPager() && (!policy.isScripted || isImprovising) && openShell() === pane;
+      if (hasReader) takePaged(tutor, pane, piece);
+      return hasReader;
+    },
+    pressInPager: (key, text) => pressInPager(tutor, openShell(), pagerKeyOf(key, text)),
     onCancel() {
       const wasPlaying = tutor.cluster.slowly?.skip() === true;
-      if (wasPlaying || !tutor.project?.isTrying) return wasPlaying;
+      if (wasPlaying || !run()?.project?.isTrying) return wasPlaying;
       tutor.give('stopTry');
       return true;
     },
@@ -83,9 +122,9 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     onRun(line) {
       clockBefore = tutor.cluster.clock();
       // The choices come from the lesson's solutions too.
-      if (pane.terminal.choices) tutor.run?.noteOffer?.(line);
-      tutor.coach?.beforeLine();
-      expectReplayIfStepAsks(tutor);
+      if (pane.terminal.choices) run()?.noteOffer?.(line);
+      coach?.beforeLine();
+      parts.expectReplay();
       // A line within an unfinished command does not run.
       const isRead = pane.terminal.prompt !== continuedPrompt;
       const { commands, stepIndex } = tutor.state.lesson ?? {};
@@ -96,17 +135,17 @@ export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly st
     },
     onEnd(ended) {
       endPagedInput(tutor, pane);
-      if (tutor.shell !== pane) return;
-      replayIfExpected(tutor);
+      if (openShell() !== pane) return;
+      parts.replayIfExpected();
       const { atUs, isPaused } = tutor.cluster.clock();
       const ranUs = clockBefore?.isPaused && isPaused ? atUs - clockBefore.atUs : 0;
       // A paused clock runs for a command that needs time. The usual milliseconds are not worth a line.
       if (ranUs >= 1_000_000 && tutor.model().policy.hasNotes)
-        tutor.say(tutor.text().clock.ranFor((ranUs / 1_000_000).toFixed(1)));
+        tutor.say(tutor.model().text.clock.ranFor((ranUs / 1_000_000).toFixed(1)));
       const index = running?.step === tutor.state.lesson?.stepIndex ? running?.index : undefined;
-      if (tutor.coach) tutor.coach.afterLine(ended, index);
+      if (coach) coach.afterLine(ended, index);
       else tutor.refresh();
-      tutor.folding.makeRoomForLastCommand();
+      folding.makeRoomForLastCommand();
     },
   });
   return pane;

@@ -1,8 +1,10 @@
 /** Opens and closes the pager, for `less`, `more` and PgUp. The shell does not wait for it: a command ends when it has printed its text. */
 import type { PagedPiece } from '../../../sim/lib/linux/paged-output.ts';
-import type { Tutor } from '../app/tutor.ts';
-import { bindingFor } from '../app/views/keymap.ts';
-import { pressPagerKey } from './pager/keys.ts';
+import type { Channel } from '../core/channel.ts';
+import type { EventOf } from '../core/common-events.ts';
+import type { CommonModel, CommonState } from '../core/common-state.ts';
+import type { PromptEvents, PromptState } from './prompt-state.ts';
+import { type PagerKey, pressPagerKey } from './pager/keys.ts';
 import { addText, createPagedText, endInput, finishedLines } from './pager/paged-text.ts';
 import {
   createPager,
@@ -18,11 +20,19 @@ import { rowsFrom, type Size } from './pager/rows.ts';
 import { scrollbackText } from './shell/scrollback-text.ts';
 import type { ShellPane, TerminalState } from './shell/shell-pane.ts';
 
-export function pagerCommands(tutor: Tutor) {
+interface PromptModel extends CommonModel {
+  readonly state: CommonState & PromptState;
+  readonly terminal?: TerminalState | undefined;
+}
+
+type PromptChannel = Channel<PromptModel, EventOf<PromptEvents>>;
+
+export function pagerCommands(tutor: PromptChannel, openShell: () => ShellPane | undefined) {
   return {
     /** Shows the scrollback from the last command on. */
     pageOutput(key: string) {
-      const { shell, state } = tutor;
+      const { state } = tutor;
+      const shell = openShell();
       if (!shell || hasInput(shell.terminal.pager)) return;
       const { commandAt, text } = scrollbackText(
         shell.terminal.scrollback,
@@ -44,7 +54,7 @@ export function pagerCommands(tutor: Tutor) {
         pager.size = sizeOf(tutor);
       }),
     endPaging() {
-      const { shell } = tutor;
+      const shell = openShell();
       const pager = shell?.terminal.pager;
       if (!shell || !pager || isOpen(tutor)) return;
       // A real command would die of its broken pipe.
@@ -55,58 +65,53 @@ export function pagerCommands(tutor: Tutor) {
   };
 }
 
-/** Takes what `less` or `more` has printed. @returns false if nobody is there to turn the pages */
-export function takePaged(tutor: Tutor, shell: ShellPane, piece: PagedPiece): boolean {
-  const { isImprovising, policy } = tutor.model();
-  if (!tutor.view.hasPager || tutor.options.isAuto || (policy.isScripted && !isImprovising)) return false;
-  if (tutor.shell !== shell) return false;
+/** Takes what `less` or `more` has printed in the open shell. */
+export function takePaged(tutor: PromptChannel, shell: ShellPane, piece: PagedPiece): void {
   const { terminal } = shell;
   if (piece.order === 'first') beginText(tutor, terminal, piece);
   const { pager } = terminal;
   const text = pager?.texts.at(-1);
-  if (!pager || text?.input !== 'growing') return true;
+  if (!pager || text?.input !== 'growing') return;
   addText(text, piece.text);
   if (piece.order === 'last') endInput(text);
   showArrived(tutor, shell, pager);
   if (pager.texts.at(-1)?.input === 'cut') shell.interrupt();
-  return true;
 }
 
 /** Call it when a command line has ended. */
-export function endPagedInput(tutor: Tutor, shell: ShellPane): void {
+export function endPagedInput(tutor: PromptChannel, shell: ShellPane): void {
   const { pager } = shell.terminal;
   if (!pager || !hasInput(pager)) return;
   for (const text of pager.texts) endInput(text);
-  if (tutor.shell === shell) showArrived(tutor, shell, pager);
+  if (tutor.model().terminal === shell.terminal) showArrived(tutor, shell, pager);
 }
 
 /** Does nothing unless the pager has the screen. */
-export function changePager(tutor: Tutor, change: (pager: Pager) => void): void {
+export function changePager(tutor: PromptChannel, change: (pager: Pager) => void): void {
   const pager = openPagerOf(tutor);
   if (pager) change(pager);
 }
 
-/** @param text  what the key types. @returns false if the pager is not open */
-export function pressInPager(tutor: Tutor, key: string, text: string): boolean {
+/** @returns false if the pager is not open */
+export function pressInPager(tutor: PromptChannel, shell: ShellPane | undefined, key: PagerKey): boolean {
   const pager = openPagerOf(tutor);
   if (!pager) return false;
-  const move = bindingFor(key, 'pager')?.label;
-  if (pager.typed === '' && move === 'help') tutor.give('help', key);
-  else if (pager.typed === '' && key === 'ctrl+c' && hasInput(pager)) tutor.shell?.interrupt();
-  else if (!pressPagerKey(pager, move, key, text)) tutor.send({ type: 'overlay.closed' });
+  if (pager.typed === '' && key.move === 'help') tutor.give('help', key.name);
+  else if (pager.typed === '' && key.name === 'ctrl+c' && hasInput(pager)) shell?.interrupt();
+  else if (!pressPagerKey(pager, key)) tutor.send({ type: 'overlay.closed' });
   return true;
 }
 
 /** The last row of the screen is the pager's own. The page corrects this size once it has measured its dialog. */
-function sizeOf({ state }: Tutor): Size {
+function sizeOf({ state }: PromptChannel): Size {
   return { columns: state.width, rows: state.height - 1 };
 }
 
-function openPagerOf(tutor: Tutor): Pager | undefined {
-  return tutor.state.overlays.at(-1) === 'pager' ? tutor.shell?.terminal.pager : undefined;
+function openPagerOf(tutor: PromptChannel): Pager | undefined {
+  return tutor.state.overlays.at(-1) === 'pager' ? tutor.model().terminal?.pager : undefined;
 }
 
-function isOpen(tutor: Tutor): boolean {
+function isOpen(tutor: PromptChannel): boolean {
   return tutor.state.overlays.includes('pager');
 }
 
@@ -114,14 +119,14 @@ function hasInput(pager: Pager | undefined): boolean {
   return pager?.texts.at(-1)?.input === 'growing';
 }
 
-function open(tutor: Tutor): void {
+function open(tutor: PromptChannel): void {
   tutor.send({ type: 'window.closed' });
   tutor.send({ type: 'inputLine.closed' });
   tutor.send({ type: 'overlay.opened', overlay: 'pager' });
 }
 
 /** The files of one command line share a pager. */
-function beginText(tutor: Tutor, terminal: TerminalState, { file, options, program, start }: PagedPiece): void {
+function beginText(tutor: PromptChannel, terminal: TerminalState, { file, options, program, start }: PagedPiece): void {
   const text = createPagedText({ options, program, start }, file);
   const { pager } = terminal;
   for (const earlier of pager?.texts ?? []) endInput(earlier);
@@ -130,7 +135,7 @@ function beginText(tutor: Tutor, terminal: TerminalState, { file, options, progr
 }
 
 /** `more` and `less -F` print like any command, until their text is longer than the screen. */
-function showArrived(tutor: Tutor, shell: ShellPane, pager: Pager): void {
+function showArrived(tutor: PromptChannel, shell: ShellPane, pager: Pager): void {
   const { options, text } = pager;
   searchNewLines(pager);
   const isEmpty = pager.texts.every(({ input, lines }) => input === 'complete' && lines.length === 0);

@@ -1,5 +1,6 @@
 /** Which lines and keys at the prompt go to the tutor, and what it learns about the others. */
 import { expect, test } from 'vitest';
+import type { TutorShell } from '../../../../src/ui/cluster/tutor-shell.ts';
 import { openPrompt } from '../../../../src/ui/tutor/app/open-prompt.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 import { fakeLesson } from '../../ink/fake-cluster.ts';
@@ -18,8 +19,9 @@ function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true,
     folding: { makeRoomForLastCommand: () => {} },
     ...partsOf(spy),
   }));
-  const run = async (line: string) => {
+  const run: TutorShell['run'] = async (line, write) => {
     calls.push(`run ${line}`);
+    if (line === 'less') write('a\n', { program: 'less', options: '', start: '', file: '', order: 'first', text: 'a\n' });
     atUs += ranUs;
     return 0;
   };
@@ -79,6 +81,18 @@ test.each([
   ['talk', { ranUs: 2_000_000 }, []],
 ] as const)('in a %s, a command with %j reports how long the paused clock ran: %j', async (policy, clock, said) => {
   expect((await open(() => under(policy), clock).enter('sleep')).slice(2)).toEqual(said);
+});
+
+test.each<[Parts, boolean]>([
+  [{}, true],
+  [{ view: {} }, false],
+  [{ options: { isAuto: true } }, false],
+  [under('talk'), false],
+  [{ model: { policy: POLICIES.talk, isImprovising: true } }, true],
+])('the pager takes a text only if somebody can turn its pages (%#)', async (parts, isTaken) => {
+  const { enter, pane } = open(() => ({ view: { hasPager: true }, ...parts }));
+  await enter('less');
+  expect([pane.terminal.pager !== undefined, pane.terminal.lastOutput]).toEqual([isTaken, isTaken ? '' : 'a\n']);
 });
 
 test("the coach learns which of the step's commands has ended, unless the step or the shell has changed", async () => {

@@ -1,44 +1,31 @@
 /** When the pager opens, and what it leaves in the output. Its pages have 4 rows. */
 import { expect, test } from 'vitest';
 import type { PagedPiece } from '../../../../src/sim/lib/linux/paged-output.ts';
-import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
+import { pagerKeyOf } from '../../../../src/ui/tutor/app/views/keymap.ts';
 import { rowsInView } from '../../../../src/ui/tutor/prompt/pager/pager.ts';
 import { endPagedInput, pagerCommands, pressInPager, takePaged } from '../../../../src/ui/tutor/prompt/paging.ts';
 import { createScrollback } from '../../../../src/ui/tutor/prompt/shell/scrollback.ts';
-import { type Parts, stubTutor } from '../stub-tutor.ts';
+import { stubTutor } from '../stub-tutor.ts';
 
 const lines = (count: number) => Array.from({ length: count }, (_, index) => `${index + 1}\n`).join('');
 
-function open(parts: Parts = {}, terminal: object = {}) {
+function open(terminal: object = {}) {
   const overlays: string[] = [];
   const { calls, tutor } = stubTutor((spy) => ({
     state: { width: 10, height: 5, overlays },
-    view: { hasPager: true },
     shell: { terminal, addOutput: spy('print'), interrupt: spy('interrupt'), scrollTo: () => {} },
     send({ type }: { type: string }) {
       if (type === 'overlay.opened') overlays.push('pager');
       if (type === 'overlay.closed' && overlays.pop()) commands.endPaging();
     },
-    ...parts,
   }));
-  const commands = pagerCommands(tutor);
+  const commands = pagerCommands(tutor, () => shell);
   const shell = tutor.shell!;
   const take = (order: PagedPiece['order'], text: string, call: Partial<PagedPiece> = {}) =>
     takePaged(tutor, shell, { program: 'less', options: '', start: '', file: '', order, text, ...call });
-  const press = (keys: string) => [...keys].map((key) => pressInPager(tutor, key, key));
+  const press = (keys: string) => [...keys].map((key) => pressInPager(tutor, shell, pagerKeyOf(key, key)));
   return { calls, commands, overlays, press, shell, take, tutor };
 }
-
-test.each<[Parts, boolean]>([
-  [{}, true],
-  [{ view: {} }, false],
-  [{ options: { isAuto: true } }, false],
-  [{ model: { policy: POLICIES.talk } }, false],
-  [{ model: { policy: POLICIES.talk, isImprovising: true } }, true],
-])('the pager takes a text only if somebody can turn its pages (%#)', (parts, isTaken) => {
-  const { overlays, press, take } = open(parts);
-  expect([take('first', 'a\n'), overlays.length > 0, ...press('j')]).toEqual([isTaken, isTaken, isTaken]);
-});
 
 test.each<[Partial<PagedPiece>, number, string, string[], boolean]>([
   [{}, 2, '', [], true],
@@ -60,7 +47,7 @@ test.each([
   ['cat: no such file\n', 'a', true],
   ['', '', true],
 ])('after the output %j, a pager with the text %j stays open: %s', (lastOutput, text, isOpen) => {
-  const { overlays, shell, take, tutor } = open({}, { lastOutput });
+  const { overlays, shell, take, tutor } = open({ lastOutput });
   take('first', text);
   expect(overlays).toEqual(['pager']);
   endPagedInput(tutor, shell);
@@ -72,7 +59,7 @@ test('the files of one line share a pager, and a text after its end is dropped',
   take('first', 'a\n', { file: 'a' });
   take('first', 'b\n', { file: 'b' });
   take('last', '');
-  expect(take('next', 'late\n')).toBe(true);
+  take('next', 'late\n');
   expect(shell.terminal.pager?.texts).toMatchObject([
     { name: 'a', lines: ['a'], input: 'complete' },
     { name: 'b', lines: ['b'], input: 'complete' },
@@ -87,10 +74,10 @@ test.each([
   ['last', ['h'], ['give help h'], true],
   ['last', ['/', 'h'], [], true],
 ] as const)('after the %s piece, the keys %j lead to %j', (order, keys, expected, isOpen) => {
-  const { calls, overlays, take, tutor } = open();
+  const { calls, overlays, shell, take, tutor } = open();
   take('first', 'a\n');
   take(order, '');
-  for (const key of keys) pressInPager(tutor, key, key.length === 1 ? key : '');
+  for (const key of keys) pressInPager(tutor, shell, pagerKeyOf(key, key.length === 1 ? key : ''));
   expect([calls, overlays.length > 0]).toEqual([expected, isOpen]);
 });
 
@@ -110,14 +97,14 @@ test.each([
   ['shift+right', 7, 5, 5],
 ])('%s, with the last command on the line %i of 9, opens the output at the line %i', (key, commandAt, top, column) => {
   const scrollback = { ...createScrollback(), lines: [...'abcdefgh', 'NAME  READY  STATUS', ''], commandAt };
-  const { commands, overlays, shell } = open({}, { scrollback });
+  const { commands, overlays, shell } = open({ scrollback });
   commands.pageOutput(key);
   const pager = shell.terminal.pager!;
   expect([rowsInView(pager)[0]?.line, pager.column, overlays]).toEqual([top, column, ['pager']]);
 });
 
 test('an empty output opens no pager', () => {
-  const { commands, overlays } = open({}, { scrollback: createScrollback() });
+  const { commands, overlays } = open({ scrollback: createScrollback() });
   commands.pageOutput('pageup');
   expect(overlays).toEqual([]);
 });

@@ -11,7 +11,7 @@ import type { Tutor } from '../tutor.ts';
 import type { Action } from '../views/action.ts';
 import { filterTarget } from '../views/filtered-model.ts';
 import { hasViewBeside, isTyping, keyContextOf, screenContextOf } from '../views/key-context.ts';
-import { type ActionId, type Binding, bindingFor, keymap, type ViewAction } from '../views/keymap.ts';
+import { pagerKeyOf, type ActionId, type Binding, bindingFor, keymap, type ViewAction } from '../views/keymap.ts';
 import { paletteRows } from '../views/palette.ts';
 import { compose } from './compose.ts';
 import { cancelInputLine, clearFilter, replaceInputLine, togglePalette, typeInInputLine } from './input-line.ts';
@@ -91,7 +91,7 @@ export class Dispatcher {
     escape: escapeAtPrompt,
     followLink: (tutor) => followLink(tutor, tutor.view.measures?.markedLink()),
     move: (_, key) => this.#move(distanceOfKey(key)),
-    pagerKey: (tutor, key) => pressInPager(tutor, key, ''),
+    pagerKey: (tutor, key) => pressInPager(tutor, tutor.shell, pagerKeyOf(key)),
     nextPart,
     palette: togglePalette,
     runMarked: () => this.#submitInputLine(),
@@ -136,7 +136,7 @@ export class Dispatcher {
     const inTalk = commandInTalk(model, tutor.talk, place, name);
     if (inTalk) this.#give(inTalk, name);
     else if (place === 'editor' && !alwaysBoundKeys.has(name)) this.#pressInEditor(name, text);
-    else if (place === 'pager' && !alwaysBoundKeys.has(name)) pressInPager(tutor, name, text);
+    else if (place === 'pager' && !alwaysBoundKeys.has(name)) pressInPager(tutor, tutor.shell, pagerKeyOf(name, text));
     else if (name === 'esc' && !asking && clearFilter(tutor)) return true;
     else if (name === 'esc' && !asking && isBlank && hasViewBeside(model)) closeTopView(tutor);
     else if (action) this.#act(action, name);

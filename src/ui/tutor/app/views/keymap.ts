@@ -4,6 +4,7 @@
  * The X-ray and a replay stand beside the prompt, so they have no letters, and get their keys only while the line is empty.
  * Alt is never the only way, because a Mac's terminal types characters with it.
  */
+import type { PagerKey } from '../../prompt/pager/keys.ts';
 import type { CommandId } from '../../../words/command-id.ts';
 import type { Text } from '../text/text.ts';
 
@@ -212,6 +213,11 @@ export function bindingFor(key: string, place: KeyContext, bindings = keymap): B
     bindings.find((binding) => binding.places.includes(place) && binding.keys.includes(key)) ??
     bindings.find((binding) => binding.places.includes('anywhere') && binding.keys.includes(key))
   );
+}
+
+/** @param text  what the key types */
+export function pagerKeyOf(name: string, text = ''): PagerKey {
+  return { name, text, move: bindingFor(name, 'pager')?.label };
 }
 
 /** @returns the bindings for the footer, in order */

@@ -50,12 +50,16 @@ const moves = {
   pagerOption: beginCommand,
 } satisfies Record<string, Move>;
 
-/**
- * @param move  the name that the keymap gives the key
- * @param text  what the key types
- * @returns     false if the key has ended the pager, as a key that moves on at the end does in `more`
- */
-export function pressPagerKey(pager: Pager, move: string | undefined, key: string, text: string): boolean {
+export interface PagerKey {
+  readonly name: string;
+  /** What the key types. */
+  readonly text: string;
+  /** The name that the keymap gives the key. */
+  readonly move: string | undefined;
+}
+
+/** @returns false if the key has ended the pager, as a key that moves on at the end does in `more` */
+export function pressPagerKey(pager: Pager, { move, name: key, text }: PagerKey): boolean {
   const { typed } = pager;
   pager.notice = undefined;
   pager.searchesFrom = undefined;

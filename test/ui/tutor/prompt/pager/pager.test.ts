@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { laptopPrompt } from '../../../../../src/shell/laptop/machine/laptop-prompt.ts';
 import type { PagerCall } from '../../../../../src/sim/lib/linux/paged-output.ts';
-import { bindingFor } from '../../../../../src/ui/tutor/app/views/keymap.ts';
+import { pagerKeyOf } from '../../../../../src/ui/tutor/app/views/keymap.ts';
 import { pasteInPager, pressPagerKey } from '../../../../../src/ui/tutor/prompt/pager/keys.ts';
 import {
   addText,
@@ -36,7 +36,7 @@ function open(lines?: string[], call: Partial<PagerCall> = {}): Pager {
 function press(pager: Pager, keys: string): boolean {
   const typedBy = (key: string) => (key === 'space' ? ' ' : key.length === 1 ? key : '');
   return (keys.match(/\S+/g) ?? []).every((key) =>
-    pressPagerKey(pager, bindingFor(key, 'pager')?.label, key, typedBy(key)),
+    pressPagerKey(pager, pagerKeyOf(key, typedBy(key))),
   );
 }
 
