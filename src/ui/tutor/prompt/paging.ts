@@ -3,7 +3,6 @@ import type { PagedPiece } from '../../../sim/lib/linux/paged-output.ts';
 import type { Channel } from '../core/channel.ts';
 import type { EventOf } from '../core/common-events.ts';
 import type { CommonModel, CommonState } from '../core/common-state.ts';
-import type { PromptEvents, PromptState } from './prompt-state.ts';
 import { type PagerKey, pressPagerKey } from './pager/keys.ts';
 import { addText, createPagedText, endInput, finishedLines } from './pager/paged-text.ts';
 import {
@@ -17,6 +16,7 @@ import {
   searchNewLines,
 } from './pager/pager.ts';
 import { rowsFrom, type Size } from './pager/rows.ts';
+import type { PromptEvents, PromptState } from './prompt-state.ts';
 import { scrollbackText } from './shell/scrollback-text.ts';
 import type { ShellPane, TerminalState } from './shell/shell-pane.ts';
 

@@ -21,7 +21,8 @@ function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true,
   }));
   const run: TutorShell['run'] = async (line, write) => {
     calls.push(`run ${line}`);
-    if (line === 'less') write('a\n', { program: 'less', options: '', start: '', file: '', order: 'first', text: 'a\n' });
+    if (line === 'less')
+      write('a\n', { program: 'less', options: '', start: '', file: '', order: 'first', text: 'a\n' });
     atUs += ranUs;
     return 0;
   };

@@ -11,7 +11,7 @@ import type { Tutor } from '../tutor.ts';
 import type { Action } from '../views/action.ts';
 import { filterTarget } from '../views/filtered-model.ts';
 import { hasViewBeside, isTyping, keyContextOf, screenContextOf } from '../views/key-context.ts';
-import { pagerKeyOf, type ActionId, type Binding, bindingFor, keymap, type ViewAction } from '../views/keymap.ts';
+import { type ActionId, type Binding, bindingFor, keymap, pagerKeyOf, type ViewAction } from '../views/keymap.ts';
 import { paletteRows } from '../views/palette.ts';
 import { compose } from './compose.ts';
 import { cancelInputLine, clearFilter, replaceInputLine, togglePalette, typeInInputLine } from './input-line.ts';

@@ -4,8 +4,9 @@
  * The X-ray and a replay stand beside the prompt, so they have no letters, and get their keys only while the line is empty.
  * Alt is never the only way, because a Mac's terminal types characters with it.
  */
-import type { PagerKey } from '../../prompt/pager/keys.ts';
+
 import type { CommandId } from '../../../words/command-id.ts';
+import type { PagerKey } from '../../prompt/pager/keys.ts';
 import type { Text } from '../text/text.ts';
 
 export type KeyContext = keyof Text['places'];

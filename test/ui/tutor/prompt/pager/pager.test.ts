@@ -35,9 +35,7 @@ function open(lines?: string[], call: Partial<PagerCall> = {}): Pager {
 /** @returns whether the pager is still open */
 function press(pager: Pager, keys: string): boolean {
   const typedBy = (key: string) => (key === 'space' ? ' ' : key.length === 1 ? key : '');
-  return (keys.match(/\S+/g) ?? []).every((key) =>
-    pressPagerKey(pager, pagerKeyOf(key, typedBy(key))),
-  );
+  return (keys.match(/\S+/g) ?? []).every((key) => pressPagerKey(pager, pagerKeyOf(key, typedBy(key))));
 }
 
 const viewOf = (pager: Pager) => pagerViewOf(pager, 'en');
