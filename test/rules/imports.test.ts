@@ -1,8 +1,9 @@
-/** Enforces the table in `folders.ts`. `UPDATE_GOLDEN=1` writes it into docs/ARCHITECTURE.md. */
+/** Enforces the tables in `folders.ts` and `floors.ts`. `UPDATE_GOLDEN=1` writes them into docs/ARCHITECTURE.md. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { FLOORS, TANGLED } from './floors.ts';
 import { DOCUMENTED, EXCEPTIONS, type Folder, GROUPS, HOSTED, PORTABLE, SIMULATION } from './folders.ts';
 
 /** Lower it when a change opens a cycle. A new file stays out of one if the types that it needs do not import it. */
@@ -92,6 +93,27 @@ describe('imports', () => {
   });
 });
 
+describe('floors', () => {
+  it.each(Object.entries(FLOORS))('of %s import only those before them, types included', (folder, floors) => {
+    const order = Object.keys(floors);
+    const entries = importsBetweenEntries(folder);
+    expect([...entries.keys()].sort()).toEqual(order.toSorted());
+    const upwards = [...entries].flatMap(([from, targets]) =>
+      targets.filter((to) => order.indexOf(to) > order.indexOf(from)).map((to) => `${from} imports ${to}`),
+    );
+    expect(upwards).toEqual([]);
+  });
+
+  it('have no tangles inside them but the old ones', () => {
+    const below = files.filter((file) => isBelow(file, 'ui') || isBelow(file, 'lessons'));
+    const folders = new Set(
+      below.flatMap((file) => [...file.matchAll(/\//g)].map(({ index }) => file.slice(0, index))),
+    );
+    const tangled = [...folders].filter((folder) => cyclesIn(importsBetweenEntries(folder)).length > 0);
+    expect(tangled.sort()).toEqual(TANGLED);
+  });
+});
+
 describe('the simulation', () => {
   const forbidden = {
     'a clock': /\b(new Date\b|Date\.(now|UTC|parse)|performance\.now)/,
@@ -140,6 +162,17 @@ describe('code that also runs in a browser', () => {
 
 function isBelow(file: string, path: string): boolean {
   return file === path || file.startsWith(`${path}/`);
+}
+
+/** @returns for each file and subfolder of the folder, the others that it imports */
+function importsBetweenEntries(folder: string): Map<string, string[]> {
+  const entryOf = (file: string) => file.slice(folder.length + 1).split('/')[0] ?? '';
+  const graph = new Map(files.filter((file) => isBelow(file, folder)).map((file) => [entryOf(file), [] as string[]]));
+  for (const { from, to } of imports) {
+    const targets = isBelow(from, folder) && isBelow(to, folder) ? graph.get(entryOf(from)) : undefined;
+    if (entryOf(to) !== entryOf(from) && !targets?.includes(entryOf(to))) targets?.push(entryOf(to));
+  }
+  return graph;
 }
 
 function folderOf(file: string): Folder | undefined {
@@ -193,6 +226,12 @@ function foldersInMarkdown(): string {
     '|---|---|---|',
     ...EXCEPTIONS.map(([folder, file, reason]) => `| \`src/${folder}\` | \`${file}\` | ${reason} |`),
     '',
+    ...Object.entries(FLOORS).flatMap(([folder, floors]) => [
+      `| the floors of \`src/${folder}\` | content |`,
+      '|---|---|',
+      ...Object.entries(floors).map(([name, content]) => `| \`${name}\` | ${content} |`),
+      '',
+    ]),
     '',
   ].join('\n');
 }
