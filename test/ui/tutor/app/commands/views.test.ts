@@ -23,7 +23,7 @@ const base = (spy: Spy): Parts => ({
   folding: {
     reply: ({ markdown, output }: { markdown: string; output?: string[] }) => spy('reply')(markdown, output?.join('|')),
   },
-  shell: {},
+  shell: { terminal: {} },
 });
 
 const xray = (partId: string) => ({ type: 'overlay.opened', overlay: 'xray', partId });
