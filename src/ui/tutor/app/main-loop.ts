@@ -49,7 +49,8 @@ export function startClock(tutor: Tutor): () => void {
 
 function sayNews(tutor: Tutor): void {
   for (const sentence of tutor.takeCopies()) tutor.say(sentence);
-  for (const notice of tutor.options.lessons.takeNotices?.() ?? []) tutor.say(describeNotice(notice, tutor.text()));
+  for (const notice of tutor.options.lessons.takeNotices?.() ?? [])
+    tutor.say(describeNotice(notice, tutor.state.language));
 }
 
 /** Opens what the command line or the link named. */
@@ -71,5 +72,12 @@ export function openFirstScreen(tutor: Tutor): void {
 /** Loads the code of a talk, and starts the talk. */
 export async function startTalk(tutor: Tutor, talk: Talk): Promise<void> {
   const { present } = await import('../modes/talk/presenter.ts');
-  present(tutor, talk);
+  const { lessons, platform } = tutor.options;
+  present(tutor, talk, {
+    platform,
+    workspaces: tutor.workspaces,
+    nextIncident: () => lessons.nextIncident?.(1),
+    actor: () => tutor.talk,
+    overflow: () => tutor.view.overflow?.(tutor.model()),
+  });
 }

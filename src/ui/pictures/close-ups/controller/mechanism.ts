@@ -2,18 +2,18 @@
 
 import { workloadKindIn } from '../../../../sim/cluster/observe/close-ups/tally.ts';
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { copySwitchesOf } from '../../controls/copy-switches.ts';
 import { deletionOf as podDeletionOf, replicasOf } from '../../controls/objects.ts';
-import type { Subject } from '../../scene/subject.ts';
-import { workloadNamed } from '../../scene/workloads.ts';
-import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
-import { copySwitchesOf } from '../copy-switches.ts';
+import type { Mechanism } from '../../mechanism/mechanism.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { workloadNamed } from '../../subject/workloads.ts';
 import { correctionCloseUp, workloadCloseUp } from './controller.ts';
 import type { ControllerCloseUp } from './data.ts';
 import { deletionOf, namespaceCloseUp } from './namespace.ts';
 import { narrateNamespace } from './namespace-narrator.ts';
 import { WorkloadNarrator } from './narrator.ts';
 import { situationOf, touchedLast } from './situation.ts';
+import { controllerWords } from './words.ts';
 
 /** On a phone, more pods stand too close for a finger, and only the first can be deleted. */
 const mostBesideEachOther = 7;
@@ -21,16 +21,14 @@ const mostBesideEachOther = 7;
 export const controllerMechanism: Mechanism<ControllerCloseUp> = {
   pictureOf(subject) {
     const { state, words, id, namespace } = choiceOf(subject);
-    if (namespace) return namespaceCloseUp(deletionOf(state, namespace), words.controller);
+    if (namespace) return namespaceCloseUp(deletionOf(state, namespace), words);
     const situation = situationOf(state, id ?? touchedLast(state));
     const isSlide = subject.entries.includes('stage');
     return (isSlide ? correctionCloseUp(situation, words) : undefined) ?? workloadCloseUp(situation, words);
   },
   narrate(subject, change) {
     const { state, words, id, namespace } = choiceOf(subject);
-    return namespace
-      ? narrateNamespace(state, namespace, words.controller)
-      : new WorkloadNarrator(state, id, change, words);
+    return namespace ? narrateNamespace(state, namespace, words) : new WorkloadNarrator(state, id, change, words);
   },
   controlsOf(subject, { loop }) {
     const { world, language } = subject;
@@ -55,5 +53,5 @@ function choiceOf({ entries, language, world }: Subject) {
   });
   const id = ids.find((each) => objectNamed(state, each)) ?? ids[0];
   const namespace = id ? undefined : entries.map(partsOfTarget).find(({ kind }) => kind === 'namespace')?.name;
-  return { state, words: xrayWords[language].closeUps, id, namespace };
+  return { state, words: controllerWords[language], id, namespace };
 }

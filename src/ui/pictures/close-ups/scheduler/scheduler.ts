@@ -1,11 +1,13 @@
 /** The close-up of the scheduler: the nodes with their pods at present, and for one pod the filters' verdicts and the scores. */
+
 import { createStoreReader } from '../../../../sim/cluster/observe/changes.ts';
 import { clusterStore } from '../../../../sim/cluster/observe/etcd.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Node, Pod } from '../../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { actingCopy, podLink, some, standbyNotes, storedPods, tileOf } from '../pieces.ts';
-import type { CloseUpWords } from '../words.ts';
+import { storedPods } from '../../subject/pods.ts';
+import { actingCopy, podLink, some, standbyNotes, tileOf } from '../pieces.ts';
 import type { SchedulerCloseUp } from './data.ts';
 import { groupsOf } from './groups.ts';
 import { amountOf, shareOf, unitOf } from './loads.ts';
@@ -16,6 +18,7 @@ import { listOf, type NodeRow, rowsOf, sizeOf } from './rows.ts';
 import { columnsOf, meritOf } from './scores.ts';
 import { type Situation, schedulersIn, situationOf } from './situation.ts';
 import type { SchedulerWords } from './words.ts';
+import { schedulerWords } from './words.ts';
 
 const nodeReader = createStoreReader('nodes', (object) => object as Node);
 const none: readonly Pod[] = [];
@@ -26,15 +29,15 @@ const lastPicture = memoizeLast<SchedulerCloseUp>();
 export function schedulerCloseUp(
   state: KernelState,
   { host, pod, among }: { readonly host?: string; readonly pod?: Pod; readonly among?: readonly Pod[] | undefined },
-  words: CloseUpWords,
+  language: Language,
 ): SchedulerCloseUp {
   const situation = situationOf(state, schedulersIn(state), pod ?? podInFocus(state, among));
-  const picture = pictureOf(state, situation, words.scheduler);
+  const picture = pictureOf(state, situation, schedulerWords[language]);
   if (pod) return { ...picture, links: [] };
   if (host === undefined) return picture;
   return {
     ...picture,
-    notes: [...standbyNotes(state, host, actingCopy(state, 'kube-scheduler'), words), ...picture.notes],
+    notes: [...standbyNotes(state, host, actingCopy(state, 'kube-scheduler'), language), ...picture.notes],
   };
 }
 

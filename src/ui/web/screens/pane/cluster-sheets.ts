@@ -1,8 +1,8 @@
 /** The views of the scene, of the trace and of the causes of a problem. */
 
 import { clusterRemark } from '../../../cluster/cluster-map.ts';
-import { traceWords } from '../../../cluster/describe-trace.ts';
-import { paneText } from '../../../pictures/xray/pane-words.ts';
+import { describeRow } from '../../../cluster/describe-trace.ts';
+import { paneWords } from '../../../pictures/xray/pane-words.ts';
 import { traceInSight } from '../../../tutor/live-cluster/trace-scroll.ts';
 import { line, table, tree } from '../../../words/data-blocks.ts';
 import { formatTime } from '../../../words/format-time.ts';
@@ -17,11 +17,11 @@ const maxRows = 200;
 
 /** For the screens that have no pane. */
 export function mapSheet(model: PageModel): Sheet {
-  const { cluster, state, text } = model;
+  const { cluster, state } = model;
   return {
     id: 'map',
-    title: paneText[state.language].tabs.scene,
-    remark: clusterRemark(cluster.cluster(), text),
+    title: paneWords[state.language].tabs.scene,
+    remark: clusterRemark(cluster.cluster(), state.language),
     blocks: [clusterFigure(model)],
   };
 }
@@ -39,10 +39,10 @@ export function clusterFigure(model: PageModel): Block {
 /** Begins at the learner's last change, if there is one. A filter searches all rows. */
 export function traceSheet(model: PageModel): Sheet {
   const { cluster, state, text } = model;
-  const { columns } = paneText[state.language];
+  const { columns } = paneWords[state.language];
   const top = state.find.filters.trace ? undefined : state.trace;
   const rows = traceInSight(cluster, top, maxRows).rows.map((row) => {
-    const { message, receiver, sender, time } = traceWords(row, text);
+    const { message, receiver, sender, time } = describeRow(row, text.language);
     return [dim(time), [strong(sender), receiver], message];
   });
   return {

@@ -6,6 +6,7 @@ import type { ScriptLogEntry } from '../../../../../src/shell/laptop/background/
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
 import { projectCommands } from '../../../../../src/ui/tutor/modes/project/commands.ts';
+import { unappliedNote } from '../../../../../src/ui/tutor/modes/project/files/unapplied.ts';
 import {
   overwrittenNote,
   solutionNotes,
@@ -14,12 +15,11 @@ import {
   type Telling,
   undoneNotes,
 } from '../../../../../src/ui/tutor/modes/project/notes.ts';
-import { OwnCommand } from '../../../../../src/ui/tutor/modes/project/own-command.ts';
-import { logLines, outputNote } from '../../../../../src/ui/tutor/modes/project/program-output.ts';
-import { nameOfCommand, programViews } from '../../../../../src/ui/tutor/modes/project/program-views.ts';
+import { OwnCommand } from '../../../../../src/ui/tutor/modes/project/programs/own-command.ts';
+import { logLines, outputNote } from '../../../../../src/ui/tutor/modes/project/programs/program-output.ts';
+import { nameOfCommand, programViews } from '../../../../../src/ui/tutor/modes/project/programs/program-views.ts';
 import { decliningWordOf, projectAdviceOf, projectWordsOf } from '../../../../../src/ui/tutor/modes/project/to-do.ts';
-import { Try } from '../../../../../src/ui/tutor/modes/project/try.ts';
-import { unappliedNote } from '../../../../../src/ui/tutor/modes/project/unapplied.ts';
+import { Try } from '../../../../../src/ui/tutor/modes/project/trials/try.ts';
 import { withoutBash } from '../../../../../src/ui/tutor/modes/project/without-bash.ts';
 import { projectWords } from '../../../../../src/ui/tutor/modes/project/words.ts';
 import { createScrollback } from '../../../../../src/ui/tutor/prompt/shell/scrollback.ts';
@@ -225,7 +225,7 @@ test('with a command, the texts and the hints leave bash out', () => {
 
 test.each<[keyof ReturnType<typeof projectCommands>, Record<string, unknown>, string[], string]>([
   ['try', {}, ['try with a picture'], '$ try'],
-  ['try', { echo: () => {} }, ['try'], ''],
+  ['try', { isPlain: true }, ['try'], ''],
   ['try', { isLooking: true }, ['interrupt', 'try with a picture'], '$ try'],
   ['try', { isTrying: true }, [words.isTrying], ''],
   ['look', { isBusy: true }, ['interrupt', 'look'], ''],
@@ -235,22 +235,21 @@ test.each<[keyof ReturnType<typeof projectCommands>, Record<string, unknown>, st
   const made: string[] = [];
   const note = (call: string) => void made.push(call);
   const terminal = { prompt: '$ ', scrollback: createScrollback(), ...given };
+  const project = {
+    try: ({ picture }: { picture?: object }) => note(picture ? 'try with a picture' : 'try'),
+    look: () => note('look'),
+    endLook: () => note('endLook'),
+    takeSolution: note,
+    ...given,
+  };
+  const shell = { terminal, showPrompt: () => {}, interrupt: () => note('interrupt') };
   const tutor = {
-    project: {
-      try: ({ picture }: { picture?: object }) => note(picture ? 'try with a picture' : 'try'),
-      look: () => note('look'),
-      endLook: () => note('endLook'),
-      takeSolution: note,
-      ...given,
-    },
-    shell: { terminal, showPrompt: () => {}, interrupt: () => note('interrupt') },
     cluster: { clock: () => ({}), history: {} },
-    view: { onChange: () => {}, ...given },
+    onChange: () => {},
     state: { language: 'en' },
-    text: () => textFor('en'),
     send: () => {},
     say: note,
   };
-  projectCommands(tutor as never)[name]();
+  projectCommands(tutor as never, { project: () => project, shell: () => shell, ...given } as never)[name]();
   expect([made, terminal.scrollback.lines[0]]).toEqual([calls, printed]);
 });

@@ -3,6 +3,7 @@ import type { World } from '../../../../../sim/cluster/world.ts';
 import type { Moment } from '../../../../cluster/history-view.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
 import { replaceLines, type Scrollback } from '../../../prompt/shell/scrollback.ts';
+import type { VoteCounts } from '../big-screen/votes.ts';
 import { freshBeatOf, type Script } from '../script/beats.ts';
 
 /** How far a lesson has been presented, as it is saved. */
@@ -10,8 +11,8 @@ export interface Progress {
   readonly beat: number;
   /** The moments at which the beats began, followed by the current moment, each with the number of shell lines. */
   readonly bookmarks: readonly (Moment & { readonly lines: number })[];
-  /** The audience's votes, by step id and option id. Absent in older files. */
-  readonly votes?: Readonly<Record<string, Readonly<Record<string, number>>>> | undefined;
+  /** Absent in older files. */
+  readonly votes?: VoteCounts | undefined;
 }
 
 export interface Bookmark extends Moment {

@@ -1,0 +1,20 @@
+/** The input of every picture: a world, and what to show of it. */
+
+import type { World } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { entriesOf } from './entries.ts';
+import type { Focus } from './focus.ts';
+
+export interface Subject {
+  /** The cluster on screen, which may be a past one. */
+  readonly world: World;
+  readonly language: Language;
+  /** Undefined outside a lesson. */
+  readonly focus: Focus | undefined;
+  /** The entries of `picture` that may be shown now, without `cause:`. If there are none, the subject is what the user has made. */
+  readonly entries: readonly string[];
+}
+
+export function subjectOf(world: World, focus: Focus | undefined, language: Language): Subject {
+  return { world, language, focus, entries: focus ? entriesOf(focus) : [] };
+}
