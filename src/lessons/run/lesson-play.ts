@@ -1,5 +1,6 @@
 /** A lesson or an incident in progress, as the tutor sees it. */
 
+import type { Watchers } from './watchers.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import type { Lesson, Question } from '../format/lesson/lesson.ts';
@@ -15,6 +16,8 @@ export interface LessonPlay {
   readonly lesson: Lesson;
   readonly prepared: Prepared;
   readonly state: RunState;
+  /** The run tells them of steps and rewinds. Whoever shows it adds the commands, the ticks and further watchers. */
+  readonly watchers: Watchers;
   /** Present if the learner had worked in the cluster before this run. Gives the cluster in which the task began. */
   readonly copyOfStart?: () => Promise<World>;
   /** The task of this step, or else the last task that was skipped. */

@@ -1,5 +1,6 @@
 /** Runs a lesson: updates its state, with Immer, from the learner's actions and from the cluster. */
 
+import { Watchers } from './watchers.ts';
 import { type Draft, produce } from 'immer';
 import type { Shell } from '../../shell/laptop/shell.ts';
 import { isChange } from '../../sim/cluster/world.ts';
@@ -35,7 +36,7 @@ import { MomentWatch } from './moments/moment-watch.ts';
 import { findOwnCause, type OwnCause, stuckGoals, suspectsAmong } from './own-cause.ts';
 import { problemsOf } from './problems.ts';
 import { type UntilRestart, watchRestarts } from './restart-watch.ts';
-import { watchRewinds } from './rewinds.ts';
+import type { Rewind } from './rewinds.ts';
 import {
   AT_START,
   adaptedTo,
@@ -67,6 +68,7 @@ export function createRun(lesson: Lesson, entered: Prepared, clock?: () => numbe
 /** `LessonPlay` describes the public methods. */
 export class Run implements LessonPlay {
   readonly prepared: Prepared;
+  readonly watchers: Watchers;
   #lesson: Lesson;
   #state: RunState;
   /** The output that shows the answers to the lesson's questions. */
@@ -75,7 +77,6 @@ export class Run implements LessonPlay {
   readonly #shortCuts: ReturnType<typeof watchShortCuts>;
   readonly #tryRestarts: ReturnType<typeof watchRestarts>;
   readonly #moments: MomentWatch;
-  readonly #takeRewind: ReturnType<typeof watchRewinds>;
   readonly #schedule = new CheckSchedule();
   /** Solved goal → virtual time since when. */
   readonly #solvedAtUs: Map<string, number>;
@@ -92,7 +93,9 @@ export class Run implements LessonPlay {
     this.#lesson = lesson;
     this.#state = adaptedTo({ ...AT_START, ...kept?.state }, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
     this.#evidence = createEvidenceRecorder(lesson, kept?.witness);
-    this.#takeRewind = watchRewinds(world);
+    this.watchers = new Watchers(world);
+    // The goals come first, because the other watchers read their state.
+    this.watchers.add({ timeWentBack: (rewind) => this.#forget(rewind) });
     this.#activity = new Activity(world, kept && (kept.activity ?? activityIn(kept.typed)));
     this.#shortCuts = watchShortCuts(world, kept?.inventory);
     this.#tryRestarts = watchRestarts(world);
@@ -107,7 +110,7 @@ export class Run implements LessonPlay {
   }
 
   get state(): RunState {
-    this.#noticeRewind();
+    this.watchers.noticeRewind();
     return this.#state;
   }
 
@@ -130,19 +133,20 @@ export class Run implements LessonPlay {
   }
 
   next(): void {
-    const [watched, task] = [this.#watched().length, this.#task()];
+    const [watched, task, { stepIndex }] = [this.#watched().length, this.#task(), this.#state];
     this.#change((draft) => {
       draft.stepIndex = Math.min(draft.stepIndex + 1, this.#lesson.steps.length - 1);
       draft.farthest = Math.max(draft.farthest, draft.stepIndex);
     });
     if (this.#task() !== task) this.#shortCuts.beginTask();
     if (this.#watched().length > watched || this.#task() !== task) this.#schedule.checkAgain();
+    if (this.#state.stepIndex !== stepIndex) this.watchers.stepOpened();
   }
 
   back(): void {
-    this.#change((draft) => {
-      draft.stepIndex = Math.max(draft.stepIndex - 1, 0);
-    });
+    if (this.#state.stepIndex === 0) return;
+    this.#change((draft) => void draft.stepIndex--);
+    this.watchers.stepOpened();
   }
 
   answer(option: string): void {
@@ -246,7 +250,7 @@ export class Run implements LessonPlay {
   }
 
   hasOwnChange(): boolean {
-    this.#noticeRewind();
+    this.watchers.noticeRewind();
     return this.#activity.hasOwnChange();
   }
 
@@ -278,12 +282,14 @@ export class Run implements LessonPlay {
   }
 
   rewrite(next: Lesson): void {
+    const { stepIndex } = this.#state;
     this.#state = adaptedTo(this.#state, stepIdsOf(this.#lesson), next);
     for (const goal of this.#solvedAtUs.keys()) if (!this.#state.solved.includes(goal)) this.#solvedAtUs.delete(goal);
     this.#schedule.discardRunning();
     this.#schedule.requestAgain();
     this.#lesson = next;
     this.#evidence = createEvidenceRecorder(next);
+    if (this.#state.stepIndex !== stepIndex) this.watchers.stepOpened();
   }
 
   moments(): readonly Moment[] {
@@ -339,7 +345,7 @@ export class Run implements LessonPlay {
 
   /** Runs a line of the learner, and records its output and its changes. */
   protected async runCommand(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
-    this.#noticeRewind();
+    this.watchers.noticeRewind();
     const equal = commandsEqualTo(line, shownCommands(this.#lesson), this.prepared.world.kernel.state);
     // From here on the line has the lesson's spelling, because a pod that it names may be gone after it.
     const spelled = equal[0] ?? line;
@@ -408,7 +414,7 @@ export class Run implements LessonPlay {
 
   /** Differs after each change or `undo`, and in each task. */
   #lastChange(): string {
-    this.#noticeRewind();
+    this.watchers.noticeRewind();
     return `${this.#taskInHand()} ${this.#activity.changedAtUs()} ${this.#activity.changingCommands().length}`;
   }
 
@@ -429,9 +435,7 @@ export class Run implements LessonPlay {
   }
 
   /** Takes back all that was concluded from the part of the history that is gone. */
-  #noticeRewind(): void {
-    const rewind = this.#takeRewind();
-    if (rewind === undefined) return;
+  #forget(rewind: Rewind): void {
     this.#activity.forget(rewind);
     this.#shortCuts.forget(rewind);
     this.#moments.forget(rewind);
@@ -463,7 +467,7 @@ export class Run implements LessonPlay {
   /** Checks the goals and the short cuts, and records the result unless a rewind or a later check has overtaken it. */
   async #grade(number: number, nowUs: number): Promise<void> {
     const isOutdated = () => {
-      this.#noticeRewind();
+      this.watchers.noticeRewind();
       return this.#schedule.isOutdated(number);
     };
     const findings = new Map<string, GoalFinding>();

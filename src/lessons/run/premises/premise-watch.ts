@@ -1,10 +1,11 @@
 /** Notices when the learner's cluster differs from the one that the open step expects, and records that in the run. */
+import type { EndedCommand, Watcher } from '../watchers.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { hasGoals, taskFor } from '../../format/lesson/tasks.ts';
 import { commandsEqualTo } from '../../texts/same-command.ts';
 import { isSlowly } from '../../texts/slowly.ts';
 import type { LessonPlay } from '../lesson-play.ts';
-import { isUndoable, watchRewinds } from '../rewinds.ts';
+import { isUndoable, type Rewind } from '../rewinds.ts';
 import { unsolved } from '../run-state.ts';
 import { textCommandsAt } from '../script/demonstration.ts';
 import { type Difference, type Standing, standingAt } from '../standing.ts';
@@ -40,34 +41,29 @@ interface Visit {
   nextCheckUs: number;
   /** The number of the world's inputs before the learner began the step's work. */
   begunAt?: number | undefined;
+  /** The last command that began during it, and the step's commands that mean the same. */
+  command?: { readonly beganUs: number; readonly equal: readonly string[] };
 }
 
-interface RunningCommand {
-  readonly visit: Visit;
-  /** The step's commands that mean the same. */
-  readonly equal: readonly string[];
-  readonly beganUs: number;
-  /** The number of the world's inputs before it. */
-  readonly inputs: number;
+/** The first premise that is false now, and the first that stays false. */
+interface FalsePremise {
+  readonly falseNow: string | undefined;
+  readonly name: string | undefined;
 }
 
-export class PremiseWatch {
+export class PremiseWatch implements Watcher {
   readonly #run: LessonPlay;
-  readonly #takeRewind: ReturnType<typeof watchRewinds>;
   #visit: Visit;
-  #command: RunningCommand | undefined;
-  #isChecking = false;
 
   constructor(run: LessonPlay) {
     this.#run = run;
-    this.#takeRewind = watchRewinds(run.prepared.world);
     this.#visit = this.#arrive();
   }
 
   /** Whether the clock should stand, because the learner reads a step about a timer. Reading an earlier step again keeps it standing. */
   get holdsClock(): boolean {
     const { lesson, state } = this.#run;
-    const { index, isSettling } = this.#currentVisit();
+    const { index, isSettling } = this.#visit;
     const at = this.#isOpen(index) ? index : state.farthest;
     const step = lesson.steps[at];
     if (!step?.holdClock || isSettling) return false;
@@ -78,27 +74,36 @@ export class PremiseWatch {
     return open.length === 0 || (!isBegun && open.some((goal) => state.goals[goal]?.since === undefined));
   }
 
-  beginCommand(line: string): void {
+  stepOpened(): void {
+    this.#visit = this.#arrive();
+  }
+
+  timeWentBack({ inputs }: Rewind): void {
+    const { begunAt } = this.#visit;
+    if (begunAt !== undefined && inputs <= begunAt) this.#note({});
+    this.#visit = { ...this.#arrive(), ...(this.#standing().isBegun && { begunAt }) };
+  }
+
+  commandBegan(line: string): void {
     const { lesson, prepared } = this.#run;
-    const { inputCount, kernel, now } = prepared.world;
-    const visit = this.#currentVisit();
-    const equal = commandsEqualTo(line, textCommandsAt(lesson, visit.index, 'en'), kernel.state);
-    this.#command = { visit, equal, beganUs: now, inputs: inputCount };
+    const { kernel, now } = prepared.world;
+    const equal = commandsEqualTo(line, textCommandsAt(lesson, this.#visit.index, 'en'), kernel.state);
+    this.#visit.command = { beganUs: now, equal };
   }
 
   /** One of the step's own commands begins its work if it changes something, or waits, or is the last. */
-  endCommand(): void {
-    const { beganUs = 0, equal = [], inputs = 0, visit } = this.#command ?? {};
-    this.#command = undefined;
-    if (equal.length === 0 || visit !== this.#currentVisit() || this.#standing().difference) return;
+  commandEnded({ inputsBefore }: EndedCommand): void {
+    const visit = this.#visit;
+    const { beganUs = 0, equal = [] } = visit.command ?? {};
+    if (equal.length === 0 || this.#standing().difference) return;
     visit.due = visit.due.filter((command) => !equal.includes(command));
-    const hasActed = this.#hasChangeSince(inputs) || this.#run.prepared.world.now - beganUs > LONGEST_LOOK_US;
-    if (hasActed || (visit.due.length === 0 && !this.#isOpen(visit.index))) this.#begin(inputs);
+    const hasActed = this.#hasChangeSince(inputsBefore) || this.#run.prepared.world.now - beganUs > LONGEST_LOOK_US;
+    if (hasActed || (visit.due.length === 0 && !this.#isOpen(visit.index))) this.#begin(inputsBefore);
   }
 
-  /** Notices whether the learner has begun the step's task, or whether it was met without them. Call it after each check of the goals. */
-  followTask(): void {
-    const [visit, { lesson, prepared }] = [this.#currentVisit(), this.#run];
+  /** Notices whether the learner has begun the step's task, or whether it was met without them. */
+  goalsChecked(): void {
+    const [visit, { lesson, prepared }] = [this.#visit, this.#run];
     const { difference, isBegun } = this.#standing();
     const { index, inputs, wasOpen } = visit;
     const [hasChanged, isOpen] = [this.#hasChangeSince(inputs), this.#isOpen(index)];
@@ -117,15 +122,18 @@ export class PremiseWatch {
     }
   }
 
-  /** It may run a copy of the cluster, so the goals do not wait for it. */
-  async checkPremises(): Promise<void> {
-    const visit = this.#currentVisit();
-    if (this.#isChecking || this.#command || this.#run.prepared.world.now < visit.nextCheckUs) return;
+  tick(): Promise<void> | undefined {
+    const { prepared, watchers } = this.#run;
+    if (watchers.isCommandRunning || prepared.world.now < this.#visit.nextCheckUs) return undefined;
     const names = this.#watchedPremises();
-    if (names.length === 0) return;
-    this.#isChecking = true;
-    await this.#check(visit, names).finally(() => {
-      this.#isChecking = false;
+    if (names.length === 0) return undefined;
+    const [inputs, { isBegun }] = [prepared.world.inputCount, this.#standing()];
+    return watchers.start({
+      outdatedBy: ['stepOpened', 'timeWentBack'],
+      run: () => this.#check(names),
+      keep: (found) => {
+        if (this.#standing().isBegun === isBegun && !this.#hasChangeSince(inputs)) this.#record(names, found);
+      },
     });
   }
 
@@ -138,35 +146,26 @@ export class PremiseWatch {
     return isSolved && difference?.kind !== 'premise' ? [] : premisesAt(lesson, index);
   }
 
-  async #check(visit: Visit, names: readonly string[]): Promise<void> {
+  async #check(names: readonly string[]): Promise<FalsePremise> {
     const { lesson, prepared } = this.#run;
     const { world } = prepared;
-    const [inputs, before] = [world.inputCount, this.#standing()];
+    const [visit, before] = [this.#visit, this.#standing()];
     const falseNow = await falsePremise(world, lesson, names);
     // The command of the previous step, or the work of this one, may not have taken its whole effect yet.
     const isOnItsWay = before.isBegun || !(visit.hasHeld || differenceOf(this.#run, visit.index - 1));
     const maySettle = falseNow !== undefined && !before.difference && isOnItsWay;
-    const name = maySettle ? await settlePremises(world.fork(), lesson, names) : falseNow;
-    const isOutdated = visit !== this.#currentVisit() || this.#standing().isBegun !== before.isBegun;
-    if (isOutdated || this.#hasChangeSince(inputs)) return;
+    return { falseNow, name: maySettle ? await settlePremises(world.fork(), lesson, names) : falseNow };
+  }
+
+  #record(names: readonly string[], { falseNow, name }: FalsePremise): void {
+    const [visit, { lesson, prepared }] = [this.#visit, this.#run];
     visit.hasHeld ||= falseNow === undefined;
     visit.isSettling = name !== falseNow && name === undefined;
     const isCostly = visit.isSettling || names.some((each) => premiseSendsRequests(lesson, each));
-    visit.nextCheckUs = world.now + (isCostly ? COSTLY_CHECK_EVERY_US : CHEAP_CHECK_EVERY_US);
+    visit.nextCheckUs = prepared.world.now + (isCostly ? COSTLY_CHECK_EVERY_US : CHEAP_CHECK_EVERY_US);
     const { difference, isBegun } = this.#standing();
     if (name !== undefined) this.#note({ difference: { kind: 'premise', name }, isBegun });
     else if (difference?.kind === 'premise' && names.includes(difference.name)) this.#note({ isBegun });
-  }
-
-  #currentVisit(): Visit {
-    const rewind = this.#takeRewind();
-    const { begunAt, index } = this.#visit;
-    if (rewind && begunAt !== undefined && rewind.inputs <= begunAt) this.#note({});
-    if (rewind || index !== this.#run.state.stepIndex) {
-      const isStillBegun = index === this.#run.state.stepIndex && this.#standing().isBegun;
-      this.#visit = { ...this.#arrive(), ...(isStillBegun && { begunAt }) };
-    }
-    return this.#visit;
   }
 
   #arrive(): Visit {

@@ -1,10 +1,12 @@
-/** After each change, looks for what the learner has destroyed. It adds that, and the solution that works from here, to the view of the step. */
+/** After each change, looks for what the learner has destroyed. It also fits the solution to their cluster. */
 
+import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
+import type { Watcher } from '../../../../lessons/run/watchers.ts';
 import { type Assignment, tasksOf } from '../../../../lessons/format/lesson/tasks.ts';
 import type { Fix } from '../../../../lessons/format/task/task.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
-import { watchRewinds } from '../../../../lessons/run/rewinds.ts';
-import { isAchieved } from '../../../../lessons/run/run-state.ts';
+import type { Rewind } from '../../../../lessons/run/rewinds.ts';
+import { isAchieved, unsolved } from '../../../../lessons/run/run-state.ts';
 import {
   type FittedSolution,
   type Setback,
@@ -17,9 +19,7 @@ import { isChange, type World } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { clip } from '../../../words/line.ts';
 import { quoted } from '../../../words/markdown.ts';
-import { nameOf } from '../../core/tutor-words.ts';
 import { learningWords } from './learning-words.ts';
-import type { StepView } from './step-view.ts';
 
 /** Enough of a command to recognise it. */
 const longestName = 60;
@@ -31,43 +31,43 @@ interface Finding<Value> {
   readonly inputs: number;
 }
 
-export class SetbackWatch {
+export class SetbackWatch implements Watcher {
   readonly #run: LessonPlay;
   readonly #undoPoints: () => readonly UndoPoint[];
   readonly #tasks = new Map<Assignment, Setbacks>();
-  readonly #takeRewind: ReturnType<typeof watchRewinds>;
+  readonly #searches: boolean;
   #setback: Finding<Setback> | undefined;
   #fitted: Finding<FittedSolution> | undefined;
   #checkedInputs: number;
-  #revision = 0;
-  #rewinds = 0;
-  #isChecking = false;
 
-  /** @param undoPoints  gives the commands that `undo` takes back, one after the other */
-  constructor(run: LessonPlay, undoPoints: () => readonly UndoPoint[]) {
+  /**
+   * @param undoPoints  gives the commands that `undo` takes back, one after the other
+   * @param searches    false if it only fits the solution and judges copies
+   */
+  constructor(run: LessonPlay, undoPoints: () => readonly UndoPoint[], searches = true) {
     this.#run = run;
     this.#undoPoints = undoPoints;
-    this.#takeRewind = watchRewinds(run.prepared.world);
+    this.#searches = searches;
     this.#checkedInputs = run.prepared.world.inputCount;
   }
 
-  /** Changes whenever the view may have changed. Read it first. */
-  get revision(): number {
-    this.#noticeRewind();
-    return this.#revision;
-  }
-
-  /** The lines of the solution, if they were fitted and some are left. */
+  /** The lines of the solution that are left, if it was fitted. It is empty if the learner only has to wait. */
   get solution(): Fix | undefined {
+    const isWaiting = this.#isStuck() && !this.#wayBack();
     const lines = this.#current(this.#fitted)?.lines;
-    return lines?.length ? lines : undefined;
+    return lines?.length || isWaiting ? lines : undefined;
   }
 
-  /** Call it before each command, so that the start of a task is known before its first change. @returns undefined if no task can be tried */
+  /** The start of a task must be known before its first change. */
+  commandBegan(): void {
+    this.followTask();
+  }
+
+  /** @returns undefined if no task can be tried */
   followTask(): Setbacks | undefined {
-    this.#noticeRewind();
     const run = this.#run;
-    const task = tasksOf(run.lesson).find((each) => each === run.focus());
+    const focus = run.focus();
+    const task = tasksOf(run.lesson).find((each) => each === focus);
     if (!task?.solutions.length || isAchieved(task, run.state) || isTooLargeToFork(run.prepared.world.kernel.state))
       return undefined;
     // The judge of a generated incident plays a whole night, and names the harm itself.
@@ -80,32 +80,25 @@ export class SetbackWatch {
     return setbacks;
   }
 
-  /** Call it between commands. */
-  async check(): Promise<void> {
-    const setbacks = this.followTask();
-    if (!setbacks || this.#isChecking) return;
-    const { world } = this.#run.prepared;
-    const hasChanged = world.inputsSince(this.#checkedInputs).some(({ input }) => isChange(input));
-    this.#checkedInputs = world.inputCount;
+  async tick(): Promise<void> {
+    const { prepared, watchers } = this.#run;
+    const setbacks = this.#searches && !watchers.isCommandRunning ? this.followTask() : undefined;
+    if (!setbacks) return;
+    const hasChanged = prepared.world.inputsSince(this.#checkedInputs).some(({ input }) => isChange(input));
+    this.#checkedInputs = prepared.world.inputCount;
     if (!hasChanged) return;
-    this.#isChecking = true;
-    try {
-      await this.#findLoss(setbacks);
-      // The learner may have cleared the way by hand, without `undo`.
-      if (this.#current(this.#fitted)?.wayBack && !this.#current(this.#setback)) await this.fitSolution();
-    } finally {
-      this.#isChecking = false;
-    }
-  }
-
-  async #findLoss(setbacks: Setbacks): Promise<void> {
-    const [task, rewinds] = [this.#run.focus(), this.#rewinds];
-    const value = await setbacks.find(this.#undoPoints(), this.#current(this.#setback));
-    this.#noticeRewind();
-    if (rewinds !== this.#rewinds || (!value && !this.#setback)) return;
-    const inputs = !value || value.wayBack === 'restart' ? this.#checkedInputs : value.wayBack.inputs + 1;
-    this.#setback = value && { value, task, inputs };
-    this.#revision++;
+    const task = this.#run.focus();
+    await watchers.start({
+      outdatedBy: ['timeWentBack'],
+      run: () => setbacks.find(this.#undoPoints(), this.#current(this.#setback)),
+      keep: (value) => {
+        if (value || this.#setback) watchers.noteChange();
+        const inputs = !value || value.wayBack === 'restart' ? this.#checkedInputs : value.wayBack.inputs + 1;
+        this.#setback = value && { value, task, inputs };
+      },
+    });
+    // The learner may have cleared the way by hand, without `undo`.
+    if (this.#current(this.#fitted)?.wayBack && !this.#current(this.#setback)) await this.fitSolution();
   }
 
   /** @returns the goal that has lost an object in this copy, and has not in the learner's cluster */
@@ -118,45 +111,48 @@ export class SetbackWatch {
   /** @returns undefined if the solution needs no trial */
   fitSolution(): Promise<void> | undefined {
     const [setbacks, points, task] = [this.followTask(), this.#undoPoints(), this.#run.focus()];
-    const [{ inputCount }, rewinds] = [this.#run.prepared.world, this.#rewinds];
+    const [{ inputCount }, { watchers }] = [this.#run.prepared.world, this.#run];
     if (!setbacks || (!this.#current(this.#fitted) && setbacks.isOnScript(points))) return undefined;
-    return setbacks.fit(points, this.#current(this.#setback)).then((value) => {
-      this.#noticeRewind();
-      if (rewinds !== this.#rewinds) return;
-      const { wayBack = 'restart' } = value;
-      this.#fitted = { value, task, inputs: wayBack === 'restart' ? inputCount : wayBack.inputs };
-      this.#revision++;
+    return watchers.start({
+      outdatedBy: ['timeWentBack'],
+      run: () => setbacks.fit(points, this.#current(this.#setback)),
+      keep: (value) => {
+        const { wayBack = 'restart' } = value;
+        this.#fitted = { value, task, inputs: wayBack === 'restart' ? inputCount : wayBack.inputs };
+        watchers.noteChange();
+      },
     });
   }
 
-  addedTo(step: StepView, language: Language): StepView {
-    const { lesson, state } = this.#run;
-    const isOpen = (id: string) => state.goals[id]?.since === undefined && state.goals[id]?.expectedAt === undefined;
-    // The learner may have found a way that no solution takes.
-    const isStuck = state.shortCut !== undefined || Object.keys(this.#run.focus().goals).some(isOpen);
-    if (!step.needsHelp || !isStuck) return step;
+  timeWentBack({ inputs }: Rewind): void {
+    for (const [task, { firstInput }] of this.#tasks) if (firstInput > inputs) this.#tasks.delete(task);
+    if (this.#setback && this.#setback.inputs > inputs) this.#setback = undefined;
+    if (this.#fitted && this.#fitted.inputs > inputs) this.#fitted = undefined;
+    if (this.#fitted?.inputs === inputs && this.#fitted.value.wayBack !== 'restart')
+      this.#fitted = { ...this.#fitted, value: { lines: this.#fitted.value.lines } };
+    // The rewind may have taken back the repair of a loss.
+    this.#checkedInputs = this.#tasks.get(this.#run.focus())?.firstInput ?? this.#run.prepared.world.inputCount;
+  }
+
+  remarks(language: Language): StepRemark[] {
+    const wayBack = this.#wayBack();
+    if (!wayBack || !this.#isStuck()) return [];
     const words = learningWords[language].setback;
-    const loss = this.#current(this.#setback);
-    const wayBack = this.#current(this.#fitted)?.wayBack ?? loss?.wayBack;
-    // If no line of the solution is left, the learner only has to wait.
-    if (!wayBack) return this.#current(this.#fitted)?.lines.length === 0 ? { ...step, commands: [] } : step;
-    const undos = this.#undosTo(wayBack);
+    const [loss, undos] = [this.#current(this.#setback), this.#undosTo(wayBack)];
     const cause = loss ? words[loss.how](quoted(clip(loss.name, longestName))) : words.noSolution;
-    const lostGoal = lesson.texts[language].goals[loss?.goal ?? ''];
-    const offersRestart = lesson.review !== undefined && undos === 0 && step.solution.length > 0;
-    return {
-      ...step,
-      setback: `${cause} ${undos === 0 ? words.restart : words.undo(undos)}`,
-      shortCut: loss ? '' : step.shortCut,
-      goals: step.goals.map((goal) =>
-        goal.text === lostGoal && goal.state === 'open'
-          ? { text: words.goal(goal.text.replace(/\.$/, '')), state: 'open', detail: '' }
-          : goal,
-      ),
-      // Enter offers the solution once the learner is back.
-      commands: step.solution.length > 0 ? [] : step.commands,
-      ...(offersRestart && { offersRestart, commands: [nameOf('restart', language)], hosts: [] }),
-    };
+    const markdown = `${cause} ${undos === 0 ? words.restart : words.undo(undos)}`;
+    return [{ kind: 'setback', markdown, loss: loss && { goal: loss.goal }, needsRestart: undos === 0 }];
+  }
+
+  /** The learner may have found a way that no solution takes. */
+  #isStuck(): boolean {
+    const [{ state }, goals] = [this.#run, Object.keys(this.#run.focus().goals)];
+    const isOpen = (id: string) => state.goals[id]?.since === undefined && state.goals[id]?.expectedAt === undefined;
+    return unsolved(goals, state).length > 0 && (state.shortCut !== undefined || goals.some(isOpen));
+  }
+
+  #wayBack(): WayBack | undefined {
+    return this.#current(this.#fitted)?.wayBack ?? this.#current(this.#setback)?.wayBack;
   }
 
   /** @returns 0 if `undo` does not lead there */
@@ -166,20 +162,5 @@ export class SetbackWatch {
 
   #current<Value>(finding: Finding<Value> | undefined): Value | undefined {
     return finding?.task === this.#run.focus() ? finding.value : undefined;
-  }
-
-  #noticeRewind(): void {
-    const rewind = this.#takeRewind();
-    if (!rewind) return;
-    const { inputs } = rewind;
-    for (const [task, { firstInput }] of this.#tasks) if (firstInput > inputs) this.#tasks.delete(task);
-    if (this.#setback && this.#setback.inputs > inputs) this.#setback = undefined;
-    if (this.#fitted && this.#fitted.inputs > inputs) this.#fitted = undefined;
-    if (this.#fitted?.inputs === inputs && this.#fitted.value.wayBack !== 'restart')
-      this.#fitted = { ...this.#fitted, value: { lines: this.#fitted.value.lines } };
-    // The rewind may have taken back the repair of a loss.
-    this.#checkedInputs = this.#tasks.get(this.#run.focus())?.firstInput ?? this.#run.prepared.world.inputCount;
-    this.#rewinds++;
-    this.#revision++;
   }
 }
