@@ -1,6 +1,5 @@
 /** A lesson or an incident in progress, as the tutor sees it. */
 
-import type { Watchers } from './watchers.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import type { Lesson, Question } from '../format/lesson/lesson.ts';
@@ -11,6 +10,7 @@ import type { Moment } from './moments/moment.ts';
 import type { OwnCause } from './own-cause.ts';
 import type { RunState, SavedRun } from './run-state.ts';
 import type { Standing } from './standing.ts';
+import type { Watchers } from './watchers.ts';
 
 export interface LessonPlay {
   readonly lesson: Lesson;

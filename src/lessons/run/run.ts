@@ -1,6 +1,5 @@
 /** Runs a lesson: updates its state, with Immer, from the learner's actions and from the cluster. */
 
-import { Watchers } from './watchers.ts';
 import { type Draft, produce } from 'immer';
 import type { Shell } from '../../shell/laptop/shell.ts';
 import { isChange } from '../../sim/cluster/world.ts';
@@ -54,6 +53,7 @@ import { refusalAmong, type TakenShortCut } from './short-cuts/notice.ts';
 import { watchShortCuts } from './short-cuts/watch.ts';
 import type { Standing } from './standing.ts';
 import { awaitedPredictions, showingCommand } from './verdicts.ts';
+import { Watchers } from './watchers.ts';
 
 const hintPauseMs = 15_000;
 

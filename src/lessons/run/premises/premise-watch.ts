@@ -1,5 +1,5 @@
 /** Notices when the learner's cluster differs from the one that the open step expects, and records that in the run. */
-import type { EndedCommand, Watcher } from '../watchers.ts';
+
 import { SECOND } from '../../../sim/lib/units.ts';
 import { hasGoals, taskFor } from '../../format/lesson/tasks.ts';
 import { commandsEqualTo } from '../../texts/same-command.ts';
@@ -9,6 +9,7 @@ import { isUndoable, type Rewind } from '../rewinds.ts';
 import { unsolved } from '../run-state.ts';
 import { textCommandsAt } from '../script/demonstration.ts';
 import { type Difference, type Standing, standingAt } from '../standing.ts';
+import type { EndedCommand, Watcher } from '../watchers.ts';
 import {
   falsePremise,
   isSolvedByWaiting,

@@ -1,7 +1,5 @@
 /** After each change, looks for what the learner has destroyed. It also fits the solution to their cluster. */
 
-import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
-import type { Watcher } from '../../../../lessons/run/watchers.ts';
 import { type Assignment, tasksOf } from '../../../../lessons/format/lesson/tasks.ts';
 import type { Fix } from '../../../../lessons/format/task/task.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
@@ -14,6 +12,8 @@ import {
   type UndoPoint,
   type WayBack,
 } from '../../../../lessons/run/setbacks/setbacks.ts';
+import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
+import type { Watcher } from '../../../../lessons/run/watchers.ts';
 import { isTooLargeToFork } from '../../../../shell/why/finding.ts';
 import { isChange, type World } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
