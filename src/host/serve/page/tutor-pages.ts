@@ -3,14 +3,14 @@
 import { headOf, type WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import { shortVersionOf } from '../../../lessons/format/lesson/short-version.ts';
 import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';
-import { createState } from '../../../ui/tutor/app/state.ts';
+import { createState } from '../../../ui/tutor/app/statechart/state.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { firstStepHeader } from '../../../ui/tutor/app/views/header.ts';
 import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
 import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
 import { soloVersionOf } from '../../../ui/tutor/modes/lesson/own-demo.ts';
 import type { WebsiteView, WebsiteViews } from '../../../ui/tutor/modes/website/website.ts';
-import { emptyProgress } from '../../../ui/tutor/saving/progress-file.ts';
+import { emptyProgress } from '../../../ui/tutor/saving/progress/progress-file.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
 import { inlineOf, richOf, textOf } from '../../../ui/web/frame/rich.ts';
 import { closeUpFigure } from '../../../ui/web/screens/figure.ts';

@@ -3,8 +3,8 @@
 import { showList } from '../../modes/home/lists/show-list.ts';
 import { createInputLine, type InputLine } from '../../prompt/find.ts';
 import { createEditor, insert, pressKey } from '../../prompt/shell/line-editor.ts';
-import { filterTarget } from '../filtered-model.ts';
 import type { Tutor } from '../tutor.ts';
+import { filterTarget } from '../views/filtered-model.ts';
 
 export function togglePalette(tutor: Tutor): void {
   const { policy, state, text } = tutor.model();
