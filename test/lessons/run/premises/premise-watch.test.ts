@@ -14,7 +14,7 @@ import { standingAt } from '../../../../src/lessons/run/standing.ts';
 import { letPass } from '../../../../src/lessons/start/unseen.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
-import { describeDifference } from '../../../../src/ui/tutor/modes/lesson/difference.ts';
+import { remarksOfRun } from '../../../../src/ui/tutor/modes/lesson/watchers/run-remarks.ts';
 import { bareWorld, fileExists, goalOf, runAt, type TinyStep, tinyLesson } from '../../tiny-lesson.ts';
 
 const beganAtUs = bareWorld().now;
@@ -43,11 +43,13 @@ function learnerIn(lesson: WrittenLesson, state: Partial<RunState> = {}) {
   const run = runAt(lesson, state);
   const { world } = run.prepared;
   const watch = new PremiseWatch(run);
+  run.watchers.add(watch);
+  const tick = () => run.watchers.tick(() => {});
   const moments: [atUs: number, inputs: number][] = [];
   const look = async () => {
     await run.observe();
-    watch.followTask();
-    await watch.checkPremises();
+    run.watchers.goalsChecked();
+    await tick();
   };
   async function does(...actions: string[]) {
     await look();
@@ -55,15 +57,16 @@ function learnerIn(lesson: WrittenLesson, state: Partial<RunState> = {}) {
       if (action === 'next' || action === 'back') run[action]();
       else if (action === 'undo') world.rewind(...moments.pop()!);
       else {
-        moments.push([world.now, world.inputCount]);
-        watch.beginCommand(action);
+        const inputsBefore = world.inputCount;
+        moments.push([world.now, inputsBefore]);
+        run.watchers.commandBegan(action);
         await typeLine(run.prepared, action, 1);
-        watch.endCommand();
+        run.watchers.commandEnded({ line: action, inputsBefore });
       }
       await look();
     }
   }
-  return { run, watch, world, does, standing: () => standingAt(run, run.state.stepIndex) };
+  return { run, tick, watch, world, does, standing: () => standingAt(run, run.state.stepIndex) };
 }
 
 describe('a premise', () => {
@@ -141,19 +144,19 @@ describe('at a step with commands', () => {
   });
 
   test('the premises are not checked while a command runs', async () => {
-    const { run, watch, standing } = learnerIn(lesson);
-    watch.beginCommand('echo > dirt');
+    const { run, standing, tick } = learnerIn(lesson);
+    run.watchers.commandBegan('echo > dirt');
     await typeLine(run.prepared, 'echo > dirt');
-    await watch.checkPremises();
+    await tick();
     expect(standing()).toEqual({});
   });
 
   test('a command of the previous step does not begin the work of this one', async () => {
-    const { run, watch, standing } = learnerIn(lesson);
-    watch.beginCommand('sleep 6');
+    const { run, standing } = learnerIn(lesson);
+    run.watchers.commandBegan('sleep 6');
     await typeLine(run.prepared, 'sleep 6');
     run.next();
-    watch.endCommand();
+    run.watchers.commandEnded({ line: 'sleep 6', inputsBefore: 0 });
     expect(standing()).toEqual({});
   });
 });
@@ -189,10 +192,10 @@ describe('at a task', () => {
     ['is right if it is the only task', { solution: undefined }, { isBegun: true }],
   ])('a cluster that meets the goal without the learner %s', async (_, more, standing) => {
     const goals = { done: goalOf(fileExists('done'), 3) };
-    const { does, run, standing: now, watch } = learnerIn(lessonOf(steps(more), { goals }));
+    const { does, run, standing: now } = learnerIn(lessonOf(steps(more), { goals }));
     await does('touch done');
     run.next();
-    watch.followTask();
+    run.watchers.goalsChecked();
     await does('sleep 4', 'ls');
     expect(now()).toEqual(standing);
   });
@@ -249,8 +252,8 @@ describe('checks', () => {
   }
 
   test('that are costly come every four seconds, one at a time, and at once after a change', async () => {
-    const { does, judge, watch, world } = counting();
-    await Promise.all([watch.checkPremises(), watch.checkPremises()]);
+    const { does, judge, tick, world } = counting();
+    await Promise.all([tick(), tick()]);
     const counts = [judge.mock.calls.length];
     for (const seconds of [3, 1]) {
       await letPass(world, seconds);
@@ -268,8 +271,8 @@ describe('checks', () => {
   });
 
   test.each(['step', 'change'])('are dropped after another %s', async (what) => {
-    const { run, watch, world } = counting(() => false);
-    const check = watch.checkPremises();
+    const { run, tick, world } = counting(() => false);
+    const check = tick();
     if (what === 'step') run.next();
     else world.inject({ type: 'write-file', host: 'laptop', path: '/root/other', content: '' });
     await check;
@@ -319,7 +322,7 @@ describe('a difference', () => {
     [{ difference: AHEAD, isBegun: true }, undefined],
   ])('%j is described as %s', (standing, sentence) => {
     const run = runAt(lesson, { standings: { task: standing } });
-    expect([differenceOf(run) !== undefined, describeDifference(run, 'en')]).toEqual([
+    expect([differenceOf(run) !== undefined, remarksOfRun(run, 'en', true)[0]?.markdown]).toEqual([
       sentence !== undefined,
       sentence,
     ]);

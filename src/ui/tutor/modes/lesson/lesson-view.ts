@@ -28,11 +28,11 @@ import type { TaskView } from '../../../cluster/task-view.ts';
 import { clip } from '../../../words/line.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
 import { hostAfter } from '../../prompt/shell/place.ts';
-import { describeDifference } from './difference.ts';
 import { learningWords } from './learning-words.ts';
 import { splitQuestion } from './sentences.ts';
 import type { StepView } from './step-view.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
+import { describeDifference } from './watchers/run-remarks.ts';
 
 /** Enough of a command to recognise it. */
 const longestCommand = 70;

@@ -38,7 +38,6 @@ import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
 import type { OpenProject } from '../project/open-project.ts';
 import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
-import { GoalPredictor } from './goal-predictor.ts';
 import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
@@ -50,8 +49,9 @@ import { playedUpTo } from './linked-step.ts';
 import { chooseMode, type Mode } from './mode.ts';
 import { commandsRunAt } from './own-demo.ts';
 import { ReadingClock } from './reading-clock.ts';
-import { SetbackWatch } from './setback-watch.ts';
 import type { LessonView } from './step-view.ts';
+import { GoalPredictor } from './watchers/goal-predictor.ts';
+import { SetbackWatch } from './watchers/setback-watch.ts';
 
 export interface OpenLessonOptions extends LessonServices {
   /** Called with the progress of restoring a saved cluster, 0…1. */

@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { RunState } from '../../../../../src/lessons/run/run-state.ts';
-import { typeLine } from '../../../../../src/lessons/run/script/type-line.ts';
-import { GoalPredictor } from '../../../../../src/ui/tutor/modes/lesson/goal-predictor.ts';
-import { runAt, tinyLesson } from '../../../../lessons/tiny-lesson.ts';
+import type { RunState } from '../../../../../../src/lessons/run/run-state.ts';
+import { typeLine } from '../../../../../../src/lessons/run/script/type-line.ts';
+import { GoalPredictor } from '../../../../../../src/ui/tutor/modes/lesson/watchers/goal-predictor.ts';
+import { runAt, tinyLesson } from '../../../../../lessons/tiny-lesson.ts';
 
 const lesson = tinyLesson([{ id: 'task', goals: ['a', 'b'] }, { id: 'end' }]);
 const open = { since: undefined, met: false, wasOpen: true, detail: { en: '', es: '' } };
@@ -16,8 +16,8 @@ function predicting(state: Partial<RunState> = {}) {
   async function type(line: string) {
     const { inputCount } = run.prepared.world;
     await typeLine(run.prepared, line, 1);
-    predictor.noticeCommand(inputCount);
-    predictor.predict();
+    predictor.commandEnded({ line, inputsBefore: inputCount });
+    predictor.goalsChecked();
   }
   return { run, current, predictor, type, wishes: () => lookAhead.mock.calls.map(([isWanted]) => isWanted) };
 }
@@ -33,11 +33,11 @@ test('each change, step and rewind begins a prediction, and ends the one before'
     () => type('ls'),
     () => run.next(),
     () => world.rewind(atUs, inputs),
-    () => predictor.noticeCommand(inputs + 1),
+    () => predictor.commandEnded({ line: 'rewind', inputsBefore: inputs + 1 }),
   ];
   for (const action of actions) {
     await action();
-    predictor.predict();
+    predictor.goalsChecked();
     counts.push(wishes().length);
   }
   expect(counts).toEqual([0, 1, 1, 2, 3, 4]);
@@ -66,7 +66,7 @@ test('a prediction pauses while the goals are not checked, and continues at the 
   vi.advanceTimersByTime(1);
   const answer = wishes()[0]?.();
   expect(await Promise.race([answer, setImmediate('paused')])).toBe('paused');
-  predictor.predict();
+  predictor.goalsChecked();
   expect([await answer, wishes().length]).toEqual([true, 1]);
 });
 

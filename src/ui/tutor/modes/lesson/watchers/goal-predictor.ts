@@ -1,15 +1,16 @@
 /** After each change, predicts whether the open goals will be met by waiting, and lets that time pass on request. */
 
-import { goalsUpTo } from '../../../../lessons/format/lesson/tasks.ts';
-import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
-import { isChange } from '../../../../sim/cluster/world.ts';
+import type { EndedCommand, Watcher } from '../../../../../lessons/run/watchers.ts';
+import { goalsUpTo } from '../../../../../lessons/format/lesson/tasks.ts';
+import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
+import { isChange } from '../../../../../sim/cluster/world.ts';
 
 /** A goal that is not met within this virtual time will not be met without further action. */
 const longestWaitUs = 600_000_000;
 /** A prediction pauses this long after the last check of the goals. That of a lesson that was left would run on, in an incident for a minute. */
 const pauseAfterMs = 1_000;
 
-export class GoalPredictor {
+export class GoalPredictor implements Watcher {
   /** Gives the current run, which a restart replaces. */
   readonly #currentRun: () => LessonPlay;
   /** Counts the commands that may have changed something, and the rewinds. Each makes the last prediction obsolete. */
@@ -24,14 +25,13 @@ export class GoalPredictor {
     this.#currentRun = currentRun;
   }
 
-  /** @param inputsBefore  number of the cluster's inputs before the command */
-  noticeCommand(inputsBefore: number): void {
+  commandEnded({ inputsBefore }: EndedCommand): void {
     const { inputCount, inputsSince } = this.#currentRun().prepared.world;
     if (inputCount < inputsBefore || inputsSince(inputsBefore).some(({ input }) => isChange(input))) this.#changes++;
   }
 
-  /** Call it after each check of the goals. Begins a prediction in a copy of the cluster, unless the last prediction still holds. */
-  predict(): void {
+  /** Begins a prediction in a copy of the cluster, unless the last prediction still holds. */
+  goalsChecked(): void {
     this.#checkedAtMs = performance.now();
     for (const resume of this.#paused.splice(0)) resume();
     const run = this.#currentRun();

@@ -1,25 +1,25 @@
 /** After each change, looks for what the learner has destroyed. It also fits the solution to their cluster. */
 
-import { type Assignment, tasksOf } from '../../../../lessons/format/lesson/tasks.ts';
-import type { Fix } from '../../../../lessons/format/task/task.ts';
-import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
-import type { Rewind } from '../../../../lessons/run/rewinds.ts';
-import { isAchieved, unsolved } from '../../../../lessons/run/run-state.ts';
+import { type Assignment, tasksOf } from '../../../../../lessons/format/lesson/tasks.ts';
+import type { Fix } from '../../../../../lessons/format/task/task.ts';
+import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
+import type { Rewind } from '../../../../../lessons/run/rewinds.ts';
+import { isAchieved, unsolved } from '../../../../../lessons/run/run-state.ts';
 import {
   type FittedSolution,
   type Setback,
   Setbacks,
   type UndoPoint,
   type WayBack,
-} from '../../../../lessons/run/setbacks/setbacks.ts';
-import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
-import type { Watcher } from '../../../../lessons/run/watchers.ts';
-import { isTooLargeToFork } from '../../../../shell/why/finding.ts';
-import { isChange, type World } from '../../../../sim/cluster/world.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
-import { clip } from '../../../words/line.ts';
-import { quoted } from '../../../words/markdown.ts';
-import { learningWords } from './learning-words.ts';
+} from '../../../../../lessons/run/setbacks/setbacks.ts';
+import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
+import type { Watcher } from '../../../../../lessons/run/watchers.ts';
+import { isTooLargeToFork } from '../../../../../shell/why/finding.ts';
+import { isChange, type World } from '../../../../../sim/cluster/world.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { clip } from '../../../../words/line.ts';
+import { quoted } from '../../../../words/markdown.ts';
+import { learningWords } from '../learning-words.ts';
 
 /** Enough of a command to recognise it. */
 const longestName = 60;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { lastTask, tasksOf } from '../../../../../src/lessons/format/lesson/tasks.ts';
-import { createRun } from '../../../../../src/lessons/run/run.ts';
-import { openCluster } from '../../../../../src/lessons/start/open-cluster.ts';
-import { lessons } from '../../../../lessons/all-lessons.ts';
-import { playExercise } from '../../../../lessons/skills/play-exercise.ts';
-import { VARIATION } from '../../../../support/sweep.ts';
+import { lastTask, tasksOf } from '../../../../../../src/lessons/format/lesson/tasks.ts';
+import { createRun } from '../../../../../../src/lessons/run/run.ts';
+import { openCluster } from '../../../../../../src/lessons/start/open-cluster.ts';
+import { lessons } from '../../../../../lessons/all-lessons.ts';
+import { playExercise } from '../../../../../lessons/skills/play-exercise.ts';
+import { VARIATION } from '../../../../../support/sweep.ts';
 import { learnerIn } from './watched-learner.ts';
 
 test('a deleted pod is named until `undo` has brought it back, and the solution waits for that', async () => {

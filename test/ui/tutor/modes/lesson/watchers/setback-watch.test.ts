@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { RunState } from '../../../../../src/lessons/run/run-state.ts';
-import type { Setback } from '../../../../../src/lessons/run/setbacks/setbacks.ts';
-import { boot } from '../../../../../src/lessons/start/prepare.ts';
-import { runIn } from '../../../../../src/lessons/start/unseen.ts';
-import { bareWorld, fileExists, goalOf, runAt, type TinyStep, tinyLesson } from '../../../../lessons/tiny-lesson.ts';
+import type { RunState } from '../../../../../../src/lessons/run/run-state.ts';
+import type { Setback } from '../../../../../../src/lessons/run/setbacks/setbacks.ts';
+import { boot } from '../../../../../../src/lessons/start/prepare.ts';
+import { runIn } from '../../../../../../src/lessons/start/unseen.ts';
+import { bareWorld, fileExists, goalOf, runAt, type TinyStep, tinyLesson } from '../../../../../lessons/tiny-lesson.ts';
 import { learnerIn } from './watched-learner.ts';
 
 const SOLUTION = ['cp data done'];
@@ -44,7 +44,7 @@ describe('a deleted object', () => {
 
   test('leads back to the command that has deleted it, also if that was not the last', async () => {
     const learner = await keeping();
-    const check = vi.spyOn(learner.watch, 'check').mockResolvedValue();
+    const check = vi.spyOn(learner.watch, 'tick').mockResolvedValue();
     await learner.types('touch a', 'kubectl delete configmap keep');
     check.mockRestore();
     await learner.types('touch b');
@@ -99,7 +99,7 @@ describe('erased data', () => {
   test('is no setback once the learner has found another way', async () => {
     const learner = await copying({ goals: { done: goalOf(fileExists('done'), 60) } });
     await learner.types('rm data');
-    vi.spyOn(learner.watch, 'check').mockResolvedValue();
+    vi.spyOn(learner.watch, 'tick').mockResolvedValue();
     await learner.types('touch done');
     expect(learner.sees().setback).toBeUndefined();
   });
@@ -253,12 +253,12 @@ describe('the watch', () => {
   const lost: Setback = { how: 'missing', name: 'pod/web', goal: undefined, wayBack: 'restart' };
 
   test('searches only after a change, and reports a change only if it finds something', async () => {
-    const { types, watch } = await copying();
+    const { run, types, watch } = await copying();
     const find = vi.spyOn(watch.followTask()!, 'find').mockResolvedValueOnce(undefined).mockResolvedValue(lost);
     const seen = [];
     for (const line of ['ls', 'touch a', 'ls', 'touch b']) {
       await types(line);
-      seen.push([find.mock.calls.length, watch.revision]);
+      seen.push([find.mock.calls.length, run.watchers.revision]);
     }
     expect(seen).toEqual([
       [0, 0],
@@ -284,11 +284,13 @@ describe('the watch', () => {
   });
 
   test('offers a restart for a loss that `undo` does not reach, instead of naming a short cut', async () => {
-    const { types, sees, watch } = await copying();
+    const { run, types, sees, watch } = await copying({}, { shortCut: { en: 'Forbidden.', es: '' } });
+    vi.spyOn(run, 'observe').mockResolvedValue(false);
+    expect(sees().shortCut).toBe('Forbidden.');
     vi.spyOn(watch.followTask()!, 'find').mockResolvedValue(lost);
     await types('touch a');
-    expect(watch.addedTo({ ...sees(), shortCut: 'Forbidden.' }, 'en')).toMatchObject({
-      ...{ setback: `\`pod/web\` is gone, but the task needs it. ${RESTART}`, shortCut: '', commands: ['ls'] },
+    expect(sees()).toMatchObject({
+      ...{ setback: `\`pod/web\` is gone, but the task needs it. ${RESTART}`, shortCut: undefined, commands: ['ls'] },
       goals: [{ text: 'done exists.' }],
     });
   });

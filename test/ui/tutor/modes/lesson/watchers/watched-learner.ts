@@ -1,20 +1,22 @@
 /** A learner whose commands a `SetbackWatch` follows, without a screen. */
 
-import type { LessonPlay } from '../../../../../src/lessons/run/lesson-play.ts';
-import { typeLine } from '../../../../../src/lessons/run/script/type-line.ts';
-import { tryInCopy } from '../../../../../src/lessons/run/try-in-copy.ts';
-import { objectsOf } from '../../../../../src/sim/cluster/observe/objects.ts';
-import type { Language } from '../../../../../src/sim/lib/language.ts';
-import { History } from '../../../../../src/ui/cluster/history.ts';
-import { viewOf } from '../../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
-import { SetbackWatch } from '../../../../../src/ui/tutor/modes/lesson/setback-watch.ts';
+import { byKind } from '../remarks.ts';
+import type { LessonPlay } from '../../../../../../src/lessons/run/lesson-play.ts';
+import { typeLine } from '../../../../../../src/lessons/run/script/type-line.ts';
+import { tryInCopy } from '../../../../../../src/lessons/run/try-in-copy.ts';
+import { objectsOf } from '../../../../../../src/sim/cluster/observe/objects.ts';
+import type { Language } from '../../../../../../src/sim/lib/language.ts';
+import { History } from '../../../../../../src/ui/cluster/history.ts';
+import { viewOf } from '../../../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { SetbackWatch } from '../../../../../../src/ui/tutor/modes/lesson/watchers/setback-watch.ts';
 
 export function learnerIn(run: LessonPlay) {
   const { world } = run.prepared;
   const history = new History(world, { earliestUs: world.now, onBranchChange() {}, playedWorld: () => undefined });
   const watch = new SetbackWatch(run, () => history.undoPoints());
   const sees = (language: Language = 'en') =>
-    watch.addedTo(viewOf(run, run.state.farthest, language, watch.solution), language);
+    byKind(viewOf(run, run.state.farthest, language, watch.solution));
+  run.watchers.add(watch);
   watch.followTask();
   return {
     watch,
@@ -28,7 +30,7 @@ export function learnerIn(run: LessonPlay) {
         if (point) world.rewind(point.atUs, point.inputs);
         else await typeLine(run.prepared, line, 1);
         await run.observe();
-        await watch.check();
+        await run.watchers.tick(() => {});
       }
     },
     async asksForSolution() {
