@@ -12,9 +12,18 @@ const remarks = {
 
 test.each<[(keyof typeof remarks)[], string[]]>([
   [[], []],
-  [['difference', 'noSolution', 'shortCut', 'first'], ['first', 'shortCut', 'noSolution', 'difference']],
-  [['second', 'shortCut', 'first'], ['second', 'first', 'shortCut']],
-  [['shortCut', 'difference', 'loss', 'first'], ['first', 'loss', 'difference']],
+  [
+    ['difference', 'noSolution', 'shortCut', 'first'],
+    ['first', 'shortCut', 'noSolution', 'difference'],
+  ],
+  [
+    ['second', 'shortCut', 'first'],
+    ['second', 'first', 'shortCut'],
+  ],
+  [
+    ['shortCut', 'difference', 'loss', 'first'],
+    ['first', 'loss', 'difference'],
+  ],
 ])('the remarks %j are shown as %j', (given, shown) => {
   const ordered = orderRemarks(given.map((name): StepRemark => ({ ...remarks[name], markdown: name })));
   expect(ordered.map(({ markdown }) => markdown)).toEqual(shown);

@@ -13,7 +13,10 @@ test('each watcher hears of a rewind once, and before the next event', () => {
   const { undo, watchers } = watching();
   const heard: string[] = [];
   for (const name of ['a', 'b'])
-    watchers.add({ timeWentBack: () => heard.push(`${name} back`), commandBegan: (line) => heard.push(`${name} ${line}`) });
+    watchers.add({
+      timeWentBack: () => heard.push(`${name} back`),
+      commandBegan: (line) => heard.push(`${name} ${line}`),
+    });
   undo();
   watchers.commandBegan('ls');
   watchers.noticeRewind();

@@ -5,6 +5,10 @@ import { remarksOf, type StepRemark } from '../../../../../src/lessons/run/step-
 export const remarked = (kind: StepRemark['kind'], markdown: string) => ({ remarks: [{ kind, markdown }] });
 
 export function byKind<View extends { readonly remarks: readonly StepRemark[] }>(view: View) {
-  const [[shortCut], [setback], [difference]] = [remarksOf(view, 'shortCut'), remarksOf(view, 'setback'), remarksOf(view, 'difference')];
+  const [[shortCut], [setback], [difference]] = [
+    remarksOf(view, 'shortCut'),
+    remarksOf(view, 'setback'),
+    remarksOf(view, 'difference'),
+  ];
   return { ...view, asides: remarksOf(view, 'aside'), shortCut, setback, difference };
 }

@@ -1,8 +1,8 @@
 /** After each change, predicts whether the open goals will be met by waiting, and lets that time pass on request. */
 
-import type { EndedCommand, Watcher } from '../../../../../lessons/run/watchers.ts';
 import { goalsUpTo } from '../../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
+import type { EndedCommand, Watcher } from '../../../../../lessons/run/watchers.ts';
 import { isChange } from '../../../../../sim/cluster/world.ts';
 
 /** A goal that is not met within this virtual time will not be met without further action. */

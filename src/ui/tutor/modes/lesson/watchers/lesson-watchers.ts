@@ -26,7 +26,11 @@ export function watchRun(run: LessonPlay, cluster: WorldProvider, policy: Policy
     if (!premises?.holdsClock) pauses.release('step');
     else if (!run.watchers.isCommandRunning) pauses.hold('step');
   };
-  const aids: readonly (Watcher | undefined)[] = [setbacks, premises, { stepOpened: holdClock, goalsChecked: holdClock }];
+  const aids: readonly (Watcher | undefined)[] = [
+    setbacks,
+    premises,
+    { stepOpened: holdClock, goalsChecked: holdClock },
+  ];
   for (const watcher of [goals, goals.progress, ...aids]) if (watcher) run.watchers.add(watcher);
   return {
     goals,

@@ -1,11 +1,11 @@
 /** Puts into words what the goals and the premises have recorded in the state of a run, which is saved without words. */
 
-import { isHypothesis } from '../../../../../lessons/run/verdicts.ts';
-import { literal } from '../../../../words/markdown.ts';
-import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import { differenceOf } from '../../../../../lessons/run/premises/premise-watch.ts';
+import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
+import { isHypothesis } from '../../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
+import { literal } from '../../../../words/markdown.ts';
 import { learningWords } from '../learning-words.ts';
 
 /** @param showsGoals  a short cut matters only beside goals, or while a task is open */

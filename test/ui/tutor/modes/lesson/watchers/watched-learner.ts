@@ -1,6 +1,5 @@
 /** A learner whose commands a `SetbackWatch` follows, without a screen. */
 
-import { byKind } from '../remarks.ts';
 import type { LessonPlay } from '../../../../../../src/lessons/run/lesson-play.ts';
 import { typeLine } from '../../../../../../src/lessons/run/script/type-line.ts';
 import { tryInCopy } from '../../../../../../src/lessons/run/try-in-copy.ts';
@@ -9,13 +8,13 @@ import type { Language } from '../../../../../../src/sim/lib/language.ts';
 import { History } from '../../../../../../src/ui/cluster/history.ts';
 import { viewOf } from '../../../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { SetbackWatch } from '../../../../../../src/ui/tutor/modes/lesson/watchers/setback-watch.ts';
+import { byKind } from '../remarks.ts';
 
 export function learnerIn(run: LessonPlay) {
   const { world } = run.prepared;
   const history = new History(world, { earliestUs: world.now, onBranchChange() {}, playedWorld: () => undefined });
   const watch = new SetbackWatch(run, () => history.undoPoints());
-  const sees = (language: Language = 'en') =>
-    byKind(viewOf(run, run.state.farthest, language, watch.solution));
+  const sees = (language: Language = 'en') => byKind(viewOf(run, run.state.farthest, language, watch.solution));
   run.watchers.add(watch);
   watch.followTask();
   return {
