@@ -13,13 +13,13 @@ import { partsInOrder } from '../../cluster/cluster-map.ts';
 import type { ClusterView } from '../../cluster/parts-view.ts';
 import { withStandIns } from '../../cluster/stand-ins.ts';
 import { closeUpOf } from '../scene/close-up-of.ts';
-import { entriesOf } from '../scene/entries.ts';
-import type { Focus } from '../scene/focus.ts';
 import { replicasOf, workloadsOfUsers } from '../scene/machines/subject-pods.ts';
-import { idOf, targetOf } from '../scene/objects.ts';
-import { serviceNamed } from '../scene/path/services.ts';
-import type { Subject } from '../scene/subject.ts';
-import { isOfSystem, podsOfEntry, podsOfWorkload, workloadsIn } from '../scene/workloads.ts';
+import { entriesOf } from '../subject/entries.ts';
+import type { Focus } from '../subject/focus.ts';
+import { idOf, targetOf } from '../subject/objects.ts';
+import { serviceNamed } from '../subject/services.ts';
+import type { Subject } from '../subject/subject.ts';
+import { isOfSystem, podsOfEntry, podsOfWorkload, workloadsIn } from '../subject/workloads.ts';
 import { withOnlySubjectLit } from './lighting.ts';
 import { panoramaOfView, type Refine } from './machines.ts';
 import {
@@ -90,7 +90,7 @@ function refinerOf({ language, world }: Subject): Refine {
   return ({ health, id, state }) => {
     if (health === 'good')
       return leaderless.some(({ host }) => id === `${host}/etcd`) ? { health: 'working' } : undefined;
-    const isAbsent = state === 'down' || (isBare && state === 'not yet');
+    const isAbsent = state === 'down' || (isBare && state === 'notStarted');
     return isAbsent && isRemoved(world.kernel, id) ? emptyPlace(isBare ? words.notStarted : words.removed) : undefined;
   };
 }

@@ -1,7 +1,7 @@
-import type { Bilingual } from '../../../sim/lib/language.ts';
-import { closeUpsEnglish, closeUpsSpanish } from '../close-ups/words.ts';
-
 /** Texts of the X-ray. Terms from the logs of Kubernetes components and etcd are not translated. */
+
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
+
 const english = {
   title: (id: string) => `X-ray: ${id}`,
   tabs: {
@@ -22,7 +22,6 @@ const english = {
     watchers: 'watchers',
     yaml: 'YAML',
   },
-  closeUps: closeUpsEnglish,
   memory: 'What it remembers',
   recent: 'Last moves, and what led to them',
   now: 'now',
@@ -60,7 +59,7 @@ const english = {
     onlyTimes: '(only times and the server’s own counts)',
     compacted: (revision: number) => `What came before was compacted away at revision ${revision}.`,
     unknownManager: 'somebody the trace no longer knows',
-    set: (count: number) => (count === 1 ? 'set 1 field' : `set ${count} fields`),
+    set: (count: number) => `set ${counted(count, 'field')}`,
     at: (revision: number) => `revision ${revision}`,
     managed:
       'As metadata.managedFields has them (kubectl get -o yaml --show-managed-fields); a field that nobody manages belongs to whoever wrote it.',
@@ -80,7 +79,7 @@ const english = {
     none: 'Nobody is watching.',
     head: (revision: number) =>
       `who watches what, and up to which revision they know; the server itself is at ${revision}`,
-    watches: (count: number) => (count === 1 ? '1 watch' : `${count} watches`),
+    watches: (count: number) => counted(count, 'watch', 'watches'),
   },
   node: {
     since: (span: string) => `for ${span}`,
@@ -88,7 +87,7 @@ const english = {
     noLease: 'no lease',
     taint: (taint: string) => `taint ${taint}`,
     requested: 'Requested by its pods, of what it can give',
-    restarts: (count: number) => (count === 1 ? '1 restart' : `${count} restarts`),
+    restarts: (count: number) => counted(count, 'restart'),
   },
   caches: {
     objects: 'objects',
@@ -142,9 +141,7 @@ const english = {
   },
 };
 
-export type XrayWords = typeof english;
-
-const spanish: XrayWords = {
+const spanish: typeof english = {
   title: (id) => `Radiografía: ${id}`,
   tabs: {
     caches: 'cachés',
@@ -164,7 +161,6 @@ const spanish: XrayWords = {
     watchers: 'watches',
     yaml: 'YAML',
   },
-  closeUps: closeUpsSpanish,
   memory: 'Lo que recuerda',
   recent: 'Últimos pasos y qué los provocó',
   now: 'ahora',
@@ -202,7 +198,7 @@ const spanish: XrayWords = {
     onlyTimes: '(solo horas y cuentas del propio servidor)',
     compacted: (revision) => `Lo anterior se compactó en la revisión ${revision}.`,
     unknownManager: 'alguien que la traza ya no recuerda',
-    set: (count) => (count === 1 ? 'puso 1 campo' : `puso ${count} campos`),
+    set: (count) => `puso ${counted(count, 'campo')}`,
     at: (revision) => `revisión ${revision}`,
     managed:
       'Como están en metadata.managedFields (kubectl get -o yaml --show-managed-fields); un campo que nadie gestiona es de quien lo escribió.',
@@ -221,7 +217,7 @@ const spanish: XrayWords = {
   watchers: {
     none: 'Nadie está mirando.',
     head: (revision) => `quién mira qué, y hasta qué revisión lo sabe; el propio servidor va por ${revision}`,
-    watches: (count) => (count === 1 ? '1 watch' : `${count} watches`),
+    watches: (count) => counted(count, 'watch', 'watches'),
   },
   node: {
     since: (span) => `desde hace ${span}`,
@@ -229,7 +225,7 @@ const spanish: XrayWords = {
     noLease: 'sin lease',
     taint: (taint) => `taint ${taint}`,
     requested: 'Lo que piden sus pods, de lo que puede dar',
-    restarts: (count) => (count === 1 ? '1 reinicio' : `${count} reinicios`),
+    restarts: (count) => counted(count, 'reinicio'),
   },
   caches: {
     objects: 'objetos',
@@ -283,4 +279,4 @@ const spanish: XrayWords = {
   },
 };
 
-export const xrayWords: Bilingual<XrayWords> = { en: english, es: spanish };
+export const xrayWords: Bilingual<typeof english> = { en: english, es: spanish };

@@ -5,7 +5,7 @@ import { GATES } from '../../../../src/sim/cluster/observe/close-ups/api-request
 import { apiServerCloseUp } from '../../../../src/ui/pictures/close-ups/api-server/api-server.ts';
 import type { ApiServerCloseUp } from '../../../../src/ui/pictures/close-ups/api-server/data.ts';
 import { apiServerMechanism } from '../../../../src/ui/pictures/close-ups/api-server/mechanism.ts';
-import { apiServerEnglish } from '../../../../src/ui/pictures/close-ups/api-server/words.ts';
+import { apiServerWords } from '../../../../src/ui/pictures/close-ups/api-server/words.ts';
 import { inspect } from '../../../../src/ui/pictures/xray/inspect.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
@@ -226,7 +226,7 @@ test('the commands that have set up a lesson have no rows', VARIATION, async () 
   const { world, type } = await after('kubectl create configmap early');
   const sinceUs = world.now;
   await type('kubectl create configmap late; kubectl get configmap early -o yaml');
-  const { rows } = apiServerCloseUp(world.kernel.state, { sinceUs }, apiServerEnglish);
+  const { rows } = apiServerCloseUp(world.kernel.state, { sinceUs }, apiServerWords.en);
   expect(rows.map(({ verb, name }) => `${verb} ${name}`)).toEqual(['create late', 'get early']);
 });
 
@@ -273,12 +273,12 @@ test.each([1, 2, 3])(
       const output = await cluster.type(`kubectl ${command} ${who} -o jsonpath={.metadata.resourceVersion}`, 0.2);
       const picture = cluster.picture();
       const { marks = [], end } = picture.rows.find(({ rank }) => rank === 0) ?? {};
-      const story = `${command} ${who}\n${output}\n${drawn(picture)}`;
+      const context = `${command} ${who}\n${output}\n${drawn(picture)}`;
       const gate = gateByOutput.find(([pattern]) => pattern.test(output))?.[1];
-      expect([GATES[marks.length], end?.health], story).toEqual(gate ? [gate, 'broken'] : ['storage', 'good']);
-      if (!gate && verb === 'create') expect(end?.texts, story).toContain(output);
+      expect([GATES[marks.length], end?.health], context).toEqual(gate ? [gate, 'broken'] : ['storage', 'good']);
+      if (!gate && verb === 'create') expect(end?.texts, context).toContain(output);
       const answer = await cluster.type(`kubectl auth can-i ${verb} pods ${who}`, 0.2);
-      expect(marks.length > GATES.indexOf('authorization'), story).toBe(answer.trim() === 'yes');
+      expect(marks.length > GATES.indexOf('authorization'), context).toBe(answer.trim() === 'yes');
       expectToFit(cluster.picture('es'));
       await cluster.type('fault heal all', 0.2);
     }

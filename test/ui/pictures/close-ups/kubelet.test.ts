@@ -8,16 +8,16 @@ import { type Emphasis, kubeletCloseUp, pictureOfNode } from '../../../../src/ui
 import { kubeletMechanism } from '../../../../src/ui/pictures/close-ups/kubelet/mechanism.ts';
 import { messageOf, moveOf } from '../../../../src/ui/pictures/close-ups/kubelet/moves.ts';
 import type { NodeReading } from '../../../../src/ui/pictures/close-ups/kubelet/node.ts';
+import { PodNarrator } from '../../../../src/ui/pictures/close-ups/kubelet/pod-narrator.ts';
 import { termsOf, wordingOf } from '../../../../src/ui/pictures/close-ups/kubelet/pod-row.ts';
-import { PodStory } from '../../../../src/ui/pictures/close-ups/kubelet/pod-story.ts';
 import { situationOf } from '../../../../src/ui/pictures/close-ups/kubelet/situation.ts';
 import { pictureOfStandIn } from '../../../../src/ui/pictures/close-ups/kubelet/stand-in.ts';
-import { closeUpsEnglish } from '../../../../src/ui/pictures/close-ups/words.ts';
+import { kubeletWords } from '../../../../src/ui/pictures/close-ups/kubelet/words.ts';
 import { isReady, objectOf, type Parts, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { bornAt, changeOf, eventFor, has, plainCluster, sends, together } from './plain-cluster.ts';
 
-const words = closeUpsEnglish.kubelet;
+const words = kubeletWords.en;
 const running = {
   id: '0123456789abcdef',
   state: 'running',
@@ -871,15 +871,15 @@ const exits = (id: string) => stuck('Running', ended(1, { id }));
 const isStatic = { isStatic: true, stored: undefined };
 
 cases(
-  'the story of a pod',
+  'the narrator of a pod',
   ([first, ...moments]: (Case | undefined)[]) => {
     const nodeAt = (given?: Case) => nodeWith(given ? [pod(given[0])] : [], given?.[1]);
     const before = first && { pod: pod(first[0]), situation: situationOf(nodeAt(first), pod(first[0])) };
-    const story = new PodStory('web', before, words);
-    const stills = moments.flatMap((moment) => story.stepsAt(nodeAt(moment)));
+    const narrator = new PodNarrator('web', before, words);
+    const stills = moments.flatMap((moment) => narrator.stepsAt(nodeAt(moment)));
     return [
       ...stills.map(({ sentence, picture: { move } }) => `${sentence} [${move?.from.key} → ${move?.to[0]?.name}]`),
-      `waits ${story.patienceSeconds} s`,
+      `waits ${narrator.patienceSeconds} s`,
     ];
   },
   [
@@ -1143,9 +1143,7 @@ cases(
 
 test("a pod's X-ray shows only that pod, and links to its kubelet", () => {
   const { state } = arranged(has(podOf('a', 'node-1'), podOf('b', 'node-1'), podOf('far', 'node-2')));
-  const views = [undefined, podOf('b'), podOf('gone')].map((own) =>
-    kubeletCloseUp(state, 'node-1', own, closeUpsEnglish),
-  );
+  const views = [undefined, podOf('b'), podOf('gone')].map((own) => kubeletCloseUp(state, 'node-1', own, 'en'));
   expect(views.map(({ pods, links }) => `${pods.items.map(({ name }) => name)} ${links[0]?.id}`)).toEqual([
     'a,b pod/default/a',
     'b node-1/kubelet',

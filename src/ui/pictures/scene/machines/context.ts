@@ -5,8 +5,8 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import { createClusterReader } from '../../../cluster/cluster-view.ts';
 import type { ClusterView, PartView } from '../../../cluster/parts-view.ts';
 import { withStandIns } from '../../../cluster/stand-ins.ts';
+import type { Subject } from '../../subject/subject.ts';
 import type { Note, Tone } from '../scene.ts';
-import type { Subject } from '../subject.ts';
 import { type MachineWords, machineWordsIn } from './words.ts';
 
 export interface Context extends Subject {
@@ -74,7 +74,7 @@ export function stateOfPart(
   const isMissing = isRemoved(world.kernel, id);
   // Installing the package starts the kubelet, which keeps exiting until it is configured.
   const keepsExiting = isBeingBuilt && name !== 'kubelet' && isUnitStarted(world.kernel, host, name);
-  return (state === 'not yet' && !keepsExiting) || (isMissing && isBeingBuilt)
+  return (state === 'notStarted' && !keepsExiting) || (isMissing && isBeingBuilt)
     ? { tone: 'plain', text: words.notStarted, isMissing: true }
     : { tone: 'failing', text: words.notRunning, isMissing };
 }
