@@ -1,5 +1,6 @@
 /** Remembers what the plain tutor has said, so that it says each thing once. */
 
+import { hasRemark } from '../../lessons/run/step-remarks.ts';
 import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import type { Note } from '../tutor/prompt/shell/scrollback.ts';
 import { noteLines, remarksOn, type Statement, spoken, statementsOn } from './plain-screen.ts';
@@ -26,7 +27,7 @@ export function createNews(): News {
     const before = remarked;
     remarked = { place: `${language} ${lesson?.id} ${lesson?.stepIndex}`, remarks: remarksOn(model) };
     // A setback replaces the remark on a short cut, which is still true.
-    if (before.place !== remarked.place || lesson?.setback) return [];
+    if (before.place !== remarked.place || hasRemark(lesson, 'setback')) return [];
     return before.remarks
       .filter((remark) => !remarked.remarks.includes(remark))
       .map((remark) =>

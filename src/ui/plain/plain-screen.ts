@@ -1,5 +1,6 @@
 /** What the screen shows, as statements for a screen reader. The plain tutor says the new statements. */
 
+import { remarksOf } from '../../lessons/run/step-remarks.ts';
 import { describeCluster } from '../cluster/describe-cluster.ts';
 import { describePanorama, describeRequests } from '../pictures/panorama/describe-panorama.ts';
 import { describeScene } from '../pictures/scene/describe-scene.ts';
@@ -49,7 +50,7 @@ export function noteLines(note: Note): string[] {
 
 /** @returns the remarks that stand on the screen until their cause is gone, Markdown */
 export function remarksOn({ lesson }: ViewModel): string[] {
-  return lesson ? [...lesson.remarks, ...reasonsOf(lesson)] : [];
+  return lesson ? [...remarksOf(lesson, 'aside'), ...reasonsOf(lesson)] : [];
 }
 
 /** @returns what stands above the shell's output, and what is pinned below it */
@@ -97,8 +98,8 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
         ...(progressStatements(goal, place) ?? statements('detail', detailLines(goal, model), `${place} ${goal.text}`)),
       ]),
       ...statements('goal', reasonsOf(lesson, shortCutAdvice(model)).flatMap(spoken)),
-      ...statements('goal', lesson.setback ? spoken(lesson.setback) : []),
-      ...statements('goal', lesson.difference ? spoken(lesson.difference) : []),
+      ...statements('goal', remarksOf(lesson, 'setback').flatMap(spoken)),
+      ...statements('goal', remarksOf(lesson, 'difference').flatMap(spoken)),
       ...statements(
         'text',
         success ? spoken(`${success}.`) : [],
@@ -222,9 +223,9 @@ function detailLines({ comesInSeconds, detail, reason, state }: GoalView, { text
 }
 
 /** Why the learner's fix does not count. */
-function reasonsOf({ goals, shortCut }: LessonView, advice = ''): string[] {
-  const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
-  return [...reasons, ...(shortCut === '' ? [] : [`${literal(shortCut)} ${advice}`])];
+function reasonsOf(lesson: LessonView, advice = ''): string[] {
+  const reasons = new Set(lesson.goals.flatMap(({ reason }) => reason ?? []));
+  return [...reasons, ...remarksOf(lesson, 'shortCut').map((shortCut) => `${shortCut} ${advice}`)];
 }
 
 /** The question, or the sentence to keep. */

@@ -1,4 +1,5 @@
 /** Deleting a static pod with kubectl does not restart it, and the tutor says so in every lesson. */
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
@@ -16,7 +17,7 @@ test('the remark appears after the deletion and disappears when the container ha
   const remarksAfter = async (line: string) => {
     await run.prepared.shell.run(`${line}; sleep 5`, () => {}, new AbortController().signal);
     await run.observe();
-    return viewOf(run, 0, 'en').remarks;
+    return byKind(viewOf(run, 0, 'en')).asides;
   };
   expect(await remarksAfter('kubectl delete pod -n kube-system -l component=kube-scheduler --dry-run=server')).toEqual(
     [],
@@ -24,9 +25,9 @@ test('the remark appears after the deletion and disappears when the container ha
   expect(await remarksAfter('kubectl delete pod -n kube-system -l k8s-app=kube-dns')).toEqual([]);
   const [remark] = await remarksAfter('kubectl delete pod -n kube-system -l component=kube-scheduler');
   expect(remark).toMatch(/only the mirror pod/);
-  expect(viewOf(run, 0, 'es').remarks[0]).toMatch(/solo borró el mirror pod/);
+  expect(byKind(viewOf(run, 0, 'es')).asides[0]).toMatch(/solo borró el mirror pod/);
   const asked = lesson.steps.findIndex(({ ask }) => ask !== undefined && ask.evidence.length > 0);
   while (run.state.stepIndex < asked) run.next();
-  expect(viewOf(run, asked, 'en').remarks).toEqual([]);
+  expect(byKind(viewOf(run, asked, 'en')).asides).toEqual([]);
   expect(await remarksAfter("ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'; sleep 30")).toEqual([]);
 }, 60_000);

@@ -1,4 +1,5 @@
 /** A goal is met only if its sentence is true, and hints are about what is still broken. */
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { expect, test } from 'vitest';
 import { grade } from '../../../src/lessons/exam/grade.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
@@ -13,7 +14,7 @@ async function atTheTask(id: string) {
   const lesson = lessons.find((candidate) => candidate.id === id)!;
   const run = createRun(lesson, await prepare(lesson));
   const { world, shell } = run.prepared;
-  const view = () => viewOf(run, run.state.farthest, 'en');
+  const view = () => byKind(viewOf(run, run.state.farthest, 'en'));
   while (view().kind !== 'do') run.next();
   await run.observe();
   const type = async (line: string, seconds = 0) => {
@@ -59,10 +60,10 @@ test.each(sweep(WRONG_FIXES, ([id]) => id === 'kubelet-is-fine'))(
     await type(wrong, 60);
     await run.lookAhead(() => true);
     expect(view().goals[0]).toEqual({ text: expect.any(String), state: 'open', detail: '', reason: weak[remark] });
-    expect(view()).toMatchObject({ isSolved: false, remarks: [] });
+    expect(view()).toMatchObject({ isSolved: false, asides: [] });
     expect((await grade(world, run.lesson, Object.keys(run.lesson.goals))).credit).toBeLessThan(1);
     await type(proper, 80);
-    expect(view()).toMatchObject({ isSolved: true, remarks: [] });
+    expect(view()).toMatchObject({ isSolved: true, asides: [] });
   },
 );
 
@@ -74,7 +75,7 @@ test('deleting the CRD keeps the goal open until it is undone', async () => {
   world.rewind(atUs, inputs);
   expect(view().goals[0]?.reason).toBeUndefined();
   await type('kubectl apply -f bees/crds; helm upgrade bees ./bees', 20);
-  expect(view()).toMatchObject({ isSolved: true, remarks: [] });
+  expect(view()).toMatchObject({ isSolved: true, asides: [] });
 });
 
 test('pods that are Ready only because their probe is gone do not count', VARIATION, async () => {

@@ -1,4 +1,5 @@
 /** Hints follow what the learner's commands have done. */
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
@@ -27,7 +28,7 @@ async function open(id = 'three-tasks', goal = '') {
       await run.observe();
     }
   };
-  const view = (language: 'en' | 'es' = 'en') => viewOf(run, run.state.farthest, language);
+  const view = (language: 'en' | 'es' = 'en') => byKind(viewOf(run, run.state.farthest, language));
   const hint = async () => {
     nowMs += 20_000;
     await run.prepareHint();
@@ -75,13 +76,13 @@ test('in a pack that does not know `failed`, a refused command still counts as r
 test('a remark or a hint of one task does not return in a later one, also in a saved lesson', async () => {
   const { run, type, view, hint } = await open();
   await type('kubectl scale rs -l app=web --replicas=4');
-  expect(view().remarks).toEqual(['Scaling the ReplicaSet does not last.']);
+  expect(view().asides).toEqual(['Scaling the ReplicaSet does not last.']);
   expect(await hint()).toBe('Use `kubectl scale`.');
   await type('kubectl scale deploy web --replicas=4');
   run.next();
   run.next();
   await type('true');
-  expect(view()).toMatchObject({ remarks: [], hints: [] });
+  expect(view()).toMatchObject({ asides: [], hints: [] });
   const again = createRun(
     run.lesson,
     enter(run.prepared.world.fork()),
@@ -89,7 +90,7 @@ test('a remark or a hint of one task does not return in a later one, also in a s
     JSON.parse(JSON.stringify(run.keep())),
   );
   await again.observe();
-  expect(viewOf(again, 2, 'en')).toMatchObject({ remarks: [], hints: [] });
+  expect(byKind(viewOf(again, 2, 'en'))).toMatchObject({ asides: [], hints: [] });
   expect(await hint()).toBe('Use `kubectl scale`.');
 });
 

@@ -1,4 +1,5 @@
 /** A repair must survive a restart of its workload, and goals on probes and hooks try them. */
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { expect, test, vi } from 'vitest';
 import type { WrittenLesson } from '../../../src/lessons/format/lesson/lesson.ts';
 import type { Predicate } from '../../../src/lessons/format/task/goal.ts';
@@ -28,7 +29,7 @@ async function played(lesson: WrittenLesson, step: string, line: string) {
     }
   };
   await type(line);
-  const view = (language: 'en' | 'es' = 'en') => viewOf(run, run.state.stepIndex, language);
+  const view = (language: 'en' | 'es' = 'en') => byKind(viewOf(run, run.state.stepIndex, language));
   return { run, type, view, reasons: () => view().goals.flatMap(({ reason }) => reason?.replaceAll('\\', '') ?? []) };
 }
 
@@ -46,7 +47,7 @@ test('a taint that was lifted for a moment is refused, and a toleration then sol
   expect(view('es').shortCut).toMatch(/un pod nuevo de deployment\/gallery se quedó en Pending/);
   await type("kubectl patch deployment gallery -p 'spec: {template: {spec: {tolerations: [{key: photos}]}}}'");
   expect(run.state.solved).toContain('grown');
-  expect(view().shortCut).toBe('');
+  expect(view().shortCut).toBeUndefined();
 });
 
 test(
@@ -89,10 +90,10 @@ function lessonWith(more: Partial<WrittenLesson> = {}): WrittenLesson {
 const PENDING = expect.stringMatching(/a new pod of deployment\/web stayed Pending/);
 
 test.each([
-  ['a built-in lesson refuses it', {}, { isSolved: false, shortCut: PENDING, remarks: [] }],
-  ['a pack remarks on it', { isFromPack: true }, { isSolved: true, shortCut: '', remarks: [PENDING] }],
-  ['a task can opt out', { shortCuts: { untilRestart: 'right' } }, { isSolved: true, shortCut: '', remarks: [] }],
-  ['a weak fix can accept it', { weak: [{ say: 'a', when: [], run: [] }] }, { isSolved: true, shortCut: '' }],
+  ['a built-in lesson refuses it', {}, { isSolved: false, shortCut: PENDING, asides: [] }],
+  ['a pack remarks on it', { isFromPack: true }, { isSolved: true, shortCut: undefined, asides: [PENDING] }],
+  ['a task can opt out', { shortCuts: { untilRestart: 'right' } }, { isSolved: true, shortCut: undefined, asides: [] }],
+  ['a weak fix can accept it', { weak: [{ say: 'a', when: [], run: [] }] }, { isSolved: true, shortCut: undefined }],
 ] as const)('a fix behind a Service that the next pod undoes: %s', async (_name, more, expected) => {
   expect((await played(lessonWith(more), 'fix', FLEETING)).view()).toMatchObject(expected);
 });
@@ -106,7 +107,7 @@ test.each(sweep(OTHER_FAULTS, oneIn(2)))(
   'after `%s`, a right fix is solved, with a remark that does not blame it',
   async (other, remark) => {
     const { view } = await played(lessonWith(), 'fix', `${RIGHT}; sleep 10; ${other}`);
-    expect(view()).toMatchObject({ isSolved: true, shortCut: '', remarks: [expect.stringMatching(remark)] });
+    expect(view()).toMatchObject({ isSolved: true, shortCut: undefined, asides: [expect.stringMatching(remark)] });
   },
 );
 

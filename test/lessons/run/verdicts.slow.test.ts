@@ -1,4 +1,5 @@
 /** Messages about answers, fixes and goals are true for what this learner has seen, and appear only when it can be seen. */
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { expect, test } from 'vitest';
 import type { LessonPlay } from '../../../src/lessons/run/lesson-play.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
@@ -12,7 +13,7 @@ import { lessons } from '../all-lessons.ts';
 async function open(id: string) {
   const lesson = lessons.find((candidate) => candidate.id === id)!;
   const run = createRun(lesson, await prepare(lesson));
-  const view = (language: 'en' | 'es' = 'en') => viewOf(run, run.state.farthest, language);
+  const view = (language: 'en' | 'es' = 'en') => byKind(viewOf(run, run.state.farthest, language));
   return { run, view };
 }
 
@@ -183,12 +184,12 @@ test(
     const [atUs, inputs] = [world.now, world.inputs.length];
     await type(run, 'helm uninstall cinema; helm install cinema ./cinema -f premiere.yaml');
     await live(run, 20);
-    expect([run.isSolved(), view().remarks]).toEqual([true, [run.lesson.texts.en.weak?.['closed']]]);
+    expect([run.isSolved(), view().asides]).toEqual([true, [run.lesson.texts.en.weak?.['closed']]]);
     world.rewind(atUs, inputs);
-    expect([run.isSolved(), view().remarks]).toEqual([false, []]);
+    expect([run.isSolved(), view().asides]).toEqual([false, []]);
     await type(run, 'helm rollback cinema 1; helm upgrade cinema ./cinema -f premiere.yaml');
     await live(run, 20);
-    expect([run.isSolved(), view().remarks]).toEqual([true, []]);
+    expect([run.isSolved(), view().asides]).toEqual([true, []]);
   },
 );
 

@@ -366,7 +366,6 @@ export const fakeLesson: LessonView = {
   text: 'The web team deployed **web 2.3** at 14:02. Since then `curl http://web` does not answer.\n\n- The pods run.\n- The Service exists.\n\nFind out why, and repair it.',
   question: undefined,
   verdicts: [],
-  shortCut: '',
   remarks: [],
   goals: [
     { text: 'The client pod reaches http://web with status 200', state: 'open', detail: 'no endpoints' },

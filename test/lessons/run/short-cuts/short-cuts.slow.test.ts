@@ -1,4 +1,5 @@
 /** The general wrong fixes: what the tutor says about them, and how `verify` finds the goals that let them pass. */
+import { byKind } from '../../../ui/tutor/modes/lesson/remarks.ts';
 import { expect, test } from 'vitest';
 import { grade } from '../../../../src/lessons/exam/grade.ts';
 import type { WrittenLesson } from '../../../../src/lessons/format/lesson/lesson.ts';
@@ -53,7 +54,7 @@ async function played(lesson: WrittenLesson, line: string) {
   const type = async (typed: string) => {
     await shell.run(`${typed}; sleep 6`, () => {}, new AbortController().signal);
     await run.observe();
-    return viewOf(run, 0, 'en');
+    return byKind(viewOf(run, 0, 'en'));
   };
   return { run, type, view: await type(line), undo: () => world.rewind(...moment) };
 }
@@ -76,7 +77,7 @@ const TAKEN = [
 
 test.each(TAKEN)('%s: without a ruling, `%s` solves the task with a remark', async (_kind, line, remark) => {
   const { view } = await played(lessonWith(hasEndpoint, REPAIR), line);
-  expect(view).toMatchObject({ isSolved: true, remarks: [expect.stringMatching(remark)] });
+  expect(view).toMatchObject({ isSolved: true, asides: [expect.stringMatching(remark)] });
 });
 
 test('a short cut that is declared right, a pod for a test and a narrow role get no remark', async () => {
@@ -85,7 +86,7 @@ test('a short cut that is declared right, a pod for a test and a narrow role get
     lessonWith(hasEndpoint, REPAIR, { shortCuts: { recreate: 'right' } }),
     `${harmless}; ${TAKEN[0][1]}`,
   );
-  expect(view).toMatchObject({ isSolved: true, remarks: [] });
+  expect(view).toMatchObject({ isSolved: true, asides: [] });
 });
 
 test('a refused short cut keeps the task open, also in a saved lesson and in an exam, until it is undone', async () => {
@@ -100,7 +101,7 @@ test('a refused short cut keeps the task open, also in a saved lesson and in an 
   expect(await grade(run.prepared.world, lesson, ['done'], { before })).toMatchObject({ credit: 0, isShortCut: true });
 
   undo();
-  expect(await type(REPAIR)).toMatchObject({ isSolved: true, shortCut: '', remarks: [] });
+  expect(await type(REPAIR)).toMatchObject({ isSolved: true, shortCut: undefined, asides: [] });
 });
 
 async function faultsOf(lesson: WrittenLesson) {

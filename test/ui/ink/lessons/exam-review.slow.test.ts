@@ -1,4 +1,6 @@
 /** The pages of a graded exam, and the clusters that they open again. */
+import { literal } from '../../../../src/ui/words/markdown.ts';
+import { remarksOf } from '../../../../src/lessons/run/step-remarks.ts';
 import { mkdtempSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -108,7 +110,7 @@ test('a short cut of the exam still counts in the review, until the task is rest
 
   await openCluster(app);
   await app.sees('Take that back');
-  expect(app.tutor.state.lesson?.shortCut).toBe(shortCut);
+  expect(remarksOf(app.tutor.state.lesson, 'shortCut')).toEqual([literal(shortCut!)]);
   await app.run('solution');
   await app.sees('The solution does not work from here');
   expect(app.screen()).not.toContain('One solution');

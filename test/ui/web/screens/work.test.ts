@@ -1,4 +1,5 @@
 /** The working screen's texts and buttons, without a browser. */
+import { remarked } from '../../tutor/modes/lesson/remarks.ts';
 import { expect, test } from 'vitest';
 import { timeOfChange } from '../../../../src/lessons/texts/logged-change.ts';
 import { emptyScene } from '../../../../src/ui/pictures/scene/scene.ts';
@@ -38,7 +39,7 @@ test('an exercise says why its scene is empty, until it is solved', () => {
 });
 
 test('where the cluster is not as a step expects, the main button names only what it does', () => {
-  const { buttons } = workOf({ ...modelOf({ difference: 'It differs.' }), step: 'different' }, 'lesson');
+  const { buttons } = workOf({ ...modelOf(remarked('difference', 'It differs.')), step: 'different' }, 'lesson');
   expect(buttons.at(-1)).toMatchObject({ label: 'Get the expected cluster', action: { kind: 'enter' } });
 });
 

@@ -6,7 +6,7 @@ export function withOutcomeOf(before: LessonView, view: LessonView): LessonView 
   // What a goal found before the command is out of date.
   const goals = before.goals.map((goal) => (goal.state === 'open' ? { ...goal, detail: '' } : goal));
   const { isFinished, isSolved, isStepDone, stepAfterRepair } = before;
-  const { difference, remarks, setback, shortCut, verdicts } = before;
+  const { remarks, verdicts } = before;
   const progress = { goals, isFinished, isSolved, isStepDone, stepAfterRepair };
-  return { ...view, ...progress, difference, remarks, setback, shortCut, verdicts };
+  return { ...view, ...progress, remarks, verdicts };
 }

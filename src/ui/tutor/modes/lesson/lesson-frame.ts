@@ -1,5 +1,6 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
+import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import { splitDebrief } from '../../../../lessons/format/lesson/debrief.ts';
 import { pictureAt } from '../../../../lessons/format/lesson/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../lessons/format/lesson/tasks.ts';
@@ -35,7 +36,7 @@ export function framed(
   const [shown = [], more = []] = (
     appendix === undefined ? [[...essential, ending], parts] : [essential, [appendix, ending]]
   ).map((all) => all.filter((part) => part !== ''));
-  const remarks = isDebrief ? step.remarks.map((remark) => `**${learningWords[language].remark}:** ${remark}`) : [];
+  const remarks = isDebrief ? remarksOf(step, 'aside').map((remark) => `**${learningWords[language].remark}:** ${remark}`) : [];
   const openStep = lesson.steps.findIndex(({ goals }) => goals.some((goal) => !state.solved.includes(goal)));
   return {
     ...step,

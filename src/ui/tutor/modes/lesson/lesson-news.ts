@@ -1,4 +1,5 @@
 /** Compares two views of a lesson: which events lie between them, and where the learner reads on. */
+import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import {
   type AtStep,
@@ -45,13 +46,14 @@ export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages
     (isUnanswered(lesson) && !isUnanswered(before)) ||
     (before.stepAfterRepair !== undefined && lesson.stepAfterRepair === undefined);
   const isGoalNews = goalNewsOf(lesson) !== goalNewsOf(before);
+  const [[differedBefore], [difference]] = [remarksOf(before, 'difference'), remarksOf(lesson, 'difference')];
   const happened: readonly (readonly [LessonNews, boolean])[] = [
     ['answer.chosen', isUnanswered(before) && !isUnanswered(lesson)],
     [goalNewsOf(lesson), isGoalNews],
     ['solution.shown', lesson.solution.length > before.solution.length],
     ['step.rewritten', isRewritten],
     // `waiting` leads straight to `solved`, also if the difference has stood all along.
-    ['difference.changed', before.difference !== lesson.difference || (isGoalNews && lesson.difference !== undefined)],
+    ['difference.changed', differedBefore !== difference || (isGoalNews && difference !== undefined)],
     ['lesson.repaired', before.stepAfterRepair === undefined && lesson.stepAfterRepair !== undefined],
   ];
   return happened.flatMap(([news, isSo]) => (isSo ? [news] : []));

@@ -1,9 +1,11 @@
 /** Creates the `StepView` of the current step for the screens. */
 
+import { nameOf } from '../../core/tutor-words.ts';
+import { orderRemarks } from '../../../../lessons/run/step-remarks.ts';
+import { progressOfCheck } from './watchers/goal-watch.ts';
 import { optionOrder } from '../../../../lessons/format/lesson/option-order.ts';
 import { showsMechanism } from '../../../../lessons/format/lesson/pictures.ts';
 import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../../lessons/format/lesson/tasks.ts';
-import type { CheckProgress } from '../../../../lessons/format/task/goal.ts';
 import type { GoalState } from '../../../../lessons/goals/goal-state.ts';
 import { type Disclosure, disclosed, localized } from '../../../../lessons/goals/lack.ts';
 import { findingWithout } from '../../../../lessons/goals/unstated.ts';
@@ -32,7 +34,7 @@ import { learningWords } from './learning-words.ts';
 import { splitQuestion } from './sentences.ts';
 import type { StepView } from './step-view.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
-import { describeDifference } from './watchers/run-remarks.ts';
+import { remarksOfRun } from './watchers/run-remarks.ts';
 
 /** Enough of a command to recognise it. */
 const longestCommand = 70;
@@ -40,7 +42,7 @@ const microsecondsPerSecond = 1_000_000;
 
 /**
  * @param farthest  index of the last step reached so far
- * @param fitted    takes the place of the task's solution
+ * @param fitted    takes the place of the task's solution. If it is empty, the learner only has to wait
  */
 export function viewOf(run: LessonPlay, farthest: number, language: Language, fitted?: readonly string[]): StepView {
   const { lesson, state } = run;
@@ -60,9 +62,8 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
   const isDemo = lesson.demo !== undefined;
   const isExercise = !isDemo && Object.keys(lesson.goals).length === 0;
   const needsHelp = Object.keys(task.goals).some((goal) => !state.solved.includes(goal)) || isExercise;
-  // A remark about what the learner did must not answer the question beside it.
-  const asksForCause = step.ask !== undefined && isHypothesis(step.ask) && state.answers[step.id] === undefined;
-  const solution = run.isSolutionShown() && (needsHelp || hasGoals(step)) ? (fitted ?? task.solutions[0] ?? []) : [];
+  const lines = fitted?.length ? fitted : (task.solutions[0] ?? []);
+  const solution = run.isSolutionShown() && (needsHelp || hasGoals(step)) ? lines : [];
   const hintInMs = run.hintInMs();
   const isMissing = (what: string) => !isCreated(run.prepared.world.kernel.state, what);
   const skipped = run.isSolved()
@@ -80,6 +81,12 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
   // The changes came before the lesson, so they say nothing about a task that opens later.
   const showsChangeLog = state.stepIndex === 0 || (hasGoals(step) && taskFor(lesson, state.stepIndex).openFrom === 0);
   const changes = showsChangeLog ? (lesson.changeLog ?? []) : [];
+  const ofRun = remarksOfRun(run, language, needsHelp || goals.length > 0);
+  const remarks = orderRemarks([...ofRun, ...run.watchers.remarks(language)]);
+  const setback = remarks.find((remark) => remark.kind === 'setback');
+  // After a setback, Enter offers the solution once the learner is back.
+  const offersNothing = setback ? solution.length > 0 : fitted?.length === 0;
+  const offersRestart = offersNothing && setback?.needsRestart === true && lesson.review !== undefined;
   return {
     id: lesson.id,
     title: text.title,
@@ -93,22 +100,16 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     kind: step.ask ? 'predict' : hasGoals(step) ? 'do' : isLast ? 'debrief' : 'read',
     question: step.ask && questionOf(run, step.id, farthest, language),
     verdicts: verdictsAt(run, state.stepIndex).map((verdict) => verdictView(run, verdict, language)),
-    goals: goals.map((id) => goalOf(run, id, language)),
-    shortCut: needsHelp || goals.length > 0 ? (state.shortCut?.[language] ?? '') : '',
-    difference: describeDifference(run, language),
-    remarks: [
-      ...(state.isMirrorDeleted && !asksForCause ? [learningWords[language].mirrorDeleted] : []),
-      ...state.remarks.flatMap((key) => text.hints[key] ?? []),
-      ...state.weak.flatMap((key) => text.weak?.[key] ?? []),
-      ...(state.shortCutRemarks ?? []).map((remark) => literal(remark[language])),
-    ],
+    goals: goals.map((id) => (id === setback?.loss?.goal ? lostGoalOf : goalOf)(run, id, language)),
+    remarks,
     changeLog: changes.map((change) => change[language]),
     changeTimes: changes.map((change) => timeOfChange(change, language)),
     catalogueMark: lesson.catalogueMark,
     hints: needsHelp ? run.currentHints().flatMap((key) => text.hints[key] ?? ownCauseHint(run, language)) : [],
     solution,
-    commands,
+    commands: offersNothing ? [] : commands,
     hosts: commands.map((_, index) => hostAfter([...typedBefore, ...commands.slice(0, index)])),
+    ...(offersRestart && { offersRestart, commands: [nameOf('restart', language)], hosts: [] }),
     isSecret: taskOf(run, farthest).isSecret,
     hasQuestionAhead: lesson.steps
       .slice(state.stepIndex)
@@ -256,9 +257,10 @@ function isRepairUnderWay(run: LessonPlay): boolean {
   return run.hasOwnChange() && !run.isSolved() && Object.entries(run.state.goals).some(hasEffect);
 }
 
-export function progressOfCheck({ lesson, prepared, state }: LessonPlay, goal: string): CheckProgress | undefined {
-  const predicate = lesson.goals[goal]?.predicate;
-  return predicate?.kind === 'judged' ? predicate.progress?.(prepared.world, state.goals[goal]?.repair) : undefined;
+function lostGoalOf(run: LessonPlay, id: string, language: Language): GoalView {
+  const goal = goalOf(run, id, language);
+  const text = learningWords[language].setback.goal(goal.text.replace(/\.$/, ''));
+  return goal.state === 'open' ? { text, state: 'open', detail: '' } : goal;
 }
 
 function goalOf(run: LessonPlay, id: string, language: Language): GoalView {

@@ -4,6 +4,7 @@
  *
  * The tutor invokes this machine. It is pure: it asks the tutor for effects on the `LessonRun`, and the tutor reports the run's new view.
  */
+import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import { castDraft, produce } from 'immer';
 import { assertEvent, assign, enqueueActions, type SnapshotFrom, sendParent, setup } from 'xstate';
 import { requestEffect } from '../../core/effect-request.ts';
@@ -60,7 +61,7 @@ const lesson = setup({
       isLastPage(context) &&
       needsOnlyTime(context.lesson) &&
       !(context.lesson?.solution.length && dueCommand(context) !== undefined),
-    isDifferent: ({ context }) => context.lesson?.difference !== undefined,
+    isDifferent: ({ context }) => hasRemark(context.lesson, 'difference'),
     hasDueCommand: ({ context }) =>
       dueCommand(context) !== undefined &&
       context.lesson?.kind !== 'debrief' &&

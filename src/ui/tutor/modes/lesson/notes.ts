@@ -1,5 +1,6 @@
 /** What the tutor says between the lines of the shell: hints, replies to answers, remarks. Every view prints the same notes. */
 
+import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import type { Cure } from '../../../../lessons/run/recheck.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
 import type { Text } from '../../app/text/text.ts';
@@ -9,7 +10,7 @@ import type { QuestionView, VerdictView } from './task-view.ts';
 
 /** @returns all that there is to say about the lesson now, oldest first; a note's key tells whether it was said already */
 export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
-  const { hints, question, remarks, solution, ticket, verdicts } = lesson;
+  const { hints, question, solution, ticket, verdicts } = lesson;
   const { learning } = text;
   return [
     ...(lesson.holdsClock ? [{ key: 'clock', tone: 'info', markdown: learning.clockHeld } as const] : []),
@@ -18,7 +19,7 @@ export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
     ...verdicts.map((verdict) => verdictNote(verdict, text)),
     ...(question ? replyNotes(question, lesson.stepIndex, text) : []),
     ...(ticket?.news ? [{ key: `news ${ticket.news}`, tone: 'right', markdown: ticket.news } as const] : []),
-    ...remarks.map(
+    ...remarksOf(lesson, 'aside').map(
       (remark): Note => ({ key: `remark ${remark}`, tone: 'remark', markdown: titled(learning.remark, remark) }),
     ),
   ];

@@ -1,5 +1,6 @@
 /** The open lesson as the screens show it. */
 
+import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
 import type { Ticket } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Following } from '../course/text-page.ts';
 import type { SeriesPlace } from '../practice/practice-view.ts';
@@ -20,18 +21,12 @@ export interface StepView {
   /** Verdicts on earlier answers whose result is now visible. */
   readonly verdicts: readonly VerdictView[];
   readonly goals: readonly GoalView[];
-  /** The forbidden short cut that the learner took, in one sentence; empty if none. */
-  readonly shortCut: string;
-  /** What the learner has destroyed, or that the solution does not work from here, and the way back. Markdown. */
-  readonly setback?: string | undefined;
-  /** How the cluster differs from the one that this step expects, Markdown. */
-  readonly difference?: string | undefined;
+  /** What the watchers have to say, in the order of `orderRemarks`. */
+  readonly remarks: readonly StepRemark[];
   /** The cluster is paused because this step is about a timer. */
   readonly holdsClock?: boolean;
   /** In a review: Enter offers `restart`, and the solution is printed after it. */
   readonly offersRestart?: boolean;
-  /** Remarks on the learner's fix, as from an experienced engineer, Markdown. */
-  readonly remarks: readonly string[];
   /** Objects that this step's commands create, that later steps need and that do not exist yet. */
   readonly missing: readonly string[];
   /** Recent changes to the cluster; empty on steps where they do not help. */

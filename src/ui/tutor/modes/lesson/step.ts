@@ -1,4 +1,5 @@
 /** The learner's place at a step, and the work that is left there. The guards of the lesson's machine and the views ask the same questions. */
+import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
@@ -96,7 +97,7 @@ export function hasOpenTask(lesson: LessonView | undefined): boolean {
 
 /** Whether the open goals will be met without further action. */
 export function needsOnlyTime(lesson: LessonView | undefined): boolean {
-  if (!lesson || !hasOpenTask(lesson) || lesson.shortCut !== '') return false;
+  if (!lesson || !hasOpenTask(lesson) || hasRemark(lesson, 'shortCut')) return false;
   const coming = lesson.goals.filter(
     ({ comesInSeconds, state }) => state === 'holding' || comesInSeconds !== undefined,
   );

@@ -1,7 +1,6 @@
 /** What the learner is to do now, in words. The terminal pins it above the prompt, and the web page makes buttons of it. */
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import { neutralise } from '../../../words/line.ts';
-import { literal } from '../../../words/markdown.ts';
 import type { ViewModel } from '../../app/views/view-model.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
 import { projectAdviceOf } from '../project/to-do.ts';
@@ -107,10 +106,12 @@ export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { 
 }
 
 /** @returns why the learner's fix does not count, Markdown */
-export function obstaclesOf({ goals, setback, shortCut }: LessonView, model: ViewModel): string[] {
+export function obstaclesOf({ goals, remarks }: LessonView, model: ViewModel): string[] {
   const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
-  if (shortCut !== '') reasons.add(`${literal(shortCut)} ${shortCutAdvice(model)}`);
-  if (setback) reasons.add(setback);
+  for (const { kind, markdown } of remarks) {
+    if (kind === 'shortCut') reasons.add(`${markdown} ${shortCutAdvice(model)}`);
+    if (kind === 'setback') reasons.add(markdown);
+  }
   return [...reasons];
 }
 

@@ -46,5 +46,6 @@ export function exerciseView(
   const { counted, following, study } = end(result, language);
   const hasMissed = ask !== undefined && result.outcome !== 'unaided' && result.outcome !== 'hint';
   const text = [counted, hasMissed ? `${answer} ${view.text}` : view.text, study].join('\n\n').trim();
-  return { ...settled, text, goals: [], shortCut: '', setback: undefined, isFinished: true, explainedBy, following };
+  const remarks = view.remarks.filter(({ kind }) => kind !== 'shortCut' && kind !== 'setback');
+  return { ...settled, text, goals: [], remarks, isFinished: true, explainedBy, following };
 }

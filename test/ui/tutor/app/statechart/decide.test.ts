@@ -1,4 +1,5 @@
 /** What the statechart decides for a command, in each situation. */
+import { remarked } from '../../modes/lesson/remarks.ts';
 import { describe, expect, test } from 'vitest';
 import { decide } from '../../../../../src/ui/tutor/app/statechart/decide.ts';
 import { type Situation, say } from '../../../../../src/ui/tutor/app/statechart/outcome.ts';
@@ -59,7 +60,7 @@ describe('in a lesson,', () => table([
   ['next', 'asks before it skips a task', {}, asked('next', ask.skipTask('it'))],
   ['next', 'skips the task when it is repeated', { isConfirmed: true }, effect('nextStep')],
   ['next', 'does not ask if the goal needs only time', { lesson: { goals: [{ state: 'holding' }] } }, effect('nextStep')],
-  ['next', 'does not ask in a cluster that differs', { lesson: { difference: 'other' } }, effect('nextStep')],
+  ['next', 'does not ask in a cluster that differs', { lesson: remarked('difference', 'other') }, effect('nextStep')],
   ['next', 'asks before it skips commands', { how: 'f9', lesson: { missing: ['a', 'b'] } }, asked('next', ask.skipCommands('a, b', 'F9'))],
   ['next', 'asks before it skips a question', { lesson: fakeQuestion }, asked('next', ask.skipQuestion('it'))],
   ['next', 'stays at the end of an unfinished lesson', { lesson: { kind: 'debrief' } }, said(en.lesson.lastStep)],

@@ -1,5 +1,6 @@
 /** The tutor's machine alone, without a session, a cluster or a screen. */
 
+import { remarked } from '../../modes/lesson/remarks.ts';
 import { describe, expect, test } from 'vitest';
 import { createActor } from 'xstate';
 import type { TutorEvent } from '../../../../../src/ui/tutor/app/statechart/events.ts';
@@ -76,7 +77,7 @@ describe('in a lesson', () => {
     waiting: [holding, ['fastForward']],
     solved: [{ ...fakeLesson, isStepDone: true }, ['goOn']],
     read: [text, ['nextStep']],
-    different: [{ ...fakeQuestion, difference: 'It differs.' }, ['takeExpectedCluster']],
+    different: [{ ...fakeQuestion, ...remarked('difference', 'It differs.') }, ['takeExpectedCluster']],
     repairedEarly: [{ ...fakeQuestion, stepAfterRepair: 3 }, ['skipRepaired']],
     skippedTask: [{ ...fakeLesson, kind: 'debrief' }, ['goToTask']],
     finished: [{ ...fakeLesson, kind: 'debrief', isFinished: true }, ['nextLesson']],
@@ -124,7 +125,7 @@ describe('in a lesson', () => {
   });
 
   test('a goal that only needs time is not waited for after a forbidden short cut', () => {
-    expect(at({ ...holding, shortCut: 'It may read Secrets.' }).where().step).toBe('task');
+    expect(at({ ...holding, ...remarked('shortCut', 'It may read Secrets.') }).where().step).toBe('task');
   });
 
   test('the page stays while the step changes, and is the first one at another step', () => {

@@ -1,3 +1,4 @@
+import { remarked } from './remarks.ts';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
@@ -46,7 +47,7 @@ function announcing({ view = {}, project, hidesText = false, explained = [], pol
 
 test('a note is printed once, and only a remark is taken back when its cause is gone', async () => {
   const { after } = announcing();
-  const notes = { hints: ['a'], remarks: ['b'] };
+  const notes = { hints: ['a'], ...remarked('aside', 'b') };
   expect([await after(notes), await after(notes), await after({}), await after(notes, true)]).toEqual([
     ['hint a', 'remark b', 'room'],
     [],

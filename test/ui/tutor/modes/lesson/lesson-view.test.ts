@@ -1,3 +1,4 @@
+import { byKind } from './remarks.ts';
 import { describe, expect, test } from 'vitest';
 import type { WrittenLesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import type { GoalState } from '../../../../../src/lessons/goals/goal-state.ts';
@@ -25,7 +26,7 @@ const runWith = (lesson: WrittenLesson, state: State, own: Partial<LessonPlay> =
   Object.assign(runAt(lesson, state), own);
 function view(lesson: WrittenLesson, state: State = {}, own: Partial<LessonPlay> = {}) {
   const run = runWith(lesson, state, own);
-  return viewOf(run, run.state.farthest, 'en');
+  return byKind(viewOf(run, run.state.farthest, 'en'));
 }
 const changed = { hasOwnChange: () => true };
 const hints = ['one', 'two'].map((say) => ({ say, when: [], unasked: false }));
@@ -92,11 +93,11 @@ describe('a step', () => {
     [{ stepIndex: 2, isSolutionShown: true, solved: SOLVED }, { solution: [] }],
     [{ stepIndex: 0, shortCut: both('No.') }, { shortCut: 'No.' }],
     [{ stepIndex: 1, shortCut: both('No.'), solved: SOLVED }, { shortCut: 'No.' }],
-    [{ stepIndex: 2, shortCut: both('No.'), solved: SOLVED }, { shortCut: '' }],
+    [{ stepIndex: 2, shortCut: both('No.'), solved: SOLVED }, { shortCut: undefined }],
     [{ stepIndex: 0, farthest: 1 }, { readTexts: [expect.stringContaining('read'), expect.stringContaining('task')] }],
     [
       { remarks: ['note', 'gone'], weak: ['weak'], shortCutRemarks: [both('a_b')] },
-      { remarks: ['Note.', 'Weak.', 'a\\_b'] },
+      { asides: ['Note.', 'Weak.', 'a\\_b'] },
     ],
   ])('of a repair at %j has %j', (state, expected) => {
     expect(view(repair(), state)).toMatchObject(expected);
@@ -333,7 +334,7 @@ describe('a question', () => {
 
   test('about the cause keeps the remark on a deleted mirror pod back until it is answered', () => {
     const remarks = (lesson: WrittenLesson, state = {}) =>
-      view(lesson, { stepIndex: 2, isMirrorDeleted: true, ...state }).remarks;
+      view(lesson, { stepIndex: 2, isMirrorDeleted: true, ...state }).asides;
     const remark = textFor('en').learning.mirrorDeleted;
     expect([remarks(hypothesis), remarks(hypothesis, no), remarks(prediction)]).toEqual([[], [remark], [remark]]);
   });

@@ -1,3 +1,4 @@
+import { remarked } from './remarks.ts';
 import { expect, test } from 'vitest';
 import { changesNote, cureNote, isTakenBack, notesOn } from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
@@ -20,7 +21,7 @@ const notesAfter = (changes: object) => notesOn({ ...fakeLesson, hints: [], ...c
 test.each([
   [{ holdsClock: true }, 'info', learning.clockHeld],
   [{ hints: ['Look.'] }, 'hint', `**${text.lesson.hint}:** Look.`],
-  [{ remarks: ['- one'] }, 'remark', `**${learning.remark}:**\n\n- one`],
+  [remarked('aside', '- one'), 'remark', `**${learning.remark}:**\n\n- one`],
   [{ ticket: { news: 'It works.' } }, 'right', 'It works.'],
   [{ solution: ['a', 'b'] }, 'hint', `**${learning.solution}:**\n\n\`\`\`\`sh\n$ a\n$ b\n\`\`\`\``],
   [{ solution: ['a'], offersRestart: true }, 'hint', text.review.needsRestart],
@@ -51,7 +52,7 @@ test('a verdict that is not marked only names the answer', () => {
 });
 
 test('only remarks, doubts and the outcome are taken back', () => {
-  const notes = notesAfter({ hints: ['a'], ...asked({ chosen: 'a', seen: '' }), remarks: ['b'] });
+  const notes = notesAfter({ hints: ['a'], ...asked({ chosen: 'a', seen: '' }), ...remarked('aside', 'b') });
   const cure = cureNote({ command: 'ls', output: 'a\nb\n' }, text);
   expect([...notes, cure].map(({ key }) => isTakenBack(key!))).toEqual([false, true, true, true]);
   expect(cure.output).toEqual(['a', 'b']);

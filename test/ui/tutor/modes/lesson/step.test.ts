@@ -1,4 +1,5 @@
 /** What is left to do at a step, and what lies between two views of it. */
+import { remarked } from './remarks.ts';
 import { expect, test } from 'vitest';
 import { newsBetween, readingAfter } from '../../../../../src/ui/tutor/modes/lesson/lesson-news.ts';
 import {
@@ -58,7 +59,7 @@ test.each<[object, boolean]>([
   [{ goals: [coming] }, true],
   [{ goals: [holding, open] }, false],
   [{ goals: [met] }, false],
-  [{ goals: [holding], shortCut: 'No.' }, false],
+  [{ goals: [holding], ...remarked('shortCut', 'No.') }, false],
   [{ goals: [holding], isStepDone: true }, false],
   [{ goals: [holding], kind: 'read' }, false],
   [{ goals: [holding], kind: 'debrief' }, true],
@@ -99,7 +100,7 @@ test.each([
 });
 
 test.each<[object, object, string[]]>([
-  [{}, { remarks: ['Note.'] }, []],
+  [{}, remarked('aside', 'Note.'), []],
   [{}, { stepIndex: 3 }, ['step.opened']],
   [asking(), asking('a'), ['answer.chosen']],
   [asking(), asking(), []],
@@ -116,9 +117,9 @@ test.each<[object, object, string[]]>([
   [{}, { ranBefore: [0] }, []],
   [{ project: {} }, { project: {}, ranBefore: [0] }, ['step.rewritten']],
   [{ project: {} }, { project: { faultyLine: { file: 'a' } } }, ['step.rewritten']],
-  [{}, { difference: 'Other.' }, ['difference.changed']],
-  [{ difference: 'Other.' }, { difference: 'Other.' }, []],
-  [{ difference: 'Other.' }, { difference: 'Other.', isStepDone: true }, ['goals.met', 'difference.changed']],
+  [{}, remarked('difference', 'Other.'), ['difference.changed']],
+  [remarked('difference', 'Other.'), remarked('difference', 'Other.'), []],
+  [remarked('difference', 'Other.'), { ...remarked('difference', 'Other.'), isStepDone: true }, ['goals.met', 'difference.changed']],
   [{}, { stepAfterRepair: 3 }, ['lesson.repaired']],
   [{ stepAfterRepair: 3 }, { stepAfterRepair: 3 }, []],
   [{ stepAfterRepair: 3 }, {}, ['step.rewritten']],

@@ -1,3 +1,4 @@
+import { remarked } from './remarks.ts';
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
@@ -141,9 +142,9 @@ test.each([
 
 test.each([
   [{}, []],
-  [{ goals: [{ reason: 'Weak.' }, {}, { reason: 'Weak.' }], setback: 'Lost.' }, ['Weak.', 'Lost.']],
-  [{ shortCut: 'No.' }, [`No. ${text.lesson.shortCut}`]],
-  [{ shortCut: 'No.', ...inMode('review') }, [`No. ${text.review.takeBack}`]],
+  [{ goals: [{ reason: 'Weak.' }, {}, { reason: 'Weak.' }], ...remarked('setback', 'Lost.') }, ['Weak.', 'Lost.']],
+  [remarked('shortCut', 'No.'), [`No. ${text.lesson.shortCut}`]],
+  [{ ...remarked('shortCut', 'No.'), ...inMode('review') }, [`No. ${text.review.takeBack}`]],
 ])('the obstacles of %j are %j', (lesson, obstacles) => {
   expect(obstaclesOf({ ...fakeLesson, ...lesson } as LessonView, modelOf({ lesson }))).toEqual(obstacles);
 });

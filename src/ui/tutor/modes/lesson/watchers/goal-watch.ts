@@ -1,4 +1,5 @@
 /** Checks the goals of a run as often as their cost allows, and marks on the timeline when one is met. */
+import type { CheckProgress } from '../../../../../lessons/format/task/goal.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { RunState } from '../../../../../lessons/run/run-state.ts';
 import type { Watcher } from '../../../../../lessons/run/watchers.ts';
@@ -85,4 +86,9 @@ export function checkedPercents(run: LessonPlay): string {
   return Object.keys(run.lesson.goals)
     .flatMap((id) => progressOfCheck(run, id)?.percent ?? [])
     .join();
+}
+
+export function progressOfCheck({ lesson, prepared, state }: LessonPlay, goal: string): CheckProgress | undefined {
+  const predicate = lesson.goals[goal]?.predicate;
+  return predicate?.kind === 'judged' ? predicate.progress?.(prepared.world, state.goals[goal]?.repair) : undefined;
 }
