@@ -1,5 +1,6 @@
 /** What to do now, which stands directly above the prompt: the next command, the open question, or the first open goal. */
 
+import { remarksOf } from '../../../lessons/run/step-remarks.ts';
 import type { Action } from '../../tutor/app/views/action.ts';
 import { hasOpenTask, isLastPage } from '../../tutor/modes/lesson/step.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
@@ -73,7 +74,7 @@ function taskRows(model: TerminalModel, shape: Shape): Row[] {
 }
 
 function differenceRows(model: TerminalModel): Row[] {
-  const difference = model.lesson?.difference;
+  const [difference] = remarksOf(model.lesson, 'difference');
   return difference === undefined ? [] : hanging(`${model.theme.paint('warn', '!')} `, difference, model);
 }
 

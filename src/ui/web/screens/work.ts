@@ -1,5 +1,6 @@
 /** The screen of a lesson, the sandbox and an exam's task: the text, and what to do now. */
 
+import { hasRemark, remarksOf } from '../../../lessons/run/step-remarks.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
 import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
@@ -77,7 +78,8 @@ function changesOf(lesson: LessonView | undefined, title: string): Rich[] {
 }
 
 function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'question' | 'verdicts'> {
-  const { difference, isFinished, keep, question, stepAfterRepair } = lesson;
+  const [difference] = remarksOf(lesson, 'difference');
+  const { isFinished, keep, question, stepAfterRepair } = lesson;
   const success = successOf(model);
   return {
     question: question && stepAfterRepair === undefined ? questionOf(lesson, question, model) : undefined,
@@ -221,7 +223,7 @@ function reviewButtons(model: PageModel): Button[] {
   const solution = wordButton('solution', model);
   // At the end, the main button leads back.
   if (step === 'finished') return [solution];
-  const isStuck = Boolean(lesson?.setback || lesson?.shortCut) && model.state.asking !== 'restart';
+  const isStuck = (hasRemark(lesson, 'setback') || hasRemark(lesson, 'shortCut')) && model.state.asking !== 'restart';
   return [
     commandButton('endReview', text.review.toResult),
     ...(isStuck ? [wordButton('restart', model)] : []),

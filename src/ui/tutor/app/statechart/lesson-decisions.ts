@@ -1,4 +1,5 @@
 /** What the words of a lesson do at the current step: turn pages, answer, get help. */
+import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import type { CommandId } from '../../../words/command-id.ts';
 import { shownAs } from '../../core/tutor-words.ts';
 import { dueCommand, hasOpenTask, isLastPage, isUnanswered, needsOnlyTime } from '../../modes/lesson/step.ts';
@@ -128,7 +129,7 @@ export function ask(command: CommandId, question: string, now: Situation): Outco
 function skipQuestion(lesson: LessonView, { how, text }: Situation): string {
   const [questions, shown] = [text.learning.ask, shownAs(how)];
   // The screen has offered to go on in a cluster that differs.
-  if (lesson.difference !== undefined) return '';
+  if (hasRemark(lesson, 'difference')) return '';
   if (lesson.missing.length > 0) return questions.skipCommands(lesson.missing.join(', '), shown);
   if (isUnanswered(lesson)) return questions.skipQuestion(shown);
   // A goal that is on its way is also checked on the next step.
