@@ -5,11 +5,8 @@ import type { PictureControl } from '../../pictures/controls/control.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
 import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { isLiveOutput } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';
-import {
-  type BigScreenBody,
-  bigScreenViewOf,
-  type VoteOption,
-} from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
+import type { VoteOption } from '../../tutor/modes/talk/big-screen/big-screen-state.ts';
+import { type BigScreenBody, bigScreenViewOf } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { type Scenery, sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
 import type { Presentation } from '../../tutor/modes/talk/notes/board.ts';
 import { notesClock } from '../../tutor/modes/talk/notes/notes-clock.ts';
@@ -213,7 +210,7 @@ export function notesOf(board: Presentation | undefined, nowMs: number, language
   const { present } = text;
   if (!board)
     return { id: 'notes', title: present.notes, blocks: [{ kind: 'text', text: [pageText[language].noTalk] }] };
-  const clock = notesClock(board, nowMs, text).map((line) => line.map((piece) => piece.text).join(''));
+  const clock = notesClock(board, nowMs, text.present).map((line) => line.map((piece) => piece.text).join(''));
   const content = [
     ...richOf(board.notes || present.noNotes),
     element('h2', present.next),
