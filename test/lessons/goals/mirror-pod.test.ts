@@ -1,5 +1,5 @@
 /** Deleting a static pod with kubectl does not restart it, and the tutor says so in every lesson. */
-import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
+
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
@@ -7,6 +7,7 @@ import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 
 test('the remark appears after the deletion and disappears when the container has restarted', async () => {
   const { lessons } = loadLessons(nodeFiles, [

@@ -1,5 +1,5 @@
 /** A goal is met only if its sentence is true, and hints are about what is still broken. */
-import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
+
 import { expect, test } from 'vitest';
 import { grade } from '../../../src/lessons/exam/grade.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
@@ -8,6 +8,7 @@ import { verifyLesson } from '../../../src/lessons/verify/verify.ts';
 import { History } from '../../../src/ui/cluster/history.ts';
 import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { sweep, VARIATION } from '../../support/sweep.ts';
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { lessons } from '../all-lessons.ts';
 
 async function atTheTask(id: string) {

@@ -1,5 +1,5 @@
 /** Hints follow what the learner's commands have done. */
-import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
+
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
@@ -8,6 +8,7 @@ import { createRun } from '../../../src/lessons/run/run.ts';
 import { enter, type Prepared, prepare } from '../../../src/lessons/start/prepare.ts';
 import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { lessons as builtIn } from '../all-lessons.ts';
 
 const fixtures = loadLessons(nodeFiles, [fileURLToPath(new URL('hinted', import.meta.url))]);

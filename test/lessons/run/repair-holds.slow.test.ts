@@ -1,5 +1,5 @@
 /** A repair must survive a restart of its workload, and goals on probes and hooks try them. */
-import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
+
 import { expect, test, vi } from 'vitest';
 import type { WrittenLesson } from '../../../src/lessons/format/lesson/lesson.ts';
 import type { Predicate } from '../../../src/lessons/format/task/goal.ts';
@@ -10,6 +10,7 @@ import { enter, prepare } from '../../../src/lessons/start/prepare.ts';
 import { runTrial } from '../../../src/lessons/verify/verify.ts';
 import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { lessons } from '../all-lessons.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

@@ -1,5 +1,5 @@
 /** Messages about answers, fixes and goals are true for what this learner has seen, and appear only when it can be seen. */
-import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
+
 import { expect, test } from 'vitest';
 import type { LessonPlay } from '../../../src/lessons/run/lesson-play.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
@@ -8,6 +8,7 @@ import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { guardWhy } from '../../../src/ui/tutor/modes/lesson/why-guard.ts';
 import { VARIATION } from '../../support/sweep.ts';
+import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { lessons } from '../all-lessons.ts';
 
 async function open(id: string) {

@@ -1,5 +1,5 @@
 /** The general wrong fixes: what the tutor says about them, and how `verify` finds the goals that let them pass. */
-import { byKind } from '../../../ui/tutor/modes/lesson/remarks.ts';
+
 import { expect, test } from 'vitest';
 import { grade } from '../../../../src/lessons/exam/grade.ts';
 import type { WrittenLesson } from '../../../../src/lessons/format/lesson/lesson.ts';
@@ -10,6 +10,7 @@ import { enter, prepare } from '../../../../src/lessons/start/prepare.ts';
 import { runTrial } from '../../../../src/lessons/verify/verify.ts';
 import { viewOf } from '../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { VARIATION } from '../../../support/sweep.ts';
+import { byKind } from '../../../ui/tutor/modes/lesson/remarks.ts';
 import { lessons } from '../../all-lessons.ts';
 
 const SETUP = [

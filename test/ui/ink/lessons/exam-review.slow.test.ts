@@ -1,6 +1,5 @@
 /** The pages of a graded exam, and the clusters that they open again. */
-import { literal } from '../../../../src/ui/words/markdown.ts';
-import { remarksOf } from '../../../../src/lessons/run/step-remarks.ts';
+
 import { mkdtempSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +8,8 @@ import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { composeExam } from '../../../../src/lessons/exam/composition.ts';
 import { openExamLibrary } from '../../../../src/lessons/exam/library.ts';
 import { openLessons } from '../../../../src/lessons/format/load/open-lessons.ts';
+import { remarksOf } from '../../../../src/lessons/run/step-remarks.ts';
+import { literal } from '../../../../src/ui/words/markdown.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 

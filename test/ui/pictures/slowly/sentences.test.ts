@@ -1,5 +1,5 @@
 /** The sentences, captions, notes and messages of a story's hops. */
-import { remarked } from '../../tutor/modes/lesson/remarks.ts';
+
 import { expect, test } from 'vitest';
 import type { Fact, FactKind } from '../../../../src/sim/cluster/observe/consequences/fact.ts';
 import { FAULTS } from '../../../../src/sim/cluster/world.ts';
@@ -9,6 +9,7 @@ import { trafficAt } from '../../../../src/ui/pictures/slowly/traffic.ts';
 import { slowlyWords } from '../../../../src/ui/pictures/slowly/words.ts';
 import { withOutcomeOf } from '../../../../src/ui/tutor/modes/lesson/held-outcome.ts';
 import { fakeLesson } from '../../ink/fake-cluster.ts';
+import { remarked } from '../../tutor/modes/lesson/remarks.ts';
 import { factOf, hopOf, MANAGER, SCHEDULER, storyWith } from './facts.ts';
 
 /** The kubelet of n1 acts on the pod p1, and so on. */
@@ -162,7 +163,14 @@ test("a hop's messages fly for 1.2 s, one on each connection", () => {
 });
 
 test('until a replay has shown it, the view keeps the earlier outcome, without what an open goal had found', () => {
-  const solved = { ...fakeLesson, text: 'New.', isSolved: true, isStepDone: true, goals: [], ...remarked('shortCut', 'No.') };
+  const solved = {
+    ...fakeLesson,
+    text: 'New.',
+    isSolved: true,
+    isStepDone: true,
+    goals: [],
+    ...remarked('shortCut', 'No.'),
+  };
   const [open, holding] = fakeLesson.goals;
   const goals = [{ ...open, detail: '' }, holding];
   expect(withOutcomeOf(fakeLesson, solved)).toEqual({ ...fakeLesson, text: 'New.', goals });

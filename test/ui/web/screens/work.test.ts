@@ -1,5 +1,5 @@
 /** The working screen's texts and buttons, without a browser. */
-import { remarked } from '../../tutor/modes/lesson/remarks.ts';
+
 import { expect, test } from 'vitest';
 import { timeOfChange } from '../../../../src/lessons/texts/logged-change.ts';
 import { emptyScene } from '../../../../src/ui/pictures/scene/scene.ts';
@@ -12,6 +12,7 @@ import { glanceFrame } from '../../../../src/ui/web/screens/glance.ts';
 import type { PageModel } from '../../../../src/ui/web/screens/parts.ts';
 import { workOf } from '../../../../src/ui/web/screens/work.ts';
 import { fakeLesson, fakeModel } from '../../ink/fake-cluster.ts';
+import { remarked } from '../../tutor/modes/lesson/remarks.ts';
 
 function modelOf(lesson: Partial<LessonView>): PageModel {
   return { ...fakeModel({}, { screen: 'lesson', lesson: { ...fakeLesson, ...lesson } }), pixels: 1_280 };

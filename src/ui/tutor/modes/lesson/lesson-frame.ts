@@ -1,12 +1,12 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
-import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import { splitDebrief } from '../../../../lessons/format/lesson/debrief.ts';
 import { pictureAt } from '../../../../lessons/format/lesson/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import type { Moment } from '../../../../lessons/run/moments/moment.ts';
 import { sentenceToKeep } from '../../../../lessons/run/recheck.ts';
+import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import { isHypothesis, verdictOn } from '../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Focus } from '../../../pictures/subject/focus.ts';
@@ -36,7 +36,9 @@ export function framed(
   const [shown = [], more = []] = (
     appendix === undefined ? [[...essential, ending], parts] : [essential, [appendix, ending]]
   ).map((all) => all.filter((part) => part !== ''));
-  const remarks = isDebrief ? remarksOf(step, 'aside').map((remark) => `**${learningWords[language].remark}:** ${remark}`) : [];
+  const remarks = isDebrief
+    ? remarksOf(step, 'aside').map((remark) => `**${learningWords[language].remark}:** ${remark}`)
+    : [];
   const openStep = lesson.steps.findIndex(({ goals }) => goals.some((goal) => !state.solved.includes(goal)));
   return {
     ...step,

@@ -1,8 +1,5 @@
 /** Creates the `StepView` of the current step for the screens. */
 
-import { nameOf } from '../../core/tutor-words.ts';
-import { orderRemarks } from '../../../../lessons/run/step-remarks.ts';
-import { progressOfCheck } from './watchers/goal-watch.ts';
 import { optionOrder } from '../../../../lessons/format/lesson/option-order.ts';
 import { showsMechanism } from '../../../../lessons/format/lesson/pictures.ts';
 import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../../lessons/format/lesson/tasks.ts';
@@ -12,6 +9,7 @@ import { findingWithout } from '../../../../lessons/goals/unstated.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import { isCreated } from '../../../../lessons/run/script/created.ts';
 import { textCommandsAt } from '../../../../lessons/run/script/demonstration.ts';
+import { orderRemarks } from '../../../../lessons/run/step-remarks.ts';
 import {
   hasExperiment,
   hasShown,
@@ -29,11 +27,13 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import type { TaskView } from '../../../cluster/task-view.ts';
 import { clip } from '../../../words/line.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
+import { nameOf } from '../../core/tutor-words.ts';
 import { hostAfter } from '../../prompt/shell/place.ts';
 import { learningWords } from './learning-words.ts';
 import { splitQuestion } from './sentences.ts';
 import type { StepView } from './step-view.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
+import { progressOfCheck } from './watchers/goal-watch.ts';
 import { remarksOfRun } from './watchers/run-remarks.ts';
 
 /** Enough of a command to recognise it. */

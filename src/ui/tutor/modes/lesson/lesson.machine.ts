@@ -4,9 +4,10 @@
  *
  * The tutor invokes this machine. It is pure: it asks the tutor for effects on the `LessonRun`, and the tutor reports the run's new view.
  */
-import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
+
 import { castDraft, produce } from 'immer';
 import { assertEvent, assign, enqueueActions, type SnapshotFrom, sendParent, setup } from 'xstate';
+import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import { requestEffect } from '../../core/effect-request.ts';
 import { type LessonNews, newsBetween, readingAfter } from './lesson-news.ts';
 import {

@@ -1,7 +1,7 @@
 /** What the tutor says between the lines of the shell: hints, replies to answers, remarks. Every view prints the same notes. */
 
-import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import type { Cure } from '../../../../lessons/run/recheck.ts';
+import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
 import type { Text } from '../../app/text/text.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';

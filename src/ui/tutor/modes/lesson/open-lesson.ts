@@ -44,13 +44,14 @@ import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
 import { LessonReload } from './lesson-reload.ts';
 import type { Autoplay, LessonRun } from './lesson-run.ts';
 import type { LessonServices } from './lesson-services.ts';
-import { progressOfCheck, taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
+import { taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
 import { playedUpTo } from './linked-step.ts';
 import { chooseMode, type Mode } from './mode.ts';
 import { commandsRunAt } from './own-demo.ts';
 import { ReadingClock } from './reading-clock.ts';
 import type { LessonView } from './step-view.ts';
 import { GoalPredictor } from './watchers/goal-predictor.ts';
+import { progressOfCheck } from './watchers/goal-watch.ts';
 import { SetbackWatch } from './watchers/setback-watch.ts';
 
 export interface OpenLessonOptions extends LessonServices {

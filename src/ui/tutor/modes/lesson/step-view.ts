@@ -1,7 +1,7 @@
 /** The open lesson as the screens show it. */
 
-import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
 import type { Ticket } from '../../../../lessons/format/lesson/lesson.ts';
+import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
 import type { Following } from '../course/text-page.ts';
 import type { SeriesPlace } from '../practice/practice-view.ts';
 import type { ProjectView } from '../project/project-view.ts';

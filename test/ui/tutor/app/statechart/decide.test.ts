@@ -1,5 +1,5 @@
 /** What the statechart decides for a command, in each situation. */
-import { remarked } from '../../modes/lesson/remarks.ts';
+
 import { describe, expect, test } from 'vitest';
 import { decide } from '../../../../../src/ui/tutor/app/statechart/decide.ts';
 import { type Situation, say } from '../../../../../src/ui/tutor/app/statechart/outcome.ts';
@@ -8,6 +8,7 @@ import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import type { CommandId } from '../../../../../src/ui/words/command-id.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
+import { remarked } from '../../modes/lesson/remarks.ts';
 
 const en = textFor('en');
 

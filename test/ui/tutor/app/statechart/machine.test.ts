@@ -1,6 +1,5 @@
 /** The tutor's machine alone, without a session, a cluster or a screen. */
 
-import { remarked } from '../../modes/lesson/remarks.ts';
 import { describe, expect, test } from 'vitest';
 import { createActor } from 'xstate';
 import type { TutorEvent } from '../../../../../src/ui/tutor/app/statechart/events.ts';
@@ -13,6 +12,7 @@ import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-v
 import { openDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import type { CommandId } from '../../../../../src/ui/words/command-id.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
+import { remarked } from '../../modes/lesson/remarks.ts';
 
 function start(viewCommands: readonly CommandId[] = []) {
   const actor = createActor(tutorMachine, { input: { ...createState('en'), viewCommands } });

@@ -1,10 +1,10 @@
-import { remarked } from './remarks.ts';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { LessonAnnouncer } from '../../../../../src/ui/tutor/modes/lesson/lesson-announcer.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
+import { remarked } from './remarks.ts';
 
 interface Setting {
   readonly view?: object;

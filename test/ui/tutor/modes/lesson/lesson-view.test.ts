@@ -1,4 +1,3 @@
-import { byKind } from './remarks.ts';
 import { describe, expect, test } from 'vitest';
 import type { WrittenLesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import type { GoalState } from '../../../../../src/lessons/goals/goal-state.ts';
@@ -15,6 +14,7 @@ import {
 } from '../../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { bareWorld, fileExists, goalOf, question, runAt, tinyLesson, typeIn } from '../../../../lessons/tiny-lesson.ts';
 import { both } from '../../../../support/both-languages.ts';
+import { byKind } from './remarks.ts';
 
 type State = Partial<RunState>;
 const nowUs = bareWorld().now;

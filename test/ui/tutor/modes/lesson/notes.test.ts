@@ -1,10 +1,10 @@
-import { remarked } from './remarks.ts';
 import { expect, test } from 'vitest';
 import { changesNote, cureNote, isTakenBack, notesOn } from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { literal } from '../../../../../src/ui/words/markdown.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
 import { text } from '../../stub-tutor.ts';
+import { remarked } from './remarks.ts';
 
 const { learning } = text;
 const { hypothesis, prediction } = learning.verdict;

@@ -1,5 +1,5 @@
 /** What is left to do at a step, and what lies between two views of it. */
-import { remarked } from './remarks.ts';
+
 import { expect, test } from 'vitest';
 import { newsBetween, readingAfter } from '../../../../../src/ui/tutor/modes/lesson/lesson-news.ts';
 import {
@@ -13,6 +13,7 @@ import {
 } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { fakeLesson, fakeProvider } from '../../../ink/fake-cluster.ts';
+import { remarked } from './remarks.ts';
 
 const commands = ['kubectl get pods', 'ls', 'kubectl get pods'];
 const view = (more: object = {}) => ({ ...fakeLesson, commands, ...more }) as LessonView;
@@ -119,7 +120,11 @@ test.each<[object, object, string[]]>([
   [{ project: {} }, { project: { faultyLine: { file: 'a' } } }, ['step.rewritten']],
   [{}, remarked('difference', 'Other.'), ['difference.changed']],
   [remarked('difference', 'Other.'), remarked('difference', 'Other.'), []],
-  [remarked('difference', 'Other.'), { ...remarked('difference', 'Other.'), isStepDone: true }, ['goals.met', 'difference.changed']],
+  [
+    remarked('difference', 'Other.'),
+    { ...remarked('difference', 'Other.'), isStepDone: true },
+    ['goals.met', 'difference.changed'],
+  ],
   [{}, { stepAfterRepair: 3 }, ['lesson.repaired']],
   [{ stepAfterRepair: 3 }, { stepAfterRepair: 3 }, []],
   [{ stepAfterRepair: 3 }, {}, ['step.rewritten']],

@@ -1,4 +1,3 @@
-import { remarked } from './remarks.ts';
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
@@ -14,6 +13,7 @@ import {
 } from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';
 import { fakeLesson, fakeModel, fakeProvider, fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { inMode } from './in-mode.ts';
+import { remarked } from './remarks.ts';
 import { project } from './summaries.ts';
 
 const text = textFor('en');
