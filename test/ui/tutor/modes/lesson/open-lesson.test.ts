@@ -4,6 +4,7 @@ import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { Watch } from '../../../../../src/ui/tutor/modes/lesson/lesson-reload.ts';
 import type { OpenLessonOptions } from '../../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
 import { fileExists, goalOf, question, type TinyStep, tinyLesson } from '../../../../lessons/tiny-lesson.ts';
+import { byKind } from './remarks.ts';
 import { tinyTutor } from './tiny-provider.ts';
 
 const FILE = '/state/lessons/tiny.json';
@@ -221,7 +222,7 @@ describe('a lesson', () => {
 
     const erasing = await tinyTutor(repair({ solutions: [['cp /etc/hosts done']] })).open();
     await erasing.type('rm /etc/hosts');
-    expect([await erasing.run.findSetback(), erasing.view().setback]).toEqual([
+    expect([await erasing.run.findSetback(), byKind(erasing.view()).setback]).toEqual([
       true,
       expect.stringContaining('removed'),
     ]);
@@ -314,10 +315,14 @@ describe('a sequence of tasks', () => {
     await type('touch mine');
     run.next();
     await run.checkPremises();
-    expect(view().difference).toContain('one exists.');
+    expect(byKind(view()).difference).toContain('one exists.');
     expect(run.returnToOwnCluster()).toBeUndefined();
     await run.takeExpectedCluster();
-    expect([await type('ls | xargs'), view().difference, view().stepIndex]).toEqual(['mine one\n', undefined, 1]);
+    expect([await type('ls | xargs'), byKind(view()).difference, view().stepIndex]).toEqual([
+      'mine one\n',
+      undefined,
+      1,
+    ]);
     await run.returnToOwnCluster();
     expect([await type('ls | xargs'), run.returnToOwnCluster()]).toEqual(['mine\n', undefined]);
     await run.takeExpectedCluster();
@@ -348,7 +353,7 @@ describe('a sequence of tasks', () => {
     const { run, view } = await tinyTutor(sequence()).open({ store: undefined });
     run.next();
     await run.checkPremises();
-    expect([run.cluster.clock().isPaused, view().difference, run.prepareSolution()]).toEqual([
+    expect([run.cluster.clock().isPaused, byKind(view()).difference, run.prepareSolution()]).toEqual([
       true,
       undefined,
       undefined,
