@@ -1,4 +1,5 @@
 /** The working screen's texts and buttons, without a browser. */
+
 import { expect, test } from 'vitest';
 import { timeOfChange } from '../../../../src/lessons/texts/logged-change.ts';
 import { emptyScene } from '../../../../src/ui/pictures/scene/scene.ts';
@@ -11,6 +12,7 @@ import { glanceFrame } from '../../../../src/ui/web/screens/glance.ts';
 import type { PageModel } from '../../../../src/ui/web/screens/parts.ts';
 import { workOf } from '../../../../src/ui/web/screens/work.ts';
 import { fakeLesson, fakeModel } from '../../ink/fake-cluster.ts';
+import { remarked } from '../../tutor/modes/lesson/remarks.ts';
 
 function modelOf(lesson: Partial<LessonView>): PageModel {
   return { ...fakeModel({}, { screen: 'lesson', lesson: { ...fakeLesson, ...lesson } }), pixels: 1_280 };
@@ -38,7 +40,7 @@ test('an exercise says why its scene is empty, until it is solved', () => {
 });
 
 test('where the cluster is not as a step expects, the main button names only what it does', () => {
-  const { buttons } = workOf({ ...modelOf({ difference: 'It differs.' }), step: 'different' }, 'lesson');
+  const { buttons } = workOf({ ...modelOf(remarked('difference', 'It differs.')), step: 'different' }, 'lesson');
   expect(buttons.at(-1)).toMatchObject({ label: 'Get the expected cluster', action: { kind: 'enter' } });
 });
 

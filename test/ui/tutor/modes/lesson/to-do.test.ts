@@ -13,6 +13,7 @@ import {
 } from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';
 import { fakeLesson, fakeModel, fakeProvider, fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { inMode } from './in-mode.ts';
+import { remarked } from './remarks.ts';
 import { project } from './summaries.ts';
 
 const text = textFor('en');
@@ -141,9 +142,9 @@ test.each([
 
 test.each([
   [{}, []],
-  [{ goals: [{ reason: 'Weak.' }, {}, { reason: 'Weak.' }], setback: 'Lost.' }, ['Weak.', 'Lost.']],
-  [{ shortCut: 'No.' }, [`No. ${text.lesson.shortCut}`]],
-  [{ shortCut: 'No.', ...inMode('review') }, [`No. ${text.review.takeBack}`]],
+  [{ goals: [{ reason: 'Weak.' }, {}, { reason: 'Weak.' }], ...remarked('setback', 'Lost.') }, ['Weak.', 'Lost.']],
+  [remarked('shortCut', 'No.'), [`No. ${text.lesson.shortCut}`]],
+  [{ ...remarked('shortCut', 'No.'), ...inMode('review') }, [`No. ${text.review.takeBack}`]],
 ])('the obstacles of %j are %j', (lesson, obstacles) => {
   expect(obstaclesOf({ ...fakeLesson, ...lesson } as LessonView, modelOf({ lesson }))).toEqual(obstacles);
 });
