@@ -33,25 +33,34 @@ export interface ClockParts {
   readonly traffic: Traffic;
 }
 
-/** State of a running `seek`. */
+/** What the clock was last told to do. `timed` and `seeking` end in `paused`. */
+type Mode =
+  | { readonly kind: 'running' }
+  | { readonly kind: 'paused' }
+  | { readonly kind: 'timed'; readonly untilUs: number }
+  | Seeking;
+
 interface Seeking {
+  readonly kind: 'seeking';
   readonly untilUs: number;
   readonly onArrival: (mark: MarkView | undefined) => void;
+  /** After a single step the clock counts as paused, but the seek still goes on to its mark. */
+  readonly hasStepped?: true;
 }
+
+const paused: Mode = { kind: 'paused' };
 
 export class ClusterClock {
   readonly #parts: ClockParts;
   readonly #world: World;
   #speed: number;
+  #mode: Mode = { kind: 'running' };
+  /** Until then, every mode but a pause runs at full speed. */
   #hasBooted: boolean;
-  #isPaused = false;
-  /** The clock was paused while a command was running, so the command waits too. Commands typed later still get the time they need. */
-  #isHeld = false;
   #runningCommands = 0;
-  #seeking: Seeking | undefined;
-  /** Virtual time at which the clock pauses automatically. */
-  #stopAtUs: number | undefined;
-  /** Virtual time up to which the world runs at full speed. */
+  /** The clock was paused while they ran, so they wait too, also through a seek. Commands typed during a pause get the time they need. */
+  #areCommandsHeld = false;
+  /** Up to this virtual time, every mode but a pause runs at full speed. */
   #skipToUs = 0;
   /** Target of the virtual clock; a busy world may lag behind it. A skipped wait takes the world past it, and the clock then counts from there. */
   #targetUs: number;
@@ -71,7 +80,7 @@ export class ClusterClock {
     parts.gateway.pace = {
       // In slow motion, commands run slowly too, so that their messages are visible.
       limit: (from, until) => {
-        if (this.#isSlowMotion || this.#isHeld) return 0;
+        if (this.#isSlowMotion || this.#areCommandsHeld) return 0;
         // An interrupted command leaves the world at this time, which must be a whole number of microseconds.
         return until < Number.MAX_SAFE_INTEGER ? until : Math.max(from + freeUs, Math.floor(this.#targetUs));
       },
@@ -84,16 +93,17 @@ export class ClusterClock {
   }
 
   get isPaused(): boolean {
-    return this.#isPaused;
+    const mode = this.#mode;
+    return mode.kind === 'paused' || (mode.kind === 'seeking' && mode.hasStepped === true);
   }
 
   get isSeeking(): boolean {
-    return this.#seeking !== undefined;
+    return this.#mode.kind === 'seeking';
   }
 
   /** Paused, but running for a command that needs time. */
   get isLent(): boolean {
-    return this.#isPaused && this.#runningCommands > 0 && !this.#isHeld;
+    return this.isPaused && this.hasCommand && !this.#areCommandsHeld;
   }
 
   get hasCommand(): boolean {
@@ -107,7 +117,7 @@ export class ClusterClock {
 
   /** A user who has paused the boot wants to look at it, so commands then run at once. */
   get mustWaitForBoot(): boolean {
-    return !this.#isPaused && this.#isBooting();
+    return !this.isPaused && this.#isBooting();
   }
 
   async finishBoot(signal: AbortSignal): Promise<void> {
@@ -123,9 +133,9 @@ export class ClusterClock {
       return await command();
     } finally {
       this.#runningCommands--;
-      this.#isHeld &&= this.#runningCommands > 0;
+      this.#areCommandsHeld &&= this.hasCommand;
       // A paused clock stops where the command has ended.
-      if (this.#isPaused) this.#targetUs = this.#world.now;
+      if (this.isPaused) this.#targetUs = this.#world.now;
     }
   }
 
@@ -135,14 +145,14 @@ export class ClusterClock {
     const mark = this.#parts.history.catchUp();
     const hurriedEndMs = startMs + budgetMs * hurriedShare;
     this.#hasBackground = this.#parts.gateway.wakeBackground();
-    if (this.#isBooting() && !this.#isPaused) {
+    if (this.#isBooting() && !this.isPaused) {
       // A booting cluster is shown at full speed.
       runFor(world, Number.MAX_SAFE_INTEGER, hurriedEndMs, () => world.now - this.#targetUs > 1_000_000);
       this.#targetUs = world.now;
       return;
     }
     this.#takeKeyframe(elapsedMs);
-    if (this.#seeking) this.#seekOn(this.#seeking, hurriedEndMs, mark);
+    if (this.#mode.kind === 'seeking') this.#seekOn(this.#mode, hurriedEndMs, mark);
     else if (this.#isSlowMotion) {
       this.#parts.traffic.live(elapsedMs, this.#speed);
       this.#pauseIfArrived();
@@ -151,11 +161,8 @@ export class ClusterClock {
   }
 
   setPaused(isPaused: boolean): void {
-    this.#seeking = undefined;
-    this.#stopAtUs = undefined;
-    this.#isHeld = isPaused && this.#runningCommands > 0 && (this.#isHeld || !this.#isPaused);
-    this.#isPaused = isPaused;
-    this.#continueFromNow();
+    this.#areCommandsHeld = isPaused && this.hasCommand && !this.isLent;
+    this.#enter(isPaused ? paused : { kind: 'running' });
   }
 
   setSpeed(speed: number): void {
@@ -163,9 +170,10 @@ export class ClusterClock {
     this.#continueFromNow();
   }
 
+  /** Runs to the next event and pauses there. */
   step(): void {
     const world = this.#world;
-    this.#isPaused = true;
+    this.#mode = this.#mode.kind === 'seeking' ? { ...this.#mode, hasStepped: true } : paused;
     const beforeUs = world.now;
     while ((world.kernel.nextAt() ?? Number.POSITIVE_INFINITY) <= beforeUs + longestStepUs && world.step()) {
       const newest = world.kernel.trace.rows.at(-1);
@@ -175,17 +183,15 @@ export class ClusterClock {
     this.#continueFromNow();
   }
 
+  /** Runs at full speed to the next mark and pauses there, or after ten simulated minutes without one. */
   seek(onArrival: Seeking['onArrival']): void {
     this.#parts.history.catchUp();
-    this.#isPaused = false;
-    this.#seeking = { untilUs: this.#world.now + longestSeekUs, onArrival };
+    this.#mode = { kind: 'seeking', untilUs: this.#world.now + longestSeekUs, onArrival };
   }
 
+  /** Runs for this much virtual time at the current speed, then pauses. */
   letPass(us: number): void {
-    this.#seeking = undefined;
-    this.#isPaused = false;
-    this.#stopAtUs = this.#world.now + us;
-    this.#continueFromNow();
+    this.#enter({ kind: 'timed', untilUs: this.#world.now + us });
   }
 
   /** Asks for the time until then to pass at once, unless the clock is paused. `skipOn` does the work. */
@@ -195,37 +201,40 @@ export class ClusterClock {
 
   /** Works until `endMs` at most. @returns false if no time is left to skip */
   skipOn(endMs: number): boolean {
-    if (this.#isPaused) this.#skipToUs = 0;
+    if (this.isPaused) this.#skipToUs = 0;
     if (this.#skipToUs <= this.#world.now) return false;
     if (this.#parts.gateway.wakeBackground()) void this.#runWithBackground(this.#skipToUs);
     else runFor(this.#world, this.#skipToUs, endMs, () => false);
     return true;
   }
 
+  /** Finishes `letPass` immediately. */
   arrive(): void {
-    if (this.#stopAtUs === undefined) return;
-    this.#world.runUntil(this.#stopAtUs);
+    if (this.#mode.kind !== 'timed') return;
+    this.#world.runUntil(this.#mode.untilUs);
     this.#pauseIfArrived();
     this.#continueFromNow();
   }
 
   /** Call after the world was rewound or replaced. */
   pauseAfterJump(): void {
-    this.#isPaused = true;
-    this.#seeking = undefined;
-    this.#stopAtUs = undefined;
     this.#skipToUs = 0;
     this.#keyframeAtUs = this.#world.now;
-    this.#continueFromNow();
+    this.#enter(paused);
   }
 
   get #isSlowMotion(): boolean {
-    return !this.#isPaused && this.#speed < 1;
+    return !this.isPaused && this.#speed < 1;
   }
 
   #isBooting(): boolean {
     this.#hasBooted ||= this.#world.now >= bootLimitUs || isUp(this.#world);
     return !this.#hasBooted;
+  }
+
+  #enter(mode: Mode): void {
+    this.#mode = mode;
+    this.#continueFromNow();
   }
 
   /** Drops the time that the world still had to catch up. */
@@ -237,14 +246,14 @@ export class ClusterClock {
 
   #runAtSpeed(elapsedMs: number, endMs: number): void {
     const world = this.#world;
-    const rate = this.#isPaused ? (this.isLent ? slowestWaitingSpeed : 0) : this.#speed;
+    const rate = this.isPaused ? (this.isLent ? slowestWaitingSpeed : 0) : this.#speed;
     // If the cluster is busy, let it fall behind instead of blocking the screen.
     this.#targetUs = Math.min(
       Math.max(this.#targetUs, world.now) + elapsedMs * 1_000 * rate,
       world.now + 1_000_000 * Math.max(1, rate),
-      this.#stopAtUs ?? Number.POSITIVE_INFINITY,
+      this.#mode.kind === 'timed' ? this.#mode.untilUs : Number.POSITIVE_INFINITY,
     );
-    if (this.#runningCommands > 0 || this.#targetUs <= world.now) return;
+    if (this.hasCommand || this.#targetUs <= world.now) return;
     if (this.#hasBackground) void this.#runWithBackground(this.#targetUs);
     else {
       runFor(world, Math.floor(this.#targetUs), endMs, () => false);
@@ -263,7 +272,7 @@ export class ClusterClock {
 
   #afterRun(): void {
     this.#pauseIfArrived();
-    if (this.#isPaused) this.#revision++;
+    if (this.isPaused) this.#revision++;
   }
 
   /** @param found  the first new mark since the last pass */
@@ -279,16 +288,12 @@ export class ClusterClock {
     }
     this.#revision++;
     if (mark === undefined && this.#world.now < untilUs) return;
-    this.#seeking = undefined;
-    this.#isPaused = true;
-    this.#continueFromNow();
+    this.#enter(paused);
     onArrival(mark);
   }
 
   #pauseIfArrived(): void {
-    if (this.#stopAtUs === undefined || this.#world.now < this.#stopAtUs) return;
-    this.#stopAtUs = undefined;
-    this.#isPaused = true;
+    if (this.#mode.kind === 'timed' && this.#world.now >= this.#mode.untilUs) this.#mode = paused;
   }
 
   /** Takes keyframes regularly, so that a rewind has little to replay. */
@@ -305,6 +310,9 @@ export class ClusterClock {
 function runFor(world: World, untilUs: number, endMs: number, isEnough: () => boolean): void {
   world.runUntil(untilUs, () => performance.now() > endMs || isEnough());
 }
+
+/** What the tutor may tell the clock. */
+export type ClockControls = Pick<ClusterClock, 'arrive' | 'letPass' | 'seek' | 'setPaused' | 'setSpeed' | 'step'>;
 
 export interface ClockView {
   readonly atUs: number;

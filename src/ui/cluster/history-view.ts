@@ -35,7 +35,7 @@ export interface BranchView {
 /** The history of a cluster. While a past moment is selected, all views of the cluster show that moment. */
 export interface HistoryProvider {
   /** Records a command, so that it can be undone. */
-  typed?(line: string): void;
+  typed(line: string): void;
   /** Oldest first. */
   marks(): readonly MarkView[];
   readonly nowUs: number;

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { SECOND } from '../../../src/sim/lib/units.ts';
 import { ClusterClock } from '../../../src/ui/cluster/cluster-clock.ts';
+import { type PauseHolder, PauseHolders } from '../../../src/ui/cluster/pause-holders.ts';
 
 const TICK = SECOND / 10;
 
@@ -114,6 +115,59 @@ test.each([1, 0.1])('a paused clock at the speed %d stands still, and only the p
     false,
     1,
   ]);
+});
+
+test.each([
+  ['pause seek', 'seeking'],
+  ['seek pause', 'paused'],
+  ['seek resume', 'running'],
+  ['seek step', 'paused seeking'],
+  ['seek step pass', 'paused'],
+  ['seek letPass', 'running'],
+  ['letPass pass', 'paused'],
+  ['letPass resume pass', 'running'],
+  ['pause command', 'paused lent'],
+  ['command pause', 'paused'],
+  ['command seek pass', 'paused lent'],
+  ['command pause seek pass', 'paused'],
+  ['+overlay', 'paused overlay'],
+  ['+overlay -overlay', 'running'],
+  ['pause +overlay -overlay', 'paused'],
+  ['+overlay jump -overlay', 'running'],
+  ['+overlay seek -overlay', 'running'],
+  ['+step', 'paused step'],
+  ['+step -step', 'running'],
+  ['pause +step', 'paused'],
+  ['pause +step -step', 'paused'],
+  ['+step resume', 'running'],
+  ['+step resume +step', 'running'],
+  ['+step resume pause', 'paused step'],
+  ['+step -step pause', 'paused'],
+  ['+step seek -step', 'seeking'],
+  ['+step +overlay -overlay', 'paused step'],
+  ['+step resume +overlay', 'paused overlay step'],
+  ['+overlay +step -overlay', 'running'],
+])('after "%s" the clock is "%s"; + is a hold and - its release', (line, expected) => {
+  const { clock, command, pass } = open();
+  const pauses = new PauseHolders({ clock: () => clock, setPaused: (isPaused) => clock.setPaused(isPaused) });
+  const actions: Record<string, () => void> = {
+    pause: () => clock.setPaused(true),
+    resume: () => clock.setPaused(false),
+    seek: () => clock.seek(() => {}),
+    step: () => clock.step(),
+    letPass: () => clock.letPass(TICK),
+    jump: () => clock.pauseAfterJump(),
+    pass: () => pass(500),
+    command,
+  };
+  for (const action of line.split(' ')) {
+    if (/^[+-]/.test(action)) pauses[action.startsWith('+') ? 'hold' : 'release'](action.slice(1) as PauseHolder);
+    else actions[action]!();
+  }
+  const { isLent: lent, isPaused: paused, isSeeking: seeking } = clock;
+  const facts = { paused, seeking, lent, overlay: pauses.isPausedBy('overlay'), step: pauses.isPausedBy('step') };
+  const shown = Object.entries(facts).flatMap(([name, isTrue]) => (isTrue ? name : []));
+  expect(shown.join(' ') || 'running').toBe(expected);
 });
 
 test('a command moves the world itself: two seconds at once, or as far as the clock has come', async () => {

@@ -6,9 +6,9 @@ import type { KeyFolder } from '../../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { ClockView } from '../../cluster/cluster-clock.ts';
+import type { ClockControls, ClockView } from '../../cluster/cluster-clock.ts';
 import type { ClusterFacts } from '../../cluster/cluster-facts.ts';
-import type { HistoryProvider, MarkView, Moment, UndoneCommand } from '../../cluster/history-view.ts';
+import type { HistoryProvider, Moment, UndoneCommand } from '../../cluster/history-view.ts';
 import type { ClusterView, XRayView } from '../../cluster/parts-view.ts';
 import type { TrafficView } from '../../cluster/traffic-view.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
@@ -18,7 +18,8 @@ import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import type { ClusterSceneKind, Scene } from '../../pictures/scene/scene.ts';
 import type { Slowly } from '../../pictures/slowly/player.ts';
 import type { Inspection, TabId } from '../../pictures/xray/inspection.ts';
-import type { Text } from '../app/text/text.ts';
+import type { WhyWords } from '../../../shell/why/print/words.ts';
+import type { PauseHolders } from '../../cluster/pause-holders.ts';
 
 /** Available and active faults. */
 export interface FaultProvider {
@@ -46,13 +47,13 @@ export interface ShellCommands {
 }
 
 /** A running cluster. All returned views are snapshots. */
-export interface ClusterProvider {
+export interface ClusterProvider extends ClockControls {
   /** Changes whenever a view may have changed. */
   readonly revision: number;
   /** How to reproduce this run, such as the seed, in one line. */
   readonly repro: string;
   /** The user's files that a saved session may reveal. */
-  readonly realFiles?: RealFiles;
+  readonly realFiles: RealFiles;
   /** Simulated processes that crashed because of a bug in the simulator. */
   readonly crashes: readonly Crash[];
   cluster(): ClusterView;
@@ -61,7 +62,7 @@ export interface ClusterProvider {
   /** @param isSwitched  gives the other scene, as `map` does: the machines instead of the path, or the reverse. @returns the same object until it changes */
   scene(language: Language, isSwitched?: boolean): Scene;
   /** From now on, the switched scene is this one, whatever the cluster's own scene becomes. */
-  chooseScene?(kind: ClusterSceneKind): void;
+  chooseScene(kind: ClusterSceneKind): void;
   /** What can be touched in the scene. They follow the present, also during a replay. @returns the same array until they change */
   controls(language: Language, isSwitched?: boolean): readonly PictureControl[];
   /** Newest last. */
@@ -76,14 +77,9 @@ export interface ClusterProvider {
   shell(): TutorShell;
   /** Lets `elapsedMs` of real time pass at the clock's speed, working for at most `budgetMs`. */
   pass(elapsedMs: number, budgetMs: number): void;
-  setPaused(isPaused: boolean): void;
-  setSpeed(speed: number): void;
-  /** Runs to the next event and pauses there. */
-  step(): void;
+  readonly pauses: PauseHolders;
   /** Explains the first of these subjects that has a problem, or else all problems, by their root causes. */
-  why(names: readonly string[], words: Text['why']): WhyAnswer;
-  /** Runs at full speed to the next mark and pauses there, or after ten simulated minutes without one. */
-  seek(onArrival: (mark: MarkView | undefined) => void): void;
+  why(names: readonly string[], words: WhyWords): WhyAnswer;
   readonly history: HistoryProvider;
   /** While it plays, all views show the moment of its beat. Absent if the cluster has no past. */
   readonly slowly?: Slowly;
@@ -109,13 +105,10 @@ export interface ClusterProvider {
   moment(): Moment;
   /** Rewinds to exactly this moment and pauses. */
   returnTo(moment: Moment): void;
-  /** Runs for this much virtual time at the current speed, then pauses. */
-  letPass(us: number): void;
-  /** Finishes `letPass` immediately. */
-  arrive(): void;
   /**
-   * Rewinds to before the last command that may have changed something, and pauses.
-   * @returns that command and the reverted changes; undefined if there was no such command
+   * Rewinds to before the last command that may have changed something.
+   * @param clock  what the clock does afterwards; by default it is paused
+   * @returns      that command and the reverted changes; undefined if there was no such command
    */
-  undo(): UndoneCommand | undefined;
+  undo(clock?: 'paused' | 'asBefore'): UndoneCommand | undefined;
 }

@@ -12,8 +12,7 @@ import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.t
 import { describeFault, FAULTS, type World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import type { ClockView } from '../../cluster/cluster-clock.ts';
-import { ClusterClock, hurriedShare } from '../../cluster/cluster-clock.ts';
+import { type ClockView, ClusterClock, hurriedShare } from '../../cluster/cluster-clock.ts';
 import { type ClusterFacts, factsOf } from '../../cluster/cluster-facts.ts';
 import { createClusterReader } from '../../cluster/cluster-view.ts';
 import { reproOf } from '../../cluster/crash-report.ts';
@@ -40,7 +39,8 @@ import { inspect } from '../../pictures/xray/inspect.ts';
 import type { TabId } from '../../pictures/xray/inspection.ts';
 import { xrayViewOf } from '../../pictures/xray/machine.ts';
 import { subjectsOf } from '../../pictures/xray/subjects.ts';
-import type { Text } from '../app/text/text.ts';
+import type { WhyWords } from '../../../shell/why/print/words.ts';
+import { PauseHolders } from '../../cluster/pause-holders.ts';
 import type { Attached, ClusterProvider, FaultProvider } from './cluster-provider.ts';
 
 const interruptedStatus = 130;
@@ -79,6 +79,7 @@ export class WorldProvider implements ClusterProvider {
   readonly world: World;
   readonly gateway: Gateway;
   readonly history: History;
+  readonly pauses: PauseHolders = new PauseHolders(this);
   readonly slowly: SlowlyPlayer;
   readonly facts: ClusterFacts;
   readonly faults: FaultProvider;
@@ -226,7 +227,7 @@ export class WorldProvider implements ClusterProvider {
     return subjectsOf(this.history.shown, like);
   }
 
-  why(names: readonly string[], words: Text['why']) {
+  why(names: readonly string[], words: WhyWords) {
     const { shown } = this.history;
     const name = firstTroubled(shown, names);
     return { name: name ?? '', lines: name === undefined ? whyAnything(shown, words) : why(shown, name, words) };
@@ -284,13 +285,15 @@ export class WorldProvider implements ClusterProvider {
     else this.#rewindTo(atUs, inputs);
   }
 
-  undo() {
+  undo(clock: 'paused' | 'asBefore' = 'paused') {
     const command = this.history.lastChange();
     if (!command) return undefined;
     const { state } = this.world.kernel;
+    const { isPaused } = this.clock();
     // The next command brings the files of `--files` back.
     const copied = new Set(copiedFilesIn(this.world.inputsSince(command.inputs)));
     this.#rewindTo(command.atUs, command.inputs);
+    if (clock === 'asBefore') this.setPaused(isPaused);
     const changes = compareStates(state, this.world.kernel.state).filter(({ subject }) => !copied.has(subject));
     return { line: command.line, changes };
   }

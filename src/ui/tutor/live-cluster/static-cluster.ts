@@ -1,6 +1,7 @@
 /** A `ClusterProvider` in which nothing happens, for the time before the simulator is loaded and for benchmarks. */
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { ClusterView } from '../../cluster/parts-view.ts';
+import { PauseHolders } from '../../cluster/pause-holders.ts';
 import { panoramaOfView } from '../../pictures/panorama/machines.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { emptyScene, type Scene } from '../../pictures/scene/scene.ts';
@@ -9,23 +10,26 @@ import type { ClusterProvider } from './cluster-provider.ts';
 export function staticCluster(view: () => ClusterView): ClusterProvider {
   const lastPanorama = memoizeLast<Panorama>();
   const lastScene = memoizeLast<Scene>();
+  const clock = { clock: () => ({ atUs: 0, isPaused: true, speed: 1, earliestUs: 0 }), setPaused: () => {} };
   return {
+    ...clock,
+    pauses: new PauseHolders(clock),
     revision: 0,
     repro: '',
+    realFiles: { copied: [], used: [] },
     crashes: [],
     cluster: view,
     panorama: (language) => lastPanorama([view(), language], () => panoramaOfView(view(), language)),
     scene: (language) => lastScene([language], () => emptyScene(language)),
+    chooseScene: () => {},
     controls: () => [],
     trace: () => [],
     traffic: () => ({ flying: [], progress: 1, arrived: [], busy: new Set<string>() }),
-    clock: () => ({ atUs: 0, isPaused: true, speed: 1, earliestUs: 0 }),
     xray: () => undefined,
     inspect: () => undefined,
     subjects: () => [],
     shell: () => ({ prompt: () => '', run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) }),
     pass: () => {},
-    setPaused: () => {},
     setSpeed: () => {},
     step: () => {},
     rewind: () => {},
@@ -35,6 +39,7 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     arrive: () => {},
     undo: () => undefined,
     history: {
+      typed: () => {},
       marks: () => [],
       nowUs: 0,
       lookingAtUs: undefined,

@@ -162,6 +162,13 @@ describe('the history', () => {
     expect(cluster.clock()).toMatchObject({ atUs: lines[1]?.atUs, isPaused: true, earliestUs: startUs });
   });
 
+  test.each([true, false])('can undo and leave the clock as it was (paused: %s)', async (isPaused) => {
+    const { cluster, type } = webCluster();
+    await type(CREATE, 0.1);
+    cluster.setPaused(isPaused);
+    expect([cluster.undo('asBefore')?.line, cluster.clock().isPaused]).toEqual([CREATE, isPaused]);
+  });
+
   test('shows a past moment and its differences, but none before the lesson began', async () => {
     const { cluster, startUs, type, world } = webCluster();
     const { history } = cluster;

@@ -1,6 +1,8 @@
 /** Commands of the timeline: move by cells or marks, fork from a past moment, return to now. */
 import { formatTime } from '../../../words/format-time.ts';
-import type { Tutor } from '../tutor.ts';
+import type { TutorEvent } from '../machine.ts';
+import type { Channel } from '../../core/channel.ts';
+import { timelineWords } from '../../../cluster/timeline-words.ts';
 import type { ViewModel } from '../view-model.ts';
 
 /** Size of a large step, in cells. */
@@ -22,7 +24,8 @@ export function shownSpan({ state, cluster }: Pick<ViewModel, 'state' | 'cluster
   return { fromUs, toUs: fromUs + spanUs };
 }
 
-export function timelineCommands(tutor: Tutor) {
+export function timelineCommands(tutor: Channel<ViewModel, TutorEvent>, interruptShell: () => void) {
+  const words = () => timelineWords[tutor.state.language];
   const atUs = () => tutor.cluster.history.lookingAtUs ?? tutor.cluster.history.nowUs;
   const lookAt = (us: number) => tutor.cluster.history.look(Math.max(tutor.cluster.clock().earliestUs, us));
   const spanUs = () => {
@@ -49,19 +52,19 @@ export function timelineCommands(tutor: Tutor) {
     fork() {
       const { history } = tutor.cluster;
       const { lookingAtUs } = history;
-      if (lookingAtUs === undefined) return tutor.say(tutor.text().time.cannotFork);
-      tutor.shell?.interrupt();
+      if (lookingAtUs === undefined) return tutor.say(words().cannotFork);
+      interruptShell();
       history.fork();
       tutor.send({ type: 'overlay.closed' });
-      tutor.say(tutor.text().time.forked(formatTime(lookingAtUs, true)));
+      tutor.say(words().forked(formatTime(lookingAtUs, true)));
     },
     otherCourse() {
       const { history } = tutor.cluster;
       const other = history.others.at(-1);
-      if (!other) return tutor.say(tutor.text().time.noOther);
-      tutor.shell?.interrupt();
+      if (!other) return tutor.say(words().noOther);
+      interruptShell();
       history.takeOther(history.others.length - 1);
-      tutor.say(tutor.text().time.otherCourse(formatTime(other.endUs, false)));
+      tutor.say(words().otherCourse(formatTime(other.endUs, false)));
     },
   };
 }

@@ -20,6 +20,7 @@ function open({ clock, history, cluster, state, ...parts }: Parts & Record<strin
     cluster: {
       ...Object.fromEntries(['setSpeed', 'setPaused', 'rewind', 'step'].map((name) => [name, spy(name)])),
       clock: () => ({ atUs: 110 * second, earliestUs: 10 * second, isPaused: false, speed: 10, ...clock }),
+      pauses: { hold: spy('hold'), release: spy('release') },
       trace: () => [],
       history: {
         nowUs: 110 * second,
@@ -34,7 +35,12 @@ function open({ clock, history, cluster, state, ...parts }: Parts & Record<strin
     },
     ...parts,
   }));
-  return { calls, commands: { ...clockCommands(tutor), ...timelineCommands(tutor), ...whyCommands(tutor) }, tutor };
+  const commands = {
+    ...clockCommands(tutor, () => tutor.run?.goToGoal()),
+    ...timelineCommands(tutor, () => tutor.shell?.interrupt()),
+    ...whyCommands(tutor),
+  };
+  return { calls, commands, tutor };
 }
 
 const paused = { clock: { isPaused: true } };
@@ -99,14 +105,12 @@ test.each<[string, Parameters<typeof open>[0], unknown[]]>([
   expect(calls).toEqual(expected);
 });
 
-test.each([
-  [{}, ['setPaused true', 'look', 'setPaused false']],
-  [paused, ['look']],
-])('an overlay holds the clock, and releases it only if it was running (%#)', (parts, expected) => {
-  const { calls, commands } = open(parts);
+test('an overlay holds the clock, and releases that of the same cluster', () => {
+  const { calls, commands, tutor } = open();
   commands.holdClock();
+  Object.assign(tutor, { cluster: { history: tutor.cluster.history } });
   commands.releaseClock();
-  expect(calls).toEqual(expected);
+  expect(calls).toEqual(['hold overlay', 'look', 'release overlay']);
 });
 
 test.each([
