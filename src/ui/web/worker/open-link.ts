@@ -1,9 +1,9 @@
 /** Finds what the link names when the page starts: a lesson, a talk or a saved moment. */
 
-import type { WrittenLesson } from '../../../lessons/lesson.ts';
-import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
-import { savedNameOf } from '../../../lessons/saved-name.ts';
-import { versionsFor } from '../../../lessons/texts/short-version.ts';
+import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
+import { savedNameOf } from '../../../lessons/format/lesson/saved-name.ts';
+import { versionsFor } from '../../../lessons/format/lesson/short-version.ts';
+import type { OpenedLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { tryToOpen } from '../../../shell/laptop/sessions/try-session.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
@@ -12,8 +12,8 @@ import { textFor } from '../../tutor/app/text/text.ts';
 import { progressPath } from '../../tutor/saving/progress-file.ts';
 import { isLastMoment, lastMoment, sandboxDirectory, savedMoments } from '../../tutor/saving/sandbox-files.ts';
 import { keepLastAside } from '../../tutor/saving/unopened-session.ts';
-import { indexOfStep, isMinutes, isSpeaker, isWebAddress, type Link, themes } from '../link.ts';
-import type { Start } from '../messages.ts';
+import type { Start } from '../frame/messages.ts';
+import { indexOfStep, isMinutes, isSpeaker, isWebAddress, type Link, themes } from '../site/link.ts';
 import { pageText } from '../words/page-words.ts';
 import { leadRoom } from './room.ts';
 import { show } from './scope.ts';
