@@ -3,6 +3,7 @@
 import type { Recording } from '../../../lessons/demo/record/commands.ts';
 import type { RealFiles } from '../../../shell/laptop/home/real-files.ts';
 import type { KeyFolder } from '../../../shell/laptop/sessions/exact-state.ts';
+import type { WhyWords } from '../../../shell/why/print/words.ts';
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
@@ -10,6 +11,7 @@ import type { ClockControls, ClockView } from '../../cluster/cluster-clock.ts';
 import type { ClusterFacts } from '../../cluster/cluster-facts.ts';
 import type { HistoryProvider, Moment, UndoneCommand } from '../../cluster/history-view.ts';
 import type { ClusterView, XRayView } from '../../cluster/parts-view.ts';
+import type { PauseHolders } from '../../cluster/pause-holders.ts';
 import type { TrafficView } from '../../cluster/traffic-view.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import type { WhyAnswer } from '../../cluster/why-view.ts';
@@ -18,8 +20,6 @@ import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import type { ClusterSceneKind, Scene } from '../../pictures/scene/scene.ts';
 import type { Slowly } from '../../pictures/slowly/player.ts';
 import type { Inspection, TabId } from '../../pictures/xray/inspection.ts';
-import type { WhyWords } from '../../../shell/why/print/words.ts';
-import type { PauseHolders } from '../../cluster/pause-holders.ts';
 
 /** Available and active faults. */
 export interface FaultProvider {

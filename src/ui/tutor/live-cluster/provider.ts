@@ -5,6 +5,7 @@ import { copiedFilesIn, realFilesIn } from '../../../shell/laptop/home/real-file
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { isResumed, type KeyFolder, sessionWithState } from '../../../shell/laptop/sessions/exact-state.ts';
 import { sessionWithJobs } from '../../../shell/laptop/sessions/save-session.ts';
+import type { WhyWords } from '../../../shell/why/print/words.ts';
 import { firstTroubled, why, whyAnything } from '../../../shell/why/why.lazy.ts';
 import { nextFaultWord } from '../../../sim/cluster/faults/choices.ts';
 import { compareStates } from '../../../sim/cluster/observe/compare.ts';
@@ -20,6 +21,7 @@ import { History, type TypedCommand } from '../../cluster/history.ts';
 import type { Moment } from '../../cluster/history-view.ts';
 import type { Leader, SpeakerMoment } from '../../cluster/leader.ts';
 import { Mirror } from '../../cluster/mirror.ts';
+import { PauseHolders } from '../../cluster/pause-holders.ts';
 import { Recorder } from '../../cluster/recorder.ts';
 import type { TaskView } from '../../cluster/task-view.ts';
 import { Traffic } from '../../cluster/traffic.ts';
@@ -39,8 +41,6 @@ import { inspect } from '../../pictures/xray/inspect.ts';
 import type { TabId } from '../../pictures/xray/inspection.ts';
 import { xrayViewOf } from '../../pictures/xray/machine.ts';
 import { subjectsOf } from '../../pictures/xray/subjects.ts';
-import type { WhyWords } from '../../../shell/why/print/words.ts';
-import { PauseHolders } from '../../cluster/pause-holders.ts';
 import type { Attached, ClusterProvider, FaultProvider } from './cluster-provider.ts';
 
 const interruptedStatus = 130;

@@ -1,12 +1,13 @@
 /** Commands of the cluster's clock: speed, pause, single step, rewind. */
+
+import { clockWords } from '../../../cluster/clock-words.ts';
+import { timelineWords } from '../../../cluster/timeline-words.ts';
 import { formatMoment, formatTime } from '../../../words/format-time.ts';
+import type { Channel } from '../../core/channel.ts';
 import { isAtPrompt } from '../../core/common-state.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { needsOnlyTime } from '../../modes/lesson/step.ts';
 import type { ViewModel } from '../view-model.ts';
-import type { Channel } from '../../core/channel.ts';
-import { clockWords } from '../../../cluster/clock-words.ts';
-import { timelineWords } from '../../../cluster/timeline-words.ts';
 
 const rewindUs = 10_000_000;
 /** Speeds selected with `+` and `-`, in simulated seconds per real second. */

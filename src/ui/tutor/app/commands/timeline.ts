@@ -1,8 +1,9 @@
 /** Commands of the timeline: move by cells or marks, fork from a past moment, return to now. */
-import { formatTime } from '../../../words/format-time.ts';
-import type { TutorEvent } from '../machine.ts';
-import type { Channel } from '../../core/channel.ts';
+
 import { timelineWords } from '../../../cluster/timeline-words.ts';
+import { formatTime } from '../../../words/format-time.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { TutorEvent } from '../machine.ts';
 import type { ViewModel } from '../view-model.ts';
 
 /** Size of a large step, in cells. */
