@@ -3,6 +3,4 @@ import type { Bilingual } from '../../../sim/lib/language.ts';
 import { whyEnglish } from './words-en.ts';
 import { whySpanish } from './words-es.ts';
 
-export type WhyWords = typeof whyEnglish;
-
-export const whyWords: Bilingual<WhyWords> = { en: whyEnglish, es: whySpanish };
+export const whyWords: Bilingual<typeof whyEnglish> = { en: whyEnglish, es: whySpanish };

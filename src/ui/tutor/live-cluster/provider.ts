@@ -5,7 +5,7 @@ import { copiedFilesIn, realFilesIn } from '../../../shell/laptop/home/real-file
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { isResumed, type KeyFolder, sessionWithState } from '../../../shell/laptop/sessions/exact-state.ts';
 import { sessionWithJobs } from '../../../shell/laptop/sessions/save-session.ts';
-import type { WhyWords } from '../../../shell/why/print/words.ts';
+import type { WhyWords } from '../../../shell/why/print/words-en.ts';
 import { firstTroubled, why, whyAnything } from '../../../shell/why/why.lazy.ts';
 import { nextFaultWord } from '../../../sim/cluster/faults/choices.ts';
 import { compareStates } from '../../../sim/cluster/observe/compare.ts';

@@ -1,5 +1,6 @@
 /** In the page the cluster runs on beside its timeline, so that new marks can be watched. Its clock stops only while the past or a menu is shown. */
 import type { Tutor } from '../../tutor/app/tutor.ts';
+import type { PauseHolder } from '../../cluster/pause-holders.ts';
 import type { ClusterProvider } from '../../tutor/live-cluster/cluster-provider.ts';
 
 export interface ClockHolder {
@@ -10,30 +11,28 @@ export interface ClockHolder {
 }
 
 export function createClockHolder(tutor: () => Tutor): ClockHolder {
-  /** The cluster that was running when it was stopped. */
+  /** Another cluster may be on screen by the time that the hold ends. */
   let held: ClusterProvider | undefined;
   let wasInPast = false;
-  const hold = () => {
-    const { cluster } = tutor();
-    if (cluster.clock().isPaused) return;
-    held = cluster;
-    cluster.setPaused(true);
+  const hold = (holder: PauseHolder) => {
+    held = tutor().cluster;
+    held.pauses.hold(holder);
   };
   const release = () => {
     tutor().cluster.history.look(undefined);
-    held?.setPaused(false);
-    held = undefined;
+    held?.pauses.release('overlay');
+    held?.pauses.release('past');
     wasInPast = false;
   };
   return {
-    commands: { holdClock: () => void (tutor().model().overlay === 'menu' && hold()), releaseClock: release },
+    commands: { holdClock: () => void (tutor().model().overlay === 'menu' && hold('overlay')), releaseClock: release },
     follow() {
       const { cluster } = tutor();
       const isInPast = cluster.history.lookingAtUs !== undefined;
       if (wasInPast && !(isInPast && cluster.clock().isPaused)) release();
       else if (isInPast) {
         wasInPast = true;
-        hold();
+        hold('past');
       }
     },
   };

@@ -115,13 +115,11 @@ export function lessonCommands(tutor: Tutor) {
     },
     undo() {
       const { cluster, shell } = tutor;
-      const { isPaused } = cluster.clock();
       shell?.interrupt();
       tutor.project?.keep();
-      const command = cluster.undo();
+      const command = cluster.undo('asBefore');
       if (!command && tutor.workspaces.returnToOwnCluster()) return;
       if (!command) return tutor.say(tutor.text().learning.nothingToUndo);
-      cluster.setPaused(isPaused);
       offerAgainFrom(command.line, tutor);
       const text = tutor.text();
       if (!tutor.project) return tutor.say(describeUndone(command, text));

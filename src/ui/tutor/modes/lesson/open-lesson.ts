@@ -43,7 +43,6 @@ import type { LessonServices } from './lesson-services.ts';
 import { progressOfCheck, taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
 import { playedUpTo } from './linked-step.ts';
 import { commandsRunAt } from './own-demo.ts';
-import { ReadingClock } from './reading-clock.ts';
 import { SetbackWatch } from './setback-watch.ts';
 import type { LessonView } from './step-view.ts';
 
@@ -124,7 +123,6 @@ export class OpenLesson implements LessonRun {
   #seed: number;
   #setbacks: SetbackWatch | undefined;
   #premises: PremiseWatch | undefined;
-  #readingClock: ReadingClock;
   /** The lines from before this visit, or from before the last edit of the lesson. */
   #typedEarlier: readonly string[];
   #isCommandRunning = false;
@@ -167,7 +165,6 @@ export class OpenLesson implements LessonRun {
     this.#policy = policy;
     this.#reload = new LessonReload(lesson, (rewritten) => this.#rewrite(rewritten), options.watch);
     this.#cluster = this.#openCluster(left);
-    this.#readingClock = new ReadingClock(this.#cluster);
     this.#setbacks = this.#watchSetbacks();
     this.#observed = run.state;
     // Without its cluster, a task that needs the earlier steps has nothing to build on.
@@ -238,7 +235,7 @@ export class OpenLesson implements LessonRun {
     const changes = [this.cluster.revision, this.#shellRevision, this.project?.revision, this.#setbacks?.revision];
     const isFollowing = this.#leader?.step() === run.state.stepIndex;
     const { hasUsedView = false } = this.#attempts.help;
-    const holdsClock = this.#readingClock.isHeld;
+    const holdsClock = this.#cluster.pauses.isPausedBy('step');
     return this.#lastView(
       [...ofLesson, isFollowing, hasUsedView, holdsClock, this.#checkedPercents(), ...changes],
       () => {
@@ -447,7 +444,6 @@ export class OpenLesson implements LessonRun {
     this.#run = run;
     this.#saver.restart(run, left?.lesson);
     this.#cluster = this.#openCluster(left);
-    this.#readingClock = new ReadingClock(this.#cluster);
     this.#setbacks = this.#watchSetbacks();
     this.#premises = this.#watchPremises();
     if (this.#leader) this.follow(this.#leader);
@@ -458,8 +454,8 @@ export class OpenLesson implements LessonRun {
   }
 
   #holdClock(): void {
-    const isWanted = this.#premises?.holdsClock === true;
-    if (!isWanted || !this.#isCommandRunning) this.#readingClock.hold(isWanted);
+    if (!this.#premises?.holdsClock) this.#cluster.pauses.release('step');
+    else if (!this.#isCommandRunning) this.#cluster.pauses.hold('step');
   }
 
   #checkedPercents(): string {

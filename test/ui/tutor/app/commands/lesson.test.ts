@@ -17,7 +17,7 @@ const base = (spy: Spy): Parts => ({
     ...spies(spy, 'interrupt suggest takeBack'),
     tell: (note: { markdown: string }) => spy('tell')(note.markdown),
   },
-  cluster: { ...spies(spy, 'setPaused'), clock: () => ({ isPaused: false }), undo: () => undefined },
+  cluster: { undo: () => undefined },
   workspaces: { ...spies(spy, 'leave'), returnToOwnCluster: () => false },
   announcer: { reply: (note: { key: string }) => spy('reply')(note.key) },
   lessonList: { after: () => ({ id: 'after' }) },
@@ -88,7 +88,7 @@ test.each<Row>([
 });
 
 const undoing = (line: string, ...changes: object[]) => ({
-  cluster: { undo: () => ({ line, changes }) },
+  cluster: { undo: (clock: string) => clock === 'asBefore' && { line, changes } },
   workspaces: { returnToOwnCluster: () => true },
 });
 const removed = (subject: string, kind = 'object') => ({ kind, subject, change: 'removed', fields: [] });
@@ -105,7 +105,7 @@ test.each<[Parts, string]>([
   [{ ...undoing('x', removed('pod laptop')), project }, ' (−pod laptop)'],
 ])('undo names the first change if it is short, but no file of a project (%#)', async (parts, change) => {
   const said = `say ${learning.undone('x')}${change}`;
-  expect(await callsOf('undo', base, parts)).toEqual(['interrupt', 'setPaused false', said]);
+  expect(await callsOf('undo', base, parts)).toEqual(['interrupt', said]);
 });
 
 const script = ['touch a', 'touch b', 'ssh node-1', 'touch c'];
