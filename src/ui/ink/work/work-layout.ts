@@ -2,7 +2,7 @@
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isTyping, screenContextOf } from '../../tutor/app/input/key-context.ts';
-import { drawnTrialOf } from '../../tutor/modes/talk/scenery.ts';
+import { drawnTrialOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
 import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
 import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
 import { withoutColours } from '../../words/line.ts';
@@ -28,7 +28,7 @@ const lastNeeds = memoizeLast<OutputNeeds>();
 /** Also true while the X-ray takes the rows of the text and the scene. */
 export function isWorkScreen(model: TerminalModel): boolean {
   const place = screenContextOf(model.overlay === 'xray' ? { ...model, overlay: undefined } : model);
-  return (place === 'prompt' || place === 'exam') && model.state.stage.cover === undefined;
+  return (place === 'prompt' || place === 'exam') && model.state.bigScreen.cover === undefined;
 }
 
 export function workLayout(model: TerminalModel): Layout {
