@@ -113,10 +113,11 @@ function appliedOf(answer: HttpResponse): Applied {
 
 function unknownKind(object: JsonObject): Refusal {
   const [apiVersion, kind] = [text(object, 'apiVersion'), text(object, 'kind')];
-  const [, fate, since, advice] = RETIRED_APIS.find(([name]) => name === apiVersion) ?? [];
+  const { fate, since, advice } = RETIRED_APIS.find(({ name }) => name === apiVersion) ?? {};
   const usual =
     'check kind and apiVersion; for a custom resource, add its CustomResourceDefinition to the files, or use --ignore-unknown-kinds';
-  const hint = advice === undefined ? usual : `${apiVersion} is ${fate}${since === '' ? '' : ` (${since})`}: ${advice}`;
+  const hint =
+    advice === undefined ? usual : `${apiVersion} is ${fate}${since === '' ? '' : ` (${since})`}: ${advice.en}`;
   return { code: 404, reason: 'NotFound', message: `no matches for kind "${kind}" in version "${apiVersion}"`, hint };
 }
 

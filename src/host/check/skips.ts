@@ -56,7 +56,7 @@ export function isForeignKind(object: JsonObject, { kernel }: World): boolean {
   const isDefined = objectsOf(kernel.state, 'customresourcedefinitions').some(
     ({ spec }) => text(spec, 'group') === group && text(spec, 'names', 'kind') === kind,
   );
-  return !isBuiltIn && !isDefined && !RETIRED_APIS.some(([name]) => name === apiVersion);
+  return !isBuiltIn && !isDefined && !RETIRED_APIS.some(({ name }) => name === apiVersion);
 }
 
 /** The Namespace, ServiceAccount and classes without which the API server refuses an object or its pods. */

@@ -114,7 +114,7 @@ function whyHidden(context: Investigation): Findings {
 
 /** The API server accepts retired annotations, and nobody reads them. */
 function whyIgnored(context: Investigation, object: KubeObject): Finding | undefined {
-  const ignored = retiredIn(object).filter(({ row: [, fate] }) => fate === 'ignored');
+  const ignored = retiredIn(object).filter(({ fate }) => fate === 'ignored');
   const input = ignored.length === 0 ? undefined : lastChangeToOwner(context, object);
   return input && withRetired(finding({ kind: 'usesRetired', subject: refTo(context, object) }, input), ignored);
 }

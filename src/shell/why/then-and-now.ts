@@ -7,45 +7,44 @@ import { RETIRED_ANNOTATIONS, RETIRED_APIS, RETIRED_FIELDS } from './retired/obj
 import { RETIRED_GATES, RETIRED_PARTS } from './retired/projects.ts';
 import type { RetiredRow } from './retired/row.ts';
 
-export interface Retired {
-  readonly name: string;
+export interface Retired extends RetiredRow {
   /** Set for flags. */
   readonly program?: ProgramName;
-  readonly row: RetiredRow;
 }
 
-const retired = (row: RetiredRow): Retired => ({ name: row[0], row });
 const flags: readonly Retired[] = PROGRAMS.flatMap((program) =>
-  RETIRED_FLAGS[program].map((row) => ({ ...retired(row), program })),
+  RETIRED_FLAGS[program].map((row) => ({ ...row, program })),
 );
-const apis = RETIRED_APIS.map(retired);
-const annotations = RETIRED_ANNOTATIONS.map(retired);
-const fields = RETIRED_FIELDS.map(retired);
-const gates = RETIRED_GATES.map(retired);
-const others = [...RETIRED_PARTS.map(retired), ...gates];
+const others = [...RETIRED_PARTS, ...RETIRED_GATES];
 
-export const allRetired: readonly Retired[] = [...flags, ...apis, ...annotations, ...fields, ...others];
+export const allRetired: readonly Retired[] = [
+  ...flags,
+  ...RETIRED_APIS,
+  ...RETIRED_ANNOTATIONS,
+  ...RETIRED_FIELDS,
+  ...others,
+];
 
 /** All names by topic, for a list. */
 export const retiredByTopic = {
   flags: PROGRAMS.map((program) => [program, flags.filter((flag) => flag.program === program)] as const),
-  apis,
-  annotations,
-  fields,
+  apis: RETIRED_APIS,
+  annotations: RETIRED_ANNOTATIONS,
+  fields: RETIRED_FIELDS,
   others,
 };
 
 /** `--network-plugin was removed in v1.24: the container runtime reads the CNI configuration.` */
-export function storyOf({ name, row: [, fate, since, en, es] }: Retired, words: WhyWords): string {
-  return words.retired[fate](name, sinceText(since, words.language), words.language === 'es' ? es : en);
+export function storyOf({ name, fate, since, advice }: Retired, words: WhyWords): string {
+  return words.retired[fate](name, sinceText(since, words), advice[words.language]);
 }
 
-function sinceText(since: string, language: WhyWords['language']): string {
+function sinceText(since: string, { language, version }: WhyWords): string {
   if (/^\d{4}-\d{2}$/.test(since))
     return new Intl.DateTimeFormat(language, { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(
       parseTime(`${since}-01T00:00:00Z`) ?? 0,
     );
-  return language === 'es' && since.startsWith('v') ? `la ${since}` : since;
+  return since.startsWith('v') ? version(since) : since;
 }
 
 /**
@@ -77,8 +76,8 @@ export function retiredFlags(program: string, text: string): readonly Retired[] 
 export function retiredNamedIn(text: string): readonly Retired[] {
   const words = new Set(text.split(/[\s"'=,\\]+/));
   const provisioners = others.filter(({ name }) => name.startsWith('kubernetes.io/'));
-  return [...apis, ...gates, ...provisioners].filter(
-    ({ name, row: [, fate] }) => fate === 'removed' && words.has(name),
+  return [...RETIRED_APIS, ...RETIRED_GATES, ...provisioners].filter(
+    ({ name, fate }) => fate === 'removed' && words.has(name),
   );
 }
 
@@ -96,19 +95,20 @@ export function retiredIn(object: KubeObject): readonly Retired[] {
     ...others.filter(({ name }) => IMAGES[name]?.test(images)),
     // Labels in selectors and tolerations, and provisioners.
     ...others.filter(
-      ({ name, row }) =>
-        name.includes('kubernetes.io/') && written.includes(`"${name}"`) && !hasSuccessor(row, written),
+      (row) => row.name.includes('kubernetes.io/') && written.includes(`"${row.name}"`) && !hasSuccessor(row, written),
     ),
-    ...apis.filter(({ name }) => name === kind || name === apiVersion),
-    ...annotations.filter(({ name }) => keys.some((key) => (name.endsWith('/') ? key.startsWith(name) : key === name))),
+    ...RETIRED_APIS.filter(({ name }) => name === kind || name === apiVersion),
+    ...RETIRED_ANNOTATIONS.filter(({ name }) =>
+      keys.some((key) => (name.endsWith('/') ? key.startsWith(name) : key === name)),
+    ),
     // The API server adds serviceAccount to every pod; only what somebody wrote is worth a remark.
-    ...fields.filter(({ name }) => paths.has(name) && (name !== 'spec.serviceAccount' || isWritten)),
+    ...RETIRED_FIELDS.filter(({ name }) => paths.has(name) && (name !== 'spec.serviceAccount' || isWritten)),
   ];
 }
 
 /** Manifests for several versions name the new label beside the old one. */
-function hasSuccessor([, , , now]: RetiredRow, written: string): boolean {
-  return written.includes(`"${now.split(' ').at(-1)}"`);
+function hasSuccessor({ successor }: RetiredRow, written: string): boolean {
+  return successor !== undefined && written.includes(`"${successor}"`);
 }
 
 /** The images of retired projects, and the retired registry. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { slipIn } from '../../../src/shell/why/evidence/command-lines.ts';
+import { commandMistakeIn } from '../../../src/shell/why/evidence/command-lines.ts';
 
 test.each([
   [['sleep 99'], ['sleep', '99']],
@@ -21,7 +21,7 @@ test.each([
     ['sh', '-c', 'echo "a \\"b\\"" > /x'],
   ],
 ])('%j is meant as %j', (words, meant) => {
-  expect(slipIn(words, words.join(' '))?.meant).toEqual(meant);
+  expect(commandMistakeIn(words, words.join(' '))?.meant).toEqual(meant);
 });
 
 test.each([
@@ -32,6 +32,6 @@ test.each([
   ['nginx', '-g', 'daemon off;'],
   ['psql', '-c', 'SELECT 1', 'db'],
   ['find', '/', '-exec', 'ls', '{}', ';'],
-])('%s %s %s … has no slip', (...words) => {
-  expect(slipIn(words, words.join(' '))).toBeUndefined();
+])('%s %s %s … has no mistake', (...words) => {
+  expect(commandMistakeIn(words, words.join(' '))).toBeUndefined();
 });

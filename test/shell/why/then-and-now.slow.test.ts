@@ -22,12 +22,12 @@ const tables: Readonly<Record<Exclude<ProgramName, 'etcd'>, FlagTable>> = {
 
 test('every entry tells its story in both languages', () => {
   for (const each of allRetired) {
-    const { name, row } = each;
+    const { fate, name, since } = each;
     const [english, spanish] = [storyOf(each, whyEnglish), storyOf(each, whySpanish)];
     expect(english, name).toMatch(/^\S.* (was|has|never) .*: \S.*[^.]\.$/);
     expect(spanish, name).toMatch(/^\S.*: \S.*[^.]\.$/);
     expect(spanish, name).not.toBe(english);
-    expect(row[2] === '', `${name} needs the moment`).toBe(row[1] === 'misspelt' || row[1] === 'abandoned');
+    expect(since === '', `${name} needs the moment`).toBe(fate === 'misspelt' || fate === 'abandoned');
   }
 });
 
@@ -35,13 +35,13 @@ describe('a flag is accepted exactly if the table says that it still exists', ()
   const stillExist: readonly Fate[] = ['deprecated', 'ignored'];
   for (const [program, table] of Object.entries(tables))
     test(program, () => {
-      for (const [flag, fate] of RETIRED_FLAGS[program as ProgramName]) {
+      for (const { name: flag, fate } of RETIRED_FLAGS[program as ProgramName]) {
         const [name = '', value] = flag.slice(2).split('=');
         expect(table[name] !== undefined, flag).toBe(value !== undefined || stillExist.includes(fate));
       }
     });
   test('etcd', () => {
-    for (const [flag] of RETIRED_FLAGS.etcd)
+    for (const { name: flag } of RETIRED_FLAGS.etcd)
       expect(parseEtcdFlags([flag, 'on'])).toMatchObject({ ok: false, exitCode: 2 });
   });
 });

@@ -9,7 +9,7 @@ import { portsOf } from '../network/services.ts';
 import { refTo } from '../object-refs.ts';
 import { inPod, kubectl } from '../requests/places.ts';
 import { logOf } from '../workloads/logs.ts';
-import { repeatsProgram, slipIn } from './command-lines.ts';
+import { commandMistakeIn, repeatsProgram } from './command-lines.ts';
 import { fact, listOf } from './facts.ts';
 import { type Failure, statusOf } from './failures.ts';
 import { aboutMemoryLimit } from './resources.ts';
@@ -66,8 +66,9 @@ function aboutEnd(context: Investigation, failure: Failure): readonly Finding[] 
     return [...aboutCommand(context, failure), fact(describe, { kind: 'restartsAlways' })];
   const isOwn = (container.command ?? container.args) !== undefined;
   const isRejected = BAD_COMMAND.test(errors[0] ?? '') || errors.some((error) => HELP.test(error));
-  const hasSlip = slipIn([...(container.command ?? []), ...(container.args ?? [])], errors.join('\n')) !== undefined;
-  return isOwn && (errors.length === 0 || isRejected || hasSlip) ? aboutCommand(context, failure) : [];
+  const hasMistake =
+    commandMistakeIn([...(container.command ?? []), ...(container.args ?? [])], errors.join('\n')) !== undefined;
+  return isOwn && (errors.length === 0 || isRejected || hasMistake) ? aboutCommand(context, failure) : [];
 }
 
 function aboutListener(context: Investigation, { pod }: Failure, error: string): readonly Finding[] {
@@ -100,8 +101,8 @@ function aboutCommand({ spec }: Investigation, failure: Failure): readonly Findi
 export function aboutWords({ pod, container, errors }: Failure, words: readonly string[]): readonly Finding[] {
   const describe = kubectl('describe', pod);
   const error = errors.join('\n');
-  const slip = slipIn(words, error);
-  if (slip !== undefined) return [fact(describe, slip.says)];
+  const mistake = commandMistakeIn(words, error);
+  if (mistake !== undefined) return [fact(describe, mistake.says)];
   const [program = ''] = words;
   const isMissing = /^\w[\w.-]*$/.test(program) && error.includes(`"${program}": executable file not found`);
   return isMissing ? [fact(describe, { kind: 'lacksProgram', image: container.image ?? '', program })] : [];

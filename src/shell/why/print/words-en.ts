@@ -4,6 +4,7 @@ import type { Language } from '../../../sim/lib/language.ts';
 export const whyEnglish = {
   language: 'en' as Language,
   root: 'this is where it began',
+  version: (version: string) => version,
   retired: {
     removed: (name: string, since: string, now: string) => `${name} was removed in ${since}: ${now}.`,
     deprecated: (name: string, since: string, now: string) => `${name} has been deprecated since ${since}: ${now}.`,

@@ -3,6 +3,7 @@ import type { WhyWords } from './words-en.ts';
 export const whySpanish: WhyWords = {
   language: 'es',
   root: 'aquí empezó todo',
+  version: (version) => `la ${version}`,
   retired: {
     removed: (name, since, now) => `${name} se eliminó en ${since}: ${now}.`,
     deprecated: (name, since, now) => `${name} está en desuso desde ${since}: ${now}.`,

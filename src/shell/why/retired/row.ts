@@ -4,6 +4,8 @@
  * @source the changelogs of kubernetes/kubernetes, the deprecated API migration guide and the command-line reference of each release
  */
 
+import type { Bilingual } from '../../../sim/lib/language.ts';
+
 /**
  * - `removed`: no longer accepted
  * - `deprecated`: still works
@@ -15,14 +17,22 @@
  */
 export type Fate = 'removed' | 'deprecated' | 'ignored' | 'replaced' | 'retired' | 'abandoned' | 'misspelt';
 
-/** `since`: `v1.24`, `etcd 3.6`, a year, a month such as `2026-03`, or '' if there is no such moment. The texts finish a sentence after a colon. */
-export type RetiredRow = readonly [name: string, fate: Fate, since: string, en: string, es: string];
+export interface RetiredRow {
+  readonly name: string;
+  readonly fate: Fate;
+  /** `v1.24`, `etcd 3.6`, a year, a month such as `2026-03`, or '' if there is no such moment. */
+  readonly since: string;
+  /** What to use today. It finishes a sentence after a colon. */
+  readonly advice: Bilingual<string>;
+  /** The label or the CSI driver that has taken its place. */
+  readonly successor?: string;
+}
 
-export const noDockershim = [
-  'the kubelet talks to containerd or CRI-O by CRI',
-  'el kubelet habla con containerd o CRI-O por CRI',
-] as const;
-export const externalCloud = [
-  'a separate cloud controller manager does it, and the kubelets get --cloud-provider=external',
-  'lo hace un cloud controller manager aparte, y los kubelets llevan --cloud-provider=external',
-] as const;
+export const noDockershim = {
+  en: 'the kubelet talks to containerd or CRI-O by CRI',
+  es: 'el kubelet habla con containerd o CRI-O por CRI',
+};
+export const externalCloud = {
+  en: 'a separate cloud controller manager does it, and the kubelets get --cloud-provider=external',
+  es: 'lo hace un cloud controller manager aparte, y los kubelets llevan --cloud-provider=external',
+};

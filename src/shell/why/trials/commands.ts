@@ -4,7 +4,7 @@ import { filesOfImage } from '../../../sim/cluster/observe/images.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { has, text, texts } from '../../../sim/lib/fields.ts';
 import { showsAny } from '../evidence/clues.ts';
-import { scriptIndex, slipIn, throughShell, VARIABLE } from '../evidence/command-lines.ts';
+import { commandMistakeIn, scriptIndex, throughShell, VARIABLE } from '../evidence/command-lines.ts';
 import { type Change, type Edit, type Field, fieldsOf } from './edit.ts';
 import type { Scope } from './scope.ts';
 
@@ -34,7 +34,7 @@ function rewritten(scope: Scope, { path, value }: Field): readonly Change[] {
 function meantBy(scope: Scope, words: readonly string[]): readonly string[] | undefined {
   const hasVariable = scriptIndex(words) === undefined && words.some((word) => VARIABLE.test(word));
   const needsShell = hasVariable && showsAny(scope, ['unexpanded', 'unexpandedInProbe']);
-  return slipIn(words, scope.error)?.meant ?? (needsShell ? throughShell(words) : undefined);
+  return commandMistakeIn(words, scope.error)?.meant ?? (needsShell ? throughShell(words) : undefined);
 }
 
 /** `command` replaces the image's entrypoint and its default arguments, whereas Docker's replaces only the arguments. */
