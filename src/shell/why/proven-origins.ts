@@ -1,6 +1,7 @@
 /** The origins of an answer as data, for the hints of a lesson. */
 
 import type { World } from '../../sim/cluster/world.ts';
+import type { Bilingual } from '../../sim/lib/language.ts';
 import type { WhyLine } from './print/lines.ts';
 import { sentenceOf } from './print/sentence.ts';
 import { whyEnglish } from './print/words-en.ts';
@@ -19,7 +20,7 @@ export interface ProvenOrigin {
   /** Its index in the world's input log. */
   readonly input: number;
   /** The sentence of the line that it has caused. */
-  readonly effect: { readonly en: string; readonly es: string };
+  readonly effect: Bilingual<string>;
 }
 
 export function* originsOf(world: World, question: WhyQuestion): Work<ProvenOrigin[]> {

@@ -3,14 +3,14 @@
 import type { CloudCollection } from '../k8s/api/protocols/cloud.ts';
 import type { KubeObject, Pod, Service } from '../k8s/api/types.ts';
 import type { KernelState, Process } from '../kernel/state.ts';
-import type { Language } from '../lib/language.ts';
+import type { Bilingual } from '../lib/language.ts';
 import type { Finding, Findings, Kinds, Sentences } from './finding.ts';
 import type { ObjectRef } from './refs.ts';
 
 /** The rules of one add-on. `why` calls them whether or not it is installed; a rule returns undefined if it has nothing to say. */
 export interface Diagnosis {
   /** The sentences for its own kinds of finding. */
-  readonly words?: Readonly<Record<Language, Partial<Sentences<Kinds>>>>;
+  readonly words?: Bilingual<Partial<Sentences<Kinds>>>;
   /** Its own namespace, if other workloads depend on what runs there. `why` does not take those objects for the user's. */
   readonly namespace?: string;
   /** Explains one of its custom resources, or a Pod, Service or Ingress in which the core rules find nothing wrong. */

@@ -10,6 +10,7 @@ import type { DiskSpace } from './files/disks.ts';
 import type { HostMount, HostMounts } from './files/mounts.ts';
 import type { LimitDetails } from './met-limit.ts';
 import type { Address, CallId, ClientTls, Protocol } from './network/call-types.ts';
+import type { Note } from './note.ts';
 import type { KernelEvent } from './queue.ts';
 import type { ChosenRoute } from './recorded-calls.ts';
 import type { FileNode, LogLine } from './state.ts';
@@ -191,7 +192,7 @@ export interface Io {
   /** Writes to the log of the machine's kernel, which `dmesg` prints. */
   kernelLog(text: string): void;
   /** Adds a sentence about this step to the event trace that people read: "Scheduled default/web to node-1". */
-  note(text: string): void;
+  note(note: Note): void;
 
   /** Sends this machine an event that it handles right after the current one, within the same step. */
   raise(event: KernelEvent): void;

@@ -23,6 +23,7 @@ import { endLimits, meetLimit } from './limits.ts';
 import { createNetwork } from './network/network.ts';
 import { openPortsAt } from './network/ports.ts';
 import { standsForOf } from './network/samples.ts';
+import type { Note } from './note.ts';
 import type { OutsideCall } from './outside-calls.ts';
 import { begin, belongsToStream, createProcesses, type Processes } from './processes.ts';
 import { createQueue, type KernelEvent, peek, pop, push, type QueueRow } from './queue.ts';
@@ -225,7 +226,7 @@ export function createKernel(
   let current: Process | undefined;
   let currentSeq = 0;
   let standsFor = 1;
-  let notes: string[] | undefined;
+  let notes: Note[] | undefined;
   const raised: KernelEvent[] = [];
   const typeHashes = new Map<string, number>();
   const charts = new Map<string, Chart>();
@@ -405,9 +406,9 @@ export function createKernel(
     meetLimit: (text, details) => meetLimit(state, running(), text, details),
     endLimits: (uid) => endLimits(state, running(), uid),
     kernelLog: (text) => kernel.files.log(running().host, KERNEL_LOG, text),
-    note: (text) => {
-      if (notes === undefined) notes = [text];
-      else notes.push(text);
+    note: (note) => {
+      if (notes === undefined) notes = [note];
+      else notes.push(note);
     },
     raise: (event) => {
       raised.push(event);

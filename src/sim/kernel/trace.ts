@@ -2,6 +2,8 @@
  * The event trace: executed rows with their causes, state changes and notes. An idle cluster repeats the same hundred events every second,
  * so of the older rows only those that changed a state or left a note are kept, and the rows that caused them.
  */
+
+import type { Note } from './note.ts';
 import type { QueueRow } from './queue.ts';
 
 export interface TraceRow {
@@ -9,8 +11,8 @@ export interface TraceRow {
   /** State of the receiving process before and after. */
   readonly before: string;
   readonly after: string;
-  /** Texts that the machine recorded with `io.note` in this step. */
-  readonly notes: readonly string[];
+  /** What the machine recorded with `io.note` in this step. */
+  readonly notes: readonly Note[];
 }
 
 export interface Trace {
@@ -30,7 +32,7 @@ export interface Trace {
   readonly isNotable: (row: TraceRow) => boolean;
 }
 
-export const NO_NOTES: readonly string[] = Object.freeze([]);
+export const NO_NOTES: readonly Note[] = Object.freeze([]);
 
 /** The newest rows are all kept. */
 const WHOLE_ROWS = 4_000;

@@ -1,17 +1,17 @@
 /** `trace` shows what has happened. */
 
-import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
-import type { Language } from '../../../sim/lib/language.ts';
+import { messageOf, type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
+import type { Bilingual, Language } from '../../../sim/lib/language.ts';
 import { isAddress } from '../../../sim/lib/network/resolver.ts';
 import { failureOf } from '../../../sim/linux/network/failure.ts';
 import { failureText, hopText } from '../../../sim/linux/network/hop-text.ts';
 import { lookingView } from '../../../sim/linux/network/looking.ts';
 import { type Departure, route as followPacket } from '../../../sim/linux/network/network.ts';
-import { traceInSpanish } from '../../why/trace-es.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { usageLine } from './own-help.ts';
 
 const DEFAULT_ROWS = 30;
+const YOU: Bilingual<string> = { en: 'you', es: 'tú' };
 
 /** Formats a time since the cluster was created as minutes, seconds and milliseconds: `1:05.123`. */
 export function moment(us: number): string {
@@ -19,11 +19,11 @@ export function moment(us: number): string {
   return `${Math.floor(seconds / 60)}:${(seconds % 60).toFixed(3).padStart(6, '0')}`;
 }
 
-function rowText({ atUs, from, to, what }: TraceRow, language: Language): string {
-  const isSpanish = language === 'es';
-  const [sender, receiver] = [from, to].map((name) => (isSpanish && name === 'you' ? 'tú' : name));
+function rowText(row: TraceRow, language: Language): string {
+  const { atUs, from, to } = row;
+  const [sender, receiver] = [from, to].map((name) => (name === 'you' ? YOU[language] : name));
   const who = to === '' ? sender : `${sender} → ${receiver}`;
-  return `${moment(atUs).padStart(10)}  ${who}  ${isSpanish ? traceInSpanish(what) : what}\n`;
+  return `${moment(atUs).padStart(10)}  ${who}  ${messageOf(row, language)}\n`;
 }
 
 export const trace: ShellCommand = {

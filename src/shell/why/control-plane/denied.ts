@@ -1,5 +1,6 @@
 /** Explains requests that the API server has denied lately, and would deny again. */
 
+import { noteText } from '../../../sim/cluster/observe/note-words.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { Attributes } from '../../../sim/cluster/observe/requests/authorizer.ts';
 import { rowsSince } from '../../../sim/cluster/observe/trace.ts';
@@ -74,7 +75,8 @@ function refusalsIn(context: Investigation): readonly Refusal[] {
   if (cached !== undefined) return cached;
   const found = new Map<string, Refusal | undefined>();
   for (const { notes, row } of rowsSince(context.kernel.trace, context.askedUs - STILL_ASKING_US))
-    for (const note of notes) {
+    for (const each of notes) {
+      const note = noteText(each);
       const key = note.startsWith('denied by ') ? `${row.from.split('/', 5)} ${note}` : undefined;
       if (key !== undefined && !found.has(key)) found.set(key, refusalOf(context, row, note));
     }

@@ -131,6 +131,7 @@ export const RETIRED_PARTS: readonly RetiredRow[] = [
   },
   {
     name: 'node-role.kubernetes.io/master',
+    successor: 'node-role.kubernetes.io/control-plane',
     fate: 'removed',
     since: 'v1.24',
     advice: {

@@ -3,6 +3,7 @@
  * shell, lessons, the fuzzer and `why` all use this.
  */
 import type { Kernel } from '../../kernel/kernel.ts';
+import type { Bilingual } from '../../lib/language.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 
 /** A parameter of a fault: a word in the shell, a field in a lesson. */
@@ -93,7 +94,7 @@ export function anyProcess(draw: Draw): { readonly process: string } | undefined
 export interface FaultDefinition<Kind extends string = string, Args = never> {
   readonly kind: Kind;
   readonly fields: Fields;
-  readonly words: { readonly en: FaultWords; readonly es: FaultWords };
+  readonly words: Bilingual<FaultWords>;
   /** @returns the error, in which case nothing has changed */
   inject(kernel: Kernel, args: Args, spec: ClusterSpec): string | undefined;
   /** Undefined for faults that are over at once and need no healing. */

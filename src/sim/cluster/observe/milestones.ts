@@ -7,9 +7,11 @@ import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
 import type { KubeEvent, KubeObject, Node, Pod } from '../../k8s/api/types.ts';
 import { valueAt } from '../../k8s/etcd/store/mvcc.ts';
 import { isEvent } from '../../kernel/events.ts';
+import { isNote, type Note } from '../../kernel/note.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import type { TraceRow } from '../../kernel/trace.ts';
 import { clusterStore } from './etcd.ts';
+import { noteText } from './note-words.ts';
 
 export type MilestoneKind =
   /** A new leader: an etcd member, a scheduler or a controller manager. */
@@ -37,20 +39,24 @@ export function milestonesOf({ row, notes }: TraceRow, state: KernelState): read
   const found: Milestone[] = [];
   const add = (kind: MilestoneKind, subject: string, what: string) => found.push({ atUs: row.at, kind, subject, what });
   for (const note of notes) {
-    if (note.startsWith('Revision ')) {
+    if (typeof note === 'string' && note.startsWith('Revision ')) {
       const change = changeOf(note, state);
       if (change !== undefined) add(...change);
-    } else if (note.startsWith('Became leader at term ') || note.includes(' became leader of ')) {
-      add('leader', row.to, note);
-    } else if (note.startsWith('container ')) {
-      const [, container = '', pod, how = ''] = /^container (\S+) of pod (\S+) ended: (.+)$/.exec(note) ?? [];
-      if (pod !== undefined) add('ended', `pod ${pod}`, `${container}: ${how}`);
+    } else if (isAboutNewLeader(note)) {
+      add('leader', row.to, noteText(note));
+    } else if (isNote(note, 'containerEnded')) {
+      add('ended', `pod ${note.pod}`, `${note.container}: ${note.how}`);
     }
   }
   const { event, to } = row;
   if (isEvent(event, 'EXITED') && to.endsWith('/systemd'))
     add('ended', event.process, String(event.signal ?? event.exitCode));
   return found;
+}
+
+/** Whether a member of etcd, or a program that holds a lease, has become the leader. */
+export function isAboutNewLeader(note: Note): boolean {
+  return typeof note === 'string' ? note.includes(' became leader of ') : note.kind === 'etcdBecameLeader';
 }
 
 /** Compares the object that etcd has just stored with its previous version. */

@@ -7,18 +7,30 @@ import type { TxnRequest } from '../../k8s/api/protocols/etcd.ts';
 import type { EtcdTag } from '../../k8s/apiserver/store/etcd-connection.ts';
 import type { EventOf, InternalEvent } from '../../kernel/events.ts';
 import { hasTag, isEvent } from '../../kernel/events.ts';
+import type { Note } from '../../kernel/note.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { completeSince, isAfter, type TraceRow as KernelRow, newestFirst, type Trace } from '../../kernel/trace.ts';
 import { isRecord } from '../../lib/is-record.ts';
+import type { Language } from '../../lib/language.ts';
+import { noteText } from './note-words.ts';
 
 /** One message between two components. */
 export interface TraceRow {
   readonly atUs: number;
   readonly from: string;
   readonly to: string;
+  /** In English. `messageOf` gives it in either language. */
   readonly what: string;
   readonly kind: 'call' | 'event' | 'fault' | 'input' | 'note' | 'state';
+  /** The notes of which `what` was made, if any. */
+  readonly notes?: readonly Note[];
+  /** Set if the row stands for several equal ones. */
+  readonly times?: number;
+}
+
+export function messageOf({ notes, times, what }: TraceRow, language: Language): string {
+  return notes ? `${joined(notes, language)}${times === undefined ? '' : ` ×${times}`}` : what;
 }
 
 /** The part of a world that is needed here. */
@@ -72,20 +84,28 @@ export function traceRowsOf(world: Traced, count: number, lookBack = usualLookBa
       if (known === undefined) failures.set(key, { index: rows.length, row, times: 1 });
       else {
         known.times++;
-        rows[known.index] = { ...known.row, what: `${row.what} ×${known.times}` };
+        rows[known.index] = repeated(known.row, row.what, known.times);
         continue;
       }
     }
     const later = rows.at(-1);
     if (later && isSame(later, row, repeats)) {
       repeats++;
-      rows[rows.length - 1] = { ...later, what: `${row.what} ×${repeats}` };
+      rows[rows.length - 1] = repeated(later, row.what, repeats);
     } else {
       repeats = 1;
       rows.push(row);
     }
   }
   return rows.slice(0, count).reverse();
+}
+
+function repeated(row: TraceRow, what: string, times: number): TraceRow {
+  return { ...row, what: `${what} ×${times}`, times };
+}
+
+function joined(notes: readonly Note[], language: Language): string {
+  return notes.map((note) => noteText(note, language)).join('; ');
 }
 
 /** @returns undefined for rows not worth showing */
@@ -100,8 +120,12 @@ export function wordsFor({ row, before, after, notes }: KernelRow, state: Kernel
     what,
     kind,
   });
-  const texts = notes.map(noteWords).filter((note) => note !== '');
-  if (texts.length > 0) return alone('note', to, texts.join('; '));
+  const noted = (kind: TraceRow['kind'], who: string, notes: readonly Note[]): TraceRow => ({
+    ...alone(kind, who, joined(notes, 'en')),
+    notes,
+  });
+  const shown = notes.map((note) => (typeof note === 'string' ? noteWords(note) : note)).filter((note) => note !== '');
+  if (shown.length > 0) return noted('note', to, shown);
   if (isEvent(event, 'REQUEST')) {
     const what = requestWords(event.body, from);
     return what === '' ? undefined : { atUs: row.at, from, to, what, kind: from === 'you' ? 'input' : 'call' };
@@ -111,11 +135,13 @@ export function wordsFor({ row, before, after, notes }: KernelRow, state: Kernel
     return what === '' ? undefined : { atUs: row.at, from, to, what, kind: 'event' };
   }
   if (isSpawned(event))
-    return isHelper(event.process) || after === '' ? undefined : alone('event', nameOf(event.process, state), 'starts');
+    return isHelper(event.process) || after === ''
+      ? undefined
+      : noted('event', nameOf(event.process, state), [{ kind: 'processStarted' }]);
   if (isEvent(event, 'EXITED')) {
     if (isHelper(event.process)) return undefined;
     const code = String(event.signal ?? event.exitCode);
-    return alone(code === '0' ? 'event' : 'fault', nameOf(event.process, state), `ends (${code})`);
+    return noted(code === '0' ? 'event' : 'fault', nameOf(event.process, state), [{ kind: 'processEnded', how: code }]);
   }
   if (isEvent(event, 'REPLY')) {
     if (!event.ok) return alone('fault', to, event.error);
@@ -138,7 +164,7 @@ export function isWorthKeeping({ row, before, after, notes }: KernelRow): boolea
   const { event, cause } = row;
   if (before === after && notes.length === 0 && !TELLING_EVENTS.has(event.type)) return false;
   if (isSpawned(event) || isEvent(event, 'EXITED')) return !isHelper(event.process);
-  if (before !== after || notes.some((note) => !renewal.test(note))) return true;
+  if (before !== after || notes.some((note) => typeof note !== 'string' || !renewal.test(note))) return true;
   if (isEvent(event, 'REQUEST')) return cause === 0 || isWrite(event.body);
   if (isEvent(event, 'STREAM')) {
     const { item } = event;

@@ -252,7 +252,7 @@ export const etcdMachine = setup({
         }
       }),
     stop: ({ context }) => {
-      context.io.note('Stopped');
+      context.io.note({ kind: 'etcdStopped' });
       context.io.exit(0);
     },
   },

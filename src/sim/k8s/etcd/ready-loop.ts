@@ -228,7 +228,7 @@ function becomeReady(server: Server, io: Io): void {
     'cluster-id': server.disk.clusterId,
   });
   zap(io, 'info', 'embed/serve.go:124', 'ready to serve client requests');
-  io.note(`Ready to serve clients as ${server.config.name}`);
+  io.note({ kind: 'etcdReady', member: server.config.name });
   const { early } = server;
   server.early = [];
   for (const request of early) io.raise({ type: 'REQUEST', ...request });
@@ -352,7 +352,7 @@ export function armHeartbeat(server: Server, io: Io): void {
 export function leadershipGained(server: Server, io: Io): void {
   const { store } = server.disk;
   promote(store.leases, server.config.electionTimeoutUs, io.now);
-  io.note(`Became leader at term ${server.raft.term}`);
+  io.note({ kind: 'etcdBecameLeader', term: server.raft.term });
   armHeartbeat(server, io);
   armExpiry(server, io);
 }
@@ -362,7 +362,7 @@ export function leadershipLost(server: Server, io: Io): void {
   io.clearTimer('heartbeat');
   io.clearTimer('expiry');
   io.clearTimer('checkpoint');
-  io.note(`Is no longer leader at term ${server.raft.term}`);
+  io.note({ kind: 'etcdLostLeadership', term: server.raft.term });
 }
 
 function logNotes(server: Server, io: Io): void {

@@ -195,7 +195,7 @@ export function recordRegistration(me: KubeletMemory, io: Io, { node }: NodeTag,
     klog(io, 'I', 'kubelet_node_status.go:124', `"Node was previously registered" node="${name}"`);
   }
   klog(io, 'I', 'kubelet_node_status.go:78', `"Successfully registered node" node="${name}"`);
-  io.note(`node ${name} has registered`);
+  io.note({ kind: 'nodeRegistered', node: name });
 }
 
 /** Conditions that do not change keep their transition times. */

@@ -30,11 +30,9 @@ export function sync(me: KubeProxy, io: Io): void {
   const change = me.nft !== undefined ? nftablesChange(me) : full ? fullChange(me, rules) : partialChange(me, rules);
   const udpServices = me.udpChanged || full ? new Map(ruleSets(me).flatMap(udpEndpoints)) : undefined;
   me.udpChanged = false;
-  if (full) io.note('writes all of its rules');
+  if (full) io.note({ kind: 'wroteAllRules' });
   else if (names.length > 0)
-    io.note(
-      `writes the rules of ${names.slice(0, 3).join(', ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`,
-    );
+    io.note({ kind: 'wroteRules', services: names.slice(0, 3), more: Math.max(0, names.length - 3) });
   if (me.nft === undefined) run(me, io, Object.freeze({ ...change, udpServices }));
   else syncNftables(me, io, Object.freeze({ ...change, udpServices }), full);
 }

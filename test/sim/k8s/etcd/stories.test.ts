@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { noteText } from '../../../../src/sim/cluster/observe/note-words.ts';
 import { newestFirst } from '../../../../src/sim/kernel/trace.ts';
 import { parseDuration } from '../../../../src/sim/lib/time/time.ts';
 import { EtcdWorld } from './etcd-world.ts';
@@ -28,7 +29,10 @@ function newsSince(world: EtcdWorld, seen: number): string[] {
   for (const { row, before, after, notes } of newestFirst(world.kernel.trace)) {
     if (row.seq === seen) break;
     const who = `${(row.at / 1e6).toFixed(3)}s  ${row.to === '' ? String(row.event['process'] ?? '') : row.to}`;
-    const what = [...(before === after ? [] : [`${before === '' ? '' : `${before} → `}${after}`]), ...notes];
+    const what = [
+      ...(before === after ? [] : [`${before === '' ? '' : `${before} → `}${after}`]),
+      ...notes.map((note) => noteText(note)),
+    ];
     for (const line of what.reverse()) lines.push(`${who}  ${line}`);
   }
   return lines.reverse();

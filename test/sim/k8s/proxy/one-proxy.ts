@@ -1,4 +1,6 @@
 /** The kube-proxy of node-1 in a test cluster, started with flags, and ways to look at its node. */
+
+import { noteText } from '../../../../src/sim/cluster/observe/note-words.ts';
 import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
 import { type NetworkCommand, runNetworkCommand } from '../../../../src/sim/linux/netfilter/iptables.machine.ts';
 import { networkOf } from '../../../../src/sim/linux/network/connection-routing.ts';
@@ -43,7 +45,7 @@ export function oneProxy(flags: string, objects: readonly KubeObject[] = [], pre
     notes: (sinceUs = 0) =>
       world.kernel.trace.rows
         .filter(({ row }) => row.to === 'node-1/kube-proxy' && row.at >= sinceUs)
-        .flatMap(({ notes }) => notes)
+        .flatMap(({ notes }) => notes.map((note) => noteText(note)))
         .filter((note) => note.startsWith('writes')),
   };
 }

@@ -1,4 +1,4 @@
-/** Fills in the placeholders of a call's texts, and quotes their values for the language of the text. */
+/** Fills in the placeholders of a call's texts, and quotes their values for the syntax of the text. */
 
 import { readQuery } from '../../../k8s/api/http.ts';
 import { type Placeholder, partsOf } from '../../../k8s/api/protocols/own-call.ts';
@@ -19,7 +19,7 @@ export interface Values {
   onMissing?(problem: string): void;
 }
 
-export type Language = 'text' | 'url' | 'json' | 'postgres' | 'mysql';
+type Syntax = 'text' | 'url' | 'json' | 'postgres' | 'mysql';
 
 /** A loop of calls could double a text in each round. */
 const MAX_CHARACTERS = 4_000_000;
@@ -27,12 +27,12 @@ const MAX_CHARACTERS = 4_000_000;
 const MAX_JSON_DEPTH = 200;
 
 /** @throws LimitError */
-export function fill(template: string, values: Values, language: Language = 'text'): string {
+export function fill(template: string, values: Values, syntax: Syntax = 'text'): string {
   let text = '';
   let quote = '';
   for (const part of partsOf(template)) {
-    if (typeof part === 'string') quote = quoteAfter(part, quote, language);
-    text += typeof part === 'string' ? part : quoted(part, placeholderValue(part, values), language, quote);
+    if (typeof part === 'string') quote = quoteAfter(part, quote, syntax);
+    text += typeof part === 'string' ? part : quoted(part, placeholderValue(part, values), syntax, quote);
     checkLimit(text.length, MAX_CHARACTERS, 'characters in a text of a call');
   }
   return text;
@@ -137,32 +137,32 @@ function isDeeper(value: unknown, levels: number): boolean {
 }
 
 /** The quotation mark that is open after a piece of text, or none. */
-function quoteAfter(text: string, before: string, language: Language): string {
+function quoteAfter(text: string, before: string, syntax: Syntax): string {
   let quote = before;
-  for (const [mark] of text.matchAll(language === 'postgres' ? /['"]/g : /\\.|['"]/g))
+  for (const [mark] of text.matchAll(syntax === 'postgres' ? /['"]/g : /\\.|['"]/g))
     if (mark.length === 1 && (quote === '' || quote === mark)) quote = quote === '' ? mark : '';
   return quote;
 }
 
 /** Outside of quotes, a variable or file is a part of the text, such as a host or a table. Any other value is data. */
-function quoted({ source, key }: Placeholder, value: string, language: Language, quote: string): string {
+function quoted({ source, key }: Placeholder, value: string, syntax: Syntax, quote: string): string {
   const isSetting = source === 'env' || source === 'file';
-  if (language === 'text') return value;
-  if (language === 'url') {
+  if (syntax === 'text') return value;
+  if (syntax === 'url') {
     const isEncoded = source === 'path' || (source === 'query' && key === '');
     // A lone surrogate cannot be encoded.
     return isSetting || isEncoded ? value : encodeURIComponent(value.replace(/\p{Cs}/gu, '\ufffd'));
   }
-  if (quote !== '') return escaped(value, language, quote);
+  if (quote !== '') return escaped(value, syntax, quote);
   if (isSetting) return value;
-  if (language === 'json') return jsonOf(value) === undefined ? JSON.stringify(value) : value.trim();
+  if (syntax === 'json') return jsonOf(value) === undefined ? JSON.stringify(value) : value.trim();
   if (value === '') return 'NULL';
-  return /^(0|[1-9]\d{0,14})$/.test(value) ? value : `'${escaped(value, language, "'")}'`;
+  return /^(0|[1-9]\d{0,14})$/.test(value) ? value : `'${escaped(value, syntax, "'")}'`;
 }
 
-function escaped(value: string, language: Language, quote: string): string {
-  if (language !== 'json')
-    return (language === 'mysql' ? value.replaceAll('\\', '\\\\') : value).replaceAll(quote, quote + quote);
+function escaped(value: string, syntax: Syntax, quote: string): string {
+  if (syntax !== 'json')
+    return (syntax === 'mysql' ? value.replaceAll('\\', '\\\\') : value).replaceAll(quote, quote + quote);
   const inner = JSON.stringify(value).slice(1, -1);
   return quote === "'" ? inner.replaceAll("'", "\\'") : inner;
 }

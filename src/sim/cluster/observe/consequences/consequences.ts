@@ -4,11 +4,14 @@
  */
 
 import { isEvent } from '../../../kernel/events.ts';
+import { isNote, type Note } from '../../../kernel/note.ts';
 import type { QueueRow } from '../../../kernel/queue.ts';
 import type { KernelState } from '../../../kernel/state.ts';
 import type { TraceRow } from '../../../kernel/trace.ts';
 import { at, integer, text } from '../../../lib/fields.ts';
 import { type Hop, type HopAct, hopOf, partOf } from '../hops.ts';
+import { isAboutNewLeader } from '../milestones.ts';
+import { noteText } from '../note-words.ts';
 import { objectNamed } from '../objects.ts';
 import { nameOf } from '../trace.ts';
 import type { Fact, FactKind, Subject, Verb } from './fact.ts';
@@ -94,16 +97,16 @@ export function createConsequenceReader(
     });
   };
 
-  const factsOfNote = (note: string, row: QueueRow, state: KernelState): Fact[] => {
+  const factsOfNote = (note: Note, row: QueueRow, state: KernelState): Fact[] => {
     const actor = partOf(row.to, state);
     const fact = (kind: FactKind, subject: Subject, detail = '', message?: Hop) => [
       { kind, atUs: row.at, subject, actor, detail, hop: message },
     ];
-    const services = /^writes the rules of (.+?)( and \d+ more)?$/.exec(note)?.[1]?.split(', ') ?? [];
+    const services = isNote(note, 'wroteRules') ? note.services : [];
     const service = services.map((name) => subjectNamed('Service', name)).find((each) => touched.has(keyOf(each)));
     const server = servers.get(row.to);
     if (service) return fact('rules', service, '', server ? hop(server, actor, 'isChanged', service) : undefined);
-    const [, podName, how] = /^container \S+ of pod (\S+) ended: (.+)$/.exec(note) ?? [];
+    const { pod: podName, how } = isNote(note, 'containerEnded') ? note : {};
     const pod = subjectNamed('Pod', podName ?? '');
     if (how !== undefined && (touched.has(keyOf(pod)) || caused.has(row.seq))) {
       const object = objectNamed(state, `pod/${podName}`);
@@ -113,11 +116,11 @@ export function createConsequenceReader(
       return fact('ended', pod, how);
     }
     if (!isOnMachines) return [];
-    if (note.startsWith('Became leader at term ') || note.includes(' became leader of ')) {
+    if (isAboutNewLeader(note)) {
       touched.add(actor);
       return fact('leader', programSubject(actor));
     }
-    const [, backend, health] = /^lb: (\S+) is (up|down)$/.exec(note) ?? [];
+    const [, backend, health] = /^lb: (\S+) is (up|down)$/.exec(noteText(note)) ?? [];
     return backend ? fact('balanced', { kind: '', namespace: '', name: backend }, health) : [];
   };
 

@@ -31,7 +31,7 @@ export function chargeQuotas(server: Server, request: ApiRequest, quotas?: reado
   for (const quota of known) {
     const used = usedAfter(quota, kind, change, server.io.wallMs());
     if (isFailure(used)) {
-      server.io.note(`denied by admission: ${used.message}`);
+      server.io.note({ kind: 'deniedByAdmission', message: used.message });
       return refuseAt(request, 'admission', used, { kind: 'plugin', name: 'ResourceQuota' });
     }
     if (used !== undefined) charges.push({ quota, used });

@@ -211,11 +211,11 @@ export function noteAdmission(server: Server, request: ApiRequest): undefined {
   if (change === undefined || change.operation === 'UPDATE' || QUIET.has(change.prefix)) return;
   const verb = change.operation === 'CREATE' ? 'create' : 'delete';
   const { plural } = kindOfChange(server, request, change);
-  server.io.note(`admitted: ${verb} ${plural} ${change.key} for ${request.attributes.user.name}`);
+  server.io.note({ kind: 'admitted', verb, resource: plural, key: change.key, user: request.attributes.user.name });
 }
 
 function noteRefusal({ io }: Server, refused: Status): undefined {
-  io.note(`denied by admission: ${refused.message}`);
+  io.note({ kind: 'deniedByAdmission', message: refused.message });
 }
 
 function propose(server: Server, request: ApiRequest): undefined {

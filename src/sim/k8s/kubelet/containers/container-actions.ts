@@ -124,8 +124,10 @@ export function recordExit(context: ContainerContext): void {
   if (container.waiting?.reason !== POST_START_ERROR) container.waiting = undefined;
   requestSync(io, pod);
   const ended = container.current;
-  if (ended !== undefined)
-    io.note(`container ${container.name} of pod ${pod.key} ended: ${ended.reason} (exit code ${ended.exitCode})`);
+  if (ended !== undefined) {
+    const how = `${ended.reason} (exit code ${ended.exitCode})`;
+    io.note({ kind: 'containerEnded', container: container.name, pod: pod.key, how });
+  }
 }
 
 /** Whether the restart back-off, counted from the container's exit, is still running. */

@@ -194,7 +194,7 @@ function recordResult(
     if (container.ready !== passing) {
       container.ready = passing;
       me.dirty.add(pod.uid);
-      io.note(`container ${container.name} of pod ${pod.key} is ${passing ? 'ready' : 'not ready'}`);
+      io.note({ kind: 'readinessChanged', container: container.name, pod: pod.key, isReady: passing });
       requestSync(io, pod);
     }
   } else if (!passing) {
