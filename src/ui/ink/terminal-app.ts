@@ -2,15 +2,15 @@
 
 import { loadLazyFilesAhead } from '../../platform/lazy-files.ts';
 import type { Device } from '../../platform/terminal.ts';
-import { isTyping, keyContextOf } from '../tutor/app/input/key-context.ts';
-import type { TutorSnapshot } from '../tutor/app/machine.ts';
 import { openFirstScreen, startClock, startTalk } from '../tutor/app/main-loop.ts';
 import { createFrameGate } from '../tutor/app/medium/frame-gate.ts';
 import { type Remote, until } from '../tutor/app/medium/remote.ts';
 import { remoteOf } from '../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
+import type { TutorSnapshot } from '../tutor/app/statechart/machine.ts';
 import { Tutor } from '../tutor/app/tutor.ts';
-import type { ViewModel } from '../tutor/app/view-model.ts';
+import { isTyping, keyContextOf } from '../tutor/app/views/key-context.ts';
+import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import { autoplay } from '../tutor/modes/lesson/autoplay.ts';
 import { stillDemo } from '../tutor/modes/website/still-website.ts';
 import { bigScreenOf, bigScreenPages } from './big-screen/big-screen.ts';
@@ -57,7 +57,10 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     hasEditor: true,
     hasPager: true,
     measures: terminalMeasures(model),
-    commands: { copy: () => copyInSight(tutor, model(), (sequence) => device?.write(sequence)) },
+    commands: {
+      copy: () =>
+        copyInSight(tutor, model(), options.platform.canCopy ? (sequence) => device?.write(sequence) : undefined),
+    },
     pages: (plain) => (plain.screen === 'talk' ? bigScreenPages : commandsByPage)({ ...plain, theme }),
     // A remark may fold the working screen, so it has the room of the folded screen.
     overflow: (plain) =>

@@ -1,5 +1,5 @@
 /** The first and the last rows of the big screen. */
-import { filterTarget } from '../../tutor/app/filtered-model.ts';
+import { filterTarget } from '../../tutor/app/views/filtered-model.ts';
 import { type BigScreenView, bigScreenViewOf } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { cells, clip, neutralise, toWidth, withoutColours } from '../../words/line.ts';
 import { inlineLines } from '../../words/markdown-lines.ts';

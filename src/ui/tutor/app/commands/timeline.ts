@@ -4,7 +4,7 @@ import { timelineWords } from '../../../cluster/timeline-words.ts';
 import { formatTime } from '../../../words/format-time.ts';
 import type { Channel } from '../../core/channel.ts';
 import type { TutorEvent } from '../machine.ts';
-import type { ViewModel } from '../view-model.ts';
+import type { ViewModel } from '../views/view-model.ts';
 
 /** Size of a large step, in cells. */
 const farCells = 10;
