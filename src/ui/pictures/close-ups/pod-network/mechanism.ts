@@ -4,17 +4,17 @@ import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { selectionOf } from '../../scene/path/services.ts';
-import type { Subject } from '../../scene/subject.ts';
-import { podsOfEntry } from '../../scene/workloads.ts';
-import type { Mechanism } from '../../slowly/narrator.ts';
-import { xrayWords } from '../../xray/words.ts';
+import type { Mechanism } from '../../mechanism/mechanism.ts';
+import { selectionOf } from '../../subject/services.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { podsOfEntry } from '../../subject/workloads.ts';
 import { callerOn, choose, type Wish } from './choice.ts';
 import { controlsOfCrossing } from './controls.ts';
 import type { Crossing } from './crossing.ts';
 import type { PodNetworkCloseUp } from './data.ts';
 import { narratePodNetwork } from './narrator.ts';
 import { closeUpOfCrossing } from './pod-network.ts';
+import { podNetworkWords } from './words.ts';
 
 const inputsSearched = 200;
 
@@ -37,7 +37,7 @@ export const podNetworkMechanism: Mechanism<PodNetworkCloseUp> = {
 };
 
 function wordsOf({ language }: Subject) {
-  return xrayWords[language].closeUps.podNetwork;
+  return podNetworkWords[language];
 }
 
 /** A key that is pressed redraws the screen, but changes nothing in the cluster. */

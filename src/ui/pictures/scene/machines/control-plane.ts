@@ -7,7 +7,7 @@ import type { Process } from '../../../../sim/cluster/world.ts';
 import { isPart } from '../../../cluster/cluster-map.ts';
 import type { PartView } from '../../../cluster/parts-view.ts';
 import { partOfProgram } from '../../../cluster/stand-ins.ts';
-import { hostsOf } from '../hosts.ts';
+import { hostsOf } from '../../subject/hosts.ts';
 import { programTones } from '../programs.ts';
 import { type Component, isTrouble, type Note, type Place } from '../scene.ts';
 import { type Context, failedRequests, type Noted, namesIn, noteOf, type State, stateOfPart } from './context.ts';
@@ -21,7 +21,7 @@ export function youOf(context: Context): Noted<Place> {
   const { isBeingBuilt, view, words, world } = context;
   const you: Place = { key: 'kubectl', name: words.you, tone: 'plain', standsFor: ['kubectl', 'node/laptop'] };
   const servers = partsOf(context, 'kube-apiserver');
-  const isBooting = view.pods.length === 0 && servers.every(({ state }) => state === 'not yet');
+  const isBooting = view.pods.length === 0 && servers.every(({ state }) => state === 'notStarted');
   if (isBooting || (isBeingBuilt && !hasKubeconfig(world.kernel.state))) return { place: you, notes: [] };
   const failed = failedRequests(context);
   const isRefused =
