@@ -7,7 +7,7 @@ import type { Channel } from '../../core/channel.ts';
 import { isAtPrompt } from '../../core/common-state.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { needsOnlyTime } from '../../modes/lesson/step.ts';
-import type { ViewModel } from '../view-model.ts';
+import type { ViewModel } from '../views/view-model.ts';
 
 const rewindUs = 10_000_000;
 /** Speeds selected with `+` and `-`, in simulated seconds per real second. */

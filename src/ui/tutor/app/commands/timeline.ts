@@ -3,7 +3,7 @@
 import { timelineWords } from '../../../cluster/timeline-words.ts';
 import { formatTime } from '../../../words/format-time.ts';
 import type { Channel } from '../../core/channel.ts';
-import type { TutorEvent } from '../machine.ts';
+import type { TutorEvent } from '../statechart/events.ts';
 import type { ViewModel } from '../views/view-model.ts';
 
 /** Size of a large step, in cells. */

@@ -1,4 +1,6 @@
 /** The commands of the clock, the timeline and `why`. */
+
+import { expect, test } from 'vitest';
 import { nextTurn } from '../../../../../src/platform/next-turn.ts';
 import { clockCommands } from '../../../../../src/ui/tutor/app/commands/clock.ts';
 import { shownSpan, timelineCommands } from '../../../../../src/ui/tutor/app/commands/timeline.ts';
@@ -6,7 +8,6 @@ import { whyCommands } from '../../../../../src/ui/tutor/app/commands/why.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
 import { type Parts, settle, stubTutor, text } from '../../stub-tutor.ts';
-import { expect, test } from 'vitest';
 
 const second = 1_000_000;
 const { badSpeed, nothingEarlier, resumeByKey, resumeByWord, rewound, speed } = text.clock;
