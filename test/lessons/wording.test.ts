@@ -3,24 +3,22 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { DICTIONARY, sourcePaths } from '../rules/support/dictionaries.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
 const lessonFiles = readdirSync(`${root}lessons-content`, { recursive: true, encoding: 'utf8' }).map(
   (name) => `${root}lessons-content/${name}`,
 );
-const screenWords = [
-  ...readdirSync(`${root}src/ui/tutor/app/text`).map((name) => `${root}src/ui/tutor/app/text/${name}`),
-  ...readdirSync(`${root}src/shell/why`, { recursive: true }).map((name) => `${root}src/shell/why/${name}`),
-];
+const dictionaries = sourcePaths.filter((path) => DICTIONARY.test(path)).map((path) => `${root}src/${path}`);
 const english = [
   ...lessonFiles.filter((name) => name.endsWith('/en.md')),
-  ...screenWords.filter((name) => /\/(en|\w+-en)\.ts$/.test(name)),
+  ...dictionaries.filter((name) => !name.endsWith('-es.ts')),
   `${root}docs/AUTHORING.md`,
 ];
 const spanish = [
   ...lessonFiles.filter((name) => /\/(es\.md|lesson\.yaml|exercises\/.*\.yaml)$/.test(name)),
-  ...screenWords.filter((name) => /\/(es|\w+-es)\.ts$/.test(name)),
+  ...dictionaries.filter((name) => !name.endsWith('-en.ts')),
   `${root}docs/AUTHORING.es.md`,
 ];
 

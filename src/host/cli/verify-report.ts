@@ -1,5 +1,6 @@
 /** The text that `verify` prints about one subject. */
 import type { Rehearsal } from '../../lessons/verify/rehearsal/rehearse.ts';
+import { counted } from '../../sim/lib/language.ts';
 import { formatSchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import type { Proof } from './verify-order.ts';
 
@@ -21,6 +22,5 @@ export function reportOf({ checks, id, ok, rehearsal }: Proof, demoFile?: string
 }
 
 function summaryOf({ commands, warnings }: Rehearsal): string {
-  const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
   return `${counted(commands, 'command')} ran, ${counted(warnings.length, 'warning')}`;
 }

@@ -1,7 +1,7 @@
 /** Formats a scheduling decision as tables: the filter that rejected each node, and the scores of the others. */
 import type { Language } from '../../sim/lib/language.ts';
 import { columns } from '../../sim/lib/text-columns.ts';
-import { ownWords } from './own-messages.ts';
+import { ownWords } from './own-words.ts';
 
 export interface ShownDecision {
   /** Node → the plugin that rejected it and its reason; undefined if the node is feasible. */

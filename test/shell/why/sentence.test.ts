@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DICTIONARIES } from '../../../src/shell/why/print/sentence.ts';
+import { DICTIONARIES } from '../../../src/shell/why/print/statement-words.ts';
 
 // The printer takes the first sentence that it finds, so a second one would be hidden.
 test.each(Object.entries(DICTIONARIES))('no kind has sentences in two dictionaries: %s', (_language, dictionaries) => {

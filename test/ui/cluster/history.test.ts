@@ -5,10 +5,10 @@ import { History } from '../../../src/ui/cluster/history.ts';
 const fault = { type: 'fault', fault: { kind: 'power', host: 'n1' }, heal: false };
 
 function open(earliestUs = 0, now = 0) {
-  const rowAt = (at: number, note: string) => ({ row: { at, seq: 0, to: 'n1/etcd', event: {} }, notes: [note] });
+  const rowAt = (at: number, note: unknown) => ({ row: { at, seq: 0, to: 'n1/etcd', event: {} }, notes: [note] });
   const world = {
     now,
-    kernel: { state: {}, trace: { rows: [rowAt(now, 'Became leader at term 1')] } },
+    kernel: { state: {}, trace: { rows: [rowAt(now, { kind: 'etcdBecameLeader', term: 1 })] } },
     inputs: [] as object[],
     inputCount: 0,
     inputsSince: (from: number, to?: number) => world.inputs.slice(from, to),

@@ -1,11 +1,12 @@
 /** The flags that several commands take. */
 import { AREAS } from '../../../lessons/incidents/plan.ts';
+import { LANGUAGES } from '../../../sim/lib/language.ts';
 import type { Flag, Parsed } from '../flags.ts';
 
 export const language: Flag = {
   name: 'lang',
   value: 'LANG',
-  choices: ['es', 'en'],
+  choices: LANGUAGES.toReversed(),
   about: 'language (default: K8SD_LANG, in the tutor your last choice, else the locale)',
 };
 export const json: Flag = { name: 'json', about: 'print one JSON document and nothing else' };

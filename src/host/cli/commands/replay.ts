@@ -37,8 +37,9 @@ export const runReplay: CommandRun = async (parsed, context) => {
   const { rows, isWhole, steps, atUs, hash } = replayed;
   const isSame = until !== undefined || hash === session.hash;
   if (parsed.switches.has('json')) {
+    const trace = rows.map(({ atUs, from, to, what, kind }) => ({ atUs, from, to, what, kind }));
     context.stdout.write(
-      `${JSON.stringify({ seed: session.seed, cluster: session.spec.name, steps, atUs, hash, ok: isSame, trace: rows }, undefined, 2)}\n`,
+      `${JSON.stringify({ seed: session.seed, cluster: session.spec.name, steps, atUs, hash, ok: isSame, trace }, undefined, 2)}\n`,
     );
   } else {
     for (const row of rows) {

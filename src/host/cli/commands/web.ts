@@ -6,6 +6,7 @@ import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import { openLessons, runOnlyText } from '../../../lessons/format/load/open-lessons.ts';
 import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
+import { counted } from '../../../sim/lib/language.ts';
 import { isWebAddress } from '../../../ui/web/site/link.ts';
 import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
@@ -134,7 +135,7 @@ async function writeSite(
 
 function reportOf({ count, removed, replaced }: WrittenFolder, folder: string): string[] {
   const pages = removed.filter((path) => path.endsWith('.html')).sort();
-  const files = removed.length === 1 ? '1 file' : `${removed.length} files`;
+  const files = counted(removed.length, 'file');
   return [
     `Wrote ${count} files to ${folder}. Any static web server can serve that folder; a browser cannot open it as a file.`,
     ...(removed.length === 0

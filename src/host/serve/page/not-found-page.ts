@@ -16,7 +16,8 @@ const words = {
 
 /** It has no script to learn the visitor's language, so it speaks both. */
 export function notFoundPage({ address = '/', language }: DocumentOptions): Page {
-  const [lang, other] = language === 'es' ? (['es', 'en'] as const) : (['en', 'es'] as const);
+  const lang = language === 'es' ? 'es' : 'en';
+  const other = lang === 'es' ? 'en' : 'es';
   const { about, title } = words[lang];
   const translation = { tag: 'p', children: [`${words[other].title}.`], attributes: { lang: other } };
   const buttons: Button[] = [

@@ -1,7 +1,4 @@
 /** What each component of Kubernetes does, for `explain kubelet` and for the lessons that include the same text. */
-import type { Bilingual } from '../../../sim/lib/language.ts';
-import { accountsEnglish } from './words-en.ts';
-import { accountsSpanish } from './words-es.ts';
 
 export const COMPONENTS = [
   'etcd',
@@ -19,8 +16,6 @@ export const ACCOUNT_PARTS = ['does', 'flags', 'without'] as const;
 
 /** Markdown with paragraphs, lists, bold and code only. */
 export type Accounts = Readonly<Record<Component, Readonly<Record<(typeof ACCOUNT_PARTS)[number], string>>>>;
-
-export const accountsIn: Bilingual<Accounts> = { en: accountsEnglish, es: accountsSpanish };
 
 const OTHER_NAMES: Readonly<Record<string, Component>> = {
   addon: 'add-ons',

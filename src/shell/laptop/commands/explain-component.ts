@@ -1,8 +1,9 @@
 /** `explain kubelet`: the account of a component, with the flags that it has in this cluster. */
-import { ACCOUNT_PARTS, accountsIn, type Component } from '../accounts/accounts.ts';
+import { ACCOUNT_PARTS, type Component } from '../accounts/accounts.ts';
+import { accountsIn } from '../accounts/words.ts';
 import type { CommandIo } from '../command.ts';
 import { stateOf } from '../machine-state.ts';
-import { ownWords } from '../own-messages.ts';
+import { ownWords } from '../own-words.ts';
 
 const LINE_WIDTH = 76;
 

@@ -6,14 +6,13 @@
 import type { DecisionRecord } from '../../../sim/cluster/observe/scheduler.ts';
 import { allKinds, findKind } from '../../../sim/k8s/api/kinds.ts';
 import { editDistance } from '../../../sim/lib/edit-distance.ts';
-import { whyEnglish } from '../../why/print/words-en.ts';
-import { whySpanish } from '../../why/print/words-es.ts';
+import { whyWords } from '../../why/print/words.ts';
 import { allRetired, type Retired, retiredByTopic, retiredCalled, storyOf } from '../../why/then-and-now.ts';
 import { COMPONENTS, componentCalled } from '../accounts/accounts.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { decisionText } from '../decision-text.ts';
 import { stateOf } from '../machine-state.ts';
-import { ownWords } from '../own-messages.ts';
+import { ownWords } from '../own-words.ts';
 import { explainComponent } from './explain-component.ts';
 import { splitNamespace } from './namespace-flag.ts';
 import { usageLine } from './own-help.ts';
@@ -87,7 +86,7 @@ function wrapped(names: readonly string[]): string[] {
 }
 
 function stories(retired: readonly Retired[], io: CommandIo): number {
-  const words = io.memory.language() === 'es' ? whySpanish : whyEnglish;
+  const words = whyWords[io.memory.language()];
   for (const each of retired)
     io.stdout(`${each.program === undefined ? '' : `${each.program} `}${storyOf(each, words)}\n`);
   return 0;

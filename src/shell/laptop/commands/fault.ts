@@ -7,7 +7,7 @@ import { describeFault, FAULTS, type Fault, isLasting, usageOf } from '../../../
 import { columns } from '../../../sim/lib/text-columns.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { stateOf } from '../machine-state.ts';
-import { ownWords } from '../own-messages.ts';
+import { ownWords } from '../own-words.ts';
 import { brokenByHand } from '../session-memory.ts';
 import { usageLine } from './own-help.ts';
 

@@ -1,7 +1,7 @@
 /** `help`, `history`, and the message for real programs that are not simulated, instead of "command not found". */
 import { columns } from '../../../sim/lib/text-columns.ts';
 import { type CommandIo, notSimulated, type ShellCommand } from '../command.ts';
-import { ownWords } from '../own-messages.ts';
+import { ownWords } from '../own-words.ts';
 import { helpRows } from './help-words.ts';
 import { explainKindConfig } from './kind-config.ts';
 

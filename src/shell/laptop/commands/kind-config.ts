@@ -6,7 +6,7 @@ import { resolvePath } from '../../../sim/lib/paths.ts';
 import { loadYamlDocuments } from '../../../sim/lib/yaml/load.ts';
 import { type CommandIo, notSimulated } from '../command.ts';
 import { nameList } from '../home/name-list.ts';
-import { ownWords } from '../own-messages.ts';
+import { ownWords } from '../own-words.ts';
 import { mainNodeOf, nodesOf } from './minikube/invocation.ts';
 
 const MAX_NAMED_NODES = 6;

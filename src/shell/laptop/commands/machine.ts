@@ -9,7 +9,7 @@ import { parentOf, resolvePath } from '../../../sim/lib/paths.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { nameList } from '../home/name-list.ts';
 import { machineOf } from '../machine-state.ts';
-import { ownWords } from '../own-messages.ts';
+import { ownWords } from '../own-words.ts';
 import { commandFlags } from './command-flags.ts';
 
 export const HOSTNAMECTL_FLAGS: Support = {

@@ -4,7 +4,7 @@ import { quote } from '../bash-text.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import { createGateway } from '../gateway.ts';
 import { describeRealFiles, realFilesIn } from '../home/real-files.ts';
-import { isYes, ownWords } from '../own-messages.ts';
+import { isYes, ownWords } from '../own-words.ts';
 import { sessionWithJobs } from '../sessions/save-session.ts';
 import { sessionToText } from '../sessions/session-text.ts';
 import { durationMs } from './clock.ts';

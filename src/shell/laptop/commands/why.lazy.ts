@@ -5,8 +5,8 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { finding } from '../../why/finding.ts';
 import { asData } from '../../why/print/json.ts';
 import { linesOf, type WhyLine } from '../../why/print/lines.ts';
-import { type WhyWords, whyEnglish } from '../../why/print/words-en.ts';
-import { whySpanish } from '../../why/print/words-es.ts';
+import { whyWords } from '../../why/print/words.ts';
+import type { WhyWords } from '../../why/print/words-en.ts';
 import { looksLikeUrl, requestOfUrl } from '../../why/requests/url.ts';
 import { type Answer, why, whyAnything, whyRequest } from '../../why/why.ts';
 import { type CommandIo, INTERRUPTED } from '../command.ts';
@@ -34,7 +34,7 @@ export async function runWhy(
   io: CommandIo,
   findUnmet?: () => Promise<readonly UnmetGoal[]>,
 ): Promise<number> {
-  const words = io.memory.language() === 'es' ? whySpanish : whyEnglish;
+  const words = whyWords[io.memory.language()];
   const options = readOptions(args, io, words);
   const found = typeof options === 'string' ? options : await answer(options, io, words, findUnmet);
   if (typeof found === 'string') {

@@ -52,7 +52,7 @@ export class LimitNotices {
   /** Call it after a command. @param typed  its text, whose own words are no limits */
   tell(print: (text: string) => void, typed: string): void {
     const { state } = this.#gateway.world.kernel;
-    const words = this.#memory.language() === 'es' ? limitsSpanish : limitsEnglish;
+    const words = { en: limitsEnglish, es: limitsSpanish }[this.#memory.language()];
     const fresh = limitsIn(state).filter((limit) => !this.#known.has(keyOf(limit)));
     for (const limit of fresh) this.#known.add(keyOf(limit));
     const settings = settingsByComponent(fresh).map(({ part, what, isFatal }) =>

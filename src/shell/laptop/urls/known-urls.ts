@@ -5,7 +5,7 @@ import { RELEASE_KEY } from '../../../sim/cluster/bootstrap/package-repository.t
 import { textOf } from '../../../sim/lib/bytes.ts';
 import { steadyRegex } from '../../../sim/lib/regex/steady-regex.ts';
 import { yamlOf } from '../../../sim/lib/yaml/sorted-yaml.ts';
-import { ownWords } from '../own-messages.ts';
+import { ownWords } from '../own-words.ts';
 import type { SessionMemory } from '../session-memory.ts';
 import { exampleAddressOf } from './example-address.ts';
 import { tutorialExample } from './tutorial-examples.ts';

@@ -1,4 +1,5 @@
 import type { Sentences } from '../../../sim/addons/finding.ts';
+import { counted } from '../../../sim/lib/language.ts';
 import { shorten } from '../print/shorten.ts';
 import type { EvidenceKinds } from './kinds.ts';
 
@@ -113,7 +114,7 @@ export const evidenceEnglish: Sentences<EvidenceKinds> = {
   initServes: ({ container, ports }) =>
     `Init container ${container} listens on ${ports}, but must exit before the next one starts. A sidecar needs restartPolicy: Always.`,
   heldBack: ({ setting, pods }) =>
-    `Its updateStrategy has ${setting}, so ${pods === 1 ? '1 pod keeps' : `${pods} pods keep`} an earlier template.`,
+    `Its updateStrategy has ${setting}, so ${counted(pods, 'pod keeps', 'pods keep')} an earlier template.`,
   notRunYet: ({ schedule, zone }) => `It has not run on schedule yet: “${schedule}”, in the time zone ${zone}.`,
   leavesOut: ({ nodes }) => `It starts no pod on ${nodes}.`,
   usesOfRequest: ({ subject, resource, used, percent, goal }) =>

@@ -1,4 +1,5 @@
 import type { Sentences } from '../../../sim/addons/finding.ts';
+import { counted } from '../../../sim/lib/language.ts';
 import { shorten } from '../print/shorten.ts';
 import type { EvidenceKinds } from './kinds.ts';
 import { unless } from './words-en.ts';
@@ -120,7 +121,7 @@ export const evidenceSpanish: Sentences<EvidenceKinds> = {
   initServes: ({ container, ports }) =>
     `El contenedor init ${container} escucha en ${ports}, pero debe terminar para que arranque el siguiente. Un sidecar necesita restartPolicy: Always.`,
   heldBack: ({ setting, pods }) =>
-    `Su updateStrategy tiene ${setting}, así que ${pods === 1 ? '1 pod conserva' : `${pods} pods conservan`} una plantilla anterior.`,
+    `Su updateStrategy tiene ${setting}, así que ${counted(pods, 'pod conserva', 'pods conservan')} una plantilla anterior.`,
   notRunYet: ({ schedule, zone }) =>
     `Aún no se ha ejecutado según su horario: “${schedule}”, en la zona horaria ${zone}.`,
   leavesOut: ({ nodes }) => `No inicia ningún pod en ${nodes}.`,

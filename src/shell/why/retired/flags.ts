@@ -1,5 +1,7 @@
 /** Retired flags of the components. */
-import { externalCloud, noDockershim, type RetiredRow } from './row.ts';
+
+import type { RetiredRow } from './row.ts';
+import { externalCloud, noDockershim } from './words.ts';
 
 export const PROGRAMS = [
   'kubelet',

@@ -1,6 +1,7 @@
 /** Retired commands, programs, projects and ideas. */
 import { REMOVED_GATES } from '../../../sim/k8s/client/settings/feature-gates.ts';
-import { externalCloud, noDockershim, type RetiredRow } from './row.ts';
+import type { RetiredRow } from './row.ts';
+import { externalCloud, noDockershim } from './words.ts';
 
 function renamedLabel(label: string, since: string, now: string): RetiredRow {
   return {

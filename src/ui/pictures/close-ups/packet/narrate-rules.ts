@@ -152,7 +152,9 @@ function mayMatter(event: TracedEvent | undefined, { host }: PacketChoice): bool
     (happened.type === 'REPLY' && text(happened, 'error') !== '')
   )
     return true;
-  return event.notes.some((note) => /\/registry\/(endpointslices|services|pods)\//.test(note));
+  return event.notes.some(
+    (note) => typeof note === 'string' && /\/registry\/(endpointslices|services|pods)\//.test(note),
+  );
 }
 
 /** The most important first. */

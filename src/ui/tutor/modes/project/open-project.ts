@@ -11,7 +11,7 @@ import { ProjectRun } from '../../../../lessons/projects/project-run.ts';
 import { WAITING } from '../../../../lessons/projects/start-wait.ts';
 import { openCluster } from '../../../../lessons/start/open-cluster.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
-import { isYes } from '../../../../shell/laptop/own-messages.ts';
+import { isYes } from '../../../../shell/laptop/own-words.ts';
 import type { Shell } from '../../../../shell/laptop/shell.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { ProgramView } from '../../../cluster/parts-view.ts';
