@@ -1,6 +1,6 @@
 /** What a row of the trace says. */
 
-import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
+import { messageOf, type TraceRow } from '../../sim/cluster/observe/trace.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { formatMoment } from '../words/format-time.ts';
 import { neutraliseLine } from '../words/line.ts';
@@ -24,8 +24,9 @@ const tones: Readonly<Record<TraceRow['kind'], Tone | undefined>> = {
   state: 'good',
 };
 
-export function describeRow({ atUs, from, kind, to, what }: TraceRow, language: Language): RowText {
-  const message = neutraliseLine(traceWords[language].said(what));
+export function describeRow(row: TraceRow, language: Language): RowText {
+  const { atUs, from, kind, to } = row;
+  const message = neutraliseLine(messageOf(row, language));
   return {
     time: formatMoment(atUs),
     sender: shortName(from, language),
