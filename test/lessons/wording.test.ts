@@ -25,10 +25,18 @@ const spanish = [
 /** Matches whole words; `\b` would treat ñ and accented letters as word boundaries. */
 const word = (stems: string) => new RegExp(`(?<!\\p{L})(${stems})(?!\\p{L})`, 'giu');
 
+/** In a dictionary of both languages, each of these begins a part in one of them. */
+const PART = /(?=\bconst \w*(?:[eE]nglish|[sS]panish)|\be[ns]: )/;
+
+function withoutSpanishParts(text: string): string {
+  const isSpanish = (part: string) => /^(const \w*[sS]panish|es: )/.test(part);
+  return text.split(PART).map((part) => (isSpanish(part) ? part.replace(/.+/g, '') : part)).join('');
+}
+
 /** @returns `file:line: what was found` */
-function matchesIn(files: readonly string[], unwanted: RegExp): string[] {
+function matchesIn(files: readonly string[], unwanted: RegExp, part = (text: string) => text): string[] {
   return files.flatMap((file) =>
-    readFileSync(file, 'utf8')
+    part(readFileSync(file, 'utf8'))
       .split('\n')
       .flatMap((line, index) =>
         [...line.matchAll(unwanted)].map(([found]) => `${relative(root, file)}:${index + 1}: ${found}`),
@@ -55,7 +63,7 @@ test('lessons do not mention a talk or slides, which their readers have not seen
 });
 
 test('English texts use English quotation marks, and "fix" instead of "mend"', () => {
-  expect(matchesIn(english, /«[^»]*»/g)).toEqual([]);
+  expect(matchesIn(english, /«[^»]*»/g, withoutSpanishParts)).toEqual([]);
   expect(matchesIn(english, word('mend(?:s|ed|ing)?|anew'))).toEqual([]);
 });
 

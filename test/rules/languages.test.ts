@@ -25,8 +25,8 @@ const PLURALS = [
   /=== 1 \? (one|singular) : /,
 ];
 const LANGUAGE_IN_NAME = /(^|[-./])(en|es|english|spanish)[-./]/;
-/** An exported constant that has the type `Bilingual`, that type written out, or a value that begins with `en`. */
-const EXPORTED_DICTIONARY = /^export const \w+(: (Bilingual<|(Readonly<)?Record<Language,)| = \{\s*en:)/m;
+/** An exported constant that has the type `Bilingual`, that type written out, or a value whose `en` is a text or a name. */
+const EXPORTED_DICTIONARY = /^export const \w+(: (Bilingual<|(Readonly<)?Record<Language,)| = \{\s*en: (?!\w+\())/m;
 
 function pathsWhere(sources: Sources, isWrong: (path: string, text: string) => boolean): string[] {
   return [...sources].flatMap(([path, text]) => (isWrong(path, text) ? path : []));

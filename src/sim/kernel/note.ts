@@ -12,7 +12,7 @@ export interface NoteValues {
   /** `more` counts the Services that are not named. */
   wroteRules: { readonly services: readonly string[]; readonly more: number };
   admitted: { readonly verb: string; readonly resource: string; readonly key: string; readonly user: string };
-  deniedByAdmission: { readonly message: string };
+  deniedByAdmission: { readonly message: string | undefined };
   nodeRegistered: { readonly node: string };
   readinessChanged: { readonly container: string; readonly pod: string; readonly isReady: boolean };
   containerEnded: { readonly container: string; readonly pod: string; readonly how: string };

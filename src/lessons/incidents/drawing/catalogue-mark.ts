@@ -1,12 +1,13 @@
 /** The catalogue that a seed draws from, and its mark. Two people with the same mark get the same drafts from a seed. */
 import { hashText, mix } from '../../../sim/kernel/hash.ts';
+import { LANGUAGES } from '../../../sim/lib/language.ts';
 import type { Catalogue } from '../incident.ts';
 import { type IncidentPlan, isSeedOfDay } from '../plan.ts';
 
 /** Raise it when the same catalogue and seed give another draft. */
 const DRAWING_VERSION = 1;
 /** Fields that only tell about an entry. */
-const WORDING = new Set(['en', 'es', 'marks', 'source', 'lesson', 'skills', 'picture', 'look', 'shows']);
+const WORDING = new Set([...LANGUAGES, 'marks', 'source', 'lesson', 'skills', 'picture', 'look', 'shows']);
 
 /** The incident of a day is the same for everybody, so packs have no part in it. */
 export function catalogueOf(catalogue: Catalogue, { seed }: IncidentPlan): Catalogue {

@@ -2,7 +2,7 @@
 
 import type { Files } from '../../../platform/files.ts';
 import { joinPath } from '../../../platform/path.ts';
-import type { Language } from '../../../sim/lib/language.ts';
+import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';
 import type { WrittenLesson } from '../../format/lesson/lesson.ts';
 import { textCommandsAt } from '../../run/script/demonstration.ts';
 
@@ -28,7 +28,7 @@ export class Places {
 
   constructor(lesson: WrittenLesson, language: Language, files: Files) {
     const { demo, folder } = lesson;
-    const texts = [language, 'en', 'es'].map((name) => joinPath(folder, `${name}.md`));
+    const texts = [language, ...LANGUAGES].map((name) => joinPath(folder, `${name}.md`));
     this.mainFile = demo?.file ?? joinPath(folder, 'lesson.yaml');
     this.textFile = demo?.file ?? texts.find((file) => files.stat(file) !== undefined) ?? this.mainFile;
     this.#lesson = lesson;
