@@ -30,7 +30,10 @@ const PART = /(?=\bconst \w*(?:[eE]nglish|[sS]panish)|\be[ns]: )/;
 
 function withoutSpanishParts(text: string): string {
   const isSpanish = (part: string) => /^(const \w*[sS]panish|es: )/.test(part);
-  return text.split(PART).map((part) => (isSpanish(part) ? part.replace(/.+/g, '') : part)).join('');
+  return text
+    .split(PART)
+    .map((part) => (isSpanish(part) ? part.replace(/.+/g, '') : part))
+    .join('');
 }
 
 /** @returns `file:line: what was found` */
