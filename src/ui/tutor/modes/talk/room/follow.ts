@@ -3,20 +3,20 @@
  * has their own until the next step. Followers who turn pages themselves, or are still working on a repair, stay where they are until they ask to catch up.
  */
 
-import { stageVersionOf } from '../../../../../lessons/format/lesson/big-screen.ts';
+import { bigScreenVersionOf } from '../../../../../lessons/format/lesson/big-screen.ts';
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { demonstrationOf, movesShell } from '../../../../../lessons/run/script/demonstration.ts';
 import { commandsEqualTo } from '../../../../../lessons/texts/same-command.ts';
 import type { Leader } from '../../../../cluster/leader.ts';
-import type { Remote } from '../../../app/medium/remote.ts';
-import { textFor } from '../../../app/text/text.ts';
 import type { LessonRun } from '../../lesson/lesson-run.ts';
 import type { LessonView } from '../../lesson/step-view.ts';
-import type { VoteOption } from '../big-screen/big-screen-view.ts';
+import { textBefore } from '../../lesson/text-before.ts';
+import type { Remote } from '../../workspaces/remote.ts';
+import type { VoteOption } from '../big-screen/big-screen-state.ts';
 import type { Scenery } from '../big-screen/scenery.ts';
 import { slideOf } from '../script/slide.ts';
-import { textBefore } from '../text-before.ts';
+import { talkWords } from '../words.ts';
 import {
   type FollowerReport,
   inputsAfter,
@@ -117,7 +117,7 @@ export class Follower {
     const speaker = this.#speaker;
     const written = speaker && this.#lessonOf(speaker.lesson);
     if (!this.#isWatching || !written || !speaker.beat || speaker.isOver) return undefined;
-    const lesson = stageVersionOf(written);
+    const lesson = bigScreenVersionOf(written);
     // The follower has opened another lesson.
     if (this.#view && this.#view.id !== lesson.id && !this.#moving) return undefined;
     const { isBefore, isBeforeOutcome, isPaused, layout, options, page } = speaker.beat;
@@ -269,7 +269,7 @@ export class Follower {
   #replaceOutput(step: number, output: readonly string[]): void {
     if (output.join('\n') === (this.#shownOutput.get(step) ?? '')) return;
     this.#shownOutput.set(step, output.join('\n'));
-    const markdown = `**${textFor(this.#remote.language()).present.speakersOutput}**`;
+    const markdown = `**${talkWords[this.#remote.language()].speakersOutput}**`;
     this.#remote.replaceNote(`speaker ${step}`, output.length > 0 ? { tone: 'hint', markdown, output } : undefined);
   }
 
