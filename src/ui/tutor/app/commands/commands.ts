@@ -23,7 +23,7 @@ import { whyCommands } from './why.ts';
 export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedCommand, 'takeCommand'>> {
   return {
     ...attachCommands(tutor, tutor.folding, folderOf(tutor.options.progressPath), () => tutor.project?.noteAttach()),
-    ...clockCommands(tutor),
+    ...clockCommands(tutor, () => tutor.run?.goToGoal()),
     ...editorCommands(tutor),
     ...examCommands(tutor, tutor.exam, tutor.options.exams, tutor.workspaces),
     ...homeCommands(tutor),
@@ -39,7 +39,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     }),
     ...skillCommands(tutor),
     ...slowlyCommands(tutor),
-    ...timelineCommands(tutor),
+    ...timelineCommands(tutor, () => tutor.shell?.interrupt()),
     ...viewCommands(tutor, {
       folding: tutor.folding,
       component: () => tutor.run?.component(),
