@@ -1,7 +1,6 @@
 /** An open lesson, incident or exercise: its run and its cluster. It carries out the effects of `lesson.machine.ts`, and saves after each of them. */
 
-import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
-import { newTermsByStep } from '../../../../lessons/format/lesson/lesson.ts';
+import { type Lesson, newTermsByStep } from '../../../../lessons/format/lesson/lesson.ts';
 import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import { seedOf } from '../../../../lessons/format/lesson/seeds.ts';
 import { savedStep } from '../../../../lessons/format/lesson/step-after-edit.ts';
@@ -25,32 +24,28 @@ import { POLICIES, type Policy } from '../../core/policy.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import { commandsOfLesson } from '../../prompt/shell/composing.ts';
 import { ClusterSaver, hashOfWorld } from '../../saving/clusters/cluster-saver.ts';
-import {
-  type LessonFile,
-  type OpenedLesson,
-  openSavedLesson,
-  shareLessonFile,
-} from '../../saving/clusters/saved-lesson.ts';
+import { type LessonFile, type OpenedLesson, openSavedLesson, shareLessonFile } from '../../saving/clusters/saved-lesson.ts';
 import type { KeptAside } from '../../saving/clusters/unopened-session.ts';
 import { ProgressRecorder, progressOf } from '../../saving/progress/progress-recorder.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
 import type { OpenProject } from '../project/open-project.ts';
-import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
+import { type AttemptKeeper, type PlayedExercise, createAttemptKeeper } from './attempt-keeper.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
-import { GoalPredictor } from './goal-predictor.ts';
 import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed, hasSeenCause } from './lesson-frame.ts';
 import { LessonReload } from './lesson-reload.ts';
 import type { Autoplay, LessonRun } from './lesson-run.ts';
 import type { LessonServices } from './lesson-services.ts';
-import { progressOfCheck, taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
+import { taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
 import { playedUpTo } from './linked-step.ts';
-import { chooseMode, type Mode } from './mode.ts';
+import { type Mode, chooseMode } from './mode.ts';
 import { commandsRunAt } from './own-demo.ts';
-import { SetbackWatch } from './setback-watch.ts';
 import type { LessonView } from './step-view.ts';
+import { GoalPredictor } from './watchers/goal-predictor.ts';
+import { progressOfCheck } from './watchers/goal-watch.ts';
+import { SetbackWatch } from './watchers/setback-watch.ts';
 
 export interface OpenLessonOptions extends LessonServices {
   /** Called with the progress of restoring a saved cluster, 0…1. */
