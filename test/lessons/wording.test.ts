@@ -50,7 +50,9 @@ function matchesIn(files: readonly string[], unwanted: RegExp, part = (text: str
     part(readFileSync(file, 'utf8'))
       .split('\n')
       .flatMap((line, index) =>
-        [...line.matchAll(unwanted)].filter(([found]) => TO_REWORD[relative(root, file)] !== found).map(([found]) => `${relative(root, file)}:${index + 1}: ${found}`),
+        [...line.matchAll(unwanted)]
+          .filter(([found]) => TO_REWORD[relative(root, file)] !== found)
+          .map(([found]) => `${relative(root, file)}:${index + 1}: ${found}`),
       ),
   );
 }

@@ -24,13 +24,18 @@ import { POLICIES, type Policy } from '../../core/policy.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import { commandsOfLesson } from '../../prompt/shell/composing.ts';
 import { ClusterSaver, hashOfWorld } from '../../saving/clusters/cluster-saver.ts';
-import { type LessonFile, type OpenedLesson, openSavedLesson, shareLessonFile } from '../../saving/clusters/saved-lesson.ts';
+import {
+  type LessonFile,
+  type OpenedLesson,
+  openSavedLesson,
+  shareLessonFile,
+} from '../../saving/clusters/saved-lesson.ts';
 import type { KeptAside } from '../../saving/clusters/unopened-session.ts';
 import { ProgressRecorder, progressOf } from '../../saving/progress/progress-recorder.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { type ExerciseFrame, exerciseView } from '../practice/exercise-view.ts';
 import type { OpenProject } from '../project/open-project.ts';
-import { type AttemptKeeper, type PlayedExercise, createAttemptKeeper } from './attempt-keeper.ts';
+import { type AttemptKeeper, createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
 import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
@@ -40,7 +45,7 @@ import type { Autoplay, LessonRun } from './lesson-run.ts';
 import type { LessonServices } from './lesson-services.ts';
 import { taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
 import { playedUpTo } from './linked-step.ts';
-import { type Mode, chooseMode } from './mode.ts';
+import { chooseMode, type Mode } from './mode.ts';
 import { commandsRunAt } from './own-demo.ts';
 import type { LessonView } from './step-view.ts';
 import { GoalPredictor } from './watchers/goal-predictor.ts';
