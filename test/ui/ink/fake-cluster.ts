@@ -6,6 +6,7 @@ import { FAULTS } from '../../../src/sim/cluster/world.ts';
 import type { Language } from '../../../src/sim/lib/language.ts';
 import type { HistoryProvider } from '../../../src/ui/cluster/history-view.ts';
 import type { ClusterView, NodeView, XRayView } from '../../../src/ui/cluster/parts-view.ts';
+import { PauseHolders } from '../../../src/ui/cluster/pause-holders.ts';
 import type { TrafficView } from '../../../src/ui/cluster/traffic-view.ts';
 import type { WhyLineView } from '../../../src/ui/cluster/why-view.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
@@ -199,11 +200,15 @@ const xray: XRayView = {
 
 export function fakeProvider(): ClusterProvider & { view: ClusterView } {
   const clock = { atUs: 42_000_000, isPaused: false, speed: 10, earliestUs: 0 };
+  const setPaused = (isPaused: boolean) => {
+    clock.isPaused = isPaused;
+  };
   const provider = {
     view: fakeCluster,
     revision: 1,
     repro: 'made up',
     crashes: [],
+    realFiles: { copied: [], used: [] },
     cluster: () => provider.view,
     trace: (count: number) => trace.slice(-count),
     traffic: () => traffic,
@@ -243,9 +248,8 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
       clock.atUs += elapsedMs * 1000 * clock.speed;
       provider.revision++;
     },
-    setPaused: (isPaused: boolean) => {
-      clock.isPaused = isPaused;
-    },
+    setPaused,
+    pauses: new PauseHolders({ clock: () => clock, setPaused }),
     setSpeed: (speed: number) => {
       clock.speed = speed;
     },
@@ -289,10 +293,12 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
       others: [],
       takeOther: () => {},
       note: () => {},
+      typed: () => {},
     } satisfies HistoryProvider as HistoryProvider,
     seek: () => {},
     why: () => ({ name: '', lines: fakeWhy }),
     controls: () => [],
+    chooseScene: () => {},
     scene: staticCluster((): ClusterView => provider.view).scene,
     panorama: staticCluster((): ClusterView => provider.view).panorama,
     faults: {
