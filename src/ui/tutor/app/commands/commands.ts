@@ -29,7 +29,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...homeCommands(tutor),
     ...lessonCommands(tutor),
     ...menuCommands(tutor),
-    ...pagerCommands(tutor),
+    ...pagerCommands(tutor, () => tutor.shell),
     ...talkCommands(tutor, () => tutor.talk),
     leaveTalk: () => leaveTalk(tutor, tutor.workspaces, tutor.chosenTalk && tutor.talk),
     ...projectCommands(tutor, {
