@@ -12,7 +12,7 @@ import {
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Predicate, PredicateOf } from '../format/task/goal.ts';
-import { diagnose, type GoalFinding, predicatesOf } from '../goals/goal-check.ts';
+import { diagnose, type GoalResult, predicatesOf } from '../goals/goal-check.ts';
 import { check, checkByRequest, checkPassive } from '../goals/goals.ts';
 import { disclosed } from '../goals/lack.ts';
 import type { Draft } from '../incidents/incident.ts';
@@ -24,7 +24,7 @@ import type { ExamTask } from './task.ts';
 
 /** @returns a function that gives the whole lack of a failed goal, and does not change the world */
 export function explainerOf(task: ExamTask) {
-  return async (world: World, id: string, result: GoalFinding): Promise<LocalizedText> => {
+  return async (world: World, id: string, result: GoalResult): Promise<LocalizedText> => {
     const symptom = disclosed(result, 'explained');
     // The judge has explained the other goal of such a repair already.
     if (task.goalsFrom?.kind === 'incident')

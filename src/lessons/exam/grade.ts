@@ -5,7 +5,7 @@ import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Goal } from '../format/task/goal.ts';
 import type { Work } from '../format/task/task.ts';
-import type { GoalFinding } from '../goals/goal-check.ts';
+import type { GoalResult } from '../goals/goal-check.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
 import { disclosed, localized } from '../goals/lack.ts';
 import type { Inventory } from '../run/short-cuts/inventory.ts';
@@ -30,7 +30,7 @@ interface GradeOptions {
   /** The inventory from the start of the task. Without it, the task's `shortCuts` are not checked. */
   readonly before?: Inventory | undefined;
   /** Looks for the cause, once for each goal that has failed in the end. Proofs leave it out, because it takes time. */
-  readonly explain?: (world: World, id: string, result: GoalFinding) => Promise<LocalizedText>;
+  readonly explain?: (world: World, id: string, result: GoalResult) => Promise<LocalizedText>;
 }
 
 const SECOND = 1_000_000;
@@ -49,9 +49,9 @@ export async function unmetGoals(world: World, task: Work): Promise<string[]> {
  * @param held  collects the goals that held at some moment
  * @returns the results of the unmet goals
  */
-async function unmetForAWhile(copy: Gateway, task: Work, held: Set<string>): Promise<Map<string, GoalFinding>> {
+async function unmetForAWhile(copy: Gateway, task: Work, held: Set<string>): Promise<Map<string, GoalResult>> {
   const end = copy.world.now + stableSeconds(task) * SECOND;
-  const unmet = new Map<string, GoalFinding>();
+  const unmet = new Map<string, GoalResult>();
   const checks = Object.entries(task.goals).map(([id, { diagnosis: _diagnosis, ...goal }]): [string, Goal] => [
     id,
     goal,

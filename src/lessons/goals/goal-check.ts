@@ -6,7 +6,7 @@ import type { Work } from '../format/task/task.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { lack, MET, nothing, resultOf } from './lack.ts';
 
-export interface GoalFinding extends PredicateResult {
+export interface GoalResult extends PredicateResult {
   /** Key of the remark on the weak fix that keeps the goal open. */
   readonly reason?: string | undefined;
   /** How many of the goal's predicates hold before the first that does not. */
@@ -18,7 +18,7 @@ export type Checker = (predicate: Predicate) => Promise<PredicateResult>;
 
 type Goals = Pick<Work, 'goals' | 'weak'>;
 
-export async function checkGoal(task: Goals, id: string, check: Checker): Promise<GoalFinding> {
+export async function checkGoal(task: Goals, id: string, check: Checker): Promise<GoalResult> {
   for (const [passed, predicate] of predicatesOf(task, id).entries()) {
     const result = await check(predicate);
     if (result.met) continue;
@@ -42,7 +42,7 @@ export async function mayBeMet(task: Goals, id: string, check: Checker): Promise
 }
 
 /** Assumes that the goal's requests succeed. */
-export function checkByReading({ goals, weak = [] }: Goals, id: string, check: Checker): Promise<GoalFinding> {
+export function checkByReading({ goals, weak = [] }: Goals, id: string, check: Checker): Promise<GoalResult> {
   const readable = weak.filter(({ when }) => when.every(({ kind }) => kind !== 'tried'));
   const read: Checker = async (predicate) => (isPassive(predicate) ? check(predicate) : MET);
   return checkGoal({ goals, weak: readable }, id, read);

@@ -1,7 +1,7 @@
 /** The state of one goal over time. */
 
 import type { Lack } from '../format/task/predicate-result.ts';
-import type { GoalFinding } from './goal-check.ts';
+import type { GoalResult } from './goal-check.ts';
 import { MET } from './lack.ts';
 
 /** The texts of `Lack` describe why the goal is unmet. */
@@ -31,7 +31,7 @@ export const unseen: GoalState = {
 };
 
 /** @returns `before` itself if nothing has changed */
-export function updatedGoal(before: GoalState, result: GoalFinding, now: number, stableForSeconds: number): GoalState {
+export function updatedGoal(before: GoalState, result: GoalResult, now: number, stableForSeconds: number): GoalState {
   const { detail, found, compared, explained, outcome, repair, passed, reason } = result;
   const { expectedAt = 0, since = now, wasOpen, passedAtFirst = passed } = before;
   const next: GoalState = result.met

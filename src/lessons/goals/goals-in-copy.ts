@@ -5,7 +5,7 @@ import type { World } from '../../sim/cluster/world.ts';
 import type { Predicate } from '../format/task/goal.ts';
 import type { Work } from '../format/task/task.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import { type Checker, checkByReading, checkGoal, type GoalFinding, sendsRequests } from './goal-check.ts';
+import { type Checker, checkByReading, checkGoal, type GoalResult, sendsRequests } from './goal-check.ts';
 import { check, checkByRequest, violation } from './goals.ts';
 
 /** These checks store nothing, so they need no further copy of the world. */
@@ -18,7 +18,7 @@ const READING_REQUESTS: readonly Predicate['kind'][] = ['reach', 'answers', 'can
 export async function* unmetIn(
   copy: Gateway,
   task: Pick<Work, 'goals' | 'weak'>,
-): AsyncGenerator<GoalFinding & { readonly id: string }, void> {
+): AsyncGenerator<GoalResult & { readonly id: string }, void> {
   const checker: Checker = (predicate) =>
     READING_REQUESTS.includes(predicate.kind) ? checkByRequest(copy, predicate) : check(copy.world, predicate);
   const undecided: string[] = [];

@@ -38,7 +38,7 @@ export function isDistinct(value: string): boolean {
 }
 
 /** @returns the text for an open goal of an exercise: its lack, or else its symptom, or nothing if both would show an unstated value */
-export function findingWithout(unstated: readonly string[], lack: Lack, isSecret: boolean): LocalizedText {
+export function lackWithout(unstated: readonly string[], lack: Lack, isSecret: boolean): LocalizedText {
   const isSafe = ({ en, es }: LocalizedText) => !unstated.some((value) => mentions(`${en}\n${es}`, value));
   return [disclosed(lack, isSecret ? 'detail' : 'found'), lack.detail].find(isSafe) ?? NOTHING;
 }

@@ -24,7 +24,7 @@ export interface Situation extends CommandsRun {
 }
 
 /** The part of a situation that a simulated cluster gives. */
-export function findingIn(world: World): Pick<Situation, 'finds' | 'tries'> {
+export function checksIn(world: World): Pick<Situation, 'finds' | 'tries'> {
   return {
     finds: (predicate) => checkPassive(world, predicate).met,
     tries: async (predicate) => (await check(world, predicate)).met,

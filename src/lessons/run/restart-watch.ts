@@ -4,7 +4,7 @@ import type { Lesson } from '../format/lesson/lesson.ts';
 import { type LessonTask, tasksOf } from '../format/lesson/tasks.ts';
 import type { Ruling } from '../format/task/rulings.ts';
 import type { Work } from '../format/task/task.ts';
-import type { GoalFinding } from '../goals/goal-check.ts';
+import type { GoalResult } from '../goals/goal-check.ts';
 import { unseen, updatedGoal } from '../goals/goal-state.ts';
 import { lastChange } from '../goals/last-change.ts';
 import { type Situation, weakFixRemarks } from './hints.ts';
@@ -27,7 +27,7 @@ export interface UntilRestart extends TakenShortCut {
 interface Check {
   readonly lesson: Lesson;
   readonly state: RunState;
-  readonly findings: ReadonlyMap<string, GoalFinding>;
+  readonly results: ReadonlyMap<string, GoalResult>;
   readonly nowUs: number;
   readonly situation: Situation;
 }
@@ -41,13 +41,13 @@ interface Attempt {
 export function watchRestarts(world: World): (check: Check) => Promise<UntilRestart[]> {
   const attempts = new WeakMap<LessonTask, Attempt>();
 
-  function failureOf(task: LessonTask, { state, findings, nowUs, situation }: Check) {
+  function failureOf(task: LessonTask, { state, results, nowUs, situation }: Check) {
     const [change, last] = [lastChange(world), attempts.get(task)];
     const known = last !== undefined && last.change === change ? last.failure : undefined;
     if (isAchieved(task, state)) return known;
     const met = Object.entries(task.goals).filter(([id, { stableForSeconds }]) => {
-      const finding = findings.get(id);
-      return finding && updatedGoal(state.goals[id] ?? unseen, finding, nowUs, stableForSeconds).met;
+      const result = results.get(id);
+      return result && updatedGoal(state.goals[id] ?? unseen, result, nowUs, stableForSeconds).met;
     });
     const goals = Object.fromEntries(met);
     if (!Object.keys(task.goals).every((id) => id in goals || state.solved.includes(id))) return undefined;

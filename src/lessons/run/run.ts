@@ -9,7 +9,7 @@ import { type Assignment, hasGoals, lastTask, taskFor, tasksOf } from '../format
 import type { HintCondition } from '../format/task/goal.ts';
 import { CheckSchedule } from '../goals/check-schedule.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
-import { checkGoal, type GoalFinding, sendsRequests } from '../goals/goal-check.ts';
+import { checkGoal, type GoalResult, sendsRequests } from '../goals/goal-check.ts';
 import { type GoalState, rewoundGoal, unseen, updatedGoal } from '../goals/goal-state.ts';
 import { check } from '../goals/goals.ts';
 import { firstShortCut } from '../goals/goals-in-copy.ts';
@@ -20,9 +20,9 @@ import { commandsEqualTo } from '../texts/same-command.ts';
 import { Activity, type KeptActivity, type RecordedCommand } from './activity.ts';
 import {
   allHold,
+  checksIn,
   commandsSeenBy,
   currentHints,
-  findingIn,
   nextHint,
   type Situation,
   unaskedHints,
@@ -404,7 +404,7 @@ export class Run implements LessonPlay {
     const given = hints.filter((say) => (hintTasks?.[say] ?? task) === task);
     const isMet = (goal: string) => this.#isMet(goal);
     const commands = commandsSeenBy(this.#lesson, this.#activity.commandsRun(task));
-    return { given, ...findingIn(this.prepared.world), ...commands, isMet };
+    return { given, ...checksIn(this.prepared.world), ...commands, isMet };
   }
 
   #comingHint(): { readonly say: string } | undefined {
@@ -470,18 +470,18 @@ export class Run implements LessonPlay {
       this.watchers.noticeRewind();
       return this.#schedule.isOutdated(number);
     };
-    const findings = new Map<string, GoalFinding>();
-    await this.#checkGoals(findings, false);
-    const isComplete = this.#needsCompleteCheck(findings, nowUs);
+    const results = new Map<string, GoalResult>();
+    await this.#checkGoals(results, false);
+    const isComplete = this.#needsCompleteCheck(results, nowUs);
     if (isComplete) {
       this.#schedule.requested(nowUs);
-      await this.#checkGoals(findings, true);
+      await this.#checkGoals(results, true);
     }
     const isForbidding = this.#isGraded() && lastTask(this.#lesson).openFrom <= this.#state.farthest;
     const taken = isComplete && this.#activity.hasOwnChange() ? this.#shortCuts.taken(this.#task()) : [];
     const forbidden = isComplete && isForbidding ? await firstShortCut(this.prepared.world, this.#lesson) : undefined;
     const refusal = forbidden ?? refusalAmong(taken);
-    const check = { lesson: this.#lesson, state: this.#state, findings, nowUs, situation: this.#situation() };
+    const check = { lesson: this.#lesson, state: this.#state, results, nowUs, situation: this.#situation() };
     const fleeting = isComplete && !refusal && this.#activity.hasOwnChange() ? await this.#tryRestarts(check) : [];
     const ofFocus = fleeting.filter(({ task }) => task === this.focus());
     const shortCut = isComplete ? (refusal ?? refusalAmong(ofFocus)) : this.#state.shortCut;
@@ -490,7 +490,7 @@ export class Run implements LessonPlay {
     this.#change((draft) => {
       if (shortCut?.en !== draft.shortCut?.en) draft.shortCut = shortCut;
     });
-    this.#record(findings, nowUs, isComplete, fleeting);
+    this.#record(results, nowUs, isComplete, fleeting);
     const isFixed = this.isSolved() && shortCut === undefined && this.#watched().every((id) => this.#isMet(id));
     const weak = !isFixed
       ? []
@@ -504,16 +504,16 @@ export class Run implements LessonPlay {
       this.#remarkOn(isAchieved(this.#task(), this.state) && weak.length === 0 ? [...taken, ...ofFocus] : []);
   }
 
-  /** Adds to `findings` either the goals that send requests, or the others. */
-  async #checkGoals(findings: Map<string, GoalFinding>, withRequests: boolean): Promise<void> {
+  /** Adds to `results` either the goals that send requests, or the others. */
+  async #checkGoals(results: Map<string, GoalResult>, withRequests: boolean): Promise<void> {
     for (const id of this.#watched())
       if (sendsRequests(this.#lesson, id) === withRequests)
-        findings.set(id, await checkGoal(this.#lesson, id, (predicate) => check(this.prepared.world, predicate)));
+        results.set(id, await checkGoal(this.#lesson, id, (predicate) => check(this.prepared.world, predicate)));
   }
 
-  #needsCompleteCheck(findings: ReadonlyMap<string, GoalFinding>, nowUs: number): boolean {
+  #needsCompleteCheck(results: ReadonlyMap<string, GoalResult>, nowUs: number): boolean {
     // A task may be complete now: its other goals and the short cuts must be up to date.
-    const hasGoalChanged = [...findings].some(([id, { met }]) => met !== this.#isMet(id));
+    const hasGoalChanged = [...results].some(([id, { met }]) => met !== this.#isMet(id));
     const [isSolved, isGraded] = [this.isSolved(), this.#isGraded()];
     const goals = this.#watched().flatMap((id) => this.#state.goals[id] ?? []);
     return (
@@ -525,18 +525,18 @@ export class Run implements LessonPlay {
 
   /** @param isComplete  every goal and short cut was checked */
   #record(
-    findings: ReadonlyMap<string, GoalFinding>,
+    results: ReadonlyMap<string, GoalResult>,
     nowUs: number,
     isComplete: boolean,
     fleeting: readonly UntilRestart[],
   ): void {
     const lesson = this.#lesson;
     this.#change((draft) => {
-      for (const [id, finding] of findings) {
+      for (const [id, result] of results) {
         const before = this.#state.goals[id] ?? unseen;
         // A broken cluster may meet a predicate for a moment; a reason is about the learner's fix.
-        const reason = this.#activity.hasOwnChange() ? finding.reason : undefined;
-        const goal = updatedGoal(before, { ...finding, reason }, nowUs, lesson.goals[id]?.stableForSeconds ?? 0);
+        const reason = this.#activity.hasOwnChange() ? result.reason : undefined;
+        const goal = updatedGoal(before, { ...result, reason }, nowUs, lesson.goals[id]?.stableForSeconds ?? 0);
         if (goal !== before) draft.goals[id] = goal;
       }
       if (!isComplete || !this.#isGraded() || draft.shortCut !== undefined) return;

@@ -8,7 +8,7 @@ import type { Work } from '../format/task/task.ts';
 import { withValues } from '../format/task/values.ts';
 import { checkGoal } from '../goals/goal-check.ts';
 import { check } from '../goals/goals.ts';
-import { findingWithout, isDistinct, mentions, placeholdersOf, states } from '../goals/unstated.ts';
+import { isDistinct, lackWithout, mentions, placeholdersOf, states } from '../goals/unstated.ts';
 import { type CheckResult, result } from '../verify/proving.ts';
 
 export interface HiddenValues {
@@ -56,7 +56,7 @@ export async function proveNothingShown(
   const problems = givenAway.map((value) => `the text gives ${value}`);
   for (const id of toFind.length > 0 ? Object.keys(task.goals) : []) {
     const checked = await checkGoal(task, id, (predicate) => check(start, predicate));
-    const { en, es } = findingWithout(unstated, checked, isSecret);
+    const { en, es } = lackWithout(unstated, checked, isSecret);
     const said = toFind.filter((value) => mentions(`${en}\n${es}`, value));
     problems.push(...said.map((value) => `the goal ${id} says ${value}: ${en}`));
   }

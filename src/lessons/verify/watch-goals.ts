@@ -4,7 +4,7 @@ import type { Work } from '../format/task/task.ts';
 import { checkGoal, mayBeMet, sendsRequests } from '../goals/goal-check.ts';
 import { check } from '../goals/goals.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
-import { findingIn, weakFixRemarks } from '../run/hints.ts';
+import { checksIn, weakFixRemarks } from '../run/hints.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { WATCH_SECONDS } from './proving.ts';
 
@@ -88,7 +88,7 @@ export async function showsReason({ world }: Prepared, task: Work, id: string, r
 
 /** Keys of the remarks that this fix triggers. */
 export function remarksAfter({ world }: Prepared, task: Work, typed: readonly string[]): Promise<readonly string[]> {
-  return weakFixRemarks(task, { given: [], ...findingIn(world), typed, isMet: () => true });
+  return weakFixRemarks(task, { given: [], ...checksIn(world), typed, isMet: () => true });
 }
 
 export async function unmet({ world }: Prepared, task: Work): Promise<string> {

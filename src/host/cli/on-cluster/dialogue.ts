@@ -171,7 +171,7 @@ async function showHint(dialogue: Dialogue, progress: Progress): Promise<void> {
   await dialogue.watch.observe();
   const hint = nextHint(lesson, await situationOf(dialogue, progress));
   if (hint === undefined) {
-    const facts = dialogue.watch.findings().map((finding) => disclosed(finding, 'compared')[language]);
+    const facts = dialogue.watch.results().map((result) => disclosed(result, 'compared')[language]);
     for (const fact of facts.filter(Boolean)) shell.say(fact);
     return shell.say(textFor(language).lesson.lastHint);
   }

@@ -1,7 +1,7 @@
 /** Follows the goals of a lesson on a real cluster. */
 
 import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
-import { type Checker, checkGoal, type GoalFinding } from '../../../lessons/goals/goal-check.ts';
+import { type Checker, checkGoal, type GoalResult } from '../../../lessons/goals/goal-check.ts';
 import { resultOf } from '../../../lessons/goals/lack.ts';
 import { type Kubectl, unmetOn, violationOn } from '../../../lessons/run/real/real-goals.ts';
 import type { LocalizedText } from '../../../lessons/texts/localized-text.ts';
@@ -12,7 +12,7 @@ export interface GoalWatch {
   /** What was missing at the last check; undefined if the goal held. */
   lackOf(goal: string): LocalizedText | undefined;
   /** All that the unmet goals found at the last check. */
-  findings(): readonly GoalFinding[];
+  results(): readonly GoalResult[];
   /** Whether it has held as long as the lesson demands. */
   isMet(goal: string): boolean;
   shortCut(): LocalizedText | undefined;
@@ -23,7 +23,7 @@ export interface GoalWatch {
 export function watchGoals(lesson: WrittenLesson, kubectl: Kubectl): GoalWatch {
   const { goals, forbid, texts } = lesson;
   const lacks = new Map<string, LocalizedText | undefined>();
-  const findings = new Map<string, GoalFinding>();
+  const results = new Map<string, GoalResult>();
   const heldSinceMs = new Map<string, number>();
   const met = new Set<string>();
   let shortCut: LocalizedText | undefined;
@@ -33,9 +33,9 @@ export function watchGoals(lesson: WrittenLesson, kubectl: Kubectl): GoalWatch {
   const failure = ({ message }: Error): LocalizedText => ({ en: message, es: message });
   const check: Checker = async (predicate) => resultOf(await unmetOn(kubectl, predicate));
   const lackOf = async (id: string): Promise<LocalizedText | undefined> => {
-    const finding = await checkGoal(lesson, id, check);
-    findings.set(id, finding);
-    const { met: holds, detail, reason } = finding;
+    const result = await checkGoal(lesson, id, check);
+    results.set(id, result);
+    const { met: holds, detail, reason } = result;
     if (reason !== undefined) return { en: texts.en.weak[reason] ?? '', es: texts.es.weak[reason] ?? '' };
     return holds ? undefined : detail;
   };
@@ -63,7 +63,7 @@ export function watchGoals(lesson: WrittenLesson, kubectl: Kubectl): GoalWatch {
       return observing;
     },
     lackOf: (goal) => lacks.get(goal),
-    findings: () => [...findings.values()].filter((finding) => !finding.met),
+    results: () => [...results.values()].filter((result) => !result.met),
     isMet: (goal) => met.has(goal) && shortCut === undefined,
     shortCut: () => shortCut,
     isSolved: () => isSolved,

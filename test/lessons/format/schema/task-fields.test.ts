@@ -5,7 +5,7 @@ import { loadTasks } from '../../../../src/lessons/exam/library.ts';
 import { commandsOf } from '../../../../src/lessons/format/schema/fields.ts';
 import { readLessonYaml } from '../../../../src/lessons/format/schema/lesson-yaml.ts';
 import { withKubectl } from '../../../../src/lessons/format/task/values.ts';
-import { findingWithout, mentions, states } from '../../../../src/lessons/goals/unstated.ts';
+import { lackWithout, mentions, states } from '../../../../src/lessons/goals/unstated.ts';
 import { openCatalogue } from '../../../../src/lessons/incidents/catalogue.ts';
 import { readEntries } from '../../../../src/lessons/incidents/catalogue-shapes.ts';
 import { draftOfCause } from '../../../../src/lessons/incidents/draft.ts';
@@ -204,5 +204,5 @@ test.each([
   [['web'], false, ''],
 ])('with the unstated values %j and a secret cause: %s, an open goal says "%s"', (unstated, isSecret, text) => {
   const lack = { detail: { en: 'web is down', es: '' }, found: { en: 'web has soup', es: '' } };
-  expect(findingWithout(unstated, lack, isSecret).en).toBe(text);
+  expect(lackWithout(unstated, lack, isSecret).en).toBe(text);
 });

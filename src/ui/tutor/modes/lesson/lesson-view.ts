@@ -5,7 +5,7 @@ import { showsMechanism } from '../../../../lessons/format/lesson/pictures.ts';
 import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../../lessons/format/lesson/tasks.ts';
 import type { GoalState } from '../../../../lessons/goals/goal-state.ts';
 import { type Disclosure, disclosed, localized } from '../../../../lessons/goals/lack.ts';
-import { findingWithout } from '../../../../lessons/goals/unstated.ts';
+import { lackWithout } from '../../../../lessons/goals/unstated.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import { isCreated } from '../../../../lessons/run/script/created.ts';
 import { textCommandsAt } from '../../../../lessons/run/script/demonstration.ts';
@@ -244,11 +244,11 @@ function disclosureOf(run: LessonPlay, { passed = 0, passedAtFirst = passed }: G
   return mode === 'learn' ? 'compared' : 'found';
 }
 
-function findingOf(run: LessonPlay, goal: GoalState): LocalizedText {
+function lackOf(run: LessonPlay, goal: GoalState): LocalizedText {
   const [{ unstated }, disclosure] = [run.lesson, disclosureOf(run, goal)];
   if (!unstated) return disclosed(goal, disclosure);
   // The field that an object lacks may be the answer, so an exercise names it only after the learner has tried something.
-  return findingWithout(unstated, goal, disclosure === 'detail' || !run.hasOwnChange());
+  return lackWithout(unstated, goal, disclosure === 'detail' || !run.hasOwnChange());
 }
 
 function isRepairUnderWay(run: LessonPlay): boolean {
@@ -268,7 +268,7 @@ function goalOf(run: LessonPlay, id: string, language: Language): GoalView {
   const { goals, weak } = lesson.texts[language];
   const text = goals[id] ?? id;
   const goal = state.goals[id];
-  const detail = goal ? findingOf(run, goal)[language] : '';
+  const detail = goal ? lackOf(run, goal)[language] : '';
   // Nothing counts while a short cut is taken, and waiting does not help.
   if (state.shortCut !== undefined) return { text, state: 'open', detail };
   // The outcome of an experiment must be read whole, like the remark on a weak fix.
