@@ -10,11 +10,14 @@ import type { Moment } from './moments/moment.ts';
 import type { OwnCause } from './own-cause.ts';
 import type { RunState, SavedRun } from './run-state.ts';
 import type { Standing } from './standing.ts';
+import type { Watchers } from './watchers.ts';
 
 export interface LessonPlay {
   readonly lesson: Lesson;
   readonly prepared: Prepared;
   readonly state: RunState;
+  /** The run tells them of steps and rewinds. Whoever shows it adds the commands, the ticks and further watchers. */
+  readonly watchers: Watchers;
   /** Present if the learner had worked in the cluster before this run. Gives the cluster in which the task began. */
   readonly copyOfStart?: () => Promise<World>;
   /** The task of this step, or else the last task that was skipped. */

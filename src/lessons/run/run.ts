@@ -9,7 +9,7 @@ import { type Assignment, hasGoals, lastTask, taskFor, tasksOf } from '../format
 import type { HintCondition } from '../format/task/goal.ts';
 import { CheckSchedule } from '../goals/check-schedule.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
-import { checkGoal, type GoalFinding, sendsRequests } from '../goals/goal-check.ts';
+import { checkGoal, type GoalResult, sendsRequests } from '../goals/goal-check.ts';
 import { type GoalState, rewoundGoal, unseen, updatedGoal } from '../goals/goal-state.ts';
 import { check } from '../goals/goals.ts';
 import { firstShortCut } from '../goals/goals-in-copy.ts';
@@ -20,9 +20,9 @@ import { commandsEqualTo } from '../texts/same-command.ts';
 import { Activity, type KeptActivity, type RecordedCommand } from './activity.ts';
 import {
   allHold,
+  checksIn,
   commandsSeenBy,
   currentHints,
-  findingIn,
   nextHint,
   type Situation,
   unaskedHints,
@@ -35,7 +35,7 @@ import { MomentWatch } from './moments/moment-watch.ts';
 import { findOwnCause, type OwnCause, stuckGoals, suspectsAmong } from './own-cause.ts';
 import { problemsOf } from './problems.ts';
 import { type UntilRestart, watchRestarts } from './restart-watch.ts';
-import { watchRewinds } from './rewinds.ts';
+import type { Rewind } from './rewinds.ts';
 import {
   AT_START,
   adaptedTo,
@@ -53,6 +53,7 @@ import { refusalAmong, type TakenShortCut } from './short-cuts/notice.ts';
 import { watchShortCuts } from './short-cuts/watch.ts';
 import type { Standing } from './standing.ts';
 import { awaitedPredictions, showingCommand } from './verdicts.ts';
+import { Watchers } from './watchers.ts';
 
 const hintPauseMs = 15_000;
 
@@ -67,6 +68,7 @@ export function createRun(lesson: Lesson, entered: Prepared, clock?: () => numbe
 /** `LessonPlay` describes the public methods. */
 export class Run implements LessonPlay {
   readonly prepared: Prepared;
+  readonly watchers: Watchers;
   #lesson: Lesson;
   #state: RunState;
   /** The output that shows the answers to the lesson's questions. */
@@ -75,7 +77,6 @@ export class Run implements LessonPlay {
   readonly #shortCuts: ReturnType<typeof watchShortCuts>;
   readonly #tryRestarts: ReturnType<typeof watchRestarts>;
   readonly #moments: MomentWatch;
-  readonly #takeRewind: ReturnType<typeof watchRewinds>;
   readonly #schedule = new CheckSchedule();
   /** Solved goal → virtual time since when. */
   readonly #solvedAtUs: Map<string, number>;
@@ -92,7 +93,9 @@ export class Run implements LessonPlay {
     this.#lesson = lesson;
     this.#state = adaptedTo({ ...AT_START, ...kept?.state }, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
     this.#evidence = createEvidenceRecorder(lesson, kept?.witness);
-    this.#takeRewind = watchRewinds(world);
+    this.watchers = new Watchers(world);
+    // The goals come first, because the other watchers read their state.
+    this.watchers.add({ timeWentBack: (rewind) => this.#forget(rewind) });
     this.#activity = new Activity(world, kept && (kept.activity ?? activityIn(kept.typed)));
     this.#shortCuts = watchShortCuts(world, kept?.inventory);
     this.#tryRestarts = watchRestarts(world);
@@ -107,7 +110,7 @@ export class Run implements LessonPlay {
   }
 
   get state(): RunState {
-    this.#noticeRewind();
+    this.watchers.noticeRewind();
     return this.#state;
   }
 
@@ -130,19 +133,20 @@ export class Run implements LessonPlay {
   }
 
   next(): void {
-    const [watched, task] = [this.#watched().length, this.#task()];
+    const [watched, task, { stepIndex }] = [this.#watched().length, this.#task(), this.#state];
     this.#change((draft) => {
       draft.stepIndex = Math.min(draft.stepIndex + 1, this.#lesson.steps.length - 1);
       draft.farthest = Math.max(draft.farthest, draft.stepIndex);
     });
     if (this.#task() !== task) this.#shortCuts.beginTask();
     if (this.#watched().length > watched || this.#task() !== task) this.#schedule.checkAgain();
+    if (this.#state.stepIndex !== stepIndex) this.watchers.stepOpened();
   }
 
   back(): void {
-    this.#change((draft) => {
-      draft.stepIndex = Math.max(draft.stepIndex - 1, 0);
-    });
+    if (this.#state.stepIndex === 0) return;
+    this.#change((draft) => void draft.stepIndex--);
+    this.watchers.stepOpened();
   }
 
   answer(option: string): void {
@@ -246,7 +250,7 @@ export class Run implements LessonPlay {
   }
 
   hasOwnChange(): boolean {
-    this.#noticeRewind();
+    this.watchers.noticeRewind();
     return this.#activity.hasOwnChange();
   }
 
@@ -278,12 +282,14 @@ export class Run implements LessonPlay {
   }
 
   rewrite(next: Lesson): void {
+    const { stepIndex } = this.#state;
     this.#state = adaptedTo(this.#state, stepIdsOf(this.#lesson), next);
     for (const goal of this.#solvedAtUs.keys()) if (!this.#state.solved.includes(goal)) this.#solvedAtUs.delete(goal);
     this.#schedule.discardRunning();
     this.#schedule.requestAgain();
     this.#lesson = next;
     this.#evidence = createEvidenceRecorder(next);
+    if (this.#state.stepIndex !== stepIndex) this.watchers.stepOpened();
   }
 
   moments(): readonly Moment[] {
@@ -339,7 +345,7 @@ export class Run implements LessonPlay {
 
   /** Runs a line of the learner, and records its output and its changes. */
   protected async runCommand(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
-    this.#noticeRewind();
+    this.watchers.noticeRewind();
     const equal = commandsEqualTo(line, shownCommands(this.#lesson), this.prepared.world.kernel.state);
     // From here on the line has the lesson's spelling, because a pod that it names may be gone after it.
     const spelled = equal[0] ?? line;
@@ -398,7 +404,7 @@ export class Run implements LessonPlay {
     const given = hints.filter((say) => (hintTasks?.[say] ?? task) === task);
     const isMet = (goal: string) => this.#isMet(goal);
     const commands = commandsSeenBy(this.#lesson, this.#activity.commandsRun(task));
-    return { given, ...findingIn(this.prepared.world), ...commands, isMet };
+    return { given, ...checksIn(this.prepared.world), ...commands, isMet };
   }
 
   #comingHint(): { readonly say: string } | undefined {
@@ -408,7 +414,7 @@ export class Run implements LessonPlay {
 
   /** Differs after each change or `undo`, and in each task. */
   #lastChange(): string {
-    this.#noticeRewind();
+    this.watchers.noticeRewind();
     return `${this.#taskInHand()} ${this.#activity.changedAtUs()} ${this.#activity.changingCommands().length}`;
   }
 
@@ -429,9 +435,7 @@ export class Run implements LessonPlay {
   }
 
   /** Takes back all that was concluded from the part of the history that is gone. */
-  #noticeRewind(): void {
-    const rewind = this.#takeRewind();
-    if (rewind === undefined) return;
+  #forget(rewind: Rewind): void {
     this.#activity.forget(rewind);
     this.#shortCuts.forget(rewind);
     this.#moments.forget(rewind);
@@ -463,21 +467,21 @@ export class Run implements LessonPlay {
   /** Checks the goals and the short cuts, and records the result unless a rewind or a later check has overtaken it. */
   async #grade(number: number, nowUs: number): Promise<void> {
     const isOutdated = () => {
-      this.#noticeRewind();
+      this.watchers.noticeRewind();
       return this.#schedule.isOutdated(number);
     };
-    const findings = new Map<string, GoalFinding>();
-    await this.#checkGoals(findings, false);
-    const isComplete = this.#needsCompleteCheck(findings, nowUs);
+    const results = new Map<string, GoalResult>();
+    await this.#checkGoals(results, false);
+    const isComplete = this.#needsCompleteCheck(results, nowUs);
     if (isComplete) {
       this.#schedule.requested(nowUs);
-      await this.#checkGoals(findings, true);
+      await this.#checkGoals(results, true);
     }
     const isForbidding = this.#isGraded() && lastTask(this.#lesson).openFrom <= this.#state.farthest;
     const taken = isComplete && this.#activity.hasOwnChange() ? this.#shortCuts.taken(this.#task()) : [];
     const forbidden = isComplete && isForbidding ? await firstShortCut(this.prepared.world, this.#lesson) : undefined;
     const refusal = forbidden ?? refusalAmong(taken);
-    const check = { lesson: this.#lesson, state: this.#state, findings, nowUs, situation: this.#situation() };
+    const check = { lesson: this.#lesson, state: this.#state, results, nowUs, situation: this.#situation() };
     const fleeting = isComplete && !refusal && this.#activity.hasOwnChange() ? await this.#tryRestarts(check) : [];
     const ofFocus = fleeting.filter(({ task }) => task === this.focus());
     const shortCut = isComplete ? (refusal ?? refusalAmong(ofFocus)) : this.#state.shortCut;
@@ -486,7 +490,7 @@ export class Run implements LessonPlay {
     this.#change((draft) => {
       if (shortCut?.en !== draft.shortCut?.en) draft.shortCut = shortCut;
     });
-    this.#record(findings, nowUs, isComplete, fleeting);
+    this.#record(results, nowUs, isComplete, fleeting);
     const isFixed = this.isSolved() && shortCut === undefined && this.#watched().every((id) => this.#isMet(id));
     const weak = !isFixed
       ? []
@@ -500,16 +504,16 @@ export class Run implements LessonPlay {
       this.#remarkOn(isAchieved(this.#task(), this.state) && weak.length === 0 ? [...taken, ...ofFocus] : []);
   }
 
-  /** Adds to `findings` either the goals that send requests, or the others. */
-  async #checkGoals(findings: Map<string, GoalFinding>, withRequests: boolean): Promise<void> {
+  /** Adds to `results` either the goals that send requests, or the others. */
+  async #checkGoals(results: Map<string, GoalResult>, withRequests: boolean): Promise<void> {
     for (const id of this.#watched())
       if (sendsRequests(this.#lesson, id) === withRequests)
-        findings.set(id, await checkGoal(this.#lesson, id, (predicate) => check(this.prepared.world, predicate)));
+        results.set(id, await checkGoal(this.#lesson, id, (predicate) => check(this.prepared.world, predicate)));
   }
 
-  #needsCompleteCheck(findings: ReadonlyMap<string, GoalFinding>, nowUs: number): boolean {
+  #needsCompleteCheck(results: ReadonlyMap<string, GoalResult>, nowUs: number): boolean {
     // A task may be complete now: its other goals and the short cuts must be up to date.
-    const hasGoalChanged = [...findings].some(([id, { met }]) => met !== this.#isMet(id));
+    const hasGoalChanged = [...results].some(([id, { met }]) => met !== this.#isMet(id));
     const [isSolved, isGraded] = [this.isSolved(), this.#isGraded()];
     const goals = this.#watched().flatMap((id) => this.#state.goals[id] ?? []);
     return (
@@ -521,18 +525,18 @@ export class Run implements LessonPlay {
 
   /** @param isComplete  every goal and short cut was checked */
   #record(
-    findings: ReadonlyMap<string, GoalFinding>,
+    results: ReadonlyMap<string, GoalResult>,
     nowUs: number,
     isComplete: boolean,
     fleeting: readonly UntilRestart[],
   ): void {
     const lesson = this.#lesson;
     this.#change((draft) => {
-      for (const [id, finding] of findings) {
+      for (const [id, result] of results) {
         const before = this.#state.goals[id] ?? unseen;
         // A broken cluster may meet a predicate for a moment; a reason is about the learner's fix.
-        const reason = this.#activity.hasOwnChange() ? finding.reason : undefined;
-        const goal = updatedGoal(before, { ...finding, reason }, nowUs, lesson.goals[id]?.stableForSeconds ?? 0);
+        const reason = this.#activity.hasOwnChange() ? result.reason : undefined;
+        const goal = updatedGoal(before, { ...result, reason }, nowUs, lesson.goals[id]?.stableForSeconds ?? 0);
         if (goal !== before) draft.goals[id] = goal;
       }
       if (!isComplete || !this.#isGraded() || draft.shortCut !== undefined) return;

@@ -1,4 +1,5 @@
 /** The pages of a graded exam, and the clusters that they open again. */
+
 import { mkdtempSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,8 @@ import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { composeExam } from '../../../../src/lessons/exam/composition.ts';
 import { openExamLibrary } from '../../../../src/lessons/exam/library.ts';
 import { openLessons } from '../../../../src/lessons/format/load/open-lessons.ts';
+import { remarksOf } from '../../../../src/lessons/run/step-remarks.ts';
+import { literal } from '../../../../src/ui/words/markdown.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
@@ -108,7 +111,7 @@ test('a short cut of the exam still counts in the review, until the task is rest
 
   await openCluster(app);
   await app.sees('Take that back');
-  expect(app.tutor.state.lesson?.shortCut).toBe(shortCut);
+  expect(remarksOf(app.tutor.state.lesson, 'shortCut')).toEqual([literal(shortCut!)]);
   await app.run('solution');
   await app.sees('The solution does not work from here');
   expect(app.screen()).not.toContain('One solution');

@@ -12,6 +12,7 @@ import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-v
 import { openDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import type { CommandId } from '../../../../../src/ui/words/command-id.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
+import { remarked } from '../../modes/lesson/remarks.ts';
 
 function start(viewCommands: readonly CommandId[] = []) {
   const actor = createActor(tutorMachine, { input: { ...createState('en'), viewCommands } });
@@ -76,7 +77,7 @@ describe('in a lesson', () => {
     waiting: [holding, ['fastForward']],
     solved: [{ ...fakeLesson, isStepDone: true }, ['goOn']],
     read: [text, ['nextStep']],
-    different: [{ ...fakeQuestion, difference: 'It differs.' }, ['takeExpectedCluster']],
+    different: [{ ...fakeQuestion, ...remarked('difference', 'It differs.') }, ['takeExpectedCluster']],
     repairedEarly: [{ ...fakeQuestion, stepAfterRepair: 3 }, ['skipRepaired']],
     skippedTask: [{ ...fakeLesson, kind: 'debrief' }, ['goToTask']],
     finished: [{ ...fakeLesson, kind: 'debrief', isFinished: true }, ['nextLesson']],
@@ -124,7 +125,7 @@ describe('in a lesson', () => {
   });
 
   test('a goal that only needs time is not waited for after a forbidden short cut', () => {
-    expect(at({ ...holding, shortCut: 'It may read Secrets.' }).where().step).toBe('task');
+    expect(at({ ...holding, ...remarked('shortCut', 'It may read Secrets.') }).where().step).toBe('task');
   });
 
   test('the page stays while the step changes, and is the first one at another step', () => {

@@ -4,6 +4,7 @@ import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { LessonAnnouncer } from '../../../../../src/ui/tutor/modes/lesson/lesson-announcer.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
+import { remarked } from './remarks.ts';
 
 interface Setting {
   readonly view?: object;
@@ -46,7 +47,7 @@ function announcing({ view = {}, project, hidesText = false, explained = [], pol
 
 test('a note is printed once, and only a remark is taken back when its cause is gone', async () => {
   const { after } = announcing();
-  const notes = { hints: ['a'], remarks: ['b'] };
+  const notes = { hints: ['a'], ...remarked('aside', 'b') };
   expect([await after(notes), await after(notes), await after({}), await after(notes, true)]).toEqual([
     ['hint a', 'remark b', 'room'],
     [],
