@@ -12,7 +12,6 @@ import { headOf, type WrittenLesson } from '../../src/lessons/format/lesson/less
 import { tasksOf } from '../../src/lessons/format/lesson/tasks.ts';
 import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
-import { textFor } from '../../src/ui/tutor/app/text/text.ts';
 import { isPath, LISTS, type Path } from '../../src/ui/tutor/modes/course/arrangements.ts';
 import { arrange } from '../../src/ui/tutor/modes/course/lesson-order.ts';
 import { listLessons } from '../../src/ui/tutor/modes/course/summaries.ts';
@@ -23,7 +22,7 @@ import { declarationFaults, orderFaults, shownIn } from './vocabulary.ts';
 const listed = listLessons(lessons.map(headOf), { version: 1, lessons: {} }, 'en');
 const inChapters = { course: inCourse(listed), 'first-steps': inCourse(listed, FIRST_STEPS), all: byChapter(listed) };
 const lessonsOn = (path: Path | keyof typeof inChapters) =>
-  (path in inChapters ? inChapters[path as 'all'] : arrange(listed, path as Path, textFor('en'))).flatMap(({ id }) =>
+  (path in inChapters ? inChapters[path as 'all'] : arrange(listed, path as Path)).flatMap(({ id }) =>
     lessons.filter((lesson) => lesson.id === id),
   );
 const faultsOf = (check: (lesson: WrittenLesson) => string[]) =>

@@ -73,7 +73,7 @@ test.each([
     const kind = placeInCourse(lesson) ? text.course.idea(chapter) : text.course.moreCases;
     return { ...lesson, heading: `${text.course.title(chapter)} · ${kind}` };
   });
-  const sections = groupsByHeading(listed, text).map((group) => {
+  const sections = groupsByHeading(listed, text.language).map((group) => {
     const rows = group.lessons.map(
       ({ id, minutes, subject, title }) => `| \`${id}\` | ${subject} | ${title} | ${minutes} |`,
     );

@@ -129,7 +129,7 @@ function websiteStatements(model: ViewModel): Statement[] {
 
 /** @returns the map of skills in sentences: the route, and then the weakest first */
 export function skillLines(model: ViewModel): string[] {
-  const { areas, exams, progress, weakest } = skillsViewOf(skillMapOn(model), model.text);
+  const { areas, exams, progress, weakest } = skillsViewOf(skillMapOn(model), model.state.language);
   return [
     sentence(progress.replace(' · ', ', ')),
     ...weakest.skills.map(

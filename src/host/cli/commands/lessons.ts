@@ -61,11 +61,11 @@ function tableOf(lessons: readonly LessonSummary[], text: Text): string {
   const lines = lessons.map((lesson) => {
     const { id, minutes, standing, track } = lesson;
     const place = placeInCourse(lesson);
-    const about = [...namesOf(lesson), stagesOf(lesson, text), place && text.course.position(place.position)];
+    const about = [...namesOf(lesson), stagesOf(lesson, text.language), place && text.course.position(place.position)];
     const columns = [
       `${standing === 'solved' ? '✓' : ' '} ${id.padEnd(width)}`,
       (text.tracks[track] ?? track).padEnd(14),
-      text.home.minutes(minutes).padStart(6),
+      text.course.minutes(minutes).padStart(6),
       about.filter(Boolean).join(' · '),
     ];
     return `${columns.join('  ')}\n`;

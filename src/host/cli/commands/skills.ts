@@ -50,7 +50,7 @@ export const runSkills: CommandRun = async (parsed, context) => {
 /** Skills are named by their ids, which `practice` takes. */
 function mapLines(map: SkillMap, text: Text, theme: Theme): string[] {
   const { skills: words } = text;
-  const view = skillsViewOf(map, text);
+  const view = skillsViewOf(map, text.language);
   const areas = map.areas.flatMap(({ area, skills }) => {
     const named = skills.map(({ id, state }) => `${signOf(state, theme)}\u00a0${id}`).join(' ');
     return wrap(named, WIDTH - NAME_CELLS).map(

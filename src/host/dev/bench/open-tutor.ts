@@ -1,5 +1,6 @@
 /** Opens the tutor for a benchmark, on a fake terminal. */
 
+import { noLessons } from '../no-lessons.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +12,6 @@ import { createTheme } from '../../../ui/ink/theme.ts';
 import { setUpTutor } from '../../../ui/tutor/app/set-up.ts';
 import type { ClusterProvider } from '../../../ui/tutor/live-cluster/cluster-provider.ts';
 import { WorldProvider } from '../../../ui/tutor/live-cluster/provider.ts';
-import { emptyOverview } from '../../../ui/tutor/modes/practice/empty-overview.ts';
 import { createNodePlatform } from '../../nodejs/platform.ts';
 
 export const size = { width: 120, height: 40 };
@@ -23,13 +23,11 @@ export function fail(error: unknown): never {
 
 /** The sandbox at 120×40, not yet connected to a terminal. It saves nothing. */
 export function openSandbox(cluster: ClusterProvider): TerminalApp {
-  const overview = () => emptyOverview;
-  const lessons = { list: () => [], keep: () => undefined, start: async () => undefined, overview, record: () => {} };
   const app = createTerminalApp(
     {
       platform: createNodePlatform({}),
       language: 'en',
-      lessons,
+      lessons: noLessons,
       openCluster: () => cluster,
       progressPath: '',
       message: '',

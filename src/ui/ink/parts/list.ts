@@ -87,6 +87,6 @@ function descriptionLines(markdown: string, width: number, { theme }: TerminalMo
 /** A lesson's note and its id may stand nowhere else on the screen. */
 function factsOf(row: ListRow, { text }: TerminalModel): string {
   const lesson = row.kind === 'choice' ? row.lesson : undefined;
-  const facts = lesson ? [row.note, text.home.level(lesson.level), lesson.id] : [row.name];
+  const facts = lesson ? [row.note, text.course.level(lesson.level), lesson.id] : [row.name];
   return neutralise(facts.filter(Boolean).join(' · '));
 }

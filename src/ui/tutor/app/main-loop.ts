@@ -40,7 +40,7 @@ export function startClock(tutor: Tutor): () => void {
     if (revision !== seen) tutor.view.onChange();
     seen = revision;
   }, passEveryMs);
-  const stopPreparing = prepareAhead(tutor);
+  const stopPreparing = prepareAhead(tutor, tutor.options.lessons, tutor.options.talk?.lessons);
   return () => {
     clearInterval(clock);
     stopPreparing();

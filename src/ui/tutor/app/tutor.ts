@@ -3,6 +3,8 @@
  * the clusters and the shells. README.md follows a key through it.
  */
 
+import { openPrompt } from './open-prompt.ts';
+import { goOnAfterLeaving } from './after-leaving.ts';
 import { type Actor, createActor } from 'xstate';
 import { InputError } from '../../../platform/input-error.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
@@ -45,7 +47,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly lessonList: LessonList;
   readonly sandbox: Sandbox;
   readonly demo: WelcomeDemo | undefined;
-  readonly workspaces: Workspaces = new Workspaces(this);
+  readonly workspaces: Workspaces;
   readonly exam: OpenExam;
   /** Replaces the options during a talk from the list. Its lessons neither read nor write the learner's progress. */
   chosenTalk: TutorOptions | undefined;
@@ -75,6 +77,16 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     this.view = view;
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
+    this.workspaces = new Workspaces(this, {
+      options: () => this.options,
+      lessonList: this.lessonList,
+      sandbox: this.sandbox,
+      shell: () => this.shell,
+      openPrompt: (shell, history) => openPrompt(this, shell, history),
+      isPresented: (id) => this.options.talk?.lessonOf(id) !== undefined,
+      isInChosenTalk: () => this.chosenTalk !== undefined,
+      onLeft: (left) => goOnAfterLeaving(this, left),
+    });
     this.demo = options.openDemo && new WelcomeDemo(options.openDemo, () => this.#showDemo());
     this.exam = new OpenExam(this, options, this.workspaces);
     this.actor = createActor(tutorMachine, {

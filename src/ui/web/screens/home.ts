@@ -1,7 +1,6 @@
 /** The first page. */
 
 import type { Language } from '../../../sim/lib/language.ts';
-import { textFor } from '../../tutor/app/text/text.ts';
 import type { ClusterProvider } from '../../tutor/live-cluster/cluster-provider.ts';
 import { entriesOf } from '../../tutor/modes/home/lists/entries.ts';
 import type { Learner } from '../../tutor/modes/home/lists/row.ts';
@@ -35,7 +34,7 @@ export function homeOf(
   const [, program] = stopped?.at.split('/') ?? [];
   const lastLine = withoutColours(website.output).trim().split('\n').at(-1) ?? '';
   return {
-    entries: entriesOf(learner, textFor(language)).map((entry, index) => ({
+    entries: entriesOf(learner, language).map((entry, index) => ({
       ...linkRowOf(entry, language),
       about: [],
       isHighlighted: index === 0,

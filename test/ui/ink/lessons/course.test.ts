@@ -4,7 +4,6 @@ import { answersOf } from '../../../../src/host/cli/export/answers.ts';
 import { CHAPTERS, LAST_CHAPTER, MECHANISMS, placeInCourse } from '../../../../src/lessons/format/lesson/course.ts';
 import { headOf } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { sentenceToKeep } from '../../../../src/lessons/run/recheck.ts';
-import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { listNamed } from '../../../../src/ui/tutor/modes/course/arrangements.ts';
 import { chapterEndAfter, chapterEndOf, chapterOfEnd } from '../../../../src/ui/tutor/modes/course/chapter-end.ts';
 import { lessonAfter } from '../../../../src/ui/tutor/modes/course/next-lesson.ts';
@@ -15,7 +14,6 @@ import { lessons } from '../../../lessons/all-lessons.ts';
 import { afterLessons, skills } from '../../../lessons/skills/scripted-learner.ts';
 
 const heads = lessons.map(headOf);
-const text = textFor('en');
 const course = CHAPTERS.flatMap((chapter) => chapter.lessons);
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 const keepOf = (id: string) => sentenceToKeep(lessonOf(id).texts.en);
@@ -29,9 +27,9 @@ test.each(['start', 'course', 'practice', 'projects'] as const)(
     const ends: string[] = [];
     for (const [at, id] of course.entries()) {
       const list = listAfter(upTo(id));
-      const chapter = chapterOfEnd(chapterEndAfter(list, id, text)?.id ?? '');
+      const chapter = chapterOfEnd(chapterEndAfter(list, id, 'en')?.id ?? '');
       if (chapter) ends.push(chapter.id);
-      const next = chapter ? chapterEndOf(chapter, list, keepOf, 'en').following : lessonAfter(list, id, path, text);
+      const next = chapter ? chapterEndOf(chapter, list, keepOf, 'en').following : lessonAfter(list, id, path);
       expect(next?.id).toBe(course[at + 1] ?? 'hand-kubelet');
       expect(list.find(({ isNext }) => isNext)?.id).toBe(next?.id);
     }
@@ -52,7 +50,7 @@ test.each(MECHANISMS)('the chapter $id ends with three sentences and its project
 
 test('a chapter whose test was solved in an earlier release ends after its last case', () => {
   const list = listAfter(['one-per-node', 'scheduler', 'zero-of-four', 'one-node-full']);
-  expect(chapterEndAfter(list, 'one-node-full', text)?.id).toBe('chapter:scheduler');
+  expect(chapterEndAfter(list, 'one-node-full', 'en')?.id).toBe('chapter:scheduler');
 });
 
 test('a project, "By hand" and the optional cases lead back to the course', () => {

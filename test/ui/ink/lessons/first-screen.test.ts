@@ -160,7 +160,7 @@ test.each(['/', '/dns'])('Esc after %s returns to where the search began', (type
 
 test('every lesson has a row in the course', () => {
   const model = open().app.tutor.model();
-  const rows = rowsOf('course', model, model.text);
+  const rows = rowsOf('course', model, 'en');
   for (const { id } of heads) {
     const { row, unfolded } = positionOf(pathTo(rows, ({ lesson }) => lesson?.id === id) ?? []);
     expect(visibleRows(rows, unfolded)[row]?.row).toMatchObject({ leadsTo: { id } });

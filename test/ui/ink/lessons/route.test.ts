@@ -39,7 +39,7 @@ function modelOf(progress: Progress, language: Language = 'en', width = 80) {
 
 const textOf = (rows: readonly { readonly text: string }[]) => withoutColours(rows.map(({ text }) => text).join('\n'));
 const firstScreen = (progress: Progress) => textOf(welcomeRows(modelOf(progress)));
-const route = (progress: Progress) => routeOf(modelOf(progress).allLessons, modelOf(progress).text)?.label;
+const route = (progress: Progress) => routeOf(modelOf(progress).allLessons, 'en')?.label;
 
 function afterPlacement(before: Progress): Progress {
   const done = takePlacement(knowsAll);

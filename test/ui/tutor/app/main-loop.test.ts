@@ -63,7 +63,7 @@ test('a change of the cluster or of a project is drawn, and progress is saved ag
   const { tick, tutor } = ticking((spy) => ({
     cluster: { pass: () => {}, revision: 1 },
     project: { revision: 1 },
-    options: { lessons: { saveProgress: spy('save') } },
+    options: { lessons: { saveProgress: spy('save'), prepare() {} } },
   }));
   expect([await tick(60), await tick(1), await tick(60)]).toEqual([['draw'], ['save'], []]);
   Object.assign(tutor, { cluster: { ...tutor.cluster, revision: 2 }, project: { revision: 2 } });

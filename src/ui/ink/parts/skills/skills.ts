@@ -21,7 +21,7 @@ type RowPane = Omit<PaneView, 'lines' | 'width'> & { readonly rows: readonly Row
 /** @returns the rows between the header and the footer */
 export function skillRows(model: TerminalModel): Row[] {
   const { width, height, skills } = model.state;
-  const view = skillsViewOf(skillMapOn(model), model.text);
+  const view = skillsViewOf(skillMapOn(model), model.state.language);
   const selected = [view.weakest, ...view.areas].flatMap((group) => group.skills)[skills.row];
   const panes =
     width >= fullFrom.width && height >= fullFrom.height

@@ -1,5 +1,7 @@
 /** The effects that the machine emits: they read or change the cluster, the lesson, the shell or files. Each file beside this one has those of one subject. */
 
+import { quitCommands } from './quit.ts';
+import { interruptTalk } from '../../modes/talk/commands.ts';
 import { folderOf } from '../../../../platform/path.ts';
 import type { Commands } from '../../core/channel.ts';
 import { examCommands } from '../../modes/exam/commands.ts';
@@ -26,9 +28,20 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...clockCommands(tutor, () => tutor.run?.goToGoal()),
     ...editorCommands(tutor),
     ...examCommands(tutor, tutor.exam, tutor.options.exams, tutor.workspaces),
-    ...homeCommands(tutor),
+    ...homeCommands(tutor, {
+      workspaces: tutor.workspaces,
+      website: tutor.demo,
+      nextIncident: (level) => tutor.options.lessons.nextIncident(level),
+      present: (id, minutes) => tutor.present(id, minutes),
+    }),
     ...lessonCommands(tutor),
-    ...menuCommands(tutor),
+    ...menuCommands(tutor, tutor.options, {
+      sandbox: tutor.sandbox,
+      shell: () => tutor.shell,
+      isInLesson: () => tutor.run !== undefined,
+      enterSandbox: () => tutor.workspaces.enterNewSandbox(),
+      speaker: () => tutor.talk && { interrupt: () => interruptTalk(tutor), openShell: () => tutor.talk?.send({ type: 'shell.opened' }) },
+    }),
     ...pagerCommands(tutor, () => tutor.shell),
     ...talkCommands(tutor, () => tutor.talk),
     leaveTalk: () => leaveTalk(tutor, tutor.workspaces, tutor.chosenTalk && tutor.talk),
@@ -37,7 +50,8 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
       shell: () => tutor.shell,
       isPlain: tutor.view.echo !== undefined,
     }),
-    ...skillCommands(tutor),
+    ...quitCommands(tutor),
+    ...skillCommands(tutor, tutor.workspaces, () => tutor.shell !== undefined),
     ...slowlyCommands(tutor),
     ...timelineCommands(tutor, () => tutor.shell?.interrupt()),
     ...viewCommands(tutor, {

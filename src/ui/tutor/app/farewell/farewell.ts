@@ -78,7 +78,7 @@ function incidentIn({ after, language }: Sitting): string {
 
 function placeIn(lesson: LessonSummary, { after, language }: Sitting): string {
   const { stages, title } = lesson;
-  if (stages) return titleWithStage(lesson, textFor(language));
+  if (stages) return titleWithStage(lesson, language);
   const step = after.lessons[savedNameOf(lesson)]?.step ?? 0;
   return step > 0 ? farewellWords[language].atStep(title, step + 1) : title;
 }

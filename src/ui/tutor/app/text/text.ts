@@ -1,5 +1,6 @@
 /** The words of all features in one language, for the views that put features together and for the media. A feature reads its own words instead. */
 
+import { findWords } from '../../prompt/find-words.ts';
 import { whyWords } from '../../../../shell/why/print/words.ts';
 import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 import { clockWords } from '../../../cluster/clock-words.ts';
@@ -41,6 +42,7 @@ function collect(language: Language) {
     course: courseWords[language],
     website: websiteWords[language],
     exam: examWords[language],
+    find: findWords[language],
     glossary: glossaryWords[language],
     home: homeWords[language],
     incident: onCallWords[language],

@@ -1,4 +1,4 @@
-/** The words that belong to no single feature: the frame of the screens, the search, quitting. */
+/** The words that belong to no single feature: the frame of the screens, the clipboard, quitting. */
 
 import type { Bilingual } from '../../../../sim/lib/language.ts';
 
@@ -7,22 +7,6 @@ const english = {
   tagline: 'Kubernetes, taken apart',
   inQuotes: (label: string) => `“${label}”`,
   panes: { cluster: 'Cluster', shell: 'Shell', trace: 'Trace: who tells whom what' },
-  find: {
-    palette: 'Find anything: an action, a lesson, a part, a pod',
-    found: (count: number) => `${count} found`,
-    none: 'Nothing matches. Fewer letters find more.',
-    clear: 'shows all',
-    kinds: { lesson: 'lesson', word: 'glossary' },
-    filters: {
-      glossary: 'Glossary',
-      help: 'Help',
-      lessons: 'Lessons',
-      menu: 'Menu',
-      shell: 'Output',
-      trace: 'Trace',
-      xray: 'X-ray',
-    },
-  },
   attach: {
     inTerminal: (shell: string | undefined, isFirst: boolean) =>
       isFirst ? `In another terminal${shell ? `, with ${shell}` : ''}:` : `Or with ${shell}:`,
@@ -62,22 +46,6 @@ const spanish: AppWords = {
   tagline: 'Kubernetes, descompuesto',
   inQuotes: (label) => `«${label}»`,
   panes: { cluster: 'Clúster', shell: 'Terminal', trace: 'Traza: quién le dice qué a quién' },
-  find: {
-    palette: 'Busca lo que sea: una acción, una lección, una pieza, un pod',
-    found: (count) => (count === 1 ? '1 resultado' : `${count} resultados`),
-    none: 'Nada coincide. Con menos letras aparece más.',
-    clear: 'muestra todo',
-    kinds: { lesson: 'lección', word: 'glosario' },
-    filters: {
-      glossary: 'Glosario',
-      help: 'Ayuda',
-      lessons: 'Lecciones',
-      menu: 'Menú',
-      shell: 'Salida',
-      trace: 'Traza',
-      xray: 'Radiografía',
-    },
-  },
   attach: {
     inTerminal: (shell, isFirst) => (isFirst ? `En otra terminal${shell ? `, con ${shell}` : ''}:` : `O con ${shell}:`),
     next: 'Luego indica siempre el contexto, para no llegar a un clúster real:',

@@ -53,7 +53,9 @@ export function examCommands(tutor: ExamChannel, open: OpenExam, exams: ExamStor
       const wereMet = graded.parts.map(({ isMet }) => isMet);
       const shellSettings = open.run?.saver.sitting.shared.script();
       const request = { sat, isBegun: graded.isBegun, shellSettings, wereMet, words: reviewTexts(sat, graded.task) };
-      void tutor.load(workspaces.loadReview(request), words().preparing);
+      const { page } = exam();
+      const isWanted = () => tutor.model().screen === 'examResult' && exam().page === page;
+      void tutor.load(workspaces.loadReview(request, isWanted), words().preparing);
     },
     endReview: () => workspaces.leave(),
     examRepeat() {

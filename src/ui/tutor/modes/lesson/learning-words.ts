@@ -61,7 +61,6 @@ const english = {
   },
   undone: (line: string) => `Undone: ${line}`,
   nothingToUndo: 'You have changed nothing yet that could be undone.',
-  route: (name: string, done: number, all: number) => `${name} ${done} of ${all}`,
   /** Heads the commands of a demo that its audience does not see. */
   preparation: 'Preparation',
   wayBack: {
@@ -161,7 +160,6 @@ const spanish: LearningWords = {
   },
   undone: (line) => `Deshecho: ${line}`,
   nothingToUndo: 'Todavía no has cambiado nada que se pueda deshacer.',
-  route: (name, done, all) => `${name} ${done} de ${all}`,
   preparation: 'Preparación',
   wayBack: {
     inBrowser: 'Abre esta lección en tu navegador.',

@@ -4,7 +4,6 @@ import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../../lessons/skills/learner.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { textFor } from '../../app/text/text.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { routeOf } from '../course/route-progress.ts';
 import { lessonEndWords } from './lesson-end-words.ts';
@@ -17,7 +16,7 @@ export function describeEnd(
   lessons: readonly LessonSummary[],
   language: Language,
 ): string {
-  const route = !demo && routeOf(lessons, textFor(language), attempt.id);
+  const route = !demo && routeOf(lessons, language, attempt.id);
   const words = lessonEndWords[language];
   const answers = Object.values(attempt.answers ?? {});
   // A skipped question was asked too. One that the cluster did not bear out has no right answer.

@@ -30,7 +30,7 @@ export function listOf(source: ListSource & { readonly state: TutorState }): She
   const introduction = arrangement === 'present' && query === '' ? pageText[language].aboutPresent : about;
   return {
     id: `list ${arrangement}`,
-    back: backTo(listAbove(source.state, source, text), language),
+    back: backTo(listAbove(source.state, source, language), language),
     title,
     remark: figure,
     field: { label: text.home.search, value: query, wantsFocus: find.asking?.kind === 'filter' },

@@ -6,7 +6,7 @@ import { type PageModel, widePixels } from '../parts.ts';
 import { backTo } from './list.ts';
 
 export function skillsSheet(model: PageModel): Sheet {
-  const view = skillsViewOf(skillMapOn(model), model.text);
+  const view = skillsViewOf(skillMapOn(model), model.state.language);
   return {
     id: 'skills',
     title: view.title,

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { FIRST_STEPS } from '../../../../../src/lessons/format/lesson/course.ts';
 import { headOf } from '../../../../../src/lessons/format/lesson/lesson.ts';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { arrange } from '../../../../../src/ui/tutor/modes/course/lesson-order.ts';
 import type { LessonSummary } from '../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import { lessonAfter } from '../../../../../src/ui/tutor/modes/course/next-lesson.ts';
@@ -20,7 +19,6 @@ import type { LessonProgress } from '../../../../../src/ui/tutor/saving/progress
 import { lessons } from '../../../../lessons/all-lessons.ts';
 
 const heads = lessons.map(headOf);
-const text = textFor('en');
 const listOf = (known: Record<string, LessonProgress>, placed: string[] = []) =>
   listLessons(heads, { version: 1, lessons: known, placed }, 'en');
 const firstSteps = [...FIRST_STEPS.lessons];
@@ -70,7 +68,7 @@ test('placed lessons count as taught, and the first screen names the stage', () 
     firstSteps.slice(0, -2),
   );
   expect(list.find(({ isNext }) => isNext)?.id).toBe(firstSteps.at(-2));
-  expect(entriesOf({ allLessons: list, overview: () => ({ today: [] }) }, text)[2]?.note).toBe('My café, stage 3');
+  expect(entriesOf({ allLessons: list, overview: () => ({ today: [] }) }, 'en')[2]?.note).toBe('My café, stage 3');
 });
 
 test('a learner who began the café without the lessons stays in it', () => {
@@ -80,8 +78,8 @@ test('a learner who began the café without the lessons stays in it', () => {
 });
 
 test('the end of a project leads to the next project', () => {
-  const projects = arrange(listOf({}), 'projects', text).map(({ id }) => id);
-  const after = projects.map((id) => lessonAfter(listOf({ [id]: solved }), id, 'start', text)?.id);
+  const projects = arrange(listOf({}), 'projects').map(({ id }) => id);
+  const after = projects.map((id) => lessonAfter(listOf({ [id]: solved }), id, 'start')?.id);
   expect(after.slice(0, -1)).toEqual(projects.slice(1));
 });
 

@@ -110,5 +110,5 @@ test.each([
   ['nothing', first, 'nowhere'],
 ])('what %s teaches is, in %s: %s', (teacher, id, kind) => {
   const open = { id, hints: ['teach hinted'] };
-  expect(teachingOf(`teach ${teacher}`, { ...course, lessons, open } as Course, text).kind).toBe(kind);
+  expect(teachingOf(`teach ${teacher}`, { ...course, lessons, open } as Course).kind).toBe(kind);
 });

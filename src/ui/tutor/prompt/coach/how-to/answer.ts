@@ -2,7 +2,6 @@
 
 import { commandAt } from '../../../../../sim/k8s/kubectl/grammar.lazy.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
-import { textFor } from '../../../app/text/text.ts';
 import type { Remark } from '../advice.ts';
 import { type Course, type Teaching, teachingOf } from './course.ts';
 import { type Wish, wishIn } from './wishes.ts';
@@ -39,7 +38,7 @@ export function aboutWish(sentence: string, situation: Asking): Remark | undefin
   const words = howToWords[language];
   const names = [...(wish.term === undefined ? [] : [wish.term]), ...wish.forms.flatMap(commandsOf)];
   const missing = names
-    .map((name) => teachingOf(name, course, textFor(language)))
+    .map((name) => teachingOf(name, course))
     .find(({ kind }) => kind !== 'taught');
   if (missing) {
     const where = whereTaught(missing, wish, language);

@@ -4,7 +4,6 @@ import { FIRST_STEPS, inCourse } from '../../../../../lessons/format/lesson/cour
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { mentions } from '../../../../../lessons/texts/terms.ts';
 import { steadyRegex } from '../../../../../sim/lib/regex/steady-regex.ts';
-import type { Text } from '../../../app/text/text.ts';
 import type { Arrangement } from '../../../modes/course/arrangements.ts';
 import { isOpen } from '../../../modes/course/lesson-order.ts';
 import type { LessonSummary } from '../../../modes/course/lesson-summary.ts';
@@ -25,10 +24,10 @@ export type Teaching =
   | { readonly kind: 'elsewhere'; readonly title: string };
 
 /** @param name  a command or a term, as lessons list them under `teaches` */
-export function teachingOf(name: string, course: Course, text: Text): Teaching {
+export function teachingOf(name: string, course: Course): Teaching {
   const { lessons, open, remarks = [] } = course;
   const teaches = (lesson: LessonSummary) => lesson.vocabulary?.includes(name) === true;
-  const known = [...lessons.filter((lesson) => !isOpen(lesson)), ...earlierOnRoute(course, text)];
+  const known = [...lessons.filter((lesson) => !isOpen(lesson)), ...earlierOnRoute(course)];
   const read = [...(open?.readTexts ?? []), ...(open?.hints ?? []), ...remarks];
   if (known.some(teaches) || read.some((each) => shows(each, name))) return { kind: 'taught' };
   if (lessons.some((lesson) => lesson.id === open?.id && teaches(lesson))) return { kind: 'laterHere' };
@@ -37,7 +36,7 @@ export function teachingOf(name: string, course: Course, text: Text): Teaching {
 }
 
 /** Every other lesson and every incident comes after the first steps. An exercise and the sandbox have no place on a route. */
-function earlierOnRoute({ arrangement, lessons, open }: Course, text: Text): readonly LessonSummary[] {
+function earlierOnRoute({ arrangement, lessons, open }: Course): readonly LessonSummary[] {
   const firstSteps = inCourse(lessons, FIRST_STEPS);
   const own = lessons.find(({ id }) => id === open?.id);
   if (!own) return open && planOfId(open.id) ? firstSteps : [];
@@ -45,7 +44,7 @@ function earlierOnRoute({ arrangement, lessons, open }: Course, text: Text): rea
     const index = path.findIndex(({ id }) => id === own.id);
     return index < 0 ? undefined : path.slice(0, index);
   };
-  const chosen = chosenPath(lessons, open?.id, arrangement, text) ?? inCourse(lessons);
+  const chosen = chosenPath(lessons, open?.id, arrangement) ?? inCourse(lessons);
   const chapter = lessons.filter(({ track }) => track === own.track);
   return before(firstSteps) ?? [...firstSteps, ...(before(chosen) ?? before(chapter) ?? [])];
 }
