@@ -6,7 +6,7 @@ import type { Lesson, LessonText } from '../format/lesson/lesson.ts';
 import { enter } from '../start/prepare.ts';
 import { commandsIn, withoutCommands } from '../texts/commands-in.ts';
 
-export interface Cure {
+export interface Recheck {
   readonly command: string;
   /** Standard output and standard error, as a terminal shows them. */
   readonly output: string;
@@ -28,7 +28,7 @@ export function sentenceToKeep({ success = '' }: LessonText): string {
  * Runs the command of `## success` in a private copy of the world. Without one, it runs the first reading command of the first step with commands.
  * @returns undefined if there is no such command, or if it fails or prints nothing; never rejects
  */
-export async function showCure(lesson: Lesson, world: World, language: Language): Promise<Cure | undefined> {
+export async function runRecheck(lesson: Lesson, world: World, language: Language): Promise<Recheck | undefined> {
   const text = lesson.texts[language];
   const firstCommands = lesson.steps.map(({ id }) => commandsIn(text.steps[id] ?? '')).find(({ length }) => length > 0);
   const command = commandsIn(text.success ?? '')[0] ?? firstCommands?.find((line) => READING_COMMAND.test(line));

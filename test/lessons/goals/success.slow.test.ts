@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { WrittenLesson } from '../../../src/lessons/format/lesson/lesson.ts';
-import { recheckProblem, sentenceToKeep, showCure } from '../../../src/lessons/run/recheck.ts';
+import { recheckProblem, runRecheck, sentenceToKeep } from '../../../src/lessons/run/recheck.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { commandsIn } from '../../../src/lessons/texts/commands-in.ts';
 import { LANGUAGES } from '../../../src/sim/lib/language.ts';
@@ -71,7 +71,7 @@ describe('the command shown on success', { timeout: 60_000 }, () => {
     ["the first step's command if it has no success section", showing(undefined)],
   ])('is, for a solved lesson, %s', async (_, lesson) => {
     const { world } = await repairedFirstLook();
-    expect(await showCure(lesson, world, 'es')).toEqual({
+    expect(await runRecheck(lesson, world, 'es')).toEqual({
       command: 'kubectl get deployment web',
       output: expect.stringMatching(/^NAME .*\nweb +3\/3 .*$/),
     });
@@ -80,7 +80,7 @@ describe('the command shown on success', { timeout: 60_000 }, () => {
   it("changes neither the learner's cluster, nor its clock, nor its inputs", async () => {
     const { world, shell } = await repairedFirstLook();
     const before = [world.now, world.inputs.length];
-    expect((await showCure(showing('kubectl delete deployment web'), world, 'en'))?.output).toContain('deleted');
+    expect((await runRecheck(showing('kubectl delete deployment web'), world, 'en'))?.output).toContain('deleted');
     expect([world.now, world.inputs.length]).toEqual(before);
     expect((await shell.runScript('kubectl get deployment web')).stdout).toContain('3/3');
   });
@@ -97,7 +97,7 @@ describe('the command shown on success', { timeout: 60_000 }, () => {
     'is left out if it fails, never ends or prints nothing: %s',
     async (command) => {
       const { world } = await repairedFirstLook();
-      expect(await showCure(showing(command), world, 'en')).toBeUndefined();
+      expect(await runRecheck(showing(command), world, 'en')).toBeUndefined();
     },
   );
 

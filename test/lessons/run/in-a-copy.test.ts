@@ -3,7 +3,7 @@ import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { emptyWorld } from '../../../src/lessons/format/task/task.ts';
 import { check } from '../../../src/lessons/goals/goals.ts';
 import { lookAhead } from '../../../src/lessons/goals/predict-goals.ts';
-import { recheckProblem, showCure } from '../../../src/lessons/run/recheck.ts';
+import { recheckProblem, runRecheck } from '../../../src/lessons/run/recheck.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
@@ -101,7 +101,7 @@ describe('the command of a success', () => {
     ['echo a; false', undefined],
     ['true', undefined],
   ])('%s shows %j', async (command, recheck) => {
-    expect(await showCure(lessonWith(command), world, 'en')).toEqual(recheck);
+    expect(await runRecheck(lessonWith(command), world, 'en')).toEqual(recheck);
   });
 
   test.each([

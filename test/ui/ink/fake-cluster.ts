@@ -464,7 +464,7 @@ function fakeRun(): LessonRun {
     peek: () => {},
     showMore: () => {},
     component: () => 'cp-1/etcd',
-    cure: async () => undefined,
+    recheck: async () => undefined,
     autoplay: { answer: 'selector', commands: ['kubectl label pod web app=web'] },
     arrival: 'new',
     typedBefore: [],

@@ -4,7 +4,7 @@ import type { Tutor } from '../../app/tutor.ts';
 import { nameOf } from '../../core/tutor-words.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
-import { changesNote, cureNote, isTakenBack, notesOn } from './notes.ts';
+import { changesNote, isTakenBack, notesOn, recheckNote } from './notes.ts';
 import { termsToExplain } from './step-markdown.ts';
 
 /** The id of the remark on underlined terms, among the things that the learner has been told. */
@@ -38,7 +38,7 @@ export class LessonAnnouncer {
       ...(printsChanges ? [changesNote(lesson.changeLog, text)] : []),
       ...notesOn({ ...lesson, verdicts }, text),
     ];
-    const keys = new Set([...notes.map(({ key }) => key), ...(lesson.isSolved ? ['cure'] : [])]);
+    const keys = new Set([...notes.map(({ key }) => key), ...(lesson.isSolved ? ['recheck'] : [])]);
     for (const key of announced) {
       if (keys.has(key) || !isTakenBack(key)) continue;
       shell.takeBack(key);
@@ -52,11 +52,11 @@ export class LessonAnnouncer {
     for (const note of ofProject) if (!note.repeatsText || tutor.folding.hidesText()) shell.tell(note);
     if (ofProject.length > 0 && !isNewStep) tutor.folding.makeRoomForLastCommand();
     if (ofProject.some(({ repeatsText }) => repeatsText)) this.#keepVerdictInSight(shell);
-    if (!lesson.isSolved || run.project || announced.has('cure')) return;
-    announced.add('cure');
+    if (!lesson.isSolved || run.project || announced.has('recheck')) return;
+    announced.add('recheck');
     run
-      .cure(tutor.state.language)
-      .then((cure) => cure && announced.has('cure') && shell.tell(cureNote(cure, text)))
+      .recheck(tutor.state.language)
+      .then((recheck) => recheck && announced.has('recheck') && shell.tell(recheckNote(recheck, text)))
       .catch(tutor.options.onBug);
   }
 

@@ -1,7 +1,7 @@
 /** What the tutor may ask of the open lesson. */
 
 import type { DemoSource } from '../../../../lessons/format/lesson/lesson.ts';
-import type { Cure } from '../../../../lessons/run/recheck.ts';
+import type { Recheck } from '../../../../lessons/run/recheck.ts';
 import type { Tried } from '../../../../lessons/run/try-in-copy.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
@@ -84,7 +84,7 @@ export interface LessonRun {
   /** Only in an incident: the links to its causes that the learner has seen. */
   linksFound?(): readonly number[];
   /** Runs the command that failed before, in a copy of the cluster. */
-  cure(language: Language): Promise<Cure | undefined>;
+  recheck(language: Language): Promise<Recheck | undefined>;
   /** Makes the cluster repeat the speaker's, and leaves the answers to questions to the speaker. */
   follow?(leader: Leader): void;
   /** Restarts the lesson with a new cluster, which replaces `cluster`. */

@@ -1,6 +1,6 @@
 /** What the tutor says between the lines of the shell: hints, replies to answers, remarks. Every view prints the same notes. */
 
-import type { Cure } from '../../../../lessons/run/recheck.ts';
+import type { Recheck } from '../../../../lessons/run/recheck.ts';
 import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
 import type { Text } from '../../app/text/text.ts';
@@ -27,7 +27,7 @@ export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
 
 /** Whether a note is taken off the screen when it no longer applies, as after `undo`. */
 export function isTakenBack(key: string): boolean {
-  return /^(remark|doubt|cure)/.test(key);
+  return /^(remark|doubt|recheck)/.test(key);
 }
 
 export function changesNote(entries: readonly string[], { lesson }: Text): Note {
@@ -46,9 +46,9 @@ export function solutionNote({ offersRestart, solution: commands }: LessonView, 
 }
 
 /** The command that shows the outcome, with what it prints now. It says "change", because a last task may break something. */
-export function cureNote({ command, output }: Cure, { lesson }: Text): Note {
+export function recheckNote({ command, output }: Recheck, { lesson }: Text): Note {
   return {
-    key: 'cure',
+    key: 'recheck',
     tone: 'right',
     markdown: `**${lesson.afterChange}** ${quoted(`$ ${command}`)}`,
     output: output.trimEnd().split('\n'),

@@ -7,7 +7,7 @@ import { savedStep } from '../../../../lessons/format/lesson/step-after-edit.ts'
 import { standaloneTask } from '../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import { PremiseWatch } from '../../../../lessons/run/premises/premise-watch.ts';
-import { showCure } from '../../../../lessons/run/recheck.ts';
+import { runRecheck } from '../../../../lessons/run/recheck.ts';
 import type { RunState } from '../../../../lessons/run/run-state.ts';
 import { commandsBeforeAnswer } from '../../../../lessons/run/script/demonstration.ts';
 import { type Tried, tryInCopy } from '../../../../lessons/run/try-in-copy.ts';
@@ -377,8 +377,8 @@ export class OpenLesson implements LessonRun {
     return this.#run.linksFound?.() ?? [];
   }
 
-  cure(language: Language): ReturnType<LessonRun['cure']> {
-    return showCure(this.#run.lesson, this.#run.prepared.world, language);
+  recheck(language: Language): ReturnType<LessonRun['recheck']> {
+    return runRecheck(this.#run.lesson, this.#run.prepared.world, language);
   }
 
   follow(leader: Leader): void {

@@ -24,7 +24,7 @@ function announcing({ view = {}, project, hidesText = false, explained = [], pol
     text: () => text,
     model: () => ({ lesson, policy, text }),
     options: { lessons: { explained: () => explained, keepExplained: (id: string) => log.push(`keep ${id}`) } },
-    run: { cure: async () => ({ command: 'ls', output: '' }), project: project && { takeNotes: () => project } },
+    run: { recheck: async () => ({ command: 'ls', output: '' }), project: project && { takeNotes: () => project } },
     shell: {
       tell: ({ key, tone }: { key?: string; tone: string }) => log.push(key ?? tone),
       takeBack: (key: string) => log.push(`take back ${key}`),
@@ -76,12 +76,12 @@ test('a verdict that was shown before this visit is left out', async () => {
   expect(await after({ stepIndex: 3, verdicts }, true)).toEqual(['verdict 1 a b', 'verdict 2 a b']);
 });
 
-test('the cure is printed once after the repair, and taken back with it', async () => {
+test('the recheck is printed once after the repair, and taken back with it', async () => {
   const { after } = announcing();
   const solved = { isSolved: true };
-  expect([await after(solved), await after(solved), await after({})]).toEqual([['cure'], [], ['take back cure']]);
+  expect([await after(solved), await after(solved), await after({})]).toEqual([['recheck'], [], ['take back recheck']]);
   const [undone] = await Promise.all([after(solved), after({})]);
-  expect(undone).toEqual(['take back cure']);
+  expect(undone).toEqual(['take back recheck']);
 });
 
 const [plain, repeating] = [{ key: 'plain' }, { key: 'repeating', repeatsText: true }];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changesNote, cureNote, isTakenBack, notesOn } from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
+import { changesNote, isTakenBack, notesOn, recheckNote } from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { literal } from '../../../../../src/ui/words/markdown.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
@@ -53,9 +53,9 @@ test('a verdict that is not marked only names the answer', () => {
 
 test('only remarks, doubts and the outcome are taken back', () => {
   const notes = notesAfter({ hints: ['a'], ...asked({ chosen: 'a', seen: '' }), ...remarked('aside', 'b') });
-  const cure = cureNote({ command: 'ls', output: 'a\nb\n' }, text);
-  expect([...notes, cure].map(({ key }) => isTakenBack(key!))).toEqual([false, true, true, true]);
-  expect(cure.output).toEqual(['a', 'b']);
+  const recheck = recheckNote({ command: 'ls', output: 'a\nb\n' }, text);
+  expect([...notes, recheck].map(({ key }) => isTakenBack(key!))).toEqual([false, true, true, true]);
+  expect(recheck.output).toEqual(['a', 'b']);
 });
 
 test('one change follows its title, several stand below it, and none is read as Markdown', () => {
