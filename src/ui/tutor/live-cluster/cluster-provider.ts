@@ -81,7 +81,7 @@ export interface ClusterProvider extends ClockControls {
   /** Explains the first of these subjects that has a problem, or else all problems, by their root causes. */
   why(names: readonly string[], words: WhyWords): WhyAnswer;
   readonly history: HistoryProvider;
-  /** While it plays, all views show the moment of its beat. Absent if the cluster has no past. */
+  /** While it plays, all views show the moment of its hop. Absent if the cluster has no past. */
   readonly slowly?: Slowly;
   readonly faults: FaultProvider;
   /** What the coach may look up. Without it, the coach is silent. */
