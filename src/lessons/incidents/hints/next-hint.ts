@@ -27,7 +27,7 @@ export interface HintSituation {
   readonly morning: LocalizedText | undefined;
 }
 
-const RUNGS = ['object', 'command', 'recheck'] as const;
+const RUNGS = ['object', 'command', 'cure'] as const;
 const NOW = 'now';
 
 const keyOf = ({ id }: Cause, rung: (typeof RUNGS)[number]) => `${id} ${rung}`;
@@ -102,7 +102,7 @@ function hintOn(cause: Cause, rung: (typeof RUNGS)[number]): LocalizedText {
   const { kind, name, namespace } = partsOfSubject(cause);
   return localized((words) => {
     if (rung === 'command') return words.command(code(cause.look));
-    if (rung === 'recheck') return words.recheck(cause[words.language], code(cause.recheck.join('; ')));
+    if (rung === 'cure') return words.cure(cause[words.language], code(cause.cure.join('; ')));
     if (kind === 'Node') return words.machine(name);
     return words.object(incidentWords[words.language].object(kind, name, namespace));
   });
