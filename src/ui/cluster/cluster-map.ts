@@ -2,8 +2,8 @@
 
 import type { Language } from '../../sim/lib/language.ts';
 import type { Health } from '../words/health.ts';
+import { type StateWords, stateWords } from './describe/state-words.ts';
 import type { ClusterView, NodeView, PartView, PodView } from './parts-view.ts';
-import { type StateWords, stateWords } from './state-words.ts';
 
 /** @returns all parts in the order of the map */
 export function partsInOrder(view: ClusterView): readonly PartView[] {

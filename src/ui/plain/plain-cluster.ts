@@ -1,7 +1,7 @@
 /** Says in sentences what the overlays show: the map, the trace, the timeline and the X-ray. */
 
 import { partsInOrder } from '../cluster/cluster-map.ts';
-import { describeChanges, describeCluster } from '../cluster/describe-cluster.ts';
+import { describeChanges, describeCluster } from '../cluster/describe/describe-cluster.ts';
 import type { ClusterView } from '../cluster/parts-view.ts';
 import { tabContent } from '../pictures/xray/tabs/tab-content.ts';
 import { subjectNamed } from '../tutor/app/commands/views.ts';

@@ -1,7 +1,7 @@
 /** What the screen shows, as statements for a screen reader. The plain tutor says the new statements. */
 
 import { remarksOf } from '../../lessons/run/step-remarks.ts';
-import { describeCluster } from '../cluster/describe-cluster.ts';
+import { describeCluster } from '../cluster/describe/describe-cluster.ts';
 import { describePanorama, describeRequests } from '../pictures/panorama/describe-panorama.ts';
 import { describeScene } from '../pictures/scene/describe-scene.ts';
 import { headerOf } from '../tutor/app/views/header.ts';

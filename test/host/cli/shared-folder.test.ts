@@ -11,7 +11,7 @@ import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { copiedFilesIn } from '../../../src/shell/laptop/home/real-files.ts';
 import { sessionFromText } from '../../../src/shell/laptop/sessions/session-text.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
-import { History } from '../../../src/ui/cluster/history.ts';
+import { History } from '../../../src/ui/cluster/time/history.ts';
 import { folderWith, writeInto } from '../../support/folders.ts';
 import { has } from '../../support/tools.ts';
 

@@ -3,14 +3,14 @@
 import { expect, test } from 'vitest';
 import { clusterRemark, isPart } from '../../../src/ui/cluster/cluster-map.ts';
 import { nodeHealth, partView, podHealth } from '../../../src/ui/cluster/cluster-view.ts';
-import { describeChanges, describeCluster } from '../../../src/ui/cluster/describe-cluster.ts';
-import { describePart } from '../../../src/ui/cluster/describe-state.ts';
-import { describeRow } from '../../../src/ui/cluster/describe-trace.ts';
-import { linkTroubles } from '../../../src/ui/cluster/link-faults.ts';
+import { describeChanges, describeCluster } from '../../../src/ui/cluster/describe/describe-cluster.ts';
+import { describePart } from '../../../src/ui/cluster/describe/describe-state.ts';
+import { describeRow } from '../../../src/ui/cluster/describe/describe-trace.ts';
+import { linkTroubles } from '../../../src/ui/cluster/describe/link-faults.ts';
+import { spokenWords } from '../../../src/ui/cluster/describe/spoken-words.ts';
+import { stateWords } from '../../../src/ui/cluster/describe/state-words.ts';
 import type { ClusterView } from '../../../src/ui/cluster/parts-view.ts';
-import { spokenWords } from '../../../src/ui/cluster/spoken-words.ts';
 import { withStandIns } from '../../../src/ui/cluster/stand-ins.ts';
-import { stateWords } from '../../../src/ui/cluster/state-words.ts';
 import { DrawingMemo } from '../../../src/ui/pictures/drawing-memo.ts';
 
 test.each([

@@ -1,6 +1,6 @@
 /** Descriptions of the cluster for screen readers. */
 import { expect, test } from 'vitest';
-import { describeChanges, describeCluster } from '../../../src/ui/cluster/describe-cluster.ts';
+import { describeChanges, describeCluster } from '../../../src/ui/cluster/describe/describe-cluster.ts';
 import type { ClusterView } from '../../../src/ui/cluster/parts-view.ts';
 import { fakeCluster } from './fake-cluster.ts';
 

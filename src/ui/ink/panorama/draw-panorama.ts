@@ -1,7 +1,7 @@
 /** Draws the panorama in characters. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { TrafficView } from '../../cluster/time/traffic-view.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { wordsIn } from '../../pictures/panorama/words.ts';
 import { Canvas } from '../canvas.ts';

@@ -1,6 +1,6 @@
 /** Draws what travels: a message or a request is a thick line with a head that moves from its sender to its receiver. */
 
-import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { TrafficView } from '../../cluster/time/traffic-view.ts';
 import { recentHops } from '../../pictures/panorama/messages.ts';
 import type { Trip } from '../../pictures/panorama/panorama.ts';
 import { cellsAlong, type Point } from '../canvas.ts';

@@ -1,6 +1,6 @@
 /** Paints the simulated time in a header. */
 
-import type { ClockView } from '../../cluster/cluster-clock.ts';
+import type { ClockView } from '../../cluster/time/cluster-clock.ts';
 import type { Text } from '../../tutor/app/text/text.ts';
 import { clockCell } from '../../tutor/app/views/header.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';

@@ -1,7 +1,6 @@
 /** Draws the timeline with its marks, the selected moment and the events around it. */
 
-import type { DifferenceView, MarkView } from '../../cluster/history-view.ts';
-import type { MarkKind } from '../../cluster/mark-kind.ts';
+import type { DifferenceView, MarkKind, MarkView } from '../../cluster/time/history-view.ts';
 import type { Span } from '../../tutor/app/commands/timeline.ts';
 import type { Text } from '../../tutor/app/text/text.ts';
 import { formatTime } from '../../words/format-time.ts';

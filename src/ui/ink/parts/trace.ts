@@ -1,7 +1,7 @@
 /** Draws the trace: messages between components, newest at the bottom. */
 
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
-import { describeRow, type RowText } from '../../cluster/describe-trace.ts';
+import { describeRow, type RowText } from '../../cluster/describe/describe-trace.ts';
 import type { Text } from '../../tutor/app/text/text.ts';
 import { cells, wrap } from '../../words/line.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';

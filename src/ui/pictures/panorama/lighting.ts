@@ -2,7 +2,7 @@
 
 import { fullTarget } from '../../../lessons/run/moments/target.ts';
 import { partOfProgram } from '../../cluster/stand-ins.ts';
-import type { ReplayedHop } from '../../cluster/traffic-view.ts';
+import type { ReplayedHop } from '../../cluster/time/traffic-view.ts';
 import { selectedBy } from '../scene/path/services.ts';
 import { targetOf } from '../subject/objects.ts';
 import type { Subject } from '../subject/subject.ts';

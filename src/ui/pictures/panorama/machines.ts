@@ -2,7 +2,7 @@
 
 import type { Language } from '../../../sim/lib/language.ts';
 import { clusterNodes } from '../../cluster/cluster-map.ts';
-import { describeNode, describePart } from '../../cluster/describe-state.ts';
+import { describeNode, describePart } from '../../cluster/describe/describe-state.ts';
 import type { ClusterView, NodeView, PartView } from '../../cluster/parts-view.ts';
 import { apiReachOf, linksOf } from './links.ts';
 import {

@@ -4,7 +4,7 @@
  */
 
 import type { Language } from '../../../sim/lib/language.ts';
-import type { ReplayedHop } from '../../cluster/traffic-view.ts';
+import type { ReplayedHop } from '../../cluster/time/traffic-view.ts';
 import type { Health } from '../../words/health.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 

@@ -6,7 +6,7 @@
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { runAllSteps } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { TrafficView } from '../../cluster/time/traffic-view.ts';
 import { DrawingMemo } from '../drawing-memo.ts';
 import type { Typed } from '../mechanism/change.ts';
 import { mechanismOf, sceneWith } from '../scene/mechanism-of.ts';

@@ -1,6 +1,6 @@
 /** The messages that travel across the map at a hop of a story. */
 import type { Language } from '../../../sim/lib/language.ts';
-import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { TrafficView } from '../../cluster/time/traffic-view.ts';
 import { actorsOf } from './hops.ts';
 import type { Playback } from './playback.ts';
 import { sentenceAt } from './sentences.ts';

@@ -11,7 +11,7 @@ import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { nodeHealth, podHealth } from '../../cluster/cluster-view.ts';
-import { describeNode } from '../../cluster/describe-state.ts';
+import { describeNode } from '../../cluster/describe/describe-state.ts';
 import { closeUpOfObject } from './close-up-tabs.ts';
 import { eventsTabOf } from './events.ts';
 import { fieldsTabOf, historyTabOf } from './history.ts';

@@ -11,7 +11,7 @@ import { watchersOf } from '../../../sim/cluster/observe/watchers.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject, Node } from '../../../sim/k8s/api/types.ts';
 import { partView } from '../../cluster/cluster-view.ts';
-import { describePart } from '../../cluster/describe-state.ts';
+import { describePart } from '../../cluster/describe/describe-state.ts';
 import { closeUpOfPart } from './close-up-tabs.ts';
 import { configTabOf } from './config.ts';
 import { objectSubject } from './inspect-object.ts';

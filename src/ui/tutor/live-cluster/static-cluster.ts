@@ -1,7 +1,7 @@
 /** A `ClusterProvider` in which nothing happens, for the time before the simulator is loaded and for benchmarks. */
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { ClusterView } from '../../cluster/parts-view.ts';
-import { PauseHolders } from '../../cluster/pause-holders.ts';
+import { PauseHolders } from '../../cluster/time/pause-holders.ts';
 import { panoramaOfView } from '../../pictures/panorama/machines.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { emptyScene, type Scene } from '../../pictures/scene/scene.ts';

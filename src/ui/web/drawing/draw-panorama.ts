@@ -1,6 +1,6 @@
 /** Draws the panorama for SVG. */
 import type { Language } from '../../../sim/lib/language.ts';
-import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { TrafficView } from '../../cluster/time/traffic-view.ts';
 import type { Switch } from '../../pictures/controls/control.ts';
 import { describePanorama, describeRequests } from '../../pictures/panorama/describe-panorama.ts';
 import type { Panorama, Requests } from '../../pictures/panorama/panorama.ts';

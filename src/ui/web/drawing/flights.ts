@@ -1,5 +1,5 @@
 /** The wires from cards to pods, and what travels: real requests along these wires, and real messages between the components. */
-import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { TrafficView } from '../../cluster/time/traffic-view.ts';
 import { recentHops } from '../../pictures/panorama/messages.ts';
 import type { Panorama, Service, Trip } from '../../pictures/panorama/panorama.ts';
 import {

@@ -1,7 +1,7 @@
 /** All that the page shows, as plain data. The worker computes it from the tutor's actor, and the static pages are drawn from the same type. */
 
 import type { Language } from '../../../sim/lib/language.ts';
-import type { MarkKind } from '../../cluster/mark-kind.ts';
+import type { MarkKind } from '../../cluster/time/history-view.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
 import type { PaneTab } from '../../tutor/app/views/action.ts';
 import type { Header } from '../../tutor/app/views/header.ts';

@@ -1,6 +1,6 @@
 /** In the page the cluster runs on beside its timeline, so that new marks can be watched. Its clock stops only while the past or a menu is shown. */
 
-import type { PauseHolder } from '../../cluster/pause-holders.ts';
+import type { PauseHolder } from '../../cluster/time/pause-holders.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
 import type { ClusterProvider } from '../../tutor/live-cluster/cluster-provider.ts';
 

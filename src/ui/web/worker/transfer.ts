@@ -50,7 +50,7 @@ export function handleTransfers(
   const withMoment = async (use: (session: string, note: string) => unknown) => {
     // The page may still be opening its first cluster.
     await until(() => remote.cluster() !== noCluster);
-    const { realFiles = { copied: [], used: [] } } = remote.cluster();
+    const { realFiles } = remote.cluster();
     const note = describeRealFiles(realFiles, remote.language());
     if (realFiles.used.length > 0) tell(note + pageText[remote.language()].folder.askShare);
     else await use(remote.cluster().save(), note);

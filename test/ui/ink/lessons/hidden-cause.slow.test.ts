@@ -6,7 +6,7 @@ import { demonstrate, textCommandsAt } from '../../../../src/lessons/run/script/
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { clusterRemark } from '../../../../src/ui/cluster/cluster-map.ts';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
-import { describeCluster } from '../../../../src/ui/cluster/describe-cluster.ts';
+import { describeCluster } from '../../../../src/ui/cluster/describe/describe-cluster.ts';
 import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
 import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
 import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Hop } from '../../../../src/sim/cluster/observe/hops.ts';
 import type { ClusterView } from '../../../../src/ui/cluster/parts-view.ts';
-import type { TrafficView } from '../../../../src/ui/cluster/traffic-view.ts';
+import type { TrafficView } from '../../../../src/ui/cluster/time/traffic-view.ts';
 import { type DrawOptions, drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import { withBeat } from '../../../../src/ui/pictures/panorama/lighting.ts';

@@ -1,6 +1,6 @@
 /** The views of the cluster as blocks, without a browser. */
 import { expect, test } from 'vitest';
-import type { MarkView } from '../../../../src/ui/cluster/history-view.ts';
+import type { MarkView } from '../../../../src/ui/cluster/time/history-view.ts';
 import { timelineSheet } from '../../../../src/ui/web/screens/pane/timeline.ts';
 import { xraySheet } from '../../../../src/ui/web/screens/pane/xray.ts';
 import { disclosure, line, table, tree } from '../../../../src/ui/words/data-blocks.ts';

@@ -5,7 +5,7 @@ import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import type { Node } from '../../../../sim/k8s/api/types.ts';
 import { clusterNodes } from '../../../cluster/cluster-map.ts';
 import { nodeHealth } from '../../../cluster/cluster-view.ts';
-import { linkTroubles } from '../../../cluster/link-faults.ts';
+import { linkTroubles } from '../../../cluster/describe/link-faults.ts';
 import type { NodeView } from '../../../cluster/parts-view.ts';
 import { hostsOf } from '../../subject/hosts.ts';
 import { all, textAt } from '../../subject/objects.ts';

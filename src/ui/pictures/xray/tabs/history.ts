@@ -1,7 +1,7 @@
 /** The tabs of an object's past: the changes between its revisions, and who set each field. */
 
 import type { Language } from '../../../../sim/lib/language.ts';
-import { stateWords } from '../../../cluster/state-words.ts';
+import { stateWords } from '../../../cluster/describe/state-words.ts';
 import {
   type Blocks,
   blank,

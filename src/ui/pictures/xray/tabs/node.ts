@@ -2,7 +2,7 @@
 
 import type { EndpointRules, IptablesView, ServiceRules } from '../../../../sim/cluster/observe/netfilter.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { stateWords } from '../../../cluster/state-words.ts';
+import { stateWords } from '../../../cluster/describe/state-words.ts';
 import {
   type Blocks,
   blank,

@@ -3,7 +3,7 @@
 import { whyWords } from '../../../../shell/why/print/words.ts';
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { stateWords } from '../../../cluster/state-words.ts';
+import { stateWords } from '../../../cluster/describe/state-words.ts';
 import { type Blocks, line, row, type TreeRow, table, tree, yaml } from '../../../words/data-blocks.ts';
 import { formatMoment } from '../../../words/format-time.ts';
 import { apart, dim, key, linked, signed, strong } from '../../../words/spans.ts';

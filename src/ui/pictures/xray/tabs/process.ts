@@ -8,7 +8,7 @@ import type { TraceRow } from '../../../../sim/cluster/observe/trace.ts';
 import type { TakenTransition } from '../../../../sim/cluster/observe/transitions.ts';
 import type { WatchersView } from '../../../../sim/cluster/observe/watchers.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { stateWords } from '../../../cluster/state-words.ts';
+import { stateWords } from '../../../cluster/describe/state-words.ts';
 import { capitalized } from '../../../words/capitalized.ts';
 import {
   type Blocks,

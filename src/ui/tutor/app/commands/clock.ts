@@ -1,7 +1,7 @@
 /** Commands of the cluster's clock: speed, pause, single step, rewind. */
 
-import { clockWords } from '../../../cluster/clock-words.ts';
-import { timelineWords } from '../../../cluster/timeline-words.ts';
+import { clockWords } from '../../../cluster/time/clock-words.ts';
+import { timelineWords } from '../../../cluster/time/timeline-words.ts';
 import { formatMoment, formatTime } from '../../../words/format-time.ts';
 import type { Channel } from '../../core/channel.ts';
 import { isAtPrompt } from '../../core/common-state.ts';

@@ -2,7 +2,7 @@
 
 import { movesShell } from '../../../../lessons/run/script/demonstration.ts';
 import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
-import type { DifferenceView, UndoneCommand } from '../../../cluster/history-view.ts';
+import type { DifferenceView, UndoneCommand } from '../../../cluster/time/history-view.ts';
 import { clip } from '../../../words/line.ts';
 import { literal } from '../../../words/markdown.ts';
 import { changesNote, solutionNote } from '../../modes/lesson/notes.ts';

@@ -1,6 +1,6 @@
 /** Commands of the timeline: move by cells or marks, fork from a past moment, return to now. */
 
-import { timelineWords } from '../../../cluster/timeline-words.ts';
+import { timelineWords } from '../../../cluster/time/timeline-words.ts';
 import { formatTime } from '../../../words/format-time.ts';
 import type { Channel } from '../../core/channel.ts';
 import type { TutorEvent } from '../statechart/events.ts';

@@ -2,11 +2,11 @@
 
 import { whyWords } from '../../../../shell/why/print/words.ts';
 import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
-import { clockWords } from '../../../cluster/clock-words.ts';
-import { spokenWords } from '../../../cluster/spoken-words.ts';
-import { stateWords } from '../../../cluster/state-words.ts';
-import { timelineWords } from '../../../cluster/timeline-words.ts';
-import { traceWords } from '../../../cluster/trace-words.ts';
+import { spokenWords } from '../../../cluster/describe/spoken-words.ts';
+import { stateWords } from '../../../cluster/describe/state-words.ts';
+import { traceWords } from '../../../cluster/describe/trace-words.ts';
+import { clockWords } from '../../../cluster/time/clock-words.ts';
+import { timelineWords } from '../../../cluster/time/timeline-words.ts';
 import { xrayWords } from '../../../pictures/xray/words.ts';
 import { aboutWords } from '../../core/about-words.ts';
 import { trackWords } from '../../modes/course/track-words.ts';

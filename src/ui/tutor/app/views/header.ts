@@ -1,6 +1,6 @@
 /** The header of a lesson, the sandbox and an exam's task, as a list of items. The terminal, the page and the screen reader paint an item by its role. */
 
-import type { ClockView } from '../../../cluster/cluster-clock.ts';
+import type { ClockView } from '../../../cluster/time/cluster-clock.ts';
 import { formatCountdown, formatTime } from '../../../words/format-time.ts';
 import { type Cell, dim, key, textOfCell, toned } from '../../../words/spans.ts';
 import { type ExamView, stateOfTask } from '../../modes/exam/exam-view.ts';

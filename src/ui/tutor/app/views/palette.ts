@@ -1,7 +1,7 @@
 /** The search for anything: the tutor's words and keys, lessons, the glossary's terms, and parts and objects of the cluster. */
 
 import { partsInOrder } from '../../../cluster/cluster-map.ts';
-import { describePart } from '../../../cluster/describe-state.ts';
+import { describePart } from '../../../cluster/describe/describe-state.ts';
 import { neutralise } from '../../../words/line.ts';
 import { rank } from '../../../words/matching.ts';
 import { isAtPrompt } from '../../core/common-state.ts';

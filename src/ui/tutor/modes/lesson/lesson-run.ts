@@ -5,7 +5,7 @@ import type { Cure } from '../../../../lessons/run/recheck.ts';
 import type { Tried } from '../../../../lessons/run/try-in-copy.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { Leader } from '../../../cluster/leader.ts';
+import type { Leader } from '../../../cluster/time/leader.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { KeptAside } from '../../saving/clusters/unopened-session.ts';
 import type { ProjectControls } from '../project/project-view.ts';

@@ -17,7 +17,7 @@ import { addNewFiles } from '../../../../lessons/start/new-files.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { Leader } from '../../../cluster/leader.ts';
+import type { Leader } from '../../../cluster/time/leader.ts';
 import { componentOf } from '../../../pictures/scene/component-of.ts';
 import type { Focus } from '../../../pictures/subject/focus.ts';
 import { POLICIES, type Policy } from '../../core/policy.ts';

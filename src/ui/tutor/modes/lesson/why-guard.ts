@@ -1,7 +1,7 @@
 /** Guards the command `why` in a lesson: it reveals the answer, so the first use only warns, and the second counts as help. */
 
 import type { Language } from '../../../../sim/lib/language.ts';
-import { timelineWords } from '../../../cluster/timeline-words.ts';
+import { timelineWords } from '../../../cluster/time/timeline-words.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 
 export interface WhyGuard {

@@ -57,7 +57,7 @@ export function projectCommands(tutor: Channel, parts: Parts): Record<ProjectCom
     output: obey('output', (project) => project.showOutput()),
     compareWithSolution: obey('solution', (project) => project.showSolution()),
     useSolution: obey('useSolution', (project, line) => {
-      tutor.cluster.history.typed?.(line);
+      tutor.cluster.history.typed(line);
       return project.takeSolution(line);
     }),
   };

@@ -12,7 +12,7 @@ import { keyFolderBeside, sessionWithState } from '../../../../shell/laptop/sess
 import { type OpenFailure, type ReadSession, sessionFromJson } from '../../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
 import { isChange, type World } from '../../../../sim/cluster/world.ts';
-import type { TypedCommand } from '../../../cluster/history.ts';
+import type { TypedCommand } from '../../../cluster/time/history.ts';
 import { readOwnFile } from '../set-aside.ts';
 import { sandboxDirectory } from './sandbox-files.ts';
 import { type SharedFile, shareFile } from './shared-file.ts';

@@ -1,7 +1,7 @@
 /** The views of the scene, of the trace and of the causes of a problem. */
 
 import { clusterRemark } from '../../../cluster/cluster-map.ts';
-import { describeRow } from '../../../cluster/describe-trace.ts';
+import { describeRow } from '../../../cluster/describe/describe-trace.ts';
 import { paneWords } from '../../../pictures/xray/pane-words.ts';
 import { traceInSight } from '../../../tutor/live-cluster/trace-scroll.ts';
 import { line, table, tree } from '../../../words/data-blocks.ts';

@@ -1,7 +1,6 @@
 /** The timeline: a track with marks, and the cluster at the chosen moment or what has changed since. */
 
-import type { MarkView } from '../../../cluster/history-view.ts';
-import type { MarkKind } from '../../../cluster/mark-kind.ts';
+import type { MarkKind, MarkView } from '../../../cluster/time/history-view.ts';
 import { paneWords } from '../../../pictures/xray/pane-words.ts';
 import { changeOf } from '../../../pictures/xray/tabs/history.ts';
 import { shownSpan } from '../../../tutor/app/commands/timeline.ts';

@@ -118,5 +118,5 @@ test.each([
   ['touch z', { solution: script }, []],
 ])('after undoing %s, the commands of a script from there on are due again (%#)', async (line, lesson, indexes) => {
   const calls = await callsOf('undo', base, { ...undoing(line), ...step(lesson, { reading: { ran: [0, 1, 2, 3] } }) });
-  expect(calls.slice(2, -1)).toEqual(indexes.map((index) => ({ type: 'command.failed', index })));
+  expect(calls.slice(1, -1)).toEqual(indexes.map((index) => ({ type: 'command.failed', index })));
 });

@@ -4,7 +4,7 @@ import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { RunState } from '../../../../../lessons/run/run-state.ts';
 import type { Watcher } from '../../../../../lessons/run/watchers.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
-import type { History } from '../../../../cluster/history.ts';
+import type { History } from '../../../../cluster/time/history.ts';
 
 export interface GoalWatchHost {
   language(): Language;

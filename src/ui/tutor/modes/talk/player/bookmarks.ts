@@ -1,6 +1,6 @@
 /** Remembers the cluster and the output at the end of each beat, and returns to them. */
 import type { World } from '../../../../../sim/cluster/world.ts';
-import type { Moment } from '../../../../cluster/history-view.ts';
+import type { Moment } from '../../../../cluster/time/history-view.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
 import { replaceLines, type Scrollback } from '../../../prompt/shell/scrollback.ts';
 import type { VoteCounts } from '../big-screen/votes.ts';

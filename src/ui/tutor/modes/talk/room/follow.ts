@@ -8,7 +8,7 @@ import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { demonstrationOf, movesShell } from '../../../../../lessons/run/script/demonstration.ts';
 import { commandsEqualTo } from '../../../../../lessons/texts/same-command.ts';
-import type { Leader } from '../../../../cluster/leader.ts';
+import type { Leader } from '../../../../cluster/time/leader.ts';
 import type { LessonRun } from '../../lesson/lesson-run.ts';
 import type { LessonView } from '../../lesson/step-view.ts';
 import { textBefore } from '../../lesson/text-before.ts';

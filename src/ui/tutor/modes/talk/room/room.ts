@@ -1,7 +1,7 @@
 /** The messages between the speaker and the browsers of the audience. `src/host/serve/page/room.ts` carries them. */
 import { NAMES } from '../../../../../lessons/format/task/values.ts';
 import { hashText } from '../../../../../sim/kernel/hash.ts';
-import type { SpeakerMoment } from '../../../../cluster/leader.ts';
+import type { SpeakerMoment } from '../../../../cluster/time/leader.ts';
 import type { VoteOption } from '../big-screen/big-screen-state.ts';
 import type { BigScreenBody } from '../big-screen/big-screen-view.ts';
 import type { Scenery } from '../big-screen/scenery.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Leader } from '../../../../../../src/ui/cluster/leader.ts';
+import type { Leader } from '../../../../../../src/ui/cluster/time/leader.ts';
 import { Follower } from '../../../../../../src/ui/tutor/modes/talk/room/follow.ts';
 import {
   changeBetween,

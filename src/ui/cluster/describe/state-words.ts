@@ -1,6 +1,6 @@
 /** The counts and remarks that sum up a cluster. */
 
-import { type Bilingual, counted } from '../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 
 const english = {
   pods: (count: number) => counted(count, 'pod'),

@@ -1,8 +1,8 @@
 /** Describes the network faults of a machine. */
 
-import type { Language } from '../../sim/lib/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import type { ClusterView, LinkView } from '../parts-view.ts';
 import { machineWords } from './machine-words.ts';
-import type { ClusterView, LinkView } from './parts-view.ts';
 
 /** @returns one sentence per kind of fault: cut, slow and lossy links */
 export function linkTroubles({ links = [], nodes }: ClusterView, host: string, language: Language): string[] {

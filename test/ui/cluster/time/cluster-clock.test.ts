@@ -1,8 +1,8 @@
 /** How real time becomes simulated time, in a made-up world that has an event every 100 ms. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { SECOND } from '../../../src/sim/lib/units.ts';
-import { ClusterClock } from '../../../src/ui/cluster/cluster-clock.ts';
-import { type PauseHolder, PauseHolders } from '../../../src/ui/cluster/pause-holders.ts';
+import { SECOND } from '../../../../src/sim/lib/units.ts';
+import { ClusterClock } from '../../../../src/ui/cluster/time/cluster-clock.ts';
+import { type PauseHolder, PauseHolders } from '../../../../src/ui/cluster/time/pause-holders.ts';
 
 const TICK = SECOND / 10;
 

@@ -1,5 +1,5 @@
 /** Types of the messages that the map shows. */
-import type { Hop } from '../../sim/cluster/observe/hops.ts';
+import type { Hop } from '../../../sim/cluster/observe/hops.ts';
 
 export interface TrafficView {
   /** Messages in transit, all sent by one part at the same time. */

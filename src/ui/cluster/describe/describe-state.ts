@@ -1,7 +1,7 @@
 /** The state of a component or a machine, in a word or two. */
-import type { Language } from '../../sim/lib/language.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import type { NodeView, PartView } from '../parts-view.ts';
 import { machineWords } from './machine-words.ts';
-import type { NodeView, PartView } from './parts-view.ts';
 
 export function describePart({ chartState, state }: PartView, language: Language): string {
   const { chartStates, parts } = machineWords[language];

@@ -1,6 +1,6 @@
 /** The marks, commands and branches of a history, in a made-up world. */
 import { expect, test } from 'vitest';
-import { History } from '../../../src/ui/cluster/history.ts';
+import { History } from '../../../../src/ui/cluster/time/history.ts';
 
 const fault = { type: 'fault', fault: { kind: 'power', host: 'n1' }, heal: false };
 

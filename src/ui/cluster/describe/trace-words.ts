@@ -1,6 +1,6 @@
 /** The words of the trace. */
 
-import type { Bilingual } from '../../sim/lib/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const english = { none: 'Nothing has been said yet.', yours: 'you' };
 

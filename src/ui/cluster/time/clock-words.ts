@@ -1,6 +1,6 @@
 /** The words of the cluster's clock. */
 
-import type { Bilingual } from '../../sim/lib/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const english = {
   paused: 'paused',

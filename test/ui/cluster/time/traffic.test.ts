@@ -1,6 +1,6 @@
 /** Which messages the map shows, in a made-up world that only delivers them. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Traffic } from '../../../src/ui/cluster/traffic.ts';
+import { Traffic } from '../../../../src/ui/cluster/time/traffic.ts';
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['performance'] });

@@ -1,9 +1,9 @@
 /** Keeps how each typed line has ended, for the demo that the sandbox can write. The history decides which lines were undone. */
-import type { Recording } from '../../lessons/demo/record/commands.ts';
-import { randomPodsIn, type TypedLine } from '../../lessons/demo/record/typed-lines.ts';
-import type { World } from '../../sim/cluster/world.ts';
+import type { Recording } from '../../../lessons/demo/record/commands.ts';
+import { randomPodsIn, type TypedLine } from '../../../lessons/demo/record/typed-lines.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import type { TutorShell } from '../tutor-shell.ts';
 import type { History, TypedCommand } from './history.ts';
-import type { TutorShell } from './tutor-shell.ts';
 
 export class Recorder {
   readonly #world: World;

@@ -1,10 +1,10 @@
 /** Describes the cluster and its changes in sentences, for screen readers. */
 
-import type { Language } from '../../sim/lib/language.ts';
-import { isPlain } from '../words/health.ts';
-import { neutraliseLine } from '../words/line.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { isPlain } from '../../words/health.ts';
+import { neutraliseLine } from '../../words/line.ts';
+import type { ClusterView } from '../parts-view.ts';
 import { describeNode, describePart } from './describe-state.ts';
-import type { ClusterView } from './parts-view.ts';
 import { spokenWords } from './spoken-words.ts';
 
 /** If more things change at once, only their number is given. */

@@ -1,10 +1,10 @@
 /** What a row of the trace says. */
 
-import { messageOf, type TraceRow } from '../../sim/cluster/observe/trace.ts';
-import type { Language } from '../../sim/lib/language.ts';
-import { formatMoment } from '../words/format-time.ts';
-import { neutraliseLine } from '../words/line.ts';
-import { type Span, type Tone, toned } from '../words/spans.ts';
+import { messageOf, type TraceRow } from '../../../sim/cluster/observe/trace.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import { formatMoment } from '../../words/format-time.ts';
+import { neutraliseLine } from '../../words/line.ts';
+import { type Span, type Tone, toned } from '../../words/spans.ts';
 import { traceWords } from './trace-words.ts';
 
 export interface RowText {

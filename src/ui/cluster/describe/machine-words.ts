@@ -1,7 +1,7 @@
 /** The words for the states of machines and components, and for the faults of their links. */
 
-import type { Bilingual } from '../../sim/lib/language.ts';
-import type { NodeState, PartState } from './parts-view.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
+import type { NodeState, PartState } from '../parts-view.ts';
 
 /** Kubernetes' own terms, such as Ready and leader, are not translated, and so are missing from the partial tables. */
 interface MachineWords {

@@ -1,11 +1,11 @@
 /** The cluster's clock, with real time given by the test. */
 
 import { expect, onTestFinished, test } from 'vitest';
-import { enter } from '../../../src/lessons/start/prepare.ts';
-import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
-import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
-import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
-import { oneIn, sweep } from '../../support/sweep.ts';
+import { enter } from '../../../../src/lessons/start/prepare.ts';
+import { bootedWorld } from '../../../../src/shell/boot/booted-world.ts';
+import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
+import { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
+import { oneIn, sweep } from '../../../support/sweep.ts';
 
 const SECOND = 1_000_000;
 const patience = { timeout: 60_000 };

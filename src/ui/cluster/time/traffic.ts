@@ -3,10 +3,10 @@
  * recently are highlighted.
  */
 
-import type { Hop } from '../../sim/cluster/observe/hops.ts';
-import { hopOf, type Message, subjectOf } from '../../sim/cluster/observe/hops.ts';
-import { createTraceReader } from '../../sim/cluster/observe/trace.ts';
-import type { World } from '../../sim/cluster/world.ts';
+import type { Hop } from '../../../sim/cluster/observe/hops.ts';
+import { hopOf, type Message, subjectOf } from '../../../sim/cluster/observe/hops.ts';
+import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
+import type { World } from '../../../sim/cluster/world.ts';
 import type { TrafficView } from './traffic-view.ts';
 
 /** Duration of the animation of a message; it is longer at lower speeds. */

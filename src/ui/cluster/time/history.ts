@@ -1,11 +1,11 @@
 /** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
 
-import { isUndoable, watchRewinds } from '../../lessons/run/rewinds.ts';
-import { oneSlice } from '../../shell/laptop/run-in-slices.ts';
-import { compareStates } from '../../sim/cluster/observe/compare.ts';
-import { milestonesOf } from '../../sim/cluster/observe/milestones.ts';
-import { createTraceReader } from '../../sim/cluster/observe/trace.ts';
-import { describeFault, type World, type WorldInSteps } from '../../sim/cluster/world.ts';
+import { isUndoable, watchRewinds } from '../../../lessons/run/rewinds.ts';
+import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
+import { compareStates } from '../../../sim/cluster/observe/compare.ts';
+import { milestonesOf } from '../../../sim/cluster/observe/milestones.ts';
+import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
+import { describeFault, type World, type WorldInSteps } from '../../../sim/cluster/world.ts';
 import type { BranchView, DifferenceView, HistoryProvider, MarkView } from './history-view.ts';
 
 /** Maximum number of marks; those about pods are dropped first. */

@@ -1,7 +1,5 @@
 /** The history of a cluster as the screens show it, and the moves through it. */
 
-import type { MarkKind } from './mark-kind.ts';
-
 /** A mark on the timeline: an event worth finding again. */
 export interface MarkView {
   readonly atUs: number;
@@ -61,3 +59,6 @@ export interface Moment {
   /** Number of inputs before it, because several may share one microsecond. */
   readonly inputs: number;
 }
+
+/** The notable events that the timeline marks. */
+export type MarkKind = 'command' | 'ended' | 'fault' | 'goal' | 'healed' | 'leader' | 'node' | 'pod' | 'warning';

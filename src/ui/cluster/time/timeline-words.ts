@@ -1,7 +1,7 @@
 /** The words of the timeline, and of going back in time. */
 
-import type { Bilingual } from '../../sim/lib/language.ts';
-import type { MarkKind } from './mark-kind.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
+import type { MarkKind } from './history-view.ts';
 
 /** Texts about time: the timeline, differences between moments, upcoming events. */
 const english = {

@@ -1,8 +1,8 @@
 /** A speaker's cluster can stop between two events of one microsecond: when its real-time budget ends, or a command has its reply. */
 import { expect, test } from 'vitest';
-import type { World } from '../../../src/sim/cluster/world.ts';
-import { Mirror, textOfInput } from '../../../src/ui/cluster/mirror.ts';
-import { simplePod, testCluster } from '../../sim/k8s/kubelet/cluster.ts';
+import type { World } from '../../../../src/sim/cluster/world.ts';
+import { Mirror, textOfInput } from '../../../../src/ui/cluster/time/mirror.ts';
+import { simplePod, testCluster } from '../../../sim/k8s/kubelet/cluster.ts';
 
 const stateOf = (world: World) => [world.now, world.inputCount, world.hashChain()];
 const write = (world: World, path: string) => world.inject({ type: 'write-file', host: 'laptop', path, content: '' });
