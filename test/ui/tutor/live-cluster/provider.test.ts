@@ -110,7 +110,7 @@ describe('the view', () => {
 
   test.each([
     ['ha', 'lb control-plane up haproxy', 'cp-1 control-plane unregistered etcd'],
-    ['pair', 'west-cp-1 worker unregistered kubelet', 'cp-1 control-plane not registered etcd'],
+    ['pair', 'west-cp-1 worker unregistered kubelet', 'cp-1 control-plane unregistered etcd'],
   ] as const)('of the cluster %s before its boot has nothing that is down', (name, ...machines) => {
     const world = createWorld(NAMED_CLUSTERS[name], 1);
     const view = createClusterReader(() => world)();
