@@ -49,7 +49,7 @@ test.each<[string, Parts, unknown[]]>([
   ['try', under('project'), [entered('try'), 'give try try']],
   ['exit', {}, [entered('exit'), 'run exit']],
   ['exit', under('review'), ['give endReview']],
-  ['logout', { project: { isLooking: true } }, ['give endLook']],
+  ['logout', { run: { project: { isLooking: true } } }, ['give endLook']],
   ['exam end', under('review'), [`say ${text.review.examIsOver}`]],
   ['exam end', {}, [entered('exam end'), 'run exam end']],
   ['ls', under('review'), [entered('ls'), 'run ls']],
@@ -113,8 +113,8 @@ test("the coach learns which of the step's commands has ended, unless the step o
 
 test.each<[string, Parts, boolean, unknown[]]>([
   ['esc', {}, false, []],
-  ['esc', { project: { isTrying: true } }, true, ['give stopTry']],
-  ['esc', { project: { isTrying: true }, cluster: { slowly: { skip: () => true } } }, true, []],
+  ['esc', { run: { project: { isTrying: true } } }, true, ['give stopTry']],
+  ['esc', { run: { project: { isTrying: true } }, cluster: { slowly: { skip: () => true } } }, true, []],
   ['ctrl+d', {}, true, ['give quit ctrl+d']],
   ['ctrl+d', under('review'), true, ['give endReview']],
   ['ctrl+d', under('exam'), true, [entered('exit'), 'run exit']],
