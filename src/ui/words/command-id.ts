@@ -23,6 +23,6 @@ export type CommandId =
   | ('examFlag' | 'examEnd' | 'examReview' | 'endReview' | 'examRepeat' | 'examClose' | 'examPrepare' | 'examRestore')
   | ('examOpenTask' | 'examGrade' | 'examDiscard')
   | ('beatForward' | 'beatBack' | 'stopCommand' | 'checkpoint' | 'previousPart' | 'parts' | 'markPart' | 'goToPart')
-  | ('blank' | 'encore' | 'vote' | 'invite' | 'stagePane' | 'leaveShell' | 'leaveTalk' | 'updateBigScreen')
+  | ('blank' | 'encore' | 'vote' | 'invite' | 'bigScreenPane' | 'leaveShell' | 'leaveTalk' | 'updateBigScreen')
   | ('breakDemo' | 'incident' | 'start' | 'today' | 'recommended' | 'project' | 'list' | 'listBack' | 'fold')
   | ('unfold' | 'choose' | 'certificate' | 'placement' | 'sandbox' | 'discard' | 'lessons');

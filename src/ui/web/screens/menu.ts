@@ -27,7 +27,7 @@ export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
   if (policy.hasScene && !policy.isScripted && available.includes('xray'))
     add('cluster', 'help', { label: paneWords[state.language].tabs.why, action: { kind: 'paneTab', tab: 'why' } });
   if (policy.isScripted) {
-    add('task', 'map', commandButton('stagePane', keys.stagePane, '4'));
+    add('task', 'map', commandButton('bigScreenPane', keys.bigScreenPane, '4'));
     add('task', 'next', commandButton('checkpoint', keys.checkpoint));
     add('task', 'invite', commandButton('invite', keys.invite));
   }

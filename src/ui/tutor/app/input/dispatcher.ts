@@ -25,13 +25,13 @@ import { touch } from './touch.ts';
 const alwaysBoundKeys: ReadonlySet<string> = new Set(['f1', 'f2', 'ctrl+q']);
 
 /** These commands choose what the audience sees, so the view that the speaker has opened gives way. */
-const stageCommands: ReadonlySet<CommandId> = new Set([
+const bigScreenCommands: ReadonlySet<CommandId> = new Set([
   'beatBack',
   'beatForward',
   'checkpoint',
   'parts',
   'previousPart',
-  'stagePane',
+  'bigScreenPane',
 ] as const);
 
 /** The command that chooses the selected row of each list. */
@@ -184,7 +184,7 @@ export class Dispatcher {
   }
 
   #give(command: CommandId, how?: string, argument?: string): void {
-    if (stageCommands.has(command) && this.#tutor.model().overlay) this.#tutor.send({ type: 'overlays.closed' });
+    if (bigScreenCommands.has(command) && this.#tutor.model().overlay) this.#tutor.send({ type: 'overlays.closed' });
     this.#tutor.give(command, how, argument);
   }
 

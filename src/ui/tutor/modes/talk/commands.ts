@@ -34,7 +34,7 @@ export function talkCommands(tutor: Channel<TalkModel>, actor: () => TalkActor |
     vote: (key: string) => send({ type: 'hand.counted', option: Number(key) - 1 }),
     invite: () => send({ type: 'invite.pressed' }),
     /** `v` shows the next pane except the shell, a key with a digit the pane of that number, and any other key the shell. */
-    stagePane(key: string) {
+    bigScreenPane(key: string) {
       const next = (BIG_SCREEN_PANES.indexOf(tutor.state.bigScreen.pane) + 1) % BIG_SCREEN_PANES.indexOf('shell');
       const pane = BIG_SCREEN_PANES[key === 'v' ? next : Number(key.slice(-1)) - 1] ?? 'shell';
       if (pane !== 'shell') send({ type: 'pane.chosen', pane });
