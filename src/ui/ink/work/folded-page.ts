@@ -2,6 +2,7 @@
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { hasOpenTask, isLastPage } from '../../tutor/modes/lesson/step.ts';
+import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { withoutColours } from '../../words/line.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -76,7 +77,7 @@ function taskOf(parts: readonly Part[], { exam, lesson, state }: TerminalModel):
   if (!lesson || lesson.ticket || lesson.kind === 'debrief' || (lesson.question && isLastPage(state))) return undefined;
   if (lesson.kind !== 'do') return parts.findLast(({ kind }) => kind === 'paragraph' || kind === 'heading');
   if (!hasOpenTask(lesson)) return undefined;
-  if (lesson.project) return paragraphs[0];
+  if (projectOf(lesson)) return paragraphs[0];
   // A text does not mark its task, but the goals repeat its words.
   const wanted = stemsOf(lesson.goals.map(({ text }) => text).join(' '));
   const scores = paragraphs.map(({ text }) => [...stemsOf(text)].filter((stem) => wanted.has(stem)).length);

@@ -1,6 +1,7 @@
 /** The first row of the working screen: the title at the left, and the place in the lesson and `help` at the right. */
 
 import { type HeaderItem, headerOf } from '../../tutor/app/views/header.ts';
+import { seriesModeOf } from '../../tutor/modes/practice/practice-view.ts';
 import { cells, clip, neutralise } from '../../words/line.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
 import { joined, type Row } from '../rows.ts';
@@ -24,7 +25,7 @@ export function workHeader(model: TerminalModel, isZoomed = false): Row {
 function titleOf(items: readonly HeaderItem[], { lesson, policy, state, theme }: TerminalModel): string {
   const textOf = (wanted: HeaderItem['role']) => items.find(({ role }) => role === wanted)?.text ?? '';
   // A lesson's text says what it is about. The subject of an exam's task is where to work.
-  const hasSubject = policy.texts !== 'lesson' || lesson?.place !== undefined || isWide(state);
+  const hasSubject = policy.texts !== 'lesson' || seriesModeOf(lesson) !== undefined || isWide(state);
   const { title, symptom } = lesson?.ticket ?? { title: textOf('title'), symptom: hasSubject ? textOf('subject') : '' };
   const rest = symptom === '' ? '' : ` · ${neutralise(symptom)}`;
   return theme.paint('heading', neutralise(title)) + (lesson?.ticket ? rest : theme.paint('dim', rest));

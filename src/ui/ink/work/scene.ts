@@ -4,6 +4,7 @@ import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isMechanism, type Scene } from '../../pictures/scene/scene.ts';
 import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
 import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/project/project-scene.ts';
+import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { cells } from '../../words/line.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import type { PaneSize } from '../parts/pane.ts';
@@ -78,7 +79,8 @@ function roomOfMechanism(model: TerminalModel): PaneSize {
   const ofFurtherRows = model.policy.isPictureFirst ? (isSideBySide(model) ? 6 / 7 : 2 / 3) : 1 / 3;
   const share = sceneSize.height + Math.floor(Math.max(0, state.height - usualHeight) * ofFurtherRows);
   // A stage needs its rows for the verdicts.
-  const isPageOfProject = lesson?.project !== undefined && lesson.project.stageId === undefined;
+  const project = projectOf(lesson);
+  const isPageOfProject = project !== undefined && project.stageId === undefined;
   return {
     width: Math.max(sceneSize.width, Math.min(largestMechanism.width, width)),
     height: isPageOfProject ? rowsLeft(model, wideBand.rows) : Math.min(largestMechanism.height, share),

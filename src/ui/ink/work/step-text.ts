@@ -1,7 +1,9 @@
 /** The text of a step or of an exam's task, in pages that leave room for the scene, some output and what to do now. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { goalSigns, markdownOf } from '../../tutor/modes/lesson/step-markdown.ts';
+import { markdownOf } from '../../tutor/app/views/next-action.ts';
+import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
+import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { cells, neutraliseLine, wrap } from '../../words/line.ts';
 import { button, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -125,7 +127,7 @@ export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen 
   const width = textWidthOf(state);
   const isBeside = isSideBySide(model) && hasScene;
   // The drawing at the end of a project needs the rows below the text.
-  if (isBeside && lesson?.project?.showsPanorama)
+  if (isBeside && projectOf(lesson)?.showsPanorama)
     return { width: wideBand.textWidth, rows: wideBand.rows, lastRows: wideBand.rows };
   const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
   const rowsOf = (lines: readonly string[]) => Math.max(1, ...lines.map((line) => commandRows(line, model).length));

@@ -2,10 +2,12 @@
 
 import { remarksOf } from '../../../lessons/run/step-remarks.ts';
 import type { Action } from '../../tutor/app/views/action.ts';
+import { type NextAction, nextActionOf } from '../../tutor/app/views/next-action.ts';
 import { hasOpenTask, isLastPage } from '../../tutor/modes/lesson/step.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
-import { type NextAction, nextActionOf, obstaclesOf, statusOf, successOf } from '../../tutor/modes/lesson/to-do.ts';
+import { obstaclesOf, statusOf, successOf } from '../../tutor/modes/lesson/to-do.ts';
+import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { cells, clip, wrap } from '../../words/line.ts';
 import { literal } from '../../words/markdown.ts';
 import { button, joined, type Row, rowsFrom } from '../rows.ts';
@@ -42,7 +44,7 @@ function placementAdvice(action: NextAction | undefined, { policy, step, theme }
 }
 
 function wayOutOfTry({ lesson, text, theme }: TerminalModel): string | undefined {
-  return lesson?.project?.trying && theme.paint('dim', text.project.stopsTry);
+  return projectOf(lesson)?.trying && theme.paint('dim', text.project.stopsTry);
 }
 
 function actionOf(model: TerminalModel): NextAction | undefined {
@@ -100,7 +102,9 @@ function rowsOfAction(action: NextAction | undefined, model: TerminalModel): Row
       if (action.onEsc !== undefined) return replayRows(action.label, action.onEsc, model);
       return hanging(enterSign(model), literal(action.label), model, enter);
     default:
-      return action && (model.step === 'question' || model.lesson?.project) ? hanging('', action.markdown, model) : [];
+      return action && (model.step === 'question' || projectOf(model.lesson))
+        ? hanging('', action.markdown, model)
+        : [];
   }
 }
 

@@ -1,7 +1,9 @@
 /** The tutor's words that the working screen offers at the end of a row. A click on one does what typing it does. */
 
 import { nameOf, type WordCommand } from '../../tutor/core/tutor-words.ts';
-import { decliningWordOf, projectWordsOf } from '../../tutor/modes/project/to-do.ts';
+import { decliningWordOf } from '../../tutor/modes/lesson/to-do.ts';
+import { projectOf } from '../../tutor/modes/project/project-view.ts';
+import { projectWordsOf } from '../../tutor/modes/project/to-do.ts';
 import { button, joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
@@ -36,7 +38,7 @@ function commandsOnOffer(model: TerminalModel): WordCommand[] {
   const declining = decliningWordOf(model);
   if (declining) return lesson.hasMore ? [declining, 'more'] : [declining];
   const isDebrief = lesson.kind === 'debrief';
-  if (lesson.project && !isDebrief) return projectWordsOf(model);
+  if (projectOf(lesson) && !isDebrief) return projectWordsOf(model);
   const offers: readonly (readonly [WordCommand, boolean])[] = [
     ['hint', policy.offersHelp && lesson.needsHelp !== false && (step === 'task' || (policy.canSkip && !isDebrief))],
     ['next', step === 'different'],

@@ -3,6 +3,7 @@
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isTyping, screenContextOf } from '../../tutor/app/views/key-context.ts';
 import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
+import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
 import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
 import { withoutColours } from '../../words/line.ts';
@@ -52,7 +53,7 @@ function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
   const last = latest.findLast((line) => line !== '');
   const note = typeof last === 'string' ? undefined : last;
   // The learner watches a trial, and the scene is the reward for a stage that has just passed.
-  const { hasFailed = true, trying } = lesson?.project ?? {};
+  const { hasFailed = true, trying } = projectOf(lesson) ?? {};
   const isWatched = !hasFailed && (trying !== undefined || (lesson?.isStepDone === true && note !== undefined));
   const isFirst = isSceneFirst(model) || isWatched;
   // After `goal`, an incident's ticket and its goals need the rows of the scene.
@@ -66,7 +67,7 @@ function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
       : Math.max(2, scene.findLastIndex(({ text }) => withoutColours(text).trim() !== '') + 1);
   // The beginning of a trial's failure and its picture matter more than the task, which `goal` brings back.
   const isFailure =
-    lesson?.project?.hasFailed && latest.some((line) => typeof line !== 'string' && line.tone === 'wrong');
+    projectOf(lesson)?.hasFailed && latest.some((line) => typeof line !== 'string' && line.tone === 'wrong');
   const folds = isFailure ? [...foldedHeights(model), 0] : foldedHeights(model);
   return {
     text: page.rows.length,
@@ -92,7 +93,7 @@ function shapeOf(model: TerminalModel): Shape {
   if (state.isZoomed && !isSceneFirst(model)) return 'zoomed';
   const { isAlone, rows } = openPage(model);
   const needsWidth =
-    lesson?.project?.showsPanorama || (isAlone && (rows.length > wideBand.rows || isSceneFirst(model)));
+    projectOf(lesson)?.showsPanorama || (isAlone && (rows.length > wideBand.rows || isSceneFirst(model)));
   return isSideBySide(model) && !needsWidth ? 'wide' : 'stacked';
 }
 

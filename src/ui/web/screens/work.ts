@@ -2,21 +2,24 @@
 
 import { hasRemark, remarksOf } from '../../../lessons/run/step-remarks.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
+import { markdownOf, nextActionOf } from '../../tutor/app/views/next-action.ts';
 import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
 import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
-import { goalSigns, markdownOf, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
+import { goalSigns, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
 import type { LessonView } from '../../tutor/modes/lesson/step-view.ts';
 import type { QuestionView } from '../../tutor/modes/lesson/task-view.ts';
 import {
+  adviceOfMode,
+  decliningWordOf,
   isCommandInPrompt,
-  nextActionOf,
   obstaclesOf,
   statusOf,
   successOf,
   usualQuestion,
 } from '../../tutor/modes/lesson/to-do.ts';
 import type { ProjectView } from '../../tutor/modes/project/project-view.ts';
-import { asArgument, decliningWordOf, projectAdviceOf } from '../../tutor/modes/project/to-do.ts';
+import { projectOf } from '../../tutor/modes/project/project-view.ts';
+import { asArgument } from '../../tutor/modes/project/to-do.ts';
 import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
 import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
 import { capitalized } from '../../words/capitalized.ts';
@@ -93,8 +96,9 @@ function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'que
 }
 
 /** A project has no goals, so what to do stands in their place. */
-function goalsOf({ goals, project }: LessonView, model: PageModel): Goal[] {
-  const advice = projectAdviceOf(model);
+function goalsOf({ goals }: LessonView, model: PageModel): Goal[] {
+  const project = projectOf(model.lesson);
+  const advice = project && adviceOfMode(model);
   const state = project?.trying ? 'holding' : 'open';
   if (advice !== undefined) return [{ state, sign: goalSigns[state], text: inlineOf(advice), status: '' }];
   return goals
@@ -144,7 +148,7 @@ function mainButton(model: PageModel): Button[] {
   const confirm = confirmButton(state);
   if (confirm) return [confirm];
   const next = nextActionOf(model);
-  const { project } = model.lesson ?? {};
+  const project = projectOf(model.lesson);
   // The waiting command is mostly the editor, from which the learner wants to try. The prompt has a button that stops it.
   const keepsTry = project !== undefined && model.terminal?.isBusy === true;
   if (next?.kind === 'wayOut' && !keepsTry)
@@ -189,7 +193,8 @@ function otherButtons(model: PageModel): Button[] {
   const declining = decliningWordOf(model);
   if (declining)
     return [...words('back', hasMore && 'more'), commandButton(declining, text.project.instead[declining])];
-  if (lesson.project && lesson.kind === 'do') return projectButtons(lesson.project, model);
+  const project = projectOf(lesson);
+  if (project && lesson.kind === 'do') return projectButtons(project, model);
   return words(
     (lesson.stepIndex > 0 || lesson.showsMore === true) && 'back',
     needsHelp && 'hint',

@@ -11,6 +11,7 @@ import type { TutorOptions } from '../../tutor/app/options.ts';
 import { Tutor } from '../../tutor/app/tutor.ts';
 import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
 import type { ViewPort } from '../../tutor/app/views/view-port.ts';
+import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
 import type { WebsiteViews } from '../../tutor/modes/website/website.ts';
 import { WEBSITE_ASSET } from '../../tutor/modes/website/website-world.ts';
@@ -127,7 +128,7 @@ class HtmlTutor implements Site {
   /** Whether only the picture of a lesson is shown. */
   get #isGlance(): boolean {
     const { lesson, screen } = this.tutor.model();
-    return this.#size.isLow && screen === 'lesson' && this.tutor.options.isOnlyLesson === true && !lesson?.project;
+    return this.#size.isLow && screen === 'lesson' && this.tutor.options.isOnlyLesson === true && !projectOf(lesson);
   }
 
   #viewPort(isEmbedded: boolean): ViewPort {

@@ -9,6 +9,7 @@ import { listNamed } from '../../tutor/modes/course/arrangements.ts';
 import { chapterOfEnd } from '../../tutor/modes/course/chapter-end.ts';
 import { showList, showRow } from '../../tutor/modes/home/lists/show-list.ts';
 import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/modes/practice/ids.ts';
+import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { isMinutes, type Link, linkToList, websiteLink } from '../site/link.ts';
 import { pageText } from '../words/page-words.ts';
 import { send } from './scope.ts';
@@ -51,7 +52,7 @@ export function placeOf(tutor: Tutor, { lessonOf, sandboxLink }: Places, first: 
 /** @returns the link to the step on the screen; undefined where no script leads there, as in a project or an incident */
 export function stepLinkOf(tutor: Tutor, lessonOf: Places['lessonOf']): Link | undefined {
   const { lesson: open, screen, state } = tutor.model();
-  const lesson = open && !open.mode.policy.isAfterExam && !open.project ? lessonOf(open.id) : undefined;
+  const lesson = open && !open.mode.policy.isAfterExam && !projectOf(open) ? lessonOf(open.id) : undefined;
   const step = lesson?.steps[open?.stepIndex ?? 0]?.id;
   if (!lesson || step === undefined) return undefined;
   return { ...(screen === 'talk' ? { present: lesson.id } : { lesson: lesson.id }), step, lang: state.language };

@@ -1,6 +1,7 @@
 /** Actions of the pane, which shows a view of the cluster beside the shell, and of the dialogs above it. */
 
 import { paneWords } from '../../../pictures/xray/pane-words.ts';
+import { seriesModeOf } from '../../modes/practice/practice-view.ts';
 import { textFor } from '../text/text.ts';
 import type { Tutor } from '../tutor.ts';
 import type { PaneTab } from '../views/action.ts';
@@ -11,7 +12,7 @@ export function selectPaneTab(tutor: Tutor, tab: PaneTab, showsTraceAsScene?: ()
   // Only the timeline shows the past, and `why` would explain the past.
   tutor.cluster.history.look(undefined);
   // The X-ray returns to its last subject.
-  if (tab === 'xray' && state.partId !== '' && !state.lesson?.areViewsHelp)
+  if (tab === 'xray' && state.partId !== '' && !seriesModeOf(state.lesson)?.areViewsHelp)
     tutor.send({ type: 'overlay.opened', overlay: 'xray', partId: state.partId });
   else if (tab !== 'scene') tutor.give(tab, textFor(state.language).inQuotes(paneWords[state.language].tabs[tab]));
   else {

@@ -2,7 +2,9 @@
  * The commands that the machine decides from its own state. Each decision is a pure function. All other commands need the cluster, the shell or a
  * file, so the machine emits them as they are.
  */
+
 import type { CommandId } from '../../../words/command-id.ts';
+import { seriesModeOf } from '../../modes/practice/practice-view.ts';
 import { ask, type LessonCommand, lessonDecisions, textPageDecisions } from './lesson-decisions.ts';
 import { type Decision, effect, type Outcome, type Situation } from './outcome.ts';
 import { type ViewCommand, viewDecisions } from './view-decisions.ts';
@@ -17,7 +19,7 @@ export type DecidedCommand = LessonCommand | ViewCommand;
 /** @param argument  what followed the word */
 export function decide(command: CommandId, argument: string, situation: Situation): Outcome[] {
   const { isConfirmed, screen, state, text } = situation;
-  const isHelp = screen === 'lesson' && state.lesson?.areViewsHelp && REVEALING.includes(command);
+  const isHelp = screen === 'lesson' && seriesModeOf(state.lesson)?.areViewsHelp && REVEALING.includes(command);
   if (isHelp && !isConfirmed) return ask(command, text.practice.viewIsHelp, situation);
   return [...(isHelp ? [effect('noteView')] : []), ...outcomesOf(command, argument, situation)];
 }

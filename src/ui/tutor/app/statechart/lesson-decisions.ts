@@ -41,19 +41,17 @@ export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
     if (!isLastPage(now.state)) return [turnPage(now.state.reading.pages.length - 1)];
     return [option ? effect('chooseOption', option.id) : say(now, chooseFrom(question.options.length))];
   }),
-  hint: inLesson(({ canHint, hintInSeconds, isSolved, needsHelp = !isSolved, project }, now) => {
+  hint: inLesson(({ canHint, hintInSeconds, isSolved, needsHelp = !isSolved, wording }, now) => {
     const { hintPause, lastHint, noHintNeeded, wayBack } = now.text.lesson;
     if (canHint) return [effect('showHint')];
     if (!needsHelp) return [say(now, noHintNeeded)];
     if (hintInSeconds !== undefined) return [say(now, hintPause(hintInSeconds), 'tellPause')];
-    if (now.policy.grading === 'onTry')
-      return [say(now, now.text.project[project?.runsCommand ? 'lastHintForCommand' : 'lastHint'])];
-    return [say(now, now.policy.suggestsUndo ? `${lastHint} ${wayBack}` : lastHint)];
+    return [say(now, wording?.lastHint ?? (now.policy.suggestsUndo ? `${lastHint} ${wayBack}` : lastHint))];
   }),
-  solution: inLesson(({ allGoals, isSolved, kind, needsHelp = !isSolved, solution }, now) => {
+  solution: inLesson(({ allGoals, isSolved, kind, needsHelp = !isSolved, solution, wording }, now) => {
     const { learning, lesson } = now.text;
     if (now.policy.grading === 'onTry') return [effect('compareWithSolution')];
-    if (now.policy.canSkip && allGoals.length === 0 && !needsHelp) return [say(now, now.text.practice.settled)];
+    if (wording?.noSolution && allGoals.length === 0 && !needsHelp) return [say(now, wording.noSolution)];
     if (solution.length > 0) return [effect('printSolution')];
     if (!needsHelp && kind !== 'do') return [say(now, isSolved ? learning.otherWay : lesson.noGoal)];
     return !needsHelp || now.isConfirmed || now.policy.isAfterExam
@@ -64,7 +62,7 @@ export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
     now.policy.canSkip && lesson.kind !== 'debrief' ? [effect('skipExercise')] : next(lesson, now, 'skip'),
   ),
   study: inLesson(({ explainedBy }, now) => [
-    explainedBy ? effect('openLesson', explainedBy) : say(now, now.text.practice.nothingToStudy),
+    explainedBy ? effect('openLesson', explainedBy) : say(now, now.text.lesson.nothingToStudy),
   ]),
   goal: inLesson(() => [effect('printGoals')]),
   more: inLesson(({ hasMore }, now) =>
@@ -85,7 +83,7 @@ export const textPageDecisions: Readonly<Partial<Record<CommandId, Decision>>> =
   hint: (now) => [say(now, now.text.lesson.noHintNeeded)],
   solution: (now) => [say(now, now.text.lesson.noGoal)],
   goal: () => [effect('printGoals')],
-  study: (now) => [say(now, now.text.practice.nothingToStudy)],
+  study: (now) => [say(now, now.text.lesson.nothingToStudy)],
   more: (now) => [say(now, now.text.lesson.noMore)],
   restart,
 };
@@ -95,9 +93,9 @@ function leavePage({ state }: Situation): Outcome[] {
 }
 
 function restart(now: Situation): Outcome[] {
-  const { learning, project, review } = now.text;
+  const { learning, review } = now.text;
   const usual = now.policy.isAfterExam ? review.askRestart : learning.ask.restart;
-  const question = now.policy.grading === 'onTry' ? project.askRestart : usual;
+  const question = now.state.lesson?.wording?.askRestart ?? usual;
   return now.isConfirmed || now.state.lesson?.offersRestart
     ? [{ type: 'restart.confirmed' }]
     : ask('restart', question(now.how), now);

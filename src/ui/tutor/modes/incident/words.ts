@@ -17,7 +17,6 @@ const english = {
     "This may not be the sender's incident, because your catalogues of causes differ: use the same version and the same lesson packs.",
   examining: 'Sending a request in a copy of the cluster…',
   next: 'the next incident',
-  solved: 'Incident closed',
   room: {
     players: (count: number) => `${count} in the room`,
     cause: (number: number) => `Cause ${number}`,
@@ -50,7 +49,6 @@ const spanish: OnCallWords = {
     'Puede que este no sea el incidente que te enviaron, porque tu catálogo de causas es otro: usa la misma versión y los mismos paquetes de lecciones.',
   examining: 'Enviando una petición en una copia del clúster…',
   next: 'el siguiente incidente',
-  solved: 'Incidente cerrado',
   room: {
     players: (count) => `${count} en la sala`,
     cause: (number) => `Causa ${number}`,

@@ -102,7 +102,7 @@ export class Coach {
   adviseOn(document: TextDocument): TextDocument {
     const { lesson, policy, state } = this.#tutor.model();
     if (!policy.hasCoach) return document;
-    const faulty = lesson?.project?.faultyLine;
+    const faulty = lesson?.faultyLine;
     if (faulty && document.path === HOME + faulty.file) return withLineMessage(document, faulty, state.language);
     return withAdvice(document, coachWords[state.language].title, state.language, this.#refusedFile);
   }

@@ -41,7 +41,7 @@ export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages
     reading.pages.join() !== pages.join() ||
     !haveSameCommands(before, lesson) ||
     haveDraftsChanged(before, lesson) ||
-    before.project?.faultyLine?.file !== lesson.project?.faultyLine?.file ||
+    before.faultyLine?.file !== lesson.faultyLine?.file ||
     lesson.solution.length < before.solution.length ||
     (isUnanswered(lesson) && !isUnanswered(before)) ||
     (before.stepAfterRepair !== undefined && lesson.stepAfterRepair === undefined);
@@ -92,7 +92,7 @@ function goalNewsOf(lesson: LessonView): GoalNews {
 
 /** In a project, the learner's files decide whether a command that writes a draft is still due. */
 function haveDraftsChanged(before: LessonView | undefined, now: LessonView | undefined): boolean {
-  return now?.project !== undefined && before?.ranBefore?.join() !== now.ranBefore?.join();
+  return now?.mode.policy.grading === 'onTry' && before?.ranBefore?.join() !== now.ranBefore?.join();
 }
 
 /** `slowly` and `despacio` are one command, so a change of language does not make it due again. */

@@ -72,7 +72,7 @@ const lesson = setup({
     isFinished: ({ context }) => context.lesson?.isFinished === true,
     isDebrief: ({ context }) => context.lesson?.kind === 'debrief',
     hasOpenGoal: ({ context }) => hasOpenTask(context.lesson),
-    isBeforeTry: ({ context }) => context.lesson?.project?.isBeforeTry === true,
+    isBeforeTry: ({ context }) => context.lesson?.isBeforeTry === true,
     isTask: ({ context }) => context.lesson?.kind === 'do',
   },
   actions: {

@@ -4,7 +4,7 @@ import { OPENERS } from '../../../../lessons/format/lesson/course.ts';
 import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { AT_LINKED_STEP, DURING_TALK, POLICIES, type Policy } from '../../core/policy.ts';
 
-/** In the view, a mode that builds on the lesson extends it by its own data: see `ProjectMode` and `ExerciseMode`. */
+/** In the view, a mode that builds on the lesson extends it by its own data: see `ProjectMode` and `SeriesMode`. */
 export interface Mode {
   readonly kind: keyof Pick<
     typeof POLICIES,

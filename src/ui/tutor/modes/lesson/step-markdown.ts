@@ -1,24 +1,16 @@
-/** What a step says in every medium: its text, its question, its new terms and the signs of its goals. */
+/** What a step says in every medium: its new terms and the signs of its goals. */
 
 import { withoutCommands } from '../../../../lessons/texts/commands-in.ts';
 import { mentions, withoutCodeSpans } from '../../../../lessons/texts/terms.ts';
-import type { ViewModel } from '../../app/views/view-model.ts';
-import { taskMarkdown } from '../exam/typed-commands.ts';
-import { splitQuestion } from './sentences.ts';
+import { glossaryWords } from '../../prompt/glossary-words.ts';
+import type { LessonModel } from './step.ts';
 import type { GoalView } from './task-view.ts';
 
 export const goalSigns: Readonly<Record<GoalView['state'], string>> = { open: '○', holding: '◐', kept: '=', met: '✓' };
 
-/** @returns the text of the open step without its question, or of the open task or page */
-export function markdownOf(model: ViewModel): string {
-  const { exam, lesson, state, textPage } = model;
-  const task = exam?.openTask;
-  if (task) return taskMarkdown(task, state.language);
-  return lesson?.question ? splitQuestion(lesson.text)[0] : ((lesson ?? textPage)?.text ?? '');
-}
-
 /** @returns the terms that the learner meets for the first time here. A term in bold is explained by the text itself */
-export function termsToExplain({ lesson, policy, text: { glossary } }: ViewModel): string[] {
+export function termsToExplain({ lesson, policy, state }: LessonModel): string[] {
+  const glossary = glossaryWords[state.language];
   const prose = withoutCommands(lesson?.text ?? '');
   const bold = prose.match(/\*\*[^*]+\*\*/g)?.join(' ') ?? '';
   const isUnexplained = (term: string) =>

@@ -1,6 +1,7 @@
 /** The open lesson as the screens show it. */
 
 import type { Ticket } from '../../../../lessons/format/lesson/lesson.ts';
+import type { LineMessage } from '../../../../lessons/format/lesson/project.ts';
 import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
 import type { Following } from '../course/text-page.ts';
 import type { SeriesPlace } from '../practice/practice-view.ts';
@@ -99,13 +100,41 @@ export interface LessonView extends StepView {
   readonly stepAfterRepair: number | undefined;
   /** Only for a solved incident: one line to share. */
   readonly result?: string | undefined;
-  /** Set for a project. */
-  readonly project?: ProjectView;
-  /** Set for an exercise. */
-  readonly place?: SeriesPlace;
-  /** True in an exercise that has no result yet: opening a view such as the X-ray would count as help. */
-  readonly areViewsHelp?: boolean;
-  /** On the last step of an exercise: the id of the lesson that explains it, and the next exercise or page. */
+  /** On the last step of an exercise, and in a review: the id of the lesson that explains the task. */
   readonly explainedBy?: string | undefined;
+  /** A line of the learner's files that has to be corrected. The editor opens its file there. */
+  readonly faultyLine?: LineMessage | undefined;
+  /** No command of the step is offered until that line is corrected. */
+  readonly holdsCommands?: boolean;
+  /** Enter starts the first try. Until then, the text tells only the story of the task. */
+  readonly isBeforeTry?: boolean;
+  readonly wording?: Wording;
+  readonly project?: ProjectView;
+  readonly place?: SeriesPlace;
   readonly following?: Following;
+}
+
+/** What a mode that builds on the lesson says in the place of the lesson's own sentences. */
+export interface Wording {
+  /** What to do now, whatever the state of the step. Markdown. */
+  readonly advice?: string | undefined;
+  /** What to do while the task is open. Markdown. */
+  readonly yourTurn?: string;
+  /** What Enter does at the end. */
+  readonly atEnd?: string | undefined;
+  readonly position?: Position;
+  readonly hidesSuccess?: boolean;
+  readonly goalMet?: string;
+  readonly complete?: string;
+  readonly lastHint?: string;
+  /** The reply to `solution` where there is neither a goal nor an open question. */
+  readonly noSolution?: string;
+  readonly askRestart?: (how: string) => string;
+}
+
+/** The place that the header shows. `index` counts from 0. */
+export interface Position {
+  readonly index: number;
+  readonly count: number;
+  readonly label: string;
 }

@@ -1,10 +1,15 @@
 /** The learner's place at a step, and the work that is left there. The guards of the lesson's machine and the views ask the same questions. */
+
 import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
-import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
+import type { Onward } from '../../app/views/view-model.ts';
+import type { CommonModel, CommonState } from '../../core/common-state.ts';
 import { placeOf, wayTo } from '../../prompt/shell/place.ts';
+import type { TerminalState } from '../../prompt/shell/shell-pane.ts';
+import type { LessonSummary } from '../course/lesson-summary.ts';
+import type { TextPageView } from '../course/text-page.ts';
 import type { LessonView } from './step-view.ts';
 
 /** The learner's place within a step. */
@@ -41,6 +46,22 @@ export type StepState =
   | 'task'
   | 'waiting';
 
+/** The fields of the view model that the lesson's views and commands read. */
+export interface LessonModel extends CommonModel {
+  readonly state: CommonState & AtStep;
+  /** Set in a lesson that is not being presented. */
+  readonly step: StepState | undefined;
+  readonly lesson: LessonView | undefined;
+  /** All lessons, unfiltered, in the order of the tracks. */
+  readonly allLessons: readonly LessonSummary[];
+  /** The page of text before or after exercises. */
+  readonly textPage?: TextPageView | undefined;
+  /** The lesson or series that Enter opens at the end of the lesson, the stage or the page. */
+  readonly following?: Onward | undefined;
+  /** The shell of the lesson, the sandbox or the exam's task. */
+  readonly terminal?: TerminalState | undefined;
+}
+
 export function isOtherStep(a: LessonView | undefined, b: LessonView | undefined): boolean {
   return a?.id !== b?.id || a?.stepIndex !== b?.stepIndex;
 }
@@ -57,9 +78,7 @@ export function isLastPage({ reading }: AtStep): boolean {
 
 /** @returns the index of the first command up to this page that has not run; undefined if there is none */
 export function dueCommand(state: AtStep): number | undefined {
-  const { faultyLine, stageId } = state.lesson?.project ?? {};
-  // In a project's stage, a faulty file is corrected before the next draft is written.
-  if (faultyLine && stageId !== undefined) return undefined;
+  if (state.lesson?.holdsCommands) return undefined;
   const { page, pages, ran } = state.reading;
   const commands = state.lesson?.commands ?? [];
   const [first, end] = [pages[page - 1] ?? 0, isLastPage(state) ? commands.length : (pages[page] ?? 0)];
@@ -104,17 +123,8 @@ export function needsOnlyTime(lesson: LessonView | undefined): boolean {
   return coming.length > 0 && lesson.goals.every((goal) => goal.state !== 'open' || coming.includes(goal));
 }
 
-/** The parts of the `ViewModel` that `commandOnOffer` reads. */
-interface AtPrompt {
-  readonly screen: string;
-  readonly state: AtStep;
-  readonly lesson: LessonView | undefined;
-  readonly cluster: ClusterProvider;
-  readonly terminal?: { readonly prompt: string; readonly lastOutput?: string | undefined } | undefined;
-}
-
 /** @returns the command that Enter offers: the step's next command or the way to its machine, or a first command in an unused sandbox */
-export function commandOnOffer({ cluster, lesson, screen, state, terminal }: AtPrompt): string | undefined {
+export function commandOnOffer({ cluster, lesson, screen, state, terminal }: LessonModel): string | undefined {
   if (screen === 'lesson') {
     const index = dueCommand(state) ?? -1;
     const command = lesson?.commands[index];

@@ -1,55 +1,47 @@
 /** What the learner is to do now, in words. The terminal pins it above the prompt, and the web page makes buttons of it. */
+
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import { neutralise } from '../../../words/line.ts';
-import type { ViewModel } from '../../app/views/view-model.ts';
+import type { Onward } from '../../app/views/view-model.ts';
+import { promptWords } from '../../prompt/words.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
-import { projectAdviceOf } from '../project/to-do.ts';
-import { commandOnOffer, isLastPage, isUnanswered } from './step.ts';
-import type { LessonView } from './step-view.ts';
+import { learningWords } from './learning-words.ts';
+import { reviewWords } from './review-words.ts';
+import { commandOnOffer, isUnanswered, type LessonModel } from './step.ts';
+import type { LessonView, Position } from './step-view.ts';
 import type { GoalView, QuestionView } from './task-view.ts';
-import { type WayOut, wayOutOf } from './way-out.ts';
+import { lessonWords } from './words.ts';
 
-export type NextAction =
+export type ToDo =
   | { readonly kind: 'command'; readonly line: string }
   /** What Enter does, and in a replay also what Esc does. */
   | { readonly kind: 'enter'; readonly label: string; readonly onEsc?: string }
   /** Enter does nothing. */
-  | { readonly kind: 'advice'; readonly markdown: string }
-  | WayOut;
+  | { readonly kind: 'advice'; readonly markdown: string };
 
-export function nextActionOf(model: ViewModel): NextAction | undefined {
-  const { following, lesson, policy, screen, state, step, text } = model;
-  const words = text.prompt;
-  const { page, pages } = state.reading;
-  const onEnter = (label: string): NextAction => ({ kind: 'enter', label });
-  const advice = (markdown: string): NextAction => ({ kind: 'advice', markdown });
-  const line = commandOnOffer(model);
-  const wayOut = wayOutOf(model);
-  if (wayOut) return wayOut;
-  if (state.isSlowly || model.cluster.slowly?.heldScene) return inReplay(model);
-  if (screen === 'sandbox') return line === undefined ? undefined : { kind: 'command', line };
-  if (model.exam?.openTask)
-    return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : undefined;
-  const readOn = onEnter(words.readOn(page + 1, pages.length));
-  if (screen === 'textPage') return isLastPage(state) ? onEnter(following?.title ?? words.toList) : readOn;
+export const onEnter = (label: string): ToDo => ({ kind: 'enter', label });
+const advice = (markdown: string): ToDo => ({ kind: 'advice', markdown });
+
+export function toDoOf(model: LessonModel): ToDo | undefined {
+  const { following, lesson, state, step } = model;
+  const words = promptWords[state.language];
   // This holds also when the goals are met while the command stands in the prompt.
   if (isCommandInPrompt(model)) return onEnter(words.runIt);
-  const inProject = projectAdviceOf(model);
-  if (inProject !== undefined) return advice(inProject);
+  const ofMode = adviceOfMode(model);
+  if (ofMode !== undefined) return advice(ofMode);
   switch (step) {
     case 'command':
-      return { kind: 'command', line: line ?? '' };
+      return { kind: 'command', line: commandOnOffer(model) ?? '' };
     case 'reading':
-      return readOn;
+      return onEnter(words.readOn(state.reading.page + 1, state.reading.pages.length));
     case 'question':
       return advice(words.answer(lesson?.question?.options.length ?? 0));
     case 'task':
-      if (!policy.offersHelp) return advice(text.practice.placement.yourTurn);
-      return advice(policy.canSkip ? text.practice.yourTurn : words.yourTurn);
+      return advice(words.yourTurn);
     case 'solved':
       return onEnter(following ? words.nextLesson(following.title) : words.step.solved);
     case 'finished':
-      return onEnter(labelAtEnd(model));
+      return onEnter(lesson?.wording?.atEnd ?? labelAtEnd(model));
     case 'read':
       return onEnter(lesson?.question?.isOpen && !isUnanswered(lesson) ? words.goOnOrChange : words.step.read);
     default:
@@ -57,48 +49,50 @@ export function nextActionOf(model: ViewModel): NextAction | undefined {
   }
 }
 
-/** The prompt stays usable, and a line in it takes Enter. */
-function inReplay({ cluster, terminal, text: { prompt } }: ViewModel): NextAction {
-  const hop = cluster.slowly?.isAtLastHop ? prompt.endReplay : prompt.step.slowly;
-  return { kind: 'enter', label: terminal?.editor.line ? prompt.runIt : hop, onEsc: prompt.skipReplay };
+/** @returns Markdown; undefined where the row says the same as in any lesson */
+export function adviceOfMode({ lesson, step }: LessonModel): string | undefined {
+  const { advice, yourTurn } = lesson?.wording ?? {};
+  return step === 'slowly' ? undefined : (advice ?? (step === 'task' ? yourTurn : undefined));
 }
 
-function labelAtEnd({ allLessons, following, lesson, policy, text }: ViewModel): string {
-  if (policy.isAfterExam) return text.review.toResult;
-  if (!following) return text.prompt.toList;
-  if (lesson?.following || following.declinedBy || planOfId(following.id) || chapterOfEnd(following.id))
-    return following.title;
+function labelAtEnd({ allLessons, following, policy, state: { language } }: LessonModel): string {
+  if (policy.isAfterExam) return reviewWords[language].toResult;
+  if (!following) return promptWords[language].toList;
+  if (following.declinedBy || planOfId(following.id) || chapterOfEnd(following.id)) return following.title;
   const isProject = allLessons.some(({ id, stages }) => id === following.id && stages !== undefined);
-  return (isProject ? text.project.nextProject : text.prompt.nextLesson)(following.title);
+  return (isProject ? lessonWords[language].nextProject : promptWords[language].nextLesson)(following.title);
 }
 
-export function isCommandInPrompt({ state, terminal }: ViewModel): boolean {
+/** @returns the word that declines the turn of the route that Enter takes now */
+export function decliningWordOf({ following, step }: LessonModel): Onward['declinedBy'] {
+  return step === 'finished' || step === 'solved' ? following?.declinedBy : undefined;
+}
+
+export function isCommandInPrompt({ state, terminal }: LessonModel): boolean {
   return state.reading.offered !== undefined && terminal?.editor.line !== '';
 }
 
-/** @returns the place that the header shows: of the step in its lesson, or of the exercise in its series */
-export function positionOf({ lesson, text }: ViewModel): { index: number; count: number; label: string } | undefined {
+export function positionOf({ lesson, state }: LessonModel): Position | undefined {
   if (!lesson || lesson.mode.policy.isAfterExam) return undefined;
-  const { index, count } = lesson.place ?? { index: lesson.stepIndex, count: lesson.stepCount };
-  return { index, count, label: (lesson.place ? text.practice.place : text.lesson.step)(index + 1, count) };
+  const { stepCount: count, stepIndex: index, wording } = lesson;
+  return wording?.position ?? { index, count, label: lessonWords[state.language].step(index + 1, count) };
 }
 
 /** @returns the announcement of success, if there is one */
-export function successOf({ lesson, policy, step, text }: ViewModel): string | undefined {
+export function successOf({ lesson, policy, state, step }: LessonModel): string | undefined {
+  const words = lessonWords[state.language];
+  const { isFinished, isSolved, result, wording = {} } = lesson ?? {};
   // The end of an exercise says itself how it counted.
-  if (lesson?.isFinished && policy.canSkip) return undefined;
-  if (lesson?.project) {
-    const { hasFailed, isLooking, trying } = lesson.project;
-    if (hasFailed || isLooking || trying || (step !== 'solved' && !lesson.isFinished)) return undefined;
-    return `✓ ${lesson.isFinished ? text.project.complete : text.project.stagePassed}`;
-  }
-  if (lesson?.isFinished && policy.isAfterExam) return `✓ ${text.lesson.solved}`;
-  if (lesson?.isFinished && lesson.isSolved) return `✓ ${lesson.result ? text.incident.solved : text.lesson.complete}`;
+  if (wording.hidesSuccess || (isFinished && policy.canSkip)) return undefined;
+  if (isFinished && wording.complete) return `✓ ${wording.complete}`;
+  if (isFinished && policy.isAfterExam) return `✓ ${words.solved}`;
+  if (isFinished && isSolved) return `✓ ${result ? words.incidentClosed : words.complete}`;
   if (step !== 'solved' && step !== 'repairedEarly') return undefined;
-  return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
+  return `✓ ${wording.goalMet ?? (isSolved ? words.solved : words.goalMet)}`;
 }
 
-export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { text: { lesson } }: ViewModel): string {
+export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, model: LessonModel): string {
+  const lesson = lessonWords[model.state.language];
   if (state === 'holding') return `${lesson.goal.holding}: ${detail}`;
   if (state !== 'open') return '';
   if (comesInSeconds !== undefined) return lesson.comes(comesInSeconds);
@@ -106,7 +100,7 @@ export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { 
 }
 
 /** @returns why the learner's fix does not count, Markdown */
-export function obstaclesOf({ goals, remarks }: LessonView, model: ViewModel): string[] {
+export function obstaclesOf({ goals, remarks }: LessonView, model: LessonModel): string[] {
   const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
   for (const { kind, markdown } of remarks) {
     if (kind === 'shortCut') reasons.add(`${markdown} ${shortCutAdvice(model)}`);
@@ -116,11 +110,11 @@ export function obstaclesOf({ goals, remarks }: LessonView, model: ViewModel): s
 }
 
 /** `undo` does not reach back into an exam. */
-export function shortCutAdvice({ policy, text }: ViewModel): string {
-  return policy.isAfterExam ? text.review.takeBack : text.lesson.shortCut;
+export function shortCutAdvice({ policy, state: { language } }: LessonModel): string {
+  return policy.isAfterExam ? reviewWords[language].takeBack : lessonWords[language].shortCut;
 }
 
 /** @returns the question for a step whose text does not end in one */
-export function usualQuestion({ seen }: QuestionView, { text: { learning } }: ViewModel): string {
-  return seen === undefined ? learning.expect : learning.suspect;
+export function usualQuestion({ seen }: QuestionView, { state }: LessonModel): string {
+  return learningWords[state.language][seen === undefined ? 'expect' : 'suspect'];
 }

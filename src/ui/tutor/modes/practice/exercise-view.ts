@@ -5,7 +5,7 @@ import type { Attempt } from '../../../../lessons/skills/attempt.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Following } from '../course/text-page.ts';
 import type { LessonView } from '../lesson/step-view.ts';
-import type { SeriesPlace } from './practice-view.ts';
+import type { SeriesMode, SeriesPlace } from './practice-view.ts';
 import { practiceWords } from './words.ts';
 
 /** The words of a series about its open exercise. */
@@ -34,18 +34,37 @@ export function exerciseView(
   language: Language,
 ): LessonView {
   const goals = hasBegun ? step.goals : step.goals.map((goal) => ({ ...goal, detail: '' }));
-  const view = { ...step, goals, place };
-  if (!result) return { ...view, commands: [], areViewsHelp: !hasUsedView };
+  const words = practiceWords[language];
+  const { policy } = step.mode;
+  const mode: SeriesMode = { kind: 'exercise', policy, place, areViewsHelp: !result && !hasUsedView };
+  const wording = {
+    yourTurn: policy.offersHelp ? words.yourTurn : words.placement.yourTurn,
+    position: { index: place.index, count: place.count, label: words.place(place.index + 1, place.count) },
+    noSolution: words.settled,
+  };
+  const view = { ...step, goals, place, mode, wording };
+  if (!result) return { ...view, commands: [] };
   const ask = lesson.steps[0]?.ask;
   const settled = ask ? { ...view, needsHelp: false, canHint: false } : view;
-  const answer = practiceWords[language].answer(lesson.texts[language].options[`task/${ask?.answer}`] ?? '');
+  const answer = words.answer(lesson.texts[language].options[`task/${ask?.answer}`] ?? '');
   if (view.kind !== 'debrief') {
     const showsAnswer = ask !== undefined && result.outcome === 'solution' && view.stepIndex > 0;
     return showsAnswer ? { ...settled, text: `${answer}\n\n${view.text}` } : settled;
   }
   const { counted, following, study } = end(result, language);
+  const atEnd: SeriesMode = { ...mode, following };
   const hasMissed = ask !== undefined && result.outcome !== 'unaided' && result.outcome !== 'hint';
   const text = [counted, hasMissed ? `${answer} ${view.text}` : view.text, study].join('\n\n').trim();
   const remarks = view.remarks.filter(({ kind }) => kind !== 'shortCut' && kind !== 'setback');
-  return { ...settled, text, goals: [], remarks, isFinished: true, explainedBy, following };
+  return {
+    ...settled,
+    text,
+    goals: [],
+    remarks,
+    isFinished: true,
+    explainedBy,
+    following,
+    mode: atEnd,
+    wording: { ...wording, atEnd: following.title },
+  };
 }

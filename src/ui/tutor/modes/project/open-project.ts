@@ -48,6 +48,7 @@ import { programViews } from './programs/program-views.ts';
 import type { ProjectControls, ProjectView, TryViewer } from './project-view.ts';
 import { RealCluster } from './real-cluster.ts';
 import { changesToSolution, fileToEdit } from './solution.ts';
+import { partOfLesson } from './to-do.ts';
 import { Trials, type TrialsOptions } from './trials/trials.ts';
 import { Try } from './trials/try.ts';
 import { projectWords } from './words.ts';
@@ -296,6 +297,7 @@ export class OpenProject implements ProjectControls {
       allGoals: stagesSoFar.map(({ id }) => literal(stageName(stages, id, language))),
       taskStep: firstOpenStage ? run.stepOf(firstOpenStage) : 0,
       project,
+      ...partOfLesson(view.mode, project, language),
     };
   }
 

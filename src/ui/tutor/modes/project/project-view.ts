@@ -7,6 +7,19 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import type { Panorama } from '../../../pictures/panorama/panorama.ts';
 import type { Scene } from '../../../pictures/scene/scene.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
+import type { Mode } from '../lesson/mode.ts';
+
+export interface ProjectMode extends Mode {
+  readonly kind: 'project';
+  readonly project: ProjectView;
+}
+
+const isProject = (mode: Mode): mode is ProjectMode => mode.kind === 'project';
+
+/** @returns undefined for a lesson in any other mode */
+export function projectOf(lesson: { readonly mode: Mode } | undefined): ProjectView | undefined {
+  return lesson && isProject(lesson.mode) ? lesson.mode.project : undefined;
+}
 
 /** A stage is named by its number and title: `2 Settings`. */
 export interface ProjectView {

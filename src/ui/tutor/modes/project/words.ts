@@ -8,7 +8,6 @@ const english = {
   atStage: (project: string, stage: number) => `${project}, stage ${stage}`,
   stages: (passed: number, count: number) => `${passed} of ${counted(count, 'stage')}`,
   isTaught: (stage: number) => `ready for stage ${stage}`,
-  nextProject: (title: string) => `next project: ${title}`,
   /** Buttons that decline a turn of the route. */
   instead: { skip: 'Skip to the next lesson', next: 'Next stage' },
   trialCluster: 'cluster of the trial',
@@ -148,7 +147,6 @@ const spanish: ProjectWords = {
   atStage: (project, stage) => `${project}, etapa ${stage}`,
   stages: (passed, count) => `${passed} de ${counted(count, 'etapa')}`,
   isTaught: (stage) => `ya puedes: etapa ${stage}`,
-  nextProject: (title) => `siguiente proyecto: ${title}`,
   instead: { skip: 'Saltar a la siguiente lección', next: 'Siguiente etapa' },
   trialCluster: 'clúster de la prueba',
   drawnTrial: {

@@ -1,4 +1,5 @@
 /** Who gets a key or an action, by what is on the screen. */
+
 import { expect, test } from 'vitest';
 import { Dispatcher } from '../../../../../src/ui/tutor/app/input/dispatcher.ts';
 import { formatSize, pasteTooLong } from '../../../../../src/ui/tutor/app/input/paste-size.ts';
@@ -11,6 +12,7 @@ import { createPager, rowsInView } from '../../../../../src/ui/tutor/prompt/page
 import { lineLimit } from '../../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { openDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import { fakeLessons, fakeProvider } from '../../../ink/fake-cluster.ts';
+import { inSeries } from '../../modes/lesson/in-mode.ts';
 import { stubTutor, text } from '../../stub-tutor.ts';
 
 /** Each is merged into the part of the tutor with its name. */
@@ -263,7 +265,7 @@ test.each<[Action, Scene[], unknown[]]>([
   [{ kind: 'paneTab', tab: 'xray' }, [], ['look', expect.stringMatching(/^give xray /)]],
   [
     { kind: 'paneTab', tab: 'xray' },
-    [{ state: { partId: 'dns', lesson: { areViewsHelp: true } } }],
+    [{ state: { partId: 'dns', lesson: inSeries({ areViewsHelp: true }) } }],
     ['look', expect.stringMatching(/^give xray /)],
   ],
   [{ kind: 'paneTab', tab: 'scene' }, [{ state: { partId: 'dns' } }], ['look', 'overlays.closed']],

@@ -8,6 +8,7 @@ import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import type { CommandId } from '../../../../../src/ui/words/command-id.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
+import { inProject, inSeries } from '../../modes/lesson/in-mode.ts';
 import { remarked } from '../../modes/lesson/remarks.ts';
 
 const en = textFor('en');
@@ -89,7 +90,7 @@ describe('in a lesson,', () => table([
   ['hint', 'names no way back in an incident', { policy: POLICIES.incident, lesson: noHint }, said(en.lesson.lastHint)],
   ['hint', 'names no way back in an exercise', { policy: exercise, lesson: noHint }, said(en.lesson.lastHint)],
   ['hint', 'has other last words in a project', { policy: project, lesson: noHint }, said(en.project.lastHint)],
-  ['hint', 'knows that a project runs a command', { policy: project, lesson: { ...noHint, project: { runsCommand: true } } }, said(en.project.lastHintForCommand)],
+  ['hint', 'knows that a project runs a command', { policy: project, lesson: { ...noHint, ...inProject({ runsCommand: true }) } }, said(en.project.lastHintForCommand)],
   ['solution', 'asks first', {}, asked('solution', ask.solution('it'))],
   ['solution', 'is shown when it is repeated', { isConfirmed: true }, effect('showSolution')],
   ['solution', 'is shown at once in a review', { policy: review }, effect('showSolution')],
@@ -99,11 +100,11 @@ describe('in a lesson,', () => table([
   ['solution', 'is not offered after the task', { lesson: { ...solved, kind: 'debrief' } }, said(en.learning.otherWay)],
   ['solution', 'asks after a skipped task', { lesson: { kind: 'debrief' } }, asked('solution', ask.solution('it'))],
   ['solution', 'needs a goal', { lesson: { kind: 'predict', allGoals: [], needsHelp: false } }, said(en.lesson.noGoal)],
-  ['solution', 'is not needed for a settled question', { policy: exercise, lesson: { ...solved, allGoals: [] } }, said(en.practice.settled)],
+  ['solution', 'is not needed for a settled question', { policy: exercise, lesson: { ...solved, allGoals: [], wording: { noSolution: en.practice.settled } } }, said(en.practice.settled)],
   ['solution', 'asks at an open question', { policy: exercise, lesson: { allGoals: [] } }, asked('solution', ask.solution('it'))],
   ['solution', "is compared with a project's files", { policy: project }, effect('compareWithSolution')],
   ['study', 'opens the lesson that explains it', { lesson: { explainedBy: 'dns' } }, effect('openLesson', 'dns')],
-  ['study', 'needs such a lesson', {}, said(en.practice.nothingToStudy)],
+  ['study', 'needs such a lesson', {}, said(en.lesson.nothingToStudy)],
   ['goal', 'prints the goals', {}, effect('printGoals')],
   ['more', 'shows the longer text from its start', { lesson: { hasMore: true } }, [turned(0), effect('showMore')]],
   ['more', 'needs a longer text', {}, said(en.lesson.noMore)],
@@ -113,9 +114,9 @@ describe('in a lesson,', () => table([
   ['restart', 'is done when it is repeated', { isConfirmed: true }, { type: 'restart.confirmed' }],
   ['restart', 'is done at once if the tutor has offered it', { lesson: { offersRestart: true } }, { type: 'restart.confirmed' }],
   ['xray', 'is left to the tutor', {}, passedOn('xray')],
-  ['xray', 'asks first if it counts as help', { lesson: { areViewsHelp: true } }, asked('xray', en.practice.viewIsHelp)],
-  ['xray', 'is noted as help', { isConfirmed: true, lesson: { areViewsHelp: true } }, [effect('noteView'), passedOn('xray')]],
-  ['goal', 'is never help', { lesson: { areViewsHelp: true } }, effect('printGoals')],
+  ['xray', 'asks first if it counts as help', { lesson: inSeries({ areViewsHelp: true }) }, asked('xray', en.practice.viewIsHelp)],
+  ['xray', 'is noted as help', { isConfirmed: true, lesson: inSeries({ areViewsHelp: true }) }, [effect('noteView'), passedOn('xray')]],
+  ['goal', 'is never help', { lesson: inSeries({ areViewsHelp: true }) }, effect('printGoals')],
   ['next', 'is left to a view that has taken it over', { state: { viewCommands: ['next'] } }, passedOn('next')],
 ]));
 
@@ -126,7 +127,7 @@ describe('outside a lesson,', () => table([
   ['hint', 'does nothing', { screen: 'sandbox' }, []],
   ['hint', 'does nothing while the lesson loads', { state: { lesson: undefined } }, []],
   ['takeCommand', "offers no step's command", { screen: 'sandbox' }, effect('takeCommand')],
-  ['xray', 'is no help', { screen: 'sandbox', lesson: { areViewsHelp: true } }, passedOn('xray')],
+  ['xray', 'is no help', { screen: 'sandbox', lesson: inSeries({ areViewsHelp: true }) }, passedOn('xray')],
 ]));
 
 const screen = 'textPage';
@@ -142,7 +143,7 @@ describe('on a page of text,', () => table([
   ['hint', 'is not needed', { screen }, said(en.lesson.noHintNeeded)],
   ['solution', 'has no goal', { screen }, said(en.lesson.noGoal)],
   ['goal', 'prints the goals', { screen }, effect('printGoals')],
-  ['study', 'has no lesson', { screen }, said(en.practice.nothingToStudy)],
+  ['study', 'has no lesson', { screen }, said(en.lesson.nothingToStudy)],
   ['more', 'has no longer text', { screen }, said(en.lesson.noMore)],
 ]));
 

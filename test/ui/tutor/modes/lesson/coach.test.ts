@@ -330,7 +330,7 @@ test("the editor opens a refused file at its faulty line, and a project's file a
   expect(problemsIn(coach)).toMatchObject([
     { at: faulty.indexOf('container'), message: expect.stringMatching(/unknown field.*\. Tutor: /) },
   ]);
-  const lesson = { project: { faultyLine: { file: 'a.yaml', line: 2, message: { en: 'Wrong.' } } } };
+  const lesson = { faultyLine: { file: 'a.yaml', line: 2, message: { en: 'Wrong.' } } };
   expect(problemsIn(open(lesson).coach)).toMatchObject([{ at: faulty.indexOf('kind'), message: 'Wrong.' }]);
   expect(problemsIn(open(lesson).coach, '/root/b.yaml')).toEqual([]);
   expect(problemsIn(open(lesson, under('exam')).coach)).toEqual([]);

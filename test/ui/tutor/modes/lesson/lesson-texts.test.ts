@@ -2,13 +2,14 @@
 import { expect, test } from 'vitest';
 import type { Attempt } from '../../../../../src/lessons/skills/attempt.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
+import { markdownOf } from '../../../../../src/ui/tutor/app/views/next-action.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { aboutArrival } from '../../../../../src/ui/tutor/modes/lesson/arrival.ts';
 import { describeEnd } from '../../../../../src/ui/tutor/modes/lesson/lesson-end.ts';
 import { openingStep, previewOfLesson } from '../../../../../src/ui/tutor/modes/lesson/lesson-preview.ts';
 import { commandsRunAt, soloVersionOf } from '../../../../../src/ui/tutor/modes/lesson/own-demo.ts';
 import { splitQuestion } from '../../../../../src/ui/tutor/modes/lesson/sentences.ts';
-import { findTerm, markdownOf, termsToExplain } from '../../../../../src/ui/tutor/modes/lesson/step-markdown.ts';
+import { findTerm, termsToExplain } from '../../../../../src/ui/tutor/modes/lesson/step-markdown.ts';
 import { lessonIdIn } from '../../../../../src/ui/tutor/prompt/learn-command.ts';
 import { question, runAt, tinyLesson } from '../../../../lessons/tiny-lesson.ts';
 import { solved } from './summaries.ts';

@@ -440,7 +440,10 @@ describe('an exercise', () => {
     const tutor = tinyTutor(drill);
     const { run, type, view } = await tutor.open(asExercise('drill'));
     await run.observe();
-    expect([run.id, view()]).toMatchObject(['practice', { commands: [], areViewsHelp: true, goals: [{ detail: '' }] }]);
+    expect([run.id, view()]).toMatchObject([
+      'practice',
+      { commands: [], mode: { areViewsHelp: true }, goals: [{ detail: '' }] },
+    ]);
     await type('ls');
     expect(view().goals[0]?.detail).toContain('done');
     await type('touch done');

@@ -13,6 +13,7 @@ import {
 } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { fakeLesson, fakeProvider } from '../../../ink/fake-cluster.ts';
+import { inProject } from './in-mode.ts';
 import { remarked } from './remarks.ts';
 
 const commands = ['kubectl get pods', 'ls', 'kubectl get pods'];
@@ -38,9 +39,9 @@ test.each<[object, object, number | undefined]>([
   [{}, { pages: [1, 2, 2], page: 1 }, 1],
   [{}, { pages: [1, 2, 2], page: 2 }, 2],
   [solution, { pages: [1, 2, 2], page: 2 }, 0],
-  [{ project: { faultyLine: {}, stageId: 'one' } }, {}, undefined],
-  [{ project: { faultyLine: {} } }, {}, 0],
-  [{ project: { stageId: 'one' } }, {}, 0],
+  [inProject({ faultyLine: {}, stageId: 'one' }), {}, undefined],
+  [inProject({ faultyLine: {} }), {}, 0],
+  [inProject({ stageId: 'one' }), {}, 0],
 ])('the due command of %j at %j is %s', (lesson, reading, index) => {
   expect(dueCommand(at(lesson, reading))).toBe(index);
 });
@@ -96,7 +97,7 @@ test.each([
       lesson: state.lesson,
       cluster,
       terminal: { prompt: `root@${place}:~$ ` },
-    }),
+    } as never),
   ).toBe(line);
 });
 
@@ -116,8 +117,8 @@ test.each<[object, object, string[]]>([
   [{}, { commands: ['ls'] }, ['step.rewritten']],
   [{ commands: ['slowly'] }, { commands: ['despacio'] }, []],
   [{}, { ranBefore: [0] }, []],
-  [{ project: {} }, { project: {}, ranBefore: [0] }, ['step.rewritten']],
-  [{ project: {} }, { project: { faultyLine: { file: 'a' } } }, ['step.rewritten']],
+  [inProject(), { ...inProject(), ranBefore: [0] }, ['step.rewritten']],
+  [inProject(), inProject({ faultyLine: { file: 'a' } }), ['step.rewritten']],
   [{}, remarked('difference', 'Other.'), ['difference.changed']],
   [remarked('difference', 'Other.'), remarked('difference', 'Other.'), []],
   [
@@ -165,7 +166,7 @@ test.each<[string, object, object, object, object]>([
     'follows the drafts of a project',
     { ranBefore: [0] },
     { ran: [0, 1] },
-    { project: {}, ranBefore: [2] },
+    { ...inProject(), ranBefore: [2] },
     { ran: [1, 2] },
   ],
 ])('reading %s', (_, before, reading, now, expected) => {

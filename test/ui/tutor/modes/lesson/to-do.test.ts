@@ -1,18 +1,20 @@
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
+import { nextActionOf } from '../../../../../src/ui/tutor/app/views/next-action.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
+import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { NO_LESSON } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import {
-  nextActionOf,
   obstaclesOf,
   positionOf,
   statusOf,
   successOf,
   usualQuestion,
 } from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';
+import { exerciseView } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
 import { fakeLesson, fakeModel, fakeProvider, fakeQuestion } from '../../../ink/fake-cluster.ts';
-import { inMode } from './in-mode.ts';
+import { inMode, inProject } from './in-mode.ts';
 import { remarked } from './remarks.ts';
 import { project } from './summaries.ts';
 
@@ -23,7 +25,13 @@ const advice = (markdown: string) => ({ kind: 'advice', markdown });
 const typing = (line: string) => ({ terminal: { prompt: 'root@laptop:~$ ', editor: { line } } });
 const reading = (more: object) => ({ reading: { ...NO_LESSON.reading, ...more } });
 const following = (id: string, more = {}) => ({ following: { id, title: 'Next', ...more } });
-const exercise = (mode = 'exercise') => ({ place: { mode, index: 1, count: 3 } });
+function exercise(mode: 'exercise' | 'placement' = 'exercise', result?: object) {
+  const step = { ...fakeLesson, ...inMode('exercise', POLICIES[mode]), kind: result ? 'debrief' : 'do' } as const;
+  const frame = { place: { index: 1, count: 3 }, end: () => following('practice') };
+  const lesson = { steps: [], texts: { en: { options: {} } } };
+  const view = exerciseView(step, lesson as never, { result } as never, frame as never, 'en');
+  return { mode: view.mode, wording: view.wording };
+}
 
 function modelOf({ lesson, state, ...more }: { lesson?: object; state?: object; [field: string]: unknown }): ViewModel {
   return fakeModel(state, { screen: 'lesson', lesson: { ...fakeLesson, ...lesson }, ...typing(''), ...more } as never);
@@ -44,7 +52,7 @@ test.each<[string, Parameters<typeof modelOf>[0], object | undefined]>([
   ['a task', { step: 'task' }, advice(words.yourTurn)],
   ['an exercise', { step: 'task', lesson: exercise() }, advice(text.practice.yourTurn)],
   ['the placement', { step: 'task', lesson: exercise('placement') }, advice(text.practice.placement.yourTurn)],
-  ['a stage', { step: 'task', lesson: { project: { isBeforeTry: true } } }, advice(text.project.tryFirst)],
+  ['a stage', { step: 'task', lesson: inProject({ isBeforeTry: true }) }, advice(text.project.tryFirst)],
   ['a solved task', { step: 'solved' }, enter(words.step.solved)],
   ['a solved stage', { step: 'solved', ...following('lesson') }, enter(words.nextLesson('Next'))],
   ['a step that is read', { step: 'read' }, enter(words.step.read)],
@@ -55,12 +63,16 @@ test.each<[string, Parameters<typeof modelOf>[0], object | undefined]>([
   [
     'a lesson before a project',
     { step: 'finished', allLessons: [project('mine'), project('a')], ...following('mine') },
-    enter(text.project.nextProject('Next')),
+    enter(text.lesson.nextProject('Next')),
   ],
   ['a lesson before a stage', { step: 'finished', ...following('mine', { declinedBy: 'skip' }) }, enter('Next')],
   ["a chapter's last lesson", { step: 'finished', ...following('chapter:etcd') }, enter('Next')],
   ['an incident', { step: 'finished', ...following('incident-1-1') }, enter('Next')],
-  ['a finished exercise', { step: 'finished', lesson: following('practice'), ...following('practice') }, enter('Next')],
+  [
+    'a finished exercise',
+    { step: 'finished', lesson: exercise('exercise', {}), ...following('practice') },
+    enter('Next'),
+  ],
   ['a review', { step: 'finished', lesson: inMode('review') }, enter(text.review.toResult)],
   ['a replay', { state: { isSlowly: true } }, enter(words.step.slowly, { onEsc: words.skipReplay })],
   [
@@ -106,17 +118,17 @@ test.each<[string | undefined, object, string | undefined]>([
   ['read', { isSolved: true }, undefined],
   ['finished', finished, text.lesson.complete],
   ['finished', { isFinished: true }, undefined],
-  ['finished', { ...finished, result: 'Shared.' }, text.incident.solved],
+  ['finished', { ...finished, result: 'Shared.' }, text.lesson.incidentClosed],
   ['finished', { ...finished, ...inMode('review') }, text.lesson.solved],
   ['task', inMode('review'), undefined],
   ['finished', { ...finished, ...exercise() }, undefined],
   ['solved', { isSolved: true, ...exercise() }, text.lesson.solved],
-  ['task', { project: {} }, undefined],
-  ['solved', { project: {} }, text.project.stagePassed],
-  ['finished', { ...finished, project: {} }, text.project.complete],
-  ['solved', { project: { hasFailed: true } }, undefined],
-  ['solved', { project: { isLooking: true } }, undefined],
-  ['solved', { project: { trying: {} } }, undefined],
+  ['task', inProject(), undefined],
+  ['solved', inProject(), text.project.stagePassed],
+  ['finished', { ...finished, ...inProject() }, text.project.complete],
+  ['solved', inProject({ hasFailed: true }), undefined],
+  ['solved', inProject({ isLooking: true }), undefined],
+  ['solved', inProject({ trying: { stage: '', doing: '' } }), undefined],
 ])('the success in the state %s with %j is %s', (step, lesson, success) => {
   expect(successOf(modelOf({ step, lesson }))).toBe(success && `✓ ${success}`);
 });

@@ -1,10 +1,12 @@
 /** What a project says: its notes, its advice and the output of its programs. */
+
 import { expect, test, vi } from 'vitest';
 import type { Project, Stage, StageResult } from '../../../../../src/lessons/format/lesson/project.ts';
 import type { BackgroundListeners } from '../../../../../src/lessons/projects/outside-command.ts';
 import type { ScriptLogEntry } from '../../../../../src/shell/laptop/background/script-log.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
+import { adviceOfMode, decliningWordOf } from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';
 import { projectCommands } from '../../../../../src/ui/tutor/modes/project/commands.ts';
 import { unappliedNote } from '../../../../../src/ui/tutor/modes/project/files/unapplied.ts';
 import {
@@ -18,11 +20,12 @@ import {
 import { OwnCommand } from '../../../../../src/ui/tutor/modes/project/programs/own-command.ts';
 import { logLines, outputNote } from '../../../../../src/ui/tutor/modes/project/programs/program-output.ts';
 import { nameOfCommand, programViews } from '../../../../../src/ui/tutor/modes/project/programs/program-views.ts';
-import { decliningWordOf, projectAdviceOf, projectWordsOf } from '../../../../../src/ui/tutor/modes/project/to-do.ts';
+import { projectWordsOf } from '../../../../../src/ui/tutor/modes/project/to-do.ts';
 import { Try } from '../../../../../src/ui/tutor/modes/project/trials/try.ts';
 import { withoutBash } from '../../../../../src/ui/tutor/modes/project/without-bash.ts';
 import { projectWords } from '../../../../../src/ui/tutor/modes/project/words.ts';
 import { createScrollback } from '../../../../../src/ui/tutor/prompt/shell/scrollback.ts';
+import { inProject } from '../lesson/in-mode.ts';
 
 const words = projectWords.en;
 
@@ -87,9 +90,9 @@ test.each<[object, string | undefined, string[], string?]>([
   [{ canLook: true }, undefined, ['look'], 'solved'],
   [{ isLooking: true }, undefined, [], 'slowly'],
 ])('a project with %j advises %j and offers %j', (project, advice, offered, step = 'task') => {
-  const lesson = { needsHelp: step === 'task', project: { file: 'a.yaml', ...project } };
+  const lesson = { needsHelp: step === 'task', ...inProject({ file: 'a.yaml', ...project }) };
   const model = { lesson, step, text: textFor('en') } as unknown as ViewModel;
-  expect([projectAdviceOf(model), projectWordsOf(model)]).toEqual([advice, offered]);
+  expect([adviceOfMode(model), projectWordsOf(model)]).toEqual([advice, offered]);
 });
 
 test('a turn of the route can be declined only at the end of a lesson or a stage', () => {

@@ -1,4 +1,5 @@
 /** Small projects in the smallest cluster, without a screen. Their trials only look for a file or an object. */
+
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Lesson, plainStep } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import type { Project, Stage } from '../../../../../src/lessons/format/lesson/project.ts';
@@ -6,11 +7,12 @@ import type { OutsideCommand } from '../../../../../src/lessons/projects/outside
 import type { Focus } from '../../../../../src/ui/pictures/subject/focus.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { OpenProject } from '../../../../../src/ui/tutor/modes/project/open-project.ts';
-import type { ProjectView } from '../../../../../src/ui/tutor/modes/project/project-view.ts';
+import { projectOf } from '../../../../../src/ui/tutor/modes/project/project-view.ts';
 import { projectWords } from '../../../../../src/ui/tutor/modes/project/words.ts';
 import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { both } from '../../../../support/both-languages.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
+import { inMode } from '../lesson/in-mode.ts';
 import { manifest, smallestWorld } from './computer.ts';
 
 const words = projectWords.en;
@@ -96,7 +98,8 @@ async function open(given: Project, command?: OutsideCommand, files = memoryFile
       hints: ['A hint.'],
       isStepDone: run.isStepDone(),
     };
-    return opened.viewOf(plain as unknown as LessonView, 'en') as LessonView & { project: ProjectView };
+    const shown = opened.viewOf({ ...plain, ...inMode('project') } as unknown as LessonView, 'en');
+    return { ...shown, project: projectOf(shown)! };
   };
   /** @returns the notes */
   const type = async (line: string) => {

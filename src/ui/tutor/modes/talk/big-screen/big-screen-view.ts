@@ -110,7 +110,7 @@ export function pagesOfStep({ lesson, state }: TalkModel, before?: string): read
     const withOpening = first?.isTitle && !question ? [...slides, ...opening] : [...opening, ...slides];
     const all = stepIndex === 0 && !isVoteAlone ? withOpening : slides;
     // A step of a script may have neither a heading nor a comment.
-    const untitled = lesson?.isDemo ? title : '';
+    const untitled = lesson?.mode.policy.titlesSlides ? title : '';
     return all.flatMap(({ headline, isTitle, pages }) =>
       pages.map((page, index) => ({ ...page, headline: headline || untitled, isTitle: isTitle && index === 0 })),
     );

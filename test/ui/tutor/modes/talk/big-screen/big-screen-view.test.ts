@@ -4,13 +4,14 @@ import { isLiveOutput } from '../../../../../../src/ui/tutor/modes/talk/big-scre
 import type { TalkModel } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-state.ts';
 import { bigScreenViewOf, pagesOfStep } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-view.ts';
 import { sceneryOf } from '../../../../../../src/ui/tutor/modes/talk/big-screen/scenery.ts';
+import { inMode } from '../../lesson/in-mode.ts';
 
 type Parts = Partial<Record<'bigScreen' | 'lesson' | 'slowly' | 'state' | 'cluster' | 'model', object>>;
 
 function modelOf({ bigScreen, lesson, slowly, state, cluster, model }: Parts): TalkModel {
   return {
     isImprovising: false,
-    lesson: { title: 'Title', summary: 'Summary.', stepIndex: 1, text: 'Head. Text.', ...lesson },
+    lesson: { ...inMode('lesson'), title: 'Title', summary: 'Summary.', stepIndex: 1, text: 'Head. Text.', ...lesson },
     state: {
       language: 'en',
       overlays: [],
@@ -150,7 +151,7 @@ test.each<[object, string | undefined, string[]]>([
   [{ ...explained, stepIndex: 0 }, 'Look.', ['# Title', 'Look.']],
   [{ kind: 'debrief', text: sections }, undefined, ['**Cause.**', '**Fix.**']],
   [{ text: sections }, undefined, ['**Cause.**']],
-  [{ text: '- a', isDemo: true }, undefined, ['Title']],
+  [{ text: '- a', ...inMode('demo') }, undefined, ['Title']],
   [{ text: '- b' }, undefined, ['']],
   [{ text: `# Own\n\n${'- a\n'.repeat(15)}\nText.` }, undefined, ['# Own', 'Own']],
 ])('the pages of %j, with the text %j before it, are %j', (lesson, before, headlines) => {
