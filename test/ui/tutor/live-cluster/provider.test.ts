@@ -109,8 +109,8 @@ describe('the view', () => {
   });
 
   test.each([
-    ['ha', 'lb control-plane up haproxy', 'cp-1 control-plane not registered etcd'],
-    ['pair', 'west-cp-1 worker not registered kubelet', 'cp-1 control-plane not registered etcd'],
+    ['ha', 'lb control-plane up haproxy', 'cp-1 control-plane unregistered etcd'],
+    ['pair', 'west-cp-1 worker unregistered kubelet', 'cp-1 control-plane not registered etcd'],
   ] as const)('of the cluster %s before its boot has nothing that is down', (name, ...machines) => {
     const world = createWorld(NAMED_CLUSTERS[name], 1);
     const view = createClusterReader(() => world)();
@@ -165,6 +165,13 @@ describe('the history', () => {
     expect(cluster.revision).toBeGreaterThan(before);
     expect([cluster.undo(), linesOf(history.commands)]).toEqual([undefined, ['kubectl get pods']]);
     expect(cluster.clock()).toMatchObject({ atUs: lines[1]?.atUs, isPaused: true, earliestUs: startUs });
+  });
+
+  test.each([true, false])('can undo and leave the clock as it was (paused: %s)', async (isPaused) => {
+    const { cluster, type } = webCluster();
+    await type(CREATE, 0.1);
+    cluster.setPaused(isPaused);
+    expect([cluster.undo('asBefore')?.line, cluster.clock().isPaused]).toEqual([CREATE, isPaused]);
   });
 
   test('shows a past moment and its differences, but none before the lesson began', async () => {

@@ -1,7 +1,6 @@
 /** An open lesson, incident or exercise: its run and its cluster. It carries out the effects of `lesson.machine.ts`, and saves after each of them. */
 
-import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
-import { newTermsByStep } from '../../../../lessons/format/lesson/lesson.ts';
+import { type Lesson, newTermsByStep } from '../../../../lessons/format/lesson/lesson.ts';
 import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import { seedOf } from '../../../../lessons/format/lesson/seeds.ts';
 import { savedStep } from '../../../../lessons/format/lesson/step-after-edit.ts';
@@ -48,7 +47,6 @@ import { taskOf, viewOf, withoutAnswers } from './lesson-view.ts';
 import { playedUpTo } from './linked-step.ts';
 import { chooseMode, type Mode } from './mode.ts';
 import { commandsRunAt } from './own-demo.ts';
-import { ReadingClock } from './reading-clock.ts';
 import type { LessonView } from './step-view.ts';
 import { GoalPredictor } from './watchers/goal-predictor.ts';
 import { progressOfCheck } from './watchers/goal-watch.ts';
@@ -135,7 +133,6 @@ export class OpenLesson implements LessonRun {
   #seed: number;
   #setbacks: SetbackWatch | undefined;
   #premises: PremiseWatch | undefined;
-  #readingClock: ReadingClock;
   /** The lines from before this visit, or from before the last edit of the lesson. */
   #typedEarlier: readonly string[];
   #isCommandRunning = false;
@@ -181,7 +178,6 @@ export class OpenLesson implements LessonRun {
     this.#mode = mode;
     this.#reload = new LessonReload(lesson, (rewritten) => this.#rewrite(rewritten), options.watch);
     this.#cluster = this.#openCluster(left);
-    this.#readingClock = new ReadingClock(this.#cluster);
     this.#setbacks = this.#watchSetbacks();
     this.#observed = run.state;
     // Without its cluster, a task that needs the earlier steps has nothing to build on.
@@ -251,7 +247,7 @@ export class OpenLesson implements LessonRun {
     const changes = [this.cluster.revision, this.#shellRevision, this.project?.revision, this.#setbacks?.revision];
     const isFollowing = this.#leader?.step() === run.state.stepIndex;
     const { hasUsedView = false } = this.#attempts.help;
-    const holdsClock = this.#readingClock.isHeld;
+    const holdsClock = this.#cluster.pauses.isPausedBy('step');
     return this.#lastView(
       [...ofLesson, isFollowing, hasUsedView, holdsClock, this.#checkedPercents(), ...changes],
       () => {
@@ -469,7 +465,6 @@ export class OpenLesson implements LessonRun {
     this.#run = run;
     this.#saver.restart(run, left?.lesson);
     this.#cluster = this.#openCluster(left);
-    this.#readingClock = new ReadingClock(this.#cluster);
     this.#setbacks = this.#watchSetbacks();
     this.#premises = this.#watchPremises();
     if (this.#leader) this.follow(this.#leader);
@@ -480,8 +475,8 @@ export class OpenLesson implements LessonRun {
   }
 
   #holdClock(): void {
-    const isWanted = this.#premises?.holdsClock === true;
-    if (!isWanted || !this.#isCommandRunning) this.#readingClock.hold(isWanted);
+    if (!this.#premises?.holdsClock) this.#cluster.pauses.release('step');
+    else if (!this.#isCommandRunning) this.#cluster.pauses.hold('step');
   }
 
   #checkedPercents(): string {
