@@ -1,10 +1,11 @@
 /** What the screen shows, as statements for a screen reader. The plain tutor says the new statements. */
 
 import { remarksOf } from '../../lessons/run/step-remarks.ts';
-import { describeCluster } from '../cluster/describe-cluster.ts';
+import { describeCluster } from '../cluster/describe/describe-cluster.ts';
 import { describePanorama, describeRequests } from '../pictures/panorama/describe-panorama.ts';
 import { describeScene } from '../pictures/scene/describe-scene.ts';
 import { headerOf } from '../tutor/app/views/header.ts';
+import { nextActionOf } from '../tutor/app/views/next-action.ts';
 import { referenceOf } from '../tutor/app/views/reference.ts';
 import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import { nameOf } from '../tutor/core/tutor-words.ts';
@@ -15,8 +16,7 @@ import { skillsViewOf } from '../tutor/modes/home/skills/view.ts';
 import { splitQuestion } from '../tutor/modes/lesson/sentences.ts';
 import type { LessonView } from '../tutor/modes/lesson/step-view.ts';
 import type { GoalView } from '../tutor/modes/lesson/task-view.ts';
-import { nextActionOf, shortCutAdvice, successOf } from '../tutor/modes/lesson/to-do.ts';
-import { decliningWordOf } from '../tutor/modes/project/to-do.ts';
+import { decliningWordOf, shortCutAdvice, successOf } from '../tutor/modes/lesson/to-do.ts';
 import { websiteKeyOf } from '../tutor/modes/website/website-key.ts';
 import { firstLineOf } from '../tutor/prompt/shell/long-commands.ts';
 import type { Note } from '../tutor/prompt/shell/scrollback.ts';

@@ -7,12 +7,12 @@ import type { WhyWords } from '../../../shell/why/print/words-en.ts';
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { ClockControls, ClockView } from '../../cluster/cluster-clock.ts';
 import type { ClusterFacts } from '../../cluster/cluster-facts.ts';
-import type { HistoryProvider, Moment, UndoneCommand } from '../../cluster/history-view.ts';
 import type { ClusterView, XRayView } from '../../cluster/parts-view.ts';
-import type { PauseHolders } from '../../cluster/pause-holders.ts';
-import type { TrafficView } from '../../cluster/traffic-view.ts';
+import type { ClockControls, ClockView } from '../../cluster/time/cluster-clock.ts';
+import type { HistoryProvider, Moment, UndoneCommand } from '../../cluster/time/history-view.ts';
+import type { PauseHolders } from '../../cluster/time/pause-holders.ts';
+import type { TrafficView } from '../../cluster/time/traffic-view.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import type { WhyAnswer } from '../../cluster/why-view.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
@@ -81,7 +81,7 @@ export interface ClusterProvider extends ClockControls {
   /** Explains the first of these subjects that has a problem, or else all problems, by their root causes. */
   why(names: readonly string[], words: WhyWords): WhyAnswer;
   readonly history: HistoryProvider;
-  /** While it plays, all views show the moment of its beat. Absent if the cluster has no past. */
+  /** While it plays, all views show the moment of its hop. Absent if the cluster has no past. */
   readonly slowly?: Slowly;
   readonly faults: FaultProvider;
   /** What the coach may look up. Without it, the coach is silent. */
