@@ -1,6 +1,5 @@
 /** Opens the tutor for a benchmark, on a fake terminal. */
 
-import { noLessons } from '../no-lessons.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,6 +12,7 @@ import { setUpTutor } from '../../../ui/tutor/app/set-up.ts';
 import type { ClusterProvider } from '../../../ui/tutor/live-cluster/cluster-provider.ts';
 import { WorldProvider } from '../../../ui/tutor/live-cluster/provider.ts';
 import { createNodePlatform } from '../../nodejs/platform.ts';
+import { noLessons } from '../no-lessons.ts';
 
 export const size = { width: 120, height: 40 };
 const theme = createTheme({ hasColour: true, isAscii: false });

@@ -3,8 +3,6 @@
  * the clusters and the shells. README.md follows a key through it.
  */
 
-import { openPrompt } from './open-prompt.ts';
-import { goOnAfterLeaving } from './after-leaving.ts';
 import { type Actor, createActor } from 'xstate';
 import { InputError } from '../../../platform/input-error.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
@@ -29,7 +27,9 @@ import { LessonList } from '../modes/workspaces/lesson-list.ts';
 import { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { Folding } from '../prompt/shell/folding.ts';
 import type { ShellPane } from '../prompt/shell/shell-pane.ts';
+import { goOnAfterLeaving } from './after-leaving.ts';
 import { createCommands } from './commands/commands.ts';
+import { openPrompt } from './open-prompt.ts';
 import type { TutorOptions } from './options.ts';
 import type { EffectEvent, TutorEvent } from './statechart/events.ts';
 import { activeStatesOf, type TutorSnapshot, tutorMachine } from './statechart/machine.ts';

@@ -3,37 +3,37 @@
 import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const english = {
-    palette: 'Find anything: an action, a lesson, a part, a pod',
-    found: (count: number) => `${count} found`,
-    none: 'Nothing matches. Fewer letters find more.',
-    clear: 'shows all',
-    kinds: { lesson: 'lesson', word: 'glossary' },
-    filters: {
-      glossary: 'Glossary',
-      help: 'Help',
-      lessons: 'Lessons',
-      menu: 'Menu',
-      shell: 'Output',
-      trace: 'Trace',
-      xray: 'X-ray',
-    },
-  };
+  palette: 'Find anything: an action, a lesson, a part, a pod',
+  found: (count: number) => `${count} found`,
+  none: 'Nothing matches. Fewer letters find more.',
+  clear: 'shows all',
+  kinds: { lesson: 'lesson', word: 'glossary' },
+  filters: {
+    glossary: 'Glossary',
+    help: 'Help',
+    lessons: 'Lessons',
+    menu: 'Menu',
+    shell: 'Output',
+    trace: 'Trace',
+    xray: 'X-ray',
+  },
+};
 
 const spanish: typeof english = {
-    palette: 'Busca lo que sea: una acción, una lección, una pieza, un pod',
-    found: (count) => (count === 1 ? '1 resultado' : `${count} resultados`),
-    none: 'Nada coincide. Con menos letras aparece más.',
-    clear: 'muestra todo',
-    kinds: { lesson: 'lección', word: 'glosario' },
-    filters: {
-      glossary: 'Glosario',
-      help: 'Ayuda',
-      lessons: 'Lecciones',
-      menu: 'Menú',
-      shell: 'Salida',
-      trace: 'Traza',
-      xray: 'Radiografía',
-    },
-  };
+  palette: 'Busca lo que sea: una acción, una lección, una pieza, un pod',
+  found: (count) => (count === 1 ? '1 resultado' : `${count} resultados`),
+  none: 'Nada coincide. Con menos letras aparece más.',
+  clear: 'muestra todo',
+  kinds: { lesson: 'lección', word: 'glosario' },
+  filters: {
+    glossary: 'Glosario',
+    help: 'Ayuda',
+    lessons: 'Lecciones',
+    menu: 'Menú',
+    shell: 'Salida',
+    trace: 'Traza',
+    xray: 'Radiografía',
+  },
+};
 
 export const findWords: Bilingual<typeof english> = { en: english, es: spanish };

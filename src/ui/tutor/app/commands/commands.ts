@@ -1,7 +1,5 @@
 /** The effects that the machine emits: they read or change the cluster, the lesson, the shell or files. Each file beside this one has those of one subject. */
 
-import { quitCommands } from './quit.ts';
-import { interruptTalk } from '../../modes/talk/commands.ts';
 import { folderOf } from '../../../../platform/path.ts';
 import type { Commands } from '../../core/channel.ts';
 import { examCommands } from '../../modes/exam/commands.ts';
@@ -9,7 +7,7 @@ import { homeCommands } from '../../modes/home/commands.ts';
 import { skillCommands } from '../../modes/home/skills/commands.ts';
 import { projectCommands } from '../../modes/project/commands.ts';
 import { menuCommands } from '../../modes/sandbox/commands.ts';
-import { leaveTalk, talkCommands } from '../../modes/talk/commands.ts';
+import { interruptTalk, leaveTalk, talkCommands } from '../../modes/talk/commands.ts';
 import { pagerCommands } from '../../prompt/paging.ts';
 import type { DecidedCommand } from '../statechart/decide.ts';
 import type { Tutor } from '../tutor.ts';
@@ -17,6 +15,7 @@ import { attachCommands } from './attach.ts';
 import { clockCommands } from './clock.ts';
 import { editorCommands } from './editor.ts';
 import { lessonCommands } from './lesson.ts';
+import { quitCommands } from './quit.ts';
 import { slowlyCommands } from './slowly.ts';
 import { timelineCommands } from './timeline.ts';
 import { viewCommands } from './views.ts';
@@ -40,7 +39,11 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
       shell: () => tutor.shell,
       isInLesson: () => tutor.run !== undefined,
       enterSandbox: () => tutor.workspaces.enterNewSandbox(),
-      speaker: () => tutor.talk && { interrupt: () => interruptTalk(tutor), openShell: () => tutor.talk?.send({ type: 'shell.opened' }) },
+      speaker: () =>
+        tutor.talk && {
+          interrupt: () => interruptTalk(tutor),
+          openShell: () => tutor.talk?.send({ type: 'shell.opened' }),
+        },
     }),
     ...pagerCommands(tutor, () => tutor.shell),
     ...talkCommands(tutor, () => tutor.talk),

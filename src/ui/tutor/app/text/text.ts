@@ -1,6 +1,5 @@
 /** The words of all features in one language, for the views that put features together and for the media. A feature reads its own words instead. */
 
-import { findWords } from '../../prompt/find-words.ts';
 import { whyWords } from '../../../../shell/why/print/words.ts';
 import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 import { spokenWords } from '../../../cluster/describe/spoken-words.ts';
@@ -24,6 +23,7 @@ import { projectWords } from '../../modes/project/words.ts';
 import { sandboxWords } from '../../modes/sandbox/words.ts';
 import { talkWords } from '../../modes/talk/words.ts';
 import { websiteWords } from '../../modes/website/words.ts';
+import { findWords } from '../../prompt/find-words.ts';
 import { glossaryWords } from '../../prompt/glossary-words.ts';
 import { shellWords } from '../../prompt/shell/words.ts';
 import { outsideEditorWords } from '../../prompt/text-editor/outside-words.ts';

@@ -4,12 +4,11 @@ import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
-import type { Onward } from '../../app/views/view-model.ts';
 import type { CommonModel, CommonState } from '../../core/common-state.ts';
 import { placeOf, wayTo } from '../../prompt/shell/place.ts';
 import type { TerminalState } from '../../prompt/shell/shell-pane.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
-import type { TextPageView } from '../course/text-page.ts';
+import type { Onward, TextPageView } from '../course/text-page.ts';
 import type { LessonView } from './step-view.ts';
 
 /** The learner's place within a step. */

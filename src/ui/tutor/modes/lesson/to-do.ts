@@ -2,9 +2,9 @@
 
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import { neutralise } from '../../../words/line.ts';
-import type { Onward } from '../../app/views/view-model.ts';
 import { promptWords } from '../../prompt/words.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
+import type { Onward } from '../course/text-page.ts';
 import { learningWords } from './learning-words.ts';
 import { reviewWords } from './review-words.ts';
 import { commandOnOffer, isUnanswered, type LessonModel } from './step.ts';

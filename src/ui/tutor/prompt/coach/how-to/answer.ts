@@ -37,9 +37,7 @@ export function aboutWish(sentence: string, situation: Asking): Remark | undefin
   if (!isHow && !wish.isImperative && !wishes.test(sentence)) return undefined;
   const words = howToWords[language];
   const names = [...(wish.term === undefined ? [] : [wish.term]), ...wish.forms.flatMap(commandsOf)];
-  const missing = names
-    .map((name) => teachingOf(name, course))
-    .find(({ kind }) => kind !== 'taught');
+  const missing = names.map((name) => teachingOf(name, course)).find(({ kind }) => kind !== 'taught');
   if (missing) {
     const where = whereTaught(missing, wish, language);
     return situation.hasHints ? { markdown: `${where} ${words.hint}`, namesHintWord: true } : where;
