@@ -81,7 +81,7 @@ export class LessonList {
   endOf(chapter: Chapter, series: string, cluster: ClusterProvider): TextPage {
     const lastView = memoizeLast<TextPageView>();
     const viewIn = (language: Language) =>
-      chapterEndOf(chapter, this.all(language), (id) => this.#provider.keepOf(id, language), language);
+      chapterEndOf(chapter, this.all(language), (id) => this.#provider.keepOf?.(id, language) ?? '', language);
     return { series, cluster, view: (language) => lastView([language], () => viewIn(language)) };
   }
 }
