@@ -4,17 +4,21 @@
  */
 
 import type { CommandId } from '../../../words/command-id.ts';
+import { ask, effect } from '../../core/outcomes.ts';
+import { lessonDecisions, textPageDecisions } from '../../modes/lesson/decisions.ts';
 import { seriesModeOf } from '../../modes/practice/practice-view.ts';
-import { ask, type LessonCommand, lessonDecisions, textPageDecisions } from './lesson-decisions.ts';
-import { type Decision, effect, type Outcome, type Situation } from './outcome.ts';
+import type { Decision, Outcome, Situation } from './outcome.ts';
 import { type ViewCommand, viewDecisions } from './view-decisions.ts';
 
 const decisions: Partial<Record<CommandId, Decision>> = { ...lessonDecisions, ...viewDecisions };
 
+/** In an exam, the lesson's words go from task to task. */
+const examDecisions: typeof decisions = { next: () => [effect('examNext')], back: () => [effect('examPrevious')] };
+
 /** These views show what the learner of an exercise has to look up. The scene stays empty, and `why` asks for itself. */
 const REVEALING: readonly CommandId[] = ['slowly', 'timeline', 'trace', 'xray'];
 
-export type DecidedCommand = LessonCommand | ViewCommand;
+export type DecidedCommand = keyof typeof lessonDecisions | ViewCommand;
 
 /** @param argument  what followed the word */
 export function decide(command: CommandId, argument: string, situation: Situation): Outcome[] {
@@ -25,7 +29,9 @@ export function decide(command: CommandId, argument: string, situation: Situatio
 }
 
 function outcomesOf(command: CommandId, argument: string, situation: Situation): Outcome[] {
-  const onPage = situation.screen === 'textPage' ? textPageDecisions[command] : undefined;
-  const decision = situation.state.viewCommands.includes(command) ? undefined : (onPage ?? decisions[command]);
+  const { screen, state } = situation;
+  const onPage = screen === 'textPage' ? textPageDecisions[command] : undefined;
+  const inExam = state.exam.phase === 'working' ? examDecisions[command] : undefined;
+  const decision = state.viewCommands.includes(command) ? undefined : (onPage ?? inExam ?? decisions[command]);
   return decision?.(situation) ?? [{ type: 'effect', effect: command, how: situation.how, argument }];
 }

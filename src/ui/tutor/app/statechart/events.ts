@@ -1,6 +1,5 @@
-/** The events of the tutor's statechart, and the effect that it emits. */
+/** The events of the tutor's statechart. */
 
-import type { CommandId } from '../../../words/command-id.ts';
 import type { CommonEvent, EventOf } from '../../core/common-events.ts';
 import type { EffectRequest } from '../../core/effect-request.ts';
 import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
@@ -17,11 +16,3 @@ export type TutorEvent =
   | EffectRequest<ExamEffect | LessonEffect>
   | EventOf<TalkLifeEvents>
   | ViewEvent;
-
-/** Asks `Tutor` to carry out a command of `commands/`, or of the view. */
-export interface EffectEvent {
-  readonly type: 'effect';
-  readonly effect: CommandId;
-  readonly how: string;
-  readonly argument: string;
-}

@@ -9,6 +9,8 @@
 import { castDraft, type Draft, produce } from 'immer';
 import { assertEvent, assign, emit, enqueueActions, forwardTo, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
 import type { CommandId } from '../../../words/command-id.ts';
+import type { EffectEvent } from '../../core/outcomes.ts';
+import { effect } from '../../core/outcomes.ts';
 import { policyOf } from '../../core/policy.ts';
 import { type ActiveStates, OVERLAYS, type Overlay, SCREENS, type Screen, WINDOWS } from '../../core/screens.ts';
 import { examMachine } from '../../modes/exam/exam.machine.ts';
@@ -18,8 +20,7 @@ import { emptyBigScreen } from '../../modes/talk/big-screen/big-screen-state.ts'
 import { bigScreenStateOf, talkMachine } from '../../modes/talk/talk.machine.ts';
 import { textFor } from '../text/text.ts';
 import { decide } from './decide.ts';
-import type { EffectEvent, TutorEvent } from './events.ts';
-import { effect } from './outcome.ts';
+import type { TutorEvent } from './events.ts';
 import { isXRayInTheWay, type TutorState } from './state.ts';
 import { applyViewEvent, isViewEvent } from './view-events.ts';
 

@@ -1,6 +1,7 @@
 /** The commands that change only what is shown: overlays, reference windows and settings. */
 
-import { type Decision, effect, say } from './outcome.ts';
+import { effect, say } from '../../core/outcomes.ts';
+import type { Decision } from './outcome.ts';
 import { isHelpShort, isXRayInTheWay } from './state.ts';
 
 export type ViewCommand =

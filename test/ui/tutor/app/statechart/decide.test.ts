@@ -2,9 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { decide } from '../../../../../src/ui/tutor/app/statechart/decide.ts';
-import { type Situation, say } from '../../../../../src/ui/tutor/app/statechart/outcome.ts';
+import type { Situation } from '../../../../../src/ui/tutor/app/statechart/outcome.ts';
 import { createState } from '../../../../../src/ui/tutor/app/statechart/state.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
+import { say } from '../../../../../src/ui/tutor/core/outcomes.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import type { CommandId } from '../../../../../src/ui/words/command-id.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
@@ -89,7 +90,7 @@ describe('in a lesson,', () => table([
   ['hint', 'ends with the way back', { lesson: noHint }, said(`${en.lesson.lastHint} ${en.lesson.wayBack}`)],
   ['hint', 'names no way back in an incident', { policy: POLICIES.incident, lesson: noHint }, said(en.lesson.lastHint)],
   ['hint', 'names no way back in an exercise', { policy: exercise, lesson: noHint }, said(en.lesson.lastHint)],
-  ['hint', 'has other last words in a project', { policy: project, lesson: noHint }, said(en.project.lastHint)],
+  ['hint', 'has other last words in a project', { policy: project, lesson: { ...noHint, ...inProject() } }, said(en.project.lastHint)],
   ['hint', 'knows that a project runs a command', { policy: project, lesson: { ...noHint, ...inProject({ runsCommand: true }) } }, said(en.project.lastHintForCommand)],
   ['solution', 'asks first', {}, asked('solution', ask.solution('it'))],
   ['solution', 'is shown when it is repeated', { isConfirmed: true }, effect('showSolution')],
@@ -110,7 +111,7 @@ describe('in a lesson,', () => table([
   ['more', 'needs a longer text', {}, said(en.lesson.noMore)],
   ['restart', 'asks first', {}, asked('restart', ask.restart('it'))],
   ['restart', 'asks in a review', { policy: review }, asked('restart', en.review.askRestart('it'))],
-  ['restart', 'asks in a project', { policy: project }, asked('restart', en.project.askRestart('it'))],
+  ['restart', 'asks in a project', { policy: project, lesson: inProject() }, asked('restart', en.project.askRestart('it'))],
   ['restart', 'is done when it is repeated', { isConfirmed: true }, { type: 'restart.confirmed' }],
   ['restart', 'is done at once if the tutor has offered it', { lesson: { offersRestart: true } }, { type: 'restart.confirmed' }],
   ['xray', 'is left to the tutor', {}, passedOn('xray')],

@@ -76,7 +76,7 @@ test("the glossary has the page's terms first, and the others once, by the alpha
 });
 
 test.each([
-  [{ ticket: {} }, POLICIES.incident, 'goal hint solution map xray timeline lessons quit'],
+  [{ id: 'incident-1-1' }, POLICIES.incident, 'goal hint solution map xray timeline lessons quit'],
   [{ ticket: {} }, POLICIES.exercise, POLICIES.exercise.mainWords.join(' ')],
   [{}, POLICIES.project, POLICIES.project.mainWords.join(' ')],
   [{}, POLICIES.lesson, 'hint back undo word lessons quit'],

@@ -121,7 +121,9 @@ test('the text of a step comes without its question, and a page of text as it is
 
 test('a new term needs an explanation if plain prose mentions it, and the mode explains terms', () => {
   const lesson = { text: 'A pod, a **node** and `etcd`.', newTerms: ['pod', 'node', 'etcd'] };
-  const terms = [POLICIES.lesson, POLICIES.exercise].map((policy) => termsToExplain({ lesson, policy, text } as never));
+  const terms = [POLICIES.lesson, POLICIES.exercise].map((policy) =>
+    termsToExplain({ lesson, policy, state: { language: 'en' } } as never),
+  );
   expect(terms).toEqual([['pod'], []]);
 });
 

@@ -37,7 +37,7 @@ describe('a lesson', () => {
     expect([run.arrival, run.attempt, view().mode.policy.isVisit, view().holdsClock]).toEqual([
       'new',
       undefined,
-      undefined,
+      false,
       undefined,
     ]);
     run.next();
