@@ -4,10 +4,10 @@ import type { Hop } from '../../../src/sim/cluster/observe/hops.ts';
 import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';
 import type { Language } from '../../../src/sim/lib/language.ts';
-import type { HistoryProvider } from '../../../src/ui/cluster/history-view.ts';
 import type { ClusterView, NodeView, XRayView } from '../../../src/ui/cluster/parts-view.ts';
-import { PauseHolders } from '../../../src/ui/cluster/pause-holders.ts';
-import type { TrafficView } from '../../../src/ui/cluster/traffic-view.ts';
+import type { HistoryProvider } from '../../../src/ui/cluster/time/history-view.ts';
+import { PauseHolders } from '../../../src/ui/cluster/time/pause-holders.ts';
+import type { TrafficView } from '../../../src/ui/cluster/time/traffic-view.ts';
 import type { WhyLineView } from '../../../src/ui/cluster/why-view.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
@@ -464,7 +464,7 @@ function fakeRun(): LessonRun {
     peek: () => {},
     showMore: () => {},
     component: () => 'cp-1/etcd',
-    cure: async () => undefined,
+    recheck: async () => undefined,
     autoplay: { answer: 'selector', commands: ['kubectl label pod web app=web'] },
     arrival: 'new',
     typedBefore: [],
