@@ -29,7 +29,7 @@ import { NAMED_CLUSTERS } from '../src/sim/cluster/world.ts';
 import { formatSchemaError } from '../src/sim/lib/schema/yaml-position.ts';
 import { STILL_WEBSITE_ASSET } from '../src/ui/tutor/modes/website/still-website.ts';
 import { openDemo } from '../src/ui/tutor/modes/website/website.ts';
-import { demoLesson, WEBSITE_ASSET } from '../src/ui/tutor/modes/website/website-world.ts';
+import { WEBSITE_ASSET, websiteLesson } from '../src/ui/tutor/modes/website/website-world.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
 /** File contents by name. */
@@ -100,7 +100,7 @@ async function lessonSnapshots(root: string): Promise<Data> {
   );
   const { systems } = loadCatalogue({ ...nodeFiles, lessonSources: join(root, 'lessons-content') }, [], []);
   const healthy = systems.map((system) => ({ world: healthyWorld(system) }));
-  const lessons: readonly Pick<Lesson, 'world'>[] = [demoLesson, ...packaged, ...trials, ...healthy];
+  const lessons: readonly Pick<Lesson, 'world'>[] = [websiteLesson, ...packaged, ...trials, ...healthy];
   const snapshots: Promise<[string, Uint8Array]>[] = [];
   // Another thread compresses each snapshot while this one makes the next.
   for (const recipe of new Set([...lessons.map((lesson) => lessonRecipe(lesson)), ...PACKAGED_CLUSTERS])) {

@@ -29,7 +29,7 @@ import { lessonRecipe } from '../../src/lessons/start/recipe.ts';
 import { snapshotName } from '../../src/platform/snapshot-name.ts';
 import { PACKAGED_CLUSTERS } from '../../src/shell/boot/booted-world.ts';
 import { readBootSnapshot } from '../../src/sim/cluster/world.ts';
-import { demoLesson } from '../../src/ui/tutor/modes/website/website-world.ts';
+import { websiteLesson } from '../../src/ui/tutor/modes/website/website-world.ts';
 import { lessons } from '../lessons/all-lessons.ts';
 import { bin, dist } from '../support/built-program.ts';
 import { VARIATION } from '../support/sweep.ts';
@@ -76,7 +76,7 @@ const trials = lessons.flatMap(
 
 test('the package has the snapshots of the first lessons, the openers, the talk, the first page, trials, incidents, exercises and lab', () => {
   const expected = [
-    demoLesson,
+    websiteLesson,
     ...systems,
     ...trials,
     ...['first-look', 'first-pod', 'descomponiendo', ...OPENERS].map(lessonOf),
@@ -126,7 +126,7 @@ test(
     const written = (lesson: Pick<WrittenLesson, 'world'>) => readFileSync(join(home, 'site/images', nameOf(lesson)));
     expect(readdirSync(join(home, 'site/images')).sort()).toEqual(
       [
-        ...new Set([demoLesson, ...systems, ...trials, ...lessons].map(nameOf)),
+        ...new Set([websiteLesson, ...systems, ...trials, ...lessons].map(nameOf)),
         ...PACKAGED_CLUSTERS.map(builtName),
       ].sort(),
     );

@@ -12,7 +12,7 @@ import { POLICIES } from '../tutor/core/policy.ts';
 import { listLessons } from '../tutor/modes/course/summaries.ts';
 import { unfinishedIncidents } from '../tutor/modes/incident/incident-choice.ts';
 import { emptyOverview } from '../tutor/modes/practice/empty-overview.ts';
-import { stillDemo } from '../tutor/modes/website/still-website.ts';
+import { stillWebsite } from '../tutor/modes/website/still-website.ts';
 import { readUnfinishedExam } from '../tutor/saving/exam/sitting-file.ts';
 import { type Progress, progressPath } from '../tutor/saving/progress/progress-file.ts';
 import { readProgress } from '../tutor/saving/progress/progress-store.ts';
@@ -57,7 +57,7 @@ function firstModel(
     window: undefined,
     isLoading: false,
     overview: () => emptyOverview,
-    cluster: stillDemo(files),
+    cluster: stillWebsite(files),
     found: () => [],
     allLessons: lessons,
     lesson: undefined,

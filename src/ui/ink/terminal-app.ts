@@ -11,7 +11,7 @@ import { Tutor } from '../tutor/app/tutor.ts';
 import { isTyping, keyContextOf } from '../tutor/app/views/key-context.ts';
 import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import { autoplay } from '../tutor/modes/lesson/autoplay.ts';
-import { stillDemo } from '../tutor/modes/website/still-website.ts';
+import { stillWebsite } from '../tutor/modes/website/still-website.ts';
 import { type Remote, until } from '../tutor/modes/workspaces/remote.ts';
 import { bigScreenOf, bigScreenPages } from './big-screen/big-screen.ts';
 import { copyInSight } from './input/copy.ts';
@@ -53,7 +53,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     () => tutor.state.isSlowly || tutor.cluster.clock().speed < 1,
   );
   const tutor: Tutor = new Tutor(options, {
-    demoStandIn: stillDemo(options.platform.files),
+    demoStandIn: stillWebsite(options.platform.files),
     hasEditor: true,
     hasPager: true,
     measures: terminalMeasures(model),

@@ -97,7 +97,7 @@ function atHome(line: string, tutor: Tutor, { news }: PlainView): void {
   if (line === 'x') {
     news.forget('goal');
     showList(tutor, 'start');
-    tutor.give('breakDemo');
+    tutor.give('breakWebsite');
     return;
   }
   const row = Number(line) - 1;

@@ -24,5 +24,5 @@ export type CommandId =
   | ('examOpenTask' | 'examGrade' | 'examDiscard')
   | ('beatForward' | 'beatBack' | 'stopCommand' | 'checkpoint' | 'previousPart' | 'parts' | 'markPart' | 'goToPart')
   | ('blank' | 'encore' | 'vote' | 'invite' | 'bigScreenPane' | 'leaveShell' | 'leaveTalk' | 'updateBigScreen')
-  | ('breakDemo' | 'incident' | 'start' | 'today' | 'recommended' | 'project' | 'list' | 'listBack' | 'fold')
+  | ('breakWebsite' | 'incident' | 'start' | 'today' | 'recommended' | 'project' | 'list' | 'listBack' | 'fold')
   | ('unfold' | 'choose' | 'certificate' | 'placement' | 'sandbox' | 'discard' | 'lessons');

@@ -14,7 +14,7 @@ import { SECOND } from '../../../src/sim/lib/units.ts';
 import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { sandboxWords } from '../../../src/ui/tutor/modes/sandbox/words.ts';
 import { openWebsite } from '../../../src/ui/tutor/modes/website/website.ts';
-import { demoLesson, visitFromLaptop } from '../../../src/ui/tutor/modes/website/website-world.ts';
+import { visitFromLaptop, websiteLesson } from '../../../src/ui/tutor/modes/website/website-world.ts';
 import { saveDemo } from '../../../src/ui/tutor/saving/clusters/sandbox-files.ts';
 import { folderWith, textsIn } from '../../support/folders.ts';
 import { VARIATION } from '../../support/sweep.ts';
@@ -161,7 +161,7 @@ test('the website is set up offstage, and any other start is named', VARIATION, 
   const request = 'curl -s node-1:30080';
   expect(await type(request)).toMatch(/^web-/);
   expect(write()?.gaps).toEqual([sandboxWords.en.inDemo.unknownStart]);
-  const demo = write({ world: demoLesson.world, script: visitFromLaptop });
+  const demo = write({ world: websiteLesson.world, script: visitFromLaptop });
   expect([demo?.gaps, read(demo?.markdown).shown]).toEqual([[], [request]]);
   expect((await play(demo?.markdown)).at(-1)?.output).toMatch(/^web-/);
 });

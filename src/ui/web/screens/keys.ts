@@ -6,7 +6,7 @@ import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 
 /** These actions work on a marked row, which the page does not have, or do what a browser or the page's own switches do. */
 const leftOut: readonly ActionId[] = [
-  'breakDemo',
+  'breakWebsite',
   'cancelFind',
   'choose',
   'escape',

@@ -8,7 +8,7 @@ import type { Files } from '../../../platform/files.ts';
 import { makeLazyFilesUsable } from '../../../platform/lazy-files.ts';
 import { describeWith } from '../../../sim/k8s/api/encoding/description-source.ts';
 import { bugReporter } from '../../tutor/app/medium/bug-report.ts';
-import { demoLesson } from '../../tutor/modes/website/website-world.ts';
+import { websiteLesson } from '../../tutor/modes/website/website-world.ts';
 import { readProgress } from '../../tutor/saving/progress/progress-store.ts';
 import type { Start } from '../frame/messages.ts';
 import { isFirstPage } from '../site/link.ts';
@@ -42,7 +42,7 @@ async function run(start: Start): Promise<void> {
 }
 
 function fetchAhead({ isLow, isPlain, link }: Start, files: Files): void {
-  if (isFirstPage(link) && !isPlain) void files.snapshots?.read(lessonRecipe(demoLesson));
+  if (isFirstPage(link) && !isPlain) void files.snapshots?.read(lessonRecipe(websiteLesson));
   if (link.lesson === undefined) return;
   void import('../../../lessons/run/run.ts');
   const head = builtInLessonHeads(files)?.find(({ id }) => id === link.lesson);

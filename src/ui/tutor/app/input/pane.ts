@@ -1,8 +1,8 @@
 /** Actions of the pane, which shows a view of the cluster beside the shell, and of the dialogs above it. */
 
 import { paneWords } from '../../../pictures/xray/pane-words.ts';
+import { inQuotes } from '../../../words/in-quotes.ts';
 import { seriesModeOf } from '../../modes/practice/practice-view.ts';
-import { textFor } from '../text/text.ts';
 import type { Tutor } from '../tutor.ts';
 import type { PaneTab } from '../views/action.ts';
 import { cancelInputLine, clearFilter } from './input-line.ts';
@@ -14,7 +14,7 @@ export function selectPaneTab(tutor: Tutor, tab: PaneTab, showsTraceAsScene?: ()
   // The X-ray returns to its last subject.
   if (tab === 'xray' && state.partId !== '' && !seriesModeOf(state.lesson)?.areViewsHelp)
     tutor.send({ type: 'overlay.opened', overlay: 'xray', partId: state.partId });
-  else if (tab !== 'scene') tutor.give(tab, textFor(state.language).inQuotes(paneWords[state.language].tabs[tab]));
+  else if (tab !== 'scene') tutor.give(tab, inQuotes(paneWords[state.language].tabs[tab], state.language));
   else {
     tutor.send({ type: 'overlays.closed' });
     if (showsTraceAsScene?.() && overlay !== 'map') tutor.give('map');

@@ -5,7 +5,6 @@ import type { Bilingual } from '../../../../sim/lib/language.ts';
 const english = {
   name: 'English',
   tagline: 'Kubernetes, taken apart',
-  inQuotes: (label: string) => `“${label}”`,
   panes: { cluster: 'Cluster', shell: 'Shell', trace: 'Trace: who tells whom what' },
   attach: {
     inTerminal: (shell: string | undefined, isFirst: boolean) =>
@@ -44,7 +43,6 @@ export type AppWords = typeof english;
 const spanish: AppWords = {
   name: 'Español',
   tagline: 'Kubernetes, descompuesto',
-  inQuotes: (label) => `«${label}»`,
   panes: { cluster: 'Clúster', shell: 'Terminal', trace: 'Traza: quién le dice qué a quién' },
   attach: {
     inTerminal: (shell, isFirst) => (isFirst ? `En otra terminal${shell ? `, con ${shell}` : ''}:` : `O con ${shell}:`),

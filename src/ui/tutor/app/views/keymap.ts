@@ -62,7 +62,7 @@ export const keymap: readonly Binding[] = [
   bind('right', '→', 'unfold', home),
   bind('left', '←', 'fold', ['list']),
   bind('tab', 'Tab', 'list', ['welcome']),
-  bind('x', 'x', 'breakDemo', ['welcome']),
+  bind('x', 'x', 'breakWebsite', ['welcome']),
   bind('v', 'v', 'today', [...home, 'skills']),
   bind('h', 'h', 'skills', home),
   bind('n', 'n', 'recommended', home),

@@ -57,7 +57,7 @@ export function homeCommands(tutor: HomeChannel, { nextIncident, present, websit
     else listBack();
   };
   return {
-    breakDemo() {
+    breakWebsite() {
       const { preparing } = websiteWords[tutor.state.language];
       const flipNext = () => void website?.opened?.flipNext().then(tutor.onChange, tutor.onBug);
       if (tutor.model().isLoading) return;

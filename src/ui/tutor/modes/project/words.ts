@@ -1,13 +1,10 @@
 /** What the tutor says in a project, Markdown. A stage is named by its number and title. */
 
 import type { Bilingual } from '../../../../sim/lib/language.ts';
-import { counted, plural } from '../../../../sim/lib/language.ts';
+import { plural } from '../../../../sim/lib/language.ts';
 
 const english = {
   stage: (stage: number, title: string) => `stage ${stage}: ${title}`,
-  atStage: (project: string, stage: number) => `${project}, stage ${stage}`,
-  stages: (passed: number, count: number) => `${passed} of ${counted(count, 'stage')}`,
-  isTaught: (stage: number) => `ready for stage ${stage}`,
   /** Buttons that decline a turn of the route. */
   instead: { skip: 'Skip to the next lesson', next: 'Next stage' },
   trialCluster: 'cluster of the trial',
@@ -144,9 +141,6 @@ export type ProjectWords = typeof english;
 
 const spanish: ProjectWords = {
   stage: (stage, title) => `etapa ${stage}: ${title}`,
-  atStage: (project, stage) => `${project}, etapa ${stage}`,
-  stages: (passed, count) => `${passed} de ${counted(count, 'etapa')}`,
-  isTaught: (stage) => `ya puedes: etapa ${stage}`,
   instead: { skip: 'Saltar a la siguiente lección', next: 'Siguiente etapa' },
   trialCluster: 'clúster de la prueba',
   drawnTrial: {

@@ -20,7 +20,7 @@ import {
 } from '../../saving/clusters/sandbox-files.ts';
 import { keepLastAside } from '../../saving/clusters/unopened-session.ts';
 import { saveWords } from '../../saving/save-words.ts';
-import { demoLesson, visitFromLaptop } from '../website/website-world.ts';
+import { visitFromLaptop, websiteLesson } from '../website/website-world.ts';
 import type { MenuModel } from './menu.ts';
 import { type MenuChoice, menuRows } from './menu.ts';
 import type { MenuEvents } from './menu-state.ts';
@@ -75,7 +75,7 @@ export function menuCommands(
   const makeDemo = async () => {
     const { writeDemo } = await import('../../../../lessons/demo/record/write-demo.ts');
     const recording = tutor.cluster.recording?.();
-    const start = sandbox.isWebsite ? { world: demoLesson.world, script: visitFromLaptop } : undefined;
+    const start = sandbox.isWebsite ? { world: websiteLesson.world, script: visitFromLaptop } : undefined;
     const demo = recording && writeDemo(recording, words().inDemo, start);
     // The message stays among the shell's lines, where its command can be copied.
     tutor.send({ type: 'overlays.closed' });

@@ -11,7 +11,7 @@ export const STILL_WEBSITE_ASSET = 'first-screen.json';
 
 type Panoramas = Readonly<Partial<Record<Language, Panorama>>>;
 
-export function stillDemo(files: Files): ClusterProvider {
+export function stillWebsite(files: Files): ClusterProvider {
   let built: Panoramas | undefined;
   return {
     ...noCluster,

@@ -59,7 +59,7 @@ spec:
           done
 `;
 
-export const demoLesson: { readonly id: string; readonly world: TaskWorld } = {
+export const websiteLesson: { readonly id: string; readonly world: TaskWorld } = {
   id: 'demo',
   world: {
     cluster: 'small',

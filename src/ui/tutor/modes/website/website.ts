@@ -14,7 +14,7 @@ import type { Focus } from '../../../pictures/subject/focus.ts';
 import { podsOfEntry } from '../../../pictures/subject/workloads.ts';
 import { WorldProvider } from '../../live-cluster/provider.ts';
 import { type Flip, switchAfter } from './website-key.ts';
-import { demoLesson, visitFromLaptop, websiteSpeed, websiteSwitches } from './website-world.ts';
+import { visitFromLaptop, websiteLesson, websiteSpeed, websiteSwitches } from './website-world.ts';
 
 export interface WebsiteView {
   readonly picture: Panorama;
@@ -43,7 +43,7 @@ const focus: Focus = {
 
 /** @param files  without them, the cluster is booted instead of read from its snapshot */
 function openWebsiteCluster(files?: Files): Promise<Prepared> {
-  return openCluster(demoLesson, demoLesson.world.seed, {}, files);
+  return openCluster(websiteLesson, websiteLesson.world.seed, {}, files);
 }
 
 /** The first screen's cluster, for the sandbox. */

@@ -20,10 +20,10 @@ const again = (command: string) => ({ state: { askedBefore: command } });
 const inList = (arrangement: string) => ({ state: { arrangement } });
 
 test.each<Row>([
-  ['breakDemo', {}, ['flip']],
-  ['breakDemo', { model: { isLoading: true } }, []],
-  ['breakDemo', { demo: undefined }, []],
-  ['breakDemo', { demo: { opened: undefined, open: async () => {} } }, [`load ${text.website.preparing}`]],
+  ['breakWebsite', {}, ['flip']],
+  ['breakWebsite', { model: { isLoading: true } }, []],
+  ['breakWebsite', { demo: undefined }, []],
+  ['breakWebsite', { demo: { opened: undefined, open: async () => {} } }, [`load ${text.website.preparing}`]],
   ['incident', {}, ['begin incident-1']],
   ['recommended', {}, ['begin etcd-quorum']],
   ['recommended', { model: { allLessons: [] } }, shows('course')],
