@@ -14,7 +14,7 @@ import type { Tutor } from '../tutor.ts';
 import { attachCommands } from './attach.ts';
 import { clockCommands } from './clock.ts';
 import { editorCommands } from './editor.ts';
-import { lessonCommands } from './lesson.ts';
+import { workCommands } from './lesson.ts';
 import { quitCommands } from './quit.ts';
 import { slowlyCommands } from './slowly.ts';
 import { timelineCommands } from './timeline.ts';
@@ -33,7 +33,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
       nextIncident: (level) => tutor.options.lessons.nextIncident?.(level),
       present: (id, minutes) => tutor.present(id, minutes),
     }),
-    ...lessonCommands(tutor),
+    ...workCommands(tutor),
     ...menuCommands(tutor, tutor.options, {
       sandbox: tutor.sandbox,
       shell: () => tutor.shell,

@@ -15,7 +15,6 @@ const english = {
   redrawn: 'That task failed its check. Here is another one, in a new cluster.',
   otherCatalogue:
     "This may not be the sender's incident, because your catalogues of causes differ: use the same version and the same lesson packs.",
-  examining: 'Sending a request in a copy of the cluster…',
   next: 'the next incident',
   room: {
     players: (count: number) => `${count} in the room`,
@@ -47,7 +46,6 @@ const spanish: OnCallWords = {
   redrawn: 'Esa tarea no pasó su comprobación. Aquí tienes otra, en un clúster nuevo.',
   otherCatalogue:
     'Puede que este no sea el incidente que te enviaron, porque tu catálogo de causas es otro: usa la misma versión y los mismos paquetes de lecciones.',
-  examining: 'Enviando una petición en una copia del clúster…',
   next: 'el siguiente incidente',
   room: {
     players: (count) => `${count} en la sala`,

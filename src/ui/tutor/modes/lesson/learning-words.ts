@@ -42,6 +42,7 @@ const english = {
     ownCause: (command: string, effect: string, look: string) =>
       `Your command ${command} has led to this: ${effect}. See it with ${look}.`,
     examining: 'Checking what your commands have changed…',
+    examiningIncident: 'Sending a request in a copy of the cluster…',
     noSolution: 'The solution does not work from here.',
     undo: (count: number) => `Type \`undo\`${count > 1 ? ` ${count} times` : ''} to go back.`,
     restart: 'Type `restart` to begin again.',
@@ -142,6 +143,7 @@ const spanish: LearningWords = {
     erased: (command) => `${command} borró algo que la tarea necesita.`,
     ownCause: (command, effect, look) => `Tu comando ${command} causó esto: ${effect}. Míralo con ${look}.`,
     examining: 'Revisando qué cambiaron tus comandos…',
+    examiningIncident: 'Enviando una petición en una copia del clúster…',
     noSolution: 'La solución no funciona desde aquí.',
     undo: (count) => `Escribe \`deshacer\`${count > 1 ? ` ${count} veces` : ''} para volver.`,
     restart: 'Escribe `reiniciar` para empezar de nuevo.',

@@ -35,7 +35,7 @@ export class LessonAnnouncer {
     const verdicts = lesson.verdicts.filter(({ shownAt = firstStep }) => shownAt >= firstStep);
     const printsChanges = lesson.changeLog.length > 0 && !tutor.view.hasPageOfChanges;
     const notes = [
-      ...(printsChanges ? [changesNote(lesson.changeLog, text)] : []),
+      ...(printsChanges ? [changesNote(lesson.changeLog, text.language)] : []),
       ...notesOn({ ...lesson, verdicts }, text),
     ];
     const keys = new Set([...notes.map(({ key }) => key), ...(lesson.isSolved ? ['recheck'] : [])]);

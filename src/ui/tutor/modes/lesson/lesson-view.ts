@@ -59,8 +59,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
   const goals = text.ticket && state.stepIndex === 0 && isRepairUnderWay(run) ? Object.keys(lesson.goals) : due;
   // Hints disappear when the task is done; the solution stays on the task's page, to compare.
   const task = run.focus();
-  const isDemo = lesson.demo !== undefined;
-  const isExercise = !isDemo && Object.keys(lesson.goals).length === 0;
+  const isExercise = !lesson.demo && Object.keys(lesson.goals).length === 0;
   const needsHelp = Object.keys(task.goals).some((goal) => !state.solved.includes(goal)) || isExercise;
   const lines = fitted?.length ? fitted : (task.solutions[0] ?? []);
   const solution = run.isSolutionShown() && (needsHelp || hasGoals(step)) ? lines : [];
@@ -123,7 +122,6 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
     show: step.show,
     hasMechanism: showsMechanism(lesson, state.stepIndex),
-    isDemo,
     playsSlowly: step.slowly,
     isStepDone: run.isStepDone(),
     isSolved: run.isSolved(),

@@ -2,11 +2,15 @@
 
 import type { Recheck } from '../../../../lessons/run/recheck.ts';
 import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
 import type { Text } from '../../app/text/text.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
+import { learningWords } from './learning-words.ts';
+import { reviewWords } from './review-words.ts';
 import type { LessonView } from './step-view.ts';
 import type { QuestionView, VerdictView } from './task-view.ts';
+import { lessonWords } from './words.ts';
 
 /** @returns all that there is to say about the lesson now, oldest first; a note's key tells whether it was said already */
 export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
@@ -15,7 +19,7 @@ export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
   return [
     ...(lesson.holdsClock ? [{ key: 'clock', tone: 'info', markdown: learning.clockHeld } as const] : []),
     ...hints.map((hint): Note => ({ key: `hint ${hint}`, tone: 'hint', markdown: titled(text.lesson.hint, hint) })),
-    ...(solution.length > 0 ? [solutionNote(lesson, text)] : []),
+    ...(solution.length > 0 ? [solutionNote(lesson, text.language)] : []),
     ...verdicts.map((verdict) => verdictNote(verdict, text)),
     ...(question ? replyNotes(question, lesson.stepIndex, text) : []),
     ...(ticket?.news ? [{ key: `news ${ticket.news}`, tone: 'right', markdown: ticket.news } as const] : []),
@@ -30,18 +34,19 @@ export function isTakenBack(key: string): boolean {
   return /^(remark|doubt|recheck)/.test(key);
 }
 
-export function changesNote(entries: readonly string[], { lesson }: Text): Note {
+export function changesNote(entries: readonly string[], language: Language): Note {
   const list = entries.map(literal).join('  \n');
   return {
     key: 'changes',
     tone: 'info',
-    markdown: `**${lesson.changeLog}:**${entries.length > 1 ? '  \n' : ' '}${list}`,
+    markdown: `**${lessonWords[language].changeLog}:**${entries.length > 1 ? '  \n' : ' '}${list}`,
   };
 }
 
-export function solutionNote({ offersRestart, solution: commands }: LessonView, { learning, review }: Text): Note {
-  if (offersRestart) return { key: 'solution after restart', tone: 'hint', markdown: review.needsRestart };
-  const markdown = `**${learning.solution}:**\n\n${commandBlock(commands)}`;
+export function solutionNote({ offersRestart, solution: commands }: LessonView, language: Language): Note {
+  if (offersRestart)
+    return { key: 'solution after restart', tone: 'hint', markdown: reviewWords[language].needsRestart };
+  const markdown = `**${learningWords[language].solution}:**\n\n${commandBlock(commands)}`;
   return { key: `solution ${commands.join('; ')}`, tone: 'hint', markdown };
 }
 

@@ -58,8 +58,6 @@ export interface StepView {
   readonly show: readonly string[];
   /** The scene of some step is a close-up or a statechart. One beside the debrief alone counts only there. */
   readonly hasMechanism?: boolean;
-  /** It has no task, and each of its commands builds on those before. */
-  readonly isDemo?: boolean;
   /** After each command, the mechanism on the screen replays what the command has set off. */
   readonly playsSlowly?: boolean | undefined;
   /** True if this step is done. Unfinished steps can be skipped too. */

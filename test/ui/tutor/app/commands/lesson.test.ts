@@ -56,7 +56,7 @@ test.each<Row>([
   [
     'showHint f5',
     { ...step({ ticket: {} }), run: { prepareHint: ready, view: () => ({}) } },
-    [`load ${text.incident.examining}`, 'hint', 'give hint f5'],
+    [`load ${learning.setback.examiningIncident}`, 'hint', 'give hint f5'],
   ],
   ['showSolution', {}, ['peek']],
   ['showSolution', { run: { prepareSolution: ready } }, [`load ${learning.setback.trying}`, 'peek']],

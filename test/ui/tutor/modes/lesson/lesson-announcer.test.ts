@@ -22,7 +22,7 @@ function announcing({ view = {}, project, hidesText = false, explained = [], pol
     view,
     state: { language: 'en' },
     text: () => text,
-    model: () => ({ lesson, policy, text }),
+    model: () => ({ lesson, policy, state: { language: 'en' }, text }),
     options: { lessons: { explained: () => explained, keepExplained: (id: string) => log.push(`keep ${id}`) } },
     run: { recheck: async () => ({ command: 'ls', output: '' }), project: project && { takeNotes: () => project } },
     shell: {

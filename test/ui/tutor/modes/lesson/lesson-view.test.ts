@@ -64,7 +64,6 @@ describe('a step', () => {
         changeLog: ['changed'],
         hosts: ['laptop', 'node-1'],
         solution: [],
-        isDemo: false,
       },
     ],
     [{ stepIndex: 1 }, { kind: 'do', goals: [{}, {}], changeLog: ['changed'], commands: ['pwd'], hosts: ['node-1'] }],

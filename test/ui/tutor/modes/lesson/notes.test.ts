@@ -60,7 +60,7 @@ test('only remarks, doubts and the outcome are taken back', () => {
 
 test('one change follows its title, several stand below it, and none is read as Markdown', () => {
   const title = `**${text.lesson.changeLog}:**`;
-  expect(changesNote(['*a*'], text).markdown).toBe(`${title} \\*a\\*`);
-  expect(changesNote(['a', 'b'], text).markdown).toBe(`${title}  \na  \nb`);
+  expect(changesNote(['*a*'], 'en').markdown).toBe(`${title} \\*a\\*`);
+  expect(changesNote(['a', 'b'], 'en').markdown).toBe(`${title}  \na  \nb`);
   expect(['- a-b', '1. a.'].map(literal)).toEqual(['\\- a-b', '1\\. a.']);
 });
