@@ -16,13 +16,13 @@ import type { Text } from '../../ui/tutor/app/text/text.ts';
 import { textFor } from '../../ui/tutor/app/text/text.ts';
 import { examTaskItems } from '../../ui/tutor/app/views/header.ts';
 import { debriefOf, earlierScoresOf, scoreOf } from '../../ui/tutor/modes/exam/pages.ts';
+import { taskMarkdown } from '../../ui/tutor/modes/exam/sentences.ts';
 import {
   disabledAids,
   endCommandOf,
   endWarning,
   examWordOf,
   taskListLines,
-  taskMarkdown,
 } from '../../ui/tutor/modes/exam/typed-commands.ts';
 import { ExamStore } from '../../ui/tutor/saving/exam/exam-store.ts';
 import { isGraded, planToContinue } from '../../ui/tutor/saving/exam/sitting-file.ts';

@@ -5,7 +5,7 @@ import type { ExamPlan } from '../../lessons/exam/plan.ts';
 import { enter } from '../../lessons/start/prepare.ts';
 import type { Text } from '../../ui/tutor/app/text/text.ts';
 import { readWord } from '../../ui/tutor/core/tutor-words.ts';
-import { describeExamNotice, describeSitting } from '../../ui/tutor/modes/exam/typed-commands.ts';
+import { describeExamNotice, describeSitting } from '../../ui/tutor/modes/exam/sentences.ts';
 import type { ExamStore } from '../../ui/tutor/saving/exam/exam-store.ts';
 import { isContinuedBy, isGraded } from '../../ui/tutor/saving/exam/sitting-file.ts';
 import { beginSaved, openSaved, type SittingSaver } from '../../ui/tutor/saving/exam/sitting-saver.ts';

@@ -19,7 +19,7 @@ import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../../src/ui/ink/work/pages.ts';
-import { taskMarkdown } from '../../../src/ui/tutor/modes/exam/typed-commands.ts';
+import { taskMarkdown } from '../../../src/ui/tutor/modes/exam/sentences.ts';
 import { say } from '../../shell/laptop/story.ts';
 import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { lessons } from '../all-lessons.ts';

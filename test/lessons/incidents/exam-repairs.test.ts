@@ -7,7 +7,7 @@ import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../../src/ui/ink/work/pages.ts';
-import { taskMarkdown } from '../../../src/ui/tutor/modes/exam/typed-commands.ts';
+import { taskMarkdown } from '../../../src/ui/tutor/modes/exam/sentences.ts';
 
 const catalogue = openCatalogue(nodeFiles);
 const tasks = new Map(

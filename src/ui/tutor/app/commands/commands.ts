@@ -41,7 +41,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
       enterSandbox: () => tutor.workspaces.enterNewSandbox(),
       speaker: () =>
         tutor.talk && {
-          interrupt: () => interruptTalk(tutor),
+          interrupt: () => interruptTalk(tutor.talk),
           openShell: () => tutor.talk?.send({ type: 'shell.opened' }),
         },
     }),

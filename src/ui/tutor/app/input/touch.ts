@@ -11,7 +11,7 @@ import { offeredControls } from '../views/offered-controls.ts';
 export function touch(tutor: Tutor, key: string): void {
   if (lineOf(tutor, key) === undefined) return;
   // The talk's next key takes the change back, like any other that the speaker makes by hand.
-  if (tutor.model().policy.isScripted && interruptTalk(tutor)) tutor.talk?.send({ type: 'shell.opened' });
+  if (tutor.model().policy.isScripted && interruptTalk(tutor.talk)) tutor.talk?.send({ type: 'shell.opened' });
   if (!isAtPrompt(tutor.model())) return;
   tutor.shell?.runForUser(({ isAtHome }) => {
     const line = isAtHome ? lineOf(tutor, key) : undefined;

@@ -1,5 +1,5 @@
 /** The text and the next action of the open screen, be it a lesson, a page of text, the sandbox or an exam. */
-import { taskMarkdown } from '../../modes/exam/typed-commands.ts';
+import { taskMarkdown } from '../../modes/exam/sentences.ts';
 import { splitQuestion } from '../../modes/lesson/sentences.ts';
 import { commandOnOffer, isLastPage } from '../../modes/lesson/step.ts';
 import { onEnter, type ToDo, toDoOf } from '../../modes/lesson/to-do.ts';

@@ -4,7 +4,7 @@ import type { Channel } from '../../core/channel.ts';
 import type { CommonModel } from '../../core/common-state.ts';
 import type { LessonSummary } from '../../modes/course/lesson-summary.ts';
 import type { Onward, TextPageView } from '../../modes/course/text-page.ts';
-import type { ExamView } from '../../modes/exam/exam-view.ts';
+import type { ExamModel } from '../../modes/exam/exam-view.ts';
 import type { UnfinishedIncident } from '../../modes/incident/incident-choice.ts';
 import type { StepState } from '../../modes/lesson/step.ts';
 import type { LessonView } from '../../modes/lesson/step-view.ts';
@@ -12,13 +12,12 @@ import type { SkillsOverview } from '../../modes/practice/overview.ts';
 import type { Flip } from '../../modes/website/website-key.ts';
 import type { TerminalState } from '../../prompt/shell/shell-pane.ts';
 import type { SavedMoment } from '../../saving/clusters/sandbox-files.ts';
-import type { SavedExams } from '../../saving/exam/exam-store.ts';
 import type { UnfinishedExam } from '../../saving/exam/sitting-file.ts';
 import type { TutorEvent } from '../statechart/events.ts';
 import type { TutorState } from '../statechart/state.ts';
 import type { Text } from '../text/text.ts';
 
-export interface ViewModel extends CommonModel {
+export interface ViewModel extends ExamModel, CommonModel {
   /** Set in a lesson that is not being presented. */
   readonly step: StepState | undefined;
   readonly state: TutorState;
@@ -36,15 +35,10 @@ export interface ViewModel extends CommonModel {
   readonly following?: Onward | undefined;
   /** The shell of the lesson, the sandbox or the exam's task. */
   readonly terminal?: TerminalState | undefined;
-  /** The practice exam, from its start until its result is closed. */
-  readonly exam?: ExamView | undefined;
   readonly unfinishedExam?: UnfinishedExam | undefined;
   readonly unfinishedIncidents?: readonly UnfinishedIncident[] | undefined;
-  savedExams?(): SavedExams | undefined;
   /** Where progress is kept. */
   readonly progressPath: string;
-  /** @returns the command that `kubectl edit` opens in an exam; undefined for the built-in editor */
-  examEditor?(): string | undefined;
   /** @returns what was last switched off or on in the cluster of the first screen */
   lastFlip?(): Flip | undefined;
   /** @returns the clusters saved in the sandbox */

@@ -7,7 +7,8 @@ import { isGraded, planToContinue } from '../../saving/exam/sitting-file.ts';
 import type { Workspaces } from '../workspaces/workspaces.ts';
 import type { ExamChannel } from './exam.machine.ts';
 import type { OpenExam } from './open-exam.ts';
-import { endWarning, reviewTexts } from './typed-commands.ts';
+import { reviewTexts } from './sentences.ts';
+import { endWarning } from './typed-commands.ts';
 import { examWords } from './words.ts';
 
 export function examCommands(tutor: ExamChannel, open: OpenExam, exams: ExamStore | undefined, workspaces: Workspaces) {

@@ -14,7 +14,7 @@ import type { ExamChannel } from './exam.machine.ts';
 import type { ExamRun } from './exam-run.ts';
 import { withExamCommand } from './exam-shell.ts';
 import type { ExamState, ExamView } from './exam-view.ts';
-import { describeExamNotice } from './typed-commands.ts';
+import { describeExamNotice } from './sentences.ts';
 import { examWords } from './words.ts';
 
 export interface ExamOptions {

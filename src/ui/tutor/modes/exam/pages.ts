@@ -29,7 +29,7 @@ import type {
   ScoreBlock,
   TaskPart,
 } from './page-blocks.ts';
-import { describeSitting } from './typed-commands.ts';
+import { describeSitting } from './sentences.ts';
 import { type ExamWords, examWords } from './words.ts';
 
 export interface ExamResultView {

@@ -1,14 +1,8 @@
 /** The command lines that a practice exam handles or refuses, and its answers. */
 
-import type { ReviewRequest } from '../../../../lessons/exam/review.ts';
 import { fail, type ShellCommand } from '../../../../shell/laptop/command.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import { literal } from '../../../words/markdown.ts';
 import { readWord } from '../../core/tutor-words.ts';
-import type { ExamNotice } from '../../saving/exam/exam-store.ts';
-import type { SavedSitting } from '../../saving/exam/sitting-file.ts';
-import { saveWords } from '../../saving/save-words.ts';
-import { reviewWords } from '../lesson/review-words.ts';
 import { type ExamTaskView, stateOfTask } from './exam-view.ts';
 import { type ExamWords, examWords } from './words.ts';
 
@@ -34,20 +28,6 @@ export function disabledAids(language?: Language): ShellCommand[] {
   }));
 }
 
-/** @returns all that a task tells, as Markdown: where to work, the situation and what to do, but not its title */
-export function taskMarkdown(
-  { task, weight }: Pick<ExamTaskView, 'task' | 'weight'>,
-  language: Language,
-  { withGoals = true } = {},
-): string {
-  const exam = examWords[language];
-  const { situation, goals, changes } = task.texts[language];
-  const place = exam.place(weight, task.host, task.namespace ?? '');
-  const parts = withGoals ? Object.values(goals).map((goal) => `- ${goal}`) : [];
-  const lately = changes.length === 0 ? '' : `**${exam.lately}** ${changes.map(literal).join('  \n')}`;
-  return [`${place}  \n${situation}`.trim(), parts.join('\n'), lately].join('\n\n').trim();
-}
-
 /** The answer to the command `exam`. */
 export function taskListLines(tasks: readonly ExamTaskView[], at: number, exam: ExamWords): string[] {
   return tasks.map(
@@ -62,34 +42,4 @@ export const endCommandOf = (line: string): string => /^\s*(exit|logout)/.exec(l
 export function endWarning(tasks: readonly ExamTaskView[], how: string, exam: ExamWords): string {
   const untouched = tasks.filter(({ isBegun }) => !isBegun);
   return exam.endAgain(untouched.length, tasks.filter(({ isFlagged }) => isFlagged).length, how);
-}
-
-/** @returns a sentence that names the last sitting, with its score or the time that is left */
-export function describeSitting({ certificate, leftMs, percent, tasks }: SavedSitting, exam: ExamWords): string {
-  const name = exam.shortSize(certificate, tasks.length);
-  return percent === undefined ? exam.unfinished(name, Math.ceil(leftMs / 60_000)) : exam.lastResult(name, percent);
-}
-
-export function describeExamNotice(notice: ExamNotice, language: Language): string {
-  const [exam, save] = [examWords[language], saveWords[language]];
-  switch (notice.kind) {
-    case 'unopened':
-      return `${notice.task === undefined ? exam.unopened : exam.taskUnopened(notice.task)} ${save.keptAside(notice.aside)}`;
-    case 'lost':
-      return save.notCarriedOver(notice.lost);
-    case 'unsaved':
-      return save.unsaved(notice.problem);
-    case 'saved':
-      return save.savedNow;
-  }
-}
-
-/** The header and the text of a graded task whose cluster is opened again. @param number  from 1 */
-export function reviewTexts(sat: ReviewRequest['sat'], number: number): ReviewRequest['words'] {
-  return (language) => ({
-    title: reviewWords[language].title(number),
-    subject: sat.task.texts[language].title,
-    // The screen shows the goals itself, each with its state.
-    text: taskMarkdown(sat, language, { withGoals: false }),
-  });
 }

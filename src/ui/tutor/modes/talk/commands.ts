@@ -38,7 +38,7 @@ export function talkCommands(tutor: Channel<TalkModel>, actor: () => TalkActor |
       const next = (BIG_SCREEN_PANES.indexOf(tutor.state.bigScreen.pane) + 1) % BIG_SCREEN_PANES.indexOf('shell');
       const pane = BIG_SCREEN_PANES[key === 'v' ? next : Number(key.slice(-1)) - 1] ?? 'shell';
       if (pane !== 'shell') send({ type: 'pane.chosen', pane });
-      else if (interruptTalk({ talk: actor() })) send({ type: 'shell.opened' });
+      else if (interruptTalk(actor())) send({ type: 'shell.opened' });
     },
     leaveShell: () => (tutor.state.isSlowly ? tutor.give('endSlowly') : send({ type: 'shell.closed' })),
     /** The tutor's machine emits this effect whenever it opens a screen during a talk. */
@@ -55,7 +55,7 @@ export function leaveTalk(tutor: Channel, workspaces: Workspaces, chosen: TalkAc
 }
 
 /** Call before the speaker types or injects a fault. @returns false without a talk, and while its commands run unseen */
-export function interruptTalk({ talk }: { readonly talk: TalkActor | undefined }): boolean {
+export function interruptTalk(talk: TalkActor | undefined): boolean {
   talk?.send({ type: 'speaker.interrupted' });
   return talk?.getSnapshot().hasTag('offstage') === false;
 }

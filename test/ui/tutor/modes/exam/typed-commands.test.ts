@@ -4,10 +4,10 @@ import { withExamCommand } from '../../../../../src/ui/tutor/modes/exam/exam-she
 import {
   describeExamNotice,
   describeSitting,
-  examWordOf,
   reviewTexts,
   taskMarkdown,
-} from '../../../../../src/ui/tutor/modes/exam/typed-commands.ts';
+} from '../../../../../src/ui/tutor/modes/exam/sentences.ts';
+import { examWordOf } from '../../../../../src/ui/tutor/modes/exam/typed-commands.ts';
 import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
 import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
 import { examTask } from '../../../../lessons/exam/small-exam.ts';
