@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
-import { textOfInput } from '../../../../src/ui/cluster/mirror.ts';
 import type { ClusterView } from '../../../../src/ui/cluster/parts-view.ts';
+import { textOfInput } from '../../../../src/ui/cluster/time/mirror.ts';
 import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
 import { webCluster } from '../../cluster/web-cluster.ts';
@@ -109,8 +109,8 @@ describe('the view', () => {
   });
 
   test.each([
-    ['ha', 'lb control-plane up haproxy', 'cp-1 control-plane not registered etcd'],
-    ['pair', 'west-cp-1 worker not registered kubelet', 'cp-1 control-plane not registered etcd'],
+    ['ha', 'lb control-plane up haproxy', 'cp-1 control-plane unregistered etcd'],
+    ['pair', 'west-cp-1 worker unregistered kubelet', 'cp-1 control-plane unregistered etcd'],
   ] as const)('of the cluster %s before its boot has nothing that is down', (name, ...machines) => {
     const world = createWorld(NAMED_CLUSTERS[name], 1);
     const view = createClusterReader(() => world)();
