@@ -474,6 +474,7 @@ function fakeRun(): LessonRun {
       chosen = undefined;
     },
     goToGoal: async () => {},
+    tick: async () => {},
     observe: async () => false,
   };
 }

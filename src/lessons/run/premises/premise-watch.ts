@@ -58,7 +58,6 @@ export class PremiseWatch implements Watcher {
 
   constructor(run: LessonPlay) {
     this.#run = run;
-    run.watchers.add(this);
     this.#visit = this.#arrive();
   }
 
@@ -74,25 +73,6 @@ export class PremiseWatch implements Watcher {
     const open = unsolved(step.goals, state);
     // A repair needs time to take effect, and goals need time to count.
     return open.length === 0 || (!isBegun && open.some((goal) => state.goals[goal]?.since === undefined));
-  }
-
-  #inputsBefore = 0;
-
-  beginCommand(line: string): void {
-    this.#inputsBefore = this.#run.prepared.world.inputCount;
-    this.#run.watchers.commandBegan(line);
-  }
-
-  endCommand(): void {
-    this.#run.watchers.commandEnded({ line: '', inputsBefore: this.#inputsBefore });
-  }
-
-  followTask(): void {
-    this.#run.watchers.goalsChecked();
-  }
-
-  checkPremises(): Promise<void> {
-    return this.#run.watchers.tick(() => {});
   }
 
   stepOpened(): void {

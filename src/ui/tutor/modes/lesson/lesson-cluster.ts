@@ -26,17 +26,14 @@ interface LessonHooks {
   readonly task: () => TaskView;
   readonly focus: ((language: Language) => Focus) | undefined;
   readonly whyGuard: WhyGuard;
-  readonly onCommandBegin: (line: string) => void;
   readonly onOutput: () => void;
-  /** @param inputsBefore  number of inputs before the command */
-  readonly onCommandEnd: (inputsBefore: number) => void;
 }
 
 export function clusterOf(
-  { lesson, prepared, state }: LessonPlay,
+  { lesson, prepared, state, watchers }: LessonPlay,
   options: ClusterOptions,
   left: OpenedLesson | undefined,
-  { task, focus, whyGuard, onCommandBegin, onOutput, onCommandEnd }: LessonHooks,
+  { task, focus, whyGuard, onOutput }: LessonHooks,
 ): WorldProvider {
   const { world, gateway } = prepared;
   const beganAtUs = left?.lesson.beganAtUs ?? world.now;
@@ -52,13 +49,13 @@ export function clusterOf(
         lost: left?.lost,
         returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
         run(line, write, signal) {
-          onCommandBegin(line);
-          const before = world.inputCount;
+          watchers.commandBegan(line);
+          const inputsBefore = world.inputCount;
           const print: typeof write = (output, paged) => {
             onOutput();
             write(output, paged);
           };
-          return shell.run(line, print, signal).finally(() => onCommandEnd(before));
+          return shell.run(line, print, signal).finally(() => watchers.commandEnded({ line, inputsBefore }));
         },
       };
     },

@@ -67,10 +67,6 @@ export interface LessonRun {
   commands?(language: Language): readonly string[];
   /** Call when `why` has revealed the cause; the lesson then does not count as solved without help. */
   nameCause(cause: string): void;
-  /** After a change, looks for what it has destroyed. @returns true if the view has changed */
-  findSetback?(): Promise<boolean>;
-  /** Checks what the open step assumes. The next `observe` reports a change. */
-  checkPremises?(): Promise<void> | undefined;
   /** Fits the solution to the learner's cluster, so call it before `peek`. @returns undefined if that needs no trial */
   prepareSolution?(): Promise<void> | undefined;
   /** Shows a solution; the lesson then does not count as solved without help. */
@@ -95,6 +91,8 @@ export interface LessonRun {
   returnToOwnCluster?(): Promise<void> | undefined;
   /** Runs at full speed until the goals predicted to be met are met. */
   goToGoal(): Promise<void>;
-  /** Checks the goals; cheap if nothing changed. @returns whether the state changed */
+  /** Gives each watcher a tick. @param onChange  is called whenever one of them has changed the view */
+  tick(onChange: () => void): Promise<void>;
+  /** The part of a tick that checks the goals; cheap if nothing changed. @returns whether the view has changed */
   observe(): Promise<boolean>;
 }

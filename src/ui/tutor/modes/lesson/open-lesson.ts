@@ -1,14 +1,14 @@
 /** An open lesson, incident or exercise: its run and its cluster. It carries out the effects of `lesson.machine.ts`, and saves after each of them. */
 
+import { checkedPercents } from './watchers/goal-watch.ts';
+import { type LessonWatchers, watchRun } from './watchers/lesson-watchers.ts';
 import { type Lesson, newTermsByStep } from '../../../../lessons/format/lesson/lesson.ts';
 import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import { seedOf } from '../../../../lessons/format/lesson/seeds.ts';
 import { savedStep } from '../../../../lessons/format/lesson/step-after-edit.ts';
 import { standaloneTask } from '../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
-import { PremiseWatch } from '../../../../lessons/run/premises/premise-watch.ts';
 import { runRecheck } from '../../../../lessons/run/recheck.ts';
-import type { RunState } from '../../../../lessons/run/run-state.ts';
 import { commandsBeforeAnswer } from '../../../../lessons/run/script/demonstration.ts';
 import { type Tried, tryInCopy } from '../../../../lessons/run/try-in-copy.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
@@ -49,8 +49,6 @@ import { chooseMode, type Mode } from './mode.ts';
 import { commandsRunAt } from './own-demo.ts';
 import type { LessonView } from './step-view.ts';
 import { GoalPredictor } from './watchers/goal-predictor.ts';
-import { progressOfCheck } from './watchers/goal-watch.ts';
-import { SetbackWatch } from './watchers/setback-watch.ts';
 
 export interface OpenLessonOptions extends LessonServices {
   /** Called with the progress of restoring a saved cluster, 0…1. */
@@ -86,11 +84,6 @@ interface Opened {
   readonly left: OpenedLesson | undefined;
   readonly keptAside: KeptAside | undefined;
 }
-
-/** A check of the goals may run a copy of the cluster. Afterwards, wait this many times as long before the next check. */
-const restingShare = 4;
-/** The night of an incident is one long check, and the learner's next repair must not wait four times as long. */
-const longestRestMs = 3_000;
 
 export async function openLesson(lesson: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
   const name = savedNameOf(lesson);
@@ -131,11 +124,9 @@ export class OpenLesson implements LessonRun {
   #cluster: WorldProvider;
   #run: LessonPlay;
   #seed: number;
-  #setbacks: SetbackWatch | undefined;
-  #premises: PremiseWatch | undefined;
+  #watchers: LessonWatchers;
   /** The lines from before this visit, or from before the last edit of the lesson. */
   #typedEarlier: readonly string[];
-  #isCommandRunning = false;
   readonly #exchange = new ClusterExchange();
   readonly #options: OpenLessonOptions;
   readonly #policy: Policy;
@@ -146,20 +137,12 @@ export class OpenLesson implements LessonRun {
   readonly #attempts: AttemptKeeper;
   readonly #predictor = new GoalPredictor(() => this.#run);
   readonly #newTerms: readonly (readonly string[])[];
-  /** The goals that have a mark on the timeline. */
-  #markedGoals: Set<string>;
   /** The language of the last view, which the shell and the timeline use too. */
   #language: Language = 'en';
   #showsMore = false;
   #leader: Leader | undefined;
   /** Counts the pieces of output and the ends of commands, because each may be the evidence for a question. */
   #shellRevision = 0;
-  /** Infinite while the goals are being checked. */
-  #restUntilMs = 0;
-  /** The state at the end of the last `observe`. */
-  #observed: RunState;
-  /** The progress of the goals' long checks at the last `observe`. */
-  #observedPercents = '';
   readonly #lastView = memoizeLast<LessonView>();
   readonly #lastFocus = memoizeLast<Focus>();
   readonly #lastEnding = memoizeLast<string>();
@@ -178,13 +161,11 @@ export class OpenLesson implements LessonRun {
     this.#mode = mode;
     this.#reload = new LessonReload(lesson, (rewritten) => this.#rewrite(rewritten), options.watch);
     this.#cluster = this.#openCluster(left);
-    this.#setbacks = this.#watchSetbacks();
-    this.#observed = run.state;
     // Without its cluster, a task that needs the earlier steps has nothing to build on.
     const isUnfinished = !left && !options.startsAnew && known && !known.done;
     const resumeAt = isUnfinished && !demo && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
     for (let step = 0; step < resumeAt; step++) run.next();
-    this.#premises = this.#watchPremises();
+    this.#watchers = this.#watchRun();
     // A file that does not open because of our bug stays, so that a later version can continue from it.
     this.#saver = new ClusterSaver(keptAside?.bug === undefined ? file : undefined, run, left?.lesson);
     const progressStore = policy.recordsProgress ? store : undefined;
@@ -197,7 +178,6 @@ export class OpenLesson implements LessonRun {
       isRecorded: isCounted,
       store: policy.ratesSkills ? store : undefined,
     });
-    this.#markedGoals = new Set(left ? run.state.solved : []);
     this.#newTerms = policy.explainsTerms ? newTermsByStep(lesson, options.knownTerms) : [];
     this.arrival = linkedStep !== undefined ? 'linked' : left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
     this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster: this.#saver.hasOtherCluster(lesson), demo };
@@ -244,16 +224,16 @@ export class OpenLesson implements LessonRun {
     // The pause between two hints passes in real time.
     const hintInSeconds = run.state.hints.length > 0 && Math.ceil(run.hintInMs() / 1_000);
     const ofLesson = [run.state, this.#reload.revision, language, this.#showsMore, hintInSeconds, this.attempt];
-    const changes = [this.cluster.revision, this.#shellRevision, this.project?.revision, this.#setbacks?.revision];
+    const changes = [this.cluster.revision, this.#shellRevision, this.project?.revision, run.watchers.revision];
     const isFollowing = this.#leader?.step() === run.state.stepIndex;
     const { hasUsedView = false } = this.#attempts.help;
     const holdsClock = this.#cluster.pauses.isPausedBy('step');
     return this.#lastView(
-      [...ofLesson, isFollowing, hasUsedView, holdsClock, this.#checkedPercents(), ...changes],
+      [...ofLesson, isFollowing, hasUsedView, holdsClock, checkedPercents(run), ...changes],
       () => {
-        const ofRun = viewOf(run, run.state.farthest, language, this.#setbacks?.solution);
+        const ofRun = viewOf(run, run.state.farthest, language, this.#watchers.setbacks?.solution);
         const step = {
-          ...(this.#setbacks?.addedTo(ofRun, language) ?? ofRun),
+          ...ofRun,
           ...(holdsClock && { holdsClock }),
           ...(this.#policy.chainsCommands &&
             !ofRun.ranBefore?.length && { ranBefore: commandsRunAt(run, this.#typedEarlier) }),
@@ -339,17 +319,7 @@ export class OpenLesson implements LessonRun {
   }
 
   prepareSolution(): Promise<void> | undefined {
-    return this.#setbacks?.fitSolution();
-  }
-
-  async findSetback(): Promise<boolean> {
-    const revision = this.#setbacks?.revision;
-    if (this.#policy.offersHelp && !this.#isCommandRunning) await this.#setbacks?.check();
-    return this.#setbacks?.revision !== revision;
-  }
-
-  checkPremises(): Promise<void> | undefined {
-    return this.#premises?.checkPremises();
+    return this.#watchers.setbacks?.fitSolution();
   }
 
   peek(): void {
@@ -361,7 +331,7 @@ export class OpenLesson implements LessonRun {
   }
 
   tryInCopy(lines: readonly string[]): Promise<Tried | undefined> {
-    return tryInCopy(this.#run, lines, (copy) => this.#setbacks?.goalLostIn(copy));
+    return tryInCopy(this.#run, lines, (copy) => this.#watchers.setbacks?.goalLostIn(copy));
   }
 
   nameCause(cause: string): void {
@@ -383,8 +353,7 @@ export class OpenLesson implements LessonRun {
 
   follow(leader: Leader): void {
     this.#leader = leader;
-    this.#setbacks = undefined;
-    this.#premises = undefined;
+    this.#watchers.stopAids();
     this.cluster.follow(leader, (replay) => this.#run.demonstrate(replay));
   }
 
@@ -419,24 +388,12 @@ export class OpenLesson implements LessonRun {
     return this.#predictor.skipToGoals();
   }
 
-  async observe(): Promise<boolean> {
-    const beganMs = performance.now();
-    if (beganMs < this.#restUntilMs) return this.#hasCheckAdvanced();
-    this.#restUntilMs = Number.POSITIVE_INFINITY;
-    try {
-      const run = this.#run;
-      await run.observe();
-      this.#premises?.followTask();
-      this.#holdClock();
-      // `goToGoal` also checks goals, so compare with the last observed state.
-      const hasChanged = this.#run.state !== this.#observed;
-      this.#observed = this.#run.state;
-      if (run === this.#run && !this.#options.isReopened?.()) this.#afterCheck(hasChanged);
-      return this.#reload.takeChange() || hasChanged || this.#hasCheckAdvanced();
-    } finally {
-      const nowMs = performance.now();
-      this.#restUntilMs = nowMs + Math.min(restingShare * (nowMs - beganMs), longestRestMs);
-    }
+  tick(onChange: () => void): Promise<void> {
+    return this.#run.watchers.tick(onChange);
+  }
+
+  observe(): Promise<boolean> {
+    return this.#watchers.goals.check();
   }
 
   /** Saves the result and the cluster now. @returns the problem if the cluster cannot be saved */
@@ -465,39 +422,11 @@ export class OpenLesson implements LessonRun {
     this.#run = run;
     this.#saver.restart(run, left?.lesson);
     this.#cluster = this.#openCluster(left);
-    this.#setbacks = this.#watchSetbacks();
-    this.#premises = this.#watchPremises();
+    this.#watchers = this.#watchRun();
     if (this.#leader) this.follow(this.#leader);
     this.#showsMore = false;
     this.arrival = 'new';
     this.#typedEarlier = [];
-    this.#markedGoals = new Set(run.state.solved);
-  }
-
-  #holdClock(): void {
-    if (!this.#premises?.holdsClock) this.#cluster.pauses.release('step');
-    else if (!this.#isCommandRunning) this.#cluster.pauses.hold('step');
-  }
-
-  #checkedPercents(): string {
-    return Object.keys(this.#run.lesson.goals)
-      .flatMap((id) => progressOfCheck(this.#run, id)?.percent ?? [])
-      .join();
-  }
-
-  #hasCheckAdvanced(): boolean {
-    const before = this.#observedPercents;
-    this.#observedPercents = this.#checkedPercents();
-    return this.#observedPercents !== before;
-  }
-
-  #afterCheck(hasChanged: boolean): void {
-    if (hasChanged) this.#markGoals();
-    this.#recordResult();
-    if (this.#progress.needsCluster && this.#saver.isDue()) this.#saveCluster();
-    // The audience of a talk sees no goals, and each of its beats takes time back.
-    const { mode, requests } = this.#run.lesson;
-    if (!this.#policy.startsPaused || requests === undefined || mode === 'incident') this.#predictor.predict();
   }
 
   #stepKind(): LessonView['kind'] {
@@ -506,7 +435,6 @@ export class OpenLesson implements LessonRun {
 
   #openNextStep(): void {
     this.#run.next();
-    this.#holdClock();
     this.#recordProgress();
   }
 
@@ -536,16 +464,6 @@ export class OpenLesson implements LessonRun {
     return { seed: this.#seed, commands: this.cluster.history.commands, solvedAt: this.attempt?.at };
   }
 
-  /** Adds a mark to the timeline for each goal that is met. */
-  #markGoals(): void {
-    const { goals: texts } = this.#run.lesson.texts[this.#language];
-    for (const [id, { met }] of Object.entries(this.#run.state.goals)) {
-      if (met && !this.#markedGoals.has(id)) this.cluster.history.note('goal', (texts[id] ?? id).replaceAll('`', ''));
-      if (met) this.#markedGoals.add(id);
-      else this.#markedGoals.delete(id);
-    }
-  }
-
   /** @returns the paragraph of the last page about this play, Markdown */
   #ending(language: Language): string {
     const { attempt } = this;
@@ -566,14 +484,26 @@ export class OpenLesson implements LessonRun {
     });
   }
 
-  #watchSetbacks(): SetbackWatch | undefined {
-    return this.#policy.findsSetbacks
-      ? new SetbackWatch(this.#run, () => this.#cluster.history.undoPoints())
-      : undefined;
-  }
-
-  #watchPremises(): PremiseWatch | undefined {
-    return this.#policy.checksPremises ? new PremiseWatch(this.#run) : undefined;
+  #watchRun(): LessonWatchers {
+    const run = this.#run;
+    return watchRun(run, this.#cluster, {
+      policy: this.#policy,
+      predictor: this.#predictor,
+      language: () => this.#language,
+      isCurrent: () => run === this.#run && !this.#options.isReopened?.(),
+      takeReload: () => this.#reload.takeChange(),
+      keeper: {
+        commandEnded: () => {
+          this.#shellRevision++;
+          this.#saver.noticeCommand();
+          this.#attempts.notice(this.#run);
+        },
+        goalsChecked: () => {
+          this.#recordResult();
+          if (this.#progress.needsCluster && this.#saver.isDue()) this.#saveCluster();
+        },
+      },
+    });
   }
 
   #openCluster(left: OpenedLesson | undefined): WorldProvider {
@@ -588,20 +518,7 @@ export class OpenLesson implements LessonRun {
         onCause: (cause) => this.nameCause(cause),
         language: () => this.#language,
       },
-      onCommandBegin: (line) => {
-        this.#isCommandRunning = true;
-        this.#premises?.beginCommand(line);
-        this.#setbacks?.followTask();
-      },
       onOutput: () => this.#shellRevision++,
-      onCommandEnd: (inputsBefore) => {
-        this.#isCommandRunning = false;
-        this.#premises?.endCommand();
-        this.#shellRevision++;
-        this.#saver.noticeCommand();
-        this.#attempts.notice(this.#run);
-        this.#predictor.noticeCommand(inputsBefore);
-      },
     });
   }
 }

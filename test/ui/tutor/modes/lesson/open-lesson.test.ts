@@ -215,15 +215,17 @@ describe('a lesson', () => {
     const { run, type, view } = await tinyTutor(repair({ solutions: [['touch half', 'cp half done']] })).open();
     run.next();
     await type('touch half');
-    expect(await run.findSetback()).toBe(false);
+    await run.tick(() => {});
+    expect(view().remarks).toEqual([]);
     await run.prepareSolution();
     run.peek();
     expect(view().solution).toEqual(['cp half done']);
 
     const erasing = await tinyTutor(repair({ solutions: [['cp /etc/hosts done']] })).open();
     await erasing.type('rm /etc/hosts');
-    expect([await erasing.run.findSetback(), byKind(erasing.view()).setback]).toEqual([
-      true,
+    const shown: unknown[] = [];
+    await erasing.run.tick(() => shown.push(byKind(erasing.view()).setback));
+    expect(shown).toEqual([
       expect.stringContaining('removed'),
     ]);
   });
@@ -314,7 +316,7 @@ describe('a sequence of tasks', () => {
     const { run, type, view } = await tinyTutor(sequence()).open();
     await type('touch mine');
     run.next();
-    await run.checkPremises();
+    await run.tick(() => {});
     expect(byKind(view()).difference).toContain('one exists.');
     expect(run.returnToOwnCluster()).toBeUndefined();
     await run.takeExpectedCluster();
@@ -352,7 +354,7 @@ describe('a sequence of tasks', () => {
   test('in a talk begins paused, and checks no premise', async () => {
     const { run, view } = await tinyTutor(sequence()).open({ store: undefined });
     run.next();
-    await run.checkPremises();
+    await run.tick(() => {});
     expect([run.cluster.clock().isPaused, byKind(view()).difference, run.prepareSolution()]).toEqual([
       true,
       undefined,
@@ -411,7 +413,8 @@ test.each([false, true])(
     const { run, type, view } = await tutor.open({ project });
     expect(await type('why')).not.toContain(textFor('en').time.why.answerInShell);
     run.next();
-    expect([run.checkPremises(), view().title]).toEqual([undefined, 'Project']);
+    await run.tick(() => {});
+    expect([view().remarks, view().title]).toEqual([[], 'Project']);
     run.next();
     await type('touch one done');
     expect([run.keep(), tutor.attempts(), tutor.files.stat(FILE)]).toEqual([problem, [], undefined]);

@@ -25,14 +25,6 @@ export class GoalPredictor implements Watcher {
     this.#currentRun = currentRun;
   }
 
-  noticeCommand(inputsBefore: number): void {
-    this.commandEnded({ line: '', inputsBefore });
-  }
-
-  predict(): void {
-    this.goalsChecked();
-  }
-
   commandEnded({ inputsBefore }: EndedCommand): void {
     const { inputCount, inputsSince } = this.#currentRun().prepared.world;
     if (inputCount < inputsBefore || inputsSince(inputsBefore).some(({ input }) => isChange(input))) this.#changes++;

@@ -47,21 +47,8 @@ export class SetbackWatch implements Watcher {
   constructor(run: LessonPlay, undoPoints: () => readonly UndoPoint[], searches = true) {
     this.#run = run;
     this.#undoPoints = undoPoints;
-    run.watchers.add(this);
     this.#searches = searches;
     this.#checkedInputs = run.prepared.world.inputCount;
-  }
-
-  get revision(): number {
-    return this.#run.watchers.revision;
-  }
-
-  check(): Promise<void> {
-    return this.#run.watchers.tick(() => {});
-  }
-
-  addedTo<Step>(step: Step, _language: Language): Step {
-    return step;
   }
 
   /** The lines of the solution that are left, if it was fitted. It is empty if the learner only has to wait. */

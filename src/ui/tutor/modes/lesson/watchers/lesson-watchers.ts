@@ -1,0 +1,56 @@
+/** The watchers that a policy gives to the run of a lesson. To add a remark after a command, write a `Watcher` and list it here. */
+import type { GoalPredictor } from './goal-predictor.ts';
+import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
+import { PremiseWatch } from '../../../../../lessons/run/premises/premise-watch.ts';
+import type { Watcher } from '../../../../../lessons/run/watchers.ts';
+import type { Policy } from '../../../core/policy.ts';
+import type { WorldProvider } from '../../../live-cluster/provider.ts';
+import { GoalWatch, type GoalWatchHost } from './goal-watch.ts';
+import { SetbackWatch } from './setback-watch.ts';
+
+export interface LessonWatchers {
+  readonly goals: GoalWatch;
+  setbacks: SetbackWatch | undefined;
+  /** Stops the setbacks and the premises, for a cluster that repeats a speaker's. */
+  stopAids(): void;
+}
+
+interface Host extends GoalWatchHost {
+  readonly policy: Policy;
+  /** It lives longer than a run, because a cluster that replaces the learner's may have a change on its way. */
+  readonly predictor: GoalPredictor;
+  /** Saves the result and the cluster. */
+  readonly keeper: Watcher;
+}
+
+export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): LessonWatchers {
+  const { keeper, policy, predictor } = host;
+  const { history, pauses } = cluster;
+  const goals = new GoalWatch(run, history, host);
+  const premises = policy.checksPremises ? new PremiseWatch(run) : undefined;
+  const setbacks = policy.findsSetbacks
+    ? new SetbackWatch(run, () => history.undoPoints(), policy.offersHelp)
+    : undefined;
+  /** The clock stands while the learner reads a step about a timer. That must not begin during a command, which would stand too. */
+  const holdClock = () => {
+    if (!premises?.holdsClock) pauses.release('step');
+    else if (!run.watchers.isCommandRunning) pauses.hold('step');
+  };
+  const aids: readonly (Watcher | undefined)[] = [
+    setbacks,
+    premises,
+    { stepOpened: holdClock, goalsChecked: holdClock },
+  ];
+  // The audience of a talk sees no goals, and each of its beats takes time back.
+  const predicts = !policy.startsPaused || run.lesson.requests === undefined || run.lesson.mode === 'incident';
+  for (const watcher of [goals, goals.progress, ...aids, keeper, predicts && predictor]) if (watcher) run.watchers.add(watcher);
+  return {
+    goals,
+    setbacks,
+    stopAids() {
+      for (const watcher of aids) if (watcher) run.watchers.remove(watcher);
+      this.setbacks = undefined;
+      pauses.release('step');
+    },
+  };
+}
