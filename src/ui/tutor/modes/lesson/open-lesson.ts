@@ -1,7 +1,5 @@
 /** An open lesson, incident or exercise: its run and its cluster. It carries out the effects of `lesson.machine.ts`, and saves after each of them. */
 
-import { checkedPercents } from './watchers/goal-watch.ts';
-import { type LessonWatchers, watchRun } from './watchers/lesson-watchers.ts';
 import { type Lesson, newTermsByStep } from '../../../../lessons/format/lesson/lesson.ts';
 import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import { seedOf } from '../../../../lessons/format/lesson/seeds.ts';
@@ -49,6 +47,8 @@ import { chooseMode, type Mode } from './mode.ts';
 import { commandsRunAt } from './own-demo.ts';
 import type { LessonView } from './step-view.ts';
 import { GoalPredictor } from './watchers/goal-predictor.ts';
+import { checkedPercents } from './watchers/goal-watch.ts';
+import { type LessonWatchers, watchRun } from './watchers/lesson-watchers.ts';
 
 export interface OpenLessonOptions extends LessonServices {
   /** Called with the progress of restoring a saved cluster, 0…1. */
@@ -228,37 +228,28 @@ export class OpenLesson implements LessonRun {
     const isFollowing = this.#leader?.step() === run.state.stepIndex;
     const { hasUsedView = false } = this.#attempts.help;
     const holdsClock = this.#cluster.pauses.isPausedBy('step');
-    return this.#lastView(
-      [...ofLesson, isFollowing, hasUsedView, holdsClock, checkedPercents(run), ...changes],
-      () => {
-        const ofRun = viewOf(run, run.state.farthest, language, this.#watchers.setbacks?.solution);
-        const step = {
-          ...ofRun,
-          ...(holdsClock && { holdsClock }),
-          ...(this.#policy.chainsCommands &&
-            !ofRun.ranBefore?.length && { ranBefore: commandsRunAt(run, this.#typedEarlier) }),
-          newTerms: this.#newTerms[run.state.stepIndex] ?? [],
-        };
-        const view = this.#reload.withRemark(
-          {
-            ...framed(
-              isFollowing ? withoutAnswers(step) : step,
-              run,
-              language,
-              this.#showsMore,
-              this.#ending(language),
-            ),
-            mode: this.#mode,
-          },
-          language,
-        );
-        const { frame } = this.#options;
-        const hasBegun = run.prepared.shell.history().length > 0 || run.hasOwnChange();
-        if (frame)
-          return exerciseView(view, run.lesson, { result: this.attempt, hasBegun, hasUsedView }, frame, language);
-        return this.project?.viewOf(view, language) ?? view;
-      },
-    );
+    return this.#lastView([...ofLesson, isFollowing, hasUsedView, holdsClock, checkedPercents(run), ...changes], () => {
+      const ofRun = viewOf(run, run.state.farthest, language, this.#watchers.setbacks?.solution);
+      const step = {
+        ...ofRun,
+        ...(holdsClock && { holdsClock }),
+        ...(this.#policy.chainsCommands &&
+          !ofRun.ranBefore?.length && { ranBefore: commandsRunAt(run, this.#typedEarlier) }),
+        newTerms: this.#newTerms[run.state.stepIndex] ?? [],
+      };
+      const view = this.#reload.withRemark(
+        {
+          ...framed(isFollowing ? withoutAnswers(step) : step, run, language, this.#showsMore, this.#ending(language)),
+          mode: this.#mode,
+        },
+        language,
+      );
+      const { frame } = this.#options;
+      const hasBegun = run.prepared.shell.history().length > 0 || run.hasOwnChange();
+      if (frame)
+        return exerciseView(view, run.lesson, { result: this.attempt, hasBegun, hasUsedView }, frame, language);
+      return this.project?.viewOf(view, language) ?? view;
+    });
   }
 
   next(): void {

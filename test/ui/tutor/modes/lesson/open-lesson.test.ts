@@ -225,9 +225,7 @@ describe('a lesson', () => {
     await erasing.type('rm /etc/hosts');
     const shown: unknown[] = [];
     await erasing.run.tick(() => shown.push(byKind(erasing.view()).setback));
-    expect(shown).toEqual([
-      expect.stringContaining('removed'),
-    ]);
+    expect(shown).toEqual([expect.stringContaining('removed')]);
   });
 
   test('comes back on the machine to which its steps have led', async () => {

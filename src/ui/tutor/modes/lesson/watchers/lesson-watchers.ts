@@ -1,10 +1,11 @@
 /** The watchers that a policy gives to the run of a lesson. To add a remark after a command, write a `Watcher` and list it here. */
-import type { GoalPredictor } from './goal-predictor.ts';
+
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import { PremiseWatch } from '../../../../../lessons/run/premises/premise-watch.ts';
 import type { Watcher } from '../../../../../lessons/run/watchers.ts';
 import type { Policy } from '../../../core/policy.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
+import type { GoalPredictor } from './goal-predictor.ts';
 import { GoalWatch, type GoalWatchHost } from './goal-watch.ts';
 import { SetbackWatch } from './setback-watch.ts';
 
@@ -43,7 +44,8 @@ export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): L
   ];
   // The audience of a talk sees no goals, and each of its beats takes time back.
   const predicts = !policy.startsPaused || run.lesson.requests === undefined || run.lesson.mode === 'incident';
-  for (const watcher of [goals, goals.progress, ...aids, keeper, predicts && predictor]) if (watcher) run.watchers.add(watcher);
+  for (const watcher of [goals, goals.progress, ...aids, keeper, predicts && predictor])
+    if (watcher) run.watchers.add(watcher);
   return {
     goals,
     setbacks,
