@@ -19,7 +19,7 @@ const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 
 async function differenceIn(run: ReturnType<typeof createRun>) {
   const watch = new PremiseWatch(run);
-  await watch.checkPremises();
+  await watch.tick();
   return differenceOf(run);
 }
 
