@@ -7,14 +7,15 @@ import { dayOf } from '../../../../lessons/skills/memory.ts';
 import { type PractisedSkill, practisedToday, SUCCESSES, type Success } from '../../../../lessons/skills/successes.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { similarTo } from '../../../../sim/lib/schema/did-you-mean.ts';
-import { textFor } from '../../app/text/text.ts';
+import { inQuotes } from '../../../words/in-quotes.ts';
+import { promptWords } from '../../prompt/words.ts';
 import type { Progress } from '../../saving/progress/progress-file.ts';
 import { titleWithStage } from '../course/lesson-label.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import { lessonToContinue } from '../course/project-route.ts';
 import { routeOf } from '../course/route-progress.ts';
-import type { PracticeOptions } from '../workspaces/create-lesson-provider.ts';
 import { HARDENING, skillOfPractice, TODAY } from './ids.ts';
+import type { PracticeOptions } from './options.ts';
 import type { SkillsOverview } from './overview.ts';
 import type { Page, Series } from './series.ts';
 import { practiceWords } from './words.ts';
@@ -92,19 +93,23 @@ function endOfPlan(
   lessons: readonly LessonSummary[],
   language: Language,
 ): Page {
-  const text = textFor(language);
-  const { end, when } = text.practice;
+  const { end, when } = practiceWords[language];
   const { learner, nowMs, today } = after;
   const backInDays = daysUntilPractice(learner, nowMs);
   const drillsLeft = id === HARDENING && planOf(id, after).length > 0;
   const lesson = lessonToContinue(lessons);
-  const route = lesson && !lesson.stages && routeOf(lessons, text, lesson.id);
+  const route = lesson && !lesson.stages && routeOf(lessons, language, lesson.id);
   const isTodayLeft = id !== TODAY && today.length > 0;
   const [following] = [
     ...(drillsLeft ? [{ id, title: end.moreHardening }] : []),
     ...(isTodayLeft ? [{ id: TODAY, title: end.toToday }] : []),
     ...(lesson
-      ? [{ id: lesson.id, title: lesson.stages ? titleWithStage(lesson, text) : text.prompt.nextLesson(lesson.title) }]
+      ? [
+          {
+            id: lesson.id,
+            title: lesson.stages ? titleWithStage(lesson, language) : promptWords[language].nextLesson(lesson.title),
+          },
+        ]
       : []),
   ];
   const next = [
@@ -121,10 +126,9 @@ function endOfPlan(
 
 /** A day without a success names what the learner has worked on. */
 function describeSuccesses(practised: readonly PractisedSkill[], language: Language): string {
-  const { inQuotes, practice } = textFor(language);
-  const { end } = practice;
+  const { end } = practiceWords[language];
   const titlesWith = (wanted: Success | undefined) =>
-    practised.filter(({ success }) => success === wanted).map(({ skill }) => inQuotes(skill.title[language]));
+    practised.filter(({ success }) => success === wanted).map(({ skill }) => inQuotes(skill.title[language], language));
   const items = SUCCESSES.filter((success) => titlesWith(success).length > 0).map(
     (success) => `- ${end.successes[success]}: ${titlesWith(success).join(', ')}`,
   );

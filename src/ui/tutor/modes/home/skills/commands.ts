@@ -1,11 +1,12 @@
 /** Commands of the map of skills. */
 
-import type { Tutor } from '../../../app/tutor.ts';
 import { returnToList } from '../../course/list-state.ts';
 import { practiceOf } from '../../practice/ids.ts';
+import type { Workspaces } from '../../workspaces/workspaces.ts';
+import type { HomeChannel } from '../model.ts';
 import { firstRowOf, type MappedSkill, nextStepOf, selectedSkill, skillMapOn } from './skill-map.ts';
 
-export function skillCommands(tutor: Tutor) {
+export function skillCommands(tutor: HomeChannel, workspaces: Workspaces, hasShell: () => boolean) {
   const withSelected = (action: (skill: MappedSkill) => void) => () => {
     const skill = selectedSkill(tutor.model());
     if (skill) action(skill);
@@ -13,8 +14,8 @@ export function skillCommands(tutor: Tutor) {
   return {
     skills() {
       // A lesson or the sandbox is left as for the list, so that its cluster is kept.
-      if (tutor.shell) tutor.workspaces.leave();
-      if (tutor.shell) return;
+      if (hasShell()) workspaces.leave();
+      if (hasShell()) return;
       tutor.send({ type: 'screen.opened', screen: 'skills' });
       tutor.send({ type: 'row.selected', list: 'skills', row: 0 });
     },
