@@ -32,9 +32,7 @@ export function startClock(tutor: Tutor): () => void {
     if (!isLoading && !tutor.view.hidesCluster?.(tutor.model()))
       running.pass(Math.min(now - passedAt, 4 * passEveryMs), passBudgetMs);
     passedAt = now;
-    for (const check of [tutor.run?.observe(), tutor.run?.findSetback?.()])
-      check?.then((hasChanged) => hasChanged && tutor.view.onChange()).catch(tutor.options.onBug);
-    tutor.run?.checkPremises?.()?.catch(tutor.options.onBug);
+    tutor.run?.tick(tutor.onChange).catch(tutor.onBug);
     // Shell commands can also change the cluster between two ticks, and a real program has news while the cluster is paused.
     const revision = tutor.cluster.revision + (tutor.project?.revision ?? 0);
     if (revision !== seen) tutor.view.onChange();

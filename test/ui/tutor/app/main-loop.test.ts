@@ -44,7 +44,9 @@ function ticking(partsOf: (spy: Spy) => Parts) {
 }
 
 const takeCopies = () => ['A copy.'];
-const observing = (hasChanged: boolean) => ({ run: { observe: async () => hasChanged } });
+const observing = (hasChanged: boolean) => ({
+  run: { tick: async (onChange: () => void) => hasChanged && onChange() },
+});
 
 test.each<[Parts, string[]]>([
   [{}, ['pass 50 15']],
