@@ -28,7 +28,7 @@ export function viewCommands(tutor: AppChannel, { component, folding, meaningOf 
       const { cluster, overlay, state } = tutor.model();
       const own = cluster.scene(state.language).kind;
       if (overlay !== 'map' && own !== cluster.scene(state.language, true).kind) return;
-      cluster.chooseScene?.(own === 'machines' ? 'path' : 'machines');
+      cluster.chooseScene(own === 'machines' ? 'path' : 'machines');
       if (overlay !== 'map') tutor.send({ type: 'overlay.opened', overlay: 'map' });
       tutor.onChange();
     },
