@@ -3,8 +3,8 @@
 import type { Preview } from '../../lessons/texts/preview.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { smallestScreen } from '../tutor/app/statechart/state.ts';
-import { previewLines } from './parts/preview.ts';
 import { asciiLine, type Theme } from './theme.ts';
+import { previewLines } from './work/preview.ts';
 
 /** @param sticky  the line of progress */
 export function firstPreview(preview: Preview, sticky: string, language: Language, theme: Theme, isLarge = false) {

@@ -1,7 +1,7 @@
 /** Runs `<App>` on a terminal that already shows the first frame. */
 import { render } from 'ink';
-import { App } from './components/app.tsx';
 import { plainFrame } from './plain-frame.ts';
+import { App } from './screens/app.tsx';
 import type { TerminalApp } from './terminal-app.ts';
 import { asciiLine } from './theme.ts';
 

@@ -1,6 +1,6 @@
 /** Renders the tutor at its own size, without a terminal. ink-testing-library always has 100 columns. */
 import { renderToString } from 'ink';
-import { App } from '../../../src/ui/ink/components/app.tsx';
+import { App } from '../../../src/ui/ink/screens/app.tsx';
 import type { TerminalApp } from '../../../src/ui/ink/terminal-app.ts';
 
 /** @returns the whole frame, one string per row, with colours */

@@ -1,7 +1,7 @@
 /** Draws a controller's loop, the pods of each set, and its last actions. */
 import type { ControllerCloseUp, PodSet } from '../../pictures/close-ups/controller/data.ts';
 import { cells, ends, toWidth, wrap } from '../../words/line.ts';
-import type { PaneSize } from '../parts/pane.ts';
+import type { PaneSize } from '../pane.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { drawLoop } from './controller-loop.ts';
 import { firstFitting, flow, ink, more, podGlyph, podTile, row, widthOf } from './shapes.ts';

@@ -1,7 +1,7 @@
 /** The X-ray has the tracks of the scene, or a list where the stations have no room. */
 import { type KubeletCloseUp, shownPods } from '../../pictures/close-ups/kubelet/data.ts';
 import { wrap } from '../../words/line.ts';
-import type { PaneSize } from '../parts/pane.ts';
+import type { PaneSize } from '../pane.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { kubeletTracks } from './in-scene/kubelet.ts';
 import { flow, ink } from './shapes.ts';

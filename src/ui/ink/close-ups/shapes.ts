@@ -1,7 +1,8 @@
 /** The shapes that the close-ups share. All take text from the cluster, and neutralise it. */
+
 import type { PodTile, Some, Statement } from '../../pictures/close-ups/frame.ts';
 import { glyphs } from '../../words/health.ts';
-import { cells, neutraliseLine, toWidth } from '../../words/line.ts';
+import { cells, neutralise, neutraliseLine, toWidth, wrap } from '../../words/line.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';
 
 /** Paints text from the cluster on one line. */
@@ -67,4 +68,17 @@ export function firstFitting<Choice>(
     if (lines.length <= height) break;
   }
   return lines;
+}
+
+/** Wraps a statement beside its glyph. */
+export function hanging(
+  { health, text }: Statement,
+  width: number,
+  theme: Theme,
+  paint: (line: string) => string,
+): string[] {
+  return wrap(neutralise(text), width - 2).map((line, at) => {
+    const painted = health === 'broken' ? theme.paint(healthStyle[health], paint(line)) : paint(line);
+    return `${at === 0 ? theme.glyph(health) : ' '} ${painted}`;
+  });
 }

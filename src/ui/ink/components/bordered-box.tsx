@@ -1,7 +1,7 @@
 /** A box around lines. Its first row, the top border, is drawn by the caller and may contain text. */
 import { Box, type BoxProps } from 'ink';
 import { useTheme } from '../hooks/use-model.ts';
-import { borderPainter, bottomBorder, inside } from '../parts/pane.ts';
+import { borderPainter, bottomBorder, inside } from '../pane.ts';
 import type { Theme } from '../theme.ts';
 import { Line, Lines } from './lines.tsx';
 

@@ -1,8 +1,8 @@
 /** The search for anything, over the top of the current screen. */
 import { Box } from 'ink';
 import { useTutor } from '../hooks/use-model.ts';
+import { plainPane } from '../pane.ts';
 import { paletteLayout } from '../parts/palette.ts';
-import { plainPane } from '../parts/pane.ts';
 import { Lines } from './lines.tsx';
 
 export function Palette() {

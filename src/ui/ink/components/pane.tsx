@@ -1,6 +1,6 @@
 /** A box with a title, and a remark at the right end of the title's row. */
 import { useTheme } from '../hooks/use-model.ts';
-import { type PaneView, titleBorder } from '../parts/pane.ts';
+import { type PaneView, titleBorder } from '../pane.ts';
 import { BorderedBox } from './bordered-box.tsx';
 
 export function Pane({ lines, ...frame }: PaneView) {

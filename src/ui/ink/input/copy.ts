@@ -4,8 +4,8 @@ import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
 import type { AppChannel } from '../../tutor/app/views/view-model.ts';
 import { copyLimit } from '../../tutor/prompt/shell/shell-pane.ts';
 import { withoutColours } from '../../words/line.ts';
-import { openTab } from '../parts/xray/open-tab.ts';
 import type { TerminalModel } from '../terminal-model.ts';
+import { openTab } from '../xray/open-tab.ts';
 import { copySequence } from './clipboard.ts';
 
 /** @param write  writes directly to the terminal, outside the frame; undefined if the terminal cannot copy */

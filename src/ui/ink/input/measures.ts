@@ -1,19 +1,19 @@
 /** Measures the terminal's screens for the keys that move and scroll, with the layouts from which the screens are drawn. */
 import type { Measures } from '../../tutor/app/views/view-port.ts';
 import { bigScreenOf } from '../big-screen/big-screen.ts';
+import { inside } from '../pane.ts';
 import { examPage } from '../parts/exam/exam.ts';
 import { listScreenRows } from '../parts/list.ts';
 import { paletteLayout } from '../parts/palette.ts';
-import { inside } from '../parts/pane.ts';
 import { traceLines } from '../parts/trace.ts';
 import { whyLines } from '../parts/why.ts';
 import { windowPane } from '../parts/window.ts';
-import { openTab } from '../parts/xray/open-tab.ts';
-import { moveBy, windowOf } from '../parts/xray/tab-lines.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
 import { workScroll } from '../work/work-layout.ts';
+import { openTab } from '../xray/open-tab.ts';
+import { moveBy, windowOf } from '../xray/tab-lines.ts';
 
 const paneOf = ({ state }: TerminalModel) => inside(state.width, state.height - 2);
 const heightsOf = (items: readonly (readonly string[])[]) => items.map((lines) => lines.length);

@@ -6,15 +6,13 @@ import { pagerViewOf } from '../../tutor/prompt/pager/pager-view.ts';
 import { firstAround } from '../../words/line.ts';
 import { bigScreenClick } from '../big-screen/big-screen.ts';
 import { bigScreenFooter } from '../big-screen/edges.ts';
+import { inside } from '../pane.ts';
 import { footerRow } from '../parts/footer.ts';
 import { listScreenRows } from '../parts/list.ts';
 import { pagerStatusRow } from '../parts/pager-status.ts';
 import { paletteLayout } from '../parts/palette.ts';
-import { inside } from '../parts/pane.ts';
 import { skillRows } from '../parts/skills/skills.ts';
 import { welcomeRows } from '../parts/welcome.ts';
-import { outputBelowXRay, xrayRows } from '../parts/xray/tab-pane.ts';
-import { xrayLayout } from '../parts/xray/xray-layout.ts';
 import { clickAt } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentClick } from '../text-editor/draw-document.ts';
@@ -22,6 +20,8 @@ import { withoutTypedLine, workClick } from '../work/click.ts';
 import { editorPanes } from '../work/editor-panes.ts';
 import { toDoRows } from '../work/to-do.ts';
 import { isWorkScreen } from '../work/work-layout.ts';
+import { outputBelowXRay, xrayRows } from '../xray/tab-pane.ts';
+import { xrayLayout } from '../xray/xray-layout.ts';
 
 /** The first cell inside a pane below the header. */
 const corner = { row: 2, column: 2 };

@@ -8,7 +8,7 @@ import type { Editor } from '../../tutor/prompt/shell/line-editor.ts';
 import { cells, toWidth } from '../../words/line.ts';
 import { joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { withCursor } from '../work/output.ts';
+import { withCursor } from './cursor.ts';
 
 /** @param margin  stands before the keys, on a screen that is centred */
 export function footerRow(model: TerminalModel, margin = ''): Row {

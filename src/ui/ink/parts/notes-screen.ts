@@ -5,9 +5,9 @@ import type { Presentation } from '../../tutor/modes/talk/notes/board.ts';
 import { notesClock } from '../../tutor/modes/talk/notes/notes-clock.ts';
 import { block, neutralise, toWidth, wrap } from '../../words/line.ts';
 import { composeMarkdown } from '../../words/markdown-lines.ts';
+import { inside, plainPane } from '../pane.ts';
 import type { Theme } from '../theme.ts';
 import { headerLine } from './header.ts';
-import { inside, plainPane } from './pane.ts';
 
 export interface NotesRoom {
   readonly width: number;

@@ -3,9 +3,9 @@
 import { paletteRows } from '../../tutor/app/views/palette.ts';
 import type { InputLine } from '../../tutor/prompt/find.ts';
 import { ends, firstAround } from '../../words/line.ts';
+import { inside, type PaneView } from '../pane.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { withCursor } from '../work/output.ts';
-import { inside, type PaneView } from './pane.ts';
+import { withCursor } from './cursor.ts';
 
 /** Further matches need a longer query. */
 const maxRows = 16;

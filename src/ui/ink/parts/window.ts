@@ -2,9 +2,9 @@
 
 import { referenceOf } from '../../tutor/app/views/reference.ts';
 import { cells, toWidth, wrap } from '../../words/line.ts';
+import { inside, type PaneView } from '../pane.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { healthStyle } from '../theme.ts';
-import { inside, type PaneView } from './pane.ts';
 
 const widestName = 22;
 

@@ -6,7 +6,7 @@ import { glyphs } from '../../words/health.ts';
 import { cells, neutralise, wrap } from '../../words/line.ts';
 import { drawChart } from '../charts/draw-chart.ts';
 import { closeUpInScene } from '../close-ups/in-scene/close-up-in-scene.ts';
-import type { PaneSize } from '../parts/pane.ts';
+import type { PaneSize } from '../pane.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { stripOf } from './columns.ts';

@@ -1,6 +1,6 @@
 /** Draws a scene in characters, whole or in one row. */
 import type { Scene } from '../../pictures/scene/scene.ts';
-import type { PaneSize } from '../parts/pane.ts';
+import type { PaneSize } from '../pane.ts';
 import type { Row } from '../rows.ts';
 import type { Theme } from '../theme.ts';
 import { drawMachines } from './draw-machines.ts';

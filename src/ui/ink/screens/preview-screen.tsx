@@ -1,7 +1,7 @@
 /** The screen that the learner reads while a cluster is set up. */
 import { Lines } from '../components/lines.tsx';
 import { useTutor } from '../hooks/use-model.ts';
-import { previewLines } from '../parts/preview.ts';
+import { previewLines } from '../work/preview.ts';
 
 export function PreviewScreen() {
   return (

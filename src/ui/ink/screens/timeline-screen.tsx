@@ -6,7 +6,7 @@ import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useModel } from '../hooks/use-model.ts';
-import { inside, type PaneSize } from '../parts/pane.ts';
+import { inside, type PaneSize } from '../pane.ts';
 import { composeDifferences, composeTimeline } from '../parts/timeline.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';

@@ -4,7 +4,7 @@ import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useModel } from '../hooks/use-model.ts';
-import { inside } from '../parts/pane.ts';
+import { inside } from '../pane.ts';
 import { composeTrace } from '../parts/trace.ts';
 
 export function TraceScreen() {

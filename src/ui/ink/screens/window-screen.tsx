@@ -3,7 +3,7 @@ import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useTutor } from '../hooks/use-model.ts';
-import { scrolled } from '../parts/pane.ts';
+import { scrolled } from '../pane.ts';
 import { windowPane } from '../parts/window.ts';
 
 export function WindowScreen() {

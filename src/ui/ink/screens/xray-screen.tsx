@@ -9,10 +9,10 @@ import { Prompt } from '../components/work/prompt.tsx';
 import { ToDo } from '../components/work/to-do.tsx';
 import { useTutor } from '../hooks/use-model.ts';
 import { composeClock } from '../parts/clock.ts';
-import { inspectionOf } from '../parts/xray/open-tab.ts';
-import { outputBelowXRay, xrayRows } from '../parts/xray/tab-pane.ts';
-import { xrayLayout } from '../parts/xray/xray-layout.ts';
 import type { TerminalModel } from '../terminal-model.ts';
+import { inspectionOf } from '../xray/open-tab.ts';
+import { outputBelowXRay, xrayRows } from '../xray/tab-pane.ts';
+import { xrayLayout } from '../xray/xray-layout.ts';
 
 export function XRayScreen() {
   const { footer, output, pane, prompt, toDo } = useTutor(xrayLayout);

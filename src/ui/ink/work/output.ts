@@ -1,12 +1,13 @@
 /** Draws the shell's output with the tutor's notes, and the prompt. */
 
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
-import { type Editor, searchResult } from '../../tutor/prompt/shell/line-editor.ts';
+import { searchResult } from '../../tutor/prompt/shell/line-editor.ts';
 import { shellLine } from '../../tutor/prompt/shell/long-commands.ts';
 import type { Note, Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
 import type { TerminalState } from '../../tutor/prompt/shell/shell-pane.ts';
 import { neutralise, withoutColours, wrap } from '../../words/line.ts';
 import { holds } from '../../words/matching.ts';
+import { withCursor, withoutTabs } from '../parts/cursor.ts';
 import { breakAnywhere, fitLines, outputRows } from '../parts/wide-output.ts';
 import { joined, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -164,19 +165,4 @@ function promptLines(
   return `${theme.paint('good', neutralise(prompt))}${hasCursor ? withCursor(editor, theme) : withoutTabs(editor.line)}`
     .split('\n')
     .map((row, index) => (index === 0 ? row : `${theme.paint('dim', '> ')}${row}`));
-}
-
-/** @returns the line with a visible cursor */
-export function withCursor({ line: typed, cursor }: Editor, theme: Theme): string {
-  const line = withoutTabs(typed);
-  const under = line.slice(cursor, cursor + ((line.codePointAt(cursor) ?? 0) > 0xffff ? 2 : 1));
-  const rest = line.slice(cursor + under.length);
-  return under === '' || under === '\n'
-    ? `${line.slice(0, cursor)}${theme.paint('selected', ' ')}${under}${rest}`
-    : `${line.slice(0, cursor)}${theme.paint('selected', under)}${rest}`;
-}
-
-/** A pasted tab takes one cell, like every other character of the line. */
-function withoutTabs(line: string): string {
-  return line.replaceAll('\t', ' ');
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { fold } from '../../../../src/ui/ink/parts/xray/fold.ts';
-import { foldLines, moveBy, type TabLines, windowOf } from '../../../../src/ui/ink/parts/xray/tab-lines.ts';
+import { fold } from '../../../../src/ui/ink/xray/fold.ts';
+import { foldLines, moveBy, type TabLines, windowOf } from '../../../../src/ui/ink/xray/tab-lines.ts';
 import { beginning, type TabPosition } from '../../../../src/ui/pictures/xray/position.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
 

@@ -1,9 +1,9 @@
 /** Draws a close-up for the back row of a room: its point in one sentence, and below it a few large shapes. */
 import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
 import { Canvas } from '../../canvas.ts';
-import { hanging } from '../../close-ups/compose-close-up.ts';
+import { hanging } from '../../close-ups/shapes.ts';
+import type { PaneSize } from '../../pane.ts';
 import type { Area } from '../../panorama/blocks.ts';
-import type { PaneSize } from '../../parts/pane.ts';
 import type { Theme } from '../../theme.ts';
 import { drawApiServer } from './api-server.ts';
 import { drawController } from './controller.ts';

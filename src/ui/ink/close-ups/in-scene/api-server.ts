@@ -14,7 +14,7 @@ import {
 } from '../../../pictures/close-ups/api-server/data.ts';
 import { cells, clip, neutraliseLine, toWidth, wrap } from '../../../words/line.ts';
 import { shortened } from '../../../words/shortened.ts';
-import type { PaneSize } from '../../parts/pane.ts';
+import type { PaneSize } from '../../pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
 import { ink } from '../shapes.ts';
 

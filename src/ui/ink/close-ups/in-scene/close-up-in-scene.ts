@@ -1,6 +1,6 @@
 /** The form of a close-up that stands beside a lesson's text. It is made for five rows, and shows more in a larger room. */
 import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
-import type { PaneSize } from '../../parts/pane.ts';
+import type { PaneSize } from '../../pane.ts';
 import type { Theme } from '../../theme.ts';
 import { podNetworkInScene } from '../pod-network/pod-network.ts';
 import { apiServerInScene } from './api-server.ts';

@@ -2,7 +2,7 @@
 import type { ControllerCloseUp } from '../../../pictures/close-ups/controller/data.ts';
 import { clip } from '../../../words/line.ts';
 import { Canvas } from '../../canvas.ts';
-import type { PaneSize } from '../../parts/pane.ts';
+import type { PaneSize } from '../../pane.ts';
 import type { Theme } from '../../theme.ts';
 import { actionLines, setsLines } from '../controller.ts';
 import { drawLoop } from '../controller-loop.ts';

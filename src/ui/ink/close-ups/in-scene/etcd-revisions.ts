@@ -1,7 +1,7 @@
 /** `revisions ░░░ compacted ░░░ 405 ━━━ kept ━━━ 443 now` */
 import type { EtcdCloseUp, Reader, RevisionSpan, Revisions } from '../../../pictures/close-ups/etcd/data.ts';
 import { cells, clip, toWidth } from '../../../words/line.ts';
-import type { PaneSize } from '../../parts/pane.ts';
+import type { PaneSize } from '../../pane.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { ink, statementLine, widthOf } from '../shapes.ts';
 

@@ -10,7 +10,7 @@ import type { EtcdCloseUp, Majority, Member, Wire } from '../../../pictures/clos
 import type { Move } from '../../../pictures/close-ups/frame.ts';
 import { cells } from '../../../words/line.ts';
 import { Canvas, cellsAlong, type Point } from '../../canvas.ts';
-import type { PaneSize } from '../../parts/pane.ts';
+import type { PaneSize } from '../../pane.ts';
 import { healthStyle, type Theme } from '../../theme.ts';
 import { markOf, styleOf, titleOf, wireStyles } from './etcd-signs.ts';
 

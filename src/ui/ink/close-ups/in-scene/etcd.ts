@@ -18,7 +18,7 @@ import {
 } from '../../../pictures/close-ups/etcd/columns.ts';
 import type { Caption, EntryState, EtcdCloseUp, Member } from '../../../pictures/close-ups/etcd/data.ts';
 import { cells, clip, ends, splitAt, toWidth, wrap } from '../../../words/line.ts';
-import type { PaneSize } from '../../parts/pane.ts';
+import type { PaneSize } from '../../pane.ts';
 import { healthStyle, type Theme } from '../../theme.ts';
 import { flow, ink, statementLine, widthOf } from '../shapes.ts';
 import { revisionChart, revisionLine } from './etcd-revisions.ts';

@@ -9,7 +9,7 @@ import {
 import { glyphs } from '../../../words/health.ts';
 import { cells, clip, ends, toWidth, wrap } from '../../../words/line.ts';
 import { shortPodName } from '../../../words/pod-name.ts';
-import type { PaneSize } from '../../parts/pane.ts';
+import type { PaneSize } from '../../pane.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
 import { ink } from '../shapes.ts';
 

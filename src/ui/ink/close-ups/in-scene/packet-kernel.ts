@@ -13,8 +13,8 @@ import {
 } from '../../../pictures/close-ups/packet/data.ts';
 import { glyphs } from '../../../words/health.ts';
 import { Canvas, cellsAlong, type Point } from '../../canvas.ts';
+import type { PaneSize } from '../../pane.ts';
 import { type Area, writeCentred } from '../../panorama/blocks.ts';
-import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { drawBox, drawWire, labelOf, styleOf, writeState } from './boxes.ts';
 import { packetBranches } from './packet.ts';

@@ -9,7 +9,7 @@ import {
   type PacketWay,
 } from '../../../pictures/close-ups/packet/data.ts';
 import { cells, clip, ends, toWidth, wrap } from '../../../words/line.ts';
-import type { PaneSize } from '../../parts/pane.ts';
+import type { PaneSize } from '../../pane.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { ink, more, podTile, statementLine, widthOf } from '../shapes.ts';
 

@@ -1,7 +1,7 @@
 /** The scheduler beside a lesson and in the X-ray. Its nodes stand upright if the room is high enough. */
 import type { SchedulerCloseUp } from '../../../pictures/close-ups/scheduler/data.ts';
 import { Canvas } from '../../canvas.ts';
-import type { PaneSize } from '../../parts/pane.ts';
+import type { PaneSize } from '../../pane.ts';
 import type { Theme } from '../../theme.ts';
 import { drawColumns } from '../scheduler/columns.ts';
 import { drawTable } from '../scheduler/table.ts';

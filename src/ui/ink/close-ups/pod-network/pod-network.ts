@@ -3,8 +3,8 @@ import type { Leg, PodNetworkCloseUp, PodWay } from '../../../pictures/close-ups
 import { glyphs } from '../../../words/health.ts';
 import { cells, wrap } from '../../../words/line.ts';
 import { Canvas } from '../../canvas.ts';
+import type { PaneSize } from '../../pane.ts';
 import type { Area } from '../../panorama/blocks.ts';
-import type { PaneSize } from '../../parts/pane.ts';
 import { healthStyle, type Theme } from '../../theme.ts';
 import { drawMachinesInBoxes, fitsInBoxes, leastBoxRows, routeRowsOf } from './in-boxes.ts';
 import { drawMachinesInRow } from './in-row.ts';

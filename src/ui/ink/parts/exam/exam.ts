@@ -3,9 +3,9 @@
 import type { ExamPage } from '../../../tutor/modes/exam/page-blocks.ts';
 import { type ExamResultView, examResultOf, examStartOf } from '../../../tutor/modes/exam/pages.ts';
 import { cells, clip, firstAround, toWidth } from '../../../words/line.ts';
+import { inside, type PaneView, scrolled } from '../../pane.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import type { Style, Theme } from '../../theme.ts';
-import { inside, type PaneView, scrolled } from '../pane.ts';
 import { examPageLines, percentCell } from './exam-pages.ts';
 
 interface ExamPanes {

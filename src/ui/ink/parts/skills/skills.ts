@@ -4,11 +4,11 @@ import type { Action } from '../../../tutor/app/views/action.ts';
 import { skillMapOn } from '../../../tutor/modes/home/skills/skill-map.ts';
 import { type SkillsView, type SkillView, skillsViewOf } from '../../../tutor/modes/home/skills/view.ts';
 import { cells, ends, firstAround, neutralise, toWidth } from '../../../words/line.ts';
+import { inside, type PaneView, plainPane } from '../../pane.ts';
 import { joined, type Row, rowsFrom } from '../../rows.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import { standingSign } from '../list-rows.ts';
 import { offerRow } from '../offers.ts';
-import { inside, type PaneView, plainPane } from '../pane.ts';
 import { examBar, legendOf, signOf } from './skill-signs.ts';
 
 /** A smaller terminal gets one list that scrolls. */

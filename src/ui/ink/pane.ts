@@ -1,6 +1,6 @@
 /** Draws a box with a title around lines. */
-import { block, cells, clip } from '../../words/line.ts';
-import type { Theme } from '../theme.ts';
+import { block, cells, clip } from '../words/line.ts';
+import type { Theme } from './theme.ts';
 
 export interface PaneSize {
   readonly width: number;

@@ -1,5 +1,5 @@
 /** The drawn lines of an X-ray tab with their links, and scrolling through them. */
-import type { TabPosition } from '../../../pictures/xray/position.ts';
+import type { TabPosition } from '../../pictures/xray/position.ts';
 import { fold } from './fold.ts';
 
 export interface TabLines {

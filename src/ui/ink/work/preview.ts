@@ -8,9 +8,9 @@ import { block, neutraliseLine, toWidth, wrap } from '../../words/line.ts';
 import { composeMarkdown } from '../../words/markdown-lines.ts';
 import { sceneSize } from '../scene/sheet.ts';
 import type { Theme } from '../theme.ts';
-import { isSideBySide, layoutOf, type ScreenSize } from '../work/layout.ts';
-import { pageSizeIn, textWidthOf } from '../work/page-size.ts';
-import { paginate, spaced } from '../work/pages.ts';
+import { isSideBySide, layoutOf, type ScreenSize } from './layout.ts';
+import { pageSizeIn, textWidthOf } from './page-size.ts';
+import { paginate, spaced } from './pages.ts';
 
 /** The margins, and `Enter ▸ ` before a command. */
 const besideCommand = 10;

@@ -1,12 +1,12 @@
 /** The rows of the X-ray: a rule with its tabs, the visible lines of the open tab, and the output below a rule with its keys. */
 
-import type { Inspection } from '../../../pictures/xray/inspection.ts';
-import { footerBindings } from '../../../tutor/app/views/keymap.ts';
-import { cells, toWidth } from '../../../words/line.ts';
-import { button, joined, type Row, rowsFrom, toHeight } from '../../rows.ts';
-import type { TerminalModel } from '../../terminal-model.ts';
-import { outputPaneRows } from '../../work/output-pane.ts';
-import { labelMargin, ruleRow } from '../../work/rule.ts';
+import type { Inspection } from '../../pictures/xray/inspection.ts';
+import { footerBindings } from '../../tutor/app/views/keymap.ts';
+import { cells, toWidth } from '../../words/line.ts';
+import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import { outputPaneRows } from '../work/output-pane.ts';
+import { labelMargin, ruleRow } from '../work/rule.ts';
 import { markWidth } from './compose-tab.ts';
 import { type OpenTab, openTab } from './open-tab.ts';
 import { windowOf } from './tab-lines.ts';

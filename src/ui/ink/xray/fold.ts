@@ -1,5 +1,5 @@
 /** Wraps coloured lines between words; open styles continue on the next row. */
-import { cells, splitAt } from '../../../words/line.ts';
+import { cells, splitAt } from '../../words/line.ts';
 
 const sgr = /\x1b\[([0-9;]*)m/g;
 const closing = /^(0|22|23|24|27|39|39;22)$/;

@@ -1,14 +1,14 @@
 /** Draws any X-ray tab: a close-up, or the tab's statecharts and blocks. */
 
-import type { TabView } from '../../../pictures/xray/inspection.ts';
-import type { MachineTab } from '../../../pictures/xray/machine.ts';
-import { chartsOfTab } from '../../../pictures/xray/machine.ts';
-import { tabContent } from '../../../pictures/xray/tabs/tab-content.ts';
-import type { Text } from '../../../tutor/app/text/text.ts';
-import { type PaintedLine, terminalLines } from '../../blocks/terminal-lines.ts';
-import { drawChart } from '../../charts/draw-chart.ts';
-import { composeCloseUp } from '../../close-ups/compose-close-up.ts';
-import type { Theme } from '../../theme.ts';
+import type { TabView } from '../../pictures/xray/inspection.ts';
+import type { MachineTab } from '../../pictures/xray/machine.ts';
+import { chartsOfTab } from '../../pictures/xray/machine.ts';
+import { tabContent } from '../../pictures/xray/tabs/tab-content.ts';
+import type { Text } from '../../tutor/app/text/text.ts';
+import { type PaintedLine, terminalLines } from '../blocks/terminal-lines.ts';
+import { drawChart } from '../charts/draw-chart.ts';
+import type { Theme } from '../theme.ts';
+import { composeCloseUp } from './compose-close-up.ts';
 import type { TabLines } from './tab-lines.ts';
 
 /** The cells before each line, for the mark of the selected link. */

@@ -1,17 +1,18 @@
 /** Lays out a close-up in characters: its headline, its drawing, its notes and its links. */
+
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
-import type { Statement } from '../../pictures/close-ups/frame.ts';
 import { clip, neutralise, wrap } from '../../words/line.ts';
-import type { PaneSize } from '../parts/pane.ts';
-import type { TabLines } from '../parts/xray/tab-lines.ts';
-import { healthStyle, type Theme } from '../theme.ts';
-import { drawController } from './controller.ts';
-import { apiServerInScene } from './in-scene/api-server.ts';
-import { etcdInScene } from './in-scene/etcd.ts';
-import { schedulerInScene } from './in-scene/scheduler.ts';
-import { drawKubelet } from './kubelet.ts';
-import { drawPacket } from './packet.ts';
-import { podNetworkInScene } from './pod-network/pod-network.ts';
+import { drawController } from '../close-ups/controller.ts';
+import { apiServerInScene } from '../close-ups/in-scene/api-server.ts';
+import { etcdInScene } from '../close-ups/in-scene/etcd.ts';
+import { schedulerInScene } from '../close-ups/in-scene/scheduler.ts';
+import { drawKubelet } from '../close-ups/kubelet.ts';
+import { drawPacket } from '../close-ups/packet.ts';
+import { podNetworkInScene } from '../close-ups/pod-network/pod-network.ts';
+import { hanging } from '../close-ups/shapes.ts';
+import type { PaneSize } from '../pane.ts';
+import type { Theme } from '../theme.ts';
+import type { TabLines } from './tab-lines.ts';
 
 /** Wider lines are hard to follow. */
 const widest = 112;
@@ -57,17 +58,4 @@ function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
     case 'controller':
       return drawController(closeUp, room, theme);
   }
-}
-
-/** Wraps a statement beside its glyph. */
-export function hanging(
-  { health, text }: Statement,
-  width: number,
-  theme: Theme,
-  paint: (line: string) => string,
-): string[] {
-  return wrap(neutralise(text), width - 2).map((line, at) => {
-    const painted = health === 'broken' ? theme.paint(healthStyle[health], paint(line)) : paint(line);
-    return `${at === 0 ? theme.glyph(health) : ' '} ${painted}`;
-  });
 }

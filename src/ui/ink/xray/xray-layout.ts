@@ -1,8 +1,8 @@
 /** The X-ray takes the rows of the text and the scene. Below it stay the last rows of the output, what to do now, and the prompt. */
-import { isAtPrompt } from '../../../tutor/core/common-state.ts';
-import type { TerminalModel } from '../../terminal-model.ts';
-import { toDoRows } from '../../work/to-do.ts';
-import { inputRows, isWorkScreen } from '../../work/work-layout.ts';
+import { isAtPrompt } from '../../tutor/core/common-state.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import { toDoRows } from '../work/to-do.ts';
+import { inputRows, isWorkScreen } from '../work/work-layout.ts';
 
 /** The rows of each part below the header, from top to bottom. The first three count the rule above them. */
 export interface XRayLayout {

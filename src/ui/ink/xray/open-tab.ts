@@ -1,13 +1,13 @@
 /** The lines of the X-ray's open tab. */
 
-import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { Inspection } from '../../../pictures/xray/inspection.ts';
-import { withMemoryAsAsked } from '../../../pictures/xray/tabs/tab-content.ts';
-import type { Text } from '../../../tutor/app/text/text.ts';
-import { holds } from '../../../words/matching.ts';
-import type { TerminalModel } from '../../terminal-model.ts';
-import type { Theme } from '../../theme.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import type { Inspection } from '../../pictures/xray/inspection.ts';
+import { withMemoryAsAsked } from '../../pictures/xray/tabs/tab-content.ts';
+import type { Text } from '../../tutor/app/text/text.ts';
+import { holds } from '../../words/matching.ts';
 import type { PaneSize } from '../pane.ts';
+import type { TerminalModel } from '../terminal-model.ts';
+import type { Theme } from '../theme.ts';
 import { composeTab, markWidth } from './compose-tab.ts';
 import { filterLines, foldLines, type TabLines } from './tab-lines.ts';
 import { xrayLayout } from './xray-layout.ts';
