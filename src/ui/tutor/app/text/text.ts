@@ -23,6 +23,7 @@ import { projectWords } from '../../modes/project/words.ts';
 import { sandboxWords } from '../../modes/sandbox/words.ts';
 import { talkWords } from '../../modes/talk/words.ts';
 import { websiteWords } from '../../modes/website/words.ts';
+import { findWords } from '../../prompt/find-words.ts';
 import { glossaryWords } from '../../prompt/glossary-words.ts';
 import { shellWords } from '../../prompt/shell/words.ts';
 import { outsideEditorWords } from '../../prompt/text-editor/outside-words.ts';
@@ -41,6 +42,7 @@ function collect(language: Language) {
     course: courseWords[language],
     website: websiteWords[language],
     exam: examWords[language],
+    find: findWords[language],
     glossary: glossaryWords[language],
     home: homeWords[language],
     incident: onCallWords[language],

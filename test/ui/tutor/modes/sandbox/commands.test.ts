@@ -1,6 +1,7 @@
 /** The rows of the sandbox's menus, and what choosing them does. */
+
 import { expect, test } from 'vitest';
-import { menuCommands } from '../../../../../src/ui/tutor/modes/sandbox/commands.ts';
+import { createCommands } from '../../../../../src/ui/tutor/app/commands/commands.ts';
 import { menuRows } from '../../../../../src/ui/tutor/modes/sandbox/menu.ts';
 import { memoryFiles, memoryPlatform } from '../../../../support/memory-platform.ts';
 import { callsOf, type Row, spies } from '../../app/commands/give.ts';
@@ -28,8 +29,8 @@ const base = (spy: Spy): Parts => ({
     save: () => '{}',
   },
   shell: spies(spy, 'submit suggest'),
-  sandbox: { markAsSaved: () => {} },
-  workspaces: spies(spy, 'openWebsite'),
+  sandbox: { markAsSaved: () => {}, replaceByWebsite: spy('website') },
+  workspaces: { enterNewSandbox: spy('enter') },
 });
 
 const menu = (kind: string, query = '', path: string[] = []) => ({
@@ -88,12 +89,16 @@ test.each<Row>([
     ['overlays.closed', 'submit share', `say ${sandbox.sharedInBrowser}`],
   ],
   ['menuChoose', { ...menu('sandbox', sandbox.shareAbout), ...diskFull }, [unsaved]],
-  ['menuChoose', website, ['openWebsite', 'load']],
-  ['menuChoose', { ...website, ...changed }, ['openWebsite', 'load', `say ${sandbox.previousKept(name)}`]],
+  ['menuChoose', website, ['website', 'load', 'enter', `say ${sandbox.invitation}`]],
+  [
+    'menuChoose',
+    { ...website, ...changed },
+    ['website', 'load', 'enter', `say ${sandbox.invitation}`, `say ${sandbox.previousKept(name)}`],
+  ],
   ['menuChoose', { ...website, ...changed, ...diskFull }, [unsaved, 'overlays.closed', 'load']],
   [
     'menuChoose',
-    { ...website, workspaces: { openWebsite: () => Promise.reject(new Error('no file')) } },
+    { ...website, sandbox: { replaceByWebsite: () => Promise.reject(new Error('no file')) } },
     ['load', `say ${sandbox.failed('no file')}`],
   ],
   ['saveAs - ../my: day', {}, [`say ${sandbox.saved(pathOf('my-day'))}`]],
@@ -117,7 +122,7 @@ test.each([
       loading = work;
     },
   }));
-  menuCommands(tutor).menuChoose();
+  createCommands(tutor).menuChoose('', '');
   await loading;
   expect(calls).toEqual(expected);
 });
