@@ -11,8 +11,8 @@ import { createTheme } from '../../../ui/ink/theme.ts';
 import { setUpTutor } from '../../../ui/tutor/app/set-up.ts';
 import type { ClusterProvider } from '../../../ui/tutor/live-cluster/cluster-provider.ts';
 import { WorldProvider } from '../../../ui/tutor/live-cluster/provider.ts';
-import { emptyOverview } from '../../../ui/tutor/modes/practice/empty-overview.ts';
 import { createNodePlatform } from '../../nodejs/platform.ts';
+import { noLessons } from '../no-lessons.ts';
 
 export const size = { width: 120, height: 40 };
 const theme = createTheme({ hasColour: true, isAscii: false });
@@ -23,13 +23,11 @@ export function fail(error: unknown): never {
 
 /** The sandbox at 120×40, not yet connected to a terminal. It saves nothing. */
 export function openSandbox(cluster: ClusterProvider): TerminalApp {
-  const overview = () => emptyOverview;
-  const lessons = { list: () => [], keep: () => undefined, start: async () => undefined, overview, record: () => {} };
   const app = createTerminalApp(
     {
       platform: createNodePlatform({}),
       language: 'en',
-      lessons,
+      lessons: noLessons,
       openCluster: () => cluster,
       progressPath: '',
       message: '',

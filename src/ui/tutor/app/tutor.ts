@@ -8,6 +8,8 @@ import { InputError } from '../../../platform/input-error.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { CommandId } from '../../words/command-id.ts';
 import type { Channel, Commands } from '../core/channel.ts';
+import type { EffectEvent } from '../core/outcomes.ts';
+import { say } from '../core/outcomes.ts';
 import { policyOf } from '../core/policy.ts';
 import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
 import { noCluster } from '../live-cluster/static-cluster.ts';
@@ -27,11 +29,12 @@ import { LessonList } from '../modes/workspaces/lesson-list.ts';
 import { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { Folding } from '../prompt/shell/folding.ts';
 import type { ShellPane } from '../prompt/shell/shell-pane.ts';
+import { goOnAfterLeaving } from './after-leaving.ts';
 import { createCommands } from './commands/commands.ts';
+import { openPrompt } from './open-prompt.ts';
 import type { TutorOptions } from './options.ts';
-import type { EffectEvent, TutorEvent } from './statechart/events.ts';
+import type { TutorEvent } from './statechart/events.ts';
 import { activeStatesOf, type TutorSnapshot, tutorMachine } from './statechart/machine.ts';
-import { say } from './statechart/outcome.ts';
 import { createState, type TutorState } from './statechart/state.ts';
 import type { Text } from './text/text.ts';
 import { textFor } from './text/text.ts';
@@ -45,7 +48,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly lessonList: LessonList;
   readonly sandbox: Sandbox;
   readonly demo: WelcomeDemo | undefined;
-  readonly workspaces: Workspaces = new Workspaces(this);
+  readonly workspaces: Workspaces;
   readonly exam: OpenExam;
   /** Replaces the options during a talk from the list. Its lessons neither read nor write the learner's progress. */
   chosenTalk: TutorOptions | undefined;
@@ -75,6 +78,16 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     this.view = view;
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
+    this.workspaces = new Workspaces(this, {
+      options: () => this.options,
+      lessonList: this.lessonList,
+      sandbox: this.sandbox,
+      shell: () => this.shell,
+      openPrompt: (shell, history) => openPrompt(this, shell, history),
+      isPresented: (id) => this.options.talk?.lessonOf(id) !== undefined,
+      isInChosenTalk: () => this.chosenTalk !== undefined,
+      onLeft: (left) => goOnAfterLeaving(this, left),
+    });
     this.demo = options.openDemo && new WelcomeDemo(options.openDemo, () => this.#showDemo());
     this.exam = new OpenExam(this, options, this.workspaces);
     this.actor = createActor(tutorMachine, {

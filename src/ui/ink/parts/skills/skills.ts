@@ -4,11 +4,11 @@ import type { Action } from '../../../tutor/app/views/action.ts';
 import { skillMapOn } from '../../../tutor/modes/home/skills/skill-map.ts';
 import { type SkillsView, type SkillView, skillsViewOf } from '../../../tutor/modes/home/skills/view.ts';
 import { cells, ends, firstAround, neutralise, toWidth } from '../../../words/line.ts';
+import { inside, type PaneView, plainPane } from '../../pane.ts';
 import { joined, type Row, rowsFrom } from '../../rows.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import { standingSign } from '../list-rows.ts';
 import { offerRow } from '../offers.ts';
-import { inside, type PaneView, plainPane } from '../pane.ts';
 import { examBar, legendOf, signOf } from './skill-signs.ts';
 
 /** A smaller terminal gets one list that scrolls. */
@@ -21,7 +21,7 @@ type RowPane = Omit<PaneView, 'lines' | 'width'> & { readonly rows: readonly Row
 /** @returns the rows between the header and the footer */
 export function skillRows(model: TerminalModel): Row[] {
   const { width, height, skills } = model.state;
-  const view = skillsViewOf(skillMapOn(model), model.text);
+  const view = skillsViewOf(skillMapOn(model), model.state.language);
   const selected = [view.weakest, ...view.areas].flatMap((group) => group.skills)[skills.row];
   const panes =
     width >= fullFrom.width && height >= fullFrom.height

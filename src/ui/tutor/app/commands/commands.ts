@@ -7,7 +7,7 @@ import { homeCommands } from '../../modes/home/commands.ts';
 import { skillCommands } from '../../modes/home/skills/commands.ts';
 import { projectCommands } from '../../modes/project/commands.ts';
 import { menuCommands } from '../../modes/sandbox/commands.ts';
-import { leaveTalk, talkCommands } from '../../modes/talk/commands.ts';
+import { interruptTalk, leaveTalk, talkCommands } from '../../modes/talk/commands.ts';
 import { pagerCommands } from '../../prompt/paging.ts';
 import type { DecidedCommand } from '../statechart/decide.ts';
 import type { Tutor } from '../tutor.ts';
@@ -15,6 +15,7 @@ import { attachCommands } from './attach.ts';
 import { clockCommands } from './clock.ts';
 import { editorCommands } from './editor.ts';
 import { lessonCommands } from './lesson.ts';
+import { quitCommands } from './quit.ts';
 import { slowlyCommands } from './slowly.ts';
 import { timelineCommands } from './timeline.ts';
 import { viewCommands } from './views.ts';
@@ -26,9 +27,24 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...clockCommands(tutor, () => tutor.run?.goToGoal()),
     ...editorCommands(tutor),
     ...examCommands(tutor, tutor.exam, tutor.options.exams, tutor.workspaces),
-    ...homeCommands(tutor),
+    ...homeCommands(tutor, {
+      workspaces: tutor.workspaces,
+      website: tutor.demo,
+      nextIncident: (level) => tutor.options.lessons.nextIncident?.(level),
+      present: (id, minutes) => tutor.present(id, minutes),
+    }),
     ...lessonCommands(tutor),
-    ...menuCommands(tutor),
+    ...menuCommands(tutor, tutor.options, {
+      sandbox: tutor.sandbox,
+      shell: () => tutor.shell,
+      isInLesson: () => tutor.run !== undefined,
+      enterSandbox: () => tutor.workspaces.enterNewSandbox(),
+      speaker: () =>
+        tutor.talk && {
+          interrupt: () => interruptTalk(tutor),
+          openShell: () => tutor.talk?.send({ type: 'shell.opened' }),
+        },
+    }),
     ...pagerCommands(tutor, () => tutor.shell),
     ...talkCommands(tutor, () => tutor.talk),
     leaveTalk: () => leaveTalk(tutor, tutor.workspaces, tutor.chosenTalk && tutor.talk),
@@ -37,7 +53,8 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
       shell: () => tutor.shell,
       isPlain: tutor.view.echo !== undefined,
     }),
-    ...skillCommands(tutor),
+    ...quitCommands(tutor),
+    ...skillCommands(tutor, tutor.workspaces, () => tutor.shell !== undefined),
     ...slowlyCommands(tutor),
     ...timelineCommands(tutor, () => tutor.shell?.interrupt()),
     ...viewCommands(tutor, {

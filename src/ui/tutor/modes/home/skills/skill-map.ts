@@ -4,21 +4,12 @@ import { EXAMS } from '../../../../../lessons/exam/plan.ts';
 import type { SkillStanding, SkillState } from '../../../../../lessons/skills/learner.ts';
 import { SKILL_AREAS, type SkillArea } from '../../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
-import type { TutorState } from '../../../app/statechart/state.ts';
-import { textFor } from '../../../app/text/text.ts';
 import { isOpen } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
-import type { SolidCount } from '../../course/route-progress.ts';
-import { countSolid, type RouteProgress, routeOf, solidOn } from '../../course/route-progress.ts';
+import { countSolid, type RouteProgress, routeOf, type SolidCount, solidOn } from '../../course/route-progress.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import type { SkillsOverview } from '../../practice/overview.ts';
-
-/** The part of the view model that the map is made of. */
-interface MapSource {
-  readonly allLessons: readonly LessonSummary[];
-  readonly overview: () => SkillsOverview;
-  readonly state: TutorState;
-}
+import type { HomeModel } from '../model.ts';
 
 export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' | 'state'> {
   readonly id: string;
@@ -53,7 +44,7 @@ export function skillMapOf(
   language: Language,
 ): SkillMap {
   const byId = new Map(allLessons.map((lesson) => [lesson.id, lesson]));
-  const progress = routeOf(allLessons, textFor(language));
+  const progress = routeOf(allLessons, language);
   const ahead = lessonsAhead(allLessons, progress);
   const mapped = ({ skill, state, dueInDays, misses }: SkillStanding): MappedSkill => {
     const lessons = skill.lessons.flatMap((id) => byId.get(id) ?? []);
@@ -76,11 +67,11 @@ export function skillMapOf(
   return { ...countSolid(standings), route, areas, weakest, exams, rows };
 }
 
-export function skillMapOn({ allLessons, overview, state }: MapSource): SkillMap {
+export function skillMapOn({ allLessons, overview, state }: HomeModel): SkillMap {
   return skillMapOf(overview(), allLessons, state.language);
 }
 
-export function selectedSkill(model: MapSource): MappedSkill | undefined {
+export function selectedSkill(model: HomeModel): MappedSkill | undefined {
   return skillMapOn(model).rows[model.state.skills.row];
 }
 
@@ -115,7 +106,7 @@ export function firstRowOf(area: SkillArea, { rows, weakest }: SkillMap): number
   return rows.findIndex((skill, row) => row >= weakest.length && skill.area === area);
 }
 
-/** @returns the id that `Tutor.begin` takes for what to do next with this skill */
+/** @returns the id that `Channel.begin` takes for what to do next with this skill */
 export function nextStepOf({ id, lessonFirst }: MappedSkill): string {
   return lessonFirst?.id ?? practiceOf(id);
 }
