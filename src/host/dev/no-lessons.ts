@@ -1,7 +1,7 @@
 /** A provider without lessons or progress, for the benchmarks and tests of other parts. */
 
 import { emptyOverview } from '../../ui/tutor/modes/practice/empty-overview.ts';
-import type { LessonProvider } from '../../ui/tutor/modes/workspaces/provider-types.ts';
+import type { LessonProvider } from '../../ui/tutor/modes/workspaces/lesson-provider.ts';
 
 const noIncidents = [] as const;
 

@@ -1,5 +1,6 @@
 /** A small fake cluster and lesson without a simulation, for tests of the screens. */
 
+import { noLessons } from '../../../src/host/dev/no-lessons.ts';
 import type { Hop } from '../../../src/sim/cluster/observe/hops.ts';
 import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';
@@ -20,7 +21,7 @@ import type { LessonSummary } from '../../../src/ui/tutor/modes/course/lesson-su
 import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/lesson-run.ts';
 import type { LessonView } from '../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { emptyOverview } from '../../../src/ui/tutor/modes/practice/empty-overview.ts';
-import type { LessonProvider } from '../../../src/ui/tutor/modes/workspaces/provider-types.ts';
+import type { LessonProvider } from '../../../src/ui/tutor/modes/workspaces/lesson-provider.ts';
 import { createEditor } from '../../../src/ui/tutor/prompt/shell/line-editor.ts';
 import { createScrollback, print } from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import type { Health } from '../../../src/ui/words/health.ts';
@@ -418,10 +419,8 @@ export const fakeQuestion: LessonView = {
 
 export function fakeLessonProvider(): LessonProvider {
   return {
+    ...noLessons,
     list: () => fakeLessons,
-    keep: () => undefined,
-    overview: () => emptyOverview,
-    record: () => {},
     start: async (id) => (fakeLessons.some((lesson) => lesson.id === id) ? fakeRun() : undefined),
   };
 }

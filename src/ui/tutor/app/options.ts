@@ -9,7 +9,7 @@ import type { ExamOptions } from '../modes/exam/open-exam.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import type { Demo } from '../modes/website/website.ts';
-import type { LessonProvider } from '../modes/workspaces/provider-types.ts';
+import type { LessonProvider } from '../modes/workspaces/lesson-provider.ts';
 import type { Tutor } from './tutor.ts';
 
 export interface TutorOptions extends ExamOptions {

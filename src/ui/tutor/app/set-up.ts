@@ -28,7 +28,7 @@ import type { OpenedTalk } from '../modes/talk/player/saved-talk.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import { openDemo, openWebsite } from '../modes/website/website.ts';
 import { createLessonProvider } from '../modes/workspaces/create-lesson-provider.ts';
-import type { LessonProvider } from '../modes/workspaces/provider-types.ts';
+import type { LessonProvider } from '../modes/workspaces/lesson-provider.ts';
 import { laptopShell } from '../prompt/shell/laptop-shell.ts';
 import { Editors } from '../prompt/text-editor/editors.ts';
 import type { KeptAside } from '../saving/clusters/unopened-session.ts';
@@ -267,7 +267,6 @@ async function lessonProviderOf(
     attach: settings.attach,
     heads: library.heads,
     relevance: library.relevance,
-    lessons: library.lessons,
     lessonOf(id) {
       const lesson = library.lessonOf(id);
       return lesson && commandOf(id) ? withoutBash(lesson) : lesson;

@@ -113,6 +113,6 @@ function beginIncident({ incident, level, area, catalogue }: Link, tutor: Tutor)
   const seed = isNew ? 0 : incident === 'today' ? seedOfDay(Date.now()) : incident;
   const plan = planOfId(['incident', seed, level ?? 1, ...(area ? [area] : [])].join('-'));
   if (plan === undefined) tutor.say(pageText[tutor.state.language].badIncident);
-  else if (isNew) tutor.begin(tutor.options.lessons.nextIncident?.(level ? plan.level : undefined));
+  else if (isNew) tutor.begin(tutor.options.lessons.nextIncident(level ? plan.level : undefined));
   else tutor.begin(incidentId(plan), catalogue);
 }

@@ -26,7 +26,6 @@ test('the first screen selects the most recent lesson, not the first', async () 
     return createLessonProvider({
       files: nodeFiles,
       heads: lessons.map(headOf),
-      lessons: () => lessons,
       lessonOf: (id) => lessons.find((lesson) => lesson.id === id),
       store: new ProgressStore(nodeFiles, folder),
       progressPath,

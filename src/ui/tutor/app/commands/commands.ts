@@ -30,7 +30,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...homeCommands(tutor, {
       workspaces: tutor.workspaces,
       website: tutor.demo,
-      nextIncident: (level) => tutor.options.lessons.nextIncident?.(level),
+      nextIncident: (level) => tutor.options.lessons.nextIncident(level),
       present: (id, minutes) => tutor.present(id, minutes),
     }),
     ...workCommands(tutor),

@@ -9,7 +9,7 @@ export function quitCommands(tutor: Tutor) {
     /** The word and Ctrl-Q quit at once, unless that interrupts a talk or an exam; a key that may be a slip asks first. */
     quit(how: string) {
       const { present, quitAgain, quitUnsaved } = tutor.text();
-      const usualWarning = tutor.options.lessons.saveProgress?.() === false ? quitUnsaved : quitAgain;
+      const usualWarning = tutor.options.lessons.saveProgress() ? quitAgain : quitUnsaved;
       const warning = tutor.options.talk ? present.quitAgain : tutor.exam.warningBeforeQuit(shownAs(how));
       const isSlip = ['q', 'ctrl+c', 'ctrl+d'].includes(how);
       if ((warning === undefined && !isSlip) || tutor.confirms('quit', warning ?? usualWarning(shownAs(how))))

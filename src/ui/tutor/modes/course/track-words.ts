@@ -23,7 +23,7 @@ const english = {
   projects: 'Projects',
 } as Record<string, string>;
 
-export type TrackWords = typeof english;
+type TrackWords = typeof english;
 
 const spanish: TrackWords = {
   basics: 'Primeros pasos',

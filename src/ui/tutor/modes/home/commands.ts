@@ -8,6 +8,7 @@ import { learningWords } from '../lesson/learning-words.ts';
 import { PLACEMENT, TODAY } from '../practice/ids.ts';
 import type { WelcomeDemo } from '../website/welcome-website.ts';
 import { websiteWords } from '../website/words.ts';
+import type { LessonProvider } from '../workspaces/lesson-provider.ts';
 import type { Workspaces } from '../workspaces/workspaces.ts';
 import { firstEntry } from './lists/entries.ts';
 import type { RowPath } from './lists/folding.ts';
@@ -20,7 +21,7 @@ import { selectedSkill } from './skills/skill-map.ts';
 interface HomeParts {
   readonly workspaces: Workspaces;
   readonly website: WelcomeDemo | undefined;
-  readonly nextIncident: (level?: number) => string | undefined;
+  readonly nextIncident: LessonProvider['nextIncident'];
   /** Starts a lesson as a talk. */
   readonly present: (id: string, minutes: number | undefined) => void;
 }

@@ -3,7 +3,7 @@
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import { lessonAfter, nextLesson } from '../course/next-lesson.ts';
 import { TODAY } from '../practice/ids.ts';
-import type { LessonProvider } from '../workspaces/provider-types.ts';
+import type { LessonProvider } from '../workspaces/lesson-provider.ts';
 import { rowsInSight } from './lists/list.ts';
 import type { HomeChannel, HomeModel } from './model.ts';
 import { openSeriesOf } from './model.ts';
@@ -19,7 +19,7 @@ export function prepareAhead(tutor: HomeChannel, lessons: LessonProvider, talk?:
     const ids = lessonsAhead(tutor.model(), lessons.nextIncident, talk);
     looks = ids.join() === seen ? looks + 1 : 1;
     seen = ids.join();
-    if (looks === 2) lessons.prepare?.(ids);
+    if (looks === 2) lessons.prepare(ids);
   }, lookEveryMs);
   return () => clearInterval(timer);
 }
@@ -35,7 +35,7 @@ export function lessonsAhead(
     const row = rowsInSight(model)[state.homeRow]?.row;
     const to = row?.kind === 'choice' ? row.leadsTo : undefined;
     const today = screen === 'welcome' && model.overview().today.length > 0 ? [TODAY] : [];
-    if (to?.kind === 'incident' && incidentOf) return [incidentOf(to.level)];
+    if (to?.kind === 'incident') return [incidentOf(to.level)];
     return to?.kind === 'lesson' || to?.kind === 'talk' ? [to.id, ...today] : today;
   }
   // A series prepares its own exercises.

@@ -31,7 +31,7 @@ const english = {
   },
 };
 
-export type OnCallWords = typeof english;
+type OnCallWords = typeof english;
 
 const spanish: OnCallWords = {
   level: (level) => `Incidente con ${['una causa', 'dos causas', 'tres causas'][level - 1]}`,

@@ -88,7 +88,7 @@ const english = {
   },
 };
 
-export type PracticeWords = typeof english;
+type PracticeWords = typeof english;
 
 const spanish: PracticeWords = {
   preparing: 'Preparando el ejercicio…',

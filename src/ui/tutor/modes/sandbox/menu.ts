@@ -29,7 +29,7 @@ export interface MenuRow {
   readonly choice: MenuChoice;
 }
 
-export const clusterNames = ['single', 'small', 'ha', 'big', 'lab', 'bare', 'cloud', 'pair'] as const;
+const clusterNames = ['single', 'small', 'ha', 'big', 'lab', 'bare', 'cloud', 'pair'] as const;
 
 export function menuRows(model: MenuModel): readonly MenuRow[] {
   const { filters } = model.state.find;

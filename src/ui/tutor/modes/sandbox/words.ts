@@ -83,7 +83,7 @@ const english = {
   } as Partial<Record<string, string>>,
 };
 
-export type SandboxWords = typeof english;
+type SandboxWords = typeof english;
 
 const spanish: SandboxWords = {
   title: 'Modo libre',

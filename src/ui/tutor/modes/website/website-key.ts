@@ -10,7 +10,7 @@ export interface Flip {
   readonly line: string;
 }
 
-export interface WebsiteKeyView {
+interface WebsiteKeyView {
   /** What the next press does. */
   readonly offer: string;
   /** The command of the last press, and a sentence that says what to watch. */

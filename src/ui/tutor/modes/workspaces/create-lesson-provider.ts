@@ -29,7 +29,7 @@ import type { OwnOptions, PracticeOptions } from '../practice/options.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
 import type { PracticeSeries } from '../practice/practice.ts';
 import type { OpenProject } from '../project/open-project.ts';
-import type { LessonProvider } from './provider-types.ts';
+import type { LessonProvider } from './lesson-provider.ts';
 
 type Practice = Pick<PracticeSeries, 'next' | 'prepare'>;
 
@@ -37,8 +37,7 @@ export interface LessonProviderOptions extends LessonServices {
   /** Metadata for the list of lessons. */
   readonly heads: readonly LessonHead[];
   readonly relevance?: Relevance;
-  /** The full lessons, loaded only when they are needed. */
-  readonly lessons: () => readonly Lesson[];
+  /** Loads a full lesson. */
   readonly lessonOf: (id: string) => Lesson | undefined;
   /** Loads the code of incidents. */
   readonly incidents?: () => Promise<Incidents>;

@@ -17,7 +17,7 @@ import type { Onward, TextPage, TextPageView } from '../course/text-page.ts';
 import { courseWords } from '../course/words.ts';
 import { onCallWords } from '../incident/words.ts';
 import type { LessonView } from '../lesson/step-view.ts';
-import type { LessonProvider } from './provider-types.ts';
+import type { LessonProvider } from './lesson-provider.ts';
 
 export class LessonList {
   readonly #provider: LessonProvider;
@@ -81,7 +81,7 @@ export class LessonList {
   endOf(chapter: Chapter, series: string, cluster: ClusterProvider): TextPage {
     const lastView = memoizeLast<TextPageView>();
     const viewIn = (language: Language) =>
-      chapterEndOf(chapter, this.all(language), (id) => this.#provider.keepOf?.(id, language) ?? '', language);
+      chapterEndOf(chapter, this.all(language), (id) => this.#provider.keepOf(id, language), language);
     return { series, cluster, view: (language) => lastView([language], () => viewIn(language)) };
   }
 }

@@ -29,7 +29,7 @@ import type { Sandbox, SandboxOptions } from '../sandbox/sandbox.ts';
 import { sandboxWords } from '../sandbox/words.ts';
 import { websiteWords } from '../website/words.ts';
 import type { LessonList } from './lesson-list.ts';
-import type { LessonProvider } from './provider-types.ts';
+import type { LessonProvider } from './lesson-provider.ts';
 
 export interface Workspace {
   readonly cluster: ClusterProvider;
@@ -224,7 +224,7 @@ export class Workspaces {
     });
     const plan = planOfId(id);
     const loading = tutor.load(opening);
-    const preview = linkedStep === undefined ? this.#options.lessons.previewOf?.(id) : undefined;
+    const preview = linkedStep === undefined ? this.#options.lessons.previewOf(id) : undefined;
     if (preview) this.#showPreview(preview);
     else if (plan) this.#showPreview(previewOfIncident(plan), 0);
     return loading;
@@ -234,7 +234,7 @@ export class Workspaces {
   async loadReview(request: ReviewRequest, isWanted: () => boolean): Promise<void> {
     // From now on, the provider no longer saves that lesson.
     this.#lastLesson = undefined;
-    const run = await this.#options.lessons.review?.(request);
+    const run = await this.#options.lessons.review(request);
     if (!run || !isWanted()) return;
     this.#enter({ ...this.#withShell(run.cluster), run });
     this.#tutor.say(reviewWords[this.#language][request.isBegun ? 'asLeft' : 'asItStarts']);
@@ -277,9 +277,9 @@ export class Workspaces {
       cluster: () => this.#parts.sandbox.cluster,
     };
     const opening = this.#options.lessons
-      .practise?.(id, request)
+      .practise(id, request)
       .then((next) => next && ('series' in next ? this.#enterPage(next) : this.#enterLesson(next)));
-    if (opening) await this.#tutor.load(opening, practiceWords[this.#language].preparing);
+    await this.#tutor.load(opening, practiceWords[this.#language].preparing);
   }
 
   #enter(workspace: Workspace): void {

@@ -23,7 +23,6 @@ export function tinyTutor(...lessons: WrittenLesson[]) {
   const store = new ProgressStore(files, '/state', () => clock.nowMs);
   const services: LessonProviderOptions = {
     ...{ files, store, progressPath: '/state/progress.json', speed: 1, heads: lessons.map(headOf) },
-    lessons: () => lessons,
     lessonOf: (id) => lessons.find((lesson) => lesson.id === id),
     now: () => new Date(clock.nowMs++).toISOString(),
     openShell: (_gateway, { shell }) => shell,

@@ -49,10 +49,12 @@ export function lessonGroup(
 
 /** @returns a group for each level of the incidents, or else for each domain or track, in the order of the lessons */
 export function groupsByHeading(lessons: readonly LessonSummary[], language: Language, path?: Path): Group[] {
-  const nameOf = ({ heading, level, track }: LessonSummary) =>
-    path === 'on-call' ? courseWords[language].level(level) : (heading ?? trackWords[language][track] ?? track);
-  const named = (name: string) => lessons.filter((lesson) => nameOf(lesson) === name);
-  return [...new Set(lessons.map(nameOf))].map((name) => lessonGroup(name, named(name), language));
+  const keyOf = ({ heading, level, track }: LessonSummary) => (path === 'on-call' ? level : (heading ?? track));
+  return [...new Set(lessons.map(keyOf))].map((key) => {
+    const name = typeof key === 'number' ? courseWords[language].level(key) : (trackWords[language][key] ?? key);
+    const own = lessons.filter((lesson) => keyOf(lesson) === key);
+    return lessonGroup(name, own, language);
+  });
 }
 
 /** @returns a row for each of these paths that has lessons */

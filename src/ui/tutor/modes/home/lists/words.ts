@@ -128,11 +128,11 @@ const english = {
   covers: (covered: number, all: number) => `The lessons practise ${covered} of its ${all} competences.`,
 };
 
-export function roughTime(minutes: number): string {
+function roughTime(minutes: number): string {
   return minutes < 90 ? `${minutes} min` : `${Math.round(minutes / 60)} h`;
 }
 
-export type HomeWords = typeof english;
+type HomeWords = typeof english;
 
 const spanish: HomeWords = {
   motto: 'Kubernetes, descompuesto. Rómpelo, míralo, arréglalo.',

@@ -2,8 +2,7 @@
 
 import type { SkillState } from '../../../../../lessons/skills/learner.ts';
 import type { SkillArea } from '../../../../../lessons/skills/skill.ts';
-import type { Bilingual } from '../../../../../sim/lib/language.ts';
-import { counted } from '../../../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../../../sim/lib/language.ts';
 
 const english = {
   title: 'Skills',

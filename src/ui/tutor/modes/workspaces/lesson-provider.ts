@@ -29,30 +29,30 @@ export interface LessonProvider {
     linkedStep?: number,
   ): Promise<LessonRun | undefined>;
   /** @returns what can be read of a lesson while it starts; undefined for the speaker and the audience of a talk */
-  previewOf?(id: string): Preview | undefined;
+  previewOf(id: string): Preview | undefined;
   /** @returns the lesson's sentence to keep, Markdown */
-  keepOf?(id: string, language: Language): string;
+  keepOf(id: string, language: Language): string;
   /** @returns the id of the unfinished incident of this level, or of any; else that of a new one */
-  nextIncident?(level?: number): string;
+  nextIncident(level?: number): string;
   /** @returns the same array until the progress changes */
-  unfinishedIncidents?(): readonly UnfinishedIncident[];
+  unfinishedIncidents(): readonly UnfinishedIncident[];
   /** Prepares these lessons in the background, so that they open at once. Their errors show only when they are opened. */
-  prepare?(ids: readonly string[]): void;
+  prepare(ids: readonly string[]): void;
   /** Saves the open lesson's cluster and any unsaved progress, before the learner leaves. @returns the problem if the cluster cannot be saved */
   keep(): SaveProblem | undefined;
   /** Tries again to save the progress, if that has failed. @returns whether all of it is saved */
-  saveProgress?(): boolean;
+  saveProgress(): boolean;
   /** @returns what has happened to the progress file since the last call */
-  takeNotices?(): readonly ProgressNotice[];
+  takeNotices(): readonly ProgressNotice[];
   /** @returns the names of the clusters saved in the sandbox since the last call, because another tutor had continued their lesson */
-  takeCopies?(): readonly string[];
+  takeCopies(): readonly string[];
   /** @returns the same object until the progress or the day changes */
   overview(): SkillsOverview;
   /** @returns the ids of the states that the coach has explained to this learner */
-  explained?(): readonly string[];
-  keepExplained?(id: string): void;
+  explained(): readonly string[];
+  keepExplained(id: string): void;
   /** Opens a task of a graded exam again. */
-  review?(request: ReviewRequest): Promise<LessonRun | undefined>;
+  review(request: ReviewRequest): Promise<LessonRun | undefined>;
   /** Saves results that rate the learner's skills. */
   record(attempts: readonly Attempt[]): void;
   /**
@@ -60,5 +60,5 @@ export interface LessonProvider {
    * @returns   its next exercise or page
    * @throws    InputError with what to do instead, if there is nothing to practise
    */
-  practise?(id: string, request: SeriesRequest): Promise<LessonRun | TextPage | undefined>;
+  practise(id: string, request: SeriesRequest): Promise<LessonRun | TextPage | undefined>;
 }
