@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findTerms } from '../../../src/ui/tutor/prompt/glossary-search.ts';
+import { glossaryWords } from '../../../src/ui/tutor/prompt/glossary-words.ts';
 import { holds, holdsPhrase, rank } from '../../../src/ui/words/matching.ts';
-import { text } from '../tutor/stub-tutor.ts';
 
 test('a match at the start ranks before one at a word, inside a word and in the initials', () => {
   const names = ['a big', 'cab', 'x/ab', 'x-ab', 'x ab', 'abc', 'ba'];
@@ -24,5 +24,5 @@ test.each([
   ['pod', 'pod'],
   ['zzz', undefined],
 ])('the glossary finds %s as %s', (query, name) => {
-  expect(findTerms(text, query)[0]?.name).toBe(name);
+  expect(findTerms(glossaryWords.en, query)[0]?.name).toBe(name);
 });

@@ -1,8 +1,7 @@
 /** Finds terms in the glossary. */
 
 import { holds, rank } from '../../words/matching.ts';
-import type { Text } from '../app/text/text.ts';
-import { glossaryWords } from './glossary-words.ts';
+import { type GlossaryWords, glossaryWords } from './glossary-words.ts';
 
 interface Term {
   readonly name: string;
@@ -10,12 +9,12 @@ interface Term {
 }
 
 /** @returns the glossary's entries with this in their English or Spanish name, best first */
-export function findTerms({ glossary }: Text, query: string): readonly Term[] {
+export function findTerms(glossary: GlossaryWords, query: string): readonly Term[] {
   const terms = Object.entries(glossary.explanations)
     .map(([term, about]) => ({
       name: glossary.nameOf(term),
       about,
-      names: `${term} ${glossaryWords['es'].nameOf(term)}`,
+      names: `${term} ${glossaryWords.es.nameOf(term)}`,
     }))
     .filter(({ names }) => holds(names, query.replace(/(?<=...)s$/, '')))
     .sort((a, b) => a.name.length - b.name.length);

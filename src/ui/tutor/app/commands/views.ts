@@ -64,7 +64,7 @@ export function viewCommands(tutor: AppChannel, { component, folding, meaningOf 
       const model = tutor.model();
       if (term === '' || !isAtPrompt(model))
         return tutor.send({ type: 'window.opened', window: 'glossary', query: term });
-      const [found] = findTerms(model.text, term);
+      const [found] = findTerms(model.text.glossary, term);
       const markdown = found ? `**${found.name}:** ${found.about}` : meaningOf(term);
       if (markdown !== undefined) folding.reply({ tone: 'info', markdown });
       else tutor.say(model.text.glossary.unknown(term));

@@ -57,7 +57,7 @@ function actionRows(model: ViewModel, bindings: typeof keymap): PaletteRow[] {
 }
 
 function termRows({ text }: ViewModel, query: string): PaletteRow[] {
-  return findTerms(text, query).map(({ name }) => ({
+  return findTerms(text.glossary, query).map(({ name }) => ({
     action: { kind: 'command', command: 'word', argument: name },
     label: name,
     remark: text.find.kinds.word,

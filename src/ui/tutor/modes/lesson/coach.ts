@@ -28,6 +28,7 @@ import { coachWords, corrections } from '../../prompt/coach/words.ts';
 import { continuedPrompt, placeOf, shellPrompt, wayTo } from '../../prompt/shell/place.ts';
 import type { EndedLine, ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../prompt/text-editor/document.ts';
+import { knownLessons } from '../course/known-lessons.ts';
 import { isUnanswered } from './step.ts';
 import { wayOutOf } from './way-out.ts';
 
@@ -360,7 +361,13 @@ function situationOf(ended: EndedLine, tutor: Tutor, cluster: ClusterFacts, memo
     past: memory.past,
     hasHints: policy.offersHelp && lesson?.hintInSeconds !== undefined,
     options: lesson?.question?.isOpen ? lesson.question.options.map(({ text }) => text) : [],
-    course: { lessons: model.allLessons, arrangement: state.arrangement, open: lesson, remarks: memory.remarks },
+    course: {
+      lessons: model.allLessons,
+      known: knownLessons(model.allLessons, lesson?.id, state.arrangement),
+      open: lesson,
+      project: lesson?.project,
+      remarks: memory.remarks,
+    },
   };
 }
 

@@ -76,7 +76,7 @@ const runtimes = ['python', 'python3', 'pip', 'pip3', 'node', 'npm', 'go'];
 /** In a project, the learner may type a program of their own computer into the simulated shell. */
 function aboutRealTool({ course, hasFailed, language, line }: Situation): string | undefined {
   if (!hasFailed) return undefined;
-  const { id = '', project } = course?.open ?? {};
+  const [id, project] = [course?.open?.id, course?.project];
   const [program = ''] = line.split(' ');
   const words = coachWords[language];
   if (program === 'git' && (project?.hasCommand || project?.hasFolder)) return words.otherTerminal(program);

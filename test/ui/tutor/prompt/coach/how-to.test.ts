@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { headOf } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import type { Language } from '../../../../../src/sim/lib/language.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
+import { knownLessons } from '../../../../../src/ui/tutor/modes/course/known-lessons.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
 import { adviceOf } from '../../../../../src/ui/tutor/prompt/coach/advice.ts';
 import { aboutPlainWords } from '../../../../../src/ui/tutor/prompt/coach/plain-speech.ts';
@@ -19,7 +20,12 @@ function answerTo(
   const lesson = lessons.find((each) => each.id === id);
   const readTexts = lesson?.steps.slice(0, steps).map((step) => lesson.texts.en.steps[step.id] ?? '') ?? [];
   const withProgress = listed.map((each) => (each.id === solved ? { ...each, standing: 'solved' as const } : each));
-  const course = { lessons: withProgress, arrangement: 'start' as const, open: { id, hints: [], readTexts } };
+  const course = {
+    lessons: withProgress,
+    known: knownLessons(withProgress, id, 'start'),
+    project: undefined,
+    open: { id, hints: [], readTexts },
+  };
   const asking = { line, language, hasHints: true, policy: POLICIES.lesson };
   return adviceOf(aboutPlainWords({ ...asking, course: { ...course, remarks: [remark] } })).markdown;
 }

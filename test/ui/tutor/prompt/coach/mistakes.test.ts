@@ -74,7 +74,7 @@ test.each<Row>([
   ['kubectl exec menu -- curl api', noHost('api'), undefined],
 ])('%s may be typed in the wrong place (%#)', (...row) => check(wrongShell, ...row));
 
-const inProject = (project: object) => ({ course: { lessons: [], open: { id: 'cafe', project } } }) as never;
+const inProject = (project: object) => ({ course: { lessons: [], open: { id: 'cafe' }, project } }) as never;
 const ownStarter = (language: string) => words.otherLanguage(`cafe --starter ${language}`);
 const edited = (...seen: string[]) => ({
   cluster: clusterWith({ 'laptop /root/a.yaml': 'metadata:\n  name: xyzzy\n' }),

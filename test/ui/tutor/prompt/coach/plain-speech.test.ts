@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { CHAPTERS, FIRST_STEPS } from '../../../../../src/lessons/format/lesson/course.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
+import { knownLessons } from '../../../../../src/ui/tutor/modes/course/known-lessons.ts';
 import { adviceOf } from '../../../../../src/ui/tutor/prompt/coach/advice.ts';
 import { stateNamedIn } from '../../../../../src/ui/tutor/prompt/coach/explanations.ts';
 import { type Course, teachingOf } from '../../../../../src/ui/tutor/prompt/coach/how-to/course.ts';
@@ -29,7 +30,7 @@ test.each([
   expect(aboutAnswer(situation(line, '', { options: ['A red pod', 'A red node', 'Nothing'] }))).toBe(remark);
 });
 
-const course: Course = { lessons: [], arrangement: 'start', open: undefined };
+const course: Course = { lessons: [], known: [], open: undefined, project: undefined };
 const typeJust = (word: 'back' | 'try' | 'undo') => words.tutorWord(word, text.wordsAbout[word]);
 const taint = `*taint*: ${text.glossary.explanations.taint}`;
 const unknown = 'I know no single command for that.';
@@ -108,7 +109,8 @@ test.each([
   [second, 'exercise', 'elsewhere'],
   ['hinted', first, 'taught'],
   ['nothing', first, 'nowhere'],
-])('what %s teaches is, in %s: %s', (teacher, id, kind) => {
+])('what %s teaches is, in %s: %s', (teacher, id = '', kind) => {
   const open = { id, hints: ['teach hinted'] };
-  expect(teachingOf(`teach ${teacher}`, { ...course, lessons, open } as Course).kind).toBe(kind);
+  const known = knownLessons(lessons, id, 'start');
+  expect(teachingOf(`teach ${teacher}`, { ...course, lessons, known, open }).kind).toBe(kind);
 });

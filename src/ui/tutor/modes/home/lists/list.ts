@@ -5,10 +5,10 @@ import { inCourse } from '../../../../../lessons/format/lesson/course.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import { holds } from '../../../../words/matching.ts';
-import { textFor } from '../../../app/text/text.ts';
 import type { CommonState } from '../../../core/common-state.ts';
 import { findWords } from '../../../prompt/find-words.ts';
 import { findTerms } from '../../../prompt/glossary-search.ts';
+import { glossaryWords } from '../../../prompt/glossary-words.ts';
 import type { PromptState } from '../../../prompt/prompt-state.ts';
 import { type Arrangement, isPath, type Path } from '../../course/arrangements.ts';
 import { arrange } from '../../course/lesson-order.ts';
@@ -135,7 +135,7 @@ function resultRows(source: ListSource, query: string, language: Language): List
     query.length < lettersToFindPlace
       ? []
       : [...rowsOf('start', source, language).slice(1), ...rowsOf('practice', source, language)];
-  const terms = findTerms(textFor(language), query).map(
+  const terms = findTerms(glossaryWords[language], query).map(
     ({ about, name }): Choice => ({
       kind: 'choice',
       name,
