@@ -12,8 +12,6 @@ import type { Folding } from '../prompt/shell/folding.ts';
 import { continuedPrompt } from '../prompt/shell/place.ts';
 import { type ShellHost, ShellPane } from '../prompt/shell/shell-pane.ts';
 import { saveWords } from '../saving/save-words.ts';
-import { expectReplayIfStepAsks, replayIfExpected } from './commands/slowly.ts';
-import type { Tutor } from './tutor.ts';
 import { pagerKeyOf } from './views/keymap.ts';
 import type { AppChannel } from './views/view-model.ts';
 
@@ -31,21 +29,12 @@ export interface PromptParts {
   readonly replayIfExpected: () => void;
 }
 
-export function openPrompt(tutor: Tutor, shell: TutorShell, history: readonly string[]): ShellPane {
-  const parts = {
-    openShell: () => tutor.shell,
-    run: () => tutor.run,
-    coach: tutor.coach,
-    folding: tutor.folding,
-    echo: tutor.view.echo,
-    hasPager: () => tutor.view.hasPager === true && !tutor.options.isAuto,
-    expectReplay: () => expectReplayIfStepAsks(tutor),
-    replayIfExpected: () => replayIfExpected(tutor),
-  };
-  return createPrompt(tutor, parts, shell, history);
-}
-
-function createPrompt(tutor: AppChannel, parts: PromptParts, shell: TutorShell, history: readonly string[]): ShellPane {
+export function openPrompt(
+  tutor: AppChannel,
+  parts: PromptParts,
+  shell: TutorShell,
+  history: readonly string[],
+): ShellPane {
   const { coach, folding, openShell, run } = parts;
   let clockBefore: ClockView | undefined;
   /** The step's command that is running. */

@@ -31,7 +31,8 @@ import { Folding } from '../prompt/shell/folding.ts';
 import type { ShellPane } from '../prompt/shell/shell-pane.ts';
 import { goOnAfterLeaving } from './after-leaving.ts';
 import { createCommands } from './commands/commands.ts';
-import { openPrompt } from './open-prompt.ts';
+import { expectReplayIfStepAsks, replayIfExpected } from './commands/slowly.ts';
+import { openPrompt, type PromptParts } from './open-prompt.ts';
 import type { TutorOptions } from './options.ts';
 import type { TutorEvent } from './statechart/events.ts';
 import { activeStatesOf, type TutorSnapshot, tutorMachine } from './statechart/machine.ts';
@@ -83,7 +84,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       lessonList: this.lessonList,
       sandbox: this.sandbox,
       shell: () => this.shell,
-      openPrompt: (shell, history) => openPrompt(this, shell, history),
+      openPrompt: (shell, history) => openPrompt(this, this.#promptParts(), shell, history),
       isPresented: (id) => this.options.talk?.lessonOf(id) !== undefined,
       isInChosenTalk: () => this.chosenTalk !== undefined,
       onLeft: (left) => goOnAfterLeaving(this, left),
@@ -241,6 +242,19 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       this.run?.isContinuedElsewhere?.() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
     const lessonCopies = this.options.lessons.takeCopies?.() ?? [];
     return [...lessonCopies.map(aboutLesson), ...this.sandbox.takeCopies().map(otherTutor.sandbox)];
+  }
+
+  #promptParts(): PromptParts {
+    return {
+      openShell: () => this.shell,
+      run: () => this.run,
+      coach: this.coach,
+      folding: this.folding,
+      echo: this.view.echo,
+      hasPager: () => this.view.hasPager === true && !this.options.isAuto,
+      expectReplay: () => expectReplayIfStepAsks(this),
+      replayIfExpected: () => replayIfExpected(this),
+    };
   }
 
   /** A view model keeps its cluster until the next event. */

@@ -1,7 +1,7 @@
 /** The tutor's items in the page's menu. */
 
 import { paneWords } from '../../pictures/xray/pane-words.ts';
-import type { Tutor } from '../../tutor/app/tutor.ts';
+import type { TutorOptions } from '../../tutor/app/options.ts';
 import { type WordCommand, wordsOf } from '../../tutor/core/tutor-words.ts';
 import { capitalized } from '../../words/capitalized.ts';
 import type { Button, MenuGroup, Tool } from '../frame/controls.ts';
@@ -14,7 +14,7 @@ const inMenu: readonly (readonly [MenuGroup, readonly WordCommand[]])[] = [
   ['more', ['zoom', 'restart']],
 ];
 
-export function toolsOf({ options }: Tutor, model: PageModel): Tool[] {
+export function toolsOf(model: PageModel, options: TutorOptions): Tool[] {
   const { allLessons, lesson, policy, state, text } = model;
   const { keys } = text;
   const words = pageText[state.language];

@@ -1,8 +1,9 @@
 /** Makes the frame for the state that the tutor's actor is in. */
 
-import type { Tutor } from '../../tutor/app/tutor.ts';
+import type { TutorOptions } from '../../tutor/app/options.ts';
 import { headerOf } from '../../tutor/app/views/header.ts';
 import { pagerViewOf } from '../../tutor/prompt/pager/pager-view.ts';
+import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
 import type { Frame, Home } from '../frame/frame.ts';
 import { confirmButton } from './confirmation.ts';
 import { figureOf } from './figure.ts';
@@ -31,9 +32,14 @@ const noScreen = {
   prompt: undefined,
 };
 
-export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame {
+export function frameOf(
+  model: PageModel,
+  shell: ShellPane | undefined,
+  options: TutorOptions,
+  home: () => Home,
+): Frame {
   const { language, message, sticky } = model.state;
-  const screen = screenOf(tutor, model, home);
+  const screen = screenOf(model, shell, home);
   const view = (screen.work ?? screen.talk?.speaker) ? screen.view : model.overlay && viewOf(model);
   const pager = model.overlay === 'pager' ? model.terminal?.pager : undefined;
   return {
@@ -41,7 +47,7 @@ export function frameOf(tutor: Tutor, model: PageModel, home: () => Home): Frame
     status: (message || sticky).replaceAll('`', ''),
     confirm: screen.page && message !== '' ? confirmButton(model.state) : undefined,
     keys: screenKeys(model),
-    tools: toolsOf(tutor, model),
+    tools: toolsOf(model, options),
     ...noScreen,
     ...screen,
     view,
@@ -62,7 +68,7 @@ function layersOf({ overlay, state, window }: PageModel, hasScene: boolean): num
   return views.reduce((sum, view) => sum + 1 + stepsIn(view), Number(isAsking) + Number(window !== undefined));
 }
 
-function screenOf({ shell }: Tutor, model: PageModel, home: () => Home): Partial<Frame> {
+function screenOf(model: PageModel, shell: ShellPane | undefined, home: () => Home): Partial<Frame> {
   const { policy, screen } = model;
   const { language, preview } = model.state;
   if (preview) return previewFrame(preview, language);

@@ -1,7 +1,7 @@
 /** In the page the cluster runs on beside its timeline, so that new marks can be watched. Its clock stops only while the past or a menu is shown. */
 
 import type { PauseHolder } from '../../cluster/time/pause-holders.ts';
-import type { Tutor } from '../../tutor/app/tutor.ts';
+import type { Channel } from '../../tutor/core/channel.ts';
 import type { ClusterProvider } from '../../tutor/live-cluster/cluster-provider.ts';
 
 export interface ClockHolder {
@@ -11,7 +11,7 @@ export interface ClockHolder {
   follow(): void;
 }
 
-export function createClockHolder(tutor: () => Tutor): ClockHolder {
+export function createClockHolder(tutor: () => Channel): ClockHolder {
   /** Another cluster may be on screen by the time that the hold ends. */
   let held: ClusterProvider | undefined;
   let wasInPast = false;

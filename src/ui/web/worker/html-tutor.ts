@@ -29,7 +29,7 @@ import type { Link } from '../site/link.ts';
 import { performOnPage, type Site } from './actions.ts';
 import { type ClockHolder, createClockHolder } from './clock-holder.ts';
 import { keepOutput } from './kept-output.ts';
-import { goTo, type Places, placeOf, stepLinkOf } from './places.ts';
+import { goTo, type Navigation, type Places, placeOf, stepLinkOf } from './places.ts';
 import { onMessage, send, show } from './scope.ts';
 import { talkEdgeCommands } from './talk-edges.ts';
 
@@ -65,6 +65,8 @@ export function startHtmlTutor(
 
 class HtmlTutor implements Site {
   readonly tutor: Tutor;
+  readonly demo: Site['demo'];
+  readonly options = (): TutorOptions => this.tutor.options;
   readonly dispatcher: Dispatcher;
   readonly follower: () => Follower | undefined;
   /** Requests a frame. */
@@ -74,8 +76,8 @@ class HtmlTutor implements Site {
   );
   readonly #clockHolder: ClockHolder = createClockHolder(() => this.tutor);
   readonly #firstLink: Link;
-  readonly #places: Places;
-  readonly #syncOutput: () => void;
+  readonly #navigation: Navigation;
+  readonly #syncOutput: ReturnType<typeof keepOutput>;
   #size: WindowSize;
   /** Resolves when all actions so far are carried out. */
   #queue = Promise.resolve();
@@ -87,11 +89,18 @@ class HtmlTutor implements Site {
   constructor(options: TutorOptions, start: Start, places: Places, follower: () => Follower | undefined) {
     this.follower = follower;
     this.#firstLink = start.link;
-    this.#places = places;
     this.#size = start;
     this.tutor = new Tutor(options, this.#viewPort(start.isEmbedded));
     this.dispatcher = new Dispatcher(this.tutor, pageKeymap);
-    this.#syncOutput = keepOutput(this.tutor, start.link);
+    this.demo = this.tutor.demo;
+    this.#navigation = {
+      ...places,
+      workspaces: this.tutor.workspaces,
+      options: this.options,
+      isInChosenTalk: () => this.tutor.chosenTalk !== undefined,
+      present: (id, minutes) => this.tutor.present(id, minutes),
+    };
+    this.#syncOutput = keepOutput(options, this.tutor.sandbox, start.link);
   }
 
   enqueue(action: PageAction): void {
@@ -122,7 +131,7 @@ class HtmlTutor implements Site {
   }
 
   open(link: Link): void {
-    goTo(link, this.tutor, this.#places);
+    goTo(link, this.tutor, this.#navigation);
   }
 
   /** Whether only the picture of a lesson is shown. */
@@ -132,6 +141,7 @@ class HtmlTutor implements Site {
   }
 
   #viewPort(isEmbedded: boolean): ViewPort {
+    const tutor = () => this.tutor;
     return {
       pages: () => [0],
       hasPager: true,
@@ -147,7 +157,13 @@ class HtmlTutor implements Site {
       onLoaded: () => this.draw(true),
       commands: {
         ...this.#clockHolder.commands,
-        ...(isEmbedded && talkEdgeCommands(() => this.tutor)),
+        ...(isEmbedded &&
+          talkEdgeCommands(
+            tutor,
+            () => tutor().talk,
+            this.options,
+            () => tutor().run?.id,
+          )),
         copy: () => this.#copy(),
         // The pager's dialog reports its own size.
         fitPager: () => {},
@@ -173,14 +189,14 @@ class HtmlTutor implements Site {
       show({ status: model.state.sticky });
       return;
     }
-    this.#syncOutput();
+    this.#syncOutput(model, tutor.run);
     if (this.#isHidden) return;
-    const frame = frameOf(tutor, model, () => this.#home());
+    const frame = frameOf(model, tutor.shell, tutor.options, () => this.#home());
     show({
       ...frame,
       ...(this.#isGlance ? glanceFrame(frame, model) : { glance: undefined }),
-      stepLink: stepLinkOf(tutor, this.#places.lessonOf),
-      place: model.isLoading ? undefined : placeOf(tutor, this.#places, this.#firstLink),
+      stepLink: stepLinkOf(model, this.#navigation.lessonOf),
+      place: model.isLoading ? undefined : placeOf(model, this.#navigation, this.#firstLink),
       handled: this.#handledActions,
     });
   }

@@ -2,7 +2,10 @@
 import { folderOf, joinPath } from '../../../platform/path.ts';
 import { fields, text, texts } from '../../../shell/laptop/sessions/json-shape.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import type { Tutor } from '../../tutor/app/tutor.ts';
+import type { TutorOptions } from '../../tutor/app/options.ts';
+import type { ViewModel } from '../../tutor/app/views/view-model.ts';
+import type { LessonRun } from '../../tutor/modes/lesson/lesson-run.ts';
+import type { Sandbox } from '../../tutor/modes/sandbox/sandbox.ts';
 import { readJson } from '../../tutor/modes/talk/notes/board.ts';
 import { createEditor } from '../../tutor/prompt/shell/line-editor.ts';
 import { insertLines } from '../../tutor/prompt/shell/scrollback.ts';
@@ -21,18 +24,16 @@ const isKeptOutput = (value: unknown): value is KeptOutput => shape(value) === u
 const maxLines = 500;
 
 /** @returns a function to call before each frame: it restores the output the first time, and then saves each change */
-export function keepOutput(tutor: Tutor, first: Link): () => void {
-  const { platform, progressPath } = tutor.options;
+export function keepOutput({ platform, progressPath }: TutorOptions, sandbox: Sandbox, first: Link) {
   const folder = folderOf(progressPath);
   let isRestored = false;
   const onChange = memoizeLast<void>();
-  return () => {
-    const { lesson: open, policy, terminal } = tutor.model();
+  return ({ lesson: open, policy, terminal }: ViewModel, run: LessonRun | undefined): void => {
     if (!terminal || terminal.isBusy || !policy.isSaved) return;
     const lesson = open?.id ?? '';
     // Each saved cluster has its own output, because other tabs may show other clusters.
-    const path = joinPath(folder, 'output', open ? `lessons/${lesson}.json` : `${tutor.sandbox.file?.name}.json`);
-    const isSameCluster = open ? tutor.run?.arrival === 'back' : isLastMoment(first.saved);
+    const path = joinPath(folder, 'output', open ? `lessons/${lesson}.json` : `${sandbox.file?.name}.json`);
+    const isSameCluster = open ? run?.arrival === 'back' : isLastMoment(first.saved);
     if (!isRestored && isSameCluster) {
       // Earlier versions had one file for all clusters.
       const kept = readJson(platform.files, path) ?? readJson(platform.files, joinPath(folder, 'output.json'));
@@ -45,7 +46,7 @@ export function keepOutput(tutor: Tutor, first: Link): () => void {
     const { editor, lastOutput, scrollback } = terminal;
     if (lastOutput === undefined) return;
     onChange([scrollback, scrollback.revision, editor.history, path], () => {
-      if (open ? tutor.run?.isContinuedElsewhere?.() : tutor.sandbox.file?.isReplaced()) return;
+      if (open ? run?.isContinuedElsewhere?.() : sandbox.file?.isReplaced()) return;
       // The tutor prints its notes again by itself.
       const lines = scrollback.lines.slice(-maxLines, -1).filter((line) => typeof line === 'string');
       platform.files.save(path, JSON.stringify({ lesson, lines, history: editor.history } satisfies KeptOutput));

@@ -1,7 +1,7 @@
 /** Which lines and keys at the prompt go to the tutor, and what it learns about the others. */
 import { expect, test } from 'vitest';
 import type { TutorShell } from '../../../../src/ui/cluster/tutor-shell.ts';
-import { openPrompt } from '../../../../src/ui/tutor/app/open-prompt.ts';
+import { openPrompt, type PromptParts } from '../../../../src/ui/tutor/app/open-prompt.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 import { fakeLesson } from '../../ink/fake-cluster.ts';
 import { type Parts, type Spy, settle, stubTutor, text } from '../stub-tutor.ts';
@@ -27,7 +27,17 @@ function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true,
     return 0;
   };
   const complete = async () => ({ from: 0, candidates: [] });
-  const pane = openPrompt(tutor, { prompt: () => prompt, isNested: () => isNested, run, complete }, []);
+  const parts: PromptParts = {
+    openShell: () => tutor.shell,
+    run: () => tutor.run,
+    coach: tutor.coach,
+    folding: tutor.folding,
+    echo: undefined,
+    hasPager: () => tutor.view.hasPager === true && !tutor.options.isAuto,
+    expectReplay: () => {},
+    replayIfExpected: () => {},
+  };
+  const pane = openPrompt(tutor, parts, { prompt: () => prompt, isNested: () => isNested, run, complete }, []);
   Object.assign(tutor, { shell: pane });
   const enter = async (line: string) => {
     pane.submit(line);

@@ -22,7 +22,7 @@ const screens: Readonly<Record<string, Partial<TerminalModel>>> = {
 };
 
 function headerOnPage(model: TerminalModel): string {
-  const frame = frameOf(openFake().tutor, { ...model, pixels: 1_280 }, () => expect.unreachable());
+  const frame = frameOf({ ...model, pixels: 1_280 }, undefined, openFake().tutor.options, () => expect.unreachable());
   return /<header>.*<\/header>/s.exec(render({ frame, root: '' }))?.[0] ?? '';
 }
 

@@ -87,8 +87,8 @@ test('a state that is also an ordinary word is explained only if it stands alone
   expect(['error', 'an error'].map((line) => stateNamedIn(line, 'en'))).toEqual([words.states.Error, undefined]);
 });
 
-const [first, second] = FIRST_STEPS.lessons as readonly string[];
-const [earlier, later] = CHAPTERS.flatMap((chapter) => chapter.lessons).slice(-2);
+const [first = '', second = ''] = FIRST_STEPS.lessons as readonly string[];
+const [earlier = '', later = ''] = CHAPTERS.flatMap((chapter) => chapter.lessons).slice(-2);
 const lessons = [
   ...[first, second, earlier, later].map((id) => ({ id, track: 'tour' })),
   { id: 'other', track: 'etcd' },
@@ -109,7 +109,7 @@ test.each([
   [second, 'exercise', 'elsewhere'],
   ['hinted', first, 'taught'],
   ['nothing', first, 'nowhere'],
-])('what %s teaches is, in %s: %s', (teacher, id = '', kind) => {
+])('what %s teaches is, in %s: %s', (teacher, id, kind) => {
   const open = { id, hints: ['teach hinted'] };
   const known = knownLessons(lessons, id, 'start');
   expect(teachingOf(`teach ${teacher}`, { ...course, lessons, known, open }).kind).toBe(kind);
