@@ -2,10 +2,10 @@
 
 import { loadLazyFilesAhead } from '../../platform/lazy-files.ts';
 import type { Device } from '../../platform/terminal.ts';
-import { openFirstScreen, startClock, startTalk } from '../tutor/app/main-loop.ts';
 import { createFrameGate } from '../tutor/app/medium/frame-gate.ts';
 import { remoteOf } from '../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
+import { openFirstScreen, startClock, startTalk } from '../tutor/app/start.ts';
 import type { TutorSnapshot } from '../tutor/app/statechart/machine.ts';
 import { Tutor } from '../tutor/app/tutor.ts';
 import { isTyping, keyContextOf } from '../tutor/app/views/key-context.ts';

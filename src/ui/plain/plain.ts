@@ -4,10 +4,10 @@
  */
 
 import type { Conversation } from '../../platform/terminal.ts';
-import { openFirstScreen, startClock } from '../tutor/app/main-loop.ts';
 import { bugStatus } from '../tutor/app/medium/bug-report.ts';
 import { remoteOf } from '../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
+import { openFirstScreen, startClock } from '../tutor/app/start.ts';
 import { Tutor } from '../tutor/app/tutor.ts';
 import { wayOutOf } from '../tutor/modes/lesson/way-out.ts';
 import { type Remote, until } from '../tutor/modes/workspaces/remote.ts';

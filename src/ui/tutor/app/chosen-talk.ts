@@ -3,8 +3,8 @@
 import { savedNamesOf } from '../../../lessons/format/lesson/saved-name.ts';
 import { versionsFor } from '../../../lessons/format/lesson/short-version.ts';
 import type { Talk } from '../modes/talk/talk.ts';
-import { startTalk } from './main-loop.ts';
 import type { TutorOptions } from './options.ts';
+import { startTalk } from './start.ts';
 import type { Tutor } from './tutor.ts';
 
 interface TalkSource extends Pick<Talk, 'directory' | 'lessonOf'> {

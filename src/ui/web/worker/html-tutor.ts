@@ -3,11 +3,11 @@
 import { readBuildOutput } from '../../../lessons/format/load/build-output.ts';
 import { openTabLines } from '../../plain/plain-tab.ts';
 import { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
-import { openFirstScreen, startClock, startTalk } from '../../tutor/app/main-loop.ts';
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
 import { createFrameGate } from '../../tutor/app/medium/frame-gate.ts';
 import { remoteOf } from '../../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../../tutor/app/options.ts';
+import { openFirstScreen, startClock, startTalk } from '../../tutor/app/start.ts';
 import { Tutor } from '../../tutor/app/tutor.ts';
 import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
 import type { ViewPort } from '../../tutor/app/views/view-port.ts';

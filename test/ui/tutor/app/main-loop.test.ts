@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { openFirstScreen, passEveryMs, startClock } from '../../../../src/ui/tutor/app/main-loop.ts';
+import { passEveryMs } from '../../../../src/ui/tutor/app/main-loop.ts';
+import { openFirstScreen, startClock } from '../../../../src/ui/tutor/app/start.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 import { fakeLessons } from '../../ink/fake-cluster.ts';
 import { openFake } from '../../ink/open-fake.ts';
@@ -44,6 +45,9 @@ function ticking(partsOf: (spy: Spy) => Parts) {
 }
 
 const takeCopies = () => ['A copy.'];
+const opened = (run: object) => ({
+  workspaces: { replaceIfRefused: () => {}, open: { run: { tick: async () => {}, ...run } } },
+});
 const observing = (hasChanged: boolean) => ({
   run: { tick: async (onChange: () => void) => hasChanged && onChange() },
 });
@@ -64,11 +68,12 @@ test.each<[Parts, string[]]>([
 test('a change of the cluster or of a project is drawn, and progress is saved again every 3 s', async () => {
   const { tick, tutor } = ticking((spy) => ({
     cluster: { pass: () => {}, revision: 1 },
-    project: { revision: 1 },
+    ...opened({ project: { revision: 1 } }),
     options: { lessons: { saveProgress: spy('save'), prepare() {} } },
   }));
   expect([await tick(60), await tick(1), await tick(60)]).toEqual([['draw'], ['save'], []]);
-  Object.assign(tutor, { cluster: { ...tutor.cluster, revision: 2 }, project: { revision: 2 } });
+  Object.assign(tutor.cluster, { revision: 2 });
+  Object.assign(tutor.workspaces.open!.run!.project!, { revision: 2 });
   expect(await tick()).toEqual(['save', 'draw']);
 });
 
