@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { CHAPTERS, FIRST_STEPS } from '../../../../../src/lessons/format/lesson/course.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
+import { knownLessons } from '../../../../../src/ui/tutor/modes/course/known-lessons.ts';
 import { adviceOf } from '../../../../../src/ui/tutor/prompt/coach/advice.ts';
 import { stateNamedIn } from '../../../../../src/ui/tutor/prompt/coach/explanations.ts';
 import { type Course, teachingOf } from '../../../../../src/ui/tutor/prompt/coach/how-to/course.ts';
@@ -29,7 +30,7 @@ test.each([
   expect(aboutAnswer(situation(line, '', { options: ['A red pod', 'A red node', 'Nothing'] }))).toBe(remark);
 });
 
-const course: Course = { lessons: [], arrangement: 'start', open: undefined };
+const course: Course = { lessons: [], known: [], open: undefined, project: undefined };
 const typeJust = (word: 'back' | 'try' | 'undo') => words.tutorWord(word, text.wordsAbout[word]);
 const taint = `*taint*: ${text.glossary.explanations.taint}`;
 const unknown = 'I know no single command for that.';
@@ -86,8 +87,8 @@ test('a state that is also an ordinary word is explained only if it stands alone
   expect(['error', 'an error'].map((line) => stateNamedIn(line, 'en'))).toEqual([words.states.Error, undefined]);
 });
 
-const [first, second] = FIRST_STEPS.lessons as readonly string[];
-const [earlier, later] = CHAPTERS.flatMap((chapter) => chapter.lessons).slice(-2);
+const [first = '', second = ''] = FIRST_STEPS.lessons as readonly string[];
+const [earlier = '', later = ''] = CHAPTERS.flatMap((chapter) => chapter.lessons).slice(-2);
 const lessons = [
   ...[first, second, earlier, later].map((id) => ({ id, track: 'tour' })),
   { id: 'other', track: 'etcd' },
@@ -110,5 +111,6 @@ test.each([
   ['nothing', first, 'nowhere'],
 ])('what %s teaches is, in %s: %s', (teacher, id, kind) => {
   const open = { id, hints: ['teach hinted'] };
-  expect(teachingOf(`teach ${teacher}`, { ...course, lessons, open } as Course).kind).toBe(kind);
+  const known = knownLessons(lessons, id, 'start');
+  expect(teachingOf(`teach ${teacher}`, { ...course, lessons, known, open }).kind).toBe(kind);
 });
