@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { MAX_TASKS } from '../../../../../src/lessons/exam/plan.ts';
+import { examCommands } from '../../../../../src/ui/tutor/modes/exam/commands.ts';
 import { endWarning } from '../../../../../src/ui/tutor/modes/exam/typed-commands.ts';
 import { callsOf, type Row, spies } from '../../app/commands/give.ts';
-import { type Parts, type Spy, text } from '../../stub-tutor.ts';
+import { type Parts, type Spy, stubTutor, text } from '../../stub-tutor.ts';
 
 const plan = { certificate: 'CKA', tasks: 5 };
 const base = (spy: Spy): Parts => ({ state: { exam: { plan, page: 2 } }, exam: spies(spy, 'show') });
@@ -50,4 +51,20 @@ test.each<Row>([
   ['discard', { model: { screen: 'examStart' }, ...unfinished, state: { askedBefore: 'discard' } }, ['exam.started']],
 ])('%s acts on the exam (%#)', async (line, parts, calls) => {
   expect(await callsOf(line, base, parts)).toEqual(calls);
+});
+
+test.each([
+  ['examResult', 1, true],
+  ['examResult', 2, false],
+  ['list', 1, false],
+])('a review of the first task that has loaded at %s, page %i, is still wanted: %s', (screen, page, isWanted) => {
+  const exam = { page: 1 };
+  const graded = { parts: [], task: {} };
+  const model = { screen: 'examResult', exam: { result: () => ({ tasks: [graded] }) } };
+  const { tutor } = stubTutor(() => ({ model, state: { exam } }));
+  const open = { run: { tasks: [{ task: {} }], saver: { sitting: { shared: { script: () => '' } } } } };
+  const loadReview = vi.fn();
+  examCommands(tutor, open as never, undefined, { loadReview } as never).examReview();
+  [model.screen, exam.page] = [screen, page];
+  expect(loadReview.mock.lastCall?.[1]()).toBe(isWanted);
 });
