@@ -2,7 +2,7 @@
 
 import type { Channel } from '../core/channel.ts';
 import type { OpenExam } from '../modes/exam/open-exam.ts';
-import type { LessonProvider } from '../modes/workspaces/provider-types.ts';
+import type { LessonProvider } from '../modes/workspaces/lesson-provider.ts';
 import type { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { describeNotice } from '../saving/progress/progress-notices.ts';
 
