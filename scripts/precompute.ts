@@ -28,7 +28,7 @@ import { kubeadmFiles } from '../src/sim/cluster/bootstrap/files.ts';
 import { NAMED_CLUSTERS } from '../src/sim/cluster/world.ts';
 import { formatSchemaError } from '../src/sim/lib/schema/yaml-position.ts';
 import { STILL_WEBSITE_ASSET } from '../src/ui/tutor/modes/website/still-website.ts';
-import { openDemo } from '../src/ui/tutor/modes/website/website.ts';
+import { openWelcomeWebsite } from '../src/ui/tutor/modes/website/website.ts';
 import { WEBSITE_ASSET, websiteLesson } from '../src/ui/tutor/modes/website/website-world.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
@@ -80,7 +80,7 @@ function lessonData(root: string): Data {
 }
 
 async function clusterData(): Promise<Data> {
-  const website = await openDemo();
+  const website = await openWelcomeWebsite();
   return {
     [DEFAULT_SNAPSHOT.file]: await makeSnapshot(DEFAULT_SNAPSHOT.recipe),
     [WEBSITE_ASSET]: JSON.stringify({ en: website.view('en'), es: website.view('es') }),

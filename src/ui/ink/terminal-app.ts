@@ -47,13 +47,13 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
   };
   const draw = createFrameGate(
     () => {
-      if (showsDemo(tutor.model())) tutor.demo?.open().catch(options.onBug);
+      if (showsWebsite(tutor.model())) tutor.website?.open().catch(options.onBug);
       if (!tutor.refresh()) tutor.send({ type: 'frame.requested' });
     },
     () => tutor.state.isSlowly || tutor.cluster.clock().speed < 1,
   );
   const tutor: Tutor = new Tutor(options, {
-    demoStandIn: stillWebsite(options.platform.files),
+    websiteStandIn: stillWebsite(options.platform.files),
     hasEditor: true,
     hasPager: true,
     measures: terminalMeasures(model),
@@ -110,7 +110,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
   };
 }
 
-/** The demo opens only when it is seen, so that it delays neither a lesson nor a talk. */
-function showsDemo({ isLoading, screen, state }: ViewModel): boolean {
+/** The website opens only when it is seen, so that it delays neither a lesson nor a talk. */
+function showsWebsite({ isLoading, screen, state }: ViewModel): boolean {
   return screen === 'welcome' && !isLoading && state.bigScreen.cover === undefined;
 }

@@ -92,7 +92,7 @@ export async function openTutor(
   // The notice about vi waits for Enter on the real terminal.
   outside.aboutVi = () => '';
   // Without the build's snapshot, the website would boot in every test that waits on the first screen.
-  return drive({ ...options, openDemo: undefined });
+  return drive({ ...options, openWelcomeWebsite: undefined });
 }
 
 /** Starts a tutor on a terminal of 80×24. */

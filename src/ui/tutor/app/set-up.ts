@@ -26,7 +26,7 @@ import type { Watch } from '../modes/lesson/lesson-reload.ts';
 import { withoutBash } from '../modes/project/without-bash.ts';
 import type { OpenedTalk } from '../modes/talk/player/saved-talk.ts';
 import type { Talk } from '../modes/talk/talk.ts';
-import { openDemo, openWebsite } from '../modes/website/website.ts';
+import { openWebsite, openWelcomeWebsite } from '../modes/website/website.ts';
 import { createLessonProvider } from '../modes/workspaces/create-lesson-provider.ts';
 import type { LessonProvider } from '../modes/workspaces/lesson-provider.ts';
 import { laptopShell } from '../prompt/shell/laptop-shell.ts';
@@ -168,7 +168,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     },
     editors,
     lessons,
-    openDemo: () => openDemo(files),
+    openWelcomeWebsite: () => openWelcomeWebsite(files),
     async openWebsite() {
       const { world } = await openWebsite(files);
       const cluster = openSandboxCluster(shared, world, true, [], world.now);

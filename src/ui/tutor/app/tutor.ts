@@ -24,7 +24,7 @@ import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { ProjectControls } from '../modes/project/project-view.ts';
 import { Sandbox } from '../modes/sandbox/sandbox.ts';
 import type { TalkActor } from '../modes/talk/talk.machine.ts';
-import { WelcomeDemo } from '../modes/website/welcome-website.ts';
+import { WelcomeWebsite } from '../modes/website/welcome-website.ts';
 import { LessonList } from '../modes/workspaces/lesson-list.ts';
 import { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { Folding } from '../prompt/shell/folding.ts';
@@ -48,7 +48,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly actor: Actor<typeof tutorMachine>;
   readonly lessonList: LessonList;
   readonly sandbox: Sandbox;
-  readonly demo: WelcomeDemo | undefined;
+  readonly website: WelcomeWebsite | undefined;
   readonly workspaces: Workspaces;
   readonly exam: OpenExam;
   /** Replaces the options during a talk from the list. Its lessons neither read nor write the learner's progress. */
@@ -89,7 +89,8 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       isInChosenTalk: () => this.chosenTalk !== undefined,
       onLeft: (left) => goOnAfterLeaving(this, left),
     });
-    this.demo = options.openDemo && new WelcomeDemo(options.openDemo, () => this.#showDemo());
+    this.website =
+      options.openWelcomeWebsite && new WelcomeWebsite(options.openWelcomeWebsite, () => this.#showWebsite());
     this.exam = new OpenExam(this, options, this.workspaces);
     this.actor = createActor(tutorMachine, {
       input: {
@@ -118,8 +119,8 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     if (this.workspaces.open) return (this.run ?? this.workspaces.open).cluster;
     const { overlay, screen } = this.actor.getSnapshot().value;
     // The menu saves and shares the sandbox, also from the first screen.
-    if (!this.demo || screen !== 'welcome' || overlay === 'menu') return this.sandbox.cluster;
-    return this.demo.opened?.cluster ?? this.view.demoStandIn ?? noCluster;
+    if (!this.website || screen !== 'welcome' || overlay === 'menu') return this.sandbox.cluster;
+    return this.website.opened?.cluster ?? this.view.websiteStandIn ?? noCluster;
   }
 
   /** Undefined unless a lesson or an exercise is open. */
@@ -258,7 +259,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   }
 
   /** A view model keeps its cluster until the next event. */
-  #showDemo(): void {
+  #showWebsite(): void {
     this.send({ type: 'frame.requested' });
     this.view.onChange();
   }
@@ -316,7 +317,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       savedExams: () => options.exams?.saved,
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
       examEditor: () => options.editors?.examEditor(),
-      lastFlip: () => this.demo?.opened?.lastFlip(),
+      lastFlip: () => this.website?.opened?.lastFlip(),
       savedMoments: () => this.sandbox.savedMoments(),
     });
   }

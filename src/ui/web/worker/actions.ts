@@ -5,8 +5,8 @@ import type { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
 import type { TutorOptions } from '../../tutor/app/options.ts';
 import type { AppChannel } from '../../tutor/app/views/view-model.ts';
 import type { Follower } from '../../tutor/modes/talk/room/follow.ts';
-import type { Demo } from '../../tutor/modes/website/website.ts';
-import type { WelcomeDemo } from '../../tutor/modes/website/welcome-website.ts';
+import type { Website } from '../../tutor/modes/website/website.ts';
+import type { WelcomeWebsite } from '../../tutor/modes/website/welcome-website.ts';
 import type { PageAction } from '../frame/controls.ts';
 import { commandToConfirm } from '../screens/confirmation.ts';
 import type { Link } from '../site/link.ts';
@@ -14,7 +14,7 @@ import { send } from './scope.ts';
 
 export interface Site {
   readonly tutor: AppChannel;
-  readonly demo: WelcomeDemo | undefined;
+  readonly website: WelcomeWebsite | undefined;
   options(): TutorOptions;
   readonly dispatcher: Dispatcher;
   /** @returns undefined outside a room */
@@ -25,7 +25,8 @@ export interface Site {
 /** Resolves when the frame can show the action's effect. */
 export async function performOnPage(action: PageAction, site: Site): Promise<void> {
   const { dispatcher, tutor } = site;
-  const changeWebsite = (change: (demo: Demo) => unknown) => site.demo?.open().then(change).then(tutor.onChange);
+  const changeWebsite = (change: (website: Website) => unknown) =>
+    site.website?.open().then(change).then(tutor.onChange);
   dispatcher.dismissMessage();
   if (action.kind !== 'field' && action.kind !== 'submit' && action.kind !== 'close') leaveField(tutor);
   const asked = commandToConfirm(tutor.state);
@@ -33,9 +34,9 @@ export async function performOnPage(action: PageAction, site: Site): Promise<voi
   if (action.kind === 'confirm') {
     if (asked) tutor.give(asked);
   } else if (action.kind === 'open') site.open(action.link);
-  else if (action.kind === 'flip') await changeWebsite((demo) => demo.flip(action.id, action.isOn));
+  else if (action.kind === 'flip') await changeWebsite((website) => website.flip(action.id, action.isOn));
   // Without etcd, kubectl waits for a long time.
-  else if (action.kind === 'deletePod') void changeWebsite((demo) => demo.deletePod());
+  else if (action.kind === 'deletePod') void changeWebsite((website) => website.deletePod());
   else if (action.kind === 'guess') site.follower()?.vote(action.option);
   else if (action.kind === 'watch') site.follower()?.watch(action.isWatching);
   else if (action.kind === 'endTalk') void endTalk(site.options(), tutor.state.language);

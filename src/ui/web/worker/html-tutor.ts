@@ -65,7 +65,7 @@ export function startHtmlTutor(
 
 class HtmlTutor implements Site {
   readonly tutor: Tutor;
-  readonly demo: Site['demo'];
+  readonly website: Site['website'];
   readonly options = (): TutorOptions => this.tutor.options;
   readonly dispatcher: Dispatcher;
   readonly follower: () => Follower | undefined;
@@ -92,7 +92,7 @@ class HtmlTutor implements Site {
     this.#size = start;
     this.tutor = new Tutor(options, this.#viewPort(start.isEmbedded));
     this.dispatcher = new Dispatcher(this.tutor, pageKeymap);
-    this.demo = this.tutor.demo;
+    this.website = this.tutor.website;
     this.#navigation = {
       ...places,
       workspaces: this.tutor.workspaces,
@@ -202,13 +202,13 @@ class HtmlTutor implements Site {
   }
 
   #home(): Home {
-    const { demo, options, state } = this.tutor;
+    const { website, options, state } = this.tutor;
     const { language } = state;
-    void demo?.open();
+    void website?.open();
     const view =
-      demo?.opened?.view(language) ??
+      website?.opened?.view(language) ??
       (readBuildOutput(options.platform.files, WEBSITE_ASSET) as WebsiteViews)[language];
-    const cluster = demo?.opened?.cluster;
+    const cluster = website?.opened?.cluster;
     // The narrow drawing is too high for a low embed.
     return homeOf(view, this.#model(), language, this.#size.isLow ? Infinity : this.#size.width, cluster);
   }

@@ -43,7 +43,7 @@ test('an event with an effect asks for one frame, and a new language is reported
 });
 
 test("the first screen shows the website's cluster, but its menu and the list have the sandbox's", () => {
-  const { tutor } = create({ openDemo: () => new Promise(() => {}) });
+  const { tutor } = create({ openWelcomeWebsite: () => new Promise(() => {}) });
   expect(tutor.cluster).toBe(noCluster);
   tutor.give('sandboxMenu');
   expect(tutor.cluster).toBe(tutor.sandbox.cluster);

@@ -29,7 +29,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...examCommands(tutor, tutor.exam, tutor.options.exams, tutor.workspaces),
     ...homeCommands(tutor, {
       workspaces: tutor.workspaces,
-      website: tutor.demo,
+      website: tutor.website,
       nextIncident: (level) => tutor.options.lessons.nextIncident(level),
       present: (id, minutes) => tutor.present(id, minutes),
     }),

@@ -27,8 +27,8 @@ export interface ViewPort {
   readonly echo?: (output: Note | string) => void;
   /** The view has no key that could skip a replay, so it gets all sentences at once. */
   readonly printsWholeReplays?: boolean;
-  /** The cluster of the first screen until the demo is open (default: an empty one). */
-  readonly demoStandIn?: ClusterProvider;
+  /** The cluster of the first screen until the website is open (default: an empty one). */
+  readonly websiteStandIn?: ClusterProvider;
   /** @returns true if the view shows nothing of the cluster now, which then stands still */
   readonly hidesCluster?: (model: ViewModel) => boolean;
   /** Whether it can show the tutor's own editor. */

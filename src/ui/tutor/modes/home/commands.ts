@@ -6,7 +6,7 @@ import { arrange } from '../course/lesson-order.ts';
 import { taughtStage } from '../course/project-route.ts';
 import { learningWords } from '../lesson/learning-words.ts';
 import { PLACEMENT, TODAY } from '../practice/ids.ts';
-import type { WelcomeDemo } from '../website/welcome-website.ts';
+import type { WelcomeWebsite } from '../website/welcome-website.ts';
 import { websiteWords } from '../website/words.ts';
 import type { LessonProvider } from '../workspaces/lesson-provider.ts';
 import type { Workspaces } from '../workspaces/workspaces.ts';
@@ -20,7 +20,7 @@ import { selectedSkill } from './skills/skill-map.ts';
 
 interface HomeParts {
   readonly workspaces: Workspaces;
-  readonly website: WelcomeDemo | undefined;
+  readonly website: WelcomeWebsite | undefined;
   readonly nextIncident: LessonProvider['nextIncident'];
   /** Starts a lesson as a talk. */
   readonly present: (id: string, minutes: number | undefined) => void;

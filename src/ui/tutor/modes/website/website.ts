@@ -53,14 +53,14 @@ export async function openWebsite(files?: Files): Promise<Prepared> {
   return prepared;
 }
 
-export async function openDemo(files?: Files): Promise<Demo> {
+export async function openWelcomeWebsite(files?: Files): Promise<Website> {
   const { world, gateway, shell } = await openWebsiteCluster(files);
   const options = { world, gateway, speed: websiteSpeed, earliestUs: world.now };
-  return new Demo(new WorldProvider({ ...options, openShell: () => shell, focus: () => focus }));
+  return new Website(new WorldProvider({ ...options, openShell: () => shell, focus: () => focus }));
 }
 
 /** A method that changes the cluster resolves when its command has ended. */
-export class Demo {
+export class Website {
   readonly cluster: WorldProvider;
   /** The switch that was used last, for the caption. Its position is read from the cluster. */
   #touched: { readonly id: string; readonly line: string; readonly inputs: number } | undefined;

@@ -1,23 +1,23 @@
 /** The website of the first screen. It is opened only when a medium asks for it, shares nothing with the sandbox or a lesson, and is never saved. */
-import type { Demo } from './website.ts';
+import type { Website } from './website.ts';
 
-export class WelcomeDemo {
-  readonly #openDemo: () => Promise<Demo>;
+export class WelcomeWebsite {
+  readonly #openWelcomeWebsite: () => Promise<Website>;
   readonly #onOpened: () => void;
-  #opened: Demo | undefined;
-  #opening: Promise<Demo> | undefined;
+  #opened: Website | undefined;
+  #opening: Promise<Website> | undefined;
 
-  constructor(openDemo: () => Promise<Demo>, onOpened: () => void) {
-    this.#openDemo = openDemo;
+  constructor(openWelcomeWebsite: () => Promise<Website>, onOpened: () => void) {
+    this.#openWelcomeWebsite = openWelcomeWebsite;
     this.#onOpened = onOpened;
   }
 
-  get opened(): Demo | undefined {
+  get opened(): Website | undefined {
     return this.#opened;
   }
 
-  open(): Promise<Demo> {
-    this.#opening ??= this.#openDemo().then((website) => {
+  open(): Promise<Website> {
+    this.#opening ??= this.#openWelcomeWebsite().then((website) => {
       this.#opened = website;
       this.#onOpened();
       return website;

@@ -9,7 +9,7 @@ const base = (spy: Spy): Parts => ({
   model: { screen: 'welcome', allLessons: fakeLessons, overview: () => emptyOverview, found: () => [] },
   workspaces: spies(spy, 'leave beginWithWebsite'),
   options: { lessons: { nextIncident: () => 'incident-1' } },
-  demo: { opened: { flipNext: spy('flip', Promise.resolve()) } },
+  website: { opened: { flipNext: spy('flip', Promise.resolve()) } },
 });
 
 const shows = (arrangement: string) => [
@@ -22,8 +22,8 @@ const inList = (arrangement: string) => ({ state: { arrangement } });
 test.each<Row>([
   ['breakWebsite', {}, ['flip']],
   ['breakWebsite', { model: { isLoading: true } }, []],
-  ['breakWebsite', { demo: undefined }, []],
-  ['breakWebsite', { demo: { opened: undefined, open: async () => {} } }, [`load ${text.website.preparing}`]],
+  ['breakWebsite', { website: undefined }, []],
+  ['breakWebsite', { website: { opened: undefined, open: async () => {} } }, [`load ${text.website.preparing}`]],
   ['incident', {}, ['begin incident-1']],
   ['recommended', {}, ['begin etcd-quorum']],
   ['recommended', { model: { allLessons: [] } }, shows('course')],

@@ -1,10 +1,10 @@
 /** The switches of the first screen and of the site's first page, and what follows from them. */
 import { expect, test, vi } from 'vitest';
-import { type Demo, openDemo } from '../../../../../src/ui/tutor/modes/website/website.ts';
+import { openWelcomeWebsite, type Website } from '../../../../../src/ui/tutor/modes/website/website.ts';
 import { oneIn, sweep, VARIATION } from '../../../../support/sweep.ts';
 import { openFake } from '../../../ink/open-fake.ts';
 
-function after(seconds: number, { cluster, view }: Demo) {
+function after(seconds: number, { cluster, view }: Website) {
   cluster.letPass(seconds * 1_000_000);
   cluster.arrive();
   const { pods, nodes } = cluster.cluster();
@@ -30,7 +30,7 @@ test.each(
     oneIn(6),
   ),
 )('%s stays off while the website answers, and comes back', async (id) => {
-  const website = await openDemo();
+  const website = await openWelcomeWebsite();
   await website.flip(id);
   const off = after(120, website);
   expect([off.fails, off.healthOf(id)]).toEqual([false, id.endsWith('proxy') ? 'warning' : 'broken']);
@@ -44,7 +44,7 @@ test.each([
   ['cp-1/kube-controller-manager', { pods: ['Running', 'Running'], fails: true }],
   ['cp-1/kube-proxy', { pods: running, fails: true }],
 ])('a deleted pod shows what %s is for', async (id, outcome) => {
-  const website = await openDemo();
+  const website = await openWelcomeWebsite();
   await website.flip(id);
   after(10, website);
   await website.deletePod();
@@ -52,7 +52,7 @@ test.each([
 });
 
 test('requests fail until the cluster notices a lost machine, and each switch powers its own machine on', async () => {
-  const website = await openDemo();
+  const website = await openWelcomeWebsite();
   await Promise.all([website.flip('node-1'), website.flip('node-2')]);
   expect([after(30, website).fails, after(90, website).fails]).toEqual([true, false]);
   await website.flip('node-2');
@@ -63,7 +63,7 @@ test('requests fail until the cluster notices a lost machine, and each switch po
 });
 
 test('an API server without etcd never looks well until etcd is back', VARIATION, async () => {
-  const website = await openDemo();
+  const website = await openWelcomeWebsite();
   await website.flip('cp-1/etcd');
   after(30, website);
   const seen = Array.from({ length: 90 }, () => after(1, website).healthOf('cp-1/kube-apiserver'));
@@ -71,7 +71,7 @@ test('an API server without etcd never looks well until etcd is back', VARIATION
 });
 
 test("without kube-proxy a wire stays on a deleted pod, and the visitor's requests die there", async () => {
-  const website = await openDemo();
+  const website = await openWelcomeWebsite();
   await website.flip('cp-1/kube-proxy');
   await website.deletePod();
   after(40, website);
@@ -95,12 +95,12 @@ test("without kube-proxy a wire stays on a deleted pod, and the visitor's reques
 });
 
 test("the terminal's first screen serves the website, and one key breaks and fixes a node and the API server", async () => {
-  const website = await openDemo();
+  const website = await openWelcomeWebsite();
   // Only the test lets time pass, and only after a command has ended, so that the machine's load cannot change the run.
   vi.spyOn(website.cluster, 'pass').mockReturnValue();
   const flipNext = vi.spyOn(website, 'flipNext');
   after(10, website);
-  const app = openFake({ openDemo: async () => website });
+  const app = openFake({ openWelcomeWebsite: async () => website });
   await app.sees(/^ visitors .*■ ─▸ \( Service web \)[\s\S]*Press x to switch a node off/m);
   const press = async (sentence: RegExp, seconds: number) => {
     app.press('x');
@@ -116,9 +116,9 @@ test("the terminal's first screen serves the website, and one key breaks and fix
 });
 
 test('the menu and the sandbox never get the cluster of the first screen', async () => {
-  const website = await openDemo();
-  const { press, tutor } = openFake({ openDemo: async () => website });
-  await tutor.demo?.open();
+  const website = await openWelcomeWebsite();
+  const { press, tutor } = openFake({ openWelcomeWebsite: async () => website });
+  await tutor.website?.open();
   const names = new Map([
     [website.cluster, 'website'],
     [tutor.sandbox.cluster, 'sandbox'],

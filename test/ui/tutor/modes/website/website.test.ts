@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import { openDemo } from '../../../../../src/ui/tutor/modes/website/website.ts';
+import { openWelcomeWebsite } from '../../../../../src/ui/tutor/modes/website/website.ts';
 import { switchAfter, websiteKeyOf } from '../../../../../src/ui/tutor/modes/website/website-key.ts';
-import { WelcomeDemo } from '../../../../../src/ui/tutor/modes/website/welcome-website.ts';
+import { WelcomeWebsite } from '../../../../../src/ui/tutor/modes/website/welcome-website.ts';
 
 const apiServer = 'cp-1/kube-apiserver';
 
@@ -20,7 +20,7 @@ test.each([
 
 test('the website opens once, its switches run their commands, and a rewind takes a flip back', async () => {
   const onOpened = vi.fn();
-  const welcome = new WelcomeDemo(openDemo, onOpened);
+  const welcome = new WelcomeWebsite(openWelcomeWebsite, onOpened);
   const [website] = await Promise.all([welcome.open(), welcome.open()]);
   expect([welcome.opened === website, onOpened.mock.calls.length]).toEqual([true, 1]);
   await website.flip('node-1', true);
