@@ -1,3 +1,4 @@
+/** The input line of a filter, of the palette or of a name, and the filters that are set. */
 import { createEditor, type Editor } from './shell/line-editor.ts';
 
 export type FilterTarget = 'glossary' | 'help' | 'lessons' | 'menu' | 'shell' | 'trace' | 'xray';

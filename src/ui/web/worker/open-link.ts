@@ -136,9 +136,3 @@ async function openMoment(
   const aside = sandboxName === lastMoment ? keepLastAside(files, folder, opened) : undefined;
   return aside ? `${save.lastCluster} ${save.keptAside(aside)}` : sandbox.unopened(opened);
 }
-
-/** @returns the address of this site, if a phone can open it; the worker's script is one folder below it */
-export function publicSite(): string | undefined {
-  const site = new URL('..', location.href);
-  return /^(127\.|localhost$|\[::1\]$)/.test(site.hostname) ? undefined : site.href;
-}

@@ -11,11 +11,11 @@ import { notesOf } from '../screens/talk.ts';
 import { pageText } from '../words/page-words.ts';
 import { draftsIn } from './drafts.ts';
 import { startHtmlTutor } from './html-tutor.ts';
-import { openLink, publicSite } from './open-link.ts';
+import { openLink } from './open-link.ts';
 import { seriesOf } from './places.ts';
 import { followSpeaker } from './room.ts';
 import { watchSandbox } from './sandbox.ts';
-import { onMessage, send, show } from './scope.ts';
+import { isSitePublic, onMessage, send, show, site } from './scope.ts';
 import { editInTextBox } from './text-box.ts';
 import { handleTransfers } from './transfer.ts';
 
@@ -35,7 +35,7 @@ export async function startPageTutor(
   const isOnlyLesson = isEmbedded && opening.lessonId !== undefined && (opening.talk?.lessons.length ?? 1) === 1;
   const isInProject = (): boolean => lessons.lessonOf(remote.run()?.id ?? '')?.project !== undefined;
   const edit = editInTextBox(() => remote, draftsIn(files, settings.directory), isInProject);
-  const setUp = await setUpTutor({ ...settings, edit, site: publicSite() }, opening);
+  const setUp = await setUpTutor({ ...settings, edit, site: isSitePublic ? site.href : undefined }, opening);
   const talk = setUp.talk && firstBeat !== undefined ? { ...setUp.talk, firstBeat, isUnsaved: true } : setUp.talk;
   const options = { ...setUp, talk, linkedStep, isOnlyLesson, onBug };
   program.onExit((status) => options.close(status === bugStatus));

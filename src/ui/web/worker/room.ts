@@ -18,11 +18,9 @@ import type { Remote } from '../../tutor/modes/workspaces/remote.ts';
 import type { RoomBanner, Verdict } from '../frame/frame.ts';
 import { inlineOf } from '../frame/rich.ts';
 import { type PageText, pageText } from '../words/page-words.ts';
-import { onMessage, show } from './scope.ts';
+import { isSitePublic, onMessage, show, site } from './scope.ts';
 
 const reportEveryMs = 200;
-/** The worker's script is one folder below the site's root. */
-const site = new URL('..', location.href);
 
 /** @param isWatching  the follower begins with the speaker's beat, as on a phone, instead of their own cluster */
 export function followSpeaker(
@@ -98,7 +96,7 @@ export function leadRoom(key: string, language: Language): Room {
   );
   return {
     address: site.href,
-    isPublic: !/^(127\.|localhost$|\[::1\]$)/.test(site.hostname),
+    isPublic: isSitePublic,
     moveTo(place, optionCount, inputs = []) {
       current = `${place.lesson}/${place.step}`;
       if (send({ place, optionCount, inputs: changeBetween(sent, inputs) })) sent = inputs;

@@ -1,3 +1,4 @@
+/** Saves the sandbox's cluster in the page, and knows the link that opens it again. */
 import type { Remote } from '../../tutor/modes/workspaces/remote.ts';
 import { isLastMoment } from '../../tutor/saving/clusters/sandbox-files.ts';
 import { type Link, websiteLink } from '../site/link.ts';

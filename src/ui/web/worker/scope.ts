@@ -56,3 +56,8 @@ export function onUncaught(listener: (error: unknown) => void): void {
   });
   self.addEventListener('unhandledrejection', ({ reason }) => listener(reason));
 }
+
+/** The worker's script is one folder below the site's root. */
+export const site = new URL('..', location.href);
+/** Whether a phone can open the site. */
+export const isSitePublic = !/^(127\.|localhost$|\[::1\]$)/.test(site.hostname);

@@ -11,7 +11,7 @@ import { useGrid } from './use-grid.ts';
 
 /** The browser keeps Tab, Esc and its short cuts. */
 const pagerKeys = /^(.|space|enter|backspace|up|down|left|right|pageup|pagedown|home|end|ctrl\+c)$/;
-/** The dialog has its own controls for these. */
+/** The dialog has its own controls for these keys. */
 const ownControls = ['q', '/'];
 
 export function PagerDialog({ pager }: { readonly pager: PagerView }) {
@@ -61,7 +61,7 @@ export function PagerDialog({ pager }: { readonly pager: PagerView }) {
           onKeyDown={onFieldKey}
         />
         {pager.offers
-          .filter(({ shown }) => !ownControls.includes(shown))
+          .filter(({ keys }) => !keys.some((key) => ownControls.includes(key)))
           .map((offer) => (
             <button
               key={offer.shown}
