@@ -4,11 +4,13 @@ import type { ExamPlan } from '../../../lessons/exam/plan.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { ExamOptions } from '../modes/exam/open-exam.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
+import type { SandboxOptions } from '../modes/sandbox/sandbox.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import type { Website } from '../modes/website/website.ts';
+import type { WorkspaceOptions } from '../modes/workspaces/workspaces.ts';
 import type { Tutor } from './tutor.ts';
 
-export interface TutorOptions extends ExamOptions {
+export interface TutorOptions extends ExamOptions, SandboxOptions, WorkspaceOptions {
   readonly createCoach?: (tutor: Tutor) => Coach;
   readonly language: Language;
   /** Called when the user switches the language. */

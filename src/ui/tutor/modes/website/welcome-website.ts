@@ -2,13 +2,13 @@
 import type { Website } from './website.ts';
 
 export class WelcomeWebsite {
-  readonly #openWelcomeWebsite: () => Promise<Website>;
+  readonly #openWebsite: () => Promise<Website>;
   readonly #onOpened: () => void;
   #opened: Website | undefined;
   #opening: Promise<Website> | undefined;
 
-  constructor(openWelcomeWebsite: () => Promise<Website>, onOpened: () => void) {
-    this.#openWelcomeWebsite = openWelcomeWebsite;
+  constructor(openWebsite: () => Promise<Website>, onOpened: () => void) {
+    this.#openWebsite = openWebsite;
     this.#onOpened = onOpened;
   }
 
@@ -17,7 +17,7 @@ export class WelcomeWebsite {
   }
 
   open(): Promise<Website> {
-    this.#opening ??= this.#openWelcomeWebsite().then((website) => {
+    this.#opening ??= this.#openWebsite().then((website) => {
       this.#opened = website;
       this.#onOpened();
       return website;
