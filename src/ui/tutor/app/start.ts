@@ -44,7 +44,7 @@ export async function startTalk(tutor: Tutor, talk: Talk): Promise<void> {
   present(tutor, talk, {
     platform,
     workspaces: tutor.workspaces,
-    nextIncident: () => lessons.nextIncident?.(1),
+    nextIncident: () => lessons.nextIncident(1),
     actor: () => tutor.talk,
     overflow: () => tutor.view.overflow?.(tutor.model()),
   });
