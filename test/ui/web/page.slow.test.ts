@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { CHAPTERS } from '../../../src/lessons/format/lesson/course.ts';
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
-import { pageText } from '../../../src/ui/web/words/page-words.ts';
+import { pageWords } from '../../../src/ui/web/words/page-words.ts';
 import { bin } from '../../support/built-program.ts';
 import { sweep, VARIATION } from '../../support/sweep.ts';
 import {
@@ -577,7 +577,7 @@ for (const [lesson, language] of played)
           break;
         }
         await page.waitForTimeout(400);
-        await page.locator(`.file-editor, .prompt button:text("${pageText[language].send}")`).first().waitFor();
+        await page.locator(`.file-editor, .prompt button:text("${pageWords[language].send}")`).first().waitFor();
       }
       const stored = async () => JSON.stringify(await inStorage(learner, "get('/browser/progress.json')"));
       await expect.poll(stored, { timeout: 30_000 }).toMatch(new RegExp(`${lesson}[^}]*done\\W+true`));

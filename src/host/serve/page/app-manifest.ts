@@ -4,7 +4,7 @@
  */
 
 import { logo } from '../../../ui/web/site/logo.ts';
-import { pageText } from '../../../ui/web/words/page-words.ts';
+import { pageWords } from '../../../ui/web/words/page-words.ts';
 import { pngOf } from './png.ts';
 
 /** iOS takes the first; the manifest lists the others. */
@@ -21,7 +21,7 @@ export const svgIcon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 
 export const appManifest = JSON.stringify({
   name: 'k8s-descompuesto',
   short_name: 'k8s tutor',
-  description: pageText.en.description,
+  description: pageWords.en.description,
   start_url: '../',
   scope: '../',
   display: 'standalone',

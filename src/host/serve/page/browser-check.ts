@@ -2,9 +2,9 @@
  * The script that tells a browser at once that it is too old. Such a browser cannot even parse the page's modules, so this is ES5, which the
  * bundler cannot write. It says it in both languages, because the visitor's choice is known only to those modules.
  */
-import { pageText } from '../../../ui/web/words/page-words.ts';
+import { pageWords } from '../../../ui/web/words/page-words.ts';
 
-const sentences = Object.entries(pageText).map(([language, { tooOld }]) => ({ language, text: tooOld }));
+const sentences = Object.entries(pageWords).map(([language, { tooOld }]) => ({ language, text: tooOld }));
 
 export const browserCheck = `(function () {
   // A browser with module workers reads their type. The invalid one keeps it from starting a worker.

@@ -6,7 +6,7 @@ import { escaped } from '../../../sim/lib/schema/plain-text.ts';
 import type { Frame, RenderPage } from '../../../ui/web/frame/frame.ts';
 import { lessonTitle } from '../../../ui/web/frame/title.ts';
 import { addressOf } from '../../../ui/web/site/link.ts';
-import { pageText } from '../../../ui/web/words/page-words.ts';
+import { pageWords } from '../../../ui/web/words/page-words.ts';
 
 export interface Page {
   readonly path: string;
@@ -121,7 +121,7 @@ ${place ? `<noscript>${withoutScript(page, frame)}</noscript>\n<script type="app
 
 /** `data-nosnippet` keeps a search engine from quoting a solution in its results. */
 function withoutScript({ explanation }: Page, { language }: Frame): string {
-  const words = pageText[language];
+  const words = pageWords[language];
   if (!explanation) return `<p class="status">${words.needsScript}</p>`;
   return `<section class="explanation" data-nosnippet>
 <p>${words.needsScript}</p>

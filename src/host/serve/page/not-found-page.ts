@@ -1,7 +1,7 @@
 /** The page for a wrong address. Static hosts look for it as `404.html`. */
 
 import type { Button } from '../../../ui/web/frame/controls.ts';
-import { pageText } from '../../../ui/web/words/page-words.ts';
+import { pageWords } from '../../../ui/web/words/page-words.ts';
 import type { DocumentOptions, Page } from './document.ts';
 
 export const NOT_FOUND_PATH = '404.html';
@@ -21,8 +21,8 @@ export function notFoundPage({ address = '/', language }: DocumentOptions): Page
   const { about, title } = words[lang];
   const translation = { tag: 'p', children: [`${words[other].title}.`], attributes: { lang: other } };
   const buttons: Button[] = [
-    { label: pageText[lang].lessons, action: { kind: 'open', link: { view: 'lessons', lang } }, isPrimary: true },
-    { label: pageText[lang].otherLanguage, action: { kind: 'open', link: { lang: other } } },
+    { label: pageWords[lang].lessons, action: { kind: 'open', link: { view: 'lessons', lang } }, isPrimary: true },
+    { label: pageWords[lang].otherLanguage, action: { kind: 'open', link: { lang: other } } },
   ];
   return {
     path: NOT_FOUND_PATH,

@@ -18,7 +18,7 @@ import { homeOf } from '../../../ui/web/screens/home.ts';
 import { listOf } from '../../../ui/web/screens/pages/list.ts';
 import { previewFrame } from '../../../ui/web/screens/preview.ts';
 import { addressOf, type Link } from '../../../ui/web/site/link.ts';
-import { pageText } from '../../../ui/web/words/page-words.ts';
+import { pageWords } from '../../../ui/web/words/page-words.ts';
 import type { DocumentOptions, Page } from './document.ts';
 import type { FirstPicture, FirstPictures } from './first-pictures.ts';
 
@@ -50,7 +50,7 @@ function pagesIn(
   website: WebsiteView,
   { explanationOf, firstPictures }: TutorPageOptions,
 ): TutorPage[] {
-  const [text, words] = [textFor(language), pageText[language]];
+  const [text, words] = [textFor(language), pageWords[language]];
   const allLessons = listLessons(lessons.map(headOf), emptyProgress, language);
   const page = (
     link: Link,

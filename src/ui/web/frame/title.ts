@@ -1,5 +1,5 @@
 /** The title of the browser's tab. A search engine may read it before or after the page's script has run, so both must agree for a lesson. */
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import type { Frame } from './frame.ts';
 
 /** Most lessons have a playful title, so the subject and the word Kubernetes say what they are about. */
@@ -8,7 +8,7 @@ export function lessonTitle(title: string, subject: string): string {
 }
 
 export function titleOf({ header, language, page, place }: Frame): string {
-  const title = header?.items[0]?.text ?? page?.title ?? pageText[language].motto;
+  const title = header?.items[0]?.text ?? page?.title ?? pageWords[language].motto;
   if (!header || place?.lesson === undefined) return title;
   return lessonTitle(title, header.items.find(({ role }) => role === 'subject')?.text ?? '');
 }

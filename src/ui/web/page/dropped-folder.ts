@@ -1,7 +1,7 @@
 /** Reads the files and folders that are dropped on the page. */
 import type { Dropped } from '../frame/messages.ts';
 
-/** `pageText.folder.refused` names these limits. */
+/** `pageWords.folder.refused` names these limits. */
 const mostDropped = { files: 500, bytes: 2_000_000 };
 
 /** @param onDrop  gets undefined if they are too many or too large, or cannot be read */

@@ -4,7 +4,7 @@ import type { Frame } from '../frame/frame.ts';
 import type { ToPage } from '../frame/messages.ts';
 import { formatLink, type Link, parseLink } from '../site/link.ts';
 import type { Host, PageState } from '../view/parts/host.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { copyText } from './clipboard.ts';
 import { listenForDrops } from './dropped-folder.ts';
 import { followPlace, leave, listenForHistory, reopen, root, urlOf } from './history.ts';
@@ -30,7 +30,7 @@ let staticFrame = served.frame;
 let draw = (_state: PageState) => {};
 let sent = 0;
 let pieces = 0;
-const words = () => pageText[state.frame.language];
+const words = () => pageWords[state.frame.language];
 
 function change(changes: Partial<PageState>): void {
   state = { ...state, ...changes };
@@ -114,7 +114,7 @@ function handle(message: ToPage): unknown {
       return host.ask({ kind: 'notice', text: message.text });
     case 'notStored':
       if (!state.hasStorageFailed && !start.isEmbedded)
-        host.ask({ kind: 'notice', text: pageText[start.language].notStored });
+        host.ask({ kind: 'notice', text: pageWords[start.language].notStored });
       return change({ hasStorageFailed: true });
     case 'exit':
       return /Failed to (fetch|load)|dynamically imported|module script/.test(message.text)

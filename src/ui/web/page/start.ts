@@ -3,7 +3,7 @@
 import type { Frame, StaticPage } from '../frame/frame.ts';
 import type { Start, WindowSize } from '../frame/messages.ts';
 import { addressOf, type Link } from '../site/link.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { currentLink, root } from './history.ts';
 import { preference, setPreference } from './preferences.ts';
 
@@ -54,7 +54,7 @@ export function staticPageIn(page: Document): StaticPage {
 /** A static list is that of a newcomer, which looks like lost progress. Only a browser that has been here has the service worker. */
 export function withProgressNotice(frame: Frame): Frame {
   const lacksProgress = (frame.home ?? frame.page) && navigator.serviceWorker?.controller;
-  return lacksProgress ? { ...frame, status: pageText[frame.language].loadingProgress } : frame;
+  return lacksProgress ? { ...frame, status: pageWords[frame.language].loadingProgress } : frame;
 }
 
 /** While the worker sets up the cluster of an opener's first step, the picture of its static page stays. */
@@ -70,7 +70,7 @@ export function withFirstPicture(frame: Frame, staticFrame: Frame): Frame {
 export function staticPageFor({ language, link }: Start, served: Frame, show: (frame: Frame) => void): void {
   const address = addressOf({ ...link, lang: language, step: undefined, theme: undefined });
   if (served.place && address === addressOf(served.place)) return;
-  show({ language, status: pageText[language].loading });
+  show({ language, status: pageWords[language].loading });
   if (address.includes('#')) return;
   fetch(root + address)
     .then(async (response) => {

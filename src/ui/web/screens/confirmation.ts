@@ -4,7 +4,7 @@
  */
 import type { TutorState } from '../../tutor/app/statechart/state.ts';
 import type { Button } from '../frame/controls.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 
 const commands = ['discard', 'examClose', 'examEnd', 'next', 'restart', 'solution'] as const;
 
@@ -15,5 +15,5 @@ export function commandToConfirm({ asking }: TutorState): (typeof commands)[numb
 
 export function confirmButton(state: TutorState): Button | undefined {
   const command = commandToConfirm(state);
-  return command && { label: pageText[state.language].confirm[command], action: { kind: 'confirm' }, isPrimary: true };
+  return command && { label: pageWords[state.language].confirm[command], action: { kind: 'confirm' }, isPrimary: true };
 }

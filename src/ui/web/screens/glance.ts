@@ -3,7 +3,7 @@ import { isSlowly } from '../../../lessons/texts/slowly.ts';
 import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { withoutColours } from '../../words/line.ts';
 import type { Frame, Glance, OutputBlock } from '../frame/frame.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import type { PageModel } from './parts.ts';
 
 /** @returns the parts that differ from the whole lesson's frame. No key and no hidden prompt may leave the step */
@@ -20,7 +20,7 @@ export function glanceFrame(frame: Frame, model: PageModel): Partial<Frame> {
 }
 
 function glanceOf({ output = [], prompt, work }: Frame, model: PageModel): Glance {
-  const words = pageText[model.state.language];
+  const words = pageWords[model.state.language];
   const offer = work?.buttons.map(({ action }) => action).find((action) => action.kind === 'line');
   const last = output.findLastIndex(({ command }) => command !== undefined);
   // Before the first command, there is nothing to replay.

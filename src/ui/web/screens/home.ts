@@ -8,7 +8,7 @@ import type { WebsiteView } from '../../tutor/modes/website/website.ts';
 import { clip, withoutColours } from '../../words/line.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
 import type { Home } from '../frame/frame.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { openerButton } from './opener.ts';
 import { linkRowOf } from './pages/list.ts';
 import { commandButton } from './parts.ts';
@@ -26,7 +26,7 @@ export function homeOf(
   pixels?: number,
   cluster?: ClusterProvider,
 ): Home {
-  const words = pageText[language];
+  const words = pageWords[language];
   const { picture, switches, touched } = website;
   const draw = (width: number) => drawPanorama(picture, { width, traffic: cluster?.traffic(), switches });
   const off = switches.filter(({ isOn }) => !isOn);

@@ -5,7 +5,7 @@ import type { TutorOptions } from '../../tutor/app/options.ts';
 import { type WordCommand, wordsOf } from '../../tutor/core/tutor-words.ts';
 import { capitalized } from '../../words/capitalized.ts';
 import type { Button, MenuGroup, Tool } from '../frame/controls.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { commandButton, type PageModel, wordButton } from './parts.ts';
 
 const inMenu: readonly (readonly [MenuGroup, readonly WordCommand[]])[] = [
@@ -17,7 +17,7 @@ const inMenu: readonly (readonly [MenuGroup, readonly WordCommand[]])[] = [
 export function toolsOf(model: PageModel, options: TutorOptions): Tool[] {
   const { allLessons, lesson, policy, state, text } = model;
   const { keys } = text;
-  const words = pageText[state.language];
+  const words = pageWords[state.language];
   const tools: Tool[] = [];
   const add = (group: MenuGroup, name: string, button: Button) => tools.push({ ...button, group, name });
   const available = wordsOf(policy).map(({ command }) => command);

@@ -9,7 +9,7 @@ import { capitalized } from '../../words/capitalized.ts';
 import type { Card } from '../frame/controls.ts';
 import type { Sheet } from '../frame/frame.ts';
 import { definitions, element } from '../frame/rich.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { pageKeymap } from './keys.ts';
 import { filterField, type PageModel } from './parts.ts';
 
@@ -44,13 +44,13 @@ function nameSheet({ state, text: { sandbox } }: PageModel, { editor: { line } }
     id: 'name',
     title: sandbox.save,
     field: { label: sandbox.name, value: line, wantsFocus: true },
-    buttons: [{ label: pageText[state.language].save, action: { kind: 'submit' }, isPrimary: true }],
+    buttons: [{ label: pageWords[state.language].save, action: { kind: 'submit' }, isPrimary: true }],
     blocks: [],
   };
 }
 
 function windowSheet(model: PageModel, window: Window): Sheet {
-  const { browserKeys, inBrowser } = pageText[model.state.language];
+  const { browserKeys, inBrowser } = pageWords[model.state.language];
   const { none, offer, sections, title } = referenceOf(model, pageKeymap, [[inBrowser, browserKeys]]);
   const content = sections.flatMap(([heading, entries]) => [element('h3', heading), definitions(entries)]);
   return {

@@ -15,7 +15,7 @@ import { drawStrip } from '../drawing/draw-panorama.ts';
 import type { Button, PageAction } from '../frame/controls.ts';
 import type { Block, Frame, Option, Sheet, Talk, Verdict } from '../frame/frame.ts';
 import { element, inlineOf, type Rich, richOf } from '../frame/rich.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { bigScreenBlocks, sceneBlocks } from './figure.ts';
 import { viewBesideShell } from './pane/pane.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
@@ -54,7 +54,7 @@ export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
   const beat = model.follower?.watched();
   if (!beat) return undefined;
   const { headline, layout, options, output, scenery, text, vote } = beat;
-  const words = pageText[model.state.language].vote;
+  const words = pageWords[model.state.language].vote;
   const [right, all] = [countOf(options.filter(({ isRight }) => isRight)), countOf(options)];
   const isRight = options.find(({ id }) => id === vote)?.isRight;
   const own: Verdict = isRight
@@ -196,7 +196,7 @@ function optionsOf(
 }
 
 function buttonsOf({ isImprovising, state, text: { keys, present } }: PageModel): Button[] {
-  const forward = isImprovising ? pageText[state.language].toScript : keys.beatForward;
+  const forward = isImprovising ? pageWords[state.language].toScript : keys.beatForward;
   return [
     ...(state.bigScreen.parts ? [commandButton('parts', present.parts)] : []),
     commandButton('beatBack', keys.beatBack),
@@ -209,7 +209,7 @@ export function notesOf(board: Presentation | undefined, nowMs: number, language
   const text = textFor(language);
   const { present } = text;
   if (!board)
-    return { id: 'notes', title: present.notes, blocks: [{ kind: 'text', text: [pageText[language].noTalk] }] };
+    return { id: 'notes', title: present.notes, blocks: [{ kind: 'text', text: [pageWords[language].noTalk] }] };
   const clock = notesClock(board, nowMs, text.present).map((line) => line.map((piece) => piece.text).join(''));
   const content = [
     ...richOf(board.notes || present.noNotes),

@@ -26,7 +26,7 @@ import { capitalized } from '../../words/capitalized.ts';
 import type { Button } from '../frame/controls.ts';
 import type { Goal, Option, Question, Verdict, Work } from '../frame/frame.ts';
 import { element, inlineOf, type Rich, richOf } from '../frame/rich.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { confirmButton } from './confirmation.ts';
 import { examEndButton, flagButton } from './menu.ts';
 import { commandButton, type PageModel, widePixels, wordButton } from './parts.ts';
@@ -143,7 +143,7 @@ function choicesOf({ textPage }: PageModel): Question | undefined {
 /** Does what Enter does, but runs a command at once. If the tutor has asked to give a command again, it does that. */
 function mainButton(model: PageModel): Button[] {
   const { state, step, text } = model;
-  const words = pageText[state.language];
+  const words = pageWords[state.language];
   const main = (label: string, action: Button['action']) => [{ label: capitalized(label), action, isPrimary: true }];
   const confirm = confirmButton(state);
   if (confirm) return [confirm];

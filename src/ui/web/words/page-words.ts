@@ -313,6 +313,6 @@ const spanish: typeof english = {
   takeHome: 'Para llevar',
 };
 
-export type PageText = typeof english;
+export type PageWords = typeof english;
 
-export const pageText: Bilingual<PageText> = { en: english, es: spanish };
+export const pageWords: Bilingual<PageWords> = { en: english, es: spanish };

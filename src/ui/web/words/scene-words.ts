@@ -24,4 +24,4 @@ const spanish: typeof english = {
   oneThen: (first, second) => `${first}, luego ${second}`,
 };
 
-export const pageSceneText: Bilingual<typeof english> = { en: english, es: spanish };
+export const pageSceneWords: Bilingual<typeof english> = { en: english, es: spanish };

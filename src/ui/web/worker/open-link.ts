@@ -14,7 +14,7 @@ import { keepLastAside } from '../../tutor/saving/clusters/unopened-session.ts';
 import { progressPath } from '../../tutor/saving/progress/progress-file.ts';
 import type { Start } from '../frame/messages.ts';
 import { indexOfStep, isMinutes, isSpeaker, isWebAddress, type Link, themes } from '../site/link.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { leadRoom } from './room.ts';
 import { show } from './scope.ts';
 import { readMoment } from './transfer.ts';
@@ -29,7 +29,7 @@ export interface LinkOpening extends TutorOpening {
 
 export async function openLink(start: Start, lessons: OpenedLessons, settings: TutorSettings): Promise<LinkOpening> {
   const { step, theme } = start.link;
-  const words = pageText[settings.language];
+  const words = pageWords[settings.language];
   const opened = await openPlace(start, lessons, settings);
   if (typeof opened === 'string') return { notice: opened };
   if (opened.notice !== undefined) return opened;
@@ -44,7 +44,7 @@ async function openPlace(start: Start, lessons: OpenedLessons, settings: TutorSe
   const ids = link.present?.split(',') ?? (link.lesson === undefined ? [] : [link.lesson]);
   const unknown = ids.find((id) => !lessons.lessonOf(id))?.slice(0, 60);
   if (unknown !== undefined)
-    return pageText[settings.language].noLesson(
+    return pageWords[settings.language].noLesson(
       unknown,
       similarTo(
         unknown,
@@ -74,7 +74,7 @@ function findStep(
   if (step === undefined || !first) return {};
   const lesson = lessons.find(({ steps }) => indexOfStep(steps, step) !== undefined);
   if (lesson) return { lesson, index: indexOfStep(lesson.steps, step) };
-  return { notice: pageText[language].noStep(step.slice(0, 60), first.id, first.steps.length) };
+  return { notice: pageWords[language].noStep(step.slice(0, 60), first.id, first.steps.length) };
 }
 
 /** A reload continues at the same beat, unless the link names a step or the talk is a slide of another page. */
@@ -86,7 +86,7 @@ async function openTalk(
 ): Promise<LinkOpening | string> {
   const minutes = asked === undefined ? undefined : Number(asked);
   if (!isMinutes(asked ?? '1') || (link !== undefined && !isWebAddress(link)) || !isSpeaker(speaker))
-    return pageText[language].badTalk;
+    return pageWords[language].badTalk;
   const [{ readTalk }, { invitationTo }, { beatsOf }] = await Promise.all([
     import('../../tutor/modes/talk/player/saved-talk.ts'),
     import('../../tutor/modes/talk/room/room-link.ts'),
@@ -124,7 +124,7 @@ async function openMoment(
   const folder = sandboxDirectory(progressPath(directory));
   const saved = savedMoments(files, folder).find(({ name }) => name === link.saved);
   const text = link.moment ?? (saved && files.read(saved.path));
-  if (text === undefined) return pageText[language].notSavedHere;
+  if (text === undefined) return pageWords[language].notSavedHere;
   const { sandbox, save } = textFor(language);
   const opened = await tryToOpen(await readMoment(text), {
     onShare: (share) => show({ status: sandbox.opening(10 * Math.floor(10 * share)) }),

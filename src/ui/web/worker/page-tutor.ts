@@ -8,7 +8,7 @@ import type { Remote } from '../../tutor/modes/workspaces/remote.ts';
 import type { Start } from '../frame/messages.ts';
 import { widePixels } from '../screens/parts.ts';
 import { notesOf } from '../screens/talk.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { draftsIn } from './drafts.ts';
 import { startHtmlTutor } from './html-tutor.ts';
 import { openLink } from './open-link.ts';
@@ -66,7 +66,7 @@ export async function startPageTutor(
   if (isEmbedded) reportLessons(remote, () => true);
   // Neither a talk nor its audience is interrupted for the browser's storage.
   else if (seat === undefined) reportLessons(remote, (id) => !remote.isInTalk() && lessons.lessonOf(id) !== undefined);
-  onMessage('storageRefused', () => remote.say(pageText[remote.language()].mayBeDeleted));
+  onMessage('storageRefused', () => remote.say(pageWords[remote.language()].mayBeDeleted));
   const isPhone = !isPlain && start.width < widePixels;
   if (seat !== undefined) follower = followSpeaker(remote, lessons.lessonOf, seat, isPhone);
   if (isPlain)

@@ -13,7 +13,7 @@ import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/modes
 import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import type { Workspaces } from '../../tutor/modes/workspaces/workspaces.ts';
 import { isMinutes, type Link, linkToList, websiteLink } from '../site/link.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { send } from './scope.ts';
 
 export interface Places {
@@ -81,7 +81,7 @@ export function goTo(link: Link, tutor: AppChannel, navigation: Navigation) {
   const { lessonOf, options, sandboxLink, workspaces } = navigation;
   const { lang, lesson, moment, path, present, saved, step, view } = link;
   const { policy, screen, state } = tutor.model();
-  if (!policy.canNavigate) return tutor.say(pageText[state.language].inExam);
+  if (!policy.canNavigate) return tutor.say(pageWords[state.language].inExam);
   if (present !== undefined && lessonOf(present) && isFromTalkList(link, tutor))
     return navigation.present(present, link.minutes === undefined ? undefined : Number(link.minutes));
   const isMoment = (moment ?? saved) !== undefined;
@@ -126,7 +126,7 @@ function beginIncident({ incident, level, area, catalogue }: Link, tutor: AppCha
   const isNew = incident === 'new';
   const seed = isNew ? 0 : incident === 'today' ? seedOfDay(Date.now()) : incident;
   const plan = planOfId(['incident', seed, level ?? 1, ...(area ? [area] : [])].join('-'));
-  if (plan === undefined) tutor.say(pageText[tutor.state.language].badIncident);
+  if (plan === undefined) tutor.say(pageWords[tutor.state.language].badIncident);
   else if (isNew) tutor.begin(lessons.nextIncident(level ? plan.level : undefined));
   else tutor.begin(incidentId(plan), catalogue);
 }

@@ -11,7 +11,7 @@ import { importWork } from '../../tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotice } from '../../tutor/saving/projects/project-notices.ts';
 import { RecordFile } from '../../tutor/saving/projects/record-file.ts';
 import type { Dropped, ToPage } from '../frame/messages.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 
 export interface OpenProject {
   readonly files: Files;
@@ -39,7 +39,7 @@ export async function takeDropped(
       .map(([path, text]) => [path, { ...fileOfText(text), changedAtMs: Date.now() }]),
   );
   const notices = importWork({ files: taken, ancestors: new Map() }, files, directory, id);
-  const words = pageText[language].folder;
+  const words = pageWords[language].folder;
   return [
     words.taken(taken.size),
     ...(ignored.length > 0 ? [words.ignored(fileList(ignored, language))] : []),

@@ -17,7 +17,7 @@ import {
 import type { Remote } from '../../tutor/modes/workspaces/remote.ts';
 import type { RoomBanner, Verdict } from '../frame/frame.ts';
 import { inlineOf } from '../frame/rich.ts';
-import { type PageText, pageText } from '../words/page-words.ts';
+import { type PageWords, pageWords } from '../words/page-words.ts';
 import { isSitePublic, onMessage, show, site } from './scope.ts';
 
 const reportEveryMs = 200;
@@ -48,7 +48,7 @@ export function followSpeaker(
   );
   onMessage('catchUp', () => void follower.catchUp());
   setInterval(() => {
-    const words = pageText[remote.language()];
+    const words = pageWords[remote.language()];
     const report = speaker && follower.report();
     if (report && JSON.stringify(report) !== reported) send(report);
     reported = JSON.stringify(report);
@@ -59,7 +59,7 @@ export function followSpeaker(
   return follower;
 }
 
-function bannerOf({ isOver, step, stepCount }: SpeakerPosition, follower: Follower, words: PageText): RoomBanner {
+function bannerOf({ isOver, step, stepCount }: SpeakerPosition, follower: Follower, words: PageWords): RoomBanner {
   if (isOver) return { text: '', offers: 'takeHome' };
   if (follower.watched()) return { text: words.following(step + 1, stepCount), offers: 'ownCluster' };
   const verdict = verdictOf(follower, words);
@@ -68,7 +68,7 @@ function bannerOf({ isOver, step, stepCount }: SpeakerPosition, follower: Follow
     : { text: words.speakerAt(step + 1, stepCount), offers: 'catchUp', verdict };
 }
 
-function verdictOf(follower: Follower, { vote }: PageText): Verdict | undefined {
+function verdictOf(follower: Follower, { vote }: PageWords): Verdict | undefined {
   const { answer, isRight } = follower.voteResult() ?? {};
   if (answer === undefined) return undefined;
   const own = isRight === undefined ? '' : isRight ? `✓ ${vote.right} ` : `✗ ${vote.wrong} `;
@@ -91,7 +91,7 @@ export function leadRoom(key: string, language: Language): Room {
     },
     () => {
       sent = [];
-      show({ room: { text: pageText[language].roomLost } });
+      show({ room: { text: pageWords[language].roomLost } });
     },
   );
   return {

@@ -21,7 +21,7 @@ import { ProgressStore, readProgress } from '../../tutor/saving/progress/progres
 import { exportProjects, importProjects } from '../../tutor/saving/projects/portable-projects.ts';
 import { describeProjectNotices } from '../../tutor/saving/projects/project-notices.ts';
 import type { ToPage } from '../frame/messages.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { downloadOf, type OpenProject, takeDropped } from './project-transfer.ts';
 import { onMessage, send } from './scope.ts';
 
@@ -33,7 +33,7 @@ export function handleTransfers(
 ): void {
   const withProject = async (use: (project: OpenProject) => ToPage | Promise<ToPage>) => {
     if (isInProject()) send(await use({ files, directory, id: remote.run()?.id ?? '' }));
-    else send({ type: 'notice', text: pageText[remote.language()].folder.noProject });
+    else send({ type: 'notice', text: pageWords[remote.language()].folder.noProject });
   };
   onMessage('exportProject', () => withProject(downloadOf));
   onMessage('dropped', ({ files: dropped }) =>
@@ -41,7 +41,7 @@ export function handleTransfers(
       const language = remote.language();
       return {
         type: 'notice',
-        text: dropped ? await takeDropped(dropped, project, language) : pageText[language].folder.refused,
+        text: dropped ? await takeDropped(dropped, project, language) : pageWords[language].folder.refused,
       };
     }),
   );
@@ -52,7 +52,7 @@ export function handleTransfers(
     await until(() => remote.cluster() !== noCluster);
     const { realFiles } = remote.cluster();
     const note = describeRealFiles(realFiles, remote.language());
-    if (realFiles.used.length > 0) tell(note + pageText[remote.language()].folder.askShare);
+    if (realFiles.used.length > 0) tell(note + pageWords[remote.language()].folder.askShare);
     else await use(remote.cluster().save(), note);
   };
   onMessage('exportProgress', async () => {
@@ -88,7 +88,7 @@ async function importText(
     new ProgressStore(files, directory).join(imported.progress);
     return { type: 'reopen', link: { lang: language } };
   }
-  const words = pageText[language];
+  const words = pageWords[language];
   if (text.includes('k8sd-progress-')) return { type: 'notice', text: words.badProgress[imported] };
   const read = await readMoment(text);
   if (!read.ok) {

@@ -8,7 +8,7 @@ import type { DocsSection } from '../../../../ui/web/frame/docs-search.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import { type DocsOptions, richOf, textOf } from '../../../../ui/web/frame/rich.ts';
 import { docsAddress } from '../../../../ui/web/site/link.ts';
-import { pageText } from '../../../../ui/web/words/page-words.ts';
+import { pageWords } from '../../../../ui/web/words/page-words.ts';
 import { programFolder } from '../../../nodejs/program-folder.ts';
 import type { Page } from '../document.ts';
 import { type Chapter, chaptersOf, indexOf, outlineOf } from './docs-index.ts';
@@ -102,7 +102,7 @@ export function docsPages(
   };
   const startPage = (language: Language) =>
     pageOf(
-      { language, path: docsAddress(language), title: pageText[language].docs, markdown: docsWords[language].intro },
+      { language, path: docsAddress(language), title: pageWords[language].docs, markdown: docsWords[language].intro },
       () => startBlocks(language, chaptersIn(language)),
     );
   const searched = (doc: Doc): DocsSection[] => {

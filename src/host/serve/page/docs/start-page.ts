@@ -5,13 +5,13 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import { textFor } from '../../../../ui/tutor/app/text/text.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import { richOf } from '../../../../ui/web/frame/rich.ts';
-import { pageText } from '../../../../ui/web/words/page-words.ts';
+import { pageWords } from '../../../../ui/web/words/page-words.ts';
 import type { Chapter } from './docs-index.ts';
 import { docsWords } from './words.ts';
 
 export function startBlocks(lang: Language, chapters: readonly Chapter[]): Block[] {
   const { firstSteps, intro } = docsWords[lang];
-  const words = pageText[lang];
+  const words = pageWords[lang];
   const text = (markdown: string): Block => ({ kind: 'text', text: richOf(markdown, { resolve: (href) => href }) });
   return [
     text(intro),

@@ -7,7 +7,7 @@ import type { Card } from '../../frame/controls.ts';
 import type { Block, Sheet } from '../../frame/frame.ts';
 import { element, inlineOf, richOf } from '../../frame/rich.ts';
 import { linkToLesson } from '../../site/link.ts';
-import { pageText } from '../../words/page-words.ts';
+import { pageWords } from '../../words/page-words.ts';
 
 /** No shell is open, so commands are only text, as in the docs. */
 const withoutShell = { resolve: () => undefined };
@@ -49,7 +49,7 @@ function blockOf(block: ExamBlock, lang: Language): Block | undefined {
       return { kind: 'text', text: [element('h2', block.title), ...richOf(block.text, withoutShell)] };
     case 'command': {
       const command = { tag: 'pre', children: [block.text], attributes: { tabIndex: 0 } };
-      return { kind: 'text', text: [element('p', pageText[lang].inTerminal(block.title)), command] };
+      return { kind: 'text', text: [element('p', pageWords[lang].inTerminal(block.title)), command] };
     }
     case 'notice':
       return { kind: 'text', text: [block.text] };

@@ -11,7 +11,7 @@ import type { Sheet } from '../../frame/frame.ts';
 import type { LinkRow, PageRow } from '../../frame/page-blocks.ts';
 import { inlineOf } from '../../frame/rich.ts';
 import { type Link, linkToLesson, linkToList, websiteLink } from '../../site/link.ts';
-import { pageText } from '../../words/page-words.ts';
+import { pageWords } from '../../words/page-words.ts';
 
 interface Marks {
   readonly highlighted: RowPath | undefined;
@@ -27,7 +27,7 @@ export function listOf(source: ListSource & { readonly state: TutorState }): She
   // In a search, the highlight shows what Enter opens.
   const highlighted = query === '' ? pathTo(rows, ({ lesson }) => lesson?.isNext === true) : selected;
   // The page has its speaker notes in another place than the terminal.
-  const introduction = arrangement === 'present' && query === '' ? pageText[language].aboutPresent : about;
+  const introduction = arrangement === 'present' && query === '' ? pageWords[language].aboutPresent : about;
   return {
     id: `list ${arrangement}`,
     back: backTo(listAbove(source.state, source, language), language),
@@ -42,7 +42,7 @@ export function listOf(source: ListSource & { readonly state: TutorState }): She
 }
 
 export function backTo(list: Arrangement, lang: Language): Button {
-  const label = list === 'start' ? pageText[lang].home : textFor(lang).home.lists[list].name;
+  const label = list === 'start' ? pageWords[lang].home : textFor(lang).home.lists[list].name;
   return { label, action: { kind: 'open', link: linkToList(list, lang) } };
 }
 

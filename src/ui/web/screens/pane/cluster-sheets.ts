@@ -8,7 +8,7 @@ import { line, table, tree } from '../../../words/data-blocks.ts';
 import { formatTime } from '../../../words/format-time.ts';
 import { type Content, dim, key, signed, strong } from '../../../words/spans.ts';
 import type { Block, Sheet } from '../../frame/frame.ts';
-import { pageText } from '../../words/page-words.ts';
+import { pageWords } from '../../words/page-words.ts';
 import { sceneBlocks } from '../figure.ts';
 import { filterField, type PageModel } from '../parts.ts';
 
@@ -49,7 +49,7 @@ export function traceSheet(model: PageModel): Sheet {
     id: top ? `trace ${top.atUs}` : 'trace',
     title: text.panes.trace,
     field: filterField(model),
-    buttons: top ? [{ label: pageText[state.language].newest, action: { kind: 'newest' } }] : [],
+    buttons: top ? [{ label: pageWords[state.language].newest, action: { kind: 'newest' } }] : [],
     blocks: [rows.length > 0 ? table([columns.time, columns.who, columns.message], rows) : line(dim(text.trace.none))],
     startsAtEnd: !top,
   };

@@ -5,7 +5,7 @@ import { screenContextOf } from '../../../tutor/app/views/key-context.ts';
 import type { ViewModel } from '../../../tutor/app/views/view-model.ts';
 import { type ClusterOverlay, isClusterOverlay } from '../../../tutor/core/screens.ts';
 import type { Clock, Pane, Sheet } from '../../frame/frame.ts';
-import { pageText } from '../../words/page-words.ts';
+import { pageWords } from '../../words/page-words.ts';
 import { keysIn } from '../keys.ts';
 import { commandButton, type PageModel, widePixels } from '../parts.ts';
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
@@ -56,7 +56,7 @@ export function viewOf(model: PageModel): Sheet | undefined {
 export function clockOf(model: ViewModel): Clock {
   const { cluster, state, text } = model;
   const { isPaused, speed } = cluster.clock();
-  const words = pageText[state.language];
+  const words = pageWords[state.language];
   const button = (command: Exclude<keyof Clock['buttons'], 'pause'>) => commandButton(command, text.keys[command]);
   return {
     label: paneWords[state.language].clock,

@@ -6,8 +6,8 @@ import type { Frame } from '../../frame/frame.ts';
 import type { Editing, ToWorker } from '../../frame/messages.ts';
 import type { Link } from '../../site/link.ts';
 import { pageEditorWords } from '../../words/editor-words.ts';
-import { pageText } from '../../words/page-words.ts';
-import { pageSceneText } from '../../words/scene-words.ts';
+import { pageWords } from '../../words/page-words.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 
 export type PageDialog =
   | { readonly kind: 'import' | 'menu' }
@@ -67,7 +67,7 @@ export const ShellContext = createContext<'absent' | 'editing' | 'ready'>('absen
 
 export const useHost = () => useContext(HostContext);
 export const useLanguage = () => useContext(LanguageContext);
-export const useWords = () => pageText[useLanguage()];
-export const useSceneWords = () => pageSceneText[useLanguage()];
+export const useWords = () => pageWords[useLanguage()];
+export const useSceneWords = () => pageSceneWords[useLanguage()];
 export const useEditorWords = () => pageEditorWords[useLanguage()];
 export const useShell = () => useContext(ShellContext);

@@ -6,8 +6,8 @@ import { ON_CLUSTER_TEXT } from '../../../../../src/host/cli/on-cluster/words.ts
 import type { Language } from '../../../../../src/sim/lib/language.ts';
 import { plainTexts } from '../../../../../src/ui/plain/words.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
-import { pageText } from '../../../../../src/ui/web/words/page-words.ts';
-import { pageSceneText } from '../../../../../src/ui/web/words/scene-words.ts';
+import { pageWords } from '../../../../../src/ui/web/words/page-words.ts';
+import { pageSceneWords } from '../../../../../src/ui/web/words/scene-words.ts';
 import { capitalized } from '../../../../../src/ui/words/capitalized.ts';
 import { decideLanguage } from '../../../../../src/ui/words/decide-language.ts';
 
@@ -15,8 +15,8 @@ const textsIn = (language: Language) => ({
   ...textFor(language),
   doctor: doctorText[language],
   onCluster: ON_CLUSTER_TEXT[language],
-  page: pageText[language],
-  pageScene: pageSceneText[language],
+  page: pageWords[language],
+  pageScene: pageSceneWords[language],
   plain: plainTexts[language],
 });
 type Texts = ReturnType<typeof textsIn>;
