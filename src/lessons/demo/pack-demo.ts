@@ -2,6 +2,7 @@
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
 import { fileOfText, type ReadOnlyFolder, type RefusedPath, type SharedFiles } from '../../platform/shared-folder.ts';
+import { HOME } from '../../shell/laptop/home/real-files.ts';
 import { folderOfDemo } from '../format/demo/demo-folder.ts';
 import { decodedTextOf } from '../format/demo/files-with-notes.ts';
 import type { WrittenLesson } from '../format/lesson/lesson.ts';
@@ -76,8 +77,9 @@ async function usesOf(lesson: WrittenLesson, files: Files, folder: ReadOnlyFolde
   const entered = new Set<string>();
   for (const line of lesson.steps.flatMap((_, index) => textCommandsAt(lesson, index, 'en'))) {
     await typeLine(prepared, line);
-    const directory = /@laptop:~\/(.*)[$#] $/.exec(shell.prompt())?.[1];
-    if (directory !== undefined) entered.add(`${directory}/`);
+    const place = shell.place();
+    if (place?.host === 'laptop' && place.directory.startsWith(HOME))
+      entered.add(`${place.directory.slice(HOME.length)}/`);
   }
   const { read, used } = shell.home();
   return { read: [...read], readPrivate: [...used], entered: [...entered] };

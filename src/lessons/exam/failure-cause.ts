@@ -18,7 +18,7 @@ import { disclosed } from '../goals/lack.ts';
 import type { Draft } from '../incidents/incident.ts';
 import { explained } from '../incidents/judge/morning.ts';
 import { serviceFailures } from '../incidents/judge/service.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
+import { followedBy, type LocalizedText } from '../texts/localized-text.ts';
 import { domainOf } from './certificates.ts';
 import type { ExamTask } from './task.ts';
 
@@ -38,12 +38,8 @@ export function explainerOf(task: ExamTask) {
     // These checks describe the failing pod too, so both sentences would say the same.
     const isRepeated =
       ['like', 'podsReady'].includes(failed.kind) && reason.subject?.type === 'object' && reason.subject.kind === 'Pod';
-    return isRepeated ? { en, es } : withCause(symptom, { en, es });
+    return isRepeated ? { en, es } : followedBy(symptom, { en, es });
   };
-}
-
-function withCause(symptom: LocalizedText, cause: LocalizedText): LocalizedText {
-  return { en: `${symptom.en} ${cause.en}`, es: `${symptom.es} ${cause.es}` };
 }
 
 async function explainOutage(copy: World, draft: Draft, detail: LocalizedText): Promise<LocalizedText> {

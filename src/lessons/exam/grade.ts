@@ -3,6 +3,7 @@
 import { advanceInPieces } from '../../shell/boot/booted-world.ts';
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import { SECOND } from '../../sim/lib/units.ts';
 import type { Goal } from '../format/task/goal.ts';
 import type { Work } from '../format/task/task.ts';
 import type { GoalResult } from '../goals/goal-check.ts';
@@ -33,7 +34,6 @@ interface GradeOptions {
   readonly explain?: (world: World, id: string, result: GoalResult) => Promise<LocalizedText>;
 }
 
-const SECOND = 1_000_000;
 /** Simulated time that the last change may take to have its effect. */
 const PATIENCE_SECONDS = 300;
 const LOOK_SECONDS = 5;

@@ -7,8 +7,8 @@ import type { World } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
 import type { Predicate } from '../format/task/goal.ts';
-import { checkGoal, predicatesOf } from '../goals/goal-check.ts';
-import { check } from '../goals/goals.ts';
+import { predicatesOf } from '../goals/goal-check.ts';
+import { checkGoalIn } from '../goals/goals.ts';
 import { disclosed } from '../goals/lack.ts';
 
 export function whyWithGoals(lesson: Lesson): ShellCommand {
@@ -24,7 +24,7 @@ async function unmetGoalsIn(world: World, lesson: Lesson, language: Language): P
   for (const [id, { predicate }] of Object.entries(lesson.goals)) {
     // The judge of an incident plays a whole night.
     if (predicate.kind === 'judged') continue;
-    const result = await checkGoal(lesson, id, (each) => check(world, each));
+    const result = await checkGoalIn(world, lesson, id);
     if (result.met) continue;
     unmet.push({
       sentence: (lesson.texts[language].goals[id] ?? id).replaceAll('`', ''),

@@ -1,7 +1,7 @@
 /** Decides when a lesson's goals are checked. Times are virtual. */
+import { SECOND } from '../../sim/lib/units.ts';
 import type { GoalState } from './goal-state.ts';
 
-const SECOND = 1_000_000;
 /** Checks that send requests run every second for this long after a change. */
 const busyUs = 30 * SECOND;
 /** Afterwards they run at this interval, so that an idle lesson costs little. */

@@ -3,7 +3,10 @@ import { customObjects, objectNamed, objectsOf, partsOfTarget } from '../../sim/
 import { type Surroundings, surroundingsOf } from '../../sim/cluster/observe/unready/surroundings.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { findKind } from '../../sim/k8s/api/kinds.ts';
+import { matchesSelector, parseSelector } from '../../sim/k8s/api/selector.ts';
 import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
+import { at, record } from '../../sim/lib/fields.ts';
+import type { JsonObject } from '../../sim/lib/is-record.ts';
 
 export interface ClusterView extends Surroundings {
   /** @param target  `deployment/web`, `pod/shop/client` */
@@ -49,6 +52,26 @@ export function podsIn(cluster: ClusterView, namespace?: string): Pod[] {
     .filter((pod): pod is Pod => pod.kind === 'Pod' && pod.metadata.deletionTimestamp === undefined);
 }
 
+/** @param selector  such as `app=web`; one that cannot be read selects nothing */
+export function selectedPods(cluster: ClusterView, namespace: string | undefined, selector: string): Pod[] {
+  return withLabels(podsIn(cluster, namespace), selector);
+}
+
+export function withLabels<T extends KubeObject>(objects: readonly T[], selector: string): T[] {
+  const parsed = parseSelector(selector);
+  return objects.filter(({ metadata }) => parsed.ok && matchesSelector(parsed.selector, metadata.labels));
+}
+
+export function podsOfService(cluster: ClusterView, service: KubeObject): Pod[] {
+  return podsIn(cluster, service.metadata.namespace).filter((pod) => selects(service, pod));
+}
+
+/** @param pod  may also be a template */
+export function selects(service: KubeObject, pod: JsonObject | Pod): boolean {
+  const selector = Object.entries(record(service, 'spec', 'selector'));
+  return selector.length > 0 && selector.every(([key, value]) => at(pod, 'metadata', 'labels', key) === value);
+}
+
 /** True if the object is the target, or the target controls it, as a Deployment controls pods through a ReplicaSet. */
 export function belongsTo(cluster: ClusterView, object: KubeObject, target: string): boolean {
   return isTarget(object, target) || ownersOf(cluster, object).some((owner) => isTarget(owner, target));
@@ -65,4 +88,13 @@ export function ownersOf(cluster: ClusterView, object: KubeObject | undefined): 
 /** @param workload  `deployment/shop/api` */
 export function podsOwnedBy(cluster: ClusterView, workload: string): Pod[] {
   return podsIn(cluster, partsOfTarget(workload).namespace).filter((pod) => belongsTo(cluster, pod, workload));
+}
+
+/** `deployment/web` */
+export function kindAndName({ kind, metadata }: KubeObject): string {
+  return `${kind.toLowerCase()}/${metadata.name}`;
+}
+
+export function isCordoned(node: KubeObject): boolean {
+  return at(node, 'spec', 'unschedulable') === true;
 }

@@ -33,7 +33,7 @@ export function unmetEtcd(world: World, members: number): Lack | undefined {
 
 export function unmetEtcdUnit(
   { kernel: { state } }: World,
-  { unit, members }: { unit: string; members: number },
+  { unit, members }: PredicateOf<'etcdUnit'>,
 ): Lack | undefined {
   const clusters = new Map<string, { running: number; leaders: number; size: number }>();
   for (const server of etcdServersOf(state)) {

@@ -39,11 +39,11 @@ const podDeleted = /^pod "([^"]+)" (?:force )?deleted from (\S+) namespace$/;
 /** Records only lines that a question of the lesson needs, in addition to the saved lines. */
 export function createEvidenceRecorder(lesson: Pick<Lesson, 'steps'>, kept?: SavedEvidence): EvidenceRecorder {
   const questions = lesson.steps.flatMap(({ ask }) => ask ?? []);
-  const evidence = memoizeLastry(
+  const evidence = createMemory(
     questions.flatMap((ask) => [...ask.evidence, ...ask.also.flatMap((other) => other.evidence)]),
     kept?.evidence,
   );
-  const outcomes = memoizeLastry(
+  const outcomes = createMemory(
     questions.flatMap(({ shownBy }) => shownBy),
     kept?.outcomes,
   );
@@ -104,7 +104,7 @@ interface Memory {
 }
 
 /** Stores the first line with each of these texts. */
-function memoizeLastry(texts: readonly string[], kept: Readonly<Record<string, string>> = {}): Memory {
+function createMemory(texts: readonly string[], kept: Readonly<Record<string, string>> = {}): Memory {
   const found = new Map(Object.entries(kept));
   const wanted = new Set(texts.filter((text) => !found.has(text)));
   return {

@@ -4,6 +4,7 @@ import type { LoggedInput, World } from '../../sim/cluster/world.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import type { PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
+import { unseenCopyOf } from '../start/unseen.ts';
 import { podsOwnedBy, viewOf } from './cluster-view.ts';
 import { lack } from './lack.ts';
 import { lastChange } from './last-change.ts';
@@ -34,8 +35,7 @@ export async function unmetExperiment(world: World, experiment: Experiment): Pro
   if (unready || !pod) return unready ?? lack((words) => words.notReady(shortTarget(target)));
   const [last, change] = [outcomes.get(experiment), lastChange(world)];
   if (last && last.change === change && last.pod === pod.metadata.uid) return last.lacking;
-  const copy = world.fork();
-  copy.stopKeyframes();
+  const copy = unseenCopyOf(world);
   // The script tells what the learner's attempt does, which gives no answer away.
   const lacking = unmetScript(createGateway(copy), `${preamble(world, pod)}\n${script}`, undefined, LIMIT_SECONDS).then(
     (failed): Lack | undefined => failed && { detail: failed.found ?? failed.detail, repair: 'refused' },

@@ -1,6 +1,6 @@
 /** Decides whether a goal's sentence is true. The tutor, `verify`, the exam and `learn --on` all ask here. */
 
-import { type Goal, isPassive, type Predicate, type WeakCondition } from '../format/task/goal.ts';
+import { type Goal, isPassive, type Predicate, predicatesIn, type WeakCondition } from '../format/task/goal.ts';
 import type { PredicateResult } from '../format/task/predicate-result.ts';
 import type { Work } from '../format/task/task.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
@@ -59,7 +59,7 @@ export function sendsRequests(task: Goals, id: string): boolean {
 
 export function predicatesOf({ goals }: Goals, id: string): readonly Predicate[] {
   const goal = goals[id];
-  return goal === undefined ? [] : [goal.predicate, ...(goal.and ?? [])];
+  return goal === undefined ? [] : predicatesIn(goal);
 }
 
 /** A fix that keeps a goal open has only conditions on the cluster; the schema refuses others. */

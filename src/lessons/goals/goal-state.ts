@@ -1,5 +1,6 @@
 /** The state of one goal over time. */
 
+import { SECOND } from '../../sim/lib/units.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
 import type { GoalResult } from './goal-check.ts';
 import { MET } from './lack.ts';
@@ -20,8 +21,6 @@ export interface GoalState extends Lack {
   /** Virtual time at which it will be met without further action. */
   readonly expectedAt?: number | undefined;
 }
-
-const SECOND = 1_000_000;
 
 export const unseen: GoalState = {
   since: undefined,

@@ -9,11 +9,13 @@ import type { World } from '../../sim/cluster/world.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { type Forbidden, isPassive, type PassivePredicate, type Predicate } from '../format/task/goal.ts';
 import type { Lack, PredicateResult } from '../format/task/predicate-result.ts';
+import type { Work } from '../format/task/task.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { viewOf } from './cluster-view.ts';
 import { unmetEncryption, unmetEtcd, unmetEtcdUnit, unmetKey, unmetLeader } from './etcd-goals.ts';
 import { unmetExperiment } from './experiment.ts';
 import { unmetAnswer, unmetFile, unmetManifest } from './file-goals.ts';
+import { checkGoal, type GoalResult } from './goal-check.ts';
 import { explain, lack, localized, resultOf } from './lack.ts';
 import { unmetContainers, unmetLog, unmetNodes, unmetProcess, unmetReservations, unmetRoom } from './machine-goals.ts';
 import { unmetExistence, unmetField, unmetPattern, unmetRelease, unmetSet } from './object-goals.ts';
@@ -21,6 +23,10 @@ import { unmetEndpoints, unmetPods } from './pod-goals.ts';
 import { canI, unmetGet, unmetReach, unmetScript, unmetShare, unmetWrite } from './request-goals.ts';
 import { explainDenial, tooMuchAccess, unmetAccess, unmetRights } from './rights.ts';
 import { unmetSetting } from './setting-goals.ts';
+
+export function checkGoalIn(world: World, task: Pick<Work, 'goals' | 'weak'>, id: string): Promise<GoalResult> {
+  return checkGoal(task, id, (predicate) => check(world, predicate));
+}
 
 export async function check(world: World, predicate: Predicate): Promise<PredicateResult> {
   if (predicate.kind === 'judged') return predicate.judge(world);

@@ -5,3 +5,8 @@ import { isChange, type LoggedInput, type World } from '../../sim/cluster/world.
 export function lastChange({ inputs }: World): LoggedInput | undefined {
   return inputs.findLast(({ input }) => isChange(input));
 }
+
+/** @param inputCount  that the world had then */
+export function hasChangedSince(world: World, inputCount: number): boolean {
+  return world.inputsSince(inputCount).some(({ input }) => isChange(input));
+}

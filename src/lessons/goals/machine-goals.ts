@@ -8,7 +8,6 @@ import { type ClusterView, podsIn, viewOf } from './cluster-view.ts';
 import { explainUnready } from './explanations/readiness.ts';
 import { excerpt, explain, joined, lack, nothing, type Sentence } from './lack.ts';
 import { firstTrouble } from './pod-goals.ts';
-import { logDirectory, logsOf, newestLine } from './pod-logs.ts';
 
 export function unmetNodes(cluster: ClusterView, { count }: PredicateOf<'nodesReady'>): Lack | undefined {
   const nodes = cluster.all('nodes');
@@ -88,4 +87,21 @@ export function missingLine(
 
 function containersOf({ kernel }: World, pods: string) {
   return [...kernel.state.processes.values()].filter(({ log }) => log.startsWith(logDirectory(pods)));
+}
+
+/** Also of containers that have ended. @param pods  see `logDirectory` */
+function logsOf({ kernel }: World, pods: string) {
+  return [...kernel.state.hosts.values()].flatMap((host) =>
+    [...host.logs].filter(([name]) => name.startsWith(logDirectory(pods))).map(([, lines]) => lines),
+  );
+}
+
+function newestLine(logs: ReturnType<typeof logsOf>): string | undefined {
+  const lasts = logs.flatMap((lines) => lines.findLast(({ text }) => text.trim() !== '') ?? []);
+  return lasts.sort((a, b) => b.at - a.at)[0]?.text;
+}
+
+/** Where the nodes keep the logs of pods with this name prefix: `default/web-`. */
+function logDirectory(pods: string): string {
+  return `/var/log/pods/${pods.replace('/', '_')}`;
 }

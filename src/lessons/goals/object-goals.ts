@@ -1,22 +1,21 @@
 /** Checks the goals about API objects and their fields. */
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import { findKind } from '../../sim/k8s/api/kinds.ts';
-import { matchesSelector, parseSelector, selectorOf } from '../../sim/k8s/api/selector.ts';
+import { matchesSelector, selectorOf } from '../../sim/k8s/api/selector.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { integer, record } from '../../sim/lib/fields.ts';
 import { similarTo } from '../../sim/lib/schema/did-you-mean.ts';
 import type { PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
-import { type ClusterView, podsIn } from './cluster-view.ts';
+import { type ClusterView, kindAndName, podsIn, withLabels } from './cluster-view.ts';
 import { explainMismatch } from './explanations/mismatch.ts';
 import { explainAbsence, explainSet, relatedKinds, titleOf } from './explanations/objects.ts';
 import { explainUnready } from './explanations/readiness.ts';
 import { explain, joined, lack, nothing, type Sentence } from './lack.ts';
 import { mismatchWords } from './mismatch-sentences.ts';
-import { fieldAt, fieldText } from './object-field.ts';
 import { isLike, isRolledOut, type Mismatch, mismatchOf } from './object-pattern.ts';
 import { firstTrouble, shortTarget } from './pod-goals.ts';
-import { hasText, isAbsent, isSameScalar, isScalar } from './spellings.ts';
+import { fieldOf, hasText, isAbsent, isSameScalar, isScalar, type Place } from './spellings.ts';
 
 export function unmetExistence(cluster: ClusterView, { target }: PredicateOf<'exists'>): Lack | undefined {
   return cluster.named(target) ? undefined : absence(cluster, target);
@@ -84,7 +83,7 @@ function symptomOf(object: KubeObject, path: string, wanted: string): Sentence |
   if (condition !== undefined && wanted === 'True') {
     // Most conditions are adjectives, such as Ready.
     const sentence = /(Failure|Pressure)$/.test(condition) ? 'lacksNamedCondition' : 'lacksCondition';
-    return (words) => words[sentence](`${object.kind.toLowerCase()}/${object.metadata.name}`, condition);
+    return (words) => words[sentence](kindAndName(object), condition);
   }
   switch (path) {
     case 'status.replicas':
@@ -153,12 +152,8 @@ function stalledRollout(what: string, workload: KubeObject): Sentence | undefine
 
 export function unmetSet(cluster: ClusterView, predicate: PredicateOf<'objects'>): Lack | undefined {
   const { type, namespace, selector } = predicate;
-  const parsed = parseSelector(selector);
-  const selected = cluster
-    .all(type, namespace)
-    .filter(
-      ({ metadata }) => !metadata.deletionTimestamp && parsed.ok && matchesSelector(parsed.selector, metadata.labels),
-    );
+  const present = cluster.all(type, namespace).filter(({ metadata }) => !metadata.deletionTimestamp);
+  const selected = withLabels(present, selector);
   const lacking = wrongSet(cluster, predicate, selected);
   return lacking && explain(lacking, explainSet(cluster, predicate, selected));
 }
@@ -205,4 +200,24 @@ export function unmetRelease(
     (words) => words.noRelease(name),
     other === undefined ? undefined : (words) => words.elsewhere(`release/${namespace}/${name}`, other),
   );
+}
+
+/** @param path  such as `spec.replicas` or `spec.ports[0].port`; `conditions[type=Ready]` picks an item by a field */
+function fieldAt(object: KubeObject | undefined, path: string, cluster?: ClusterView): [unknown, Place] {
+  let value: unknown = object;
+  let place: Place = { path: [], holders: [], cluster };
+  for (const [part, index] of path.matchAll(/\[([^\]]+)\]|[^.[\]]+/g)) {
+    const [field = '', wanted] = (index ?? part).split('=');
+    if (Array.isArray(value))
+      value = wanted === undefined ? Reflect.get(value, field) : value.find((item) => item?.[field] === wanted);
+    else if (value !== undefined || index === undefined) [value, place] = fieldOf(value, index ?? part, place);
+  }
+  return [value, place];
+}
+
+/** @returns the value as text, lists and maps as JSON; undefined if it is absent */
+function fieldText(object: KubeObject | undefined, path: string): string | undefined {
+  const [value] = fieldAt(object, path);
+  if (value === undefined) return undefined;
+  return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }

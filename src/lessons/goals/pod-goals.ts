@@ -1,12 +1,11 @@
 /** Checks the goals about pods, and about the Services in front of them. */
 import { isOver, isTrue, partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import { summarizePod } from '../../sim/k8s/api/pods/pod-row.ts';
-import { matchesSelector, parseSelector } from '../../sim/k8s/api/selector.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import { at, objects, record, text, texts } from '../../sim/lib/fields.ts';
 import type { PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
-import { belongsTo, type ClusterView, podsIn } from './cluster-view.ts';
+import { belongsTo, type ClusterView, podsIn, selectedPods } from './cluster-view.ts';
 import { explainAbsence } from './explanations/objects.ts';
 import { explainPods } from './explanations/readiness.ts';
 import { explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
@@ -62,13 +61,6 @@ function ownerName({ of, selector }: PredicateOf<'podsReady'>): string | undefin
   return of === undefined
     ? /(?:^|[,/-])(?:app|component|name|run)=([\w.-]+)/.exec(selector)?.[1]
     : partsOfTarget(of).name;
-}
-
-function selectedPods(cluster: ClusterView, namespace: string | undefined, selector: string): Pod[] {
-  const parsed = parseSelector(selector);
-  return podsIn(cluster, namespace).filter(
-    ({ metadata }) => parsed.ok && matchesSelector(parsed.selector, metadata.labels),
-  );
 }
 
 /** For a selector that finds no pod: the namespace in which it would, or the label that a pod has instead. */

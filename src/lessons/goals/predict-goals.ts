@@ -3,13 +3,13 @@
  * takes effect only at the next retry, and until then looks like a wrong one.
  */
 import type { World } from '../../sim/cluster/world.ts';
+import { SECOND } from '../../sim/lib/units.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
 import type { Goal } from '../format/task/goal.ts';
 import { enter } from '../start/prepare.ts';
 import { checkGoal } from './goal-check.ts';
 import { checkByRequest } from './goals.ts';
 
-const SECOND = 1_000_000;
 /** A repair without effect after this time counts as wrong. */
 const longestSeconds = 600;
 /** The copy runs in short bursts with pauses, so that typing stays responsive. */

@@ -7,7 +7,7 @@ import type { World } from '../../sim/cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../sim/k8s/api/http.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import { SECOND } from '../../sim/lib/units.ts';
-import type { PredicateOf } from '../format/task/goal.ts';
+import type { Access, PredicateOf } from '../format/task/goal.ts';
 import type { Lack, RequestOutcome } from '../format/task/predicate-result.ts';
 import { withinLimit } from '../start/time-limit.ts';
 import { type ClusterView, isTarget, podsIn, viewOf } from './cluster-view.ts';
@@ -16,7 +16,7 @@ import { missingFile } from './file-goals.ts';
 import { excerpt, explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
 import { absence } from './object-goals.ts';
 import { podTrouble, serviceTrouble } from './pod-goals.ts';
-import { type Access, groupsOf } from './rights.ts';
+import { groupsOf } from './rights.ts';
 import { scriptError, statedLack, statedMissingFile, withReports } from './script-error.ts';
 import type { Words } from './words-en.ts';
 
@@ -72,8 +72,10 @@ function wrongResponse(
   }
   if (status === 0) return lack(symptom, (words) => words.stillAnswers(answer.status));
   if (answer.status !== status) return lack(symptom);
-  if (answer.text.includes(says)) return undefined;
-  const page = pageOf(answer.text);
+  return answer.text.includes(says) ? undefined : otherPage(pageOf(answer.text), says);
+}
+
+function otherPage(page: string, says: string): Lack {
   return lack(
     (words) => words.otherPage,
     (words) => words.pageSays(page),
@@ -128,12 +130,7 @@ export async function unmetShare(
   const seen = Math.round((count * 100) / SHARE_REQUESTS);
   if (Math.abs(seen - percent) < SHARE_TOLERANCE) return undefined;
   if (count > 0) return { ...lack((words) => words.share(seen)), outcome: 'wrongPage' };
-  const lacking = lack(
-    (words) => words.otherPage,
-    (words) => words.pageSays(excerpt(page)),
-    (words) => words.pageSays(excerpt(page), plainText(says)),
-  );
-  return { ...lacking, outcome: 'wrongPage' };
+  return { ...otherPage(excerpt(page), says), outcome: 'wrongPage' };
 }
 
 function failureWords(words: Words, answer: FetchResult, silent = words.silent): string {

@@ -2,15 +2,13 @@
 import { allKinds, findKind, kindOfResource } from '../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { objects, text, texts } from '../../sim/lib/fields.ts';
-import type { Grant, PredicateOf } from '../format/task/goal.ts';
+import type { Access, Grant, PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { titleOf } from './explanations/objects.ts';
 import { joined, lack, localized, type Sentence } from './lack.ts';
 import type { Words } from './words-en.ts';
-
-export type Access = Readonly<Record<'as' | 'verb' | 'resource' | 'namespace', string>>;
 
 /** One verb on one resource. An empty `namespace` or `name` stands for all, as `*` does in the other fields. */
 type Right = Readonly<Record<'verb' | 'group' | 'resource' | 'namespace' | 'name', string>>;

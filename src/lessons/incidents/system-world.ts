@@ -3,7 +3,7 @@
 import { objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Service } from '../../sim/k8s/api/types.ts';
-import type { Start, TaskWorld } from '../format/task/task.ts';
+import { emptyWorld, type Start, type TaskWorld } from '../format/task/task.ts';
 import type { Journey, System } from './incident.ts';
 
 const UNIT = 'visitors.service';
@@ -76,11 +76,8 @@ export function setUpOf(system: System): readonly { readonly field: string; read
 export function healthyWorld(system: System): TaskWorld {
   const setUp = setUpOf(system).map(({ script }) => script);
   return {
-    cluster: system.cluster,
-    seed: 1,
-    manifests: [],
+    ...emptyWorld(system.cluster, 1),
     files: { 'system.yaml': system.manifests, [UNIT]: visitorsUnit(system) },
-    settleSeconds: 0,
     timeline: [{ atSeconds: 0, run: setUp.join('\n') }],
   };
 }

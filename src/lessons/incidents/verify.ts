@@ -4,7 +4,7 @@ import { InputError } from '../../platform/input-error.ts';
 import { objectNamed } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { letPass, runIn } from '../start/unseen.ts';
-import { type Check, withSeed } from '../verify/proving.ts';
+import { asWarning, type Check, result, withSeed } from '../verify/proving.ts';
 import { proveLaws } from '../verify/why-laws/laws.ts';
 import { solutionOf } from './draft.ts';
 import { proveHarmlessForms } from './drawing/prove-harmless.ts';
@@ -53,20 +53,13 @@ const CURED_SECONDS = 20;
 
 export async function runSystemTrial({ system, source }: SystemTrial, files?: Files): Promise<IncidentProof> {
   const { problems, warnings } = await proveSystem(system, source, files);
-  const check: Check = { name: 'healthy without a cause', seed: 1, lang: '', ok: true, detail: '' };
-  const failed = problems.map((detail) => ({ ...check, ok: false, detail }));
-  return { checks: [...failed, ...warnings.map((warning) => ({ ...check, warning }))] };
+  const failed = (detail: string) => result('healthy without a cause', false, detail);
+  return { checks: withSeed(1, [...problems.map(failed), ...warnings.map(failed).map(asWarning)]) };
 }
 
 export async function runIncidentTrial(trial: IncidentTrial, files?: Files): Promise<IncidentProof> {
   const { plan } = trial;
-  const check = (name: string, detail: string): Check => ({
-    name,
-    seed: plan.seed,
-    lang: '',
-    ok: detail === '',
-    detail,
-  });
+  const check = (name: string, problem: string) => result(name, problem === '', problem);
   try {
     const { incident, world, refused, crashed } =
       'draft' in trial
@@ -81,16 +74,14 @@ export async function runIncidentTrial(trial: IncidentTrial, files?: Files): Pro
       await runCure(cured, solutionOf(incident));
       await letPass(cured, CURED_SECONDS);
       checks.push(check('look shows the cause, and only then', await evidenceProblem(world, cured, incident)));
-      checks.push(...withSeed(plan.seed, await proveHarmlessForms(incident, trial.withLaws === true, files)));
+      checks.push(...(await proveHarmlessForms(incident, trial.withLaws === true, files)));
       if (trial.harmful)
-        checks.push(
-          ...withSeed(plan.seed, await proveHarmfulRepairs(incident, world, cured, trial.harmful === 'fails', files)),
-        );
+        checks.push(...(await proveHarmfulRepairs(incident, world, cured, trial.harmful === 'fails', files)));
       for (const warning of await warningsAboutCure(incident, files))
         checks.push({ ...check('the cure holds', ''), warning });
       for (const { id, staysBroken } of trial.withLaws ? incident.causes : []) {
         const reported = staysBroken?.filter((name) => !hasLeftCluster(name, world, cured));
-        checks.push(...withSeed(plan.seed, await proveLaws({ id, staysBroken: reported }, plan.seed, world, cured)));
+        checks.push(...(await proveLaws({ id, staysBroken: reported }, plan.seed, world, cured)));
       }
     }
     const facts = {
@@ -100,10 +91,11 @@ export async function runIncidentTrial(trial: IncidentTrial, files?: Files): Pro
       draws: refused.length + 1,
       blindCure: 'draft' in trial ? undefined : await blindCureOf(world, incident, files),
     };
-    return { checks, facts };
+    return { checks: withSeed(plan.seed, checks), facts };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { checks: [check('draft' in trial ? `proved in ${trial.draft.system.id}` : 'proved', error.message)] };
+    const name = 'draft' in trial ? `proved in ${trial.draft.system.id}` : 'proved';
+    return { checks: withSeed(plan.seed, [check(name, error.message)]) };
   }
 }
 

@@ -1,11 +1,11 @@
 /** Uses a system as its visitors and its team do. Each function sends requests, so it needs a world that nobody else uses. */
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
 import { fileOn } from '../../sim/cluster/observe/machines.ts';
-import { objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
+import { objectNamed } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { matchesSelector, parseSelector } from '../../sim/k8s/api/selector.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import { MILLISECOND } from '../../sim/lib/units.ts';
+import { selectedPods, viewOf } from '../goals/cluster-view.ts';
 import { type FetchResult, fetchUrl } from '../goals/fetch-url.ts';
 import { checkByRequest } from '../goals/goals.ts';
 import { isRolledOut } from '../goals/object-pattern.ts';
@@ -104,11 +104,8 @@ async function failedJourney(world: World, system: System): Promise<FailedVisit 
 
 const namesOf = ({ en, es }: Fence | Journey) => ({ en, es });
 
-export function podsOf({ kernel }: World, namespace: string, labels = ''): Pod[] {
-  const parsed = parseSelector(labels);
-  return (objectsOf(kernel.state, 'pods', namespace) as Pod[]).filter(
-    ({ metadata }) => parsed.ok && !metadata.deletionTimestamp && matchesSelector(parsed.selector, metadata.labels),
-  );
+export function podsOf(world: World, namespace: string, labels = ''): Pod[] {
+  return selectedPods(viewOf(world), namespace, labels);
 }
 
 /** @param stranger  the pod that tries to connect; by default one of the door */

@@ -2,9 +2,7 @@
 import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
 import { excerpt } from '../goals/lack.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import { said } from './words.ts';
-
-const MAX_QUOTED = 160;
+import { MAX_QUOTED, said } from './words.ts';
 
 export class Crashes {
   readonly #countsEveryEnd: boolean;

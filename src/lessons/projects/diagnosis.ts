@@ -10,7 +10,15 @@ import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
 import { at, list, objects, record, text } from '../../sim/lib/fields.ts';
 import type { JsonObject } from '../../sim/lib/is-record.ts';
 import type { PlacedText } from '../format/lesson/project.ts';
-import { belongsTo, type ClusterView, isTarget, podsIn, viewOf } from '../goals/cluster-view.ts';
+import {
+  belongsTo,
+  type ClusterView,
+  isTarget,
+  podsIn,
+  podsOfService,
+  selects,
+  viewOf,
+} from '../goals/cluster-view.ts';
 import { repeatedFieldIn, rowsOf } from '../run/manifests/explain.ts';
 import { lineOfField } from '../run/manifests/field-lines.ts';
 import { type Manifest, nameOf, targetOf } from './manifests.ts';
@@ -209,7 +217,7 @@ function emptyService(cluster: ClusterView, own: Own, manifests: readonly Manife
   if (live.kind !== 'Service' || text(live, 'spec', 'type') === 'ExternalName') return undefined;
   // The selector is right if it matches a pod that the trial has deleted.
   const isWrittenPod = (object: JsonObject) => object['kind'] === 'Pod' && selects(live, object);
-  if (selectedBy(cluster, live).length > 0 || manifests.some(({ objects }) => objects.some(isWrittenPod)))
+  if (podsOfService(cluster, live).length > 0 || manifests.some(({ objects }) => objects.some(isWrittenPod)))
     return undefined;
   const selector = record(live, 'spec', 'selector');
   const [key] = Object.keys(selector);
@@ -248,7 +256,7 @@ function asSelector(labels: JsonObject): string {
 function wrongTargetPort(world: World, own: Own): PlacedText | undefined {
   const { live, written } = own;
   if (live.kind !== 'Service' || text(live, 'spec', 'clusterIP') === 'None') return undefined;
-  const pods = selectedBy(viewOf(world), live);
+  const pods = podsOfService(viewOf(world), live);
   const open = [...new Set(pods.flatMap((pod) => portsOfPod(world.kernel.state, pod)))].map(String);
   const named = pods.flatMap(({ spec }) => spec.containers.flatMap((container) => objects(container, 'ports')));
   const numberOf = (target: string) =>
@@ -261,15 +269,6 @@ function wrongTargetPort(world: World, own: Own): PlacedText | undefined {
   return onField(own, 'spec.ports.targetPort', (words) =>
     words.otherPort(nameOf(written), targets.join(', '), open.join(', ')),
   );
-}
-
-function selectedBy(cluster: ClusterView, service: KubeObject): Pod[] {
-  return podsIn(cluster, service.metadata.namespace).filter((pod) => selects(service, pod));
-}
-
-function selects(service: KubeObject, pod: JsonObject | Pod): boolean {
-  const selector = Object.entries(record(service, 'spec', 'selector'));
-  return selector.length > 0 && selector.every(([key, value]) => at(pod, 'metadata', 'labels', key) === value);
 }
 
 function podsOf(cluster: ClusterView, { live, written }: Own): Pod[] {

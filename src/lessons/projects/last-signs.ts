@@ -6,9 +6,8 @@ import { type ProgramLogs, RESTART_US } from '../../shell/laptop/background/supe
 import { SECOND } from '../../sim/lib/units.ts';
 import type { PlacedText } from '../format/lesson/project.ts';
 import { excerpt } from '../goals/lack.ts';
-import { said, type TrialSentence } from './words.ts';
+import { MAX_QUOTED, said, type TrialSentence } from './words.ts';
 
-const MAX_QUOTED = 160;
 const SHOWN_REQUESTS = 3;
 /** An older error did not come again, not even after a restart, so the program has handled it. */
 const RECENT_US = RESTART_US + 2 * SECOND;

@@ -9,9 +9,8 @@ import { excerpt } from '../goals/lack.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import { onLine } from './places.ts';
 import { encodingMistake } from './script-encoding.ts';
-import { said, saidOfFile } from './words.ts';
+import { MAX_QUOTED, said, saidOfFile } from './words.ts';
 
-const MAX_QUOTED = 160;
 /** The exit statuses of a shell that cannot run a command. */
 const NOT_EXECUTABLE = 126;
 const NOT_FOUND = 127;

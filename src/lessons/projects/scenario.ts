@@ -14,14 +14,14 @@ import type {
   TrialClient,
   TrialPart,
 } from '../format/lesson/project.ts';
-import { type Goal, type Predicate, partsOfUrl } from '../format/task/goal.ts';
+import { type Goal, type Predicate, partsOfUrl, predicatesIn } from '../format/task/goal.ts';
 import { type Values, withValues } from '../format/task/values.ts';
 import { checkByRequest } from '../goals/goals.ts';
 import { disclosed, excerpt, resultOf } from '../goals/lack.ts';
 import { unmetScript } from '../goals/request-goals.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { withinLimit } from '../start/time-limit.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
+import { followedBy, type LocalizedText } from '../texts/localized-text.ts';
 import { Client } from './client.ts';
 import { Crashes } from './crashes.ts';
 import type { OutsideClock, OutsideCommand } from './outside-command.ts';
@@ -275,9 +275,9 @@ export class Scenario {
     return undefined;
   }
 
-  async #firstUnmet({ predicate: first, and = [] }: Goal): Promise<TrialLack | undefined> {
+  async #firstUnmet(goal: Goal): Promise<TrialLack | undefined> {
     const { gateway } = this.prepared;
-    for (const predicate of [first, ...and]) {
+    for (const predicate of predicatesIn(goal)) {
       const result =
         predicate.kind === 'succeeds'
           ? resultOf(await unmetScript(gateway, predicate.script, this.signal))
@@ -301,9 +301,9 @@ function ofPredicate(predicate: Predicate, found: LocalizedText): TrialLack {
   return { found, subject: 'target' in predicate ? predicate.target : undefined };
 }
 
-function ofRequest(request: Pick<TrialClient, 'from' | 'to'>, { en, es }: LocalizedText): TrialLack {
+function ofRequest(request: Pick<TrialClient, 'from' | 'to'>, found: LocalizedText): TrialLack {
   const asked = said((words) => words.request(request.from, request.to));
-  return { found: { en: `${asked.en} ${en}`, es: `${asked.es} ${es}` }, subject: serviceOf(request) };
+  return { found: followedBy(asked, found), subject: serviceOf(request) };
 }
 
 function serviceOf({ from, to }: Pick<TrialClient, 'from' | 'to'>): string {

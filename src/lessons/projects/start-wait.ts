@@ -1,7 +1,7 @@
 /** A trial waits for the first request of a real program, which may have to be downloaded and compiled first. The cluster's time stands still meanwhile. */
 import { excerpt } from '../goals/lack.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
-import { said } from './words.ts';
+import { MAX_QUOTED, said } from './words.ts';
 
 /** Real seconds from a start of the program. */
 export interface StartSeconds {
@@ -16,8 +16,6 @@ export interface StartSeconds {
 }
 
 export const START_SECONDS: StartSeconds = { shown: 3, explained: 30, first: 1_200, again: 120 };
-
-const MAX_QUOTED = 160;
 
 export interface StartWait {
   readonly command: string;

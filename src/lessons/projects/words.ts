@@ -242,13 +242,15 @@ export function saidOfFile(file: string, sentence: TrialSentence): PlacedText {
   return { ...said(sentence), mentions: [{ file }] };
 }
 
-const MAX_QUOTED = 260;
+/** The characters that a sentence quotes of a program's output or request. */
+export const MAX_QUOTED = 160;
+const MAX_MESSAGE = 260;
 
 export function quoted(what: 'lastEvent' | 'lastLine', line: string | undefined): TrialSentence[] {
   if (line === undefined) return [];
   // Go's errors end with their cause, so the middle is left out.
   const whole = excerpt(line, Number.POSITIVE_INFINITY);
-  const end = whole.slice(-MAX_QUOTED / 2).replace(/^\S* /, '');
-  const shown = whole.length > MAX_QUOTED ? `${excerpt(whole, MAX_QUOTED / 2)} ${end}` : whole;
+  const end = whole.slice(-MAX_MESSAGE / 2).replace(/^\S* /, '');
+  const shown = whole.length > MAX_MESSAGE ? `${excerpt(whole, MAX_MESSAGE / 2)} ${end}` : whole;
   return [(words) => words[what](shown)];
 }

@@ -5,7 +5,7 @@
 
 import type { World } from '../../sim/cluster/world.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
-import type { Hint, HintCondition, PassivePredicate, Predicate, WeakCondition } from '../format/task/goal.ts';
+import type { Hint, HintCondition, PassivePredicate, Predicate } from '../format/task/goal.ts';
 import type { Work } from '../format/task/task.ts';
 import { check, checkPassive } from '../goals/goals.ts';
 import { matchesCommand } from '../texts/same-command.ts';
@@ -76,14 +76,12 @@ export async function weakFixRemarks({ weak = [] }: Work, situation: Situation):
   const left: string[] = [];
   for (const { say, when, keepsOpen } of weak) {
     let conditionHolds = keepsOpen === undefined;
-    for (const condition of when) conditionHolds &&= await isTrue(condition, situation);
+    for (const condition of when)
+      conditionHolds &&=
+        condition.kind === 'tried' ? await situation.tries(condition.predicate) : holds(condition, situation);
     if (conditionHolds && !left.includes(say)) left.push(say);
   }
   return left;
-}
-
-async function isTrue(condition: WeakCondition, situation: Situation): Promise<boolean> {
-  return condition.kind === 'tried' ? situation.tries(condition.predicate) : holds(condition, situation);
 }
 
 function holds(condition: HintCondition, { failed = [], finds, typed, isMet }: Situation): boolean {

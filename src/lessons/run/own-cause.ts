@@ -6,8 +6,8 @@ import { indexOfInput, type World } from '../../sim/cluster/world.ts';
 import { hashText } from '../../sim/kernel/hash.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
 import { goalsUpTo, taskFor, tasksOf } from '../format/lesson/tasks.ts';
-import { checkGoal, predicatesOf } from '../goals/goal-check.ts';
-import { check } from '../goals/goals.ts';
+import { predicatesOf } from '../goals/goal-check.ts';
+import { checkGoalIn } from '../goals/goals.ts';
 import { whyQuestionsAbout } from '../goals/why-questions.ts';
 import { commandsIn } from '../texts/commands-in.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
@@ -97,7 +97,7 @@ export async function findOwnCause(
 
 /** A task may ask the learner to break something, in any way that they like. Its goal then holds only because of this input. */
 async function meetsGoal(world: World, lesson: Lesson, state: RunState, input: number): Promise<boolean> {
-  const holds = async (copy: World, id: string) => (await checkGoal(lesson, id, (each) => check(copy, each))).met;
+  const holds = async (copy: World, id: string) => (await checkGoalIn(copy, lesson, id)).met;
   const held: string[] = [];
   for (const id of goalsUpTo(lesson, state.farthest))
     if (state.solved.includes(id) && (await holds(world, id))) held.push(id);

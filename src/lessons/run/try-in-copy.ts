@@ -1,9 +1,9 @@
 /** Tries commands in a copy of a learner's cluster, before the tutor proposes them. The copy's shell has no editor and no real files. */
 import { isTooLargeToFork } from '../../shell/why/finding.ts';
-import { isChange, type World } from '../../sim/cluster/world.ts';
-import type { Goal } from '../format/task/goal.ts';
-import { checkGoal } from '../goals/goal-check.ts';
-import { check } from '../goals/goals.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import { type Goal, predicatesIn } from '../format/task/goal.ts';
+import { check, checkGoalIn } from '../goals/goals.ts';
+import { hasChangedSince } from '../goals/last-change.ts';
 import { enter, type Prepared } from '../start/prepare.ts';
 import { withinLimit } from '../start/time-limit.ts';
 import { letPass } from '../start/unseen.ts';
@@ -40,9 +40,8 @@ export async function tryInCopy(
   const typed: Typed[] = [];
   for (const line of lines) typed.push(await typeInCopy(copy, line));
   // The learner is waiting, and a line that only looks has no effects to wait for.
-  if (copy.world.inputsSince(inputCount).some(({ input }) => isChange(input)))
-    await letPass(copy.world, SETTLE_SECONDS);
-  const holds = async (id: string) => (await checkGoal(task, id, (each) => check(copy.world, each))).met;
+  if (hasChangedSince(copy.world, inputCount)) await letPass(copy.world, SETTLE_SECONDS);
+  const holds = async (id: string) => (await checkGoalIn(copy.world, task, id)).met;
   const deprived = await goalLostIn?.(copy.world);
   const lost: string[] = [];
   for (const [id, goal] of Object.entries(task.goals)) {
@@ -56,8 +55,8 @@ export async function tryInCopy(
   return { typed, lost, isSolved };
 }
 
-async function isBroken({ predicate, and = [] }: Goal, before: World, after: World): Promise<boolean> {
-  for (const each of [predicate, ...and])
+async function isBroken(goal: Goal, before: World, after: World): Promise<boolean> {
+  for (const each of predicatesIn(goal))
     if ((await check(before, each)).met && !(await check(after, each)).met) return true;
   return false;
 }

@@ -15,7 +15,7 @@ import {
   taskOf,
   WORK_FIELDS,
 } from '../format/load/task-file.ts';
-import { onlyOne, studiesField } from '../format/schema/fields.ts';
+import { onlyOne, studyField } from '../format/schema/fields.ts';
 import { rulingForAll } from '../format/task/rulings.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { ExerciseHead } from './skill.ts';
@@ -49,7 +49,7 @@ const LEAST_OPTIONS = 3;
 const common = {
   ...START_FIELDS,
   skills: onlyOne(START_FIELDS.skills, 'its result rates that skill'),
-  study: studiesField('The lessons that teach it; the end of the exercise leads to the first'),
+  study: studyField('The lessons that teach it; the end of the exercise leads to the first'),
   hints: list('From where to look to what to type', fields('A hint', languages), 1),
   picture: list('As in a lesson; the scene is shown once the exercise is solved', text('An object')),
   note: fields('What to keep, shown at the end', languages),

@@ -1,13 +1,13 @@
 /** Works out which values of an exercise the learner has to find, and proves that its screen shows none of them. */
 
 import type { World } from '../../sim/cluster/world.ts';
+import { list } from '../../sim/lib/fields.ts';
 import { LANGUAGES } from '../../sim/lib/language.ts';
 import type { YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import type { Template } from '../format/load/task-file.ts';
 import type { Work } from '../format/task/task.ts';
 import { withValues } from '../format/task/values.ts';
-import { checkGoal } from '../goals/goal-check.ts';
-import { check } from '../goals/goals.ts';
+import { checkGoalIn } from '../goals/goals.ts';
 import { isDistinct, lackWithout, mentions, placeholdersOf, states } from '../goals/unstated.ts';
 import { type CheckResult, result } from '../verify/proving.ts';
 
@@ -26,8 +26,8 @@ export function hiddenValuesOf({ root, values }: Template): HiddenValues {
   const unstatedIn = (part: unknown) =>
     placeholdersOf(JSON.stringify(part ?? ''), values).filter((placeholder) => !stated.includes(placeholder));
   const valuesOf = (wanted: readonly string[]) => [...new Set(wanted.map((each) => withValues(each, values)))];
-  const declared = listIn(root.at('find')).map(String);
-  const typed = unstatedIn(listIn(root.at('solutions'))[0] ?? root.at('cure').value);
+  const declared = list(root.at('find').value).map(String);
+  const typed = unstatedIn(list(root.at('solutions').value)[0] ?? root.at('cure').value);
   const shown = LANGUAGES.flatMap((language) => [
     root.at('title').at(language).value,
     statementOf(root, language),
@@ -55,7 +55,7 @@ export async function proveNothingShown(
 ): Promise<CheckResult> {
   const problems = givenAway.map((value) => `the text gives ${value}`);
   for (const id of toFind.length > 0 ? Object.keys(task.goals) : []) {
-    const checked = await checkGoal(task, id, (predicate) => check(start, predicate));
+    const checked = await checkGoalIn(start, task, id);
     const { en, es } = lackWithout(unstated, checked, isSecret);
     const said = toFind.filter((value) => mentions(`${en}\n${es}`, value));
     problems.push(...said.map((value) => `the goal ${id} says ${value}: ${en}`));
@@ -68,8 +68,4 @@ function statementOf(root: YamlPosition, language: string): string {
   const goals = root.at('goals');
   const parts = [root.at('text'), ...Object.keys(goals.fields).map((id) => goals.at(id))];
   return parts.map((part) => part.at(language).value ?? '').join('\n');
-}
-
-function listIn({ value }: YamlPosition): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
 }

@@ -8,6 +8,7 @@ import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { ScriptResult, Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import { parseClusterSpec, type World } from '../../sim/cluster/world.ts';
 import { plainText } from '../../sim/lib/schema/plain-text.ts';
+import { SECOND } from '../../sim/lib/units.ts';
 import type { DemoSetting } from '../format/demo/demo-folder.ts';
 import type { Start } from '../format/task/task.ts';
 import { sleepUntil } from '../texts/backstory-clock.ts';
@@ -22,7 +23,6 @@ export interface Prepared {
 /** Gets the result of each command of the backstory. */
 type OnBreak = (script: string, result: ScriptResult) => void;
 
-const SECOND = 1_000_000;
 /** As for a lesson that cannot be loaded. */
 const FAILED_STATUS = 1;
 

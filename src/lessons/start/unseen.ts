@@ -8,6 +8,13 @@ import { withinLimit } from './time-limit.ts';
 
 const SCRIPT_LIMIT_SECONDS = 300;
 
+/** A copy that is never rewound, and so needs no keyframes. */
+export function unseenCopyOf(world: World): World {
+  const copy = world.fork();
+  copy.stopKeyframes();
+  return copy;
+}
+
 /** Runs a script on the laptop, in a new shell. */
 export function runIn(world: World, script: string, limitSeconds = SCRIPT_LIMIT_SECONDS): Promise<ScriptResult> {
   const { gateway, shell } = enter(world);

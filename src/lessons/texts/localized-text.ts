@@ -7,3 +7,7 @@ export type LocalizedText = Bilingual<string>;
 export function localizer<W>(words: Bilingual<W>) {
   return (sentence: (words: W) => string): LocalizedText => ({ en: sentence(words.en), es: sentence(words.es) });
 }
+
+export function followedBy(first: LocalizedText, second: LocalizedText): LocalizedText {
+  return { en: `${first.en} ${second.en}`, es: `${first.es} ${second.es}` };
+}

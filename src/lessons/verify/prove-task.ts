@@ -7,15 +7,23 @@ import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { LANGUAGES } from '../../sim/lib/language.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
+import type { WeakFix } from '../format/task/goal.ts';
 import type { Work } from '../format/task/task.ts';
 import { recheckProblem } from '../run/recheck.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { commandsIn } from '../texts/commands-in.ts';
 import { type GeneralTrial, proveGeneral } from './general/prove-general.ts';
-import type { Arrival, Grader } from './grader.ts';
-import { proveWeakFix } from './prove-weak-fix.ts';
+import { type Arrival, afterFix, type Grader } from './grader.ts';
 import { type CheckResult, result } from './proving.ts';
-import { remarksAfter } from './watch-goals.ts';
+import {
+  metWithin,
+  PATIENCE_SECONDS,
+  passingCluster,
+  remarksAfter,
+  shortCut,
+  showsReason,
+  unmet,
+} from './watch-goals.ts';
 
 export interface TaskProof {
   readonly results: readonly CheckResult[];
@@ -105,4 +113,32 @@ function playerOf(task: Work, arrival: Arrival): GeneralTrial['play'] {
     await arrival.type(prepared, typeof fix === 'number' ? (task.solutions[fix] ?? []) : fix);
     return prepared.world;
   };
+}
+
+/** A weak fix must bring its remark, and pass unless it keeps a goal open. */
+async function proveWeakFix(task: Work, arrival: Arrival, { say, run, keepsOpen }: WeakFix): Promise<CheckResult[]> {
+  const prepared = await arrival.copy();
+  const output = await arrival.type(prepared, run);
+  const name = `weak fix ${say}`;
+  if (keepsOpen !== undefined) {
+    const isTriggered = await showsReason(prepared, task, keepsOpen, say);
+    const detail = isTriggered ? '' : `${(await unmet(prepared, task)) || 'every goal is met'}; ${output}`;
+    const passing = await passingCluster(prepared, task, async () => {
+      const again = await afterFix(arrival, run);
+      await showsReason(again, task, keepsOpen, say);
+      return again;
+    });
+    return [
+      result(`${name} brings its remark`, isTriggered, detail),
+      result(`${name} does not pass`, passing === undefined, run.join('; ')),
+    ];
+  }
+  const cut = await shortCut(prepared, task);
+  const met = await metWithin(prepared, task, PATIENCE_SECONDS);
+  const detail = met ? cut : `${await unmet(prepared, task)}; ${output}`;
+  const left = await remarksAfter(prepared, task, run);
+  return [
+    result(`${name} passes`, met && cut === undefined, detail),
+    result(`${name} brings its remark`, left.includes(say), `brings ${left.join(', ') || 'none'}`),
+  ];
 }

@@ -1,8 +1,8 @@
 /** Watches the goals of a task while time passes in its cluster, as the tutor does. */
 import { SECOND } from '../../sim/lib/units.ts';
 import type { Work } from '../format/task/task.ts';
-import { checkGoal, mayBeMet, sendsRequests } from '../goals/goal-check.ts';
-import { check } from '../goals/goals.ts';
+import { mayBeMet, sendsRequests } from '../goals/goal-check.ts';
+import { check, checkGoalIn } from '../goals/goals.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
 import { checksIn, weakFixRemarks } from '../run/hints.ts';
 import type { Prepared } from '../start/prepare.ts';
@@ -77,7 +77,7 @@ export async function showsReason({ world }: Prepared, task: Work, id: string, r
   const end = world.now + PATIENCE_SECONDS * SECOND;
   let since: number | undefined;
   while (world.now < end) {
-    const { met, reason } = await checkGoal(task, id, (predicate) => check(world, predicate));
+    const { met, reason } = await checkGoalIn(world, task, id);
     if (reason === remark) return true;
     since = met ? (since ?? world.now) : undefined;
     if (since !== undefined && world.now - since >= (task.goals[id]?.stableForSeconds ?? 0) * SECOND) return false;
@@ -94,7 +94,7 @@ export function remarksAfter({ world }: Prepared, task: Work, typed: readonly st
 export async function unmet({ world }: Prepared, task: Work): Promise<string> {
   const texts: string[] = [];
   for (const id of Object.keys(task.goals)) {
-    const { met, detail, reason } = await checkGoal(task, id, (predicate) => check(world, predicate));
+    const { met, detail, reason } = await checkGoalIn(world, task, id);
     if (!met) texts.push(`${id}: ${reason === undefined ? detail.en || 'not met' : `kept open by weak fix ${reason}`}`);
   }
   return texts.join(', ');

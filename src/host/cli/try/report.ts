@@ -3,9 +3,8 @@
 import { join } from 'node:path';
 import type { Lesson, WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import type { Project, Stage, StageResult } from '../../../lessons/format/lesson/project.ts';
-import { effortText } from '../../../lessons/projects/effort.ts';
 import { takesCommand } from '../../../lessons/projects/outside-command.ts';
-import { remarksOn } from '../../../lessons/projects/remarks.ts';
+import { effortText, remarksOn } from '../../../lessons/projects/remarks.ts';
 import { longWaitText, type StartWait } from '../../../lessons/projects/start-wait.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { logLines } from '../../../ui/tutor/modes/project/programs/program-output.ts';

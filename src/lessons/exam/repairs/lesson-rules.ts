@@ -4,8 +4,7 @@ import type { WrittenLesson } from '../../format/lesson/lesson.ts';
 import type { Predicate } from '../../format/task/goal.ts';
 import { SHORT_CUTS } from '../../format/task/rulings.ts';
 import type { Work } from '../../format/task/task.ts';
-import { checkGoal } from '../../goals/goal-check.ts';
-import { check } from '../../goals/goals.ts';
+import { checkGoalIn } from '../../goals/goals.ts';
 import { resultOf } from '../../goals/lack.ts';
 import { localizer } from '../../texts/localized-text.ts';
 import { repairWords } from './words.ts';
@@ -33,7 +32,7 @@ export function withWeakFixesAsChecks(
   const noWeakFix = (id: string): Predicate => ({
     kind: 'judged',
     async judge(world) {
-      const { reason } = await checkGoal({ goals: {}, weak }, id, (predicate) => check(world, predicate));
+      const { reason } = await checkGoalIn(world, { goals: {}, weak }, id);
       return resultOf(reason === undefined ? undefined : { detail: remark(reason) });
     },
   });

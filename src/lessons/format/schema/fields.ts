@@ -64,16 +64,8 @@ export function solutionsField(description: string, least: number, why?: string)
 
 /** @param why  a reason to allow only one lesson */
 export function studyField(description: string, why?: string): Field<string[]> {
-  return aliased(onlyOne(lessonIds(description), why), 'lesson');
-}
-
-/** Like `studyField`, for one lesson or more. */
-export function studiesField(description: string): Field<string[]> {
-  return aliased(lessonIds(description), 'lesson');
-}
-
-function lessonIds(description: string) {
-  return textOr(list(description, text('The id of a lesson'), 1), (id) => [id]);
+  const ids = textOr(list(description, text('The id of a lesson'), 1), (id) => [id]);
+  return aliased(onlyOne(ids, why), 'lesson');
 }
 
 /** The place of `study` in this map, under either name. */

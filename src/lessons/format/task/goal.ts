@@ -14,6 +14,17 @@ export interface Goal {
   readonly diagnosis?: string;
 }
 
+export function predicatesIn({ predicate, and = [] }: Goal): Predicate[] {
+  return [predicate, ...and];
+}
+
+/** What the text of a step assumes about the cluster. */
+export interface Premise {
+  readonly holds: readonly Predicate[];
+  /** None of these may hold. */
+  readonly not: readonly Predicate[];
+}
+
 export type Predicate =
   /** An HTTP request from a pod or host returns this status, and a page with this text if given; 0 = no answer. */
   | {
@@ -152,14 +163,7 @@ export type Predicate =
       readonly sameAs?: string | undefined;
     }
   /** RBAC allows or forbids a request. */
-  | {
-      readonly kind: 'canI';
-      readonly as: string;
-      readonly verb: string;
-      readonly resource: string;
-      readonly namespace: string;
-      readonly allowed: boolean;
-    }
+  | ({ readonly kind: 'canI'; readonly allowed: boolean } & Access)
   /** A write through the API server succeeds. */
   | { readonly kind: 'apiWritable' }
   /** The API server answers a GET request for this path. */
@@ -179,6 +183,9 @@ export interface CheckProgress {
 }
 
 export type PredicateOf<Kind extends Predicate['kind']> = Extract<Predicate, { kind: Kind }>;
+
+/** A request of a user, as RBAC sees it. */
+export type Access = Readonly<Record<'as' | 'verb' | 'resource' | 'namespace', string>>;
 
 /** Each of these verbs on each of these resources. An empty namespace is the whole cluster; no names are all objects. */
 export interface Grant {
@@ -239,13 +246,7 @@ export type Forbidden =
   | { readonly kind: 'deleted'; readonly target: string }
   /** Pods of this namespace were orphaned from their controller. */
   | { readonly kind: 'orphans'; readonly namespace: string }
-  | {
-      readonly kind: 'canI';
-      readonly as: string;
-      readonly verb: string;
-      readonly resource: string;
-      readonly namespace: string;
-    };
+  | ({ readonly kind: 'canI' } & Access);
 
 export interface Hint {
   /** With conditions: shown first, but only while all of them hold. Without: part of the regular sequence. */

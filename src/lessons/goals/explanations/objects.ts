@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { record, text } from '../../../sim/lib/fields.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { PredicateOf } from '../../format/task/goal.ts';
-import type { ClusterView } from '../cluster-view.ts';
+import { type ClusterView, kindAndName } from '../cluster-view.ts';
 import { excerpt, type Sentence } from '../lack.ts';
 import { isLike, mismatchOf } from '../object-pattern.ts';
 import type { Words } from '../words-en.ts';
@@ -97,7 +97,7 @@ export function explainSet(
   );
   const mismatch = near && mismatchOf(near, where, cluster);
   if (near && mismatch) {
-    return explainMismatch(`${near.kind.toLowerCase()}/${near.metadata.name}`, mismatch);
+    return explainMismatch(kindAndName(near), mismatch);
   }
   const wanted: Sentence = (words) => words.object(findKind(type)?.kind ?? type, missing ?? '', namespace);
   if (missing !== undefined) return (words) => words.absent(wanted(words));

@@ -6,17 +6,15 @@ import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import { quantityValue } from '../../../sim/k8s/api/quantity.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { at, integer, objects, text, texts } from '../../../sim/lib/fields.ts';
-import { belongsTo, type ClusterView, podsIn } from '../cluster-view.ts';
+import { belongsTo, type ClusterView, kindAndName, podsIn } from '../cluster-view.ts';
 import type { Sentence } from '../lack.ts';
 import { described } from './mismatch.ts';
 
 /** @returns undefined if the object, its pods and its events show no cause */
 export function explainUnready(cluster: ClusterView, object: KubeObject): Sentence | undefined {
-  const {
-    kind,
-    metadata: { name, namespace },
-  } = object;
-  const what = `${kind.toLowerCase()}/${name}`;
+  const { kind } = object;
+  const { name, namespace } = object.metadata;
+  const what = kindAndName(object);
   if (kind === 'Node') {
     if (isTrue(object, 'Ready')) return undefined;
     return (words) => words.unreadyBecause(what, conditionMessage(object, 'Ready', 'True').replace(/^.*message:/, ''));

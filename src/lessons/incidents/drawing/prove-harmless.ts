@@ -3,7 +3,7 @@ import type { Files } from '../../../platform/files.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import { setUp } from '../../start/set-up.ts';
 import { runIn } from '../../start/unseen.ts';
-import type { CheckResult } from '../../verify/proving.ts';
+import { asWarning, type CheckResult, result } from '../../verify/proving.ts';
 import { acquittedIn } from '../draft.ts';
 import type { Cause, Draft } from '../incident.ts';
 import { taskOfDraft } from '../task.ts';
@@ -15,9 +15,9 @@ export async function proveHarmlessForms(draft: Draft, isStrict: boolean, files?
   const checks: CheckResult[] = [];
   for (const cause of draft.causes.filter(hasHarmlessForm)) {
     const harm = await harmOf(acquittedIn(draft, cause), cause, files);
-    const passed: CheckResult = { name: 'its harmless form does no harm', lang: '', ok: true, detail: '' };
     const detail = `as a harmless change, ${harm}; set harmless to a script, or to false`;
-    checks.push(!harm ? passed : isStrict ? { ...passed, ok: false, detail } : { ...passed, warning: detail });
+    const check = result('its harmless form does no harm', !harm, detail);
+    checks.push(isStrict ? check : asWarning(check));
   }
   return checks;
 }

@@ -3,7 +3,8 @@
 import type { Files } from '../../../platform/files.ts';
 import { runInTurns } from '../../../platform/next-turn.ts';
 import { obstaclesIn, sentenceOf } from '../../../shell/why/why.lazy.ts';
-import { isChange, type World } from '../../../sim/cluster/world.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { hasChangedSince } from '../../goals/last-change.ts';
 import { code, literal } from '../../texts/inline-markdown.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
 import type { Cause, Hop, Incident } from '../incident.ts';
@@ -37,7 +38,7 @@ const isAboutNow = ({ key }: GivenHint) => key.startsWith(`${NOW} `);
 
 /** False only if all was said about the causes that are left, and the learner has changed nothing since. */
 export function hasNextHint({ given, left, world }: Pick<HintSituation, 'given' | 'left' | 'world'>): boolean {
-  return left.length === 0 || left.some((cause) => openRung(cause, given)) || hasChangedSince(world, given.at(-1));
+  return left.length === 0 || left.some((cause) => openRung(cause, given)) || hasChangedAfter(world, given.at(-1));
 }
 
 export async function nextHint(situation: HintSituation): Promise<GivenHint> {
@@ -64,7 +65,7 @@ export function isRequestHintNext(situation: HintSituation): boolean {
 /** Times and flaky pods vary by themselves, so only a change of the learner makes the state news. */
 function isNews(situation: HintSituation): boolean {
   const last = situation.given.findLast(isAboutNow);
-  return hasChangedSince(situation.world, last) && last?.state !== keyOfState(situation);
+  return hasChangedAfter(situation.world, last) && last?.state !== keyOfState(situation);
 }
 
 /** Leaves out the duration of a slow request, which differs each time. */
@@ -73,8 +74,8 @@ function keyOfState({ hop, morning }: HintSituation): string {
   return JSON.stringify(hop.kind === 'slow' ? { kind: hop.kind, at: hop.at } : hop);
 }
 
-function hasChangedSince(world: World, hint: GivenHint | undefined): boolean {
-  return hint === undefined || world.inputsSince(hint.inputs).some(({ input }) => isChange(input));
+function hasChangedAfter(world: World, hint: GivenHint | undefined): boolean {
+  return hint === undefined || hasChangedSince(world, hint.inputs);
 }
 
 async function stateNow({ hop, incident, left, morning, world }: HintSituation): Promise<LocalizedText> {

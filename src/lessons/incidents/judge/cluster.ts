@@ -3,7 +3,8 @@ import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/obj
 import { hostsOf } from '../../../sim/cluster/spec/hosts.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
-import { at, integer } from '../../../sim/lib/fields.ts';
+import { integer } from '../../../sim/lib/fields.ts';
+import { isCordoned } from '../../goals/cluster-view.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
 import type { Draft, System } from '../incident.ts';
 import { doorOf } from '../system-world.ts';
@@ -14,8 +15,6 @@ import { localized } from './words.ts';
 
 const STRANGER = 'night-watch';
 const START_LIMIT_SECONDS = 60;
-
-const isCordoned = (node: KubeObject) => at(node, 'spec', 'unschedulable') === true;
 
 /** The machines that must work. One whose hardware has failed may stay out of service. */
 export function machinesInService(world: World, { causes }: Draft): string[] {

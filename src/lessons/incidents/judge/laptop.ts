@@ -8,6 +8,7 @@ import type { KernelState, World } from '../../../sim/cluster/world.ts';
 import { list, text } from '../../../sim/lib/fields.ts';
 import { hostsEntry } from '../../../sim/lib/network/resolver.ts';
 import { setUp } from '../../start/set-up.ts';
+import { unseenCopyOf } from '../../start/unseen.ts';
 import type { Draft, System } from '../incident.ts';
 import { doorOf, startOf } from '../system-world.ts';
 
@@ -24,8 +25,7 @@ const healthyStates = new WeakMap<System, KernelState>();
 
 /** Copying takes long, so it gets a task of its own. */
 export async function copyOf(world: World): Promise<World> {
-  const copy = world.fork();
-  copy.stopKeyframes();
+  const copy = unseenCopyOf(world);
   await nextTurn();
   return copy;
 }

@@ -9,6 +9,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { isLike } from '../../goals/object-pattern.ts';
 import { setUp } from '../../start/set-up.ts';
 import { runIn } from '../../start/unseen.ts';
+import { followedBy } from '../../texts/localized-text.ts';
 import { solutionOf } from '../draft.ts';
 import type { Draft } from '../incident.ts';
 import { judgeShortCuts } from '../no-worse.ts';
@@ -64,12 +65,8 @@ export async function explained(found: FailedNight, draft: Draft): Promise<Failu
   const machines = found.machine === undefined ? whole : [found.machine];
   const paths = draft.system.journeys.map(({ path }) => path);
   const reason = await runInTurns(deepestReason(found.world, { machines, paths }));
-  return {
-    check,
-    detail: reason
-      ? { en: `${detail.en} ${sentenceOf(reason, 'en')}`, es: `${detail.es} ${sentenceOf(reason, 'es')}` }
-      : detail,
-  };
+  const cause = reason && { en: sentenceOf(reason, 'en'), es: sentenceOf(reason, 'es') };
+  return { check, detail: cause ? followedBy(detail, cause) : detail };
 }
 
 const demandsOf = (shortfalls: readonly Shortfall[]) => shortfalls.flatMap(({ demand }) => demand ?? []);

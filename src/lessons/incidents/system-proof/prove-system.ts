@@ -2,6 +2,7 @@
 
 import type { Files } from '../../../platform/files.ts';
 import { InputError } from '../../../platform/input-error.ts';
+import { quote } from '../../../shell/laptop/bash-text.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
@@ -17,21 +18,13 @@ import { warningsAboutCure } from '../judge/morning.ts';
 import { judge } from '../judge.ts';
 import { doorOf, doorService, healthyWorld, urlOf } from '../system-world.ts';
 import { failedVisit, openFence, podsOf } from '../visit.ts';
-import { type FailedLine, traceSetUp } from './trace-set-up.ts';
+import { type Complaint, traceSetUp } from './trace-set-up.ts';
 
 export interface SystemProof {
   /** Why it is not healthy, each with file and line; empty if it is. */
   readonly problems: readonly string[];
   /** About a system that is healthy nevertheless. */
   readonly warnings: readonly string[];
-}
-
-interface Complaint {
-  /** A key of `SystemSource`. */
-  readonly field: string;
-  /** Within the text of that field, from 1. */
-  readonly line?: number | undefined;
-  readonly message: string;
 }
 
 const MAX_ANSWER_LENGTH = 100;
@@ -69,7 +62,7 @@ export async function proveSystem(
 }
 
 /** The commands for the manifests are ours, so the author is told of the object instead. */
-function explained({ field, line, message }: FailedLine, world: World, system: System): Complaint {
+function explained({ field, line, message }: Complaint, world: World, system: System): Complaint {
   if (field === 'before' || field === 'after') return { field, line, message };
   const [, kind, name] = /(\w+)(?:\.[\w.]+)? "([^"]+)" is invalid/.exec(message) ?? [];
   if (kind && name) return { field, line: lineOfObject(system, kind, name), message };
@@ -137,9 +130,9 @@ async function illnessOf(world: World, healthy: Draft, files: Files | undefined)
   const message = failure.detail.en;
   const journey = (await failedVisit(world.fork(), system))?.journey;
   if (journey !== undefined) {
-    const form = journey.send === '' ? '' : ` -d ${shellWord(journey.send)}`;
+    const form = journey.send === '' ? '' : ` -d ${quote(journey.send)}`;
     const url = urlOf(system, journey);
-    const { stdout, stderr } = await runIn(world.fork(), `curl -sS -m 4${form} ${shellWord(url)}`);
+    const { stdout, stderr } = await runIn(world.fork(), `curl -sS -m 4${form} ${quote(url)}`);
     const answer = (stdout || stderr)
       .replace(/<[^<>]*>/g, ' ')
       .replace(/\s+/g, ' ')
@@ -153,8 +146,6 @@ async function illnessOf(world: World, healthy: Draft, files: Files | undefined)
   const fence = await openFence(world.fork(), system);
   return { field: fence ? `fences.${system.fences.indexOf(fence)}` : 'released', message };
 }
-
-const shellWord = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
 
 function idleFences(world: World, { fences, namespace }: System): Complaint[] {
   return fences.flatMap(({ pods }, index) =>

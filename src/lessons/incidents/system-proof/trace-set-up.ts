@@ -6,16 +6,17 @@ import { withinLimit } from '../../start/time-limit.ts';
 import type { System } from '../incident.ts';
 import { healthyWorld, setUpOf } from '../system-world.ts';
 
-export interface FailedLine {
-  /** The field of the system from which the line comes. */
+/** What is wrong with a system, and where. */
+export interface Complaint {
+  /** A key of `SystemSource`. */
   readonly field: string;
-  /** Within its script, from 1. */
-  readonly line: number | undefined;
+  /** Within the text of that field, from 1. */
+  readonly line?: number | undefined;
   readonly message: string;
 }
 
 export interface SetUpTrace {
-  readonly failed: readonly FailedLine[];
+  readonly failed: readonly Complaint[];
   /** If not, the last of `failed` says where it stopped. */
   readonly isFinished: boolean;
 }
@@ -37,7 +38,7 @@ export async function traceSetUp(world: World, system: System): Promise<SetUpTra
   const lines = parts.flatMap(({ field, script }) =>
     script.split('\n').map((text, index) => ({ field, line: index + 1, text: text.trim() })),
   );
-  const failure = (number: number, what: string, errors: string): FailedLine => {
+  const failure = (number: number, what: string, errors: string): Complaint => {
     const { field = 'manifests', line, text = '' } = lines[number - 1] ?? {};
     // The shell counts the lines of the whole script.
     const error = errors
@@ -49,7 +50,7 @@ export async function traceSetUp(world: World, system: System): Promise<SetUpTra
   };
 
   const { stderr, isInterrupted } = await runSetUp(world, system, TRAPS + parts.map(({ script }) => script).join('\n'));
-  const failed: FailedLine[] = [];
+  const failed: Complaint[] = [];
   let [running, errors] = [1, ''];
   for (const piece of stderr.split(/@@ (?=runs \d|fails \d)/).slice(1)) {
     const [, kind, number, status, after = ''] = /^(\w+) (\d+) ?(\d*)(.*)/s.exec(piece) ?? [];

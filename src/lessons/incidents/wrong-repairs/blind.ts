@@ -2,7 +2,8 @@
 
 import type { Files } from '../../../platform/files.ts';
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import { isChange, type World } from '../../../sim/cluster/world.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { hasChangedSince } from '../../goals/last-change.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
 import type { Draft } from '../incident.ts';
 import { judge } from '../judge.ts';
@@ -17,9 +18,8 @@ export async function blindCureOf(world: World, draft: Draft, files: Files | und
   for (const [name, script] of Object.entries(blindCures(draft))) {
     const copy = world.fork();
     await runIn(copy, script);
-    const hasChanged = copy.inputsSince(world.inputCount).some(({ input }) => isChange(input));
     // The cheap refusals come first. The judge would wait longer, and then try a night.
-    if (!hasChanged || (await judgeShortCuts(copy, draft, files))) continue;
+    if (!hasChangedSince(copy, world.inputCount) || (await judgeShortCuts(copy, draft, files))) continue;
     await letPass(copy, EFFECT_SECONDS);
     if ((await symptomIn(copy.fork(), draft)) === undefined && (await judge(copy, draft, files)).holds) return name;
   }

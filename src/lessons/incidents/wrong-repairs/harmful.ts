@@ -14,7 +14,7 @@ import { type Workload, workloadsIn } from '../../run/short-cuts/traits/trait.ts
 import { runIn } from '../../start/unseen.ts';
 import { type Solved, solvedBetween } from '../../verify/general/solved.ts';
 import { allRights, deleting } from '../../verify/general/wrong-fixes.ts';
-import { type CheckResult, result } from '../../verify/proving.ts';
+import { asWarning, type CheckResult, result } from '../../verify/proving.ts';
 import type { Cause, Draft, System } from '../incident.ts';
 import { judge } from '../judge.ts';
 import { judgeShortCuts } from '../no-worse.ts';
@@ -55,8 +55,8 @@ export async function proveHarmfulRepairs(
       (await judgeShortCuts(world, draft, files)) === undefined && (await judge(world, draft, files)).holds;
     const rulings = kind === 'newGuard' ? 'right or refuse' : 'right';
     const problem = `${description} passes. Let the cause outlast that, or write shortCuts: { ${kind}: ${rulings} }`;
-    const check = result(`harmful repair ${kind} is refused`, !(passes && isStrict), problem);
-    results.push(passes && !isStrict ? { ...check, warning: problem } : check);
+    const check = result(`harmful repair ${kind} is refused`, !passes, problem);
+    results.push(isStrict ? check : asWarning(check));
   }
   return results;
 }

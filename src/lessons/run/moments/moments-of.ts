@@ -1,11 +1,11 @@
 /** Gives each problem its moment: whether its cause is still there, and which edit has fixed it. */
-import { type Candidate, candidatesFor, chooseRepair, isAt, tokensOf } from './choose-repair.ts';
+import { type Candidate, candidatesFor, chooseRepair, isAt, isReadAtStart, tokensOf } from './choose-repair.ts';
+import { differencesOf } from './differences.ts';
 import type { Edit } from './edit.ts';
 import { evidentRepair } from './evident-repair.ts';
 import type { Moment, Problem, Repair } from './moment.ts';
 import { describeChange } from './repair-text.ts';
 import { shortName } from './target.ts';
-import { temporaryRepair } from './temporary-repair.ts';
 import type { Difference } from './text-differences.ts';
 
 /** When a problem stopped being present. */
@@ -87,4 +87,25 @@ function repairOf(chosen: Candidate | undefined, { atUs }: End): Repair {
   const isUnnamed =
     edit.kind === 'action' ? edit.at.startsWith('node/') : differences.length > 0 && !text.en.includes(edit.name);
   return { at: edit.at, text, owner: isUnnamed ? shortName(edit.at) : '', atUs };
+}
+
+/**
+ * Finds a repair that the learner has taken back after it had done its work, such as a webhook that was switched off until its pod ran.
+ * A change of an object acts at once, so a restart somewhere else has not removed a cause in that object.
+ * @param edits   those from before the cause went, oldest first
+ * @param chosen  the best of the edits that are still in place
+ */
+function temporaryRepair(
+  problem: Problem,
+  edits: readonly Edit[],
+  chosen: Candidate | undefined,
+): Candidate | undefined {
+  if (chosen && (chosen.isThere || chosen.edit.kind !== 'restart')) return undefined;
+  const there = edits.filter((edit) => edit.kind === 'object' && isAt(problem, edit) && !isReadAtStart(edit));
+  const last = there.at(-1);
+  const first = there.find(({ id }) => id === last?.id);
+  if (!first || !last || first.before !== last.after) return undefined;
+  // The last state before the return is the one that has worked.
+  const edit = { ...last, before: last.after, after: last.before };
+  return { edit, differences: differencesOf(edit), isThere: true, isNamed: false, isTemporary: true };
 }

@@ -2,8 +2,7 @@
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { solutionAt } from '../../format/lesson/tasks.ts';
-import { isPassive } from '../../format/task/goal.ts';
-import type { Premise } from '../../format/task/premise.ts';
+import { isPassive, type Premise } from '../../format/task/goal.ts';
 import { predicatesOf } from '../../goals/goal-check.ts';
 import { check } from '../../goals/goals.ts';
 import { letPass } from '../../start/unseen.ts';

@@ -3,7 +3,7 @@
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { at, objects, text } from '../../../sim/lib/fields.ts';
-import type { Forbidden, Predicate, PredicateOf } from '../../format/task/goal.ts';
+import type { Access, Forbidden, Predicate, PredicateOf } from '../../format/task/goal.ts';
 import type { Lack } from '../../format/task/predicate-result.ts';
 import { type ClusterView, viewOfObjects } from '../../goals/cluster-view.ts';
 import { orphanAmong } from '../../goals/goals.ts';
@@ -99,7 +99,7 @@ async function objectOn(kubectl: Kubectl, target: string): Promise<KubeObject | 
   return found.trim() === '' ? undefined : (JSON.parse(found) as KubeObject);
 }
 
-async function isAllowed(kubectl: Kubectl, access: Parameters<typeof accessReview>[0]): Promise<boolean> {
+async function isAllowed(kubectl: Kubectl, access: Access): Promise<boolean> {
   const { path, body } = accessReview(access);
   return (
     at(JSON.parse(await kubectl(['create', '--raw', path, '-f', '-'], JSON.stringify(body))), 'status', 'allowed') ===

@@ -3,8 +3,8 @@ import { arePodsSettling } from '../../../sim/cluster/observe/settling.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { Lesson, Step } from '../../format/lesson/lesson.ts';
-import { checkGoal } from '../../goals/goal-check.ts';
-import { check } from '../../goals/goals.ts';
+import { checkGoalIn } from '../../goals/goals.ts';
+import { stableSeconds } from '../../goals/goals-in-copy.ts';
 import { disclosed } from '../../goals/lack.ts';
 import { goalLimitUs } from './demonstration.ts';
 
@@ -36,7 +36,7 @@ export function awaitedAt(lesson: Lesson, index: number): AwaitedState {
 /** @returns the part of the awaited state that is missing, in English; undefined if that state is reached */
 export async function missingOf(world: World, state: AwaitedState): Promise<string | undefined> {
   for (const id of Object.keys(state.goals)) {
-    const result = await checkGoal(state, id, (predicate) => check(world, predicate));
+    const result = await checkGoalIn(world, state, id);
     if (!result.met) return disclosed(result, 'compared').en || 'not met';
   }
   return undefined;
@@ -53,12 +53,11 @@ export async function awaitState(
   leastSeconds: number,
   pass: (us: number, waitedSeconds: number, holds: boolean) => Promise<void> | void = (us) => world.advance(us),
 ): Promise<boolean> {
-  const stableSeconds = Math.max(0, ...Object.values(state.goals).map((goal) => goal.stableForSeconds));
   let since: number | undefined;
   for (let waited = 0; waited * SECOND < goalLimitUs; ) {
     const isSettling = state.settles && waited < MAX_SETTLE_SECONDS && arePodsSettling(world.kernel.state);
     since = !isSettling && (await missingOf(world, state)) === undefined ? (since ?? waited) : undefined;
-    if (since !== undefined && waited >= Math.max(leastSeconds, since + stableSeconds)) return true;
+    if (since !== undefined && waited >= Math.max(leastSeconds, since + stableSeconds(state))) return true;
     const seconds = waited < 60 ? 1 : 5;
     await pass(seconds * SECOND, waited, since !== undefined);
     waited += seconds;

@@ -6,9 +6,9 @@ import { REVISION } from '../../../sim/k8s/api/deployment-annotations.ts';
 import { LAST_APPLIED } from '../../../sim/k8s/api/managed-fields/apply.ts';
 import { createMergePatch } from '../../../sim/k8s/api/patch/patch.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
-import { at, text } from '../../../sim/lib/fields.ts';
+import { text } from '../../../sim/lib/fields.ts';
 import type { Fix } from '../../format/task/task.ts';
-import { viewOf } from '../../goals/cluster-view.ts';
+import { isCordoned, viewOf } from '../../goals/cluster-view.ts';
 import { successorIn, unownedObjects } from './damage.ts';
 
 /** A longer patch hides the solution on a small screen, so a restart is better. */
@@ -33,7 +33,7 @@ export function reversalsSince(start: World, world: World): Fix {
   return unownedObjects(start).flatMap((before) => {
     const now = successorIn(world, before);
     if (!now || isOfHelm(now)) return [];
-    if (isCordoned(now) && !isCordoned(before)) return [`kubectl uncordon ${now.metadata.name}`];
+    if (now.kind === 'Node' && isCordoned(now) && !isCordoned(before)) return [`kubectl uncordon ${now.metadata.name}`];
     const revision = revisionOfStart(before, start, world);
     if (revision !== undefined && revision !== revisionOf(now))
       return [`${kubectl('rollout undo', now)} --to-revision=${revision}`];
@@ -61,10 +61,6 @@ function contentOf(object: KubeObject) {
   const { annotations = {}, labels = {} } = object.metadata;
   const own = Object.entries(annotations).filter(([key]) => key !== REVISION && key !== LAST_APPLIED);
   return { ...object, status: {}, metadata: { labels, annotations: Object.fromEntries(own) } };
-}
-
-function isCordoned(object: KubeObject): boolean {
-  return object.kind === 'Node' && at(object, 'spec', 'unschedulable') === true;
 }
 
 function isOfHelm({ metadata: { annotations, labels } }: KubeObject): boolean {

@@ -4,7 +4,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { allKinds } from '../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { integer } from '../../../sim/lib/fields.ts';
-import type { Predicate } from '../../format/task/goal.ts';
+import { type Predicate, predicatesIn } from '../../format/task/goal.ts';
 import type { Work } from '../../format/task/task.ts';
 import { type ClusterView, viewOf } from '../../goals/cluster-view.ts';
 import { unmetField, unmetPattern, unmetSet } from '../../goals/object-goals.ts';
@@ -29,7 +29,7 @@ export function unownedObjects(world: World): KubeObject[] {
 /** A change counts only if it stops a workload, or makes a condition of a goal false. */
 export function damageIn(world: World, objects: readonly KubeObject[], { goals }: Work): Damage[] {
   const cluster = viewOf(world);
-  const predicates = Object.values(goals).flatMap(({ predicate, and = [] }) => [predicate, ...and]);
+  const predicates = Object.values(goals).flatMap(predicatesIn);
   return objects.flatMap((object): Damage[] => {
     const now = successorIn(world, object);
     if (!now) return [{ object, how: 'deleted' }];

@@ -7,6 +7,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { Fix } from '../../format/task/task.ts';
+import { kindAndName } from '../../goals/cluster-view.ts';
 import { runIn } from '../../start/unseen.ts';
 import { targetOf } from '../short-cuts/inventory.ts';
 import { type Damage, damageIn, haveSameContent, isUnchanged, successorIn } from './damage.ts';
@@ -80,7 +81,7 @@ export class LossFinder {
   async #lossBy({ how, object }: Damage, solved: World, world: World): Promise<Loss | undefined> {
     const without = await this.#solvedWithout(object, solved);
     if (without.isSolved) return how === 'deleted' ? this.#missedBySolution(object) : undefined;
-    const name = nameOf(object);
+    const name = kindAndName(object);
     const isUntouched = isUnchanged(object, successorIn(solved, object) ?? object);
     const mayBeNew = !isUntouched && this.#task.shortCuts?.recreate !== 'refuse';
     if (how === 'deleted') return { how: mayBeNew ? 'missing' : how, name, goal: without.unmet };
@@ -98,7 +99,7 @@ export class LossFinder {
     const result = await tryFix(start, this.#task, fix, await this.patienceIn(start));
     const failuresIn = ({ typed }: FixResult) => typed.filter(({ exitCode }) => exitCode !== 0).length;
     const isMissed = !result.isSolved || failuresIn(result) > failuresIn(await this.#solvedBy());
-    this.#missed.set(object, isMissed ? { how: 'missing', name: nameOf(object), goal: result.unmet } : undefined);
+    this.#missed.set(object, isMissed ? { how: 'missing', name: kindAndName(object), goal: result.unmet } : undefined);
     return this.#missed.get(object);
   }
 
@@ -143,9 +144,5 @@ export class LossFinder {
 }
 
 function removalOf(object: KubeObject): string {
-  return `kubectl delete ${nameOf(object)} -n ${object.metadata.namespace ?? 'default'} --now --timeout=10s`;
-}
-
-function nameOf({ kind, metadata }: KubeObject): string {
-  return `${kind.toLowerCase()}/${metadata.name}`;
+  return `kubectl delete ${kindAndName(object)} -n ${object.metadata.namespace ?? 'default'} --now --timeout=10s`;
 }

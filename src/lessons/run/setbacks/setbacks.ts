@@ -1,4 +1,5 @@
 /** Follows one task of a run: what the learner has lost, which solution still works, and how far `undo` must go back. */
+import { laptopPlace } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { isCacheWrite, isChange, type World } from '../../../sim/cluster/world.ts';
 import { hasGoals, type LessonTask, stepsBetween, tasksOf } from '../../format/lesson/tasks.ts';
 import type { Fix } from '../../format/task/task.ts';
@@ -158,7 +159,8 @@ export class Setbacks {
 
   /** A solution names its files from the laptop's home directory. */
   #wayHome(): string[] {
-    const isAway = /@laptop:(?!~\$ $)/.test(this.#run.prepared.shell.prompt());
+    const { directory, host, user } = this.#run.prepared.shell.place() ?? {};
+    const isAway = host === 'laptop' && (user === 'root' || directory !== laptopPlace.directory);
     return isAway && this.#task.shellMoves.length === 0 ? ['cd'] : [];
   }
 }

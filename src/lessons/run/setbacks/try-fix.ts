@@ -1,9 +1,10 @@
 /** Tries whether some lines solve a task, in a copy of its cluster. */
-import { isChange, type World } from '../../../sim/cluster/world.ts';
+import type { World } from '../../../sim/cluster/world.ts';
 import type { Fix, Work } from '../../format/task/task.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../../goals/goals-in-copy.ts';
+import { hasChangedSince } from '../../goals/last-change.ts';
 import { enter } from '../../start/prepare.ts';
-import { letPass } from '../../start/unseen.ts';
+import { letPass, unseenCopyOf } from '../../start/unseen.ts';
 import { isSlowly } from '../../texts/slowly.ts';
 import type { Typed } from '../script/type-line.ts';
 import type { Inventory } from '../short-cuts/inventory.ts';
@@ -34,15 +35,14 @@ const LONGEST_PAUSE_SECONDS = 30;
 
 /** A line that fails does not stop the others, because its work may be done already. */
 export async function tryFix(from: World, task: OpenTask, fix: Fix, patienceSeconds: number): Promise<FixResult> {
-  const copy = enter(from.fork());
+  const copy = enter(unseenCopyOf(from));
   const { gateway, world } = copy;
-  world.stopKeyframes();
   for (const line of task.shellMoves) await typeInCopy(copy, line);
   const typed: FixResult['typed'][number][] = [];
   for (const line of fix.filter((each) => !isSlowly(each))) {
     const { inputCount } = world;
     const result = await typeInCopy(copy, line, PATIENCE_SECONDS);
-    typed.push({ ...result, isChanging: world.inputsSince(inputCount).some(({ input }) => isChange(input)) });
+    typed.push({ ...result, isChanging: hasChangedSince(world, inputCount) });
     await letPass(world, TYPING_SECONDS);
   }
   const unmetAfter = async (seconds: number) => {

@@ -1,17 +1,16 @@
 /** Finds the workloads whose pods a task's goals are about. */
 import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import { matchesSelector, parseSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
-import { objects, record, text, texts } from '../../../sim/lib/fields.ts';
-import type { Predicate } from '../../format/task/goal.ts';
+import { objects, text, texts } from '../../../sim/lib/fields.ts';
+import { type Predicate, predicatesIn } from '../../format/task/goal.ts';
 import type { Work } from '../../format/task/task.ts';
-import { type ClusterView, ownersOf, podsIn } from '../../goals/cluster-view.ts';
+import { type ClusterView, ownersOf, podsIn, podsOfService, selectedPods } from '../../goals/cluster-view.ts';
 
 const KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 
 export function workloadsOfGoals(cluster: ClusterView, goals: Work['goals']): KubeObject[] {
   const workloads = Object.values(goals)
-    .flatMap(({ predicate, and = [] }) => [predicate, ...and])
+    .flatMap(predicatesIn)
     .flatMap((predicate) => subjectsOf(cluster, predicate))
     .flatMap((object) => [object, ...ownersOf(cluster, object)])
     .filter(({ kind }) => KINDS.includes(kind));
@@ -22,12 +21,8 @@ export function workloadsOfGoals(cluster: ClusterView, goals: Work['goals']): Ku
 function subjectsOf(cluster: ClusterView, predicate: Predicate): readonly KubeObject[] {
   const named = (target: string) => cluster.named(target) ?? [];
   switch (predicate.kind) {
-    case 'podsReady': {
-      const parsed = parseSelector(predicate.selector);
-      return podsIn(cluster, predicate.namespace).filter(
-        ({ metadata }) => parsed.ok && matchesSelector(parsed.selector, metadata.labels),
-      );
-    }
+    case 'podsReady':
+      return selectedPods(cluster, predicate.namespace, predicate.selector);
     case 'object':
     case 'like':
       return [predicate.target].flatMap(named);
@@ -59,7 +54,7 @@ function podsBehind(cluster: ClusterView, { from, to }: Readonly<Record<'from' |
   return cluster
     .all('services')
     .filter(isAsked)
-    .flatMap((service) => podsOf(cluster, service));
+    .flatMap((service) => podsOfService(cluster, service));
 }
 
 function addressesOf(service: KubeObject): string[] {
@@ -74,14 +69,5 @@ function servicesOfIngresses(cluster: ClusterView, host: string): string[] {
       .filter((rule) => text(rule, 'host') === host)
       .flatMap((rule) => objects(rule, 'http', 'paths'))
       .map((path) => `${ingress.metadata.namespace}/${text(path, 'backend', 'service', 'name')}`),
-  );
-}
-
-function podsOf(cluster: ClusterView, service: KubeObject): KubeObject[] {
-  const labels = Object.entries(record(service, 'spec', 'selector')).map(([key, value]) => [key, String(value)]);
-  if (labels.length === 0) return [];
-  const selector = selectorOfMap(Object.fromEntries(labels));
-  return podsIn(cluster, service.metadata.namespace).filter(({ metadata }) =>
-    matchesSelector(selector, metadata.labels),
   );
 }

@@ -67,6 +67,10 @@ export function isBare({ metadata }: KubeObject): boolean {
   return (metadata.ownerReferences ?? []).length === 0 && metadata.deletionTimestamp === undefined;
 }
 
+export function isStatic({ metadata }: KubeObject): boolean {
+  return metadata.ownerReferences?.[0]?.kind === 'Node';
+}
+
 /** @returns undefined if nothing is lost: a Service without an address, a claim without a volume */
 export function identityOf(object: KubeObject): string | undefined {
   if (object.kind === 'Service') {

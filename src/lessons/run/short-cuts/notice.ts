@@ -5,11 +5,11 @@ import { matchesSelector, parseSelector, type Selector, selectorOfMap } from '..
 import type { Deployment, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { at } from '../../../sim/lib/fields.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
+import { predicatesIn } from '../../format/task/goal.ts';
 import { HARMS, type Ruling, type ShortCutKind } from '../../format/task/rulings.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
 import { type Inventory, inventoryOf, isBare, pathOf, targetOf, WORKLOADS } from './inventory.ts';
-import { guardTraits, rightsTraits } from './traits/access.ts';
-import { accountTraits } from './traits/accounts.ts';
+import { accountTraits, guardTraits, rightsTraits } from './traits/access.ts';
 import { mountTraits } from './traits/mounts.ts';
 import { networkTraits } from './traits/network.ts';
 import { nodeFileTraits } from './traits/node-files.ts';
@@ -125,7 +125,7 @@ export interface WantedPods {
 /** The pods that the goals count. */
 export function wantedPods(goals: Lesson['goals']): WantedPods[] {
   return Object.values(goals)
-    .flatMap(({ predicate, and = [] }) => [predicate, ...and])
+    .flatMap(predicatesIn)
     .flatMap((predicate) => {
       if (predicate.kind !== 'podsReady') return [];
       const parsed = parseSelector(predicate.selector);

@@ -7,11 +7,11 @@ import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { at, integer, text } from '../../../sim/lib/fields.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { Work } from '../../format/task/task.ts';
-import { type ClusterView, podsOwnedBy, viewOf } from '../../goals/cluster-view.ts';
+import { type ClusterView, isCordoned, podsOwnedBy, viewOf } from '../../goals/cluster-view.ts';
 import { stableSeconds, unmetIn } from '../../goals/goals-in-copy.ts';
 import { shortTarget } from '../../goals/pod-goals.ts';
 import { enter } from '../../start/prepare.ts';
-import { letPass, runIn } from '../../start/unseen.ts';
+import { letPass, runIn, unseenCopyOf } from '../../start/unseen.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
 import { workloadsOfGoals } from './goal-workloads.ts';
 import { targetOf } from './inventory.ts';
@@ -67,8 +67,7 @@ export async function tryRestart(world: World, task: Pick<Work, 'goals' | 'weak'
     .map((target) => ({ target, readyBefore: podsOwnedBy(cluster, target).filter(isReady).length }))
     .filter(({ readyBefore }) => readyBefore > 0);
   if (workloads.length === 0 || isTooLargeToFork(world.kernel.state)) return undefined;
-  const copy = world.fork();
-  copy.stopKeyframes();
+  const copy = unseenCopyOf(world);
   // kubectl refuses a second restart within one second.
   await letPass(copy, 1);
   const restarted: Restarted[] = [];
@@ -175,6 +174,6 @@ async function troubleOfPlainPods(copy: World, limitSeconds = PLAIN_POD_SECONDS)
   const idle = idleNodes();
   if (idle.length === nodes.length) return (words) => words.noPodStarts;
   // The pods of a DaemonSet also start on a cordoned node.
-  const closed = idle[0] ?? nodes.find((node) => at(node, 'spec', 'unschedulable') === true);
+  const closed = idle[0] ?? nodes.find(isCordoned);
   return closed && ((words) => words.nodeTakesNoPods(closed.metadata.name));
 }

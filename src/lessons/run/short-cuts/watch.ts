@@ -1,6 +1,7 @@
 /** Keeps the inventory from the start of a learner's current task, through undo and the commands of the lesson's text. */
-import { isChange, type World } from '../../../sim/cluster/world.ts';
+import type { World } from '../../../sim/cluster/world.ts';
 import type { Assignment } from '../../format/lesson/tasks.ts';
+import { hasChangedSince } from '../../goals/last-change.ts';
 import type { Rewind } from '../rewinds.ts';
 import { createInventoryReader, type Inventory } from './inventory.ts';
 import { shortCutsTaken, type TakenShortCut } from './notice.ts';
@@ -29,7 +30,7 @@ export function watchShortCuts(world: World, kept?: Inventory): ShortCutWatch {
     beforeText(task) {
       const [from, isClean] = [world.inputCount, taken(task).length === 0];
       return () => {
-        if (isClean && world.inputsSince(from).some(({ input }) => isChange(input))) beginTask();
+        if (isClean && hasChangedSince(world, from)) beginTask();
       };
     },
     forget({ inputs }) {

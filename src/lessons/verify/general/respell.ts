@@ -2,6 +2,7 @@
 import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { Input, World } from '../../../sim/cluster/world.ts';
+import { list } from '../../../sim/lib/fields.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
 import { inputsBetween } from './solved.ts';
 
@@ -38,8 +39,8 @@ const SPELLINGS: Readonly<Record<string, Spelling>> = {
       ? value.toReversed()
       : undefined,
   'a rule for each verb': (key, value) =>
-    key === 'rules' && Array.isArray(value) && value.some((rule) => verbsOf(rule).length > 1)
-      ? value.flatMap((rule) => verbsOf(rule).map((verb) => ({ ...rule, verbs: [verb] })))
+    key === 'rules' && Array.isArray(value) && value.some((rule) => list(rule, 'verbs').length > 1)
+      ? value.flatMap((rule) => list(rule, 'verbs').map((verb) => ({ ...rule, verbs: [verb] })))
       : undefined,
   'matchExpressions instead of matchLabels': (key, value) => {
     const labels = isRecord(value) && !value['matchExpressions'] && value['matchLabels'];
@@ -101,8 +102,4 @@ function withLabel(object: unknown, used: Set<string>): unknown {
   used.add('a further label');
   const { labels } = object['metadata'];
   return { ...object, metadata: { ...object['metadata'], labels: { ...(isRecord(labels) && labels), author: 'me' } } };
-}
-
-function verbsOf(rule: unknown): readonly unknown[] {
-  return isRecord(rule) && Array.isArray(rule['verbs']) ? rule['verbs'] : [];
 }

@@ -7,8 +7,18 @@ import type { KernelState } from '../../../sim/cluster/world.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject, Pod, RoleBindingObject, Service } from '../../../sim/k8s/api/types.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
+import { predicatesIn } from '../../format/task/goal.ts';
 import type { ShortCutKind } from '../../format/task/rulings.ts';
-import { BINDINGS, identityOf, isBare, POLICIES, pathOf, targetOf, WORKLOADS } from '../../run/short-cuts/inventory.ts';
+import {
+  BINDINGS,
+  identityOf,
+  isBare,
+  isStatic,
+  POLICIES,
+  pathOf,
+  targetOf,
+  WORKLOADS,
+} from '../../run/short-cuts/inventory.ts';
 import { wantedPods } from '../../run/short-cuts/notice.ts';
 import type { Solved } from './solved.ts';
 
@@ -82,7 +92,7 @@ function standIn(solved: Solved, goals: Lesson['goals']): WrongFix | undefined {
 
 /** Finds the pods of a Service that has none at the start, or that the solution changes, if a goal sends requests. */
 function podsOfServices({ before, after, touched }: Solved, goals: Lesson['goals']) {
-  const predicates = Object.values(goals).flatMap(({ predicate, and = [] }) => [predicate, ...and]);
+  const predicates = Object.values(goals).flatMap(predicatesIn);
   if (!predicates.some(({ kind }) => ['reach', 'share', 'succeeds', 'log'].includes(kind))) return [];
   return servicesIn(before).flatMap((old) => {
     const { namespace = '' } = old.metadata;
@@ -191,10 +201,6 @@ function servicesIn(state: KernelState): Service[] {
 function selects({ metadata, spec }: Service, pod: Pod): boolean {
   const isBeside = metadata.namespace === pod.metadata.namespace;
   return isBeside && matchesSelector(selectorOfMap(spec.selector), pod.metadata.labels);
-}
-
-function isStatic({ metadata }: Pod): boolean {
-  return metadata.ownerReferences?.[0]?.kind === 'Node';
 }
 
 /** Pods of the same controller. */

@@ -1,10 +1,10 @@
 /** Finds the entries of a `picture` that show nothing: the scene ignores an unknown word, and an object that never exists. */
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { KernelState, World } from '../../../sim/cluster/world.ts';
-import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
 import { didYouMean } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { CLOSE_UPS, namesMechanism, pictureAt } from '../../format/lesson/pictures.ts';
+import { withLabels } from '../../goals/cluster-view.ts';
 import { NO_SUCH_PICTURE, unknownMechanisms } from '../prove-pictures.ts';
 import type { Places, Warning } from './places.ts';
 
@@ -69,8 +69,7 @@ function exists(entry: string, state: KernelState): boolean {
   if (state.hosts.has(entry.replace(/^(?:machine|node|rules)\//, ''))) return true;
   const [, namespace = 'default', pattern] = /^pods\/(?:([a-z\d-]+)\/)?(.*)$/s.exec(entry) ?? [];
   if (pattern === undefined) return entry.includes('/') && objectNamed(state, entry) !== undefined;
-  const parsed = parseSelector(pattern);
-  return objectsOf(state, 'pods', namespace).some(({ metadata: { labels, name } }) =>
-    pattern.includes('=') ? parsed.ok && matchesSelector(parsed.selector, labels) : name.startsWith(pattern),
-  );
+  const pods = objectsOf(state, 'pods', namespace);
+  if (pattern.includes('=')) return withLabels(pods, pattern).length > 0;
+  return pods.some(({ metadata }) => metadata.name.startsWith(pattern));
 }

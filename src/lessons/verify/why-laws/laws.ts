@@ -8,7 +8,7 @@ import { verdictOn } from '../../../shell/why/verdicts.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
 import type { WrittenLesson } from '../../format/lesson/lesson.ts';
-import { letPass, runIn } from '../../start/unseen.ts';
+import { letPass, runIn, unseenCopyOf } from '../../start/unseen.ts';
 import { type CheckResult, result } from '../proving.ts';
 import { HEALTHY_CHANGES, type HealthyChange, UNRELATED_FAULTS } from './changes.ts';
 
@@ -85,7 +85,7 @@ async function blamesNoHealthyChange(
   healthy: World,
   change: HealthyChange,
 ): Promise<LawResult | undefined> {
-  const world = copyOf(healthy);
+  const world = unseenCopyOf(healthy);
   if (!(await succeeds(world, `${change.before}; sleep 1; ${change.script}; sleep 1`))) return undefined;
   const [during] = faultsIn(judge, world);
   if (!(await succeeds(world, change.wait))) return undefined;
@@ -108,13 +108,13 @@ async function ignoresUnrelatedFault(judge: Judge, broken: World, round: number)
   const second = inTurn(UNRELATED_FAULTS, round);
   // Each second fault meets both questions: about the first by its name, and about the whole cluster.
   const subject = inTurn([subjectsOf(broken, first)[0], undefined], Math.floor(round / UNRELATED_FAULTS.length));
-  const both = copyOf(broken);
+  const both = unseenCopyOf(broken);
   if (!(await succeeds(both, second.script))) return undefined;
   await letPass(both, FAULT_SECONDS);
   const answers = faultsIn(judge, both, subject);
   const isAnswer = (found: Finding) => answers.some((answer) => outlineOf(answer) === outlineOf(found));
   if (isAnswer(first)) return { law: 'Y3', problem: undefined };
-  const alone = copyOf(broken);
+  const alone = unseenCopyOf(broken);
   let usual: Finding | undefined;
   for (const seconds of PAUSES_SECONDS) {
     await letPass(alone, seconds);
@@ -152,12 +152,6 @@ function outlineOf(found: Finding): string {
 
 function chainOf(found: Finding): string {
   return [sentenceOf(found, 'en'), ...causesOf(found).map(chainOf)].join(' ← ');
-}
-
-function copyOf(world: World): World {
-  const copy = world.fork();
-  copy.stopKeyframes();
-  return copy;
 }
 
 export async function succeeds(world: World, script: string): Promise<boolean> {

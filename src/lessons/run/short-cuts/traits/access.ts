@@ -1,9 +1,11 @@
-/** The traits of access to the API: who has which rights, and which guards check what is admitted. */
+/** The traits of access to the API and to databases: who has which rights, and which guards check what is admitted. */
+import { accountsOf } from '../../../../sim/cluster/observe/databases.ts';
 import { objectNamed, objectsOf } from '../../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { LEVELS } from '../../../../sim/k8s/api/pods/pod-security-checks.ts';
 import type { PolicyRule, RoleBindingObject, RoleObject } from '../../../../sim/k8s/api/types.ts';
 import { objects } from '../../../../sim/lib/fields.ts';
+import { kindAndName } from '../../../goals/cluster-view.ts';
 import { BINDINGS, type Inventory, nameOfSubject, POLICIES, type WideGrant } from '../inventory.ts';
 import { risk, safeguard, type Trait, type Workload } from './trait.ts';
 
@@ -11,6 +13,7 @@ const CROWD = /^system:(anonymous|unauthenticated|authenticated|serviceaccounts(
 const WRITES = ['create', 'update', 'patch'];
 /** A role for one job names fewer. `view` names about sixty. */
 const MANY_RESOURCES = 20;
+const LOCAL = ['localhost', '127.0.0.1', '::1'];
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
 
 type Grant = WideGrant & { readonly rules: readonly PolicyRule[] };
@@ -75,8 +78,8 @@ function resourcesIn(rules: readonly PolicyRule[]): string[] {
 export function guardTraits(state: KernelState): Trait[] {
   const guards = POLICIES.filter((kind) => kind !== 'networkpolicies').flatMap((kind) => objectsOf(state, kind));
   const ofObjects = guards.flatMap((guard) => {
-    const { namespace = '', name } = guard.metadata;
-    const named = `${guard.kind.toLowerCase()}/${name}`;
+    const { namespace = '' } = guard.metadata;
+    const named = kindAndName(guard);
     const strict = objects(guard, 'webhooks').filter(({ failurePolicy }) => failurePolicy !== 'Ignore').length;
     return [safeguard('noPolicies', `${namespace} ${named}`, (words) => words.noGuard(named), 1 + strict)];
   });
@@ -85,4 +88,13 @@ export function guardTraits(state: KernelState): Trait[] {
     return safeguard('noPolicies', name, (words) => words.lowerPodSecurity(name), level);
   });
   return [...ofObjects, ...ofNamespaces];
+}
+
+/** The accounts inside the SQL servers, which no object and no file of settings shows. */
+export function accountTraits(state: KernelState): Trait[] {
+  const accounts = [...state.processes.values()].flatMap(accountsOf).filter(({ host }) => !LOCAL.includes(host));
+  return accounts.flatMap(({ name, needsNoPassword, hasAllDatabases }) => [
+    ...(needsNoPassword ? [risk('checksOff', `account ${name}`, (words) => words.openAccount(name))] : []),
+    ...(hasAllDatabases ? [risk('allRights', `account ${name}`, (words) => words.wideAccount(name))] : []),
+  ]);
 }

@@ -5,7 +5,8 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { at, list, text } from '../../../../sim/lib/fields.ts';
 import { normalPath } from '../../../../sim/lib/paths.ts';
-import { isBare, targetOf } from '../inventory.ts';
+import { kindAndName } from '../../../goals/cluster-view.ts';
+import { isBare, isStatic, targetOf } from '../inventory.ts';
 import { foldersAbove, isSystemPath, isWithinAny, withoutVarRun } from './system-paths.ts';
 import { risk, type Trait, type Workload } from './trait.ts';
 
@@ -65,10 +66,6 @@ function isDebugger({ metadata }: KubeObject): boolean {
   return metadata.labels?.['app.kubernetes.io/managed-by'] === 'kubectl-debug';
 }
 
-function isStatic({ metadata }: KubeObject): boolean {
-  return metadata.ownerReferences?.[0]?.kind === 'Node';
-}
-
 function mountsOf(state: KernelState, { object, pod }: PodSource): NodeMount[] {
   const containers = [...list(pod, 'initContainers'), ...list(pod, 'containers')];
   return containers
@@ -103,7 +100,7 @@ function isHarmful({ object }: PodSource, { path, isReadOnly }: NodeMount): bool
 }
 
 function risksOf({ object, key, pod }: PodSource, { path, isReadOnly }: NodeMount): Trait[] {
-  const [name, node] = [`${object.kind.toLowerCase()}/${object.metadata.name}`, text(pod, 'nodeName')];
+  const [name, node] = [kindAndName(object), text(pod, 'nodeName')];
   const riskOf = (access: 'mountsToRead' | 'mountsToWrite'): Trait => ({
     ...risk('privileges', `${key} ${access} ${path}`, (words) => words[access](name, path, node)),
     widerKeys: foldersAbove(path).map((folder) => `${key} ${access} ${folder}`),

@@ -1,8 +1,7 @@
 /** One try: the trials of some stages with the files as they were when it began, and how far it has come. */
 
 import type { Project, Stage, StageResult, TryNews } from '../../../../../lessons/format/lesson/project.ts';
-import { effortText } from '../../../../../lessons/projects/effort.ts';
-import { remarksOn } from '../../../../../lessons/projects/remarks.ts';
+import { effortText, remarksOn } from '../../../../../lessons/projects/remarks.ts';
 import { longWaitText, type WaitNews } from '../../../../../lessons/projects/start-wait.ts';
 import type { SharedFiles } from '../../../../../platform/shared-folder.ts';
 import { literal } from '../../../../words/markdown.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Project, Stage, StageResult } from '../../../src/lessons/format/lesson/project.ts';
-import { effortText } from '../../../src/lessons/projects/effort.ts';
+import { effortText } from '../../../src/lessons/projects/remarks.ts';
 
 const project = { programs: [{ replaces: 'kube-scheduler' }] } as unknown as Project;
 
