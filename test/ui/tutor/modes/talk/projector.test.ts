@@ -33,7 +33,8 @@ function project(talk: object = {}, savedVotes = {}) {
   let stepIndex = 0;
   const refresh = () => {
     const { ask, id = '' } = script.lesson.steps[stepIndex] ?? {};
-    state.lesson = { stepIndex, title: 'Small', text: script.lesson.texts.en.steps[id], question: ask && { options } };
+    const text = script.lesson.texts.en.steps[id];
+    state.lesson = { mode: { policy: {} }, stepIndex, title: 'Small', text, question: ask && { options } };
   };
   const terminal = { isBusy: false, isWaiting: false, scrollback: { offset: 0, lines: [] } };
   const slowly = { isPlaying: false, stop: () => {} };

@@ -25,7 +25,8 @@ function link(given: Parts = {}, lines: unknown[] = ['']) {
     overlays: [],
     bigScreen: { pane: 'lesson', votes: {}, guesses: [], ...given.bigScreen },
   };
-  const lesson = { id: 'one', stepIndex: 1, stepCount: 3, text: 'Why?', goals: [], ...given.lesson };
+  const mode = { policy: {} };
+  const lesson = { id: 'one', mode, stepIndex: 1, stepCount: 3, text: 'Why?', goals: [], ...given.lesson };
   const model = { cluster, lesson, state, policy: { isScripted: true }, ...given.model };
   const tutor = { cluster, state, model: () => model };
   const tally = { followers: 2, solved: 1, guesses: [0, 2] };
