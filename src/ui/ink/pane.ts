@@ -23,6 +23,11 @@ export function inside(width: number, height: number): PaneSize {
   return { width: Math.max(0, width - 4), height: Math.max(0, height - 2) };
 }
 
+/** @returns the inner size of a pane that fills the screen between its header and its footer */
+export function screenRoom(screen: PaneSize): PaneSize {
+  return inside(screen.width, screen.height - 2);
+}
+
 /** @returns the pane from this line on, with a mark if more follows */
 export function scrolled(pane: PaneView, top: number): PaneView {
   const { height } = inside(pane.width, pane.height);

@@ -1,5 +1,7 @@
 /** Plays an asciicast recording. @source https://docs.asciinema.org/manual/asciicast/v2/ */
+
 import { restoreModes } from '../../platform/terminal.ts';
+import { isRecord } from '../../sim/lib/is-record.ts';
 
 export interface Recording {
   readonly columns: number;
@@ -11,7 +13,9 @@ export interface Recording {
 /** Also reads a recording that was truncated by a crash. @returns undefined if `content` is not a recording */
 export function readRecording(content: string): Recording | undefined {
   const [header, ...events] = content.split('\n').map(parse);
-  if (!isHeader(header)) return undefined;
+  if (!isRecord(header)) return undefined;
+  const { height, version, width } = header;
+  if (version !== 2 || typeof width !== 'number' || typeof height !== 'number') return undefined;
   const outputs = events.flatMap((event) => {
     if (!Array.isArray(event)) return [];
     const [atSeconds, kind, text]: readonly unknown[] = event;
@@ -19,7 +23,7 @@ export function readRecording(content: string): Recording | undefined {
     // The player keeps the last screen, and restores the terminal itself.
     return text.startsWith(restoreModes) ? [] : [{ atSeconds, text }];
   });
-  return { columns: header.width, rows: header.height, outputs };
+  return { columns: width, rows: height, outputs };
 }
 
 function parse(line: string): unknown {
@@ -28,19 +32,6 @@ function parse(line: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-function isHeader(value: unknown): value is { readonly width: number; readonly height: number } {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'version' in value &&
-    value.version === 2 &&
-    'width' in value &&
-    typeof value.width === 'number' &&
-    'height' in value &&
-    typeof value.height === 'number'
-  );
 }
 
 /** At a pause of at least this length, when the speaker was talking, the player waits for a key. */

@@ -119,6 +119,11 @@ export function createTheme(options: ThemeOptions): Theme {
   };
 }
 
+/** `███░░░░░░` */
+export function paintBar(style: Style, filled: number, width: number, theme: Theme): string {
+  return theme.paint(style, '█'.repeat(filled)) + theme.paint('dim', '░'.repeat(width - filled));
+}
+
 const asciiFor: Readonly<Record<string, string>> = {
   '─': '-',
   '│': '|',

@@ -87,6 +87,12 @@ export function beside(left: readonly string[], right: readonly string[]): strin
   return Array.from({ length: height }, (_, row) => (left[row] ?? '') + (right[row] ?? ''));
 }
 
+/** Puts `lead` before the first line, and indents the others to match. */
+export function withLead(lead: string, lines: readonly string[]): string[] {
+  const indent = ' '.repeat(cells(lead));
+  return lines.map((line, row) => (row === 0 ? lead : indent) + line);
+}
+
 /** Cuts or fills a block to exactly `height` lines of `width` cells. */
 export function block(lines: readonly string[], width: number, height: number): string[] {
   return Array.from({ length: Math.max(0, height) }, (_, row) => toWidth(lines[row] ?? '', width));

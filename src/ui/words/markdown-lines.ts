@@ -5,7 +5,7 @@ import { blockTokensOf } from '../../lessons/format/schema/markdown-tokens.ts';
 import { entriesOfCode } from '../../lessons/texts/commands-in.ts';
 import { spokenStrip } from '../../lessons/texts/strip-block.ts';
 import { plainText } from '../../sim/lib/schema/plain-text.ts';
-import { cells, neutralise, splitAt, toWidth, wrap } from './line.ts';
+import { cells, neutralise, splitAt, toWidth, withLead, wrap } from './line.ts';
 
 type MarkdownStyle = 'accent' | 'bold' | 'border' | 'code' | 'dim' | 'heading' | 'italic';
 
@@ -92,7 +92,7 @@ function listLines(list: Tokens.List, width: number, painter: Painter): string[]
     const lines = blockLines(trimmed(item.tokens), width - cells(mark), painter).filter(
       (line, row, all) => line !== '' || row < all.length - 1,
     );
-    return lines.map((line, row) => (row === 0 ? painter.paint('accent', mark) : ' '.repeat(cells(mark))) + line);
+    return withLead(painter.paint('accent', mark), lines);
   });
 }
 

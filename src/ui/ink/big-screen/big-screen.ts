@@ -3,6 +3,7 @@
 import type { Action } from '../../tutor/app/views/action.ts';
 import { type BigScreenView, bigScreenViewOf } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
+import type { PaneSize } from '../pane.ts';
 import { composeLastSlide } from '../parts/last-slide.ts';
 import { clickAt, type Row } from '../rows.ts';
 import { sceneSize } from '../scene/draw-scene.ts';
@@ -11,7 +12,7 @@ import { captionPages, hasTable } from './caption.ts';
 import { bigScreenFooter, headlineLines } from './edges.ts';
 import { answerLines, verdictLines, voteLines } from './options.ts';
 import { partLines } from './part-list.ts';
-import { belowScene, belowStrip, blank, type Room, stripLines } from './scenery.ts';
+import { belowScene, belowStrip, blank, stripLines } from './scenery.ts';
 import { type OutputScroll, shellLayout } from './shell.ts';
 import { titleLines } from './title.ts';
 
@@ -52,11 +53,11 @@ function headOf({ headline, verdict }: BigScreenView, model: TerminalModel): str
   return [...(head.at(-1) === '' ? head.slice(0, -1) : head), ...verdictLines(verdict, model.state.width, model.theme)];
 }
 
-function roomBelow(head: readonly string[], { state }: TerminalModel): Room {
+function roomBelow(head: readonly string[], { state }: TerminalModel): PaneSize {
   return { width: state.width - 2, height: state.height - 1 - head.length };
 }
 
-function pagesOf({ body }: BigScreenView, room: Room, { theme }: TerminalModel): string[][] {
+function pagesOf({ body }: BigScreenView, room: PaneSize, { theme }: TerminalModel): string[][] {
   const pages = captionPages('text' in body ? body.text : '', room, theme);
   if (body.layout !== 'vote') return pages;
   const fits = (pages.at(-1)?.length ?? 0) + 1 + 2 * body.options.length <= room.height;

@@ -1,11 +1,12 @@
 /** Draws the text of a beat. */
+
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/format/schema/markdown-tokens.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { neutralise } from '../../words/line.ts';
 import { composeTokens } from '../../words/markdown-lines.ts';
+import type { PaneSize } from '../pane.ts';
 import type { Theme } from '../theme.ts';
-import type { Room } from './scenery.ts';
 import { tableLines } from './table.ts';
 
 /** Longer lines are hard to read. */
@@ -14,7 +15,7 @@ const widestText = 100;
 const lastPages = memoizeLast<string[][]>();
 
 /** @returns at least one page; a page ends between two blocks if it can */
-export function captionPages(markdown: string, room: Room, theme: Theme): string[][] {
+export function captionPages(markdown: string, room: PaneSize, theme: Theme): string[][] {
   return lastPages([markdown, room.width, room.height, theme], () => {
     const height = Math.max(1, room.height);
     const pages: string[][] = [];

@@ -2,11 +2,13 @@
 
 import type { VoteOption } from '../../tutor/modes/talk/big-screen/big-screen-state.ts';
 import type { VoteVerdict } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
-import { cells, toWidth, withoutColours } from '../../words/line.ts';
+import { cells, toWidth, withLead, withoutColours } from '../../words/line.ts';
 import { inlineLines } from '../../words/markdown-lines.ts';
+import { firstFitting } from '../close-ups/shapes.ts';
+import type { PaneSize } from '../pane.ts';
 import { bigLetters, lowLetters } from '../parts/big-letters.ts';
-import type { Style, Theme } from '../theme.ts';
-import { blank, type Room } from './scenery.ts';
+import { paintBar, type Style, type Theme } from '../theme.ts';
+import { blank } from './scenery.ts';
 
 /** From the largest to the smallest: digits of five and of three rows, a bar below its option, and a bar beside it. */
 const SIZES = ['huge', 'large', 'stacked', 'flat'] as const;
@@ -14,7 +16,7 @@ type Size = (typeof SIZES)[number];
 
 const countWidth = 4;
 
-export function voteLines(caption: readonly string[], options: readonly VoteOption[], room: Room, theme: Theme) {
+export function voteLines(caption: readonly string[], options: readonly VoteOption[], room: PaneSize, theme: Theme) {
   const above = caption.length > 0 ? [...caption, ''] : [];
   // The requests go on above the vote.
   return [...above, ...largest(options, { ...room, height: room.height - above.length - 2 }, theme)];
@@ -22,7 +24,7 @@ export function voteLines(caption: readonly string[], options: readonly VoteOpti
 
 export function answerLines(
   { options, verdict }: { readonly options: readonly VoteOption[]; readonly verdict: string },
-  room: Room,
+  room: PaneSize,
   theme: Theme,
 ): string[] {
   const below = verdict === '' ? [] : [theme.paint('bold', verdict)];
@@ -32,25 +34,21 @@ export function answerLines(
 
 /** A solid band with the right option, and with the count beside it or below it. */
 export function verdictLines({ answer, count }: VoteVerdict, width: number, theme: Theme): string[] {
-  const words = inlineLines(answer, width - 4, theme).map(withoutColours);
-  const lines = words.map((line, row) => `${row === 0 ? '✓' : ' '} ${line}`);
+  const lines = withLead('✓ ', inlineLines(answer, width - 4, theme).map(withoutColours));
   const last = lines.pop() ?? '';
   const fits = cells(last) + cells(count) + 4 <= width;
   const end = fits || count === '' ? [toWidth(last, width - 2 - cells(count)) + count] : [last, `  ${count}`];
   return [...lines, ...end].map((line) => theme.paint('success', toWidth(` ${line}`, width)));
 }
 
-function largest(options: readonly VoteOption[], { width, height }: Room, theme: Theme): string[] {
-  let lines: string[] = [];
-  for (const size of SIZES) {
+function largest(options: readonly VoteOption[], { width, height }: PaneSize, theme: Theme): string[] {
+  return firstFitting(SIZES, height, (size) => {
     const gap = blank(Number(size === 'huge' || size === 'large'));
-    lines = options.flatMap((_, index) => [
+    return options.flatMap((_, index) => [
       ...(index > 0 ? gap : []),
       ...optionLines(options, index, size, width, theme),
     ]);
-    if (lines.length <= height) break;
-  }
-  return lines;
+  });
 }
 
 function optionLines(options: readonly VoteOption[], index: number, size: Size, width: number, theme: Theme) {
@@ -68,7 +66,7 @@ function optionLines(options: readonly VoteOption[], index: number, size: Size, 
     const track = length - countWidth;
     const filled = Math.ceil((track * votes) / Math.max(1, most));
     const count = isCounted ? theme.paint('bold', String(votes).padStart(countWidth)) : '';
-    return `${theme.paint(style, '█'.repeat(filled))}${theme.paint('dim', '░'.repeat(track - filled))}${count}`;
+    return paintBar(style, filled, track, theme) + count;
   };
   const [first = '', ...others] = words;
   const bars = hasBar ? [bar(room), ...(size === 'huge' ? [bar(room, false)] : [])] : [];
@@ -92,11 +90,7 @@ function digitLines(number: number, size: Size, theme: Theme): string[] {
 function labelLines(text: string, isRight: boolean | undefined, votes: number, width: number, theme: Theme): string[] {
   if (isRight === undefined)
     return inlineLines(text, width - 1, theme).map((line) => theme.paint('bold', withoutColours(line)));
-  return inlineLines(text, width - 4, theme)
-    .map(withoutColours)
-    .map((line, row) =>
-      isRight
-        ? theme.paint('success', toWidth(`${row === 0 ? '✓' : ' '} ${line}`, width - 1))
-        : `${row === 0 && votes > 0 ? theme.paint('bad', '✗') : ' '} ${line}`,
-    );
+  const lines = inlineLines(text, width - 4, theme).map(withoutColours);
+  if (isRight) return withLead('✓ ', lines).map((line) => theme.paint('success', toWidth(line, width - 1)));
+  return withLead(votes > 0 ? `${theme.paint('bad', '✗')} ` : '  ', lines);
 }

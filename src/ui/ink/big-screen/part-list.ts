@@ -2,12 +2,12 @@
 
 import type { BigScreenBody } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { firstAround, neutralise, toWidth } from '../../words/line.ts';
+import type { PaneSize } from '../pane.ts';
 import type { Theme } from '../theme.ts';
-import type { Room } from './scenery.ts';
 
 export function partLines(
   { current, marked, parts }: Extract<BigScreenBody, { layout: 'parts' }>,
-  { width, height }: Room,
+  { width, height }: PaneSize,
   theme: Theme,
 ): string[] {
   const first = firstAround(marked, parts.length, height);

@@ -3,8 +3,9 @@
 import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
 import { replayFillsBigScreen } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
-import { cells, neutralise, wrap } from '../../words/line.ts';
+import { cells, neutralise, withLead, wrap } from '../../words/line.ts';
 import { drawChart } from '../charts/draw-chart.ts';
+import type { PaneSize } from '../pane.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { drawStrip } from '../panorama/draw-requests.ts';
 import { rowsWithNodes } from '../panorama/layout.ts';
@@ -13,11 +14,6 @@ import { mechanismCaption } from '../scene/draw-mechanism.ts';
 import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { drawCloseUp } from './close-ups/draw-close-up.ts';
-
-export interface Room {
-  readonly width: number;
-  readonly height: number;
-}
 
 /** With fewer rows the scene is folded. */
 export const wholeSceneRows = 9;
@@ -33,18 +29,18 @@ export function blank(rows: number): string[] {
 }
 
 /** @returns the scene's height when nothing else needs its rows */
-export function usualSceneRows({ height }: Room): number {
+export function usualSceneRows({ height }: PaneSize): number {
   return Math.min(mostRows, Math.max(Math.min(wholeSceneRows, height), height - captionRows));
 }
 
 /** @returns at most `height` lines; the trace, if the speaker has asked for it */
-export function sceneLines({ width, height }: Room, model: TerminalModel): readonly string[] {
-  const { cluster, isImprovising, state, text, theme } = model;
+export function sceneLines({ width, height }: PaneSize, model: TerminalModel): readonly string[] {
+  const { cluster, isImprovising, state, theme } = model;
   if (height <= 0) return [];
   const traffic = cluster.traffic();
   if (state.bigScreen.pane === 'trace' && !traffic.replayed) {
     const { rows } = traceInSight(cluster, state.trace, height);
-    return composeTrace(rows, width, height, theme, text, state.trace !== undefined);
+    return composeTrace(rows, { width, height }, model, state.trace !== undefined);
   }
   const { panorama, scene } = sceneryOf(model);
   // The audience may ask for any change, so a speaker who improvises sees the whole cluster.
@@ -70,7 +66,7 @@ export function sceneLines({ width, height }: Room, model: TerminalModel): reado
 }
 
 /** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly has its own sentence */
-export function belowScene(caption: readonly string[], room: Room, model: TerminalModel): string[] {
+export function belowScene(caption: readonly string[], room: PaneSize, model: TerminalModel): string[] {
   const lines = replayFillsBigScreen(model) ? beatLines(room, model) : caption;
   const left = room.height - lines.length;
   const height = Math.min(usualSceneRows(room), left > 1 ? left - 1 : left);
@@ -82,26 +78,24 @@ export function belowScene(caption: readonly string[], room: Room, model: Termin
 }
 
 /** The scene has the sentence of a hop among its notes. The panorama has it below. */
-export function beatLines({ width }: Room, model: TerminalModel): string[] {
+export function beatLines({ width }: PaneSize, model: TerminalModel): string[] {
   const { theme } = model;
   const beat = sceneryOf(model).panorama?.beat;
   if (!beat) return [];
   const number = ` ${beat.index + 1}/${beat.count} `;
-  return wrap(neutralise(beat.sentence), width - cells(number) - 1).map(
-    (line, row) =>
-      `${row === 0 ? theme.paint('notice', number) : ' '.repeat(cells(number))} ${theme.paint('bold', line)}`,
-  );
+  const lines = wrap(neutralise(beat.sentence), width - cells(number) - 1).map((line) => theme.paint('bold', line));
+  return withLead(`${theme.paint('notice', number)} `, lines);
 }
 
 /** @returns the visitor's strip, in its usual place; nothing if there is no visitor, or if `neededRows` leave no room */
-export function stripLines(room: Room, neededRows: number, model: TerminalModel): string[] {
+export function stripLines(room: PaneSize, neededRows: number, model: TerminalModel): string[] {
   const { panorama } = sceneryOf(model);
   const height = Math.min(room.height >= tallStripFrom ? 2 : 1, room.height - neededRows);
   return panorama ? drawStrip(panorama, { ...room, height }, model.theme) : [];
 }
 
 /** @returns `lines` in the middle of the rows below the strip */
-export function belowStrip(lines: readonly string[], room: Room, model: TerminalModel): string[] {
+export function belowStrip(lines: readonly string[], room: PaneSize, model: TerminalModel): string[] {
   const strip = stripLines(room, lines.length, model);
   return [...strip, ...blank(Math.floor((room.height - strip.length - lines.length) / 2)), ...lines];
 }

@@ -8,6 +8,7 @@ import { replayFillsBigScreen } from '../../tutor/modes/talk/big-screen/big-scre
 import { sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
 import { createScrollback, type Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
 import { clip, withoutColours } from '../../words/line.ts';
+import type { PaneSize } from '../pane.ts';
 import { menuRows } from '../parts/completion-menu.ts';
 import { sceneLabel } from '../parts/scene-label.ts';
 import type { Row } from '../rows.ts';
@@ -16,7 +17,7 @@ import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
 import { type Output, outputOf, promptRows } from '../work/output.ts';
 import { freeWidth, labelMargin, ruleRow } from '../work/rule.ts';
-import { beatLines, blank, type Room, sceneLines, stripLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
+import { beatLines, blank, sceneLines, stripLines, usualSceneRows, wholeSceneRows } from './scenery.ts';
 
 export interface OutputScroll extends Pick<Output, 'offset'> {
   /** Rows of output on the screen. */
@@ -44,7 +45,7 @@ export function shownScrollback({ isImprovising, state, terminal }: ViewModel): 
   return { ...scrollback, lines: isImprovising || state.isZoomed ? lines : bigScreenLinesOf(lines) };
 }
 
-export function shellLayout(caption: readonly string[], room: Room, model: TerminalModel) {
+export function shellLayout(caption: readonly string[], room: PaneSize, model: TerminalModel) {
   const { isImprovising, state, terminal, theme } = model;
   const { width } = room;
   const scrollback = shownScrollback(model);
@@ -98,7 +99,7 @@ export function shellLayout(caption: readonly string[], room: Room, model: Termi
 }
 
 /** The nodes and pods are the subject of a panorama, so a script's output leaves them in sight. With a visitor, the strip is the subject. */
-function keptSceneRows(room: Room, isLive: boolean, model: TerminalModel): number {
+function keptSceneRows(room: PaneSize, isLive: boolean, model: TerminalModel): number {
   const { panorama } = sceneryOf(model);
   if (!panorama || panorama.requests || (model.isImprovising && !isLive)) return 0;
   return Math.min(isLive ? wholeSceneRows : panoramaRows, Math.floor(room.height / 2));
@@ -113,7 +114,7 @@ function withSolidTrouble(line: string, theme: Theme): string {
 }
 
 /** The script's prompt shows only while a command is typed. */
-function promptLines({ width, height }: Room, model: TerminalModel): string[] {
+function promptLines({ width, height }: PaneSize, model: TerminalModel): string[] {
   const { isImprovising, terminal, theme } = model;
   if (!terminal || (!isImprovising && terminal.editor.line === '')) return [];
   const short = terminal.prompt === laptopPrompt ? { ...terminal, prompt: '$ ' } : terminal;

@@ -1,15 +1,16 @@
 /** Draws a table that has the big screen to itself. Cells wrap, and are never cut. */
+
 import type { Tokens } from 'marked';
 import { cells, toWidth, withoutColours } from '../../words/line.ts';
 import { inlineLines } from '../../words/markdown-lines.ts';
+import type { PaneSize } from '../pane.ts';
 import type { Theme } from '../theme.ts';
-import type { Room } from './scenery.ts';
 
 const columnGap = 3;
 /** The rows that the visitor's strip wants. */
 const stripRows = 1;
 
-export function tableLines({ header, rows }: Tokens.Table, { width, height }: Room, theme: Theme): string[] {
+export function tableLines({ header, rows }: Tokens.Table, { width, height }: PaneSize, theme: Theme): string[] {
   const texts = [header, ...rows].map((row) => row.map(({ text }) => text));
   // A long flag would squeeze all other columns, so it gets a line of its own.
   const hasOwnLine = (row: readonly string[]) => row.length > 1 && longestWordOf(row[0] ?? '', theme) > width / 2;

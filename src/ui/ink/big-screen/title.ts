@@ -3,9 +3,9 @@
 import type { BigScreenBody } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { cells, neutralise, withoutColours, wrap } from '../../words/line.ts';
 import { composeMarkdown, inlineLines } from '../../words/markdown-lines.ts';
+import type { PaneSize } from '../pane.ts';
 import { titleLetters } from '../parts/big-letters.ts';
 import type { Theme } from '../theme.ts';
-import type { Room } from './scenery.ts';
 
 const widestText = 76;
 
@@ -13,7 +13,7 @@ const widestText = 76;
 export function titleLines(
   headline: string,
   { speaker, text }: Extract<BigScreenBody, { layout: 'title' }>,
-  { width, height }: Room,
+  { width, height }: PaneSize,
   theme: Theme,
 ): string[] | undefined {
   const words = [

@@ -17,7 +17,7 @@ type Detour = ReturnType<typeof detourOf>;
  * @param isLarge  for a projector: the boxes are tall, and those with a token are filled
  * @returns the lines, the states in them, and the arrows that have their label
  */
-export function drawRow(chart: Chart, width: number, height: number, theme: Theme, isLarge = false) {
+export function drawRow(chart: Chart, width: number, height: number, theme: Theme, isLarge: boolean) {
   const roomAbove = Math.min(mostLabelRows, height - boxRows - 1);
   const layout = rowLayout(chart, width, roomAbove >= 2);
   const boxOf = (state: string) => layout.boxes.get(state) ?? { x: 0, width: 0 };

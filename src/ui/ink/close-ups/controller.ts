@@ -4,7 +4,7 @@ import { cells, ends, toWidth, wrap } from '../../words/line.ts';
 import type { PaneSize } from '../pane.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { drawLoop } from './controller-loop.ts';
-import { firstFitting, flow, ink, more, podGlyph, podTile, row, widthOf } from './shapes.ts';
+import { firstFitting, flow, ink, more, podGlyph, podTile, widthOf } from './shapes.ts';
 
 /** How much a pod shows: its name above its state, its name, only its glyph, or its glyph in the row of its set. */
 const layouts = ['states', 'names', 'glyphs', 'inline'] as const;
@@ -38,17 +38,9 @@ function setLines({ name, about, count, isOld, pods }: PodSet, tiles: Tiles, wid
     const column = Math.max(9, ...blocks.map(widthOf));
     const perRow = Math.max(1, Math.floor(width / (column + 2)));
     const rows = Array.from({ length: Math.ceil(blocks.length / perRow) }, (_, at) =>
-      blocks.slice(at * perRow, (at + 1) * perRow),
+      sideBySide(blocks.slice(at * perRow, (at + 1) * perRow), column),
     );
-    return [
-      ...rows.flatMap((each) =>
-        row(
-          each.map((lines) => lines.map((line) => toWidth(line, column))),
-          2,
-        ),
-      ),
-      ...rest,
-    ];
+    return [...rows.flat(), ...rest];
   };
   const stem = theme.paint(isOld ? 'border' : 'info', '▌');
   if (tiles === 'inline') {
@@ -56,6 +48,12 @@ function setLines({ name, about, count, isOld, pods }: PodSet, tiles: Tiles, wid
     return [`${stem} ${titleBeside(signs)}`];
   }
   return [titleBeside(count), ...body()].map((line) => `${stem} ${line}`);
+}
+
+/** @param blocks  equally high */
+function sideBySide(blocks: readonly (readonly string[])[], column: number): string[] {
+  const cellsAt = (y: number) => blocks.map((lines) => toWidth(lines[y] ?? '', column));
+  return (blocks[0] ?? []).map((_, y) => cellsAt(y).join('  ').trimEnd());
 }
 
 export function actionLines(

@@ -2,7 +2,7 @@
 
 import type { PodTile, Some, Statement } from '../../pictures/close-ups/frame.ts';
 import { glyphs } from '../../words/health.ts';
-import { cells, neutralise, neutraliseLine, toWidth, wrap } from '../../words/line.ts';
+import { cells, neutralise, neutraliseLine, withLead, wrap } from '../../words/line.ts';
 import { healthStyle, type Style, type Theme } from '../theme.ts';
 
 /** Paints text from the cluster on one line. */
@@ -31,17 +31,6 @@ export function more({ more: count }: Some<unknown>, theme: Theme): string {
 
 export function widthOf(lines: readonly string[]): number {
   return Math.max(0, ...lines.map(cells));
-}
-
-/** Puts blocks side by side, aligned at the top. */
-export function row(blocks: readonly (readonly string[])[], gap = 1): string[] {
-  const widths = blocks.map(widthOf);
-  return Array.from({ length: Math.max(0, ...blocks.map(({ length }) => length)) }, (_, y) =>
-    blocks
-      .map((lines, at) => toWidth(lines[y] ?? '', widths[at] ?? 0))
-      .join(' '.repeat(gap))
-      .trimEnd(),
-  );
 }
 
 /** Fills lines with items, without breaking one. */
@@ -77,8 +66,9 @@ export function hanging(
   theme: Theme,
   paint: (line: string) => string,
 ): string[] {
-  return wrap(neutralise(text), width - 2).map((line, at) => {
-    const painted = health === 'broken' ? theme.paint(healthStyle[health], paint(line)) : paint(line);
-    return `${at === 0 ? theme.glyph(health) : ' '} ${painted}`;
-  });
+  const lines = wrap(neutralise(text), width - 2).map(paint);
+  return withLead(
+    `${theme.glyph(health)} `,
+    health === 'broken' ? lines.map((line) => theme.paint('bad', line)) : lines,
+  );
 }

@@ -1,12 +1,12 @@
 /** Copies the content in view to the clipboard. Nothing is ever copied automatically. */
 
+import { bytesToBase64, utf8Bytes } from '../../../sim/lib/base64.ts';
 import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
 import type { AppChannel } from '../../tutor/app/views/view-model.ts';
 import { copyLimit } from '../../tutor/prompt/shell/shell-pane.ts';
 import { withoutColours } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { openTab } from '../xray/open-tab.ts';
-import { copySequence } from './clipboard.ts';
 
 /** @param write  writes directly to the terminal, outside the frame; undefined if the terminal cannot copy */
 export function copyInSight(tutor: AppChannel, model: TerminalModel, write: ((sequence: string) => void) | undefined) {
@@ -19,4 +19,13 @@ export function copyInSight(tutor: AppChannel, model: TerminalModel, write: ((se
   write(sequence);
   const lines = text.trimEnd().split('\n');
   tutor.say(copied(lines.length === 1 ? `«${lines[0] ?? ''}»` : lines.length));
+}
+
+/**
+ * The terminal's OSC 52 sequence works over ssh without other programs, but not every terminal supports it.
+ * @returns undefined if the text is too long
+ */
+export function copySequence(text: string): string | undefined {
+  const bytes = utf8Bytes(text);
+  return bytes.length > copyLimit ? undefined : `\x1b]52;c;${bytesToBase64(bytes)}\x07`;
 }

@@ -1,7 +1,7 @@
 /** Measures the terminal's screens for the keys that move and scroll, with the layouts from which the screens are drawn. */
 import type { Measures } from '../../tutor/app/views/view-port.ts';
 import { bigScreenOf } from '../big-screen/big-screen.ts';
-import { inside } from '../pane.ts';
+import { screenRoom } from '../pane.ts';
 import { examPage } from '../parts/exam/exam.ts';
 import { listScreenRows } from '../parts/list.ts';
 import { paletteLayout } from '../parts/palette.ts';
@@ -15,14 +15,13 @@ import { workScroll } from '../work/work-layout.ts';
 import { openTab } from '../xray/open-tab.ts';
 import { moveBy, windowOf } from '../xray/tab-lines.ts';
 
-const paneOf = ({ state }: TerminalModel) => inside(state.width, state.height - 2);
 const heightsOf = (items: readonly (readonly string[])[]) => items.map((lines) => lines.length);
 const shown = (indexes: readonly (number | undefined)[]) => indexes.filter((index) => index !== undefined);
 
 /** @param look  returns what the screen shows now */
 export function terminalMeasures(look: () => TerminalModel): Measures {
   return {
-    paneRows: () => paneOf(look()).height,
+    paneRows: () => screenRoom(look().state).height,
     editorRows: () => documentRows(editorPanes(look()).height),
     paletteRows: (line) => shown(paletteLayout(look(), line).indexes).length,
     windowLines: () => windowPane(look()).lines.length,
@@ -32,8 +31,8 @@ export function terminalMeasures(look: () => TerminalModel): Measures {
     },
     choicesInView: (homeRow) =>
       shown(listScreenRows({ ...look(), state: { ...look().state, homeRow } }).map(({ index }) => index)),
-    whyHeights: () => heightsOf(whyLines(look(), paneOf(look()).width)),
-    traceHeights: (rows) => heightsOf(traceLines(rows, paneOf(look()).width, look().theme, look().text)),
+    whyHeights: () => heightsOf(whyLines(look(), screenRoom(look().state).width)),
+    traceHeights: (rows) => heightsOf(traceLines(rows, screenRoom(look().state).width, look())),
     output: () => (look().policy.isScripted ? bigScreenOf(look()).scroll : workScroll(look())),
     tabPositionAfter(distance) {
       const open = openTab(look());

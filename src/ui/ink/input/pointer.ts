@@ -6,7 +6,7 @@ import { pagerViewOf } from '../../tutor/prompt/pager/pager-view.ts';
 import { firstAround } from '../../words/line.ts';
 import { bigScreenClick } from '../big-screen/big-screen.ts';
 import { bigScreenFooter } from '../big-screen/edges.ts';
-import { inside } from '../pane.ts';
+import { screenRoom } from '../pane.ts';
 import { footerRow } from '../parts/footer.ts';
 import { listScreenRows } from '../parts/list.ts';
 import { pagerStatusRow } from '../parts/pager-status.ts';
@@ -44,7 +44,7 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
   if (overlay === 'xray') return inXRay(model, row, column);
   if (overlay === 'menu') {
     const { length } = menuRows(model);
-    const { height } = inside(state.width, state.height - 2);
+    const { height } = screenRoom(state);
     const index = firstAround(state.menu.row, length, height) + row - corner.row;
     if (row < corner.row || row >= corner.row + height || index >= length) return undefined;
     return { kind: 'row', list: 'menu', index };

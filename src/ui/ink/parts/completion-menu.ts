@@ -1,7 +1,7 @@
 /** The menu of completions below the command line; each Tab selects the next one. */
 
 import type { CompletionMenu } from '../../tutor/prompt/shell/completion.ts';
-import { cells, clip, neutralise, toWidth } from '../../words/line.ts';
+import { cells, clip, firstAround, neutralise, toWidth } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 
 /** @returns at most `height` rows around the selected candidate; the last one says how many more there are */
@@ -17,7 +17,7 @@ export function menuRows(
   const rowCount = Math.ceil(names.length / columns);
   const isWhole = rowCount <= height;
   const room = isWhole ? rowCount : Math.max(1, height - 1);
-  const first = Math.max(0, Math.min(Math.floor(marked / columns) - Math.floor(room / 2), rowCount - room));
+  const first = firstAround(Math.floor(marked / columns), rowCount, room);
   const rows = Array.from({ length: room }, (_, row) =>
     names
       .slice((first + row) * columns, (first + row + 1) * columns)

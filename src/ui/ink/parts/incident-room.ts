@@ -10,7 +10,7 @@ import type { LinkSlide } from '../../tutor/modes/talk/big-screen/big-screen-sta
 import type { Tally } from '../../tutor/modes/talk/room/room.ts';
 import { block, cells, ends, toWidth, wrap } from '../../words/line.ts';
 import { composeMarkdown } from '../../words/markdown-lines.ts';
-import type { Theme } from '../theme.ts';
+import { paintBar, type Theme } from '../theme.ts';
 import { composeLastSlide } from './last-slide.ts';
 
 export interface RoomScreen {
@@ -74,7 +74,7 @@ function progressLines({ incident, invitation, tally, language, theme, width }: 
     '',
     ...bars.map(({ label, count }) => {
       const full = Math.round((length * count) / most);
-      return `${toWidth(label, labelWidth)}${theme.paint('good', '█'.repeat(full))}${theme.paint('dim', '░'.repeat(length - full))} ${count}`;
+      return `${toWidth(label, labelWidth)}${paintBar('good', full, length, theme)} ${count}`;
     }),
     '',
     theme.paint('bold', `${room.finished}: ${finished.length || room.nobody}`),

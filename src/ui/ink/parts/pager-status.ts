@@ -2,7 +2,7 @@
 
 import type { PagerOffer, PagerView } from '../../tutor/prompt/pager/pager-view.ts';
 import { cells, clip, splitAt } from '../../words/line.ts';
-import { joined, type Row, rowsFrom } from '../rows.ts';
+import { button, joined, type Row } from '../rows.ts';
 import type { Theme } from '../theme.ts';
 
 /** Quit and search stay, even if the position must be cut for them. */
@@ -30,7 +30,7 @@ export function pagerStatusRow(view: PagerView, width: number, theme: Theme): Ro
 
 function offerRow({ keys, label, shown }: PagerOffer, theme: Theme): Row {
   const text = `${theme.paint('accent', shown)} ${theme.paint('dim', label)}`;
-  return joined('  ', ...rowsFrom([text], { kind: 'pagerKeys', names: keys }));
+  return joined('  ', button(text, { kind: 'pagerKeys', names: keys }));
 }
 
 function whereabouts({ notice, position, title }: PagerView, room: number, theme: Theme): string {

@@ -1,10 +1,11 @@
 /** Draws the timeline with its marks, the selected moment and the events around it. */
 
 import type { DifferenceView, MarkKind, MarkView } from '../../cluster/time/history-view.ts';
-import type { Span } from '../../tutor/app/commands/timeline.ts';
-import type { Text } from '../../tutor/app/text/text.ts';
+import { type Span, shownSpan } from '../../tutor/app/commands/timeline.ts';
 import { formatTime } from '../../words/format-time.ts';
 import { clip, neutralise, neutraliseLine, toWidth } from '../../words/line.ts';
+import type { PaneSize } from '../pane.ts';
+import type { TerminalModel } from '../terminal-model.ts';
 import type { Style, Theme } from '../theme.ts';
 
 /** Symbols of the marks; if two share a cell, the later one in this list wins. */
@@ -27,22 +28,16 @@ function markSign({ kind }: MarkView, theme: Theme): string {
 }
 
 /** @returns for example `✗ 0:10:02 fault     power node-2` */
-function markLine(mark: MarkView, theme: Theme, text: Text): string {
+function markLine(mark: MarkView, { text, theme }: TerminalModel): string {
   const what = mark.subject === '' ? mark.what : `${mark.subject}  ${mark.what}`;
   const kind = theme.paint('dim', toWidth(text.time.marks[mark.kind], 8));
   return `${markSign(mark, theme)} ${formatTime(mark.atUs, true)} ${kind} ${neutraliseLine(what)}`;
 }
 
 /** @param atUs  the selected moment */
-export function composeTimeline(
-  marks: readonly MarkView[],
-  span: Span,
-  atUs: number,
-  width: number,
-  height: number,
-  theme: Theme,
-  text: Text,
-): string[] {
+export function composeTimeline(atUs: number, { width, height }: PaneSize, model: TerminalModel): string[] {
+  const { cluster, theme } = model;
+  const [marks, span] = [cluster.history.marks(), shownSpan(model)];
   const cellOf = (us: number) =>
     Math.max(
       0,
@@ -62,7 +57,7 @@ export function composeTimeline(
   return [
     line.join(''),
     pointer(span, cursor, atUs, width, theme),
-    ...around(marks, atUs, width, height - 2, theme, text),
+    ...around(marks, atUs, { width, height: height - 2 }, model),
   ];
 }
 
@@ -80,20 +75,14 @@ function pointer(span: Span, cursor: number, atUs: number, width: number, theme:
 }
 
 /** Lists the marks around the moment and highlights the last one before it, which explains it best. */
-function around(
-  marks: readonly MarkView[],
-  atUs: number,
-  width: number,
-  height: number,
-  theme: Theme,
-  text: Text,
-): string[] {
+function around(marks: readonly MarkView[], atUs: number, { width, height }: PaneSize, model: TerminalModel): string[] {
+  const { text, theme } = model;
   if (marks.length === 0) return [theme.paint('dim', text.time.noMarks)];
   const last = marks.findLastIndex((mark) => mark.atUs <= atUs);
   const first = Math.max(0, Math.min(last - Math.floor((height - 1) / 2), marks.length - height));
   return marks.slice(first, first + height).map((mark, index) => {
     const isLast = first + index === last;
-    return toWidth(`${isLast ? theme.paint('accent', '❯') : ' '} ${markLine(mark, theme, text)}`, width);
+    return toWidth(`${isLast ? theme.paint('accent', '❯') : ' '} ${markLine(mark, model)}`, width);
   });
 }
 
@@ -104,13 +93,8 @@ const changeSigns: Readonly<Record<DifferenceView['change'], readonly [string, S
 };
 
 /** Lists the differences, most important first. */
-export function composeDifferences(
-  differences: readonly DifferenceView[],
-  width: number,
-  height: number,
-  theme: Theme,
-  text: Text,
-): string[] {
+export function composeDifferences({ width, height }: PaneSize, { cluster, text, theme }: TerminalModel): string[] {
+  const differences = cluster.history.differences();
   if (differences.length === 0) return [theme.paint('dim', text.time.noDifferences)];
   const shown = differences.length > height ? height - 1 : height;
   const lines = differences.slice(0, shown).map(({ change, subject, fields }) => {

@@ -2,7 +2,7 @@
 
 import type { WhyLineView } from '../../cluster/why-view.ts';
 import { formatTime } from '../../words/format-time.ts';
-import { toWidth, wrap } from '../../words/line.ts';
+import { toWidth, withLead, wrap } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
 /** @returns the lines of each sentence */
@@ -22,7 +22,5 @@ function sentenceLines(line: WhyLineView, isMarked: boolean, width: number, { th
   const shown = command === undefined ? [] : wrap(`$ ${command}`, room).map((row) => theme.paint('dim', row));
   const style = isRoot ? 'accent' : depth === 0 ? 'bold' : undefined;
   const painted = rows.map((row) => (style === undefined ? row : theme.paint(style, row)));
-  return [...painted, ...shown].map((row, index) =>
-    toWidth(`${index === 0 ? before : ' '.repeat(before.length)}${row}`, width),
-  );
+  return withLead(before, [...painted, ...shown]).map((row) => toWidth(row, width));
 }

@@ -1,7 +1,7 @@
 /** The editor, with the task in view. */
 import { Box } from 'ink';
 import { Lines, Rows } from '../components/lines.tsx';
-import { WorkHeader } from '../components/work/work-header.tsx';
+import { WorkHeader } from '../components/work.tsx';
 import { useTutor } from '../hooks/use-model.ts';
 import { drawDocument } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';

@@ -1,5 +1,5 @@
 /** The first screen, and the lists behind it. */
-import { Footer } from '../components/footer.tsx';
+import { Footer } from '../components/framed.tsx';
 import { Lines, Rows } from '../components/lines.tsx';
 import { useModel, useTutor } from '../hooks/use-model.ts';
 import { listScreenRows } from '../parts/list.ts';

@@ -1,6 +1,5 @@
 /** The map of skills. */
-import { Footer } from '../components/footer.tsx';
-import { Header } from '../components/header.tsx';
+import { Framed } from '../components/framed.tsx';
 import { Lines } from '../components/lines.tsx';
 import { useTutor } from '../hooks/use-model.ts';
 import { skillRows } from '../parts/skills/skills.ts';
@@ -12,10 +11,8 @@ export function SkillsScreen() {
     lines: skillRows(model).map(({ text }) => text),
   }));
   return (
-    <>
-      <Header title={title} right={language} />
+    <Framed title={title} right={language}>
       <Lines lines={lines} />
-      <Footer />
-    </>
+    </Framed>
   );
 }

@@ -1,9 +1,8 @@
 /** The timeline screen: the cluster at the selected moment, with the timeline below. */
+
 import { clusterRemark } from '../../cluster/cluster-map.ts';
-import { shownSpan } from '../../tutor/app/commands/timeline.ts';
 import { formatTime } from '../../words/format-time.ts';
-import { Footer } from '../components/footer.tsx';
-import { Header } from '../components/header.tsx';
+import { Framed } from '../components/framed.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useModel } from '../hooks/use-model.ts';
 import { inside, type PaneSize } from '../pane.ts';
@@ -20,45 +19,38 @@ export function TimelineScreen() {
   const lineHeight = Math.min(14, Math.max(6, Math.floor(height * 0.35)));
   const momentHeight = height - 2 - lineHeight;
   return (
-    <>
-      <Header title={text.time.title} />
+    <Framed title={text.time.title}>
       {timeline.isComparing ? (
         <Differences width={width} height={momentHeight} />
       ) : (
         <Moment width={width} height={momentHeight} />
       )}
       <Timeline width={width} height={lineHeight} />
-      <Footer />
-    </>
+    </Framed>
   );
 }
 
 function Timeline({ width, height }: PaneSize) {
   const model = useModel();
-  const { cluster, text, theme } = model;
+  const { cluster, text } = model;
   const { history } = cluster;
   const atUs = history.lookingAtUs ?? history.nowUs;
   const ago =
     history.lookingAtUs === undefined ? text.time.now : text.time.ago(formatTime(history.nowUs - atUs, false));
   const way = history.travelled === undefined ? '' : `  ${text.time.onTheWay(Math.floor(100 * history.travelled))}`;
   const others = history.others.length === 0 ? '' : text.time.others(history.others.length);
-  const room = inside(width, height);
-  const lines = composeTimeline(history.marks(), shownSpan(model), atUs, room.width, room.height, theme, text);
+  const lines = composeTimeline(atUs, inside(width, height), model);
   return <Pane title={`${ago}${way}`} remark={others} width={width} height={height} isFocused lines={lines} />;
 }
 
-function Differences({ width, height }: PaneSize) {
-  const { cluster, text, theme } = useModel();
+function Differences(size: PaneSize) {
+  const model = useModel();
+  const { cluster, text, theme } = model;
   const { lookingAtUs } = cluster.history;
-  if (lookingAtUs === undefined) {
-    const lines = [theme.paint('dim', text.time.pickMoment)];
-    return <Pane title={text.time.asItIs} width={width} height={height} lines={lines} />;
-  }
-  const room = inside(width, height);
-  const lines = composeDifferences(cluster.history.differences(), room.width, room.height, theme, text);
-  return (
-    <Pane title={text.time.differences(formatTime(lookingAtUs, true))} width={width} height={height} lines={lines} />
-  );
+  if (lookingAtUs === undefined)
+    return <Pane {...size} title={text.time.asItIs} lines={[theme.paint('dim', text.time.pickMoment)]} />;
+  const lines = composeDifferences(inside(size.width, size.height), model);
+  return <Pane {...size} title={text.time.differences(formatTime(lookingAtUs, true))} lines={lines} />;
 }
 
 /** The scene, and the trace in the rows that it leaves. */
@@ -87,20 +79,13 @@ function MomentScene({ width, height }: PaneSize) {
   const isWhole = width >= scenePane.width && height >= scenePane.height;
   const rows = isWhole ? drawScene(scene, theme) : [drawSceneRow(scene, inside(width, height).width, theme)];
   const lines = rows.map((row) => row?.text ?? '');
-  return (
-    <Pane
-      title={title}
-      remark={clusterRemark(cluster.cluster(), text.language)}
-      width={width}
-      height={height}
-      lines={lines}
-    />
-  );
+  const remark = clusterRemark(cluster.cluster(), text.language);
+  return <Pane title={title} remark={remark} width={width} height={height} lines={lines} />;
 }
 
 function MomentTrace({ width, height }: PaneSize) {
-  const { cluster, text, theme } = useModel();
+  const model = useModel();
   const room = inside(width, height);
-  const lines = composeTrace(cluster.trace(room.height), room.width, room.height, theme, text);
-  return <Pane title={text.panes.trace} width={width} height={height} lines={lines} />;
+  const lines = composeTrace(model.cluster.trace(room.height), room, model);
+  return <Pane title={model.text.panes.trace} width={width} height={height} lines={lines} />;
 }

@@ -1,10 +1,6 @@
 /** The screen of a lesson, the sandbox and an exam's task. Each part selects its own content, so a typed letter draws only the prompt again. */
 import { Box } from 'ink';
-import { Band } from '../components/work/band.tsx';
-import { Output } from '../components/work/output.tsx';
-import { Prompt } from '../components/work/prompt.tsx';
-import { ToDo } from '../components/work/to-do.tsx';
-import { WorkHeader } from '../components/work/work-header.tsx';
+import { Band, Output, Prompt, ToDo, WorkHeader } from '../components/work.tsx';
 import { useTutor } from '../hooks/use-model.ts';
 import { edgeOf } from '../work/output-pane.ts';
 import { workLayout } from '../work/work-layout.ts';

@@ -2,13 +2,11 @@
 
 import { Box } from 'ink';
 import { cells, neutralise } from '../../words/line.ts';
-import { Footer } from '../components/footer.tsx';
-import { Header } from '../components/header.tsx';
+import { Footer, Header } from '../components/framed.tsx';
 import { Lines, textsOf } from '../components/lines.tsx';
-import { Prompt } from '../components/work/prompt.tsx';
-import { ToDo } from '../components/work/to-do.tsx';
+import { Prompt, ToDo } from '../components/work.tsx';
 import { useTutor } from '../hooks/use-model.ts';
-import { composeClock } from '../parts/clock.ts';
+import { composeClock } from '../parts/header.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { inspectionOf } from '../xray/open-tab.ts';
 import { outputBelowXRay, xrayRows } from '../xray/tab-pane.ts';
@@ -40,11 +38,11 @@ function LastOutput({ height }: { readonly height: number }) {
 
 /** @returns the subject with its state, shortened to leave room for the clock */
 function titleOf(model: TerminalModel): string {
-  const { cluster, state, text, theme } = model;
+  const { state, text, theme } = model;
   const { width } = state;
   const inspection = inspectionOf(model);
   const id = neutralise(inspection?.id ?? state.partId);
-  const clock = composeClock(cluster.clock(), theme, text);
+  const clock = composeClock(model);
   const word = inspection ? `  ${theme.state(inspection.health, inspection.state)}` : '';
   const room = width - cells(clock) - cells(word) - (width < 70 ? 9 : 22);
   const long = text.xray.title(id);

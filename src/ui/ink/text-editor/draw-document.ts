@@ -2,7 +2,7 @@
 import type { Language } from '../../../sim/lib/language.ts';
 import { isModified, lineOf, lineStart, type TextDocument, topFor } from '../../tutor/prompt/text-editor/document.ts';
 import { aboutSaving, editorWords } from '../../tutor/prompt/text-editor/words.ts';
-import { block, cells, clip, ends, splitAt, wrap } from '../../words/line.ts';
+import { block, cells, clip, ends, splitAt, withLead, wrap } from '../../words/line.ts';
 import type { Theme } from '../theme.ts';
 import { drawLine, visible, visibleGlyphs } from './draw-line.ts';
 
@@ -112,7 +112,7 @@ function messageRows(message: string, width: number, limit: number): string[] {
   const rows = wrap(visible(message.slice(0, 2_000).replace(/\s+/g, ' ')), width - 2);
   const kept =
     rows.length > limit ? [...rows.slice(0, limit - 1), clip(rows.slice(limit - 1).join(' '), width - 2)] : rows;
-  return kept.map((row, index) => `${index === 0 ? '✗' : ' '} ${row}`);
+  return withLead('✗ ', kept);
 }
 
 function titleOf(document: TextDocument, width: number, theme: Theme, language: Language): string {

@@ -14,8 +14,7 @@ import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { isSideBySide, usualHeight, wideBand } from './layout.ts';
 import { openPage } from './step-text.ts';
-import { captionOfTrial } from './trial-caption.ts';
-import { requestsOfTrial } from './trial-requests.ts';
+import { captionOfTrial, requestsOfTrial } from './trial.ts';
 
 /** The header, a gap, two rows of output, the two rules, what to do, and the prompt. */
 const rowsAroundPanorama = 8;
@@ -113,9 +112,10 @@ function sceneOf(model: TerminalModel): Scene | undefined {
 }
 
 /** A step about the trace shows it in the place of the scene. */
-function traceRows({ cluster, state, text, theme }: TerminalModel): Row[] {
+function traceRows(model: TerminalModel): Row[] {
+  const { cluster, state } = model;
   const { rows } = traceInSight(cluster, state.trace, wideBand.rows);
   const width = state.width - 2 - wideBand.sceneLeft;
-  const lines = composeTrace(rows, width, wideBand.rows, theme, text, state.trace !== undefined);
+  const lines = composeTrace(rows, { width, height: wideBand.rows }, model, state.trace !== undefined);
   return toHeight(rowsFrom(lines), wideBand.rows);
 }

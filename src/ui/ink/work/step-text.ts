@@ -4,7 +4,7 @@ import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { markdownOf } from '../../tutor/app/views/next-action.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import { projectOf } from '../../tutor/modes/project/project-view.ts';
-import { cells, neutraliseLine, wrap } from '../../words/line.ts';
+import { cells, neutraliseLine, withLead, wrap } from '../../words/line.ts';
 import { button, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
@@ -187,6 +187,5 @@ function withChanges(
 /** The rows of a change are indented as far as its time is wide. */
 function changeRows(change: string, width: number, theme: Theme): Row[] {
   const [, time = '', what = ''] = /^([\d:]+ |)(.*)$/s.exec(neutraliseLine(change)) ?? [];
-  const lines = wrap(what, width - cells(time));
-  return rowsFrom(lines.map((line, row) => (row === 0 ? theme.paint('dim', time) : ' '.repeat(cells(time))) + line));
+  return rowsFrom(withLead(theme.paint('dim', time), wrap(what, width - cells(time))));
 }

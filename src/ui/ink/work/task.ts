@@ -6,7 +6,7 @@ import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
 import { statusOf, usualQuestion } from '../../tutor/modes/lesson/to-do.ts';
 import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
-import { cells, neutralise, wrap } from '../../words/line.ts';
+import { cells, neutralise, withLead, wrap } from '../../words/line.ts';
 import { literal } from '../../words/markdown.ts';
 import { composeMarkdown, inlineLines } from '../../words/markdown-lines.ts';
 import { type Row, rowsFrom } from '../rows.ts';
@@ -14,20 +14,15 @@ import type { TerminalModel } from '../terminal-model.ts';
 
 /** Markdown after a sign, with the following rows indented to match. */
 export function hanging(sign: string, markdown: string, { state, theme }: TerminalModel, click?: Action): Row[] {
-  const lines = composeMarkdown(markdown, state.width - 2 - cells(sign), theme);
-  return rowsFrom(
-    lines.map((line, row) => (row === 0 ? sign : ' '.repeat(cells(sign))) + line),
-    click,
-  );
+  return rowsFrom(withLead(sign, composeMarkdown(markdown, state.width - 2 - cells(sign), theme)), click);
 }
 
 /** @returns the row that offers a command, or several for a long one; of a here-document only the first line */
 export function commandRows(command: string, { state, text, theme }: TerminalModel): Row[] {
   const lead = `${text.prompt.enter} ▸ `;
-  const lines = wrap(neutralise(firstLineOf(command)), state.width - 2 - cells(lead)).map(
-    (line, row) => (row === 0 ? theme.paint('key', lead) : ' '.repeat(cells(lead))) + theme.paint('code', line),
-  );
-  return rowsFrom(lines, { kind: 'line', line: command });
+  const lines = wrap(neutralise(firstLineOf(command)), state.width - 2 - cells(lead));
+  const code = lines.map((line) => theme.paint('code', line));
+  return rowsFrom(withLead(theme.paint('key', lead), code), { kind: 'line', line: command });
 }
 
 export function keepRows(model: TerminalModel): Row[] {
@@ -98,13 +93,10 @@ export function goalLines(goal: GoalView, model: TerminalModel, hasStatus: boole
   const lines = inlineLines(status === '' ? sentence : `${sentence}:`, width - 2, theme);
   const last = lines.at(-1) ?? '';
   const dim = (text: string) => theme.paint('dim', text);
-  const all =
-    status === ''
-      ? lines
-      : cells(last) + 1 + cells(status) <= width - 2
-        ? [...lines.slice(0, -1), `${last} ${dim(status)}`]
-        : [...lines, ...wrap(status, width - 2).map(dim)];
-  return all.map((line, row) => `${row === 0 ? sign : ' '} ${line}`);
+  if (status === '') return withLead(`${sign} `, lines);
+  const fits = cells(last) + 1 + cells(status) <= width - 2;
+  const end = fits ? [`${last} ${dim(status)}`] : [...lines.slice(-1), ...wrap(status, width - 2).map(dim)];
+  return withLead(`${sign} `, [...lines.slice(0, -1), ...end]);
 }
 
 /** @returns the status as the end of the goal's sentence */

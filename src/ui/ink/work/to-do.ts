@@ -8,7 +8,7 @@ import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
 import { obstaclesOf, statusOf, successOf } from '../../tutor/modes/lesson/to-do.ts';
 import { projectOf } from '../../tutor/modes/project/project-view.ts';
-import { cells, clip, wrap } from '../../words/line.ts';
+import { cells, clip, withLead, wrap } from '../../words/line.ts';
 import { literal } from '../../words/markdown.ts';
 import { button, joined, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -175,8 +175,7 @@ function ruleRows(labels: RuleLabels, model: TerminalModel): Row[] {
     const lines = message.split('\n').flatMap((line) => wrap(line, width - 2));
     if (lines.length === 1 && cells(message) + 2 + labelMargin <= width)
       return [ruleRow({ left: `${sign} ${message}` }, width, theme)];
-    const rows = lines.slice(0, mostMessageRows).map((line, row) => `${row === 0 ? sign : ' '} ${line}`);
-    return [ruleRow({}, width, theme), ...rowsFrom(rows)];
+    return [ruleRow({}, width, theme), ...rowsFrom(withLead(`${sign} `, lines.slice(0, mostMessageRows)))];
   }
   const success = successOf(model);
   if (success === undefined) return [ruleRow(labels, width, theme)];

@@ -3,12 +3,9 @@
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { clip, neutralise, wrap } from '../../words/line.ts';
 import { drawController } from '../close-ups/controller.ts';
-import { apiServerInScene } from '../close-ups/in-scene/api-server.ts';
-import { etcdInScene } from '../close-ups/in-scene/etcd.ts';
-import { schedulerInScene } from '../close-ups/in-scene/scheduler.ts';
+import { closeUpInScene } from '../close-ups/in-scene/close-up-in-scene.ts';
+import { packetBranches } from '../close-ups/in-scene/packet.ts';
 import { drawKubelet } from '../close-ups/kubelet.ts';
-import { drawPacket } from '../close-ups/packet.ts';
-import { podNetworkInScene } from '../close-ups/pod-network/pod-network.ts';
 import { hanging } from '../close-ups/shapes.ts';
 import type { PaneSize } from '../pane.ts';
 import type { Theme } from '../theme.ts';
@@ -40,22 +37,11 @@ export function composeCloseUp(closeUp: CloseUp, size: PaneSize, theme: Theme): 
   };
 }
 
+/** A close-up without a way has no drawing, because its headline already says why. */
 function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
-  switch (closeUp.of) {
-    case 'apiServer':
-      return apiServerInScene(closeUp, room, theme);
-    case 'etcd':
-      return etcdInScene(closeUp, room, theme);
-    case 'scheduler':
-      // The X-ray draws the same table as a lesson, and has room for all its details.
-      return schedulerInScene(closeUp, room, theme);
-    case 'kubelet':
-      return drawKubelet(closeUp, room, theme);
-    case 'podNetwork':
-      return closeUp.way ? podNetworkInScene(closeUp, room, theme) : [];
-    case 'packet':
-      return drawPacket(closeUp, room, theme);
-    case 'controller':
-      return drawController(closeUp, room, theme);
-  }
+  if ('way' in closeUp && !closeUp.way) return [];
+  if (closeUp.of === 'kubelet') return drawKubelet(closeUp, room, theme);
+  if (closeUp.of === 'controller') return drawController(closeUp, room, theme);
+  if (closeUp.of === 'packet') return packetBranches(closeUp, { ...room, height: Math.max(5, room.height) }, theme);
+  return closeUpInScene(closeUp, room, theme);
 }

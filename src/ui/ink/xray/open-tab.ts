@@ -41,14 +41,12 @@ export function openTab(model: TerminalModel): OpenTab | undefined {
   return { inspection, tab, head, rows: size.height - head.length };
 }
 
-let last: { readonly key: readonly unknown[]; readonly tab: TabLines } | undefined;
+const lastTab = memoizeLast<TabLines>();
 
-/** Caches the lines of the last tab; a view that is the same object is unchanged. */
+/** A view that is the same object is unchanged. */
 function wholeTab(view: Inspection['view'], { width, height }: PaneSize, theme: Theme, text: Text): TabLines {
-  const key = [view, width, height, theme, text];
-  if (last?.key.every((part, at) => part === key[at])) return last.tab;
-  const composed = composeTab(view, width, theme, text, height);
-  const tab = foldLines(composed, composed.links && composed.links.size > 0 ? width - markWidth : width);
-  last = { key, tab };
-  return tab;
+  return lastTab([view, width, height, theme, text], () => {
+    const composed = composeTab(view, width, theme, text, height);
+    return foldLines(composed, composed.links?.size ? width - markWidth : width);
+  });
 }

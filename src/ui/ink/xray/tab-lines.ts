@@ -15,8 +15,9 @@ export interface TabLines {
 }
 
 /** Wraps lines longer than `width`; a link stays on the first row of its line. */
-export function foldLines({ lines, links, start, ...rest }: TabLines, width: number): TabLines {
-  if (rest.isTable === true) return { ...rest, lines, ...(links && { links }), ...(start !== undefined && { start }) };
+export function foldLines(tab: TabLines, width: number): TabLines {
+  const { isTable, lines, links, start } = tab;
+  if (isTable) return tab;
   const folded: string[] = [];
   const moved = new Map<number, string>();
   let first = 0;
@@ -26,7 +27,7 @@ export function foldLines({ lines, links, start, ...rest }: TabLines, width: num
     if (row === start) first = folded.length;
     folded.push(...fold(line, width));
   }
-  return { ...rest, lines: folded, links: moved, start: start === 'end' ? 'end' : first };
+  return { ...tab, lines: folded, links: moved, start: start === 'end' ? 'end' : first };
 }
 
 /** Keeps only the rows that match `isWanted`, with their links. */

@@ -9,6 +9,8 @@ import { controlWords } from './words.ts';
 const manifests = '/etc/kubernetes/manifests';
 /** A switch moves the manifest of a static pod here. */
 const parked = '/root';
+/** A picture has room for three switches of a program's copies. */
+const machines = ['cp-1', 'cp-2', 'cp-3'];
 
 type Position = Pick<Switch, 'isOn' | 'line'>;
 
@@ -45,4 +47,9 @@ function positionOf(state: KernelState, { files, name }: Host, program: string):
   return files.has(`${from}/${program}.yaml`)
     ? { isOn, line: `ssh ${name} mv ${from}/${program}.yaml ${to}/` }
     : undefined;
+}
+
+/** @returns one switch for each copy, because another copy takes over from one that is stopped */
+export function copySwitchesOf(state: KernelState, program: string, language: Language): Switch[] {
+  return machines.flatMap((machine) => switchOf(state, `${machine}/${program}`, language));
 }

@@ -11,7 +11,7 @@ export interface Mechanism<Picture> {
   /** @param subject  its world is a fork that stands just before the command, and then runs on */
   narrate(subject: Subject, change: Change): Narrator<Picture>;
   /** What can be touched in the picture, the most useful first, because a terminal has room for only one row of them. */
-  controlsOf?(subject: Subject, picture: Picture): readonly PictureControl[];
+  controlsOf(subject: Subject, picture: Picture): readonly PictureControl[];
   /** Commands that change nothing are replayed too, such as `curl`. */
   readonly followsReads?: boolean;
 }

@@ -22,7 +22,7 @@ export function controlsOf(subject: Subject, scene: Scene): readonly PictureCont
   if (scene.kind === 'empty') return [];
   if (isMechanism(scene))
     return (
-      mechanismOf(subject.entries)?.controlsOf?.(subject, scene.kind === 'chart' ? scene.chart : scene.closeUp) ?? []
+      mechanismOf(subject.entries)?.controlsOf(subject, scene.kind === 'chart' ? scene.chart : scene.closeUp) ?? []
     );
   return [...workloadControls(subject, scene.kind === 'path' ? scene : pathOf(subject)), ...machineControls(subject)];
 }

@@ -106,23 +106,19 @@ function singleValues(value: unknown): [string, unknown][] {
 }
 
 function short(value: unknown): string {
-  if (value instanceof Map)
-    return `(${value.size}) ${[...value.keys()].slice(0, 4).map(String).join(' ')}`.slice(0, valueLength);
-  if (value instanceof Set)
-    return `(${value.size}) ${[...value].slice(0, 4).map(String).join(' ')}`.slice(0, valueLength);
-  if (Array.isArray(value))
-    return `[${value.length}] ${value
-      .slice(0, 4)
-      .map((item) => (typeof item === 'object' ? '…' : String(item)))
-      .join(' ')}`.slice(0, valueLength);
-  if (typeof value === 'object' && value !== null) {
-    const fields = Object.entries(value).slice(0, 5);
-    return `{ ${fields.map(([key, field]) => (typeof field === 'object' && field !== null ? key : `${key}: ${String(field)}`)).join(', ')} }`.slice(
-      0,
-      valueLength,
-    );
+  return summaryOf(value).slice(0, valueLength);
+}
+
+function summaryOf(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (value instanceof Map || value instanceof Set)
+    return `(${value.size}) ${[...value.keys()].slice(0, 4).map(String).join(' ')}`;
+  if (Array.isArray(value)) {
+    const items = value.slice(0, 4).map((item) => (typeof item === 'object' ? '…' : String(item)));
+    return `[${value.length}] ${items.join(' ')}`;
   }
-  return String(value).slice(0, valueLength);
+  const fields = Object.entries(value).slice(0, 5);
+  return `{ ${fields.map(([key, field]) => (typeof field === 'object' && field !== null ? key : `${key}: ${String(field)}`)).join(', ')} }`;
 }
 
 export function chartsOfTab({ charts }: Pick<MachineTab, 'charts'>, language: Language): Chart[] {

@@ -1,7 +1,7 @@
 /** Copying to the clipboard. */
 import { expect, test } from 'vitest';
 import { createNodePlatform } from '../../../../src/host/nodejs/platform.ts';
-import { copySequence } from '../../../../src/ui/ink/input/clipboard.ts';
+import { copySequence } from '../../../../src/ui/ink/input/copy.ts';
 import { copyLimit } from '../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 
 test('text is copied with one OSC 52 sequence in UTF-8, within the length limit of terminals', () => {

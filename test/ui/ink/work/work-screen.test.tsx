@@ -3,13 +3,15 @@ import { Box } from 'ink';
 import { cleanup, render } from 'ink-testing-library';
 import type { ReactNode } from 'react';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { Band } from '../../../../src/ui/ink/components/work/band.tsx';
-import { Output } from '../../../../src/ui/ink/components/work/output.tsx';
-import { Prompt } from '../../../../src/ui/ink/components/work/prompt.tsx';
-import { SceneView } from '../../../../src/ui/ink/components/work/scene-view.tsx';
-import { StepText } from '../../../../src/ui/ink/components/work/step-text.tsx';
-import { ToDo } from '../../../../src/ui/ink/components/work/to-do.tsx';
-import { WorkHeader } from '../../../../src/ui/ink/components/work/work-header.tsx';
+import {
+  Band,
+  Output,
+  Prompt,
+  SceneView,
+  StepText,
+  ToDo,
+  WorkHeader,
+} from '../../../../src/ui/ink/components/work.tsx';
 import { AppContext } from '../../../../src/ui/ink/hooks/use-model.ts';
 import { WorkScreen } from '../../../../src/ui/ink/screens/work-screen.tsx';
 import type { Scene } from '../../../../src/ui/pictures/scene/scene.ts';

@@ -44,7 +44,7 @@ export function watch<Picture extends Chart | CloseUp>(
       return output.join('');
     },
     picture,
-    controls: () => mechanism.controlsOf?.(subject('en'), picture()) ?? [],
+    controls: () => mechanism.controlsOf(subject('en'), picture()),
     /** The steps of `slowly` for the last line. */
     stills(language: Language = 'en') {
       const [change] = changesIn(world, typed.slice(-1), [...world.kernel.state.hosts.keys()], mechanism.followsReads);

@@ -1,6 +1,10 @@
 /** Draws a close-up for the back row of a room: its point in one sentence, and below it a few large shapes. */
+
 import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
 import { Canvas } from '../../canvas.ts';
+import { drawWay } from '../../close-ups/pod-network/pod-network.ts';
+import { drawColumns } from '../../close-ups/scheduler/columns.ts';
+import { drawTable } from '../../close-ups/scheduler/table.ts';
 import { hanging } from '../../close-ups/shapes.ts';
 import type { PaneSize } from '../../pane.ts';
 import type { Area } from '../../panorama/blocks.ts';
@@ -10,11 +14,11 @@ import { drawController } from './controller.ts';
 import { drawEtcd } from './etcd.ts';
 import { drawKubelet } from './kubelet.ts';
 import { drawPacket } from './packet.ts';
-import { drawPodNetwork } from './pod-network.ts';
-import { drawScheduler } from './scheduler.ts';
 
 /** The shapes do not grow beyond this, and stand in the middle of a larger screen. */
 const largest: PaneSize = { width: 120, height: 19 };
+/** The scheduler's nodes stand upright even on a low screen, because solid blocks carry further. */
+const uprightFrom = 11;
 
 /** @returns exactly `height` lines */
 export function drawCloseUp(closeUp: CloseUp, { width, height }: PaneSize, theme: Theme): string[] {
@@ -30,9 +34,9 @@ export function drawCloseUp(closeUp: CloseUp, { width, height }: PaneSize, theme
 function draw(canvas: Canvas, closeUp: CloseUp, area: Area): void {
   if (closeUp.of === 'etcd') drawEtcd(canvas, closeUp, area);
   else if (closeUp.of === 'apiServer') drawApiServer(canvas, closeUp, area);
-  else if (closeUp.of === 'scheduler') drawScheduler(canvas, closeUp, area);
   else if (closeUp.of === 'kubelet') drawKubelet(canvas, closeUp, area);
-  else if (closeUp.of === 'podNetwork') drawPodNetwork(canvas, closeUp, area);
   else if (closeUp.of === 'packet') drawPacket(canvas, closeUp, area);
-  else drawController(canvas, closeUp, area);
+  else if (closeUp.of === 'controller') drawController(canvas, closeUp, area);
+  else if (closeUp.of === 'scheduler') (area.height >= uprightFrom ? drawColumns : drawTable)(canvas, closeUp, area);
+  else if (closeUp.way) drawWay(canvas, closeUp.way, area, true);
 }

@@ -5,7 +5,7 @@ import type { Canvas } from '../../canvas.ts';
 import { type Area, drawBlock, drawEmptyPlace, writeLabel } from '../../panorama/blocks.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';
 
-export function drawPod(canvas: Canvas, { health, isMissing, label }: PodTile, area: Area, isLit = true): void {
+export function drawPod(canvas: Canvas, { health, isMissing, label }: PodTile, area: Area, isLit: boolean): void {
   if (isMissing) {
     drawEmptyPlace(canvas, area, healthStyle[health]);
     const middle = { x: area.x + 1, y: area.y + Math.floor((area.height - 1) / 2), width: area.width - 2 };

@@ -8,7 +8,7 @@ import type {
   ScoreBlock,
   TaskPart,
 } from '../../../tutor/modes/exam/page-blocks.ts';
-import { cells, clip, neutraliseLine, toWidth, wrap } from '../../../words/line.ts';
+import { cells, clip, neutraliseLine, toWidth, withLead, wrap } from '../../../words/line.ts';
 import { composeMarkdown } from '../../../words/markdown-lines.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { bigLetters } from '../big-letters.ts';
@@ -95,9 +95,7 @@ function weightLines({ bars, full, title }: Bars, look: PageLook): string[] {
 
 function partLines({ found, sign, text, tone }: TaskPart<string>, { width, theme }: PageLook): string[] {
   const finding = found ? wrap(neutraliseLine(found), width - 2).map((line) => theme.paint('warn', line)) : [];
-  return [...composeMarkdown(text, width - 2, theme), ...finding].map(
-    (line, row) => `${row > 0 ? ' ' : theme.paint(healthStyle[tone], sign)} ${line}`,
-  );
+  return withLead(`${theme.paint(healthStyle[tone], sign)} `, [...composeMarkdown(text, width - 2, theme), ...finding]);
 }
 
 /** `  50 %`, always of the same width. */
@@ -155,9 +153,7 @@ function barLines({ bars, needed, title }: Bars, look: PageLook): string[] {
   const rows = bars.flatMap(({ name, percent, tone }) => {
     const bar = barWidth > 0 ? `${barOf(percent, barWidth, healthStyle[tone], theme, needed)} ` : '';
     const figure = `${bar}${theme.paint(healthStyle[tone], percentCell(percent))}  `;
-    return wrap(name, width - cells(figure)).map(
-      (line, row) => (row === 0 ? figure : ' '.repeat(cells(figure))) + line,
-    );
+    return withLead(figure, wrap(name, width - cells(figure)));
   });
   return titled(title, rows, theme);
 }

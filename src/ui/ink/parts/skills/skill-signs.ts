@@ -1,8 +1,7 @@
 /** The signs and bars that the map of skills has on the screen and as printed text. */
 import type { SkillState } from '../../../../lessons/skills/learner.ts';
 import type { SkillsView, Tally } from '../../../tutor/modes/home/skills/view.ts';
-import type { Style, Theme } from '../../theme.ts';
-import { progressBar } from '../progress-bar.ts';
+import { paintBar, type Style, type Theme } from '../../theme.ts';
 
 const signs: Readonly<Record<SkillState, readonly [string, Style]>> = {
   solid: ['●', 'good'],
@@ -22,5 +21,8 @@ export function legendOf({ legend }: SkillsView): string {
 
 /** @returns `CKA  ███░░░░░░  9/44`, in exactly `width` cells */
 export function examBar({ all, fraction, name, solid }: Tally, width: number, theme: Theme): string {
-  return `${name.padEnd(5)}${progressBar(solid, all, Math.max(0, width - 11), theme)}${fraction.padStart(6)}`;
+  const length = Math.max(0, width - 11);
+  // Any progress fills at least one cell.
+  const full = all === 0 ? 0 : Math.ceil((length * solid) / all);
+  return `${name.padEnd(5)}${paintBar('good', full, length, theme)}${fraction.padStart(6)}`;
 }

@@ -5,10 +5,9 @@ import { skillMapOn } from '../../../tutor/modes/home/skills/skill-map.ts';
 import { type SkillsView, type SkillView, skillsViewOf } from '../../../tutor/modes/home/skills/view.ts';
 import { cells, ends, firstAround, neutralise, toWidth } from '../../../words/line.ts';
 import { inside, type PaneView, plainPane } from '../../pane.ts';
-import { joined, type Row, rowsFrom } from '../../rows.ts';
+import { button, joined, type Row, rowsFrom } from '../../rows.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import { standingSign } from '../list-rows.ts';
-import { offerRow } from '../offers.ts';
 import { examBar, legendOf, signOf } from './skill-signs.ts';
 
 /** A smaller terminal gets one list that scrolls. */
@@ -170,4 +169,13 @@ function detailPane(
     );
   const fitting = named.map((_, at) => withLessons(at + 1)).findLast((row) => cells(row.text) <= room.width);
   return { title, remark, height, rows: [fitting ?? withLessons(0), offers] };
+}
+
+/** A key and what it does. Enter is the main offer, so it looks like a button. */
+function offerRow(key: string, action: string, { text, theme }: TerminalModel): Row {
+  const painted =
+    key === 'enter'
+      ? theme.paint('success', ` ${text.prompt.enter} ▸ ${action} `)
+      : `${theme.paint('key', key)} ${theme.paint('dim', `▸ ${action}`)}`;
+  return button(painted, { kind: 'key', name: key });
 }

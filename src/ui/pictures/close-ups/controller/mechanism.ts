@@ -2,8 +2,8 @@
 
 import { workloadKindIn } from '../../../../sim/cluster/observe/close-ups/tally.ts';
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
-import { copySwitchesOf } from '../../controls/copy-switches.ts';
 import { deletionOf as podDeletionOf, replicasOf } from '../../controls/objects.ts';
+import { copySwitchesOf } from '../../controls/switches.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { workloadNamed } from '../../subject/workloads.ts';

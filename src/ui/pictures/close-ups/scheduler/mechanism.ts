@@ -1,9 +1,8 @@
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { PictureControl } from '../../controls/control.ts';
-import { copySwitchesOf } from '../../controls/copy-switches.ts';
 import { deletionOf, replicasOf } from '../../controls/objects.ts';
-import { switchOf } from '../../controls/switches.ts';
+import { copySwitchesOf, switchOf } from '../../controls/switches.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
 import { keyOf, storedPods } from '../../subject/pods.ts';
 import type { Subject } from '../../subject/subject.ts';

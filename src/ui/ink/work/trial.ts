@@ -1,4 +1,4 @@
-/** The rows below the scene of a trial that list what the learner's program asks the API server. */
+/** The rows around the scene of a trial: its caption above, and below it what the learner's program asks the API server. */
 import type { LoggedRequest } from '../../../shell/laptop/background/logged-request.ts';
 import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import { cells, clip } from '../../words/line.ts';
@@ -8,6 +8,7 @@ import type { TerminalModel } from '../terminal-model.ts';
 const rowsAround = 20;
 const leastRows = 6;
 const statusWidth = 3;
+const styles = { running: 'bold', passed: 'good', failed: 'bad' } as const;
 
 /** @returns a heading and the requests, newest first. The number of rows depends only on the screen, so that the output below stays in its place */
 export function requestsOfTrial(model: TerminalModel, width: number): string[] {
@@ -33,4 +34,16 @@ function rowOf({ answer, hasSucceeded, kind, line }: LoggedRequest, width: numbe
 function withShortPath(line: string, width: number): string {
   const shorter = line.replace(/ (…)?\/[^/?]+(?=\/)/, ' …');
   return cells(line) <= width || shorter === line ? clip(line, width) : withShortPath(shorter, width);
+}
+
+/** @returns no row for any other cluster */
+export function captionOfTrial(model: TerminalModel, width: number): string[] {
+  const trial = drawnTrialOf(model);
+  if (!trial) return [];
+  const { text, theme } = model;
+  const words = text.project.drawnTrial;
+  const title = theme.paint(styles[trial.state], clip(words[trial.state](trial.stage), width));
+  const offer = ` · ${words.look}`.split('`').map((part, index) => theme.paint(index === 1 ? 'key' : 'dim', part));
+  const whole = title + offer.join('');
+  return [trial.state !== 'running' && cells(whole) <= width ? whole : title];
 }
