@@ -17,7 +17,7 @@ import { policyOf } from '../../../src/ui/tutor/core/policy.ts';
 import type { ClusterProvider } from '../../../src/ui/tutor/live-cluster/cluster-provider.ts';
 import { staticCluster } from '../../../src/ui/tutor/live-cluster/static-cluster.ts';
 import type { LessonSummary } from '../../../src/ui/tutor/modes/course/lesson-summary.ts';
-import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/lesson-run.ts';
+import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/open-lesson.ts';
 import type { LessonView } from '../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { emptyOverview } from '../../../src/ui/tutor/modes/practice/empty-overview.ts';
 import type { LessonProvider } from '../../../src/ui/tutor/modes/workspaces/provider-types.ts';

@@ -3,7 +3,7 @@ import { expect, onTestFinished } from 'vitest';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import type { Theme } from '../../../src/ui/ink/theme.ts';
 import type { TutorOptions } from '../../../src/ui/tutor/app/options.ts';
-import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/lesson-run.ts';
+import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/open-lesson.ts';
 import type { LessonView } from '../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { memoryPlatform } from '../../support/memory-platform.ts';
 import { fakeLessonProvider, fakeProvider } from './fake-cluster.ts';

@@ -5,7 +5,7 @@ import type { ClockView } from '../../cluster/time/cluster-clock.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { readWord, type WordCommand, wordsOf } from '../core/tutor-words.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
-import type { LessonRun } from '../modes/lesson/lesson-run.ts';
+import type { LessonRun } from '../modes/lesson/open-lesson.ts';
 import { commandRunBy } from '../modes/lesson/step.ts';
 import { endPagedInput, pressInPager, takePaged } from '../prompt/paging.ts';
 import type { Folding } from '../prompt/shell/folding.ts';

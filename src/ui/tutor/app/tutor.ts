@@ -18,7 +18,7 @@ import { OpenExam } from '../modes/exam/open-exam.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
 import { withOutcomeOf } from '../modes/lesson/held-outcome.ts';
 import { LessonAnnouncer } from '../modes/lesson/lesson-announcer.ts';
-import type { LessonRun } from '../modes/lesson/lesson-run.ts';
+import type { LessonRun } from '../modes/lesson/open-lesson.ts';
 import { isOtherStep } from '../modes/lesson/step.ts';
 import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { ProjectControls } from '../modes/project/project-view.ts';

@@ -25,6 +25,8 @@ export interface Policy {
   readonly hasControls: boolean;
   /** The scene is empty until the task is solved. */
   readonly withholdsScene: boolean;
+  /** If the lesson names no picture, one is guessed from its goals. Otherwise the scene shows what the learner has made. */
+  readonly guessesPicture: boolean;
   /** The picture explains a mechanism, so it gets more room than the text, and than remarks on how a command is typed. */
   readonly isPictureFirst: boolean;
   /** The header shows the cluster's simulated time, or the real time that is left. */
@@ -37,6 +39,8 @@ export interface Policy {
   readonly isSaved: boolean;
   /** The step and the success count as the learner's progress. */
   readonly recordsProgress: boolean;
+  /** It opens at its end once it is finished, which is no new success. */
+  readonly succeedsOnce: boolean;
   /** The result, with the help that it needed, rates the learner's skills. */
   readonly ratesSkills: boolean;
   /** The lesson is visited at one of its steps: the page's address names that step, and no list leads back to it. */
@@ -59,6 +63,8 @@ export interface Policy {
   readonly offersHelp: boolean;
   /** The task was graded in an exam. Nothing is recorded, so no aid warns that it counts as help, and leaving leads to the exam's result. */
   readonly isAfterExam: boolean;
+  /** Until the task is solved, `why` warns first, and then counts as help. */
+  readonly guardsWhy: boolean;
   /** The last hint names `undo` and `restart`. */
   readonly suggestsUndo: boolean;
   /** A script types the commands and goes from lesson to lesson. */
@@ -79,12 +85,14 @@ const lesson: Policy = {
   hasScene: true,
   hasControls: false,
   withholdsScene: false,
+  guessesPicture: true,
   isPictureFirst: false,
   clock: 'simulated',
   hasHelpInHeader: true,
   grading: 'continuous',
   isSaved: true,
   recordsProgress: true,
+  succeedsOnce: false,
   ratesSkills: true,
   isVisit: false,
   findsSetbacks: true,
@@ -96,6 +104,7 @@ const lesson: Policy = {
   canSkip: false,
   offersHelp: true,
   isAfterExam: false,
+  guardsWhy: true,
   suggestsUndo: true,
   isScripted: false,
 };
@@ -142,7 +151,10 @@ const projectOfManifests: Policy = {
   grading: 'onTry',
   isSaved: false,
   ratesSkills: false,
+  succeedsOnce: true,
   checksPremises: false,
+  guessesPicture: false,
+  guardsWhy: false,
   suggestsUndo: false,
 };
 
@@ -226,6 +238,7 @@ export const POLICIES = {
     ratesSkills: false,
     explainsTerms: false,
     isAfterExam: true,
+    guardsWhy: false,
     hasScene: false,
   },
   /** The screens without a prompt: the first screen, the lists, and the pages around an exam. */

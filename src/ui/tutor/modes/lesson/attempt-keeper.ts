@@ -16,7 +16,7 @@ import {
 import type { ExerciseHead } from '../../../../lessons/skills/skill.ts';
 import { hasOpenHelp, wasHelpedAt, wasHelpedToday } from '../../saving/progress/open-help.ts';
 import type { ProgressStore } from '../../saving/progress/progress-store.ts';
-import type { ExerciseMode } from '../practice/practice-view.ts';
+import type { ExerciseMode } from './mode.ts';
 
 export interface PlayedExercise extends ExerciseHead {
   readonly mode: ExerciseMode;

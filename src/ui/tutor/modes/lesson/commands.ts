@@ -9,8 +9,8 @@ import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { saveWords } from '../../saving/save-words.ts';
 import { learningWords } from './learning-words.ts';
 import type { LessonEvent } from './lesson.machine.ts';
-import type { LessonRun } from './lesson-run.ts';
 import { changesNote, solutionNote } from './notes.ts';
+import type { LessonRun } from './open-lesson.ts';
 import { commandOnOffer, type LessonModel } from './step.ts';
 import { lessonWords } from './words.ts';
 

@@ -2,42 +2,43 @@
 
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import { shellMovesUpTo } from '../../../../lessons/run/script/demonstration.ts';
-import type { Prepared } from '../../../../lessons/start/prepare.ts';
-import type { Gateway } from '../../../../shell/laptop/gateway.ts';
 import type { Shell } from '../../../../shell/laptop/shell.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { TaskView } from '../../../cluster/task-view.ts';
-import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { Focus } from '../../../pictures/subject/focus.ts';
-import { type Attach, WorldProvider } from '../../live-cluster/provider.ts';
+import type { Policy } from '../../core/policy.ts';
+import { WorldProvider } from '../../live-cluster/provider.ts';
 import type { OpenedLesson } from '../../saving/clusters/saved-lesson.ts';
+import { focusOf, hasSeenCause } from './lesson-frame.ts';
+import type { OpenLessonOptions } from './lesson-services.ts';
+import { taskOf } from './lesson-view.ts';
 import { guardWhy, type WhyGuard } from './why-guard.ts';
 
-interface ClusterOptions {
-  readonly attach?: Attach | undefined;
-  readonly openShell: (gateway: Gateway, prepared: Prepared) => TutorShell;
-  readonly speed: number;
-  readonly isPaused: boolean;
-}
-
 /** Callbacks from the cluster to its lesson. */
-interface LessonHooks {
-  readonly task: () => TaskView;
-  readonly focus: ((language: Language) => Focus) | undefined;
-  readonly whyGuard: WhyGuard;
+interface LessonHooks extends Omit<WhyGuard, 'isOpen'> {
   readonly onOutput: () => void;
 }
 
 export function clusterOf(
-  { lesson, prepared, state, watchers }: LessonPlay,
-  options: ClusterOptions,
+  run: LessonPlay,
+  policy: Policy,
+  options: OpenLessonOptions,
   left: OpenedLesson | undefined,
-  { task, focus, whyGuard, onOutput }: LessonHooks,
+  { onOutput, ...hooks }: LessonHooks,
 ): WorldProvider {
+  const { lesson, prepared, state, watchers } = run;
   const { world, gateway } = prepared;
   const beganAtUs = left?.lesson.beganAtUs ?? world.now;
+  const whyGuard = { ...hooks, isOpen: () => policy.guardsWhy && !run.isSolved() };
   const lastFocus = memoizeLast<Focus>();
+  const focus = (language: Language) => {
+    const own = lastFocus([run.state, run.lesson, run.moments(), hasSeenCause(run), language], () => ({
+      ...focusOf(run, language),
+      isWithheld: policy.withholdsScene && !run.isSolved() && !run.isFinished(),
+      beganAtUs,
+    }));
+    return options.extension?.focusOf?.(own) ?? own;
+  };
   const cluster = new WorldProvider({
     attach: options.attach,
     world,
@@ -62,15 +63,10 @@ export function clusterOf(
     speed: options.speed,
     earliestUs: beganAtUs,
     commands: left?.lesson.commands,
-    task,
-    focus:
-      focus &&
-      ((language) => {
-        const ofStep = focus(language);
-        return lastFocus([ofStep], () => ({ ...ofStep, beganAtUs }));
-      }),
+    task: () => taskOf(run, run.state.farthest),
+    focus: policy.guessesPicture || lesson.picture.length > 0 ? focus : undefined,
   });
-  if (options.isPaused) cluster.setPaused(true);
+  if (policy.startsPaused) cluster.setPaused(true);
   return cluster;
 }
 

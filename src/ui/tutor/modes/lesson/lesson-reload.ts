@@ -5,7 +5,6 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import { formatSchemaError } from '../../../../sim/lib/schema/yaml-position.ts';
 import { literal } from '../../../words/markdown.ts';
 import { learningWords } from './learning-words.ts';
-import type { LessonView } from './step-view.ts';
 
 /** Calls `onRead` after each change with the new lesson, or with its errors. */
 export type Watch = (lesson: Lesson, onRead: (read: WrittenLesson | string) => void) => void;
@@ -13,23 +12,22 @@ export type Watch = (lesson: Lesson, onRead: (read: WrittenLesson | string) => v
 export class LessonReload {
   /** The latest version of the lesson. */
   lesson: Lesson;
-  /** Counts the changes of the files, and the restarts. */
-  revision = 0;
   #errors = '';
   #hasChanged = false;
-  /** The `world` section from which the open cluster was created. */
+  /** The `world` section from which the open cluster was created, and whether the latest version has another. */
   #openWorld: string;
+  #isOld = false;
 
   constructor(lesson: Lesson, onRewrite: (lesson: Lesson) => void, watch: Watch | undefined) {
     this.lesson = lesson;
     this.#openWorld = JSON.stringify(lesson.world);
     watch?.(lesson, (read) => {
       this.#hasChanged = true;
-      this.revision++;
       const [problem = ''] = typeof read === 'string' ? [read] : (read.demo?.warnings.map(formatSchemaError) ?? []);
       this.#errors = literal(problem);
       if (typeof read === 'string') return;
       this.lesson = read;
+      this.#isOld = JSON.stringify(read.world) !== this.#openWorld;
       onRewrite(read);
     });
   }
@@ -43,13 +41,12 @@ export class LessonReload {
 
   /** Call after the cluster was recreated from the latest version. */
   restart(): void {
-    this.revision++;
     this.#openWorld = JSON.stringify(this.lesson.world);
+    this.#isOld = false;
   }
 
-  withRemark(view: LessonView, language: Language): LessonView {
-    const isOld = JSON.stringify(this.lesson.world) !== this.#openWorld;
-    const remark = this.#errors || (isOld ? learningWords[language].otherWorld : '');
-    return remark === '' ? view : { ...view, text: `> ${remark}\n\n${view.text}` };
+  /** @returns Markdown; '' if all is well */
+  warning(language: Language): string {
+    return this.#errors || (this.#isOld ? learningWords[language].otherWorld : '');
   }
 }

@@ -13,6 +13,9 @@ export interface Mode {
   readonly policy: Policy;
 }
 
+/** The names of the policies under which an exercise is played. */
+export type ExerciseMode = 'exercise' | 'placement';
+
 interface Opening {
   /** Set by a mode that builds on the lesson. */
   readonly given: Mode | undefined;

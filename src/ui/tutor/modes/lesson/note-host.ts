@@ -4,7 +4,7 @@ import type { Folding } from '../../prompt/shell/folding.ts';
 import type { ShellPane, TerminalState } from '../../prompt/shell/shell-pane.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import type { ListState } from '../course/list-state.ts';
-import type { LessonRun } from './lesson-run.ts';
+import type { LessonRun } from './open-lesson.ts';
 import type { AtStep } from './step.ts';
 import type { LessonView } from './step-view.ts';
 

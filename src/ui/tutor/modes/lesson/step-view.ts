@@ -3,9 +3,6 @@
 import type { Ticket } from '../../../../lessons/format/lesson/lesson.ts';
 import type { LineMessage } from '../../../../lessons/format/lesson/project.ts';
 import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
-import type { Following } from '../course/text-page.ts';
-import type { SeriesPlace } from '../practice/practice-view.ts';
-import type { ProjectView } from '../project/project-view.ts';
 import type { Mode } from './mode.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
 
@@ -107,9 +104,6 @@ export interface LessonView extends StepView {
   /** Enter starts the first try. Until then, the text tells only the story of the task. */
   readonly isBeforeTry?: boolean;
   readonly wording?: Wording;
-  readonly project?: ProjectView;
-  readonly place?: SeriesPlace;
-  readonly following?: Following;
 }
 
 /** What a mode that builds on the lesson says in the place of the lesson's own sentences. */

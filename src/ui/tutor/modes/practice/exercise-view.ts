@@ -1,9 +1,13 @@
 /** The view of an exercise: it offers no command before it has a result, its goals report nothing before the first command, and it ends with how the result counted. */
 
-import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Attempt } from '../../../../lessons/skills/attempt.ts';
+import type { ExerciseHead } from '../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import { POLICIES } from '../../core/policy.ts';
 import type { Following } from '../course/text-page.ts';
+import type { PlayedExercise } from '../lesson/attempt-keeper.ts';
+import type { Extension, PlayFacts } from '../lesson/lesson-services.ts';
+import type { Mode } from '../lesson/mode.ts';
 import type { LessonView } from '../lesson/step-view.ts';
 import type { SeriesMode, SeriesPlace } from './practice-view.ts';
 import { practiceWords } from './words.ts';
@@ -17,19 +21,28 @@ export interface ExerciseFrame {
   end(result: Attempt, language: Language): { counted: string; study: string; following: Following };
 }
 
-/** How far the learner is in an exercise. */
-interface ExercisePlay {
-  readonly result: Attempt | undefined;
-  /** The learner has run a command. */
-  readonly hasBegun: boolean;
-  /** The learner has opened a view such as the X-ray. */
-  readonly hasUsedView: boolean;
+export class OpenExercise implements Extension {
+  readonly id: string;
+  readonly mode: Mode;
+  readonly exercise: PlayedExercise;
+  readonly frame: ExerciseFrame;
+
+  constructor(exercise: ExerciseHead, frame: ExerciseFrame) {
+    const { mode, series } = frame.place;
+    this.id = series;
+    this.mode = { kind: 'exercise', policy: POLICIES[mode] };
+    this.exercise = { ...exercise, mode };
+    this.frame = frame;
+  }
+
+  viewOf(step: LessonView, language: Language, play: PlayFacts): LessonView {
+    return exerciseView(step, play, this.frame, language);
+  }
 }
 
-export function exerciseView(
+function exerciseView(
   step: LessonView,
-  lesson: Lesson,
-  { result, hasBegun, hasUsedView }: ExercisePlay,
+  { hasBegun, hasUsedView, lesson, result }: PlayFacts,
   { end, explainedBy, place }: ExerciseFrame,
   language: Language,
 ): LessonView {
@@ -42,7 +55,7 @@ export function exerciseView(
     position: { index: place.index, count: place.count, label: words.place(place.index + 1, place.count) },
     noSolution: words.settled,
   };
-  const view = { ...step, goals, place, mode, wording };
+  const view = { ...step, goals, mode, wording };
   if (!result) return { ...view, commands: [] };
   const ask = lesson.steps[0]?.ask;
   const settled = ask ? { ...view, needsHelp: false, canHint: false } : view;
@@ -63,7 +76,6 @@ export function exerciseView(
     remarks,
     isFinished: true,
     explainedBy,
-    following,
     mode: atEnd,
     wording: { ...wording, atEnd: following.title },
   };

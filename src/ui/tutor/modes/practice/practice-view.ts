@@ -1,10 +1,7 @@
 /** The data that the screens show of a series of exercises. */
 
 import type { Following } from '../course/text-page.ts';
-import type { Mode } from '../lesson/mode.ts';
-
-/** The names of the policies under which an exercise is played. */
-export type ExerciseMode = 'exercise' | 'placement';
+import type { ExerciseMode, Mode } from '../lesson/mode.ts';
 
 /** An exercise's place in its series. */
 export interface SeriesPlace {

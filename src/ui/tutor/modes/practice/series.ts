@@ -6,7 +6,7 @@ import type { OnPreview } from '../../../../lessons/texts/preview.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { TextPageView } from '../course/text-page.ts';
-import type { ExerciseMode } from './practice-view.ts';
+import type { ExerciseMode } from '../lesson/mode.ts';
 
 export interface Page extends Pick<TextPageView, 'choices' | 'following' | 'title'> {
   /** Markdown. */

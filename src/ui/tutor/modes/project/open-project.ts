@@ -14,15 +14,18 @@ import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { isYes } from '../../../../shell/laptop/own-words.ts';
 import type { Shell } from '../../../../shell/laptop/shell.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { ProgramView } from '../../../cluster/parts-view.ts';
 import type { Focus } from '../../../pictures/subject/focus.ts';
 import { literal } from '../../../words/markdown.ts';
+import { POLICIES } from '../../core/policy.ts';
 import type { WorldProvider } from '../../live-cluster/provider.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
 import { passedIn } from '../../saving/progress/progress-file.ts';
 import { progressOf } from '../../saving/progress/progress-recorder.ts';
 import type { ProgressStore } from '../../saving/progress/progress-store.ts';
 import { openingStep } from '../lesson/lesson-preview.ts';
+import type { Mode } from '../lesson/mode.ts';
 import type { LessonView } from '../lesson/step-view.ts';
 import { withOurFiles } from './files/command-files.ts';
 import { writtenDrafts } from './files/drafts.ts';
@@ -59,6 +62,7 @@ export interface ProjectOptions extends TrialsOptions {
 
 /** `ProjectControls` describes the methods that the tutor's commands call. */
 export class OpenProject implements ProjectControls {
+  readonly mode: Mode;
   readonly #options: ProjectOptions;
   readonly #project: Project;
   readonly #files: LearnerFiles;
@@ -77,8 +81,10 @@ export class OpenProject implements ProjectControls {
   /** The id of the stage whose solution was shown last. */
   #shownSolution: string | undefined;
   #revision = 0;
+  readonly #lastFocus = memoizeLast<Focus>();
 
   constructor(id: string, project: Project, options: ProjectOptions) {
+    this.mode = { kind: 'project', policy: POLICIES[project.programs.length > 0 ? 'project' : 'projectOfManifests'] };
     this.#options = options;
     this.#files = new LearnerFiles(id, project, options);
     this.#project = project;
@@ -104,7 +110,7 @@ export class OpenProject implements ProjectControls {
   }
 
   /** While it is open, it takes the place of the learner's own cluster. */
-  get trialCluster(): WorldProvider | undefined {
+  get cluster(): WorldProvider | undefined {
     return this.#trials.opened?.cluster;
   }
 
@@ -296,17 +302,20 @@ export class OpenProject implements ProjectControls {
       needsHelp,
       allGoals: stagesSoFar.map(({ id }) => literal(stageName(stages, id, language))),
       taskStep: firstOpenStage ? run.stepOf(firstOpenStage) : 0,
-      project,
       ...partOfLesson(view.mode, project, language),
     };
   }
 
-  /** @param focus  of the step as that of any lesson */
   focusOf(focus: Focus): Focus {
     const { lesson, state } = this.#open?.run ?? {};
     const isLast = lesson !== undefined && state?.stepIndex === lesson.steps.length - 1;
     const showsReal = isLast && focus.lesson.picture.some((entry) => entry.startsWith('close-up/'));
-    return { ...focus, programs: this.programs, real: showsReal ? this.#real.of(lesson) : undefined };
+    const { programs } = this;
+    return this.#lastFocus([focus, this.#revision, JSON.stringify(programs)], () => ({
+      ...focus,
+      programs,
+      real: showsReal ? this.#real.of(lesson) : undefined,
+    }));
   }
 
   get #home(): Home | undefined {

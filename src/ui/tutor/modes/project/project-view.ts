@@ -6,7 +6,7 @@ import type { LoggedRequest } from '../../../../shell/laptop/background/logged-r
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Panorama } from '../../../pictures/panorama/panorama.ts';
 import type { Scene } from '../../../pictures/scene/scene.ts';
-import type { Note } from '../../prompt/shell/scrollback.ts';
+import type { Extension } from '../lesson/lesson-services.ts';
 import type { Mode } from '../lesson/mode.ts';
 
 export interface ProjectMode extends Mode {
@@ -87,7 +87,16 @@ export interface UndoneFiles {
   readonly copies: readonly string[];
 }
 
-export interface ProjectControls {
+const controlsProject = (extension: Extension): extension is ProjectControls => extension.mode.kind === 'project';
+
+/** @returns undefined for a lesson in any other mode */
+export function controlsOf(
+  run: { readonly extension: Extension | undefined } | undefined,
+): ProjectControls | undefined {
+  return run?.extension && controlsProject(run.extension) ? run.extension : undefined;
+}
+
+export interface ProjectControls extends Extension {
   /** Grows whenever the view may have changed, or there is a note. */
   readonly revision: number;
   /** Only the project's. */
@@ -115,6 +124,4 @@ export interface ProjectControls {
   keep(): SaveProblem | undefined;
   /** Call it after the cluster has undone a command. */
   undoFiles(): Promise<void>;
-  /** @returns what there is to tell since the last call */
-  takeNotes(language: Language): readonly Note[];
 }

@@ -17,7 +17,7 @@ import type { TextPage } from '../course/text-page.ts';
 import { onCallWords } from '../incident/words.ts';
 import { aboutArrival } from '../lesson/arrival.ts';
 import { learningWords } from '../lesson/learning-words.ts';
-import type { LessonRun } from '../lesson/lesson-run.ts';
+import type { LessonRun } from '../lesson/open-lesson.ts';
 import { reviewWords } from '../lesson/review-words.ts';
 import type { LessonView } from '../lesson/step-view.ts';
 import { lessonWords } from '../lesson/words.ts';

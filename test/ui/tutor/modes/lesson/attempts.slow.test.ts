@@ -12,7 +12,8 @@ import { learnerOf, standingsOf } from '../../../../../src/lessons/skills/learne
 import { enter, prepare } from '../../../../../src/lessons/start/prepare.ts';
 import type { Files } from '../../../../../src/platform/files.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
-import { type OpenLessonOptions, openLesson } from '../../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
+import type { OpenLessonOptions } from '../../../../../src/ui/tutor/modes/lesson/lesson-services.ts';
+import { openLesson } from '../../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
 import type { ExerciseFrame } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
 import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';

@@ -2,7 +2,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { WrittenLesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { Watch } from '../../../../../src/ui/tutor/modes/lesson/lesson-reload.ts';
-import type { OpenLessonOptions } from '../../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
+import type { OpenLessonOptions } from '../../../../../src/ui/tutor/modes/lesson/lesson-services.ts';
 import { fileExists, goalOf, question, type TinyStep, tinyLesson } from '../../../../lessons/tiny-lesson.ts';
 import { byKind } from './remarks.ts';
 import { tinyTutor } from './tiny-provider.ts';

@@ -5,7 +5,8 @@ import { createRun } from '../../../../../src/lessons/run/run.ts';
 import { attemptsIn } from '../../../../../src/lessons/skills/attempt.ts';
 import { SKILLS_ASSET } from '../../../../../src/lessons/skills/load-skills.ts';
 import { enter } from '../../../../../src/lessons/start/prepare.ts';
-import { type OpenLessonOptions, openLesson } from '../../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
+import type { OpenLessonOptions } from '../../../../../src/ui/tutor/modes/lesson/lesson-services.ts';
+import { openLesson } from '../../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
 import {
   createLessonProvider,
   type LessonProviderOptions,

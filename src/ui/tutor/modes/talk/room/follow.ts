@@ -9,7 +9,7 @@ import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { demonstrationOf, movesShell } from '../../../../../lessons/run/script/demonstration.ts';
 import { commandsEqualTo } from '../../../../../lessons/texts/same-command.ts';
 import type { Leader } from '../../../../cluster/time/leader.ts';
-import type { LessonRun } from '../../lesson/lesson-run.ts';
+import type { LessonRun } from '../../lesson/open-lesson.ts';
 import type { LessonView } from '../../lesson/step-view.ts';
 import { textBefore } from '../../lesson/text-before.ts';
 import type { Remote } from '../../workspaces/remote.ts';
