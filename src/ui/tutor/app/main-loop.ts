@@ -51,7 +51,7 @@ export function startMainLoop(
     const { run } = workspaces.open ?? {};
     run?.tick(tutor.onChange).catch(tutor.onBug);
     // Shell commands can also change the cluster between two ticks, and a real program has news while the cluster is paused.
-    const revision = tutor.cluster.revision + (run?.project?.revision ?? 0);
+    const revision = tutor.cluster.revision + (run?.extension?.revision ?? 0);
     if (revision !== seen) tutor.onChange();
     seen = revision;
   }, passEveryMs);

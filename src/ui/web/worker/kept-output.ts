@@ -4,7 +4,7 @@ import { fields, text, texts } from '../../../shell/laptop/sessions/json-shape.t
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { TutorOptions } from '../../tutor/app/options.ts';
 import type { ViewModel } from '../../tutor/app/views/view-model.ts';
-import type { LessonRun } from '../../tutor/modes/lesson/lesson-run.ts';
+import type { LessonRun } from '../../tutor/modes/lesson/open-lesson.ts';
 import type { Sandbox } from '../../tutor/modes/sandbox/sandbox.ts';
 import { readJson } from '../../tutor/modes/talk/notes/board.ts';
 import { createEditor } from '../../tutor/prompt/shell/line-editor.ts';

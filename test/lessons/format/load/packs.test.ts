@@ -88,17 +88,17 @@ test('a saved lesson is reloaded; errors are shown above the text', () => {
   const reload = new LessonReload(lesson, rewrite, (_folder, onRead) => {
     save = onRead;
   });
-  const shown = (): LessonView => reload.withRemark(fakeLesson, 'en');
-  expect(shown()).toBe(fakeLesson);
+  const shown = () => reload.warning('en');
+  expect(shown()).toBe('');
   save('lesson.yaml:9: steps: is missing');
   expect([reload.takeChange(), reload.takeChange()]).toEqual([true, false]);
-  expect(shown().text).toMatch(/^> lesson\.yaml:9: steps: is missing\n\nThe web team/);
+  expect(shown()).toBe('lesson.yaml:9: steps: is missing');
   save({ ...lesson, minutes: 7 });
-  expect(shown()).toBe(fakeLesson);
+  expect(shown()).toBe('');
   save({ ...lesson, world: { ...lesson.world, seed: 99 } });
-  expect(shown().text).toContain('`restart` starts it again');
+  expect(shown()).toContain('`restart` starts it again');
   reload.restart();
-  expect(shown()).toBe(fakeLesson);
+  expect(shown()).toBe('');
   expect(taken.length).toBe(2);
 });
 

@@ -1,4 +1,5 @@
 /** A project from the screen: the example of AUTHORING.md, played by a learner who makes the usual mistakes. */
+import { projectOf } from '../../../../src/ui/tutor/modes/project/project-view.ts';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -191,7 +192,7 @@ describe('a learner plays my-scheduler', VARIATION, () => {
     await app.run('output');
     expect(app.screen()).toContain('Output of scheduler.sh in the trial');
     await app.run('exit');
-    expect(app.tutor.state.lesson?.project?.drawnTrial).toBeUndefined();
+    expect(projectOf(app.tutor.state.lesson)?.drawnTrial).toBeUndefined();
   });
 
   test('a stage tells its story, Enter tries it, and the explanation follows the verdict', async () => {

@@ -1,4 +1,5 @@
 /** Which lines and keys at the prompt go to the tutor, and what it learns about the others. */
+import { withProject } from '../modes/lesson/in-mode.ts';
 import { expect, test } from 'vitest';
 import type { TutorShell } from '../../../../src/ui/cluster/tutor-shell.ts';
 import { openPrompt, type PromptParts } from '../../../../src/ui/tutor/app/open-prompt.ts';
@@ -59,7 +60,7 @@ test.each<[string, Parts, unknown[]]>([
   ['try', under('project'), [entered('try'), 'give try try']],
   ['exit', {}, [entered('exit'), 'run exit']],
   ['exit', under('review'), ['give endReview']],
-  ['logout', { run: { project: { isLooking: true } } }, ['give endLook']],
+  ['logout', { run: withProject({ isLooking: true }) }, ['give endLook']],
   ['exam end', under('review'), [`say ${text.review.examIsOver}`]],
   ['exam end', {}, [entered('exam end'), 'run exam end']],
   ['ls', under('review'), [entered('ls'), 'run ls']],
@@ -123,8 +124,8 @@ test("the coach learns which of the step's commands has ended, unless the step o
 
 test.each<[string, Parts, boolean, unknown[]]>([
   ['esc', {}, false, []],
-  ['esc', { run: { project: { isTrying: true } } }, true, ['give stopTry']],
-  ['esc', { run: { project: { isTrying: true } }, cluster: { slowly: { skip: () => true } } }, true, []],
+  ['esc', { run: withProject({ isTrying: true }) }, true, ['give stopTry']],
+  ['esc', { run: withProject({ isTrying: true }), cluster: { slowly: { skip: () => true } } }, true, []],
   ['ctrl+d', {}, true, ['give quit ctrl+d']],
   ['ctrl+d', under('review'), true, ['give endReview']],
   ['ctrl+d', under('exam'), true, [entered('exit'), 'run exit']],

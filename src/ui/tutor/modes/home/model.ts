@@ -1,5 +1,6 @@
 /** What the first screen, the lists and the map of skills read of the view model, and the events that they send. */
 
+import { seriesModeOf } from '../practice/practice-view.ts';
 import type { Channel } from '../../core/channel.ts';
 import type { EventOf } from '../../core/common-events.ts';
 import type { CommonModel, CommonState } from '../../core/common-state.ts';
@@ -23,5 +24,5 @@ export type HomeChannel = Channel<HomeModel, EventOf<ListEvents & PromptEvents>>
 
 /** @returns the id of the series whose exercise or page is open */
 export function openSeriesOf({ lesson, textPage }: HomeModel): string | undefined {
-  return (lesson?.place ?? textPage)?.series;
+  return (seriesModeOf(lesson)?.place ?? textPage)?.series;
 }

@@ -183,7 +183,7 @@ export class Coach {
     const step = tutor.state.lesson?.stepIndex;
     this.#onTrial = advice;
     try {
-      const tried = await afterTrial(advice, situation, async (lines) => run.tryInCopy?.(lines));
+      const tried = await afterTrial(advice, situation, async (lines) => run.tryInCopy(lines));
       if (!tried || this.#onTrial !== advice || tutor.shell !== shell || tutor.state.lesson?.stepIndex !== step) return;
       this.#advise(shell, situation, tried);
       tutor.folding.makeRoomForLastCommand();
@@ -203,7 +203,7 @@ export class Coach {
       !lesson.isStepDone &&
       isHint(advice, situation, isSentence(situation.line), memory.stepLines)
     )
-      this.#tutor.run?.noteAdvice?.();
+      this.#tutor.run?.noteAdvice();
   }
 
   /** Explains the states that had to wait for an answer, or the state that a goal names. */
@@ -365,7 +365,7 @@ function situationOf(ended: EndedLine, tutor: Tutor, cluster: ClusterFacts, memo
       lessons: model.allLessons,
       known: knownLessons(model.allLessons, lesson?.id, state.arrangement),
       open: lesson,
-      project: lesson?.project,
+      project: lesson?.ownComputer,
       remarks: memory.remarks,
     },
   };

@@ -43,7 +43,7 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
   const stepBy = (steps: 1 | -1) => goTo((tutor.state.lesson?.stepIndex ?? 0) + steps);
   const withSolution = (show: () => void) => {
     const run = parts.run();
-    const trial = run?.prepareSolution?.();
+    const trial = run?.prepareSolution();
     if (!trial) return show();
     const shown = trial.then(() => (parts.run() === run ? show() : undefined));
     void tutor.load(shown, setbackWords().trying);
@@ -56,7 +56,7 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
     goToTask: () => goTo(tutor.state.lesson?.taskStep),
     skipExercise() {
       parts.shell()?.interrupt();
-      parts.run()?.skip?.();
+      parts.run()?.skip();
       sayIfUnsaved();
     },
     takeCommand() {
@@ -67,7 +67,7 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
     chooseOption: (_how: string, id: string) => parts.run()?.answer(id),
     showHint(how: string) {
       const run = parts.run();
-      const examined = run?.prepareHint?.();
+      const examined = run?.prepareHint();
       if (!examined) return run?.hint();
       void tutor
         .load(examined, setbackWords()[tutor.state.lesson?.ticket ? 'examiningIncident' : 'examining'])
@@ -79,7 +79,7 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
           if (!isLeft) tutor.give('hint', how);
         });
     },
-    noteView: () => parts.run()?.noteView?.(),
+    noteView: () => parts.run()?.noteView(),
     showSolution: () => withSolution(() => parts.run()?.peek()),
     showMore: () => parts.run()?.showMore(),
     showLess: () => parts.run()?.showMore(false),

@@ -48,11 +48,11 @@ export class LessonAnnouncer {
     const news = notes.filter(({ key = '' }) => !announced.has(key) && announced.add(key));
     for (const note of news) shell.tell(note);
     if (news.length > 0 && !isNewStep) tutor.folding.makeRoomFor(news);
-    const ofProject = run.project?.takeNotes(tutor.state.language) ?? [];
+    const ofProject = run.extension?.takeNotes?.(tutor.state.language) ?? [];
     for (const note of ofProject) if (!note.repeatsText || tutor.folding.hidesText()) shell.tell(note);
     if (ofProject.length > 0 && !isNewStep) tutor.folding.makeRoomForLastCommand();
     if (ofProject.some(({ repeatsText }) => repeatsText)) this.#keepVerdictInSight(shell);
-    if (!lesson.isSolved || run.project || announced.has('recheck')) return;
+    if (!lesson.isSolved || lesson.mode.policy.grading === 'onTry' || announced.has('recheck')) return;
     announced.add('recheck');
     run
       .recheck(tutor.state.language)

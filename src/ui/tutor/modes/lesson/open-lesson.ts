@@ -135,7 +135,7 @@ export class OpenLesson {
   view(language: Language): LessonView {
     this.#language = language;
     const [run, { extension }] = [this.#run, this];
-    // Reading the watchers' revision notices a rewind, which changes the state.
+    // Reading the watchers' revision notices a rewind, which may change the state.
     const revisions = [run.watchers.revision, this.cluster.revision, this.#shellRevision, extension?.revision];
     const { lesson, state } = run;
     // The pause between two hints passes in real time.

@@ -103,6 +103,8 @@ export interface LessonView extends StepView {
   readonly holdsCommands?: boolean;
   /** Enter starts the first try. Until then, the text tells only the story of the task. */
   readonly isBeforeTry?: boolean;
+  /** Whether the task can run, or runs, a program of the learner's own computer, and whether its files are there. */
+  readonly ownComputer?: Readonly<Record<'hasCommand' | 'hasFolder' | 'takesCommand', boolean>>;
   readonly wording?: Wording;
 }
 

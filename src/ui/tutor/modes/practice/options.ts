@@ -27,6 +27,6 @@ export interface PracticeOptions {
 export type OwnOptions = Partial<
   Pick<
     OpenLessonOptions,
-    'begin' | 'exercise' | 'frame' | 'isRefused' | 'linkedStep' | 'onShare' | 'project' | 'startsAnew' | 'watch'
+    'begin' | 'extension' | 'isRefused' | 'linkedStep' | 'onShare' | 'startsAnew' | 'watch'
   >
 >;

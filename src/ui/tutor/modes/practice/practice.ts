@@ -12,7 +12,7 @@ import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { TextPage, TextPageView } from '../course/text-page.ts';
 import type { LessonRun, OpenLesson } from '../lesson/open-lesson.ts';
-import type { ExerciseFrame } from './exercise-view.ts';
+import { type ExerciseFrame, OpenExercise } from './exercise-view.ts';
 import { PLACEMENT } from './ids.ts';
 import type { PracticeOptions } from './options.ts';
 import { placementSeries } from './placement.ts';
@@ -101,8 +101,7 @@ export class PracticeSeries {
     const { nowMs, open } = this.#options;
     sitting.open = await open(lesson, {
       begin: async () => begin(this.#shellOptions),
-      exercise: { ...planned, mode: series.mode },
-      frame: this.#frameOf(sitting, planned),
+      extension: new OpenExercise(planned, this.#frameOf(sitting, planned)),
       isRefused,
     });
     const outcomes = likelyOutcomes(done);

@@ -20,6 +20,7 @@ export function partOfLesson({ policy }: Mode, project: ProjectView, language: L
     // In a stage, a faulty file is corrected before the next draft is written.
     holdsCommands: faultyLine !== undefined && stageId !== undefined,
     isBeforeTry,
+    ownComputer: project,
     wording: {
       advice: adviceOf(project, words),
       yourTurn: isBeforeTry ? words.tryFirst : adviceOnTask(project, words),

@@ -1,5 +1,7 @@
 /** The lessons with the learner's progress in them. The list is read again only when the progress may have changed. */
 
+import { projectOf } from '../project/project-view.ts';
+import { seriesModeOf } from '../practice/practice-view.ts';
 import { byChapter, type Chapter } from '../../../../lessons/format/lesson/course.ts';
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
@@ -46,7 +48,7 @@ export class LessonList {
   }
 
   /** @returns where the route turns: to a stage after the lesson that has taught it, and back to the lessons after a passed stage */
-  turnAfter({ id, isFinished, isStepDone, project }: LessonView, { language }: CommonState): Onward | undefined {
+  turnAfter({ id, isFinished, isStepDone, mode }: LessonView, { language }: CommonState): Onward | undefined {
     if (isFinished) {
       const offered = projectAfter(this.all(language), id);
       const stage = offered && taughtStage(offered);
@@ -59,16 +61,17 @@ export class LessonList {
         }
       );
     }
-    const lesson =
-      isStepDone && project?.stageId ? lessonAfterStage(this.all(language), id, project.stageId) : undefined;
+    const { stageId } = projectOf({ mode }) ?? {};
+    const lesson = isStepDone && stageId ? lessonAfterStage(this.all(language), id, stageId) : undefined;
     return lesson && { id: lesson.id, title: lesson.title, declinedBy: 'next' };
   }
 
   /** @returns the lesson, page, exercise or incident that follows a finished lesson */
   after(
-    { following, id, mode }: LessonView,
+    { id, mode }: LessonView,
     { arrangement, language }: CommonState & ListState,
-  ): LessonView['following'] {
+  ): Onward | undefined {
+    const { following } = seriesModeOf({ mode }) ?? {};
     if (following || mode.policy.isAfterExam) return following;
     const plan = planOfId(id);
     if (plan) return { id: incidentId(planAfter(plan)), title: onCallWords[language].next };

@@ -1,5 +1,6 @@
 /** Opens and leaves the workspaces: a lesson, a page of text or the sandbox, each with its cluster and its shell. */
 
+import { controlsOf } from '../project/project-view.ts';
 import type { ReviewRequest } from '../../../../lessons/exam/review.ts';
 import { previewOfIncident } from '../../../../lessons/incidents/ahead/preview.ts';
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
@@ -121,7 +122,7 @@ export class Workspaces {
       const isFirstVisit = !this.#sandbox && !this.#options.isSandbox;
       this.#enterSandbox();
       if (isFirstVisit && this.#parts.sandbox.hasLastCluster) tutor.say(sandboxWords[this.#language].lastKept);
-    } else if (last?.run?.id === id && !last.run.isFinished && !last.run.isContinuedElsewhere?.()) {
+    } else if (last?.run?.id === id && !last.run.isFinished && !last.run.isContinuedElsewhere()) {
       this.#enter(last);
       this.#compareMark(sharedMark);
     } else if (chapter && this.#open) this.#enterPage(this.#parts.lessonList.endOf(chapter, id, this.#open.cluster));
@@ -134,7 +135,7 @@ export class Workspaces {
   replaceIfRefused(): void {
     const tutor = this.#tutor;
     const { run, shell } = this.#open ?? {};
-    if (run === this.#refused || !run?.isRefused?.()) return;
+    if (run === this.#refused || !run?.isRefused()) return;
     const { isLoading, overlay, screen } = tutor.model();
     if (isLoading || overlay || screen !== 'lesson' || shell?.terminal.isBusy || shell?.terminal.editor.line) return;
     this.#refused = run;
@@ -182,7 +183,7 @@ export class Workspaces {
       run.restart().then(() => {
         if (this.#open?.run !== run) return;
         this.#enterLesson(run);
-        const { restarted } = (run.project ? projectWords : lessonWords)[this.#language];
+        const { restarted } = (controlsOf(run) ? projectWords : lessonWords)[this.#language];
         tutor.say(tutor.model().policy.isAfterExam ? reviewWords[this.#language].asItStarts : restarted);
         if (isForSolution) tutor.give('solution');
       }),
@@ -191,12 +192,12 @@ export class Workspaces {
 
   /** Gives the learner the cluster that the open step expects. */
   takeExpectedCluster(): void {
-    if (!this.#tutor.model().isLoading) this.#exchangeCluster((run) => run.takeExpectedCluster?.(), 'taken');
+    if (!this.#tutor.model().isLoading) this.#exchangeCluster((run) => run.takeExpectedCluster(), 'taken');
   }
 
   /** @returns false if the learner has not left a cluster of their own in this lesson */
   returnToOwnCluster(): boolean {
-    return this.#tutor.model().isLoading || this.#exchangeCluster((run) => run.returnToOwnCluster?.(), 'returned');
+    return this.#tutor.model().isLoading || this.#exchangeCluster((run) => run.returnToOwnCluster(), 'returned');
   }
 
   leave(): void {
@@ -292,14 +293,14 @@ export class Workspaces {
   }
 
   #setOpen(workspace: Workspace | undefined): void {
-    this.#open?.run?.project?.setShown(false);
+    controlsOf(this.#open?.run)?.setShown(false);
     this.#open = workspace;
-    this.#open?.run?.project?.setShown(true);
+    controlsOf(this.#open?.run)?.setShown(true);
   }
 
   #interrupt(): void {
     this.#parts.shell()?.interrupt();
-    this.#open?.run?.project?.stopTry();
+    controlsOf(this.#open?.run)?.stopTry();
   }
 
   #withShell(cluster: ClusterProvider, shell = cluster.shell()): Workspace {
@@ -307,7 +308,7 @@ export class Workspaces {
   }
 
   #enterLesson(run: LessonRun): void {
-    const workspace = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
+    const workspace = { ...this.#withShell(run.cluster, controlsOf(run) && shellOfShownCluster(run)), run };
     // The lists lead to the learner's own lesson, not to the one that a link has opened.
     if (!this.#parts.isInChosenTalk() && !run.view(this.#language).mode.policy.isVisit) this.#lastLesson = workspace;
     this.#enter(workspace);

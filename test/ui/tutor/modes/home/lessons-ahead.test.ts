@@ -5,7 +5,7 @@ import { lessonsAhead, prepareAhead } from '../../../../../src/ui/tutor/modes/ho
 import type { HomeModel } from '../../../../../src/ui/tutor/modes/home/model.ts';
 import { fakeLesson, fakeModel } from '../../../ink/fake-cluster.ts';
 import { openTutor } from '../../../ink/open-tutor.ts';
-import { inMode } from '../lesson/in-mode.ts';
+import { inSeries, inMode } from '../lesson/in-mode.ts';
 
 const ahead = (model: HomeModel, talk?: string[]) => lessonsAhead(model, (level) => `incident of ${level}`, talk);
 
@@ -34,7 +34,7 @@ test('the lessons to prepare are the recommended one, the marked one, and the on
   expect(inIncident(true)).toEqual([incidentId(planAfter(plan))]);
 });
 
-const inSeries = { ...fakeLesson, place: { series: 'practice', mode: 'exercise', index: 0, count: 1 } };
+const exercise = { ...fakeLesson, ...inSeries({ place: { series: 'practice' } }) };
 const withToday = { overview: () => ({ today: [{ minutes: 1 }] }) };
 
 test.each<[string, object, object, string[]]>([
@@ -42,7 +42,7 @@ test.each<[string, object, object, string[]]>([
   ['its row for the sandbox', { homeRow: 5 }, withToday, ['practice']],
   ['an unfinished incident', {}, { unfinishedIncidents: [{ seed: 1, level: 2, isLatest: true }] }, ['incident of 2']],
   ['a demo', { arrangement: 'present' }, { ...withToday, screen: 'list', allLessons: [{ id: 'etcd' }] }, ['etcd']],
-  ['an exercise', {}, { screen: 'lesson', lesson: inSeries, following: { id: 'practice' } }, []],
+  ['an exercise', {}, { screen: 'lesson', lesson: exercise, following: { id: 'practice' } }, []],
   [
     'the end of a series',
     {},

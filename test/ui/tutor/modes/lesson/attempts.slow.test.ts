@@ -14,7 +14,7 @@ import type { Files } from '../../../../../src/platform/files.ts';
 import { listLessons } from '../../../../../src/ui/tutor/modes/course/summaries.ts';
 import type { OpenLessonOptions } from '../../../../../src/ui/tutor/modes/lesson/lesson-services.ts';
 import { openLesson } from '../../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
-import type { ExerciseFrame } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
+import { type ExerciseFrame, OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
 import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { lessons } from '../../../../lessons/all-lessons.ts';
 import { skills, timeOf } from '../../../../lessons/skills/scripted-learner.ts';
@@ -30,7 +30,7 @@ let nowMs = timeOf(0);
 
 async function play(
   lesson: Lesson,
-  own: Pick<OpenLessonOptions, 'begin' | 'exercise' | 'frame'>,
+  own: Pick<OpenLessonOptions, 'begin' | 'extension'>,
   { folder, files }: Disk = { folder: newFolder(), files: nodeFiles },
 ) {
   const store = new ProgressStore(files, folder, () => nowMs);
@@ -177,7 +177,7 @@ describe('an exercise', () => {
     const skill = skills.find(({ id }) => id === skillId)!;
     const exercise = skill.exercises.find(({ id }) => id === `exercise-${skillId}-${name}`)!;
     const { lesson, begin } = await drawExercise(nodeFiles, skill, exercise.id, 1);
-    const own = { exercise: { ...exercise, mode: 'exercise' as const }, frame, begin: async () => begin({}) };
+    const own = { extension: new OpenExercise(exercise, frame), begin: async () => begin({}) };
     const played = await play(lesson, own, { folder, files: nodeFiles });
     return { ...played, solution: lesson.solutions[0] ?? [], answer: lesson.steps[0]?.ask?.answer ?? '' };
   }

@@ -17,3 +17,8 @@ export function inProject(project: object = {}) {
 export function inSeries(data: object): { mode: Mode } {
   return { mode: { ...inMode('exercise').mode, ...data } };
 }
+
+/** The part of an open lesson that holds these controls of a project. */
+export function withProject(controls: object = {}) {
+  return { extension: Object.assign(controls, inMode('project')) };
+}

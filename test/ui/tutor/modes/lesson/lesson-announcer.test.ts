@@ -1,3 +1,4 @@
+import { inMode } from './in-mode.ts';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
@@ -24,7 +25,7 @@ function announcing({ view = {}, project, hidesText = false, explained = [], pol
     text: () => text,
     model: () => ({ lesson, policy, state: { language: 'en' }, text }),
     options: { lessons: { explained: () => explained, keepExplained: (id: string) => log.push(`keep ${id}`) } },
-    run: { recheck: async () => ({ command: 'ls', output: '' }), project: project && { takeNotes: () => project } },
+    run: { recheck: async () => ({ command: 'ls', output: '' }), extension: project && { takeNotes: () => project } },
     shell: {
       tell: ({ key, tone }: { key?: string; tone: string }) => log.push(key ?? tone),
       takeBack: (key: string) => log.push(`take back ${key}`),
@@ -37,7 +38,7 @@ function announcing({ view = {}, project, hidesText = false, explained = [], pol
     },
   } as never);
   async function after(fields: object, isNewStep = false) {
-    lesson = { ...fakeLesson, hints: [], changeLog: [], ...fields };
+    lesson = { ...fakeLesson, ...(project && inMode('project')), hints: [], changeLog: [], ...fields };
     announcer.announce(isNewStep);
     await setImmediate();
     return log.splice(0);

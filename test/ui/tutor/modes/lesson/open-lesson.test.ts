@@ -1,3 +1,5 @@
+import { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
+import { inMode } from './in-mode.ts';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { WrittenLesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
@@ -255,9 +257,9 @@ describe('a lesson', () => {
 
   test.each([
     ['a learner', {}, {}, 1],
-    ['a talk', {}, { store: undefined }, 1],
-    ['a talk with a strip of requests', { requests: 'client' }, { store: undefined }, 0],
-    ['a talk about an incident', { requests: 'laptop', mode: 'incident' }, { store: undefined }, 1],
+    ['a talk', {}, { isTalk: true }, 1],
+    ['a talk with a strip of requests', { requests: 'client' }, { isTalk: true }, 0],
+    ['a talk about an incident', { requests: 'laptop', mode: 'incident' }, { isTalk: true }, 1],
     ['a learner with a strip of requests', { requests: 'client' }, {}, 1],
   ])('predicts its goals after a change for %s', async (_, more, options, count) => {
     const tutor = tinyTutor(repair(more));
@@ -350,7 +352,7 @@ describe('a sequence of tasks', () => {
   });
 
   test('in a talk begins paused, and checks no premise', async () => {
-    const { run, view } = await tinyTutor(sequence()).open({ store: undefined });
+    const { run, view } = await tinyTutor(sequence()).open({ isTalk: true });
     run.next();
     await run.tick(() => {});
     expect([run.cluster.clock().isPaused, byKind(view()).difference, run.prepareSolution()]).toEqual([
@@ -407,8 +409,8 @@ test.each([false, true])(
     const tutor = tinyTutor(sequence());
     tutor.store.changeLesson('tiny', { done });
     const problem = { cause: 'full' };
-    const project = { viewOf: (view: object) => ({ ...view, title: 'Project' }), keep: () => problem } as never;
-    const { run, type, view } = await tutor.open({ project });
+    const project = { ...inMode('project'), viewOf: (view: object) => ({ ...view, title: 'Project' }), keep: () => problem } as never;
+    const { run, type, view } = await tutor.open({ extension: project });
     expect(await type('why')).not.toContain(textFor('en').time.why.answerInShell);
     run.next();
     await run.tick(() => {});
@@ -429,12 +431,11 @@ describe('an exercise', () => {
   );
   const following = { id: 'practice', title: 'next' };
   const asExercise = (kind: 'drill' | 'prediction', mode: 'exercise' | 'placement' = 'exercise') => ({
-    exercise: { id: 'exercise', skill: 'pods', minutes: 1, lesson: 'tiny', kind, mode },
-    frame: {
+    extension: new OpenExercise({ id: 'exercise', skill: 'pods', minutes: 1, lesson: 'tiny', kind }, {
       place: { series: 'practice', mode, index: 0, count: 1 },
       explainedBy: 'tiny',
       end: ({ outcome }: { outcome: string }) => ({ counted: outcome, study: 'Study.', following }),
-    },
+    }),
   });
 
   test('offers no command and reports nothing at first, and records one result and no lesson', async () => {

@@ -12,7 +12,7 @@ import {
   successOf,
   usualQuestion,
 } from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';
-import { exerciseView } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
+import { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
 import { fakeLesson, fakeModel, fakeProvider, fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { inMode, inProject } from './in-mode.ts';
 import { remarked } from './remarks.ts';
@@ -27,9 +27,9 @@ const reading = (more: object) => ({ reading: { ...NO_LESSON.reading, ...more } 
 const following = (id: string, more = {}) => ({ following: { id, title: 'Next', ...more } });
 function exercise(mode: 'exercise' | 'placement' = 'exercise', result?: object) {
   const step = { ...fakeLesson, ...inMode('exercise', POLICIES[mode]), kind: result ? 'debrief' : 'do' } as const;
-  const frame = { place: { index: 1, count: 3 }, end: () => following('practice') };
+  const frame = { place: { mode, index: 1, count: 3 }, end: () => following('practice') };
   const lesson = { steps: [], texts: { en: { options: {} } } };
-  const view = exerciseView(step, lesson as never, { result } as never, frame as never, 'en');
+  const view = new OpenExercise({} as never, frame as never).viewOf(step, 'en', { lesson, result } as never);
   return { mode: view.mode, wording: view.wording };
 }
 

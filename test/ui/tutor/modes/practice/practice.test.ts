@@ -1,3 +1,5 @@
+import type { OwnOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
+import type { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Outcome } from '../../../../../src/lessons/skills/attempt.ts';
 import { EXERCISE_FOLDER } from '../../../../../src/lessons/skills/exercise-yaml.ts';
@@ -43,7 +45,7 @@ const exercises = ['logs', 'rollouts', 'services'].map((skill) => ({
 
 function practising(skills: string[], outcome: Outcome = 'unaided') {
   const today = skills.map((skill) => ({ ...tinySkills.find(({ id }) => id === skill)!.exercises[0]!, seed: 1 }));
-  const [opened, place, onPreview] = [[] as Parameters<PracticeOptions['open']>[1][], vi.fn(), vi.fn()];
+  const [opened, place, onPreview] = [[] as (Pick<OpenExercise, 'exercise' | 'frame'> & OwnOptions)[], vi.fn(), vi.fn()];
   const practice = new PracticeSeries(
     {
       files: {
@@ -54,8 +56,9 @@ function practising(skills: string[], outcome: Outcome = 'unaided') {
       ...{ list: () => [], nextIncident: () => '', nowMs: () => nowMs, progress: () => progressAfter([]), place },
       overview: () => ({ ...overviewAfter([]), today }),
       async open(_lesson, own) {
-        opened.push(own);
-        return { giveUp: () => attemptOn(own.exercise?.skill ?? '', outcome) } as never;
+        const { exercise, frame } = own.extension as OpenExercise;
+        opened.push({ ...own, exercise, frame });
+        return { giveUp: () => attemptOn(exercise.skill, outcome) } as never;
       },
     },
     {},

@@ -103,7 +103,7 @@ async function open(given: Project, command?: OutsideCommand, files = memoryFile
   };
   /** @returns the notes */
   const type = async (line: string) => {
-    await (opened.trialCluster?.shell() ?? run.prepared.shell).run(line, () => {}, new AbortController().signal);
+    await (opened.cluster?.shell() ?? run.prepared.shell).run(line, () => {}, new AbortController().signal);
     return notes();
   };
   const tryIt = async (onNews = () => {}, hasPicture = true) => {
@@ -197,7 +197,7 @@ describe('a project of manifests', () => {
       subject: '',
       project: { isLooking: true, drawnTrial: undefined, showsPanorama: false },
     });
-    expect(opened.trialCluster?.history.undoPoints().map(({ line }) => line)).toEqual(['kubectl apply -f -']);
+    expect(opened.cluster?.history.undoPoints().map(({ line }) => line)).toEqual(['kubectl apply -f -']);
     expect([await type('ls'), await type('sed -i s/draft/new/ one.yaml')]).toEqual([[], [words.keptInLook]]);
     await opened.endLook();
     await opened.endLook();

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { LessonList } from '../../../../../src/ui/tutor/modes/workspaces/lesson-list.ts';
-import { inMode } from '../lesson/in-mode.ts';
+import { inProject, inSeries, inMode } from '../lesson/in-mode.ts';
 
 const route = { number: 2, title: 'Door', after: 's1', offeredBy: ['one'] };
 const listWith = (missing?: string) =>
@@ -16,17 +16,17 @@ test.each([
   [{ id: 'one', isFinished: true }, 'two', undefined],
   [{ id: 'one', isStepDone: true }, undefined, undefined],
   [
-    { id: 'cafe', isStepDone: true, project: { stageId: 's1' } },
+    { id: 'cafe', isStepDone: true, ...inProject({ stageId: 's1' }) },
     'two',
     { id: 'two', title: 'Two', declinedBy: 'next' },
   ],
-  [{ id: 'cafe', isStepDone: false, project: { stageId: 's1' } }, 'two', undefined],
+  [{ id: 'cafe', isStepDone: false, ...inProject({ stageId: 's1' }) }, 'two', undefined],
 ])('after %j, with the lesson %s missing, the route turns to %j', (view, missing, turn) => {
-  expect(listWith(missing).turnAfter(view as never, { language: 'en' } as never)).toEqual(turn);
+  expect(listWith(missing).turnAfter({ ...inMode('lesson'), ...view } as never, { language: 'en' } as never)).toEqual(turn);
 });
 
 test.each([
-  [{ id: 'incident-1-1', following: { id: 'own' } }, 'own'],
+  [{ id: 'incident-1-1', ...inSeries({ following: { id: 'own' } }) }, 'own'],
   [{ id: 'incident-1-1', ...inMode('review') }, undefined],
   [{ id: 'incident-1-1' }, expect.stringMatching(/^incident-/)],
 ])('%j is followed by %s', (view, id) => {

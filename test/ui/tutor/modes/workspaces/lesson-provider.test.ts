@@ -1,3 +1,4 @@
+import { inMode } from '../lesson/in-mode.ts';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { lessonRecipe } from '../../../../../src/lessons/start/recipe.ts';
@@ -39,7 +40,7 @@ test('a term is new unless a lesson with it is solved or may be skipped', async 
 
 test.each([
   ['one player', {}, 4, true],
-  ['a speaker', { store: undefined }, 3, false],
+  ['a speaker', { store: undefined, isTalk: true }, 3, false],
   ['a follower', { startsAnew: true }, 3, false],
 ])('a demo has a closing step and a preview only for one player: %s', async (_, options, steps, hasPreview) => {
   const provider = tinyTutor(lessonOf('demo', { demo: {} })).provider(options);
@@ -106,13 +107,13 @@ test('an incident begins in its own way, is recorded as one, and may be refused'
 test('a project and a task of an exam begin in their own way', async () => {
   const tutor = tinyTutor(lessonOf('mine', { project: { stages: [] } }), one);
   const begin = () => tutor.services.begin(one, 1);
-  const project = { begin };
+  const project = { begin, ...inMode('project') };
   const provider = tutor.provider({
     begin: () => expect.unreachable(),
     openProject: async () => project as never,
     review: async () => ({ lesson: one, begin }) as never,
   });
-  expect((await provider.start('mine'))?.project).toBe(project);
+  expect((await provider.start('mine'))?.extension).toBe(project);
   expect((await provider.review?.({} as never))?.id).toBe('one');
   expect(await tutor.provider().review?.({} as never)).toBeUndefined();
 });
