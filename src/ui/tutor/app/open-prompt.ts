@@ -1,6 +1,5 @@
 /** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
 
-import { controlsOf } from '../modes/project/project-view.ts';
 import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
 import type { ClockView } from '../../cluster/time/cluster-clock.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
@@ -8,6 +7,7 @@ import { readWord, type WordCommand, wordsOf } from '../core/tutor-words.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
 import type { LessonRun } from '../modes/lesson/open-lesson.ts';
 import { commandRunBy } from '../modes/lesson/step.ts';
+import { controlsOf } from '../modes/project/project-view.ts';
 import { endPagedInput, pressInPager, takePaged } from '../prompt/paging.ts';
 import type { Folding } from '../prompt/shell/folding.ts';
 import { continuedPrompt } from '../prompt/shell/place.ts';

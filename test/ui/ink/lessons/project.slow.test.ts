@@ -1,5 +1,5 @@
 /** A project from the screen: the example of AUTHORING.md, played by a learner who makes the usual mistakes. */
-import { projectOf } from '../../../../src/ui/tutor/modes/project/project-view.ts';
+
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { sessionFromJson } from '../../../../src/shell/laptop/sessions/session-t
 import { tryToOpen } from '../../../../src/shell/laptop/sessions/try-session.ts';
 import { allNotes } from '../../../../src/ui/pictures/slowly/notes.ts';
 import { textInSight } from '../../../../src/ui/tutor/app/views/text-in-sight.ts';
+import { projectOf } from '../../../../src/ui/tutor/modes/project/project-view.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 

@@ -1,10 +1,11 @@
 /** Which lines and keys at the prompt go to the tutor, and what it learns about the others. */
-import { withProject } from '../modes/lesson/in-mode.ts';
+
 import { expect, test } from 'vitest';
 import type { TutorShell } from '../../../../src/ui/cluster/tutor-shell.ts';
 import { openPrompt, type PromptParts } from '../../../../src/ui/tutor/app/open-prompt.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 import { fakeLesson } from '../../ink/fake-cluster.ts';
+import { withProject } from '../modes/lesson/in-mode.ts';
 import { type Parts, type Spy, settle, stubTutor, text } from '../stub-tutor.ts';
 
 const lesson = { ...fakeLesson, commands: ['slowly', 'kubectl get pods'] };

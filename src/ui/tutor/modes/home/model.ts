@@ -1,6 +1,5 @@
 /** What the first screen, the lists and the map of skills read of the view model, and the events that they send. */
 
-import { seriesModeOf } from '../practice/practice-view.ts';
 import type { Channel } from '../../core/channel.ts';
 import type { EventOf } from '../../core/common-events.ts';
 import type { CommonModel, CommonState } from '../../core/common-state.ts';
@@ -9,6 +8,7 @@ import type { ListEvents, ListState } from '../course/list-state.ts';
 import type { Onward, TextPageView } from '../course/text-page.ts';
 import type { LessonView } from '../lesson/step-view.ts';
 import type { SkillsOverview } from '../practice/overview.ts';
+import { seriesModeOf } from '../practice/practice-view.ts';
 import type { ListSource } from './lists/list.ts';
 
 export interface HomeModel extends CommonModel, ListSource {

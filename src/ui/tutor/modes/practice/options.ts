@@ -25,8 +25,5 @@ export interface PracticeOptions {
 
 /** The options that differ between a lesson, an incident and an exercise. */
 export type OwnOptions = Partial<
-  Pick<
-    OpenLessonOptions,
-    'begin' | 'extension' | 'isRefused' | 'linkedStep' | 'onShare' | 'startsAnew' | 'watch'
-  >
+  Pick<OpenLessonOptions, 'begin' | 'extension' | 'isRefused' | 'linkedStep' | 'onShare' | 'startsAnew' | 'watch'>
 >;

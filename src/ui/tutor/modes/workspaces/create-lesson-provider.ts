@@ -164,7 +164,9 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
 /** @returns no options for a lesson that is no project */
 async function asProject({ id, project: data }: Lesson, { openProject }: LessonProviderOptions): Promise<OwnOptions> {
   const project = data && (await openProject?.(id, data));
-  return data && project ? { extension: project, begin: (lesson) => project.begin(lesson, lesson.project ?? data) } : {};
+  return data && project
+    ? { extension: project, begin: (lesson) => project.begin(lesson, lesson.project ?? data) }
+    : {};
 }
 
 /** A pack may have a lesson with the id of an incident. */

@@ -1,7 +1,5 @@
 /** The lessons with the learner's progress in them. The list is read again only when the progress may have changed. */
 
-import { projectOf } from '../project/project-view.ts';
-import { seriesModeOf } from '../practice/practice-view.ts';
 import { byChapter, type Chapter } from '../../../../lessons/format/lesson/course.ts';
 import { incidentId, planAfter, planOfId } from '../../../../lessons/incidents/plan.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
@@ -19,6 +17,8 @@ import type { Onward, TextPage, TextPageView } from '../course/text-page.ts';
 import { courseWords } from '../course/words.ts';
 import { onCallWords } from '../incident/words.ts';
 import type { LessonView } from '../lesson/step-view.ts';
+import { seriesModeOf } from '../practice/practice-view.ts';
+import { projectOf } from '../project/project-view.ts';
 import type { LessonProvider } from './lesson-provider.ts';
 
 export class LessonList {
@@ -67,10 +67,7 @@ export class LessonList {
   }
 
   /** @returns the lesson, page, exercise or incident that follows a finished lesson */
-  after(
-    { id, mode }: LessonView,
-    { arrangement, language }: CommonState & ListState,
-  ): Onward | undefined {
+  after({ id, mode }: LessonView, { arrangement, language }: CommonState & ListState): Onward | undefined {
     const { following } = seriesModeOf({ mode }) ?? {};
     if (following || mode.policy.isAfterExam) return following;
     const plan = planOfId(id);

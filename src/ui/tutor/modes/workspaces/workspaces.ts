@@ -1,6 +1,5 @@
 /** Opens and leaves the workspaces: a lesson, a page of text or the sandbox, each with its cluster and its shell. */
 
-import { controlsOf } from '../project/project-view.ts';
 import type { ReviewRequest } from '../../../../lessons/exam/review.ts';
 import { previewOfIncident } from '../../../../lessons/incidents/ahead/preview.ts';
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
@@ -24,6 +23,7 @@ import type { LessonView } from '../lesson/step-view.ts';
 import { lessonWords } from '../lesson/words.ts';
 import { isSeries } from '../practice/ids.ts';
 import { practiceWords } from '../practice/words.ts';
+import { controlsOf } from '../project/project-view.ts';
 import { projectWords } from '../project/words.ts';
 import { enterWebsite } from '../sandbox/commands.ts';
 import type { Sandbox, SandboxOptions } from '../sandbox/sandbox.ts';

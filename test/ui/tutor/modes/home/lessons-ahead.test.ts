@@ -5,7 +5,7 @@ import { lessonsAhead, prepareAhead } from '../../../../../src/ui/tutor/modes/ho
 import type { HomeModel } from '../../../../../src/ui/tutor/modes/home/model.ts';
 import { fakeLesson, fakeModel } from '../../../ink/fake-cluster.ts';
 import { openTutor } from '../../../ink/open-tutor.ts';
-import { inSeries, inMode } from '../lesson/in-mode.ts';
+import { inMode, inSeries } from '../lesson/in-mode.ts';
 
 const ahead = (model: HomeModel, talk?: string[]) => lessonsAhead(model, (level) => `incident of ${level}`, talk);
 

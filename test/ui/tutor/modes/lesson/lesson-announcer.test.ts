@@ -1,10 +1,10 @@
-import { inMode } from './in-mode.ts';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { LessonAnnouncer } from '../../../../../src/ui/tutor/modes/lesson/lesson-announcer.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
+import { inMode } from './in-mode.ts';
 import { remarked } from './remarks.ts';
 
 interface Setting {

@@ -1,11 +1,11 @@
-import { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
-import { inMode } from './in-mode.ts';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { WrittenLesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { Watch } from '../../../../../src/ui/tutor/modes/lesson/lesson-reload.ts';
 import type { OpenLessonOptions } from '../../../../../src/ui/tutor/modes/lesson/lesson-services.ts';
+import { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
 import { fileExists, goalOf, question, type TinyStep, tinyLesson } from '../../../../lessons/tiny-lesson.ts';
+import { inMode } from './in-mode.ts';
 import { byKind } from './remarks.ts';
 import { tinyTutor } from './tiny-provider.ts';
 
@@ -409,7 +409,11 @@ test.each([false, true])(
     const tutor = tinyTutor(sequence());
     tutor.store.changeLesson('tiny', { done });
     const problem = { cause: 'full' };
-    const project = { ...inMode('project'), viewOf: (view: object) => ({ ...view, title: 'Project' }), keep: () => problem } as never;
+    const project = {
+      ...inMode('project'),
+      viewOf: (view: object) => ({ ...view, title: 'Project' }),
+      keep: () => problem,
+    } as never;
     const { run, type, view } = await tutor.open({ extension: project });
     expect(await type('why')).not.toContain(textFor('en').time.why.answerInShell);
     run.next();
@@ -431,11 +435,14 @@ describe('an exercise', () => {
   );
   const following = { id: 'practice', title: 'next' };
   const asExercise = (kind: 'drill' | 'prediction', mode: 'exercise' | 'placement' = 'exercise') => ({
-    extension: new OpenExercise({ id: 'exercise', skill: 'pods', minutes: 1, lesson: 'tiny', kind }, {
-      place: { series: 'practice', mode, index: 0, count: 1 },
-      explainedBy: 'tiny',
-      end: ({ outcome }: { outcome: string }) => ({ counted: outcome, study: 'Study.', following }),
-    }),
+    extension: new OpenExercise(
+      { id: 'exercise', skill: 'pods', minutes: 1, lesson: 'tiny', kind },
+      {
+        place: { series: 'practice', mode, index: 0, count: 1 },
+        explainedBy: 'tiny',
+        end: ({ outcome }: { outcome: string }) => ({ counted: outcome, study: 'Study.', following }),
+      },
+    ),
   });
 
   test('offers no command and reports nothing at first, and records one result and no lesson', async () => {

@@ -1,10 +1,9 @@
-import type { OwnOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
-import type { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Outcome } from '../../../../../src/lessons/skills/attempt.ts';
 import { EXERCISE_FOLDER } from '../../../../../src/lessons/skills/exercise-yaml.ts';
 import type { TextPage } from '../../../../../src/ui/tutor/modes/course/text-page.ts';
-import type { PracticeOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
+import type { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
+import type { OwnOptions, PracticeOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
 import { PracticeSeries } from '../../../../../src/ui/tutor/modes/practice/practice.ts';
 import { both } from '../../../../support/both-languages.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';
@@ -45,7 +44,11 @@ const exercises = ['logs', 'rollouts', 'services'].map((skill) => ({
 
 function practising(skills: string[], outcome: Outcome = 'unaided') {
   const today = skills.map((skill) => ({ ...tinySkills.find(({ id }) => id === skill)!.exercises[0]!, seed: 1 }));
-  const [opened, place, onPreview] = [[] as (Pick<OpenExercise, 'exercise' | 'frame'> & OwnOptions)[], vi.fn(), vi.fn()];
+  const [opened, place, onPreview] = [
+    [] as (Pick<OpenExercise, 'exercise' | 'frame'> & OwnOptions)[],
+    vi.fn(),
+    vi.fn(),
+  ];
   const practice = new PracticeSeries(
     {
       files: {

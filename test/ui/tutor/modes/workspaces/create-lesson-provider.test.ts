@@ -1,9 +1,9 @@
-import { inMode } from '../lesson/in-mode.ts';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { lessonRecipe } from '../../../../../src/lessons/start/recipe.ts';
 import type { PracticeOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
 import { tinyLesson } from '../../../../lessons/tiny-lesson.ts';
+import { inMode } from '../lesson/in-mode.ts';
 import { tinyTutor } from '../lesson/tiny-provider.ts';
 
 const lessonOf = (id: string, more = {}) =>

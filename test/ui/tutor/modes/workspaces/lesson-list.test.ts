@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { LessonList } from '../../../../../src/ui/tutor/modes/workspaces/lesson-list.ts';
-import { inProject, inSeries, inMode } from '../lesson/in-mode.ts';
+import { inMode, inProject, inSeries } from '../lesson/in-mode.ts';
 
 const route = { number: 2, title: 'Door', after: 's1', offeredBy: ['one'] };
 const listWith = (missing?: string) =>
@@ -22,7 +22,9 @@ test.each([
   ],
   [{ id: 'cafe', isStepDone: false, ...inProject({ stageId: 's1' }) }, 'two', undefined],
 ])('after %j, with the lesson %s missing, the route turns to %j', (view, missing, turn) => {
-  expect(listWith(missing).turnAfter({ ...inMode('lesson'), ...view } as never, { language: 'en' } as never)).toEqual(turn);
+  expect(listWith(missing).turnAfter({ ...inMode('lesson'), ...view } as never, { language: 'en' } as never)).toEqual(
+    turn,
+  );
 });
 
 test.each([
