@@ -48,9 +48,7 @@ const takeCopies = () => ['A copy.'];
 const opened = (run: object) => ({
   workspaces: { replaceIfRefused: () => {}, open: { run: { tick: async () => {}, ...run } } },
 });
-const observing = (hasChanged: boolean) => ({
-  run: { tick: async (onChange: () => void) => hasChanged && onChange() },
-});
+const observing = (hasChanged: boolean) => opened({ tick: async (onChange: () => void) => hasChanged && onChange() });
 
 test.each<[Parts, string[]]>([
   [{}, ['pass 50 15']],
