@@ -1,7 +1,10 @@
 /** Plays a lesson by itself, typing at the prompt as a learner would; the user may type too. */
+
 import { opensEditor } from '../../../../lessons/run/script/demonstration.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
-import type { Tutor } from '../../app/tutor.ts';
+import type { Channel } from '../../core/channel.ts';
+import type { NoteHost } from './note-host.ts';
+import type { LessonModel } from './step.ts';
 import { isLastPage, isUnanswered } from './step.ts';
 
 const tickMs = 60;
@@ -12,7 +15,7 @@ const maxTicks = 250;
 /** Time after which a command of a demo is interrupted. One that may still end, such as a slow rollout, gets more. */
 const maxBusyTicks = { endless: 150, blocked: 250, polls: 2_000, ends: 2_000 };
 
-export function autoplay(tutor: Tutor): void {
+export function autoplay(tutor: Channel<LessonModel>, open: Pick<NoteHost, 'run' | 'shell'>): void {
   let place = '';
   let stepIndex = -1;
   let wait = 0;
@@ -22,7 +25,7 @@ export function autoplay(tutor: Tutor): void {
   let commands: readonly string[] = [];
   const typed = new Set<string>();
   setInterval(() => {
-    const { run, shell, state } = tutor;
+    const [run, shell, { state }] = [open.run(), open.shell(), tutor];
     const { lesson, reading } = state;
     if (!lesson || !run || !shell) return;
     if (place !== `${lesson.stepIndex} ${reading.page}`) {
@@ -63,6 +66,6 @@ export function autoplay(tutor: Tutor): void {
       );
     else if (lesson.isStepDone && !lesson.isFinished) tutor.give('nextStep');
     if (key === 'enter' || key === undefined) wait = minTicks;
-    tutor.view.onChange();
+    tutor.onChange();
   }, tickMs);
 }

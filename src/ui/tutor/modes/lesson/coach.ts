@@ -1,11 +1,11 @@
 /** Remarks on the lines that the learner runs, and remembers what it has explained. */
 
+import { type Watcher, Watchers } from '../../../../lessons/run/watchers.ts';
 import { HOME } from '../../../../shell/laptop/home/real-files.ts';
 import { baseName } from '../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
 import { cells } from '../../../words/line.ts';
-import type { Tutor } from '../../app/tutor.ts';
-import type { ViewModel } from '../../app/views/view-model.ts';
+import type { Channel } from '../../core/channel.ts';
 import { readWord } from '../../core/tutor-words.ts';
 import { type Advice, adviceOf, afterTrial, INTERRUPTED, needsTrial, type Remark } from '../../prompt/coach/advice.ts';
 import { code, namesIn } from '../../prompt/coach/evidence.ts';
@@ -29,8 +29,22 @@ import { continuedPrompt, placeOf, shellPrompt, wayTo } from '../../prompt/shell
 import type { EndedLine, ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../prompt/text-editor/document.ts';
 import { knownLessons } from '../course/known-lessons.ts';
+import type { ListState } from '../course/list-state.ts';
+import type { LessonEvent } from './lesson.machine.ts';
+import type { LessonRun } from './lesson-run.ts';
+import type { NoteHost } from './note-host.ts';
+import type { LessonModel } from './step.ts';
 import { isUnanswered } from './step.ts';
 import { wayOutOf } from './way-out.ts';
+
+interface CoachModel extends LessonModel {
+  readonly state: LessonModel['state'] & Pick<ListState, 'arrangement'>;
+}
+
+interface CoachedLine extends EndedLine {
+  /** The index of the step's command that the line was taken for. */
+  readonly index: number | undefined;
+}
 
 /** What the coach remembers of one shell. */
 interface Memory {
@@ -72,8 +86,12 @@ const mostRemarks = 20;
 const mostLines = 50;
 
 /** Helps a learner who is lost. */
-export class Coach {
-  readonly #tutor: Tutor;
+export class Coach implements Watcher<CoachedLine> {
+  /** The prompt reports to it. It lasts through all lessons and the sandbox, and its commands are whole lines. */
+  readonly watchers = new Watchers<CoachedLine>();
+  readonly #tutor: Channel<CoachModel, LessonEvent>;
+  readonly #host: NoteHost;
+  readonly #hasToDoLine: boolean;
   readonly #memories = new WeakMap<ShellPane, Memory>();
   /** Ids of the states that were explained since the start. */
   readonly #explained = new Set<string>();
@@ -82,16 +100,18 @@ export class Coach {
   #refusedFile: RefusedFile | undefined;
   /** A line has ended, and its own remark comes before any other. */
   #isJudging = false;
-  /** The advice that is being tried in a copy of the cluster. The next line outdates it. */
-  #onTrial: Advice | undefined;
 
-  constructor(tutor: Tutor) {
+  /** @param hasToDoLine  a line above the prompt names the way out of an unfinished command. The page has a button instead */
+  constructor(tutor: Channel<CoachModel, LessonEvent>, host: NoteHost, hasToDoLine: boolean) {
     this.#tutor = tutor;
+    this.#host = host;
+    this.#hasToDoLine = hasToDoLine;
+    this.watchers.add(this);
   }
 
   /** The remark on the last line is still to come. */
   get isTrying(): boolean {
-    return this.#onTrial !== undefined;
+    return this.watchers.awaitsResult;
   }
 
   /** @returns the meaning of a word that the glossary lacks, such as a pod's state, Markdown */
@@ -109,17 +129,15 @@ export class Coach {
   }
 
   /** Notes the laptop's files before the line can change them. */
-  beforeLine(): void {
-    const { cluster, shell } = this.#tutor;
-    this.#onTrial = undefined;
+  commandBegan(): void {
+    const [{ cluster }, shell] = [this.#tutor, this.#host.shell()];
     if (shell && cluster.facts && this.#tutor.model().policy.hasCoach)
       this.#memoryOf(shell, cluster.facts).past.beforeLine(cluster.facts);
   }
 
-  /** @param index  of the step's command that the line was taken for */
-  afterLine(ended: EndedLine, index: number | undefined): void {
+  commandEnded({ index, ...ended }: CoachedLine): void {
     const tutor = this.#tutor;
-    const { cluster, shell } = tutor;
+    const [{ cluster }, shell, run] = [tutor, this.#host.shell(), this.#host.run()];
     const { policy } = tutor.model();
     if (!shell || !cluster.facts || !policy.hasCoach) {
       tutor.refresh();
@@ -129,7 +147,7 @@ export class Coach {
     // A project's files are applied by `try`.
     if (policy.grading !== 'onTry') memory.past.compareFiles(cluster.facts);
     this.#readStep(memory);
-    const situation = situationOf(ended, tutor, cluster.facts, memory);
+    const situation = situationOf(ended, tutor.model(), run, cluster.facts, memory);
     const { hasFailed, line, output, place } = situation;
     memory.past.findEmptied(cluster.facts, ended.line, hasFailed);
     const { commands = [], hosts = [] } = tutor.state.lesson ?? {};
@@ -155,10 +173,10 @@ export class Coach {
     this.#refusedFile = refusedFileOf(situation) ?? this.#refusedFile;
     memory.past.addOutput(output, line);
     // This warning waits for no trial, which the next line would cancel. A project reports its own files.
-    const warning = isOwn && !tutor.project ? aboutEmptied(situation) : undefined;
+    const warning = isOwn && policy.grading !== 'onTry' ? aboutEmptied(situation) : undefined;
     if (warning) this.#tell(shell, memory, warning, true);
     if (!isSentence(line)) memory.stepLines = [...memory.stepLines, line].slice(-mostLines);
-    if (remark) this.#tryAndAdvise(shell, situation, adviceOf(remark)).catch(tutor.options.onBug);
+    if (remark) this.#tryAndAdvise(shell, situation, adviceOf(remark)).catch(tutor.onBug);
     else if (!isUnread && line !== '') this.#explainOutput(shell, situation, ended);
   }
 
@@ -177,19 +195,17 @@ export class Coach {
 
   /** The prompt does not wait for the trial. */
   async #tryAndAdvise(shell: ShellPane, situation: Situation, advice: Advice): Promise<void> {
-    const tutor = this.#tutor;
-    const { run } = tutor;
+    const run = this.#host.run();
     if (!run || !needsTrial(advice)) return this.#advise(shell, situation, advice);
-    const step = tutor.state.lesson?.stepIndex;
-    this.#onTrial = advice;
-    try {
-      const tried = await afterTrial(advice, situation, async (lines) => run.tryInCopy?.(lines));
-      if (!tried || this.#onTrial !== advice || tutor.shell !== shell || tutor.state.lesson?.stepIndex !== step) return;
-      this.#advise(shell, situation, tried);
-      tutor.folding.makeRoomForLastCommand();
-    } finally {
-      if (this.#onTrial === advice) this.#onTrial = undefined;
-    }
+    return this.watchers.start({
+      outdatedBy: ['commandBegan', 'stepOpened'],
+      run: () => afterTrial(advice, situation, async (lines) => run.tryInCopy?.(lines)),
+      keep: (tried) => {
+        if (!tried || this.#host.shell() !== shell) return;
+        this.#advise(shell, situation, tried);
+        this.#host.folding.makeRoomForLastCommand();
+      },
+    });
   }
 
   #advise(shell: ShellPane, situation: Situation, advice: Advice): void {
@@ -203,12 +219,12 @@ export class Coach {
       !lesson.isStepDone &&
       isHint(advice, situation, isSentence(situation.line), memory.stepLines)
     )
-      this.#tutor.run?.noteAdvice?.();
+      this.#host.run()?.noteAdvice?.();
   }
 
   /** Explains the states that had to wait for an answer, or the state that a goal names. */
-  afterChange(): void {
-    const { shell } = this.#tutor;
+  goalsChecked(): void {
+    const shell = this.#host.shell();
     const { cluster, lesson, policy, state } = this.#tutor.model();
     if (!shell || shell.terminal.isBusy || this.#isJudging || this.isTrying || !policy.hasCoach || !cluster.facts)
       return;
@@ -251,7 +267,7 @@ export class Coach {
     const tutor = this.#tutor;
     const key = `coach ${this.#noteCount++}`;
     shell.tell({ key, tone: 'hint', markdown: `**${coachWords[tutor.state.language].title}:** ${markdown}` });
-    if (!mayScroll && (tutor.view.overflow?.(tutor.model()).above ?? 0) > 0) {
+    if (!mayScroll && this.#host.isOverflowing()) {
       shell.takeBack(key);
       if (cells(markdown.replaceAll('`', '')) > tutor.state.width - 3) return false;
       tutor.send({ type: 'message.shown', message: markdown });
@@ -265,8 +281,8 @@ export class Coach {
   /** Tells the first of the explanations that the learner has not had yet. */
   #explain(shell: ShellPane, memory: Memory, candidates: readonly Explanation[]): void {
     const { lesson } = this.#tutor.state;
-    const { lessons } = this.#tutor.options;
-    const isNew = ({ id }: Explanation) => !this.#explained.has(id) && !lessons.explained?.().includes(id);
+    const progress = this.#host.progress();
+    const isNew = ({ id }: Explanation) => !this.#explained.has(id) && !progress.explained?.().includes(id);
     // The meaning of a state may be the answer. A step that names a state, or has introduced a term in bold, explains it itself.
     const mayAnswer = lesson?.hasQuestionAhead || isOpenExercise(this.#tutor.model());
     const isTaught = (id: string) =>
@@ -275,7 +291,7 @@ export class Coach {
     const first = candidates.filter(isNew).find(isDue);
     if (!first || !this.#tell(shell, memory, first.markdown, false)) return;
     this.#explained.add(first.id);
-    lessons.keepExplained?.(first.id);
+    progress.keepExplained?.(first.id);
   }
 
   /** After a line that needs no remark: reminds of a file that was not applied, or explains a state in the output. */
@@ -286,7 +302,7 @@ export class Coach {
     const reminder = isLooking && memory.past.isReminderDue ? aboutUnapplied(situation) : undefined;
     if (reminder !== undefined) {
       memory.past.isReminderDue = false;
-      this.#tryAndAdvise(shell, situation, reminder).catch(this.#tutor.options.onBug);
+      this.#tryAndAdvise(shell, situation, reminder).catch(this.#tutor.onBug);
       return;
     }
     const notice = hasFailed ? undefined : errorIn(situation);
@@ -302,9 +318,7 @@ export class Coach {
   #aboutUnread(situation: Situation, { prompt }: EndedLine, shell: ShellPane): Remark | undefined {
     const tutor = this.#tutor;
     const { language, line } = situation;
-    // The page has a button instead of the line above the prompt, so a remark says what is open.
-    const hasToDoLine = tutor.view.overflow !== undefined || tutor.view.echo !== undefined;
-    if (shellPrompt.test(prompt) && !hasToDoLine) return wayOutOf(tutor.model())?.markdown;
+    if (shellPrompt.test(prompt) && !this.#hasToDoLine) return wayOutOf(tutor.model())?.markdown;
     if (shellPrompt.test(prompt)) return isSentence(line) ? aboutPlainWords(situation) : undefined;
     const word = readWord(line)?.word;
     const words = coachWords[language];
@@ -323,13 +337,18 @@ export class Coach {
 }
 
 /** An exercise asks the learner to look, so nothing may do that for them. */
-function isOpenExercise({ lesson, policy }: ViewModel): boolean {
+function isOpenExercise({ lesson, policy }: CoachModel): boolean {
   return policy.withholdsScene && lesson?.isSolved === false;
 }
 
-function situationOf(ended: EndedLine, tutor: Tutor, cluster: ClusterFacts, memory: Memory): Situation {
+function situationOf(
+  ended: EndedLine,
+  model: CoachModel,
+  run: LessonRun | undefined,
+  cluster: ClusterFacts,
+  memory: Memory,
+): Situation {
   const { exitCode, line, output, prompt } = ended;
-  const model = tutor.model();
   const { lesson, policy, state } = model;
   const place = placeOf(prompt, cluster.machines());
   const start =
@@ -355,7 +374,7 @@ function situationOf(ended: EndedLine, tutor: Tutor, cluster: ClusterFacts, memo
     task: {
       words: memory.taskWords,
       offered: lesson?.commands ?? [],
-      solution: lesson?.kind === 'do' && !lesson.isStepDone ? (tutor.run?.autoplay.commands ?? []) : [],
+      solution: lesson?.kind === 'do' && !lesson.isStepDone ? (run?.autoplay.commands ?? []) : [],
       isSearch: isSecret || isOpenExercise(model) || lesson?.question?.isOpen === true,
     },
     past: memory.past,

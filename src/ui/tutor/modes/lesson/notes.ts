@@ -4,7 +4,6 @@ import type { Recheck } from '../../../../lessons/run/recheck.ts';
 import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { literal, quoted } from '../../../words/markdown.ts';
-import type { Text } from '../../app/text/text.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
 import { learningWords } from './learning-words.ts';
 import { reviewWords } from './review-words.ts';
@@ -12,29 +11,37 @@ import type { LessonView } from './step-view.ts';
 import type { QuestionView, VerdictView } from './task-view.ts';
 import { lessonWords } from './words.ts';
 
+export interface LessonNote extends Note {
+  readonly key: string;
+  /** It is taken off the screen when it no longer applies, as after `undo`. */
+  readonly isTakenBack?: true;
+}
+
 /** @returns all that there is to say about the lesson now, oldest first; a note's key tells whether it was said already */
-export function notesOn(lesson: LessonView, text: Text): readonly Note[] {
+export function notesOn(lesson: LessonView, language: Language): readonly LessonNote[] {
   const { hints, question, solution, ticket, verdicts } = lesson;
-  const { learning } = text;
+  const learning = learningWords[language];
   return [
     ...(lesson.holdsClock ? [{ key: 'clock', tone: 'info', markdown: learning.clockHeld } as const] : []),
-    ...hints.map((hint): Note => ({ key: `hint ${hint}`, tone: 'hint', markdown: titled(text.lesson.hint, hint) })),
-    ...(solution.length > 0 ? [solutionNote(lesson, text.language)] : []),
-    ...verdicts.map((verdict) => verdictNote(verdict, text)),
-    ...(question ? replyNotes(question, lesson.stepIndex, text) : []),
+    ...hints.map(
+      (hint): LessonNote => ({ key: `hint ${hint}`, tone: 'hint', markdown: titled(lessonWords[language].hint, hint) }),
+    ),
+    ...(solution.length > 0 ? [solutionNote(lesson, language)] : []),
+    ...verdicts.map((verdict) => verdictNote(verdict, language)),
+    ...(question ? replyNotes(question, lesson.stepIndex, language) : []),
     ...(ticket?.news ? [{ key: `news ${ticket.news}`, tone: 'right', markdown: ticket.news } as const] : []),
     ...remarksOf(lesson, 'aside').map(
-      (remark): Note => ({ key: `remark ${remark}`, tone: 'remark', markdown: titled(learning.remark, remark) }),
+      (remark): LessonNote => ({
+        key: `remark ${remark}`,
+        tone: 'remark',
+        markdown: titled(learning.remark, remark),
+        isTakenBack: true,
+      }),
     ),
   ];
 }
 
-/** Whether a note is taken off the screen when it no longer applies, as after `undo`. */
-export function isTakenBack(key: string): boolean {
-  return /^(remark|doubt|recheck)/.test(key);
-}
-
-export function changesNote(entries: readonly string[], language: Language): Note {
+export function changesNote(entries: readonly string[], language: Language): LessonNote {
   const list = entries.map(literal).join('  \n');
   return {
     key: 'changes',
@@ -43,19 +50,21 @@ export function changesNote(entries: readonly string[], language: Language): Not
   };
 }
 
-export function solutionNote({ offersRestart, solution: commands }: LessonView, language: Language): Note {
+export function solutionNote({ offersRestart, solution: commands }: LessonView, language: Language): LessonNote {
   if (offersRestart)
     return { key: 'solution after restart', tone: 'hint', markdown: reviewWords[language].needsRestart };
   const markdown = `**${learningWords[language].solution}:**\n\n${commandBlock(commands)}`;
   return { key: `solution ${commands.join('; ')}`, tone: 'hint', markdown };
 }
 
+export const RECHECK = { key: 'recheck', isTakenBack: true } as const;
+
 /** The command that shows the outcome, with what it prints now. It says "change", because a last task may break something. */
-export function recheckNote({ command, output }: Recheck, { lesson }: Text): Note {
+export function recheckNote({ command, output }: Recheck, language: Language): LessonNote {
   return {
-    key: 'recheck',
+    ...RECHECK,
     tone: 'right',
-    markdown: `**${lesson.afterChange}** ${quoted(`$ ${command}`)}`,
+    markdown: `**${lessonWords[language].afterChange}** ${quoted(`$ ${command}`)}`,
     output: output.trimEnd().split('\n'),
   };
 }
@@ -68,7 +77,8 @@ function titled(title: string, markdown: string): string {
   return `**${title}:**${/^(```|~~~|[-*>] |\d+\. )/.test(markdown) ? '\n\n' : ' '}${markdown}`;
 }
 
-function verdictNote(verdict: VerdictView, { learning }: Text): Note {
+function verdictNote(verdict: VerdictView, language: Language): LessonNote {
+  const learning = learningWords[language];
   const { isPrediction, chosen, answer, isRight, question, reply, seen, step, unmarked } = verdict;
   const key = `verdict ${step} ${chosen} ${answer}`;
   const asked = question === undefined ? '' : `${question}  \n`;
@@ -80,15 +90,19 @@ function verdictNote(verdict: VerdictView, { learning }: Text): Note {
   return { key, tone: isRight ? 'right' : 'wrong', markdown: `${asked}${marked}${evidence}` };
 }
 
-function replyNotes({ answer, chosen, options, reply, seen }: QuestionView, step: number, text: Text): readonly Note[] {
-  const { learning } = text;
+function replyNotes(
+  { answer, chosen, options, reply, seen }: QuestionView,
+  step: number,
+  language: Language,
+): readonly LessonNote[] {
+  const learning = learningWords[language];
   const textOf = (option: string) => options.find(({ id }) => id === option)?.text ?? '';
   if (chosen === undefined) return [];
   if (answer !== undefined) {
     const verdict = { step, isPrediction: seen === undefined, chosen: textOf(chosen), answer: textOf(answer) };
-    return [verdictNote({ ...verdict, isRight: chosen === answer, reply, seen: seen ?? '' }, text)];
+    return [verdictNote({ ...verdict, isRight: chosen === answer, reply, seen: seen ?? '' }, language)];
   }
   if (seen === undefined) return [];
   const markdown = seen === '' ? learning.noWitness : `${reply ? `${reply} ` : ''}${learning.doubt} ${quoted(seen)}`;
-  return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', markdown }];
+  return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', markdown, isTakenBack: true }];
 }

@@ -1,8 +1,9 @@
 /** The text above the prompt while the tutor's words and Enter do not reach the tutor. */
-import type { ViewModel } from '../../app/views/view-model.ts';
+
 import { openingIn } from '../../prompt/coach/open-input.ts';
 import { coachWords } from '../../prompt/coach/words.ts';
 import { continuedPrompt, shellPrompt } from '../../prompt/shell/place.ts';
+import type { LessonModel } from './step.ts';
 
 export interface WayOut {
   readonly kind: 'wayOut';
@@ -12,9 +13,8 @@ export interface WayOut {
   readonly key: 'ctrl+c' | 'ctrl+d';
 }
 
-export function wayOutOf(model: ViewModel): WayOut | undefined {
-  const { overlay, state, terminal } = model;
-  if (!terminal || !model.policy.hasCoach || overlay === 'editor') return undefined;
+export function wayOutOf({ overlay, policy, state, terminal }: LessonModel): WayOut | undefined {
+  if (!terminal || !policy.hasCoach || overlay === 'editor') return undefined;
   const words = coachWords[state.language];
   const way = (markdown: string, label: string, key: WayOut['key'] = 'ctrl+c'): WayOut => ({
     kind: 'wayOut',

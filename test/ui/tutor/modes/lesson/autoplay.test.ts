@@ -5,6 +5,7 @@ import { autoplay } from '../../../../../src/ui/tutor/modes/lesson/autoplay.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { stubTutor } from '../../stub-tutor.ts';
 import { inMode } from './in-mode.ts';
+import { noteHostOf } from './note-host.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -16,7 +17,7 @@ function play(step: object, commands: string[] = [], { isPlaying = false, outloo
     cluster: { slowly: { isPlaying }, shell: () => ({ outlook: () => outlook }) },
     shell: { terminal: {}, press: (name: string) => spy(name)(), interrupt: spy('interrupt') },
   }));
-  autoplay(tutor);
+  autoplay(tutor, noteHostOf(tutor));
   const after = (ticks: number) => {
     vi.advanceTimersByTime(60 * ticks);
     return calls.splice(0);

@@ -12,6 +12,7 @@ import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { clusterWith, notFound } from '../../prompt/coach/situations.ts';
 import { type Parts, settle, stubTutor } from '../../stub-tutor.ts';
 import { inMode } from './in-mode.ts';
+import { noteHostOf } from './note-host.ts';
 
 const home = 'me@laptop:~$ ';
 const { states } = words;
@@ -38,18 +39,24 @@ function open(lesson: object = {}, parts: Parts = {}) {
     folding: { makeRoomForLastCommand: () => {} },
     ...parts,
   }));
-  const coach = new Coach(tutor);
+  const coach = new Coach(tutor, noteHostOf(tutor), 'overflow' in tutor.view || 'echo' in tutor.view);
   /** @returns what the coach has done since the last call */
   const heard = async () => {
     await settle();
     return calls.splice(0);
   };
   const end = ({ after = home, writes, ...ended }: Line) => {
-    coach.beforeLine();
+    coach.watchers.commandBegan(ended.line);
     if (writes !== undefined) files['laptop /root/a.yaml'] = writes;
     tutor.shell!.terminal.prompt = after;
     const index = tutor.state.lesson!.commands.indexOf(ended.line);
-    coach.afterLine({ prompt: home, output: '', exitCode: 0, ...ended }, index < 0 ? undefined : index);
+    coach.watchers.commandEnded({
+      prompt: home,
+      output: '',
+      exitCode: 0,
+      ...ended,
+      index: index < 0 ? undefined : index,
+    });
   };
   const run = (line: Line) => {
     end(line);
@@ -58,7 +65,7 @@ function open(lesson: object = {}, parts: Parts = {}) {
   const change = (changes: object, seconds = 0) => {
     clock.atUs += seconds * 1_000_000;
     Object.assign(tutor.state.lesson!, changes);
-    coach.afterChange();
+    coach.watchers.goalsChecked();
     return heard();
   };
   return { change, coach, end, heard, run, tutor };
@@ -226,7 +233,7 @@ test.each<[string, Parts, Line[], unknown[]]>([
   ['an exam has no coach', under('exam'), [fails('sh a')], []],
   ['an exercise explains no state', under('exercise'), [prints('ls', pending)], []],
   ['a project reminds of no file', under('project'), [edit, list], []],
-  ['and reports its own files', { project: {} }, [edit, { line: 'true > a.yaml', writes: '' }], []],
+  ['and reports its own files', under('project'), [edit, { line: 'true > a.yaml', writes: '' }], []],
   [
     'a state is explained once in all runs',
     { options: { lessons: { explained: () => ['Pending'] } } },
@@ -288,8 +295,8 @@ const typo = fails('kubectl get podz', 'error');
 
 test.each<[string, (coached: ReturnType<typeof open>) => unknown, string[]]>([
   ['nothing happens', () => {}, [said.didYouMean('`kubectl get pods`')]],
-  ['the next line begins', ({ coach }) => coach.beforeLine(), []],
-  ['the step changes', ({ tutor }) => Object.assign(tutor.state.lesson!, { stepIndex: 3 }), []],
+  ['the next line begins', ({ coach }) => coach.watchers.commandBegan('ls'), []],
+  ['the step changes', ({ coach }) => coach.watchers.stepOpened(), []],
   ['the shell is left', ({ tutor }) => Object.assign(tutor, { shell: undefined }), []],
 ])('if %s while a correction is tried, the coach says what is still of use', async (_, meanwhile, expected) => {
   const coached = open();

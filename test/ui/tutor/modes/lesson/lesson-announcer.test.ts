@@ -1,6 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { LessonAnnouncer } from '../../../../../src/ui/tutor/modes/lesson/lesson-announcer.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
@@ -8,6 +7,7 @@ import { remarked } from './remarks.ts';
 
 interface Setting {
   readonly view?: object;
+  readonly isOverflowing?: boolean;
   readonly project?: readonly object[];
   readonly hidesText?: boolean;
   readonly explained?: readonly string[];
@@ -15,27 +15,41 @@ interface Setting {
 }
 
 /** `after` returns what the announcer does when the lesson has these fields. */
-function announcing({ view = {}, project, hidesText = false, explained = [], policy = POLICIES.lesson }: Setting = {}) {
-  const [log, text] = [[] as string[], textFor('en')];
+function announcing({
+  view = {},
+  isOverflowing,
+  project,
+  hidesText = false,
+  explained = [],
+  policy = POLICIES.lesson,
+}: Setting = {}) {
+  const log: string[] = [];
   let lesson = fakeLesson;
-  const announcer = new LessonAnnouncer({
-    view,
-    state: { language: 'en' },
-    text: () => text,
-    model: () => ({ lesson, policy, state: { language: 'en' }, text }),
-    options: { lessons: { explained: () => explained, keepExplained: (id: string) => log.push(`keep ${id}`) } },
-    run: { recheck: async () => ({ command: 'ls', output: '' }), project: project && { takeNotes: () => project } },
-    shell: {
-      tell: ({ key, tone }: { key?: string; tone: string }) => log.push(key ?? tone),
-      takeBack: (key: string) => log.push(`take back ${key}`),
-    },
+  const shell = {
+    tell: ({ key, tone }: { key?: string; tone: string }) => log.push(key ?? tone),
+    takeBack: (key: string) => log.push(`take back ${key}`),
+  };
+  const state = { language: 'en' };
+  const host = {
+    isOverflowing: () => isOverflowing,
+    progress: () => ({ explained: () => explained, keepExplained: (id: string) => log.push(`keep ${id}`) }),
+    run: () => ({
+      recheck: async () => ({ command: 'ls', output: '' }),
+      project: project && { takeNotes: () => project },
+    }),
+    shell: () => shell,
     folding: {
       hidesText: () => hidesText,
       reply: () => log.push('reply'),
       makeRoomFor: () => log.push('room'),
       makeRoomForLastCommand: () => log.push('room for command'),
     },
-  } as never);
+  };
+  const announcer = new LessonAnnouncer(
+    { state, model: () => ({ lesson, policy, state }) } as never,
+    host as never,
+    view,
+  );
   async function after(fields: object, isNewStep = false) {
     lesson = { ...fakeLesson, hints: [], changeLog: [], ...fields };
     announcer.announce(isNewStep);
@@ -85,15 +99,14 @@ test('the recheck is printed once after the repair, and taken back with it', asy
 });
 
 const [plain, repeating] = [{ key: 'plain' }, { key: 'repeating', repeatsText: true }];
-const overflowing = { overflow: () => ({ above: 1 }) };
 
 test.each<[Setting, boolean, string[]]>([
   [{ project: [] }, false, []],
-  [{ project: [plain], view: overflowing }, false, ['plain', 'room for command']],
+  [{ project: [plain], isOverflowing: true }, false, ['plain', 'room for command']],
   [{ project: [plain, repeating] }, true, ['plain']],
   [{ project: [repeating], hidesText: true }, true, ['repeating']],
   [
-    { project: [plain, repeating], view: overflowing },
+    { project: [plain, repeating], isOverflowing: true },
     true,
     ['plain', 'take back explanation', 'hint', 'room for command'],
   ],

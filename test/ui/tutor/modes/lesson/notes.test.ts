@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changesNote, isTakenBack, notesOn, recheckNote } from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
+import { changesNote, notesOn, recheckNote } from '../../../../../src/ui/tutor/modes/lesson/notes.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import { literal } from '../../../../../src/ui/words/markdown.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
@@ -16,7 +16,7 @@ const asked = (question: object) => ({ question: { options, ...question } });
 const judged = (verdict: object) => ({
   verdicts: [{ step: 1, chosen: 'DNS', answer: 'Labels', seen: '', ...verdict }],
 });
-const notesAfter = (changes: object) => notesOn({ ...fakeLesson, hints: [], ...changes } as LessonView, text);
+const notesAfter = (changes: object) => notesOn({ ...fakeLesson, hints: [], ...changes } as LessonView, 'en');
 
 test.each([
   [{ holdsClock: true }, 'info', learning.clockHeld],
@@ -53,8 +53,8 @@ test('a verdict that is not marked only names the answer', () => {
 
 test('only remarks, doubts and the outcome are taken back', () => {
   const notes = notesAfter({ hints: ['a'], ...asked({ chosen: 'a', seen: '' }), ...remarked('aside', 'b') });
-  const recheck = recheckNote({ command: 'ls', output: 'a\nb\n' }, text);
-  expect([...notes, recheck].map(({ key }) => isTakenBack(key!))).toEqual([false, true, true, true]);
+  const recheck = recheckNote({ command: 'ls', output: 'a\nb\n' }, 'en');
+  expect([...notes, recheck].map(({ isTakenBack = false }) => isTakenBack)).toEqual([false, true, true, true]);
   expect(recheck.output).toEqual(['a', 'b']);
 });
 
