@@ -7,7 +7,7 @@ import type { Note } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { learningWords } from './learning-words.ts';
 import type { NoteHost } from './note-host.ts';
-import { changesNote, isTakenBack, notesOn, recheckNote } from './notes.ts';
+import { changesNote, type LessonNote, notesOn, RECHECK, recheckNote } from './notes.ts';
 import type { LessonModel } from './step.ts';
 import { termsToExplain } from './step-markdown.ts';
 
