@@ -101,7 +101,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
       terminal.onResize(resize);
       terminal.onResume(resize);
       if (options.talk) startTalk(tutor, options.talk).catch(options.onBug);
-      else if (options.isAuto) autoplay(tutor);
+      else if (options.isAuto) autoplay(tutor, tutor.noteHost);
       until(() => !model().isLoading)
         .then(loadLazyFilesAhead)
         .catch(options.onBug);

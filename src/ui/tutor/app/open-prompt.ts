@@ -112,7 +112,7 @@ export function openPrompt(
       clockBefore = tutor.cluster.clock();
       // The choices come from the lesson's solutions too.
       if (pane.terminal.choices) run()?.noteOffer?.(line);
-      coach?.beforeLine();
+      coach?.watchers.commandBegan(line);
       parts.expectReplay();
       // A line within an unfinished command does not run.
       const isRead = pane.terminal.prompt !== continuedPrompt;
@@ -132,7 +132,7 @@ export function openPrompt(
       if (ranUs >= 1_000_000 && tutor.model().policy.hasNotes)
         tutor.say(tutor.model().text.clock.ranFor((ranUs / 1_000_000).toFixed(1)));
       const index = running?.step === tutor.state.lesson?.stepIndex ? running?.index : undefined;
-      if (coach) coach.afterLine(ended, index);
+      if (coach) coach.watchers.commandEnded({ ...ended, index });
       else tutor.refresh();
       folding.makeRoomForLastCommand();
     },

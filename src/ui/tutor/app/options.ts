@@ -11,7 +11,7 @@ import type { WorkspaceOptions } from '../modes/workspaces/workspaces.ts';
 import type { Tutor } from './tutor.ts';
 
 export interface TutorOptions extends ExamOptions, SandboxOptions, WorkspaceOptions {
-  readonly createCoach?: (tutor: Tutor) => Coach;
+  readonly createCoach?: (...parts: ConstructorParameters<typeof Coach>) => Coach;
   readonly language: Language;
   /** Called when the user switches the language. */
   readonly onLanguage?: ((language: Language) => void) | undefined;

@@ -160,7 +160,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
       return farewellLines({ ...now, before, exam, language, ownIds: store.ownIds }, command);
     },
     platform,
-    createCoach: (tutor) => new Coach(tutor),
+    createCoach: (...parts) => new Coach(...parts),
     language,
     onLanguage: (chosen) => {
       language = chosen;

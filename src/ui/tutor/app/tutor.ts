@@ -19,6 +19,7 @@ import type { Coach } from '../modes/lesson/coach.ts';
 import { withOutcomeOf } from '../modes/lesson/held-outcome.ts';
 import { LessonAnnouncer } from '../modes/lesson/lesson-announcer.ts';
 import type { LessonRun } from '../modes/lesson/lesson-run.ts';
+import type { NoteHost } from '../modes/lesson/note-host.ts';
 import { isOtherStep } from '../modes/lesson/step.ts';
 import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { ProjectControls } from '../modes/project/project-view.ts';
@@ -61,7 +62,14 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     endBriefing: () => this.send({ type: 'band.changed', band: 'step' }),
     redraw: () => this.view.hasRoomFor && this.#dispatch({ type: 'frame.requested' }),
   });
-  readonly announcer: LessonAnnouncer = new LessonAnnouncer(this);
+  readonly noteHost: NoteHost = {
+    shell: () => this.shell,
+    run: () => this.run,
+    folding: this.folding,
+    isOverflowing: () => Boolean(this.view.overflow?.(this.model()).above),
+    progress: () => this.options.lessons,
+  };
+  readonly announcer: LessonAnnouncer;
   readonly coach: Coach | undefined;
   readonly onChange = (): void => this.view.onChange();
   readonly onBug = (error: unknown): void => this.options.onBug(error);
@@ -77,6 +85,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   constructor(options: TutorOptions, view: ViewPort) {
     this.#options = options;
     this.view = view;
+    this.announcer = new LessonAnnouncer(this, this.noteHost, view);
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
     this.workspaces = new Workspaces(this, {
@@ -104,7 +113,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     this.actor.subscribe({ error: options.onBug });
     this.actor.start();
     this.#commands = { ...createCommands(this), ...view.commands };
-    this.coach = options.createCoach?.(this);
+    this.coach = options.createCoach?.(this, this.noteHost, Boolean(view.overflow ?? view.echo));
   }
 
   get options(): TutorOptions {
@@ -223,8 +232,10 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     // A step about the trace shows it from the learner's last change on.
     const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
     this.#dispatch({ type: 'lesson.changed', lesson, pages, trace: opensTrace ? lastChange(this.cluster) : undefined });
-    this.announcer.announce(isOtherStep(before.lesson, lesson));
-    this.coach?.afterChange();
+    const isNewStep = isOtherStep(before.lesson, lesson);
+    this.announcer.announce(isNewStep);
+    if (isNewStep) this.coach?.watchers.stepOpened();
+    this.coach?.watchers.goalsChecked();
     return true;
   }
 

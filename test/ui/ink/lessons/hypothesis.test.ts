@@ -9,7 +9,6 @@ import { createRun } from '../../../../src/lessons/run/run.ts';
 import { enter, type Prepared, prepare } from '../../../../src/lessons/start/prepare.ts';
 import { canBeSeen } from '../../../../src/lessons/verify/prove-texts.ts';
 import { typistsFor } from '../../../../src/lessons/verify/typist.ts';
-import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { viewOf } from '../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
 import { notesOn } from '../../../../src/ui/tutor/modes/lesson/notes.ts';
 import { fakeLesson } from '../fake-cluster.ts';
@@ -31,7 +30,7 @@ const atTheQuestion = () => {
   return run;
 };
 const reads = (run: LessonPlay) =>
-  notesOn({ ...fakeLesson, ...viewOf(run, run.state.stepIndex, 'en') }, textFor('en'))
+  notesOn({ ...fakeLesson, ...viewOf(run, run.state.stepIndex, 'en') }, 'en')
     .map(({ markdown }) => markdown)
     .join('\n');
 const type = (run: LessonPlay, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);

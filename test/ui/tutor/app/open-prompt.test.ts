@@ -109,7 +109,9 @@ test.each<[Parts, boolean]>([
 test("the coach learns which of the step's commands has ended, unless the step or the shell has changed", async () => {
   const indexesAfter = async (changes: object) => {
     const indexes: unknown[] = [];
-    const coach = { beforeLine: () => {}, afterLine: (_: unknown, index: unknown) => indexes.push(index) };
+    const coach = {
+      watchers: { commandBegan() {}, commandEnded: ({ index }: { index: unknown }) => indexes.push(index) },
+    };
     const { enter, tutor } = open(() => ({ coach }));
     const ended = enter('kubectl get pods');
     Object.assign(tutor, changes);
