@@ -3,13 +3,11 @@
  * the clusters and the shells. README.md follows a key through it.
  */
 
-import { type Actor, createActor } from 'xstate';
 import { InputError } from '../../../platform/input-error.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { CommandId } from '../../words/command-id.ts';
 import type { Channel, Commands } from '../core/channel.ts';
-import type { EffectEvent } from '../core/outcomes.ts';
-import { say } from '../core/outcomes.ts';
+import { type EffectEvent, say } from '../core/outcomes.ts';
 import { policyOf } from '../core/policy.ts';
 import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
 import { noCluster } from '../live-cluster/static-cluster.ts';
@@ -18,9 +16,10 @@ import { OpenExam } from '../modes/exam/open-exam.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
 import { withOutcomeOf } from '../modes/lesson/held-outcome.ts';
 import { LessonAnnouncer } from '../modes/lesson/lesson-announcer.ts';
+import type { NoteHost } from '../modes/lesson/note-host.ts';
 import type { LessonRun } from '../modes/lesson/open-lesson.ts';
-import { isOtherStep } from '../modes/lesson/step.ts';
 import type { LessonView } from '../modes/lesson/step-view.ts';
+import { isOtherStep } from '../modes/lesson/step.ts';
 import type { ProjectControls } from '../modes/project/project-view.ts';
 import { Sandbox } from '../modes/sandbox/sandbox.ts';
 import type { TalkActor } from '../modes/talk/talk.machine.ts';
@@ -32,16 +31,16 @@ import type { ShellPane } from '../prompt/shell/shell-pane.ts';
 import { goOnAfterLeaving } from './after-leaving.ts';
 import { createCommands } from './commands/commands.ts';
 import { expectReplayIfStepAsks, replayIfExpected } from './commands/slowly.ts';
-import { openPrompt, type PromptParts } from './open-prompt.ts';
+import { type PromptParts, openPrompt } from './open-prompt.ts';
 import type { TutorOptions } from './options.ts';
 import type { TutorEvent } from './statechart/events.ts';
-import { activeStatesOf, type TutorSnapshot, tutorMachine } from './statechart/machine.ts';
-import { createState, type TutorState } from './statechart/state.ts';
-import type { Text } from './text/text.ts';
-import { textFor } from './text/text.ts';
+import { type TutorSnapshot, activeStatesOf, tutorMachine } from './statechart/machine.ts';
+import { type TutorState, createState } from './statechart/state.ts';
+import { type Text, textFor } from './text/text.ts';
 import { filteredModel } from './views/filtered-model.ts';
 import type { ViewModel } from './views/view-model.ts';
 import type { ViewPort } from './views/view-port.ts';
+import { type Actor, createActor } from 'xstate';
 
 export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly view: ViewPort;
@@ -61,7 +60,14 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     endBriefing: () => this.send({ type: 'band.changed', band: 'step' }),
     redraw: () => this.view.hasRoomFor && this.#dispatch({ type: 'frame.requested' }),
   });
-  readonly announcer: LessonAnnouncer = new LessonAnnouncer(this);
+  readonly noteHost: NoteHost = {
+    shell: () => this.shell,
+    run: () => this.run,
+    folding: this.folding,
+    isOverflowing: () => Boolean(this.view.overflow?.(this.model()).above),
+    progress: () => this.options.lessons,
+  };
+  readonly announcer: LessonAnnouncer;
   readonly coach: Coach | undefined;
   readonly onChange = (): void => this.view.onChange();
   readonly onBug = (error: unknown): void => this.options.onBug(error);
@@ -77,6 +83,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   constructor(options: TutorOptions, view: ViewPort) {
     this.#options = options;
     this.view = view;
+    this.announcer = new LessonAnnouncer(this, this.noteHost, view);
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
     this.workspaces = new Workspaces(this, {
@@ -104,7 +111,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     this.actor.subscribe({ error: options.onBug });
     this.actor.start();
     this.#commands = { ...createCommands(this), ...view.commands };
-    this.coach = options.createCoach?.(this);
+    this.coach = options.createCoach?.(this, this.noteHost, Boolean(view.overflow ?? view.echo));
   }
 
   get options(): TutorOptions {
@@ -223,8 +230,10 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     // A step about the trace shows it from the learner's last change on.
     const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
     this.#dispatch({ type: 'lesson.changed', lesson, pages, trace: opensTrace ? lastChange(this.cluster) : undefined });
-    this.announcer.announce(isOtherStep(before.lesson, lesson));
-    this.coach?.afterChange();
+    const isNewStep = isOtherStep(before.lesson, lesson);
+    this.announcer.announce(isNewStep);
+    if (isNewStep) this.coach?.watchers.stepOpened();
+    this.coach?.watchers.goalsChecked();
     return true;
   }
 
