@@ -5,8 +5,9 @@ import type { ClockView } from '../../cluster/time/cluster-clock.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { readWord, type WordCommand, wordsOf } from '../core/tutor-words.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
-import type { LessonRun } from '../modes/lesson/lesson-run.ts';
+import type { LessonRun } from '../modes/lesson/open-lesson.ts';
 import { commandRunBy } from '../modes/lesson/step.ts';
+import { controlsOf } from '../modes/project/project-view.ts';
 import { endPagedInput, pressInPager, takePaged } from '../prompt/paging.ts';
 import type { Folding } from '../prompt/shell/folding.ts';
 import { continuedPrompt } from '../prompt/shell/place.ts';
@@ -45,7 +46,7 @@ export function openPrompt(
     tutor.state.lesson?.commands.find((line) => readWord(line, [command])?.word.command === command);
 
   /** `exit` leaves the cluster of a trial or of a graded task, as it leaves `ssh`. */
-  const isVisit = () => run()?.project?.isLooking || tutor.model().policy.isAfterExam;
+  const isVisit = () => controlsOf(run())?.isLooking || tutor.model().policy.isAfterExam;
 
   const obey = (line: string): boolean => {
     const { lesson, policy, text, textPage } = tutor.model();
@@ -94,7 +95,7 @@ export function openPrompt(
     pressInPager: (key, text) => pressInPager(tutor, openShell(), pagerKeyOf(key, text)),
     onCancel() {
       const wasPlaying = tutor.cluster.slowly?.skip() === true;
-      if (wasPlaying || !run()?.project?.isTrying) return wasPlaying;
+      if (wasPlaying || !controlsOf(run())?.isTrying) return wasPlaying;
       tutor.give('stopTry');
       return true;
     },
@@ -111,7 +112,7 @@ export function openPrompt(
     onRun(line) {
       clockBefore = tutor.cluster.clock();
       // The choices come from the lesson's solutions too.
-      if (pane.terminal.choices) run()?.noteOffer?.(line);
+      if (pane.terminal.choices) run()?.noteOffer(line);
       coach?.watchers.commandBegan(line);
       parts.expectReplay();
       // A line within an unfinished command does not run.

@@ -139,7 +139,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
   const examShellOptions = { ...shellOptions, edit: editors.editInExam };
   const shared = { settings, opening, library, shellOptions, examShellOptions };
   const presented = opening.talk && (await setUpTalk(shared, opening.talk, language));
-  const lessons = presented?.lessons ?? (await lessonProviderOf(shared, store, undefined));
+  const lessons = presented?.lessons ?? (await lessonProviderOf(shared, store));
   return {
     close(isAfterBug) {
       const text = textFor(language);
@@ -235,7 +235,7 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
   };
   return {
     talk,
-    lessons: await lessonProviderOf({ ...shared, library }, undefined, resumed),
+    lessons: await lessonProviderOf({ ...shared, library }, undefined, { resumed }),
     message: aboutTalk(interrupted, language),
   };
 }
@@ -249,18 +249,18 @@ function withBigScreenVersions(library: OpenedLessons, edited: ReadonlyMap<strin
   return { ...library, lessonOf };
 }
 
-/** @param resumed  an interrupted talk. Its cluster is used once: if its lesson is opened again, it starts with a new cluster */
+/** @param talk  set if the lessons are presented. The cluster of a resumed talk is used once: if its lesson is opened again, it starts with a new cluster */
 async function lessonProviderOf(
   { examShellOptions, library, opening, settings, shellOptions }: Shared,
   store: ProgressStore | undefined,
-  resumed: OpenedTalk | undefined,
+  talk?: { readonly resumed: OpenedTalk | undefined },
 ): Promise<LessonProvider> {
   const { files, openFolder, sharedFolder } = settings.platform;
   // The folder of a sandbox is never written to, so projects do not get it.
   const series = opening.lessonId === undefined ? {} : { folder: sharedFolder, chosenFor: opening.lessonId };
   const path = progressPath(settings.directory);
   const commandOf = (id: string) => (id === opening.lessonId ? opening.command : undefined);
-  let unused = resumed;
+  let unused = talk?.resumed;
   let incidents: Incidents | undefined;
   return createLessonProvider({
     files,
@@ -271,6 +271,7 @@ async function lessonProviderOf(
       const lesson = library.lessonOf(id);
       return lesson && commandOf(id) ? withoutBash(lesson) : lesson;
     },
+    isTalk: talk !== undefined,
     store,
     progressPath: path,
     startsAnew: opening.isFollower,

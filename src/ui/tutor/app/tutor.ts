@@ -3,6 +3,7 @@
  * the clusters and the shells. README.md follows a key through it.
  */
 
+import { type Actor, createActor } from 'xstate';
 import { InputError } from '../../../platform/input-error.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { CommandId } from '../../words/command-id.ts';
@@ -18,9 +19,10 @@ import { withOutcomeOf } from '../modes/lesson/held-outcome.ts';
 import { LessonAnnouncer } from '../modes/lesson/lesson-announcer.ts';
 import type { NoteHost } from '../modes/lesson/note-host.ts';
 import type { LessonRun } from '../modes/lesson/open-lesson.ts';
-import type { LessonView } from '../modes/lesson/step-view.ts';
 import { isOtherStep } from '../modes/lesson/step.ts';
+import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { ProjectControls } from '../modes/project/project-view.ts';
+import { controlsOf, projectOf } from '../modes/project/project-view.ts';
 import { Sandbox } from '../modes/sandbox/sandbox.ts';
 import type { TalkActor } from '../modes/talk/talk.machine.ts';
 import { WelcomeWebsite } from '../modes/website/welcome-website.ts';
@@ -31,16 +33,15 @@ import type { ShellPane } from '../prompt/shell/shell-pane.ts';
 import { goOnAfterLeaving } from './after-leaving.ts';
 import { createCommands } from './commands/commands.ts';
 import { expectReplayIfStepAsks, replayIfExpected } from './commands/slowly.ts';
-import { type PromptParts, openPrompt } from './open-prompt.ts';
+import { openPrompt, type PromptParts } from './open-prompt.ts';
 import type { TutorOptions } from './options.ts';
 import type { TutorEvent } from './statechart/events.ts';
-import { type TutorSnapshot, activeStatesOf, tutorMachine } from './statechart/machine.ts';
-import { type TutorState, createState } from './statechart/state.ts';
+import { activeStatesOf, type TutorSnapshot, tutorMachine } from './statechart/machine.ts';
+import { createState, type TutorState } from './statechart/state.ts';
 import { type Text, textFor } from './text/text.ts';
 import { filteredModel } from './views/filtered-model.ts';
 import type { ViewModel } from './views/view-model.ts';
 import type { ViewPort } from './views/view-port.ts';
-import { type Actor, createActor } from 'xstate';
 
 export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly view: ViewPort;
@@ -137,7 +138,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
 
   /** Undefined unless a project is open. */
   get project(): ProjectControls | undefined {
-    return this.run?.project;
+    return controlsOf(this.run);
   }
 
   get shell(): ShellPane | undefined {
@@ -225,7 +226,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     const lesson = this.#lessonAfter(before);
     const pages = this.#pagesOf({ ...before, lesson });
     if (lesson === before.lesson && pages.join() === before.state.reading.pages.join()) return false;
-    const isStagePassed = lesson?.project && lesson.isStepDone && !before.lesson?.isStepDone;
+    const isStagePassed = projectOf(lesson) && lesson?.isStepDone && !before.lesson?.isStepDone;
     if (isStagePassed || (lesson?.isFinished && !before.lesson?.isFinished)) this.lessonList.invalidate();
     // A step about the trace shows it from the learner's last change on.
     const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
@@ -249,7 +250,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   takeCopies(): readonly string[] {
     const { otherTutor } = this.text().save;
     const aboutLesson = (name: string) =>
-      this.run?.isContinuedElsewhere?.() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
+      this.run?.isContinuedElsewhere() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
     const lessonCopies = this.options.lessons.takeCopies?.() ?? [];
     return [...lessonCopies.map(aboutLesson), ...this.sandbox.takeCopies().map(otherTutor.sandbox)];
   }

@@ -9,8 +9,6 @@ import type { Lesson, WrittenLesson } from '../../../../src/lessons/format/lesso
 import { loadLessons } from '../../../../src/lessons/format/load/load.ts';
 import { formatSchemaError } from '../../../../src/sim/lib/schema/yaml-position.ts';
 import { LessonReload } from '../../../../src/ui/tutor/modes/lesson/lesson-reload.ts';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
-import { fakeLesson } from '../../../ui/ink/fake-cluster.ts';
 import { lessons as builtIn } from '../../all-lessons.ts';
 
 const original = fileURLToPath(new URL('../../../../lessons-content/proxy/01-selector', import.meta.url));

@@ -66,12 +66,12 @@ test.each<[Parts, string[]]>([
 test('a change of the cluster or of a project is drawn, and progress is saved again every 3 s', async () => {
   const { tick, tutor } = ticking((spy) => ({
     cluster: { pass: () => {}, revision: 1 },
-    ...opened({ project: { revision: 1 } }),
+    ...opened({ extension: { revision: 1 } }),
     options: { lessons: { saveProgress: spy('save'), prepare() {} } },
   }));
   expect([await tick(60), await tick(1), await tick(60)]).toEqual([['draw'], ['save'], []]);
   Object.assign(tutor.cluster, { revision: 2 });
-  Object.assign(tutor.workspaces.open!.run!.project!, { revision: 2 });
+  Object.assign(tutor.workspaces.open!.run!.extension!, { revision: 2 });
   expect(await tick()).toEqual(['save', 'draw']);
 });
 

@@ -31,8 +31,8 @@ import type { TextDocument } from '../../prompt/text-editor/document.ts';
 import { knownLessons } from '../course/known-lessons.ts';
 import type { ListState } from '../course/list-state.ts';
 import type { LessonEvent } from './lesson.machine.ts';
-import type { LessonRun } from './lesson-run.ts';
 import type { NoteHost } from './note-host.ts';
+import type { LessonRun } from './open-lesson.ts';
 import type { LessonModel } from './step.ts';
 import { isUnanswered } from './step.ts';
 import { wayOutOf } from './way-out.ts';
@@ -199,7 +199,7 @@ export class Coach implements Watcher<CoachedLine> {
     if (!run || !needsTrial(advice)) return this.#advise(shell, situation, advice);
     return this.watchers.start({
       outdatedBy: ['commandBegan', 'stepOpened'],
-      run: () => afterTrial(advice, situation, async (lines) => run.tryInCopy?.(lines)),
+      run: () => afterTrial(advice, situation, async (lines) => run.tryInCopy(lines)),
       keep: (tried) => {
         if (!tried || this.#host.shell() !== shell) return;
         this.#advise(shell, situation, tried);
@@ -219,7 +219,7 @@ export class Coach implements Watcher<CoachedLine> {
       !lesson.isStepDone &&
       isHint(advice, situation, isSentence(situation.line), memory.stepLines)
     )
-      this.#host.run()?.noteAdvice?.();
+      this.#host.run()?.noteAdvice();
   }
 
   /** Explains the states that had to wait for an answer, or the state that a goal names. */
@@ -384,7 +384,7 @@ function situationOf(
       lessons: model.allLessons,
       known: knownLessons(model.allLessons, lesson?.id, state.arrangement),
       open: lesson,
-      project: lesson?.project,
+      project: lesson?.ownComputer,
       remarks: memory.remarks,
     },
   };

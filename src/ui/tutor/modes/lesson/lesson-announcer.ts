@@ -63,11 +63,11 @@ export class LessonAnnouncer {
     const news = notes.filter((note) => !announced.has(note.key) && announced.set(note.key, note));
     for (const note of news) shell.tell(note);
     if (news.length > 0 && !isNewStep) folding.makeRoomFor(news);
-    const ofProject = run.project?.takeNotes(language) ?? [];
-    for (const note of ofProject) if (!note.repeatsText || folding.hidesText()) shell.tell(note);
-    if (ofProject.length > 0 && !isNewStep) folding.makeRoomForLastCommand();
-    if (ofProject.some(({ repeatsText }) => repeatsText)) this.#keepVerdictInSight(shell);
-    if (!lesson.isSolved || run.project || announced.has(RECHECK.key)) return;
+    const ofMode = run.extension?.takeNotes?.(language) ?? [];
+    for (const note of ofMode) if (!note.repeatsText || folding.hidesText()) shell.tell(note);
+    if (ofMode.length > 0 && !isNewStep) folding.makeRoomForLastCommand();
+    if (ofMode.some(({ repeatsText }) => repeatsText)) this.#keepVerdictInSight(shell);
+    if (!lesson.isSolved || lesson.mode.policy.grading === 'onTry' || announced.has(RECHECK.key)) return;
     announced.set(RECHECK.key, RECHECK);
     run
       .recheck(language)

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { LessonAnnouncer } from '../../../../../src/ui/tutor/modes/lesson/lesson-announcer.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
+import { inMode } from './in-mode.ts';
 import { remarked } from './remarks.ts';
 
 interface Setting {
@@ -35,7 +36,7 @@ function announcing({
     progress: () => ({ explained: () => explained, keepExplained: (id: string) => log.push(`keep ${id}`) }),
     run: () => ({
       recheck: async () => ({ command: 'ls', output: '' }),
-      project: project && { takeNotes: () => project },
+      extension: project && { takeNotes: () => project },
     }),
     shell: () => shell,
     folding: {
@@ -51,7 +52,7 @@ function announcing({
     view,
   );
   async function after(fields: object, isNewStep = false) {
-    lesson = { ...fakeLesson, hints: [], changeLog: [], ...fields };
+    lesson = { ...fakeLesson, ...(project && inMode('project')), hints: [], changeLog: [], ...fields };
     announcer.announce(isNewStep);
     await setImmediate();
     return log.splice(0);

@@ -3,7 +3,7 @@ import type { Outcome } from '../../../../../src/lessons/skills/attempt.ts';
 import { EXERCISE_FOLDER } from '../../../../../src/lessons/skills/exercise-yaml.ts';
 import type { TextPage } from '../../../../../src/ui/tutor/modes/course/text-page.ts';
 import type { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
-import type { OwnOptions, PracticeOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
+import type { OwnOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
 import { PracticeSeries } from '../../../../../src/ui/tutor/modes/practice/practice.ts';
 import { both } from '../../../../support/both-languages.ts';
 import { memoryFiles } from '../../../../support/memory-platform.ts';

@@ -4,7 +4,7 @@ import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { Sandbox } from '../../../../../src/ui/tutor/modes/sandbox/sandbox.ts';
 import { Workspaces } from '../../../../../src/ui/tutor/modes/workspaces/workspaces.ts';
 import { memoryPlatform } from '../../../../support/memory-platform.ts';
-import { inMode } from '../lesson/in-mode.ts';
+import { inMode, withProject } from '../lesson/in-mode.ts';
 
 const text = textFor('en');
 const LAST = '/state/sandbox/last-cluster.k8sd';
@@ -20,6 +20,9 @@ function start(more: object = {}, runs: object = {}) {
   const runOf = (id: string) => ({
     id,
     arrival: 'new',
+    isContinuedElsewhere: () => false,
+    isRefused: () => false,
+    returnToOwnCluster: () => undefined,
     cluster: toyCluster(),
     view: () => ({ ...inMode('lesson'), catalogueMark: 'ours' }),
     restart: async () => {},
@@ -167,7 +170,7 @@ test('nothing opens or restarts while a lesson loads', async () => {
 
 test.each<[string, Partial<Record<'run' | 'model' | 'state', object>>, string[]]>([
   ['one', {}, ['lesson', text.lesson.restarted]],
-  ['one', { run: { project: { setShown() {}, stopTry() {} } } }, ['lesson', text.project.restarted]],
+  ['one', { run: withProject({ setShown() {}, stopTry() {} }) }, ['lesson', text.project.restarted]],
   ['one', { model: { policy: { isAfterExam: true } } }, ['lesson', text.review.asItStarts]],
   ['one', { state: { lesson: { offersRestart: true } } }, ['lesson', text.lesson.restarted, 'solution']],
   ['placement', {}, ['textPage', text.lesson.restarted]],
@@ -279,7 +282,7 @@ test.each([
 
 test("leaving a project stops its try and its command, and keeps the learner's work", async () => {
   const project = { setShown: vi.fn(), stopTry: vi.fn() };
-  const { begin, options, workspaces } = start({}, { project });
+  const { begin, options, workspaces } = start({}, withProject(project));
   await begin('one');
   project.setShown.mockClear();
   const keep = vi.spyOn(options.lessons, 'keep');
