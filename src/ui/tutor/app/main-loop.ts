@@ -2,7 +2,7 @@
 
 import type { Channel } from '../core/channel.ts';
 import type { OpenExam } from '../modes/exam/open-exam.ts';
-import type { LessonProvider } from '../modes/workspaces/provider-types.ts';
+import type { LessonProvider } from '../modes/workspaces/lesson-provider.ts';
 import type { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { describeNotice } from '../saving/progress/progress-notices.ts';
 
@@ -51,7 +51,7 @@ export function startMainLoop(
     const { run } = workspaces.open ?? {};
     run?.tick(tutor.onChange).catch(tutor.onBug);
     // Shell commands can also change the cluster between two ticks, and a real program has news while the cluster is paused.
-    const revision = tutor.cluster.revision + (run?.project?.revision ?? 0);
+    const revision = tutor.cluster.revision + (run?.extension?.revision ?? 0);
     if (revision !== seen) tutor.onChange();
     seen = revision;
   }, passEveryMs);

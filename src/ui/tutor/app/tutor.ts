@@ -8,8 +8,7 @@ import { InputError } from '../../../platform/input-error.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { CommandId } from '../../words/command-id.ts';
 import type { Channel, Commands } from '../core/channel.ts';
-import type { EffectEvent } from '../core/outcomes.ts';
-import { say } from '../core/outcomes.ts';
+import { type EffectEvent, say } from '../core/outcomes.ts';
 import { policyOf } from '../core/policy.ts';
 import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
 import { noCluster } from '../live-cluster/static-cluster.ts';
@@ -18,13 +17,15 @@ import { OpenExam } from '../modes/exam/open-exam.ts';
 import type { Coach } from '../modes/lesson/coach.ts';
 import { withOutcomeOf } from '../modes/lesson/held-outcome.ts';
 import { LessonAnnouncer } from '../modes/lesson/lesson-announcer.ts';
-import type { LessonRun } from '../modes/lesson/lesson-run.ts';
+import type { NoteHost } from '../modes/lesson/note-host.ts';
+import type { LessonRun } from '../modes/lesson/open-lesson.ts';
 import { isOtherStep } from '../modes/lesson/step.ts';
 import type { LessonView } from '../modes/lesson/step-view.ts';
 import type { ProjectControls } from '../modes/project/project-view.ts';
+import { controlsOf, projectOf } from '../modes/project/project-view.ts';
 import { Sandbox } from '../modes/sandbox/sandbox.ts';
 import type { TalkActor } from '../modes/talk/talk.machine.ts';
-import { WelcomeDemo } from '../modes/website/welcome-website.ts';
+import { WelcomeWebsite } from '../modes/website/welcome-website.ts';
 import { LessonList } from '../modes/workspaces/lesson-list.ts';
 import { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { Folding } from '../prompt/shell/folding.ts';
@@ -37,8 +38,7 @@ import type { TutorOptions } from './options.ts';
 import type { TutorEvent } from './statechart/events.ts';
 import { activeStatesOf, type TutorSnapshot, tutorMachine } from './statechart/machine.ts';
 import { createState, type TutorState } from './statechart/state.ts';
-import type { Text } from './text/text.ts';
-import { textFor } from './text/text.ts';
+import { type Text, textFor } from './text/text.ts';
 import { filteredModel } from './views/filtered-model.ts';
 import type { ViewModel } from './views/view-model.ts';
 import type { ViewPort } from './views/view-port.ts';
@@ -48,7 +48,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly actor: Actor<typeof tutorMachine>;
   readonly lessonList: LessonList;
   readonly sandbox: Sandbox;
-  readonly demo: WelcomeDemo | undefined;
+  readonly website: WelcomeWebsite | undefined;
   readonly workspaces: Workspaces;
   readonly exam: OpenExam;
   /** Replaces the options during a talk from the list. Its lessons neither read nor write the learner's progress. */
@@ -61,7 +61,14 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     endBriefing: () => this.send({ type: 'band.changed', band: 'step' }),
     redraw: () => this.view.hasRoomFor && this.#dispatch({ type: 'frame.requested' }),
   });
-  readonly announcer: LessonAnnouncer = new LessonAnnouncer(this);
+  readonly noteHost: NoteHost = {
+    shell: () => this.shell,
+    run: () => this.run,
+    folding: this.folding,
+    isOverflowing: () => Boolean(this.view.overflow?.(this.model()).above),
+    progress: () => this.options.lessons,
+  };
+  readonly announcer: LessonAnnouncer;
   readonly coach: Coach | undefined;
   readonly onChange = (): void => this.view.onChange();
   readonly onBug = (error: unknown): void => this.options.onBug(error);
@@ -77,6 +84,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   constructor(options: TutorOptions, view: ViewPort) {
     this.#options = options;
     this.view = view;
+    this.announcer = new LessonAnnouncer(this, this.noteHost, view);
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
     this.workspaces = new Workspaces(this, {
@@ -89,7 +97,8 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       isInChosenTalk: () => this.chosenTalk !== undefined,
       onLeft: (left) => goOnAfterLeaving(this, left),
     });
-    this.demo = options.openDemo && new WelcomeDemo(options.openDemo, () => this.#showDemo());
+    this.website =
+      options.openWelcomeWebsite && new WelcomeWebsite(options.openWelcomeWebsite, () => this.#showWebsite());
     this.exam = new OpenExam(this, options, this.workspaces);
     this.actor = createActor(tutorMachine, {
       input: {
@@ -103,7 +112,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     this.actor.subscribe({ error: options.onBug });
     this.actor.start();
     this.#commands = { ...createCommands(this), ...view.commands };
-    this.coach = options.createCoach?.(this);
+    this.coach = options.createCoach?.(this, this.noteHost, Boolean(view.overflow ?? view.echo));
   }
 
   get options(): TutorOptions {
@@ -118,8 +127,8 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     if (this.workspaces.open) return (this.run ?? this.workspaces.open).cluster;
     const { overlay, screen } = this.actor.getSnapshot().value;
     // The menu saves and shares the sandbox, also from the first screen.
-    if (!this.demo || screen !== 'welcome' || overlay === 'menu') return this.sandbox.cluster;
-    return this.demo.opened?.cluster ?? this.view.demoStandIn ?? noCluster;
+    if (!this.website || screen !== 'welcome' || overlay === 'menu') return this.sandbox.cluster;
+    return this.website.opened?.cluster ?? this.view.websiteStandIn ?? noCluster;
   }
 
   /** Undefined unless a lesson or an exercise is open. */
@@ -129,7 +138,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
 
   /** Undefined unless a project is open. */
   get project(): ProjectControls | undefined {
-    return this.run?.project;
+    return controlsOf(this.run);
   }
 
   get shell(): ShellPane | undefined {
@@ -217,13 +226,15 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     const lesson = this.#lessonAfter(before);
     const pages = this.#pagesOf({ ...before, lesson });
     if (lesson === before.lesson && pages.join() === before.state.reading.pages.join()) return false;
-    const isStagePassed = lesson?.project && lesson.isStepDone && !before.lesson?.isStepDone;
+    const isStagePassed = projectOf(lesson) && lesson?.isStepDone && !before.lesson?.isStepDone;
     if (isStagePassed || (lesson?.isFinished && !before.lesson?.isFinished)) this.lessonList.invalidate();
     // A step about the trace shows it from the learner's last change on.
     const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
     this.#dispatch({ type: 'lesson.changed', lesson, pages, trace: opensTrace ? lastChange(this.cluster) : undefined });
-    this.announcer.announce(isOtherStep(before.lesson, lesson));
-    this.coach?.afterChange();
+    const isNewStep = isOtherStep(before.lesson, lesson);
+    this.announcer.announce(isNewStep);
+    if (isNewStep) this.coach?.watchers.stepOpened();
+    this.coach?.watchers.goalsChecked();
     return true;
   }
 
@@ -239,7 +250,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   takeCopies(): readonly string[] {
     const { otherTutor } = this.text().save;
     const aboutLesson = (name: string) =>
-      this.run?.isContinuedElsewhere?.() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
+      this.run?.isContinuedElsewhere() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
     const lessonCopies = this.options.lessons.takeCopies?.() ?? [];
     return [...lessonCopies.map(aboutLesson), ...this.sandbox.takeCopies().map(otherTutor.sandbox)];
   }
@@ -258,7 +269,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   }
 
   /** A view model keeps its cluster until the next event. */
-  #showDemo(): void {
+  #showWebsite(): void {
     this.send({ type: 'frame.requested' });
     this.view.onChange();
   }
@@ -316,7 +327,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       savedExams: () => options.exams?.saved,
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
       examEditor: () => options.editors?.examEditor(),
-      lastFlip: () => this.demo?.opened?.lastFlip(),
+      lastFlip: () => this.website?.opened?.lastFlip(),
       savedMoments: () => this.sandbox.savedMoments(),
     });
   }

@@ -29,8 +29,8 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...examCommands(tutor, tutor.exam, tutor.options.exams, tutor.workspaces),
     ...homeCommands(tutor, {
       workspaces: tutor.workspaces,
-      website: tutor.demo,
-      nextIncident: (level) => tutor.options.lessons.nextIncident?.(level),
+      website: tutor.website,
+      nextIncident: (level) => tutor.options.lessons.nextIncident(level),
       present: (id, minutes) => tutor.present(id, minutes),
     }),
     ...workCommands(tutor),

@@ -8,6 +8,7 @@ import type { ListEvents, ListState } from '../course/list-state.ts';
 import type { Onward, TextPageView } from '../course/text-page.ts';
 import type { LessonView } from '../lesson/step-view.ts';
 import type { SkillsOverview } from '../practice/overview.ts';
+import { seriesModeOf } from '../practice/practice-view.ts';
 import type { ListSource } from './lists/list.ts';
 
 export interface HomeModel extends CommonModel, ListSource {
@@ -23,5 +24,5 @@ export type HomeChannel = Channel<HomeModel, EventOf<ListEvents & PromptEvents>>
 
 /** @returns the id of the series whose exercise or page is open */
 export function openSeriesOf({ lesson, textPage }: HomeModel): string | undefined {
-  return (lesson?.place ?? textPage)?.series;
+  return (seriesModeOf(lesson)?.place ?? textPage)?.series;
 }

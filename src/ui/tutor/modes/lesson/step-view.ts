@@ -3,9 +3,6 @@
 import type { Ticket } from '../../../../lessons/format/lesson/lesson.ts';
 import type { LineMessage } from '../../../../lessons/format/lesson/project.ts';
 import type { StepRemark } from '../../../../lessons/run/step-remarks.ts';
-import type { Following } from '../course/text-page.ts';
-import type { SeriesPlace } from '../practice/practice-view.ts';
-import type { ProjectView } from '../project/project-view.ts';
 import type { Mode } from './mode.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
 
@@ -106,10 +103,9 @@ export interface LessonView extends StepView {
   readonly holdsCommands?: boolean;
   /** Enter starts the first try. Until then, the text tells only the story of the task. */
   readonly isBeforeTry?: boolean;
+  /** Whether the task can run, or runs, a program of the learner's own computer, and whether its files are there. */
+  readonly ownComputer?: Readonly<Record<'hasCommand' | 'hasFolder' | 'takesCommand', boolean>>;
   readonly wording?: Wording;
-  readonly project?: ProjectView;
-  readonly place?: SeriesPlace;
-  readonly following?: Following;
 }
 
 /** What a mode that builds on the lesson says in the place of the lesson's own sentences. */

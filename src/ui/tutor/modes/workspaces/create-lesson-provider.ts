@@ -29,7 +29,7 @@ import type { OwnOptions, PracticeOptions } from '../practice/options.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
 import type { PracticeSeries } from '../practice/practice.ts';
 import type { OpenProject } from '../project/open-project.ts';
-import type { LessonProvider } from './provider-types.ts';
+import type { LessonProvider } from './lesson-provider.ts';
 
 type Practice = Pick<PracticeSeries, 'next' | 'prepare'>;
 
@@ -37,8 +37,7 @@ export interface LessonProviderOptions extends LessonServices {
   /** Metadata for the list of lessons. */
   readonly heads: readonly LessonHead[];
   readonly relevance?: Relevance;
-  /** The full lessons, loaded only when they are needed. */
-  readonly lessons: () => readonly Lesson[];
+  /** Loads a full lesson. */
   readonly lessonOf: (id: string) => Lesson | undefined;
   /** Loads the code of incidents. */
   readonly incidents?: () => Promise<Incidents>;
@@ -165,7 +164,9 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
 /** @returns no options for a lesson that is no project */
 async function asProject({ id, project: data }: Lesson, { openProject }: LessonProviderOptions): Promise<OwnOptions> {
   const project = data && (await openProject?.(id, data));
-  return data && project ? { project, begin: (lesson) => project.begin(lesson, lesson.project ?? data) } : {};
+  return data && project
+    ? { extension: project, begin: (lesson) => project.begin(lesson, lesson.project ?? data) }
+    : {};
 }
 
 /** A pack may have a lesson with the id of an incident. */

@@ -17,7 +17,9 @@ import type { Onward, TextPage, TextPageView } from '../course/text-page.ts';
 import { courseWords } from '../course/words.ts';
 import { onCallWords } from '../incident/words.ts';
 import type { LessonView } from '../lesson/step-view.ts';
-import type { LessonProvider } from './provider-types.ts';
+import { seriesModeOf } from '../practice/practice-view.ts';
+import { projectOf } from '../project/project-view.ts';
+import type { LessonProvider } from './lesson-provider.ts';
 
 export class LessonList {
   readonly #provider: LessonProvider;
@@ -46,7 +48,7 @@ export class LessonList {
   }
 
   /** @returns where the route turns: to a stage after the lesson that has taught it, and back to the lessons after a passed stage */
-  turnAfter({ id, isFinished, isStepDone, project }: LessonView, { language }: CommonState): Onward | undefined {
+  turnAfter({ id, isFinished, isStepDone, mode }: LessonView, { language }: CommonState): Onward | undefined {
     if (isFinished) {
       const offered = projectAfter(this.all(language), id);
       const stage = offered && taughtStage(offered);
@@ -59,16 +61,14 @@ export class LessonList {
         }
       );
     }
-    const lesson =
-      isStepDone && project?.stageId ? lessonAfterStage(this.all(language), id, project.stageId) : undefined;
+    const { stageId } = projectOf({ mode }) ?? {};
+    const lesson = isStepDone && stageId ? lessonAfterStage(this.all(language), id, stageId) : undefined;
     return lesson && { id: lesson.id, title: lesson.title, declinedBy: 'next' };
   }
 
   /** @returns the lesson, page, exercise or incident that follows a finished lesson */
-  after(
-    { following, id, mode }: LessonView,
-    { arrangement, language }: CommonState & ListState,
-  ): LessonView['following'] {
+  after({ id, mode }: LessonView, { arrangement, language }: CommonState & ListState): Onward | undefined {
+    const { following } = seriesModeOf({ mode }) ?? {};
     if (following || mode.policy.isAfterExam) return following;
     const plan = planOfId(id);
     if (plan) return { id: incidentId(planAfter(plan)), title: onCallWords[language].next };
@@ -81,7 +81,7 @@ export class LessonList {
   endOf(chapter: Chapter, series: string, cluster: ClusterProvider): TextPage {
     const lastView = memoizeLast<TextPageView>();
     const viewIn = (language: Language) =>
-      chapterEndOf(chapter, this.all(language), (id) => this.#provider.keepOf?.(id, language) ?? '', language);
+      chapterEndOf(chapter, this.all(language), (id) => this.#provider.keepOf(id, language), language);
     return { series, cluster, view: (language) => lastView([language], () => viewIn(language)) };
   }
 }

@@ -17,19 +17,20 @@ import type { TextPage } from '../course/text-page.ts';
 import { onCallWords } from '../incident/words.ts';
 import { aboutArrival } from '../lesson/arrival.ts';
 import { learningWords } from '../lesson/learning-words.ts';
-import type { LessonRun } from '../lesson/lesson-run.ts';
+import type { LessonRun } from '../lesson/open-lesson.ts';
 import { reviewWords } from '../lesson/review-words.ts';
 import type { LessonView } from '../lesson/step-view.ts';
 import { lessonWords } from '../lesson/words.ts';
 import { isSeries } from '../practice/ids.ts';
 import { practiceWords } from '../practice/words.ts';
+import { controlsOf } from '../project/project-view.ts';
 import { projectWords } from '../project/words.ts';
 import { enterWebsite } from '../sandbox/commands.ts';
 import type { Sandbox, SandboxOptions } from '../sandbox/sandbox.ts';
 import { sandboxWords } from '../sandbox/words.ts';
 import { websiteWords } from '../website/words.ts';
 import type { LessonList } from './lesson-list.ts';
-import type { LessonProvider } from './provider-types.ts';
+import type { LessonProvider } from './lesson-provider.ts';
 
 export interface Workspace {
   readonly cluster: ClusterProvider;
@@ -121,7 +122,7 @@ export class Workspaces {
       const isFirstVisit = !this.#sandbox && !this.#options.isSandbox;
       this.#enterSandbox();
       if (isFirstVisit && this.#parts.sandbox.hasLastCluster) tutor.say(sandboxWords[this.#language].lastKept);
-    } else if (last?.run?.id === id && !last.run.isFinished && !last.run.isContinuedElsewhere?.()) {
+    } else if (last?.run?.id === id && !last.run.isFinished && !last.run.isContinuedElsewhere()) {
       this.#enter(last);
       this.#compareMark(sharedMark);
     } else if (chapter && this.#open) this.#enterPage(this.#parts.lessonList.endOf(chapter, id, this.#open.cluster));
@@ -134,7 +135,7 @@ export class Workspaces {
   replaceIfRefused(): void {
     const tutor = this.#tutor;
     const { run, shell } = this.#open ?? {};
-    if (run === this.#refused || !run?.isRefused?.()) return;
+    if (run === this.#refused || !run?.isRefused()) return;
     const { isLoading, overlay, screen } = tutor.model();
     if (isLoading || overlay || screen !== 'lesson' || shell?.terminal.isBusy || shell?.terminal.editor.line) return;
     this.#refused = run;
@@ -182,7 +183,7 @@ export class Workspaces {
       run.restart().then(() => {
         if (this.#open?.run !== run) return;
         this.#enterLesson(run);
-        const { restarted } = (run.project ? projectWords : lessonWords)[this.#language];
+        const { restarted } = (controlsOf(run) ? projectWords : lessonWords)[this.#language];
         tutor.say(tutor.model().policy.isAfterExam ? reviewWords[this.#language].asItStarts : restarted);
         if (isForSolution) tutor.give('solution');
       }),
@@ -191,12 +192,12 @@ export class Workspaces {
 
   /** Gives the learner the cluster that the open step expects. */
   takeExpectedCluster(): void {
-    if (!this.#tutor.model().isLoading) this.#exchangeCluster((run) => run.takeExpectedCluster?.(), 'taken');
+    if (!this.#tutor.model().isLoading) this.#exchangeCluster((run) => run.takeExpectedCluster(), 'taken');
   }
 
   /** @returns false if the learner has not left a cluster of their own in this lesson */
   returnToOwnCluster(): boolean {
-    return this.#tutor.model().isLoading || this.#exchangeCluster((run) => run.returnToOwnCluster?.(), 'returned');
+    return this.#tutor.model().isLoading || this.#exchangeCluster((run) => run.returnToOwnCluster(), 'returned');
   }
 
   leave(): void {
@@ -224,7 +225,7 @@ export class Workspaces {
     });
     const plan = planOfId(id);
     const loading = tutor.load(opening);
-    const preview = linkedStep === undefined ? this.#options.lessons.previewOf?.(id) : undefined;
+    const preview = linkedStep === undefined ? this.#options.lessons.previewOf(id) : undefined;
     if (preview) this.#showPreview(preview);
     else if (plan) this.#showPreview(previewOfIncident(plan), 0);
     return loading;
@@ -234,7 +235,7 @@ export class Workspaces {
   async loadReview(request: ReviewRequest, isWanted: () => boolean): Promise<void> {
     // From now on, the provider no longer saves that lesson.
     this.#lastLesson = undefined;
-    const run = await this.#options.lessons.review?.(request);
+    const run = await this.#options.lessons.review(request);
     if (!run || !isWanted()) return;
     this.#enter({ ...this.#withShell(run.cluster), run });
     this.#tutor.say(reviewWords[this.#language][request.isBegun ? 'asLeft' : 'asItStarts']);
@@ -277,9 +278,9 @@ export class Workspaces {
       cluster: () => this.#parts.sandbox.cluster,
     };
     const opening = this.#options.lessons
-      .practise?.(id, request)
+      .practise(id, request)
       .then((next) => next && ('series' in next ? this.#enterPage(next) : this.#enterLesson(next)));
-    if (opening) await this.#tutor.load(opening, practiceWords[this.#language].preparing);
+    await this.#tutor.load(opening, practiceWords[this.#language].preparing);
   }
 
   #enter(workspace: Workspace): void {
@@ -292,14 +293,14 @@ export class Workspaces {
   }
 
   #setOpen(workspace: Workspace | undefined): void {
-    this.#open?.run?.project?.setShown(false);
+    controlsOf(this.#open?.run)?.setShown(false);
     this.#open = workspace;
-    this.#open?.run?.project?.setShown(true);
+    controlsOf(this.#open?.run)?.setShown(true);
   }
 
   #interrupt(): void {
     this.#parts.shell()?.interrupt();
-    this.#open?.run?.project?.stopTry();
+    controlsOf(this.#open?.run)?.stopTry();
   }
 
   #withShell(cluster: ClusterProvider, shell = cluster.shell()): Workspace {
@@ -307,7 +308,7 @@ export class Workspaces {
   }
 
   #enterLesson(run: LessonRun): void {
-    const workspace = { ...this.#withShell(run.cluster, run.project && shellOfShownCluster(run)), run };
+    const workspace = { ...this.#withShell(run.cluster, controlsOf(run) && shellOfShownCluster(run)), run };
     // The lists lead to the learner's own lesson, not to the one that a link has opened.
     if (!this.#parts.isInChosenTalk() && !run.view(this.#language).mode.policy.isVisit) this.#lastLesson = workspace;
     this.#enter(workspace);
