@@ -15,7 +15,7 @@ import { markdownRows } from '../../src/ui/ink/work/pages.ts';
 import { pageSizeOf } from '../../src/ui/ink/work/step-text.ts';
 import { textFor } from '../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../src/ui/tutor/core/policy.ts';
-import { splitQuestion } from '../../src/ui/tutor/modes/lesson/sentences.ts';
+import { splitQuestion } from '../../src/ui/tutor/modes/lesson/view/sentences.ts';
 
 const MAX_WORDS = { step: { en: 75, es: 85 }, cause: { en: 55, es: 65 } };
 const theme = createTheme({ hasColour: false, isAscii: false });

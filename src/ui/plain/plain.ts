@@ -9,7 +9,7 @@ import { remoteOf } from '../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
 import { openFirstScreen, startClock } from '../tutor/app/start.ts';
 import { Tutor } from '../tutor/app/tutor.ts';
-import { wayOutOf } from '../tutor/modes/lesson/way-out.ts';
+import { wayOutOf } from '../tutor/modes/lesson/notes/way-out.ts';
 import { type Remote, until } from '../tutor/modes/workspaces/remote.ts';
 import { shellPrompt } from '../tutor/prompt/shell/place.ts';
 import { neutralise } from '../words/line.ts';

@@ -9,7 +9,7 @@ import { createRun } from '../../../src/lessons/run/run.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
 import { NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
-import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { viewOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 
 const folder = fileURLToPath(new URL('../../../lessons-content/tour', import.meta.url));
 const [template] = loadLessons(nodeFiles, [folder]).lessons;

@@ -6,7 +6,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
-import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { viewOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 
 test('the remark appears after the deletion and disappears when the container has restarted', async () => {

@@ -9,7 +9,7 @@ import * as goals from '../../../src/lessons/goals/goals.ts';
 import type { LessonPlay } from '../../../src/lessons/run/lesson-play.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
 import { enter, type Prepared, prepare } from '../../../src/lessons/start/prepare.ts';
-import { stepAfterRepair, viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { stepAfterRepair, viewOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { VARIATION } from '../../support/sweep.ts';
 
 const second = 1_000_000;

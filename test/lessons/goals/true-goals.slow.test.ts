@@ -6,7 +6,7 @@ import { createRun } from '../../../src/lessons/run/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { verifyLesson } from '../../../src/lessons/verify/verify.ts';
 import { History } from '../../../src/ui/cluster/time/history.ts';
-import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { viewOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { sweep, VARIATION } from '../../support/sweep.ts';
 import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { lessons } from '../all-lessons.ts';

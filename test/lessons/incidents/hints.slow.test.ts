@@ -11,7 +11,7 @@ import { drawScene } from '../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { describeScene } from '../../../src/ui/pictures/scene/describe-scene.ts';
 import { sceneOf } from '../../../src/ui/pictures/scene/scene-of.ts';
-import { focusOf } from '../../../src/ui/tutor/modes/lesson/lesson-frame.ts';
+import { focusOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-frame.ts';
 import { VARIATION } from '../../support/sweep.ts';
 import { fixedCatalogue } from './fixed-catalogue.ts';
 

@@ -7,7 +7,7 @@ import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import type { LessonPlay } from '../../../src/lessons/run/lesson-play.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
 import { enter, type Prepared, prepare } from '../../../src/lessons/start/prepare.ts';
-import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { viewOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 
 let lesson: Lesson;
 let start: Prepared;

@@ -14,7 +14,7 @@ import { prepare } from '../../../src/lessons/start/prepare.ts';
 import * as proving from '../../../src/lessons/verify/proving.ts';
 import { verifyLesson } from '../../../src/lessons/verify/verify.ts';
 import type { SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
-import { taskOf, viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { taskOf, viewOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { VARIATION } from '../../support/sweep.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

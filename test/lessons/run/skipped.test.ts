@@ -5,7 +5,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
-import { viewOf } from '../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { viewOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 
 const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../../lessons-content/tour', import.meta.url))]);
 

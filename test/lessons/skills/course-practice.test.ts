@@ -5,7 +5,7 @@ import { type Attempt, attemptsIn, type Outcome, withAttempts } from '../../../s
 import { totalMinutes } from '../../../src/lessons/skills/day.ts';
 import { isTaughtBy } from '../../../src/lessons/skills/taught.ts';
 import { skillMapOf } from '../../../src/ui/tutor/modes/home/skills/skill-map.ts';
-import { describeEnd } from '../../../src/ui/tutor/modes/lesson/lesson-end.ts';
+import { describeEnd } from '../../../src/ui/tutor/modes/lesson/view/lesson-end.ts';
 import { overviewOf } from '../../../src/ui/tutor/modes/practice/overview.ts';
 import type { Progress } from '../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { lessons } from '../all-lessons.ts';

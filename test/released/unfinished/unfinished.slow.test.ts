@@ -13,8 +13,8 @@ import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text
 import { tryToOpen } from '../../../src/shell/laptop/sessions/try-session.ts';
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
-import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/arrival.ts';
-import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/open-lesson.ts';
+import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/open/arrival.ts';
+import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/open/open-lesson.ts';
 import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/modes/talk/player/resume.ts';
 import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { scriptOf } from '../../../src/ui/tutor/modes/talk/script/beats.ts';

@@ -9,7 +9,7 @@ import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../src/shell/laptop/sessions/try-session.ts';
 import { SIMULATOR_ID } from '../../../src/sim/cluster/world.ts';
-import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/arrival.ts';
+import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/open/arrival.ts';
 import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { keepLastAside } from '../../../src/ui/tutor/saving/clusters/unopened-session.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';

@@ -14,7 +14,7 @@ import { formatSchemaError } from '../../../sim/lib/schema/yaml-position.ts';
 import { firstPreview } from '../../../ui/ink/first-preview.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
-import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
+import { previewOfLesson } from '../../../ui/tutor/modes/lesson/view/lesson-preview.ts';
 import type { SavedTalk } from '../../../ui/tutor/modes/talk/player/saved-talk.ts';
 import { readProgress } from '../../../ui/tutor/saving/progress/progress-store.ts';
 import { isSpeaker, isWebAddress, speakerLimit } from '../../../ui/web/site/link.ts';

@@ -7,7 +7,7 @@ import { composeNotes } from '../../../ui/ink/parts/notes-screen.ts';
 import { plainFrame } from '../../../ui/ink/plain-frame.ts';
 import { createTheme, decideAscii, decideColour } from '../../../ui/ink/theme.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
-import { demoWords } from '../../../ui/tutor/modes/lesson/own-demo-words.ts';
+import { demoWords } from '../../../ui/tutor/modes/lesson/words/own-demo-words.ts';
 import { boardTime, readBoard } from '../../../ui/tutor/modes/talk/notes/board.ts';
 import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { block, wrap } from '../../../ui/words/line.ts';

@@ -10,7 +10,7 @@ import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
-import { createDemonstrator } from '../../../ui/tutor/modes/lesson/demonstrator.ts';
+import { createDemonstrator } from '../../../ui/tutor/modes/lesson/view/demonstrator.ts';
 import { composeMarkdown } from '../../../ui/words/markdown-lines.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
 import { answersOf } from './answers.ts';

@@ -11,7 +11,7 @@ import { controlsOf } from '../../../ui/pictures/scene/controls-of.ts';
 import type { CloseUpScene } from '../../../ui/pictures/scene/scene.ts';
 import { sceneOf } from '../../../ui/pictures/scene/scene-of.ts';
 import { subjectOf } from '../../../ui/pictures/subject/subject.ts';
-import { focusOf } from '../../../ui/tutor/modes/lesson/lesson-frame.ts';
+import { focusOf } from '../../../ui/tutor/modes/lesson/view/lesson-frame.ts';
 
 export interface FirstPicture {
   readonly scene: CloseUpScene;

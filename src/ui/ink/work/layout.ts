@@ -1,6 +1,6 @@
 /** The sizes of the working screen's parts. The components lay out with them, and a click is found with them. */
 
-import type { LessonView } from '../../tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../tutor/modes/lesson/view/step-view.ts';
 import { sceneSize } from '../scene/sheet.ts';
 
 /** The rows of a standard terminal. The text and the scene share any rows beyond these. */

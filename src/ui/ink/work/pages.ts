@@ -4,7 +4,7 @@ import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../../lessons/format/schema/markdown-tokens.ts';
 import { commandsIn, entriesOfCode, hasCommands } from '../../../lessons/texts/commands-in.ts';
 import { partsOfStrip, spokenStrip } from '../../../lessons/texts/strip-block.ts';
-import { sentencesOf } from '../../tutor/modes/lesson/sentences.ts';
+import { sentencesOf } from '../../tutor/modes/lesson/view/sentences.ts';
 import { cells, neutralise, wrap } from '../../words/line.ts';
 import { codeLines, composeMarkdown, composeTokens } from '../../words/markdown-lines.ts';
 import { type Row, rowsFrom } from '../rows.ts';

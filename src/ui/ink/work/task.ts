@@ -1,10 +1,10 @@
 /** The rows of a step's task: its question, its goals, its next command, and the sentence to keep. */
 
 import type { Action } from '../../tutor/app/views/action.ts';
-import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
-import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
 import { statusOf, usualQuestion } from '../../tutor/modes/lesson/to-do.ts';
+import { splitQuestion } from '../../tutor/modes/lesson/view/sentences.ts';
+import type { GoalView } from '../../tutor/modes/lesson/view/task-view.ts';
 import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
 import { cells, neutralise, withLead, wrap } from '../../words/line.ts';
 import { literal } from '../../words/markdown.ts';

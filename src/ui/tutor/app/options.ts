@@ -3,7 +3,7 @@
 import type { ExamPlan } from '../../../lessons/exam/plan.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { ExamOptions } from '../modes/exam/open-exam.ts';
-import type { Coach } from '../modes/lesson/coach.ts';
+import type { Coach } from '../modes/lesson/notes/coach.ts';
 import type { SandboxOptions } from '../modes/sandbox/sandbox.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import type { Website } from '../modes/website/website.ts';

@@ -21,8 +21,8 @@ import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '.
 import type { Language } from '../../../sim/lib/language.ts';
 import { type Attach, WorldProvider } from '../live-cluster/provider.ts';
 import type { Incidents } from '../modes/incident/incidents.ts';
-import { Coach } from '../modes/lesson/coach.ts';
-import type { Watch } from '../modes/lesson/lesson-reload.ts';
+import { Coach } from '../modes/lesson/notes/coach.ts';
+import type { Watch } from '../modes/lesson/open/lesson-reload.ts';
 import { withoutBash } from '../modes/project/without-bash.ts';
 import type { OpenedTalk } from '../modes/talk/player/saved-talk.ts';
 import type { Talk } from '../modes/talk/talk.ts';

@@ -1,6 +1,6 @@
 /**
  * The modes of the tutor, as data: which aids, clock, scene and grading apply. Screens and commands read the policy, and never ask which mode is open.
- * A new mode is a new entry here.
+ * A new mode is a new entry here. `modes/lesson/mode.ts` chooses that of a lesson.
  */
 
 import type { Screen } from './screens.ts';
@@ -13,6 +13,8 @@ export interface Policy {
   readonly words: readonly WordCommand[];
   /** The few of them that the short help shows, the most useful first. */
   readonly mainWords: readonly WordCommand[];
+  /** They take the place of `mainWords` in a lesson of level 1. */
+  readonly beginnerWords?: readonly WordCommand[];
   /** The coach remarks on a line that went wrong, and names the way out of an unfinished command. */
   readonly hasCoach: boolean;
   /** Hints, verdicts and remarks are printed between the shell's lines. Otherwise, the tutor speaks only in the last row. */
@@ -74,6 +76,7 @@ export interface Policy {
 const everywhere = ['zoom', 'copy', 'filter', 'mouse', 'language', 'help', 'quit'] as const;
 const aboutCluster = ['slowly', 'map', 'trace', 'xray', 'timeline', 'pause', 'speed', 'word', 'attach'] as const;
 const aboutTask = ['next', 'back', 'hint', 'solution', 'goal', 'more', 'skip', 'study', 'restart'] as const;
+const beginnerWords = ['hint', 'back', 'undo', 'word', 'lessons', 'quit'] as const;
 
 const lesson: Policy = {
   texts: 'lesson',
@@ -178,11 +181,11 @@ export const DURING_TALK = {
 } satisfies Partial<Policy>;
 
 export const POLICIES = {
-  lesson,
+  lesson: { ...lesson, beginnerWords },
   /** The first lesson of a chapter, which explains a mechanism. */
-  opener: { ...lesson, hasControls: true, isPictureFirst: true },
+  opener: { ...lesson, beginnerWords, hasControls: true, isPictureFirst: true },
   /** A user's own Markdown file or shell script. It has no task, and a step may have neither a heading nor a comment. */
-  demo: { ...lesson, chainsCommands: true, titlesSlides: true },
+  demo: { ...lesson, beginnerWords, chainsCommands: true, titlesSlides: true },
   /** An incident cannot be undone. */
   incident: {
     ...lesson,

@@ -5,7 +5,7 @@ import type { MarkKind } from '../../cluster/time/history-view.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
 import type { PaneTab } from '../../tutor/app/views/action.ts';
 import type { Header } from '../../tutor/app/views/header.ts';
-import type { GoalView } from '../../tutor/modes/lesson/task-view.ts';
+import type { GoalView } from '../../tutor/modes/lesson/view/task-view.ts';
 import type { BigScreenBody } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import type { PagerView } from '../../tutor/prompt/pager/pager-view.ts';
 import type { Note } from '../../tutor/prompt/shell/scrollback.ts';

@@ -4,10 +4,7 @@ import { hasRemark, remarksOf } from '../../../lessons/run/step-remarks.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { markdownOf, nextActionOf } from '../../tutor/app/views/next-action.ts';
 import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
-import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
 import { goalSigns, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
-import type { LessonView } from '../../tutor/modes/lesson/step-view.ts';
-import type { QuestionView } from '../../tutor/modes/lesson/task-view.ts';
 import {
   adviceOfMode,
   decliningWordOf,
@@ -17,6 +14,9 @@ import {
   successOf,
   usualQuestion,
 } from '../../tutor/modes/lesson/to-do.ts';
+import { splitQuestion } from '../../tutor/modes/lesson/view/sentences.ts';
+import type { LessonView } from '../../tutor/modes/lesson/view/step-view.ts';
+import type { QuestionView } from '../../tutor/modes/lesson/view/task-view.ts';
 import type { ProjectView } from '../../tutor/modes/project/project-view.ts';
 import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { asArgument } from '../../tutor/modes/project/to-do.ts';

@@ -4,7 +4,7 @@ import { fields, text, texts } from '../../../shell/laptop/sessions/json-shape.t
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { TutorOptions } from '../../tutor/app/options.ts';
 import type { ViewModel } from '../../tutor/app/views/view-model.ts';
-import type { LessonRun } from '../../tutor/modes/lesson/open-lesson.ts';
+import type { LessonRun } from '../../tutor/modes/lesson/open/open-lesson.ts';
 import type { Sandbox } from '../../tutor/modes/sandbox/sandbox.ts';
 import { readJson } from '../../tutor/modes/talk/notes/board.ts';
 import { createEditor } from '../../tutor/prompt/shell/line-editor.ts';
@@ -46,7 +46,7 @@ export function keepOutput({ platform, progressPath }: TutorOptions, sandbox: Sa
     const { editor, lastOutput, scrollback } = terminal;
     if (lastOutput === undefined) return;
     onChange([scrollback, scrollback.revision, editor.history, path], () => {
-      if (open ? run?.isContinuedElsewhere?.() : sandbox.file?.isReplaced()) return;
+      if (open ? run?.isContinuedElsewhere() : sandbox.file?.isReplaced()) return;
       // The tutor prints its notes again by itself.
       const lines = scrollback.lines.slice(-maxLines, -1).filter((line) => typeof line === 'string');
       platform.files.save(path, JSON.stringify({ lesson, lines, history: editor.history } satisfies KeptOutput));

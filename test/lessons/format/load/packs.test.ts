@@ -8,7 +8,7 @@ import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import type { Lesson, WrittenLesson } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { loadLessons } from '../../../../src/lessons/format/load/load.ts';
 import { formatSchemaError } from '../../../../src/sim/lib/schema/yaml-position.ts';
-import { LessonReload } from '../../../../src/ui/tutor/modes/lesson/lesson-reload.ts';
+import { LessonReload } from '../../../../src/ui/tutor/modes/lesson/open/lesson-reload.ts';
 import { lessons as builtIn } from '../../all-lessons.ts';
 
 const original = fileURLToPath(new URL('../../../../lessons-content/proxy/01-selector', import.meta.url));

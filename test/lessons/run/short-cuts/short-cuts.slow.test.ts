@@ -8,7 +8,7 @@ import { createRun } from '../../../../src/lessons/run/run.ts';
 import { inventoryOf } from '../../../../src/lessons/run/short-cuts/inventory.ts';
 import { enter, prepare } from '../../../../src/lessons/start/prepare.ts';
 import { runTrial } from '../../../../src/lessons/verify/verify.ts';
-import { viewOf } from '../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { viewOf } from '../../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { byKind } from '../../../ui/tutor/modes/lesson/remarks.ts';
 import { lessons } from '../../all-lessons.ts';

@@ -1,6 +1,6 @@
 /** Text typed while a lesson is being opened waits for its shell. */
 import { expect, test } from 'vitest';
-import type { LessonRun } from '../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
+import type { LessonRun } from '../../../../src/ui/tutor/modes/lesson/open/open-lesson.ts';
 import { fakeLessonProvider } from '../fake-cluster.ts';
 import { openFake } from '../open-fake.ts';
 

@@ -1,6 +1,6 @@
 /** There is one mode: text typed at a visible prompt always goes to the shell, never to short cuts. */
 import { describe, expect, test } from 'vitest';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { fakeLesson, fakeQuestion } from '../fake-cluster.ts';
 import { openStep } from '../open-fake.ts';
 

@@ -8,7 +8,7 @@ import { listNamed } from '../../../../src/ui/tutor/modes/course/arrangements.ts
 import { chapterEndAfter, chapterEndOf, chapterOfEnd } from '../../../../src/ui/tutor/modes/course/chapter-end.ts';
 import { lessonAfter } from '../../../../src/ui/tutor/modes/course/next-lesson.ts';
 import { listLessons } from '../../../../src/ui/tutor/modes/course/summaries.ts';
-import { textBefore } from '../../../../src/ui/tutor/modes/lesson/text-before.ts';
+import { textBefore } from '../../../../src/ui/tutor/modes/lesson/view/text-before.ts';
 import { beatsOf } from '../../../../src/ui/tutor/modes/talk/script/beats.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { afterLessons, skills } from '../../../lessons/skills/scripted-learner.ts';

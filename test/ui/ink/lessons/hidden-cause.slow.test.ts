@@ -10,8 +10,8 @@ import { describeCluster } from '../../../../src/ui/cluster/describe/describe-cl
 import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
 import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
 import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
-import { focusOf } from '../../../../src/ui/tutor/modes/lesson/lesson-frame.ts';
-import { taskOf } from '../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { focusOf } from '../../../../src/ui/tutor/modes/lesson/view/lesson-frame.ts';
+import { taskOf } from '../../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { oneIn, sweep } from '../../../support/sweep.ts';
 

@@ -9,8 +9,8 @@ import { createRun } from '../../../../src/lessons/run/run.ts';
 import { enter, type Prepared, prepare } from '../../../../src/lessons/start/prepare.ts';
 import { canBeSeen } from '../../../../src/lessons/verify/prove-texts.ts';
 import { typistsFor } from '../../../../src/lessons/verify/typist.ts';
-import { viewOf } from '../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
-import { notesOn } from '../../../../src/ui/tutor/modes/lesson/notes.ts';
+import { notesOn } from '../../../../src/ui/tutor/modes/lesson/notes/notes.ts';
+import { viewOf } from '../../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { fakeLesson } from '../fake-cluster.ts';
 
 let lesson: WrittenLesson;

@@ -1,6 +1,6 @@
 /** The lesson screen always shows what to do next, even on a small terminal. */
 import { describe, expect, test } from 'vitest';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { fakeLesson, fakeQuestion } from '../fake-cluster.ts';
 import { openStep } from '../open-fake.ts';
 import type { OpenTutor } from '../open-tutor.ts';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { previewOfLesson } from '../../../../src/ui/tutor/modes/lesson/lesson-preview.ts';
+import { previewOfLesson } from '../../../../src/ui/tutor/modes/lesson/view/lesson-preview.ts';
 import { emptyProgress } from '../../../../src/ui/tutor/saving/progress/progress-file.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';

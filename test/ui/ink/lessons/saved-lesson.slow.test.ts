@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { setUp } from '../../../../src/host/cli/commands/tutor.ts';
 import { createOutsideEditor } from '../../../../src/host/nodejs/outside-editor.ts';
-import type { LessonRun } from '../../../../src/ui/tutor/modes/lesson/open-lesson.ts';
+import type { LessonRun } from '../../../../src/ui/tutor/modes/lesson/open/open-lesson.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { builtPlatform } from '../../tutor/built-platform.ts';
 

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { paginate } from '../../../../src/ui/ink/work/pages.ts';
-import { splitQuestion } from '../../../../src/ui/tutor/modes/lesson/sentences.ts';
+import { splitQuestion } from '../../../../src/ui/tutor/modes/lesson/view/sentences.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
 import { composeMarkdown } from '../../../../src/ui/words/markdown-lines.ts';
 

@@ -15,8 +15,8 @@ import {
 import { AppContext } from '../../../../src/ui/ink/hooks/use-model.ts';
 import { WorkScreen } from '../../../../src/ui/ink/screens/work-screen.tsx';
 import type { Scene } from '../../../../src/ui/pictures/scene/scene.ts';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
-import type { GoalView } from '../../../../src/ui/tutor/modes/lesson/task-view.ts';
+import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
+import type { GoalView } from '../../../../src/ui/tutor/modes/lesson/view/task-view.ts';
 import { cells, withoutColours } from '../../../../src/ui/words/line.ts';
 import { fakeLesson, fakeQuestion } from '../fake-cluster.ts';
 import { openFake, openStep } from '../open-fake.ts';

@@ -8,7 +8,7 @@ import { drawScene, drawSceneRow, sceneSize } from '../../../../src/ui/ink/scene
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { placesOf, type Scene } from '../../../../src/ui/pictures/scene/scene.ts';
 import type { ClusterProvider } from '../../../../src/ui/tutor/live-cluster/cluster-provider.ts';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
 
 const theme = createTheme({ hasColour: true, isAscii: false });

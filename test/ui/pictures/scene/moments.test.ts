@@ -9,7 +9,7 @@ import { enter, prepare } from '../../../../src/lessons/start/prepare.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
-import { focusOf } from '../../../../src/ui/tutor/modes/lesson/lesson-frame.ts';
+import { focusOf } from '../../../../src/ui/tutor/modes/lesson/view/lesson-frame.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
 const selector = lessons.find(({ id }) => id === 'service-selector')!;

@@ -7,7 +7,7 @@ import { allNotes } from '../../../../src/ui/pictures/slowly/notes.ts';
 import { captionAt, sentenceAt } from '../../../../src/ui/pictures/slowly/sentences.ts';
 import { trafficAt } from '../../../../src/ui/pictures/slowly/traffic.ts';
 import { slowlyWords } from '../../../../src/ui/pictures/slowly/words.ts';
-import { withOutcomeOf } from '../../../../src/ui/tutor/modes/lesson/held-outcome.ts';
+import { withOutcomeOf } from '../../../../src/ui/tutor/modes/lesson/view/held-outcome.ts';
 import { fakeLesson } from '../../ink/fake-cluster.ts';
 import { remarked } from '../../tutor/modes/lesson/remarks.ts';
 import { factOf, hopOf, MANAGER, SCHEDULER, storyWith } from './facts.ts';

@@ -11,7 +11,7 @@ import { findReplay } from '../../../../src/ui/pictures/slowly/replay.ts';
 import { sceneAtHop } from '../../../../src/ui/pictures/slowly/scene-at-hop.ts';
 import { captionAt, sentenceAt } from '../../../../src/ui/pictures/slowly/sentences.ts';
 import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
-import { createDemonstrator } from '../../../../src/ui/tutor/modes/lesson/demonstrator.ts';
+import { createDemonstrator } from '../../../../src/ui/tutor/modes/lesson/view/demonstrator.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { oneIn, sweep, VARIATION } from '../../../support/sweep.ts';
 

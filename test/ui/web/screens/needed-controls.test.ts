@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { TutorState } from '../../../../src/ui/tutor/app/statechart/state.ts';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { neededTabs, needsClock } from '../../../../src/ui/web/screens/pane/needed-controls.ts';
 import { fakeLesson, fakeLessons, fakeModel } from '../../ink/fake-cluster.ts';
 

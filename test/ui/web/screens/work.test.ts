@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { timeOfChange } from '../../../../src/lessons/texts/logged-change.ts';
 import { emptyScene } from '../../../../src/ui/pictures/scene/scene.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { createScrollback } from '../../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import { element } from '../../../../src/ui/web/frame/rich.ts';
 import { figureOf } from '../../../../src/ui/web/screens/figure.ts';

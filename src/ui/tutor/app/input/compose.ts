@@ -1,6 +1,6 @@
 /** Where a picture has no control for a task, the learner can compose the command by tapping. Like a control, that proves no skill. */
 
-import type { LessonRun } from '../../modes/lesson/open-lesson.ts';
+import type { LessonRun } from '../../modes/lesson/open/open-lesson.ts';
 import { startOf } from '../../prompt/shell/composing.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { ViewModel } from '../views/view-model.ts';
@@ -16,7 +16,7 @@ export function compose(
   shell: ShellPane | undefined,
   run: LessonRun | undefined,
 ): void {
-  const commands = canCompose(model) ? run?.commands?.(model.state.language) : undefined;
+  const commands = canCompose(model) ? run?.commands(model.state.language) : undefined;
   if (commands) shell?.compose(startOf(command), commands);
   else shell?.suggest(`${command} `);
 }

@@ -16,7 +16,7 @@ export function touch(tutor: Tutor, key: string): void {
   tutor.shell?.runForUser(({ isAtHome }) => {
     const line = isAtHome ? lineOf(tutor, key) : undefined;
     if (!isAtHome) tutor.say(controlWords[tutor.state.language].awayFromLaptop);
-    if (line !== undefined) tutor.run?.noteOffer?.(line);
+    if (line !== undefined) tutor.run?.noteOffer(line);
     return line;
   });
 }

@@ -5,8 +5,8 @@ import { formatCountdown, formatTime } from '../../../words/format-time.ts';
 import { type Cell, dim, key, textOfCell, toned } from '../../../words/spans.ts';
 import { type ExamView, stateOfTask } from '../../modes/exam/exam-view.ts';
 import type { TaskChip } from '../../modes/exam/page-blocks.ts';
-import type { LessonView } from '../../modes/lesson/step-view.ts';
 import { positionOf } from '../../modes/lesson/to-do.ts';
+import type { LessonView } from '../../modes/lesson/view/step-view.ts';
 import type { Text } from '../text/text.ts';
 import type { ViewModel } from './view-model.ts';
 

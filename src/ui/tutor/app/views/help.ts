@@ -2,7 +2,7 @@
 
 import { podSigns } from '../../../pictures/scene/signs.ts';
 import { glyphs, type Health } from '../../../words/health.ts';
-import { type KnownWord, type WordCommand, words, wordsOf } from '../../core/tutor-words.ts';
+import { type KnownWord, words, wordsOf } from '../../core/tutor-words.ts';
 import { standingSigns } from '../../modes/home/skills/lesson-card.ts';
 import { goalSigns } from '../../modes/lesson/step-markdown.ts';
 import type { Text } from '../text/text.ts';
@@ -18,8 +18,6 @@ export type Entry = readonly [
   about: string,
   more?: { readonly tone?: Health; readonly keywords?: string },
 ];
-
-const beginnerWords: readonly WordCommand[] = ['hint', 'back', 'undo', 'word', 'lessons', 'quit'];
 
 /** The short help shows these keys even where the footer does not. */
 const mainKeys = ['up', 'down', 'left', 'right', 'space', 'enter', 'esc', '/', 'b', 'x', 'l', 'q'];
@@ -87,14 +85,9 @@ export function fullHelp(model: ViewModel, bindings: readonly Binding[]): Sectio
 
 /** @returns the words of the short help */
 export function mainWordsOf(model: ViewModel): KnownWord[] {
-  return mainCommandsOf(model).flatMap((command) => words.filter((word) => word.command === command));
-}
-
-/** Lessons of level 1 have the policy of any lesson, but need other words. */
-function mainCommandsOf(model: ViewModel): readonly WordCommand[] {
-  const { lesson, policy } = model;
-  if (!lesson || policy.texts !== 'lesson' || policy.canSkip) return policy.mainWords;
-  return isBeginnerLesson(model) ? beginnerWords : policy.mainWords;
+  const { beginnerWords, mainWords } = model.policy;
+  const commands = beginnerWords && isBeginnerLesson(model) ? beginnerWords : mainWords;
+  return commands.flatMap((command) => words.filter((word) => word.command === command));
 }
 
 /** @returns the basics of the mode, the given words, and the way to the shell's own help */

@@ -1,9 +1,9 @@
 /** The text and the next action of the open screen, be it a lesson, a page of text, the sandbox or an exam. */
 import { taskMarkdown } from '../../modes/exam/sentences.ts';
-import { splitQuestion } from '../../modes/lesson/sentences.ts';
+import { type WayOut, wayOutOf } from '../../modes/lesson/notes/way-out.ts';
 import { commandOnOffer, isLastPage } from '../../modes/lesson/step.ts';
 import { onEnter, type ToDo, toDoOf } from '../../modes/lesson/to-do.ts';
-import { type WayOut, wayOutOf } from '../../modes/lesson/way-out.ts';
+import { splitQuestion } from '../../modes/lesson/view/sentences.ts';
 import type { ViewModel } from './view-model.ts';
 
 export type NextAction = ToDo | WayOut;

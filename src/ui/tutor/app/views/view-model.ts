@@ -7,7 +7,7 @@ import type { Onward, TextPageView } from '../../modes/course/text-page.ts';
 import type { ExamModel } from '../../modes/exam/exam-view.ts';
 import type { UnfinishedIncident } from '../../modes/incident/incident-choice.ts';
 import type { StepState } from '../../modes/lesson/step.ts';
-import type { LessonView } from '../../modes/lesson/step-view.ts';
+import type { LessonView } from '../../modes/lesson/view/step-view.ts';
 import type { SkillsOverview } from '../../modes/practice/overview.ts';
 import type { Flip } from '../../modes/website/website-key.ts';
 import type { TerminalState } from '../../prompt/shell/shell-pane.ts';

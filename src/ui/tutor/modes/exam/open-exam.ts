@@ -8,7 +8,7 @@ import type { Editors } from '../../prompt/text-editor/editors.ts';
 import type { ExamStore } from '../../saving/exam/exam-store.ts';
 import { isContinuedBy } from '../../saving/exam/sitting-file.ts';
 import { returnToList } from '../course/list-state.ts';
-import { learningWords } from '../lesson/learning-words.ts';
+import { learningWords } from '../lesson/words/learning-words.ts';
 import type { Workspaces } from '../workspaces/workspaces.ts';
 import type { ExamChannel } from './exam.machine.ts';
 import type { ExamRun } from './exam-run.ts';

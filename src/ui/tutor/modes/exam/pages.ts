@@ -15,7 +15,7 @@ import { lessonOffer, type Offer } from '../../../words/offer.ts';
 import { isGraded, type SavedSitting } from '../../saving/exam/sitting-file.ts';
 import type { ExamScore } from '../../saving/progress/exam-scores.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
-import { reviewWords } from '../lesson/review-words.ts';
+import { reviewWords } from '../lesson/words/review-words.ts';
 import { practiceOf } from '../practice/ids.ts';
 import type { ExamModel } from './exam-view.ts';
 import type {

@@ -6,7 +6,7 @@ import { literal } from '../../../words/markdown.ts';
 import type { ExamNotice } from '../../saving/exam/exam-store.ts';
 import type { SavedSitting } from '../../saving/exam/sitting-file.ts';
 import { saveWords } from '../../saving/save-words.ts';
-import { reviewWords } from '../lesson/review-words.ts';
+import { reviewWords } from '../lesson/words/review-words.ts';
 import type { ExamTaskView } from './exam-view.ts';
 import { type ExamWords, examWords } from './words.ts';
 

@@ -4,7 +4,7 @@ import { CERTIFICATES } from '../../../../lessons/exam/certificates.ts';
 import { promptWords } from '../../prompt/words.ts';
 import { arrange } from '../course/lesson-order.ts';
 import { taughtStage } from '../course/project-route.ts';
-import { learningWords } from '../lesson/learning-words.ts';
+import { learningWords } from '../lesson/words/learning-words.ts';
 import { PLACEMENT, TODAY } from '../practice/ids.ts';
 import type { WelcomeWebsite } from '../website/welcome-website.ts';
 import { websiteWords } from '../website/words.ts';

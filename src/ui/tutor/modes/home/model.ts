@@ -6,7 +6,7 @@ import type { CommonModel, CommonState } from '../../core/common-state.ts';
 import type { PromptEvents, PromptState } from '../../prompt/prompt-state.ts';
 import type { ListEvents, ListState } from '../course/list-state.ts';
 import type { Onward, TextPageView } from '../course/text-page.ts';
-import type { LessonView } from '../lesson/step-view.ts';
+import type { LessonView } from '../lesson/view/step-view.ts';
 import type { SkillsOverview } from '../practice/overview.ts';
 import { seriesModeOf } from '../practice/practice-view.ts';
 import type { ListSource } from './lists/list.ts';

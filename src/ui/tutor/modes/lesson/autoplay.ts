@@ -3,7 +3,7 @@
 import { opensEditor } from '../../../../lessons/run/script/demonstration.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import type { Channel } from '../../core/channel.ts';
-import type { NoteHost } from './note-host.ts';
+import type { NoteHost } from './notes/note-host.ts';
 import type { LessonModel } from './step.ts';
 import { isLastPage, isUnanswered } from './step.ts';
 

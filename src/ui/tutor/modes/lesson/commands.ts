@@ -7,12 +7,12 @@ import type { Channel } from '../../core/channel.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { saveWords } from '../../saving/save-words.ts';
-import { learningWords } from './learning-words.ts';
 import type { LessonEvent } from './lesson.machine.ts';
-import { changesNote, solutionNote } from './notes.ts';
-import type { LessonRun } from './open-lesson.ts';
+import { changesNote, solutionNote } from './notes/notes.ts';
+import type { LessonRun } from './open/open-lesson.ts';
 import { commandOnOffer, type LessonModel } from './step.ts';
-import { lessonWords } from './words.ts';
+import { learningWords } from './words/learning-words.ts';
+import { lessonWords } from './words/lesson-words.ts';
 
 type LessonChannel = Channel<LessonModel, LessonEvent>;
 

@@ -2,10 +2,10 @@
 import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import type { CommandId } from '../../../words/command-id.ts';
 import { ask, type CommonOutcome, effect, type GivenCommand, say } from '../../core/outcomes.ts';
-import { learningWords } from './learning-words.ts';
 import type { LessonEvent } from './lesson.machine.ts';
-import { reviewWords } from './review-words.ts';
-import { lessonWords } from './words.ts';
+import { learningWords } from './words/learning-words.ts';
+import { lessonWords } from './words/lesson-words.ts';
+import { reviewWords } from './words/review-words.ts';
 
 interface Situation extends GivenCommand {
   readonly state: LessonModel['state'];
@@ -16,7 +16,7 @@ type Decision = (now: Situation) => Outcome[];
 
 import { shownAs } from '../../core/tutor-words.ts';
 import { dueCommand, hasOpenTask, isLastPage, isUnanswered, type LessonModel, needsOnlyTime } from './step.ts';
-import type { LessonView } from './step-view.ts';
+import type { LessonView } from './view/step-view.ts';
 
 const turnPage = (page: number): Outcome => ({ type: 'page.turned', page });
 const wordsOf = ({ state }: Situation) => lessonWords[state.language];

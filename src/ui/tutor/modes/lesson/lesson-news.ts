@@ -10,7 +10,7 @@ import {
   needsOnlyTime,
   type Reading,
 } from './step.ts';
-import type { LessonView } from './step-view.ts';
+import type { LessonView } from './view/step-view.ts';
 
 type GoalNews = 'goals.expected' | 'goals.met' | 'goals.reopened' | 'lesson.finished';
 

@@ -21,7 +21,7 @@ import {
   needsOnlyTime,
   type StepState,
 } from './step.ts';
-import type { LessonView } from './step-view.ts';
+import type { LessonView } from './view/step-view.ts';
 
 /** The events that the tutor passes on to the lesson. */
 export type LessonEvent =

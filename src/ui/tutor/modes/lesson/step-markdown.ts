@@ -4,7 +4,7 @@ import { withoutCommands } from '../../../../lessons/texts/commands-in.ts';
 import { mentions, withoutCodeSpans } from '../../../../lessons/texts/terms.ts';
 import { glossaryWords } from '../../prompt/glossary-words.ts';
 import type { LessonModel } from './step.ts';
-import type { GoalView } from './task-view.ts';
+import type { GoalView } from './view/task-view.ts';
 
 export const goalSigns: Readonly<Record<GoalView['state'], string>> = { open: '○', holding: '◐', kept: '=', met: '✓' };
 

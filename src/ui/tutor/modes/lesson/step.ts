@@ -9,7 +9,7 @@ import { placeOf, wayTo } from '../../prompt/shell/place.ts';
 import type { TerminalState } from '../../prompt/shell/shell-pane.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import type { Onward, TextPageView } from '../course/text-page.ts';
-import type { LessonView } from './step-view.ts';
+import type { LessonView } from './view/step-view.ts';
 
 /** The learner's place within a step. */
 export interface Reading {

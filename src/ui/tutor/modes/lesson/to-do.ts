@@ -5,12 +5,12 @@ import { neutralise } from '../../../words/line.ts';
 import { promptWords } from '../../prompt/words.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
 import type { Onward } from '../course/text-page.ts';
-import { learningWords } from './learning-words.ts';
-import { reviewWords } from './review-words.ts';
 import { commandOnOffer, isUnanswered, type LessonModel } from './step.ts';
-import type { LessonView, Position } from './step-view.ts';
-import type { GoalView, QuestionView } from './task-view.ts';
-import { lessonWords } from './words.ts';
+import type { LessonView, Position } from './view/step-view.ts';
+import type { GoalView, QuestionView } from './view/task-view.ts';
+import { learningWords } from './words/learning-words.ts';
+import { lessonWords } from './words/lesson-words.ts';
+import { reviewWords } from './words/review-words.ts';
 
 export type ToDo =
   | { readonly kind: 'command'; readonly line: string }

@@ -5,10 +5,10 @@ import type { ExerciseHead } from '../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { POLICIES } from '../../core/policy.ts';
 import type { Following } from '../course/text-page.ts';
-import type { PlayedExercise } from '../lesson/attempt-keeper.ts';
-import type { Extension, PlayFacts } from '../lesson/lesson-services.ts';
 import type { Mode } from '../lesson/mode.ts';
-import type { LessonView } from '../lesson/step-view.ts';
+import type { PlayedExercise } from '../lesson/open/attempt-keeper.ts';
+import type { Extension, PlayFacts } from '../lesson/open/options.ts';
+import type { LessonView } from '../lesson/view/step-view.ts';
 import type { SeriesMode, SeriesPlace } from './practice-view.ts';
 import { practiceWords } from './words.ts';
 

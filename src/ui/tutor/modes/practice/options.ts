@@ -6,8 +6,8 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import type { Advice } from '../../saving/progress/advice.ts';
 import type { Progress } from '../../saving/progress/progress-file.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
-import type { OpenLessonOptions } from '../lesson/lesson-services.ts';
-import type { OpenLesson } from '../lesson/open-lesson.ts';
+import type { OpenLesson } from '../lesson/open/open-lesson.ts';
+import type { OpenLessonOptions } from '../lesson/open/options.ts';
 import type { SkillsOverview } from './overview.ts';
 
 export interface PracticeOptions {

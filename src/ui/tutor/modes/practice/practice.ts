@@ -11,7 +11,7 @@ import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { TextPage, TextPageView } from '../course/text-page.ts';
-import type { LessonRun, OpenLesson } from '../lesson/open-lesson.ts';
+import type { LessonRun, OpenLesson } from '../lesson/open/open-lesson.ts';
 import { type ExerciseFrame, OpenExercise } from './exercise-view.ts';
 import { PLACEMENT } from './ids.ts';
 import type { PracticeOptions } from './options.ts';

@@ -2,7 +2,7 @@
 
 import type { Panorama } from '../../../pictures/panorama/panorama.ts';
 import type { CommonModel } from '../../core/common-state.ts';
-import type { LessonView } from '../lesson/step-view.ts';
+import type { LessonView } from '../lesson/view/step-view.ts';
 import type { TrialView } from './project-view.ts';
 import { projectOf } from './project-view.ts';
 

@@ -6,8 +6,8 @@ import type { LoggedRequest } from '../../../../shell/laptop/background/logged-r
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Panorama } from '../../../pictures/panorama/panorama.ts';
 import type { Scene } from '../../../pictures/scene/scene.ts';
-import type { Extension } from '../lesson/lesson-services.ts';
 import type { Mode } from '../lesson/mode.ts';
+import type { Extension } from '../lesson/open/options.ts';
 
 export interface ProjectMode extends Mode {
   readonly kind: 'project';

@@ -5,7 +5,7 @@ import { literal } from '../../../words/markdown.ts';
 import type { WordCommand } from '../../core/tutor-words.ts';
 import type { Mode } from '../lesson/mode.ts';
 import type { LessonModel } from '../lesson/step.ts';
-import type { LessonView } from '../lesson/step-view.ts';
+import type { LessonView } from '../lesson/view/step-view.ts';
 import { type ProjectMode, type ProjectView, projectOf } from './project-view.ts';
 import { type ProjectWords, projectWords } from './words.ts';
 

@@ -1,7 +1,7 @@
 /** Opens the step of a beat in the tutor's lesson, and turns the pages of its text and its output. */
 import type { Language } from '../../../../sim/lib/language.ts';
 import { isLastPage } from '../lesson/step.ts';
-import { textBefore } from '../lesson/text-before.ts';
+import { textBefore } from '../lesson/view/text-before.ts';
 import { isLiveOutput } from './big-screen/big-screen-output.ts';
 import { pagesOfStep } from './big-screen/big-screen-view.ts';
 import { type Ballots, createBallots, type VoteCounts } from './big-screen/votes.ts';

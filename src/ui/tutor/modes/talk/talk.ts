@@ -1,7 +1,7 @@
 /** The options of a talk of one or more lessons, and the parts of the tutor that it uses. `talk.machine.ts` says how a talk goes. */
 import type { WrittenLesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { TutorPlatform } from '../../../../platform/platform.ts';
-import type { Watch } from '../lesson/lesson-reload.ts';
+import type { Watch } from '../lesson/open/lesson-reload.ts';
 import type { Workspaces } from '../workspaces/workspaces.ts';
 import type { LinkSlide } from './big-screen/big-screen-state.ts';
 import type { SavedTalk } from './player/saved-talk.ts';

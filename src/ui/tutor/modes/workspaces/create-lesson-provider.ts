@@ -19,11 +19,11 @@ import { emptyProgress, explainedIn, type Progress } from '../../saving/progress
 import { listLessons } from '../course/summaries.ts';
 import { nextIncident, type UnfinishedIncident, unfinishedIncidents } from '../incident/incident-choice.ts';
 import type { Incidents, OpenedIncident } from '../incident/incidents.ts';
-import { previewOfLesson } from '../lesson/lesson-preview.ts';
-import type { Watch } from '../lesson/lesson-reload.ts';
-import type { LessonServices } from '../lesson/lesson-services.ts';
-import { type OpenLesson, openLesson } from '../lesson/open-lesson.ts';
-import { soloVersionOf } from '../lesson/own-demo.ts';
+import type { Watch } from '../lesson/open/lesson-reload.ts';
+import { type OpenLesson, openLesson } from '../lesson/open/open-lesson.ts';
+import type { LessonServices } from '../lesson/open/options.ts';
+import { previewOfLesson } from '../lesson/view/lesson-preview.ts';
+import { soloVersionOf } from '../lesson/view/own-demo.ts';
 import { isSeries } from '../practice/ids.ts';
 import type { OwnOptions, PracticeOptions } from '../practice/options.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';

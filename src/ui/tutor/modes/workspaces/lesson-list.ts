@@ -16,7 +16,7 @@ import { lessonAfterStage, projectAfter, taughtStage } from '../course/project-r
 import type { Onward, TextPage, TextPageView } from '../course/text-page.ts';
 import { courseWords } from '../course/words.ts';
 import { onCallWords } from '../incident/words.ts';
-import type { LessonView } from '../lesson/step-view.ts';
+import type { LessonView } from '../lesson/view/step-view.ts';
 import { seriesModeOf } from '../practice/practice-view.ts';
 import { projectOf } from '../project/project-view.ts';
 import type { LessonProvider } from './lesson-provider.ts';

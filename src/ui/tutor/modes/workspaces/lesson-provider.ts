@@ -9,7 +9,7 @@ import type { ProgressNotice } from '../../saving/progress/progress-store.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import type { TextPage } from '../course/text-page.ts';
 import type { UnfinishedIncident } from '../incident/incident-choice.ts';
-import type { LessonRun } from '../lesson/open-lesson.ts';
+import type { LessonRun } from '../lesson/open/open-lesson.ts';
 import type { SkillsOverview } from '../practice/overview.ts';
 import type { SeriesRequest } from '../practice/series.ts';
 

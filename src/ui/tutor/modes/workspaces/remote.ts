@@ -4,7 +4,7 @@ import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { Note } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../prompt/text-editor/document.ts';
-import type { LessonRun } from '../lesson/open-lesson.ts';
+import type { LessonRun } from '../lesson/open/open-lesson.ts';
 
 export interface Remote {
   language(): Language;

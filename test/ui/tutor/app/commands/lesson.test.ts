@@ -12,6 +12,8 @@ const base = (spy: Spy): Parts => ({
   run: {
     ...spies(spy, 'next back skip answer hint peek showMore noteView'),
     cluster: {},
+    prepareHint: () => undefined,
+    prepareSolution: () => undefined,
     view: () => ({ ...fakeLesson, solution: ['fix'] }),
   },
   shell: {

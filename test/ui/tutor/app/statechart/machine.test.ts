@@ -8,7 +8,7 @@ import { createState } from '../../../../../src/ui/tutor/app/statechart/state.ts
 import type { OverlayOpening } from '../../../../../src/ui/tutor/core/common-events.ts';
 import type { Overlay } from '../../../../../src/ui/tutor/core/screens.ts';
 import type { StepState } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
-import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { openDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import type { CommandId } from '../../../../../src/ui/words/command-id.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';

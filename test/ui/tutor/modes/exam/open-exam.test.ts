@@ -5,7 +5,7 @@ import { ExamRun } from '../../../../../src/ui/tutor/modes/exam/exam-run.ts';
 import type { ExamState } from '../../../../../src/ui/tutor/modes/exam/exam-view.ts';
 import { OpenExam } from '../../../../../src/ui/tutor/modes/exam/open-exam.ts';
 import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
-import { learningWords } from '../../../../../src/ui/tutor/modes/lesson/learning-words.ts';
+import { learningWords } from '../../../../../src/ui/tutor/modes/lesson/words/learning-words.ts';
 import { ExamStore } from '../../../../../src/ui/tutor/saving/exam/exam-store.ts';
 import { beginSaved, openSaved } from '../../../../../src/ui/tutor/saving/exam/sitting-saver.ts';
 import { ProgressStore } from '../../../../../src/ui/tutor/saving/progress/progress-store.ts';

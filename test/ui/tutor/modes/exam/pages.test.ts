@@ -7,7 +7,7 @@ import {
   scoreOf,
 } from '../../../../../src/ui/tutor/modes/exam/pages.ts';
 import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
-import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
+import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/words/review-words.ts';
 import { summary } from '../lesson/summaries.ts';
 
 const [exam, review] = [examWords.en, reviewWords.en];

@@ -9,7 +9,7 @@ import {
 } from '../../../../../src/ui/tutor/modes/exam/sentences.ts';
 import { examWordOf } from '../../../../../src/ui/tutor/modes/exam/typed-commands.ts';
 import { examWords } from '../../../../../src/ui/tutor/modes/exam/words.ts';
-import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/review-words.ts';
+import { reviewWords } from '../../../../../src/ui/tutor/modes/lesson/words/review-words.ts';
 import { examTask } from '../../../../lessons/exam/small-exam.ts';
 
 const words = examWords.en;

@@ -5,7 +5,7 @@ import { autoplay } from '../../../../../src/ui/tutor/modes/lesson/autoplay.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { stubTutor } from '../../stub-tutor.ts';
 import { inMode } from './in-mode.ts';
-import { noteHostOf } from './note-host.ts';
+import { noteHostOf } from './notes/note-host.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -7,7 +7,7 @@ import { tutorMachine } from '../../../../../src/ui/tutor/app/statechart/machine
 import { createState } from '../../../../../src/ui/tutor/app/statechart/state.ts';
 import { newsBetween } from '../../../../../src/ui/tutor/modes/lesson/lesson-news.ts';
 import { NO_LESSON } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
-import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { fakeLesson, fakeQuestion } from '../../../ink/fake-cluster.ts';
 
 function start(screen: 'lesson' | 'textPage') {

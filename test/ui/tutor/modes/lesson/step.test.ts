@@ -11,7 +11,7 @@ import {
   NO_LESSON,
   needsOnlyTime,
 } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
-import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { fakeLesson, fakeProvider } from '../../../ink/fake-cluster.ts';
 import { inProject } from './in-mode.ts';
 import { remarked } from './remarks.ts';

@@ -4,7 +4,6 @@ import { nextActionOf } from '../../../../../src/ui/tutor/app/views/next-action.
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { NO_LESSON } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
-import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
 import {
   obstaclesOf,
   positionOf,
@@ -12,6 +11,7 @@ import {
   successOf,
   usualQuestion,
 } from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
 import { fakeLesson, fakeModel, fakeProvider, fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { inMode, inProject } from './in-mode.ts';

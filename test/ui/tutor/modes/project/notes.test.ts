@@ -247,7 +247,7 @@ test.each<[keyof ReturnType<typeof projectCommands>, Record<string, unknown>, st
   };
   const shell = { terminal, showPrompt: () => {}, interrupt: () => note('interrupt') };
   const tutor = {
-    cluster: { clock: () => ({}), history: {} },
+    cluster: { clock: () => ({}), history: { typed: () => {} } },
     onChange: () => {},
     state: { language: 'en' },
     send: () => {},

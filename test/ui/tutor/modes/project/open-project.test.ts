@@ -5,7 +5,7 @@ import { type Lesson, plainStep } from '../../../../../src/lessons/format/lesson
 import type { Project, Stage } from '../../../../../src/lessons/format/lesson/project.ts';
 import type { OutsideCommand } from '../../../../../src/lessons/projects/outside-command.ts';
 import type { Focus } from '../../../../../src/ui/pictures/subject/focus.ts';
-import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { OpenProject } from '../../../../../src/ui/tutor/modes/project/open-project.ts';
 import { projectOf } from '../../../../../src/ui/tutor/modes/project/project-view.ts';
 import { projectWords } from '../../../../../src/ui/tutor/modes/project/words.ts';

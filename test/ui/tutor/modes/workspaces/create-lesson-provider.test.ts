@@ -4,7 +4,7 @@ import { lessonRecipe } from '../../../../../src/lessons/start/recipe.ts';
 import type { PracticeOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
 import { tinyLesson } from '../../../../lessons/tiny-lesson.ts';
 import { inMode } from '../lesson/in-mode.ts';
-import { tinyTutor } from '../lesson/tiny-provider.ts';
+import { tinyTutor } from '../lesson/open/tiny-provider.ts';
 
 const lessonOf = (id: string, more = {}) =>
   tinyLesson(

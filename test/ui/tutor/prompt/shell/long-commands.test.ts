@@ -7,7 +7,7 @@ import { laptopPrompt } from '../../../../../src/shell/laptop/machine/laptop-pro
 import { createTheme } from '../../../../../src/ui/ink/theme.ts';
 import { paginate } from '../../../../../src/ui/ink/work/pages.ts';
 import { spoken } from '../../../../../src/ui/plain/plain-screen.ts';
-import { splitQuestion } from '../../../../../src/ui/tutor/modes/lesson/sentences.ts';
+import { splitQuestion } from '../../../../../src/ui/tutor/modes/lesson/view/sentences.ts';
 import {
   firstLineOf,
   withContinuedPrompts,

@@ -6,7 +6,7 @@ import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
 import { adviceOn, namesOf, stagesOf } from '../../course/lesson-label.ts';
 import type { LessonSummary, Standing } from '../../course/lesson-summary.ts';
 import { courseWords } from '../../course/words.ts';
-import { learningWords } from '../../lesson/learning-words.ts';
+import { learningWords } from '../../lesson/words/learning-words.ts';
 
 export interface LessonCard extends LessonOffer {
   /** Of its title and its subject, the one that is not its label. */

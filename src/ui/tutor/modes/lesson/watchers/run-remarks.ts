@@ -6,7 +6,7 @@ import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
 import { isHypothesis } from '../../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { literal } from '../../../../words/markdown.ts';
-import { learningWords } from '../learning-words.ts';
+import { learningWords } from '../words/learning-words.ts';
 
 /** @param showsGoals  a short cut matters only beside goals, or while a task is open */
 export function remarksOfRun(run: LessonPlay, language: Language, showsGoals: boolean): StepRemark[] {

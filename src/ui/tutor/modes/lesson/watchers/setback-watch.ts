@@ -19,7 +19,7 @@ import { isChange, type World } from '../../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { clip } from '../../../../words/line.ts';
 import { quoted } from '../../../../words/markdown.ts';
-import { learningWords } from '../learning-words.ts';
+import { learningWords } from '../words/learning-words.ts';
 
 /** Enough of a command to recognise it. */
 const longestName = 60;

@@ -2,7 +2,7 @@
 
 import type { CommonModel, CommonState } from '../../../core/common-state.ts';
 import type { AtStep } from '../../lesson/step.ts';
-import type { LessonView } from '../../lesson/step-view.ts';
+import type { LessonView } from '../../lesson/view/step-view.ts';
 
 export interface TalkModel extends CommonModel {
   readonly state: CommonState & AtStep & { readonly bigScreen: BigScreenState };

@@ -1,8 +1,8 @@
 /** The content of the big screen at this moment of a talk. The terminal and the page only draw it. */
 import { debriefParts } from '../../../../../lessons/format/lesson/debrief.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
-import { splitQuestion } from '../../lesson/sentences.ts';
-import { lessonWords } from '../../lesson/words.ts';
+import { splitQuestion } from '../../lesson/view/sentences.ts';
+import { lessonWords } from '../../lesson/words/lesson-words.ts';
 import { type Slide, type SlidePage, slideOf } from '../script/slide.ts';
 import { talkWords } from '../words.ts';
 import type { LinkSlide, TalkModel, VoteOption } from './big-screen-state.ts';

@@ -3,7 +3,7 @@
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { optionOrder } from '../../../../../lessons/format/lesson/option-order.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
-import type { QuestionView } from '../../lesson/task-view.ts';
+import type { QuestionView } from '../../lesson/view/task-view.ts';
 import { slideOf } from '../script/slide.ts';
 import type { BigScreenState } from './big-screen-state.ts';
 

@@ -9,9 +9,9 @@ import { planOfId } from '../../../../../lessons/incidents/plan.ts';
 import { demonstrationOf, movesShell } from '../../../../../lessons/run/script/demonstration.ts';
 import { commandsEqualTo } from '../../../../../lessons/texts/same-command.ts';
 import type { Leader } from '../../../../cluster/time/leader.ts';
-import type { LessonRun } from '../../lesson/open-lesson.ts';
-import type { LessonView } from '../../lesson/step-view.ts';
-import { textBefore } from '../../lesson/text-before.ts';
+import type { LessonRun } from '../../lesson/open/open-lesson.ts';
+import type { LessonView } from '../../lesson/view/step-view.ts';
+import { textBefore } from '../../lesson/view/text-before.ts';
 import type { Remote } from '../../workspaces/remote.ts';
 import type { VoteOption } from '../big-screen/big-screen-state.ts';
 import type { Scenery } from '../big-screen/scenery.ts';
@@ -173,7 +173,7 @@ export class Follower {
   #incidentReport({ lesson, step }: SpeakerPosition): FollowerReport | undefined {
     const run = this.#remote.run();
     if (run?.id !== lesson) return undefined;
-    return { lesson, step, isSolved: this.#view?.isSolved === true, found: run.linksFound?.() ?? [] };
+    return { lesson, step, isSolved: this.#view?.isSolved === true, found: run.linksFound() };
   }
 
   get #view(): LessonView | undefined {
@@ -239,7 +239,7 @@ export class Follower {
     };
     this.#reached.set(run, 0);
     this.#shownOutput.clear();
-    run.follow?.(leader);
+    run.follow(leader);
   }
 
   async #leaveStep(run: LessonRun, lesson: Lesson, { goals, isStepDone, stepIndex }: LessonView): Promise<void> {

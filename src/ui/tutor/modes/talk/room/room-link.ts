@@ -11,7 +11,7 @@ import type { Channel } from '../../../core/channel.ts';
 import type { ClusterProvider } from '../../../live-cluster/cluster-provider.ts';
 import { WorldProvider } from '../../../live-cluster/provider.ts';
 import type { Scrollback } from '../../../prompt/shell/scrollback.ts';
-import type { LessonView } from '../../lesson/step-view.ts';
+import type { LessonView } from '../../lesson/view/step-view.ts';
 import { bigScreenLinesOf } from '../big-screen/big-screen-output.ts';
 import type { LinkSlide, TalkModel } from '../big-screen/big-screen-state.ts';
 import { bigScreenViewOf } from '../big-screen/big-screen-view.ts';

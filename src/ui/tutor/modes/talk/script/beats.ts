@@ -6,7 +6,7 @@ import { partStepsOf } from '../../../../../lessons/format/lesson/parts.ts';
 import { demonstrationOf } from '../../../../../lessons/run/script/demonstration.ts';
 import { answeredQuestionsOf, showingCommand } from '../../../../../lessons/run/verdicts.ts';
 import { LANGUAGES, type Language } from '../../../../../sim/lib/language.ts';
-import { explanationOf, textBefore } from '../../lesson/text-before.ts';
+import { explanationOf, textBefore } from '../../lesson/view/text-before.ts';
 import { slideOf } from './slide.ts';
 
 interface Played {

@@ -3,7 +3,7 @@
 import type { Token } from 'marked';
 import { blockTokensOf } from '../../../../../lessons/format/schema/markdown-tokens.ts';
 import { commandsIn } from '../../../../../lessons/texts/commands-in.ts';
-import { sentencesOf } from '../../lesson/sentences.ts';
+import { sentencesOf } from '../../lesson/view/sentences.ts';
 
 export interface SlidePage {
   /** Markdown; may be empty. */

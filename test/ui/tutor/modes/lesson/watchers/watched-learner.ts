@@ -6,7 +6,7 @@ import { tryInCopy } from '../../../../../../src/lessons/run/try-in-copy.ts';
 import { objectsOf } from '../../../../../../src/sim/cluster/observe/objects.ts';
 import type { Language } from '../../../../../../src/sim/lib/language.ts';
 import { History } from '../../../../../../src/ui/cluster/time/history.ts';
-import { viewOf } from '../../../../../../src/ui/tutor/modes/lesson/lesson-view.ts';
+import { viewOf } from '../../../../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { SetbackWatch } from '../../../../../../src/ui/tutor/modes/lesson/watchers/setback-watch.ts';
 import { byKind } from '../remarks.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lessonWords } from '../../../../../../src/ui/tutor/modes/lesson/words.ts';
+import { lessonWords } from '../../../../../../src/ui/tutor/modes/lesson/words/lesson-words.ts';
 import { isLiveOutput } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-output.ts';
 import type { TalkModel } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-state.ts';
 import { bigScreenViewOf, pagesOfStep } from '../../../../../../src/ui/tutor/modes/talk/big-screen/big-screen-view.ts';

@@ -8,7 +8,7 @@ import { readLessonText } from '../../../../../../src/lessons/format/schema/less
 import { commandsIn, withoutCommands } from '../../../../../../src/lessons/texts/commands-in.ts';
 import { LANGUAGES, type Language } from '../../../../../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../../../../../src/sim/lib/schema/yaml-position.ts';
-import { sentencesOf } from '../../../../../../src/ui/tutor/modes/lesson/sentences.ts';
+import { sentencesOf } from '../../../../../../src/ui/tutor/modes/lesson/view/sentences.ts';
 import { acts, scriptOf } from '../../../../../../src/ui/tutor/modes/talk/script/beats.ts';
 import { slideOf } from '../../../../../../src/ui/tutor/modes/talk/script/slide.ts';
 import { lessons } from '../../../../../lessons/all-lessons.ts';

@@ -1,0 +1,109 @@
+/** Prints each note on a lesson once, and takes back those whose cause is gone. */
+
+import type { Channel } from '../../../core/channel.ts';
+import { nameOf } from '../../../core/tutor-words.ts';
+import { glossaryWords } from '../../../prompt/glossary-words.ts';
+import type { Note } from '../../../prompt/shell/scrollback.ts';
+import type { ShellPane } from '../../../prompt/shell/shell-pane.ts';
+import type { LessonModel } from '../step.ts';
+import { termsToExplain } from '../step-markdown.ts';
+import { learningWords } from '../words/learning-words.ts';
+import type { NoteHost } from './note-host.ts';
+import { changesNote, type LessonNote, notesOn, RECHECK, recheckNote } from './notes.ts';
+
+/** The id of the remark on underlined terms, among the things that the learner has been told. */
+const underlining = 'underlinedTerms';
+
+/** Whether the medium shows the recent changes as a page of the text, and underlines new terms. */
+interface Medium {
+  readonly hasPageOfChanges?: boolean;
+  readonly underlinesTerms?: boolean;
+}
+
+export class LessonAnnouncer {
+  readonly #tutor: Channel<LessonModel>;
+  readonly #host: NoteHost;
+  readonly #medium: Medium;
+  /** The notes that each shell has printed, by their keys. */
+  readonly #announcedIn = new WeakMap<ShellPane, Map<string, Pick<LessonNote, 'isTakenBack'>>>();
+  /** The step at which each shell was opened, such as after a reload. */
+  readonly #firstStepIn = new WeakMap<ShellPane, number>();
+  #hasExplainedUnderlining = false;
+
+  constructor(tutor: Channel<LessonModel>, host: NoteHost, medium: Medium) {
+    this.#tutor = tutor;
+    this.#host = host;
+    this.#medium = medium;
+  }
+
+  /** Call whenever the lesson has changed. @param isNewStep  its text is not read yet, so no note may fold it away */
+  announce(isNewStep: boolean): void {
+    const [run, shell, { folding }] = [this.#host.run(), this.#host.shell(), this.#host];
+    const { lesson, policy, state } = this.#tutor.model();
+    const { language } = state;
+    if (!run || !shell || !lesson || !policy.hasNotes) return;
+    const announced = this.#announcedIn.get(shell) ?? new Map<string, Pick<LessonNote, 'isTakenBack'>>();
+    this.#announcedIn.set(shell, announced);
+    const firstStep = this.#firstStepIn.get(shell) ?? lesson.stepIndex;
+    this.#firstStepIn.set(shell, firstStep);
+    // The last page has all verdicts, also those that the learner has read in an earlier visit.
+    const verdicts = lesson.verdicts.filter(({ shownAt = firstStep }) => shownAt >= firstStep);
+    const printsChanges = lesson.changeLog.length > 0 && !this.#medium.hasPageOfChanges;
+    const notes = [
+      ...(printsChanges ? [changesNote(lesson.changeLog, language)] : []),
+      ...notesOn({ ...lesson, verdicts }, language),
+    ];
+    const keys = new Set([...notes.map(({ key }) => key), ...(lesson.isSolved ? [RECHECK.key] : [])]);
+    for (const [key, { isTakenBack }] of announced) {
+      if (keys.has(key) || !isTakenBack) continue;
+      shell.takeBack(key);
+      announced.delete(key);
+    }
+    if (isNewStep) this.#explainUnderlining(shell);
+    const news = notes.filter((note) => !announced.has(note.key) && announced.set(note.key, note));
+    for (const note of news) shell.tell(note);
+    if (news.length > 0 && !isNewStep) folding.makeRoomFor(news);
+    const ofMode = run.extension?.takeNotes?.(language) ?? [];
+    for (const note of ofMode) if (!note.repeatsText || folding.hidesText()) shell.tell(note);
+    if (ofMode.length > 0 && !isNewStep) folding.makeRoomForLastCommand();
+    if (ofMode.some(({ repeatsText }) => repeatsText)) this.#keepVerdictInSight(shell);
+    if (!lesson.isSolved || lesson.mode.policy.grading === 'onTry' || announced.has(RECHECK.key)) return;
+    announced.set(RECHECK.key, RECHECK);
+    run
+      .recheck(language)
+      .then((recheck) => recheck && announced.has(RECHECK.key) && shell.tell(recheckNote(recheck, language)))
+      .catch(this.#tutor.onBug);
+  }
+
+  /** Prints a note that the learner has asked for. `announce` does not repeat it. */
+  reply(note: Note): void {
+    const shell = this.#host.shell();
+    if (shell) this.#announcedIn.get(shell)?.set(note.key ?? '', {});
+    this.#host.folding.reply(note);
+  }
+
+  /** An explanation that would push the beginning of a failure off the screen gives way to one line. */
+  #keepVerdictInSight(shell: ShellPane): void {
+    const { language } = this.#tutor.state;
+    if (!this.#host.isOverflowing()) return;
+    shell.takeBack('explanation');
+    shell.tell({
+      tone: 'hint',
+      markdown: learningWords[language].toExplanation(nameOf('goal', language)),
+      repeatsText: true,
+    });
+    this.#host.folding.makeRoomForLastCommand();
+  }
+
+  #explainUnderlining(shell: ShellPane): void {
+    const [{ language }, progress] = [this.#tutor.state, this.#host.progress()];
+    if (!this.#medium.underlinesTerms || this.#hasExplainedUnderlining) return;
+    const [term] = termsToExplain(this.#tutor.model());
+    if (term === undefined || progress.explained?.().includes(underlining)) return;
+    const glossary = glossaryWords[language];
+    const example = `${nameOf('word', language)} ${glossary.nameOf(term)}`;
+    shell.tell({ tone: 'info', markdown: glossary.underlined(example) });
+    this.#hasExplainedUnderlining = true;
+    progress.keepExplained?.(underlining);
+  }
+}

@@ -1,0 +1,15 @@
+/** What the coach and the announcer use to print notes between the shell's lines. */
+import type { Folding } from '../../../prompt/shell/folding.ts';
+import type { ShellPane } from '../../../prompt/shell/shell-pane.ts';
+import type { LessonRun } from '../open/open-lesson.ts';
+
+export interface NoteHost {
+  readonly shell: () => ShellPane | undefined;
+  /** Undefined in the sandbox. */
+  readonly run: () => LessonRun | undefined;
+  readonly folding: Folding;
+  /** Whether the beginning of the last command's output is out of sight. */
+  readonly isOverflowing: () => boolean;
+  /** Gives the ids of what the learner has been told once and for all. */
+  readonly progress: () => { explained?(): readonly string[]; keepExplained?(id: string): void };
+}

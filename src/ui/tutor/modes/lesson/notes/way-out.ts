@@ -1,0 +1,31 @@
+/** The text above the prompt while the tutor's words and Enter do not reach the tutor. */
+
+import { openingIn } from '../../../prompt/coach/open-input.ts';
+import { coachWords } from '../../../prompt/coach/words.ts';
+import { continuedPrompt, shellPrompt } from '../../../prompt/shell/place.ts';
+import type { LessonModel } from '../step.ts';
+
+export interface WayOut {
+  readonly kind: 'wayOut';
+  readonly markdown: string;
+  /** The label of a button that takes this way out, for a screen without keys. */
+  readonly label: string;
+  readonly key: 'ctrl+c' | 'ctrl+d';
+}
+
+export function wayOutOf({ overlay, policy, state, terminal }: LessonModel): WayOut | undefined {
+  if (!terminal || !policy.hasCoach || overlay === 'editor') return undefined;
+  const words = coachWords[state.language];
+  const way = (markdown: string, label: string, key: WayOut['key'] = 'ctrl+c'): WayOut => ({
+    kind: 'wayOut',
+    markdown,
+    label,
+    key,
+  });
+  if (terminal.isBusy) return terminal.isWaiting ? way(words.running, words.stop) : undefined;
+  if (shellPrompt.test(terminal.prompt)) return undefined;
+  if (terminal.prompt !== continuedPrompt) return way(words.reading, words.leave, 'ctrl+d');
+  const opening = openingIn(terminal.unfinished ?? '');
+  const sign = 'sign' in opening ? `\`\` ${opening.sign} \`\`` : '';
+  return way(`${words.open[opening.kind](sign)} **${words.cancels}**`, words.cancel);
+}

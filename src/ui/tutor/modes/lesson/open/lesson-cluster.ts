@@ -1,0 +1,75 @@
+/** The cluster of an open lesson, with a shell that reports to the lesson. */
+
+import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
+import { shellMovesUpTo } from '../../../../../lessons/run/script/demonstration.ts';
+import type { Shell } from '../../../../../shell/laptop/shell.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
+import type { Focus } from '../../../../pictures/subject/focus.ts';
+import type { Policy } from '../../../core/policy.ts';
+import { WorldProvider } from '../../../live-cluster/provider.ts';
+import type { OpenedLesson } from '../../../saving/clusters/saved-lesson.ts';
+import { focusOf, hasSeenCause } from '../view/lesson-frame.ts';
+import { taskOf } from '../view/lesson-view.ts';
+import type { OpenLessonOptions } from './options.ts';
+import { guardWhy, type WhyGuard } from './why-guard.ts';
+
+/** Callbacks from the cluster to its lesson. */
+interface LessonHooks extends Omit<WhyGuard, 'isOpen'> {
+  readonly onOutput: () => void;
+}
+
+export function clusterOf(
+  run: LessonPlay,
+  policy: Policy,
+  options: OpenLessonOptions,
+  left: OpenedLesson | undefined,
+  { onOutput, ...hooks }: LessonHooks,
+): WorldProvider {
+  const { lesson, prepared, state, watchers } = run;
+  const { world, gateway } = prepared;
+  const beganAtUs = left?.lesson.beganAtUs ?? world.now;
+  const whyGuard = { ...hooks, isOpen: () => policy.guardsWhy && !run.isSolved() };
+  const lastFocus = memoizeLast<Focus>();
+  const focus = (language: Language) => {
+    const own = lastFocus([run.state, run.lesson, run.moments(), hasSeenCause(run), language], () => ({
+      ...focusOf(run, language),
+      isWithheld: policy.withholdsScene && !run.isSolved() && !run.isFinished(),
+      beganAtUs,
+    }));
+    return options.extension?.focusOf?.(own) ?? own;
+  };
+  const cluster = new WorldProvider({
+    attach: options.attach,
+    world,
+    gateway,
+    openShell() {
+      const shell = guardWhy(options.openShell(gateway, prepared), whyGuard);
+      return {
+        ...shell,
+        lost: left?.lost,
+        returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
+        run(line, write, signal) {
+          watchers.commandBegan(line);
+          const inputsBefore = world.inputCount;
+          const print: typeof write = (output, paged) => {
+            onOutput();
+            write(output, paged);
+          };
+          return shell.run(line, print, signal).finally(() => watchers.commandEnded({ line, inputsBefore }));
+        },
+      };
+    },
+    speed: options.speed,
+    earliestUs: beganAtUs,
+    commands: left?.lesson.commands,
+    task: () => taskOf(run, run.state.farthest),
+    focus: policy.guessesPicture || lesson.picture.length > 0 ? focus : undefined,
+  });
+  if (policy.startsPaused) cluster.setPaused(true);
+  return cluster;
+}
+
+async function typeQuietly(shell: Pick<Shell, 'run'>, lines: readonly string[]): Promise<void> {
+  for (const line of lines) await shell.run(line, () => {}, new AbortController().signal);
+}

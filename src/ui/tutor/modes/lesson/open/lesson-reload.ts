@@ -1,0 +1,52 @@
+/** Reloads an open lesson when its files change, for `learn --watch`. Errors and warnings are shown above the text. */
+
+import type { Lesson, WrittenLesson } from '../../../../../lessons/format/lesson/lesson.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import { formatSchemaError } from '../../../../../sim/lib/schema/yaml-position.ts';
+import { literal } from '../../../../words/markdown.ts';
+import { learningWords } from '../words/learning-words.ts';
+
+/** Calls `onRead` after each change with the new lesson, or with its errors. */
+export type Watch = (lesson: Lesson, onRead: (read: WrittenLesson | string) => void) => void;
+
+export class LessonReload {
+  /** The latest version of the lesson. */
+  lesson: Lesson;
+  #errors = '';
+  #hasChanged = false;
+  /** The `world` section from which the open cluster was created, and whether the latest version has another. */
+  #openWorld: string;
+  #isOld = false;
+
+  constructor(lesson: Lesson, onRewrite: (lesson: Lesson) => void, watch: Watch | undefined) {
+    this.lesson = lesson;
+    this.#openWorld = JSON.stringify(lesson.world);
+    watch?.(lesson, (read) => {
+      this.#hasChanged = true;
+      const [problem = ''] = typeof read === 'string' ? [read] : (read.demo?.warnings.map(formatSchemaError) ?? []);
+      this.#errors = literal(problem);
+      if (typeof read === 'string') return;
+      this.lesson = read;
+      this.#isOld = JSON.stringify(read.world) !== this.#openWorld;
+      onRewrite(read);
+    });
+  }
+
+  /** @returns whether the files have changed since the last call */
+  takeChange(): boolean {
+    const hasChanged = this.#hasChanged;
+    this.#hasChanged = false;
+    return hasChanged;
+  }
+
+  /** Call after the cluster was recreated from the latest version. */
+  restart(): void {
+    this.#openWorld = JSON.stringify(this.lesson.world);
+    this.#isOld = false;
+  }
+
+  /** @returns Markdown; '' if all is well */
+  warning(language: Language): string {
+    return this.#errors || (this.#isOld ? learningWords[language].otherWorld : '');
+  }
+}

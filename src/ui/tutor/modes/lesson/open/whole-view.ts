@@ -1,0 +1,49 @@
+/** Puts the view of an open lesson together. It reads only its facts, so they are also the key of the view's cache. */
+
+import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
+import type { RunState } from '../../../../../lessons/run/run-state.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import type { Mode } from '../mode.ts';
+import { framed } from '../view/lesson-frame.ts';
+import { viewOf, withoutAnswers } from '../view/lesson-view.ts';
+import { commandsRunAt } from '../view/own-demo.ts';
+import type { LessonView } from '../view/step-view.ts';
+import type { Extension, PlayFacts } from './options.ts';
+
+export interface ViewFacts extends Omit<PlayFacts, 'hasBegun'> {
+  readonly run: LessonPlay;
+  readonly state: RunState;
+  /** Differs whenever something else that the run or the extension reads may have changed, such as the cluster. */
+  readonly revision: string;
+  readonly mode: Mode;
+  readonly extension: Extension | undefined;
+  readonly language: Language;
+  readonly showsMore: boolean;
+  /** The learner follows a speaker who is at this step. */
+  readonly isFollowing: boolean;
+  readonly holdsClock: boolean;
+  /** The solution as it was fitted to the learner's cluster. */
+  readonly fitted: readonly string[] | undefined;
+  readonly newTerms: readonly string[] | undefined;
+  /** The lines from before this visit, or from before the last edit of the lesson. */
+  readonly typedEarlier: readonly string[];
+  /** For the author, above the text. Markdown, like `ending`. */
+  readonly warning: string;
+  readonly ending: string;
+}
+
+export function wholeViewOf(facts: ViewFacts): LessonView {
+  const { extension, holdsClock, language, mode, newTerms = [], run, state, warning } = facts;
+  const ofRun = viewOf(run, state.farthest, language, facts.fitted);
+  const isChained = mode.policy.chainsCommands && !ofRun.ranBefore?.length;
+  const step = {
+    ...(facts.isFollowing ? withoutAnswers(ofRun) : ofRun),
+    ...(holdsClock && { holdsClock }),
+    ...(isChained && { ranBefore: commandsRunAt(run, facts.typedEarlier) }),
+    newTerms,
+  };
+  const { text, ...rest } = framed(step, run, language, facts.showsMore, facts.ending);
+  const view = { ...rest, mode, text: warning === '' ? text : `> ${warning}\n\n${text}` };
+  const hasBegun = run.prepared.shell.history().length > 0 || run.hasOwnChange();
+  return extension?.viewOf(view, language, { ...facts, hasBegun }) ?? view;
+}

@@ -1,0 +1,58 @@
+/** What the end of a lesson says about this play: what was unaided, which skill comes back when, and how far the route is done. */
+
+import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
+import type { Attempt } from '../../../../../lessons/skills/attempt.ts';
+import type { SkillStanding } from '../../../../../lessons/skills/learner.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import type { LessonSummary } from '../../course/lesson-summary.ts';
+import { routeOf } from '../../course/route-progress.ts';
+import { lessonEndWords } from '../words/lesson-end-words.ts';
+
+/** @returns one paragraph of Markdown; '' if there is nothing to say */
+export function describeEnd(
+  { demo, steps }: Pick<Lesson, 'demo' | 'steps'>,
+  attempt: Attempt,
+  standings: readonly SkillStanding[],
+  lessons: readonly LessonSummary[],
+  language: Language,
+): string {
+  const route = !demo && routeOf(lessons, language, attempt.id);
+  const words = lessonEndWords[language];
+  const answers = Object.values(attempt.answers ?? {});
+  // A skipped question was asked too. One that the cluster did not bear out has no right answer.
+  const asked = steps.filter(({ ask }) => ask).length - answers.filter(({ isRight }) => isRight === undefined).length;
+  const sentences = [
+    // The post-mortem of an incident names the help itself.
+    attempt.kind === 'lesson' ? describeFix(attempt, language) : '',
+    asked > 0 ? words.answers(answers.filter(({ isRight }) => isRight).length, asked) : '',
+    describeReturn(attempt, standings, language),
+    route ? `**${route.label}.**` : '',
+  ].filter((sentence) => sentence !== '');
+  return sentences.length > 0 ? `**${words.heading}** ${withWholeCounts(sentences.join(' '))}` : '';
+}
+
+/** Keeps "0 of 1." on one line, because a line that begins with "1." reads like a numbered list. */
+function withWholeCounts(text: string): string {
+  return text.replace(/\d+ \w+ \d+/g, (count) => count.replaceAll(' ', '\u00a0'));
+}
+
+function describeFix({ fix, hints = [], isCauseNamed, outcome }: Attempt, language: Language): string {
+  const words = lessonEndWords[language];
+  if (fix !== 'typed') return fix === undefined ? '' : words[fix];
+  if (hints.length > 0) return words.withHints(hints.length);
+  if (isCauseNamed) return words.withWhy;
+  // Help from an earlier visit is not listed.
+  return outcome === 'hint' ? words.withHints(1) : words.unaided;
+}
+
+/** A day has room for few exercises, so only what tomorrow's plan is sure to have gets a date. */
+function describeReturn({ id, skills }: Attempt, standings: readonly SkillStanding[], language: Language): string {
+  const own = skills.flatMap((each) =>
+    standings.filter(({ dueInDays, skill }) => skill.id === each && dueInDays !== undefined),
+  );
+  const promised = own.filter(({ promisedBy }) => promisedBy.includes(id));
+  const [first, ...others] = promised.length > 0 ? promised : own;
+  return first
+    ? lessonEndWords[language].comesBack(first.skill.title[language], others.length, promised.length > 0)
+    : '';
+}

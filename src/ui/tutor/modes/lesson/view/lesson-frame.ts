@@ -1,0 +1,98 @@
+/** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
+
+import { splitDebrief } from '../../../../../lessons/format/lesson/debrief.ts';
+import { pictureAt } from '../../../../../lessons/format/lesson/pictures.ts';
+import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../../lessons/format/lesson/tasks.ts';
+import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
+import type { Moment } from '../../../../../lessons/run/moments/moment.ts';
+import { sentenceToKeep } from '../../../../../lessons/run/recheck.ts';
+import { remarksOf } from '../../../../../lessons/run/step-remarks.ts';
+import { isHypothesis, verdictOn } from '../../../../../lessons/run/verdicts.ts';
+import type { Language } from '../../../../../sim/lib/language.ts';
+import type { Focus } from '../../../../pictures/subject/focus.ts';
+import { learningWords } from '../words/learning-words.ts';
+import { stepAfterRepair, taskOf } from './lesson-view.ts';
+import type { LessonView, StepView } from './step-view.ts';
+import { explanationOf, textBefore } from './text-before.ts';
+
+/**
+ * @param showsMore  the learner has asked for the whole debrief
+ * @param ending     the last page's paragraph about this play, Markdown
+ */
+export function framed(
+  step: StepView,
+  run: LessonPlay,
+  language: Language,
+  showsMore: boolean,
+  ending = '',
+): Omit<LessonView, 'mode'> {
+  const { lesson, state } = run;
+  const texts = lesson.texts[language];
+  const keep = sentenceToKeep(texts);
+  const isDebrief = step.kind === 'debrief';
+  const appendix = isDebrief ? texts.ticket?.appendix : undefined;
+  // A lesson without a sentence to keep shows its whole debrief. A post-mortem has no room for the ending.
+  const [essential, parts] = isDebrief && keep !== '' ? splitDebrief(step.text, lesson) : [[step.text], []];
+  const [shown = [], more = []] = (
+    appendix === undefined ? [[...essential, ending], parts] : [essential, [appendix, ending]]
+  ).map((all) => all.filter((part) => part !== ''));
+  const remarks = isDebrief
+    ? remarksOf(step, 'aside').map((remark) => `**${learningWords[language].remark}:** ${remark}`)
+    : [];
+  const openStep = lesson.steps.findIndex(({ goals }) => goals.some((goal) => !state.solved.includes(goal)));
+  return {
+    ...step,
+    text: (showsMore && more.length > 0 ? more : [...remarks, ...shown]).join('\n\n'),
+    subject: texts.subject,
+    summary: texts.summary,
+    ticket: texts.ticket,
+    keep,
+    hasMore: more.length > 0 && !showsMore,
+    showsMore,
+    hasExplanation: explanationOf(lesson, state.stepIndex, language) !== undefined,
+    textBefore: textBefore(lesson, state.stepIndex, language),
+    allGoals: Object.keys(run.focus().goals).map((id) => texts.goals[id] ?? id),
+    taskStep: Math.max(0, openStep),
+    stepAfterRepair: stepAfterRepair(run),
+    ...(lesson.review && { explainedBy: lesson.review.study }),
+    ...(run.resultLine && { result: run.resultLine(language) }),
+  };
+}
+
+/** The focus of the scene at this step: its picture, and the goals of this step or, after the last task, its goals. */
+export function focusOf(run: LessonPlay, language: Language): Focus {
+  const { lesson, state } = run;
+  const { stepIndex } = state;
+  const { goals } = assignmentAt(lesson, Math.min(stepIndex, lastTask(lesson).openTo));
+  const { isSecret } = taskOf(run, state.farthest);
+  return {
+    lesson: { ...lesson, goals, picture: pictureAt(lesson, stepIndex) },
+    firstPicture: lesson.picture,
+    isSecret,
+    goals: state.goals,
+    moments: momentsAt(run),
+    showsCauses: !isSecret && (run.isSolutionShown() || hasSeenCause(run)),
+    stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
+  };
+}
+
+/** The moments of the open task. The note of a repair ends with its step; only the last one comes back beside the debrief. */
+function momentsAt(run: LessonPlay): readonly Moment[] {
+  const { lesson, state } = run;
+  const task = tasksOf(lesson).findLast(({ openFrom }) => openFrom <= state.stepIndex);
+  if (task === undefined) return [];
+  const isLast = task === lastTask(lesson);
+  if (!isLast && state.stepIndex > task.openTo) return [];
+  const showsRepair =
+    state.stepIndex <= lesson.steps.findLastIndex(hasGoals) || state.stepIndex === lesson.steps.length - 1;
+  return run.moments().filter((moment) => moment.task === task.step && (showsRepair || !moment.repair));
+}
+
+/** The learner has named a suspect, and the evidence has been printed. Without such a question, finding the cause is the task. */
+export function hasSeenCause(run: LessonPlay): boolean {
+  const { lesson, state } = run;
+  const { leadIn, step, openTo } = taskFor(lesson, state.stepIndex);
+  return lesson.steps
+    .slice(leadIn[0] ?? step, openTo + 1)
+    .some(({ ask, id }) => ask !== undefined && isHypothesis(ask) && (verdictOn(run, id)?.seen ?? '') !== '');
+}

@@ -1,0 +1,206 @@
+/** Texts about learning: hypotheses, hints and progress. */
+
+import type { Bilingual } from '../../../../../sim/lib/language.ts';
+
+const english = {
+  suspect: 'What do you suspect?',
+  expect: 'What do you expect?',
+  inOutput: 'In the output:',
+  doubt: 'Does your answer fit this? If not, choose again:',
+  noWitness: 'Could be, but no output shows it yet. Look with a command, or go on.',
+  verdict: {
+    prediction: {
+      right: (chosen: string) => `As you expected: ${chosen}`,
+      wrong: (chosen: string, answer: string) => `You expected: ${chosen}  \nWhat happened: ${answer}`,
+    },
+    hypothesis: {
+      right: (chosen: string) => `Right: ${chosen}`,
+      wrong: (chosen: string, answer: string) => `You chose: ${chosen}  \nThe right answer: ${answer}`,
+    },
+  },
+  unmarked: {
+    untried: (answer: string) => `Your bet gets no mark, because its result was not shown. The answer: ${answer}`,
+    overtaken: (answer: string) =>
+      `Your bet gets no mark, because your cluster took another course. In the lesson's cluster, the answer is: ${answer}`,
+  },
+  difference: {
+    premise: (sentence: string) => `Your cluster took another course. This step assumes: ${sentence}`,
+    ahead: (goal: string) => `Your cluster is ahead of the lesson. It met this goal before you began: ${goal}`,
+    taken: 'This is the cluster that the step expects, with your files. `undo` brings yours back.',
+    returned: 'You are back in your own cluster.',
+  },
+  clockHeld: 'The clock stands while you read, so that you miss nothing. It runs during your commands.',
+  reply: (chosen: string, reply: string) => `You chose: ${chosen}  \n${reply}`,
+  remark: 'One more thing',
+  solution: 'One solution',
+  /** A cause is followed by the way back. */
+  setback: {
+    deleted: (name: string) => `${name} had to stay.`,
+    changed: (name: string) => `${name} had to stay as it was.`,
+    missing: (name: string) => `${name} is gone, but the task needs it.`,
+    erased: (command: string) => `${command} removed something that the task needs.`,
+    ownCause: (command: string, effect: string, look: string) =>
+      `Your command ${command} has led to this: ${effect}. See it with ${look}.`,
+    examining: 'Checking what your commands have changed…',
+    examiningIncident: 'Sending a request in a copy of the cluster…',
+    noSolution: 'The solution does not work from here.',
+    undo: (count: number) => `Type \`undo\`${count > 1 ? ` ${count} times` : ''} to go back.`,
+    restart: 'Type `restart` to begin again.',
+    goal: (sentence: string) => `Out of reach: “${sentence}”`,
+    trying: 'Trying the solution in a copy of your cluster…',
+  },
+  toExplanation: (word: string) => `Type \`${word}\` to read the explanation and your task.`,
+  otherWay: 'You have solved this. Go `back` to the task to see another solution.',
+  /** Questions before an action that cannot be undone. */
+  ask: {
+    solution: (how: string) => `With a solution, this time does not count as unaided. Type \`${how}\` again to see it.`,
+    restart: (how: string) => `This throws your cluster away. Type \`${how}\` again to start the lesson over.`,
+    skipQuestion: (how: string) =>
+      `You have not answered yet, and a guess is enough. \`${how}\` again skips the question.`,
+    skipCommands: (what: string, how: string) =>
+      `Later pages need ${what}, which the command of this page creates. \`${how}\` again goes on without it.`,
+    skipTask: (how: string) => `The task is still open. \`${how}\` again goes on without it.`,
+  },
+  undone: (line: string) => `Undone: ${line}`,
+  nothingToUndo: 'You have changed nothing yet that could be undone.',
+  /** Heads the commands of a demo that its audience does not see. */
+  preparation: 'Preparation',
+  wayBack: {
+    inBrowser: 'Open this lesson in your browser.',
+    needsFolder: 'This lesson is not built in, so the command needs its folder.',
+    needsFiles: (names: string) =>
+      `To repeat this demo, save the files at its end (${names}) in one folder, and run the command above there.`,
+    files: 'Files',
+  },
+  demoFiles: {
+    brought: (names: string) => `This demo comes with these files: ${names}.`,
+    handedOut: (demo: string, names: string) =>
+      `The audience of ${demo} gets the files that its commands read: ${names}.`,
+    needs: (demo: string, names: string) => `${demo} needs ${names}, which the audience does not get.`,
+    withheld: {
+      private: 'Hidden and git-ignored files are private; use a copy without secrets that is neither.',
+      link: "A link to a folder, or one that leads out, is not followed; copy its files into the demo's folder.",
+      outside: "Only the demo's folder is read; copy the files into it.",
+      large: 'The limit is 1 MiB, and 32 KiB for a binary file; use a smaller file.',
+      leftOut: 'Folders such as .git and node_modules are never read; use a copy without secrets in another folder.',
+      notes: 'That file has your notes; let the command read other files.',
+    },
+    offstage: (demo: string, where: string) =>
+      `The audience of ${demo} can read its offstage commands (${where}); keep real secrets out of them.`,
+    atLines: (list: string, count: number) => `${count === 1 ? 'line' : 'lines'} ${list}`,
+    atSteps: (list: string, count: number) => `${count === 1 ? 'step' : 'steps'} ${list}`,
+    notesInSite: (demo: string) =>
+      `The site has the speaker notes of ${demo}, for its notes window; every visitor can read them.`,
+    notResumed: 'The interrupted talk holds files that the room must not get, so this one starts at its beginning.',
+  },
+  standing: { new: 'new', started: 'started', solved: 'solved', placed: 'you know this' },
+  noLessonsFor: (certificate: string) => `No lesson is for ${certificate} yet.`,
+  /** @param commands  in Markdown */
+  skipped: (what: string, commands: string) =>
+    `This page needs ${what}, which does not exist. An earlier page creates it:\n\n${commands}`,
+  /** Shown after a static pod was deleted with kubectl. */
+  mirrorDeleted:
+    'That deleted only the mirror pod, its copy in the API. The kubelet has created a new one, which is why AGE is so short. The container never stopped. `crictl` on the machine can stop it.',
+  otherWorld: 'The cluster of this lesson is described differently now: `restart` starts it again, at this step.',
+};
+
+export type LearningWords = typeof english;
+
+const spanish: LearningWords = {
+  suspect: '¿De qué sospechas?',
+  expect: '¿Qué esperas que pase?',
+  inOutput: 'En la salida:',
+  doubt: 'Elige otra respuesta si la tuya no encaja con esto:',
+  noWitness: 'Puede ser, pero ninguna salida lo muestra aún. Mira con un comando, o sigue.',
+  verdict: {
+    prediction: {
+      right: (chosen) => `Como esperabas: ${chosen}`,
+      wrong: (chosen, answer) => `Esperabas: ${chosen}  \nLo que pasó: ${answer}`,
+    },
+    hypothesis: {
+      right: (chosen) => `Correcto: ${chosen}`,
+      wrong: (chosen, answer) => `Elegiste: ${chosen}  \nLa respuesta correcta: ${answer}`,
+    },
+  },
+  unmarked: {
+    untried: (answer) => `Tu apuesta no cuenta, porque no se llegó a ver su resultado. La respuesta: ${answer}`,
+    overtaken: (answer) =>
+      `Tu apuesta no cuenta, porque tu clúster siguió otro camino. En el de la lección, la respuesta es: ${answer}`,
+  },
+  difference: {
+    premise: (sentence) => `Tu clúster siguió otro camino. Este paso supone lo siguiente: ${sentence}`,
+    ahead: (goal) => `Tu clúster va por delante de la lección. Ya cumplía este objetivo: ${goal}`,
+    taken: 'Este es el clúster que espera el paso, con tus archivos. Con `deshacer` vuelves al tuyo.',
+    returned: 'Volviste a tu propio clúster.',
+  },
+  clockHeld: 'El reloj se detiene mientras lees, para que no te pierdas nada. Avanza durante tus comandos.',
+  reply: (chosen, reply) => `Elegiste: ${chosen}  \n${reply}`,
+  remark: 'Una cosa más',
+  solution: 'Una solución',
+  setback: {
+    deleted: (name) => `Había que conservar ${name}.`,
+    changed: (name) => `Había que dejar ${name} como estaba.`,
+    missing: (name) => `${name} ya no existe, pero la tarea lo necesita.`,
+    erased: (command) => `${command} borró algo que la tarea necesita.`,
+    ownCause: (command, effect, look) => `Tu comando ${command} causó esto: ${effect}. Míralo con ${look}.`,
+    examining: 'Revisando qué cambiaron tus comandos…',
+    examiningIncident: 'Enviando una petición en una copia del clúster…',
+    noSolution: 'La solución no funciona desde aquí.',
+    undo: (count) => `Escribe \`deshacer\`${count > 1 ? ` ${count} veces` : ''} para volver.`,
+    restart: 'Escribe `reiniciar` para empezar de nuevo.',
+    goal: (sentence) => `Fuera de alcance: «${sentence}»`,
+    trying: 'Probando la solución en una copia de tu clúster…',
+  },
+  toExplanation: (word) => `Escribe \`${word}\` para leer la explicación y tu tarea.`,
+  otherWay: 'Esto ya lo resolviste. Vuelve a la tarea con `atrás` para ver otra solución.',
+  ask: {
+    solution: (how) =>
+      `Con la solución, esta vez no cuenta como resuelta sin ayuda. Escribe \`${how}\` otra vez para verla.`,
+    restart: (how) => `Esto borra tu clúster. Escribe \`${how}\` otra vez para empezar la lección de nuevo.`,
+    skipQuestion: (how) => `Todavía no respondiste, y basta con apostar. Repite \`${how}\` para saltarte la pregunta.`,
+    skipCommands: (what, how) =>
+      `Las páginas siguientes necesitan ${what}, que se crea con el comando de esta. Repite \`${how}\` para seguir sin eso.`,
+    skipTask: (how) => `La tarea sigue pendiente. Repite \`${how}\` para seguir sin ella.`,
+  },
+  undone: (line) => `Deshecho: ${line}`,
+  nothingToUndo: 'Todavía no has cambiado nada que se pueda deshacer.',
+  preparation: 'Preparación',
+  wayBack: {
+    inBrowser: 'Abre esta lección en tu navegador.',
+    needsFolder: 'Esta lección no viene incluida, así que el comando necesita su carpeta.',
+    needsFiles: (names) =>
+      `Para repetir esta demo, guarda en una carpeta los archivos del final (${names}) y ejecuta ahí el comando de arriba.`,
+    files: 'Archivos',
+  },
+  demoFiles: {
+    brought: (names) => `Esta demo trae estos archivos: ${names}.`,
+    handedOut: (demo, names) => `El público de ${demo} recibe los archivos que leen sus comandos: ${names}.`,
+    needs: (demo, names) => `${demo} necesita ${names}, que el público no recibe.`,
+    withheld: {
+      private: 'Los archivos ocultos o ignorados por git son privados; usa una copia sin secretos que no lo sea.',
+      link: 'No se sigue un enlace a una carpeta, ni uno que lleva afuera; copia sus archivos a la carpeta de la demo.',
+      outside: 'Solo se lee la carpeta de la demo; copia ahí los archivos.',
+      large: 'El límite es 1 MiB, y 32 KiB para un archivo binario; usa un archivo más pequeño.',
+      leftOut: 'Nunca se leen carpetas como .git y node_modules; usa una copia sin secretos en otra carpeta.',
+      notes: 'Ese archivo tiene tus notas; haz que el comando lea otros archivos.',
+    },
+    offstage: (demo, where) =>
+      `El público de ${demo} puede leer sus comandos offstage (${where}); no pongas en ellos secretos reales.`,
+    atLines: (list, count) => `${count === 1 ? 'línea' : 'líneas'} ${list}`,
+    atSteps: (list, count) => `${count === 1 ? 'paso' : 'pasos'} ${list}`,
+    notesInSite: (demo) =>
+      `El sitio tiene las notas de ${demo}, para su ventana de notas; cualquier visitante puede leerlas.`,
+    notResumed:
+      'La charla interrumpida tiene archivos que la sala no debe recibir, así que esta empieza desde el principio.',
+  },
+  standing: { new: 'nueva', started: 'empezada', solved: 'resuelta', placed: 'ya lo sabes' },
+  noLessonsFor: (certificate) => `Todavía no hay lecciones para ${certificate}.`,
+  skipped: (what, commands) =>
+    `Esta página necesita ${what}, que no existe. Se crea en una página anterior:\n\n${commands}`,
+  mirrorDeleted:
+    'Eso solo borró el mirror pod, su copia en la API, y el kubelet creó otro: por eso AGE es tan corto. El contenedor no paró en ningún momento. `crictl`, en la máquina, sí lo puede parar.',
+  otherWorld:
+    'El clúster de esta lección ahora se describe de otra forma: `reiniciar` lo arranca de nuevo, en este paso.',
+};
+
+export const learningWords: Bilingual<LearningWords> = { en: english, es: spanish };

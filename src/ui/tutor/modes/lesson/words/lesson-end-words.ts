@@ -1,0 +1,33 @@
+/** The words at the end of a lesson about what the learner did alone, and what comes back. */
+import type { Bilingual } from '../../../../../sim/lib/language.ts';
+
+const en = {
+  heading: 'This time.',
+  unaided: 'You typed the fix yourself, unaided.',
+  withHints: (count: number) => `You typed the fix yourself, with ${count > 1 ? `${count} hints` : 'a hint'}.`,
+  withWhy: 'You typed the fix yourself, after `why`.',
+  offered: 'The lesson gave you the commands.',
+  solution: 'You used the solution, or skipped a task.',
+  answers: (right: number, asked: number) => `Right answers: ${right} of ${asked}.`,
+  /** @param others  how many more skills come back */
+  comesBack: (skill: string, others: number, isTomorrow: boolean) =>
+    `“${skill}”${others > 0 ? ` and ${others} more come` : ' comes'} back ${
+      isTomorrow ? 'as a short exercise tomorrow' : 'in your daily practice'
+    }.`,
+};
+
+const es: typeof en = {
+  heading: 'Esta vez.',
+  unaided: 'Escribiste tú el arreglo, sin ayuda.',
+  withHints: (count) => `Escribiste tú el arreglo, con ${count > 1 ? `${count} pistas` : 'una pista'}.`,
+  withWhy: 'Escribiste tú el arreglo, después de `why`.',
+  offered: 'La lección te dio los comandos.',
+  solution: 'Usaste la solución o te saltaste una tarea.',
+  answers: (right, asked) => `Respuestas correctas: ${right} de ${asked}.`,
+  comesBack: (skill, others, isTomorrow) =>
+    `«${skill}»${others > 0 ? ` y ${others} más vuelven` : ' vuelve'} ${
+      isTomorrow ? 'como ejercicio corto mañana' : 'en tu práctica diaria'
+    }.`,
+};
+
+export const lessonEndWords: Bilingual<typeof en> = { en, es };

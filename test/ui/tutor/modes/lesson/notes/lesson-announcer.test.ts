@@ -1,0 +1,129 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { POLICIES } from '../../../../../../src/ui/tutor/core/policy.ts';
+import { LessonAnnouncer } from '../../../../../../src/ui/tutor/modes/lesson/notes/lesson-announcer.ts';
+import { fakeLesson } from '../../../../ink/fake-cluster.ts';
+import { inMode } from '../in-mode.ts';
+import { remarked } from '../remarks.ts';
+
+interface Setting {
+  readonly view?: object;
+  readonly isOverflowing?: boolean;
+  readonly project?: readonly object[];
+  readonly hidesText?: boolean;
+  readonly explained?: readonly string[];
+  readonly policy?: object;
+}
+
+/** `after` returns what the announcer does when the lesson has these fields. */
+function announcing({
+  view = {},
+  isOverflowing,
+  project,
+  hidesText = false,
+  explained = [],
+  policy = POLICIES.lesson,
+}: Setting = {}) {
+  const log: string[] = [];
+  let lesson = fakeLesson;
+  const shell = {
+    tell: ({ key, tone }: { key?: string; tone: string }) => log.push(key ?? tone),
+    takeBack: (key: string) => log.push(`take back ${key}`),
+  };
+  const state = { language: 'en' };
+  const host = {
+    isOverflowing: () => isOverflowing,
+    progress: () => ({ explained: () => explained, keepExplained: (id: string) => log.push(`keep ${id}`) }),
+    run: () => ({
+      recheck: async () => ({ command: 'ls', output: '' }),
+      extension: project && { takeNotes: () => project },
+    }),
+    shell: () => shell,
+    folding: {
+      hidesText: () => hidesText,
+      reply: () => log.push('reply'),
+      makeRoomFor: () => log.push('room'),
+      makeRoomForLastCommand: () => log.push('room for command'),
+    },
+  };
+  const announcer = new LessonAnnouncer(
+    { state, model: () => ({ lesson, policy, state }) } as never,
+    host as never,
+    view,
+  );
+  async function after(fields: object, isNewStep = false) {
+    lesson = { ...fakeLesson, ...(project && inMode('project')), hints: [], changeLog: [], ...fields };
+    announcer.announce(isNewStep);
+    await setImmediate();
+    return log.splice(0);
+  }
+  return { after, announcer };
+}
+
+test('a note is printed once, and only a remark is taken back when its cause is gone', async () => {
+  const { after } = announcing();
+  const notes = { hints: ['a'], ...remarked('aside', 'b') };
+  expect([await after(notes), await after(notes), await after({}), await after(notes, true)]).toEqual([
+    ['hint a', 'remark b', 'room'],
+    [],
+    ['take back remark b'],
+    ['remark b'],
+  ]);
+});
+
+test('a reply is not printed again, and a talk prints nothing', async () => {
+  const { after, announcer } = announcing();
+  await after({});
+  announcer.reply({ key: 'hint a', tone: 'hint', markdown: '' });
+  expect(await after({ hints: ['a'] })).toEqual(['reply']);
+  expect(await announcing({ policy: POLICIES.talk }).after({ hints: ['a'] })).toEqual([]);
+});
+
+test('the recent changes are printed unless they have a page', async () => {
+  const printed = (view: object) => announcing({ view }).after({ changeLog: ['one'] }, true);
+  expect([await printed({}), await printed({ hasPageOfChanges: true })]).toEqual([['changes'], []]);
+});
+
+test('a verdict that was shown before this visit is left out', async () => {
+  const verdicts = [1, 2, undefined].map((shownAt, step) => ({ step, shownAt, chosen: 'a', answer: 'b', seen: '' }));
+  const { after } = announcing();
+  await after({ stepIndex: 2 });
+  expect(await after({ stepIndex: 3, verdicts }, true)).toEqual(['verdict 1 a b', 'verdict 2 a b']);
+});
+
+test('the recheck is printed once after the repair, and taken back with it', async () => {
+  const { after } = announcing();
+  const solved = { isSolved: true };
+  expect([await after(solved), await after(solved), await after({})]).toEqual([['recheck'], [], ['take back recheck']]);
+  const [undone] = await Promise.all([after(solved), after({})]);
+  expect(undone).toEqual(['take back recheck']);
+});
+
+const [plain, repeating] = [{ key: 'plain' }, { key: 'repeating', repeatsText: true }];
+
+test.each<[Setting, boolean, string[]]>([
+  [{ project: [] }, false, []],
+  [{ project: [plain], isOverflowing: true }, false, ['plain', 'room for command']],
+  [{ project: [plain, repeating] }, true, ['plain']],
+  [{ project: [repeating], hidesText: true }, true, ['repeating']],
+  [
+    { project: [plain, repeating], isOverflowing: true },
+    true,
+    ['plain', 'take back explanation', 'hint', 'room for command'],
+  ],
+])("a project's notes %j at a new step (%s) lead to %j", async (setting, isNewStep, expected) => {
+  expect(await announcing(setting).after({ isSolved: true }, isNewStep)).toEqual(expected);
+});
+
+test('underlining is explained once, at a new step with a new term', async () => {
+  const [view, lesson] = [{ underlinesTerms: true }, { text: 'A pod.', newTerms: ['pod'] }];
+  const { after } = announcing({ view });
+  expect([await after({}, true), await after(lesson), await after(lesson, true), await after(lesson, true)]).toEqual([
+    [],
+    [],
+    ['info', 'keep underlinedTerms'],
+    [],
+  ]);
+  for (const setting of [{}, { view, explained: ['underlinedTerms'] }])
+    expect(await announcing(setting).after(lesson, true)).toEqual([]);
+});

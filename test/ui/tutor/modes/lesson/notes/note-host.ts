@@ -1,0 +1,11 @@
+/** The parts of a stub of the tutor that the coach and the automatic play use. */
+import type { Tutor } from '../../../../../../src/ui/tutor/app/tutor.ts';
+import type { NoteHost } from '../../../../../../src/ui/tutor/modes/lesson/notes/note-host.ts';
+
+export const noteHostOf = (tutor: Tutor): NoteHost => ({
+  shell: () => tutor.shell,
+  run: () => tutor.run,
+  folding: tutor.folding,
+  isOverflowing: () => Boolean(tutor.view.overflow?.(tutor.model()).above),
+  progress: () => tutor.options.lessons,
+});
