@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { POLICIES, type Policy, policyOf } from '../../../../src/ui/tutor/core/policy.ts';
 
 type Mode = keyof typeof POLICIES;
-type Flag = { [Key in keyof Policy]: Policy[Key] extends boolean ? Key : never }[keyof Policy];
+type Flag = { [Key in keyof Policy]-?: Policy[Key] extends boolean ? Key : never }[keyof Policy];
 
 const modes = Object.keys(POLICIES) as Mode[];
 const allBut = (...others: Mode[]) => modes.filter((mode) => !others.includes(mode));
@@ -39,6 +39,10 @@ test.each<[Flag, Mode[]]>([
   ['findsSetbacks', allBut('talk')],
   ['checksPremises', allBut('project', 'projectOfManifests', 'talk')],
   ['ratesSkills', allBut('project', 'projectOfManifests', 'talk', 'review')],
+  ['guardsWhy', allBut('project', 'projectOfManifests', 'review')],
+  ['guessesPicture', allBut('project', 'projectOfManifests')],
+  ['succeedsOnce', ['project', 'projectOfManifests']],
+  ['startsPaused', ['talk']],
   ['isScripted', ['talk']],
 ])('%s holds only in its modes', (flag, expected) => {
   expect(modes.filter((mode) => POLICIES[mode][flag])).toEqual(expected);
