@@ -7,8 +7,8 @@ import { createState } from '../../../ui/tutor/app/statechart/state.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { firstStepHeader } from '../../../ui/tutor/app/views/header.ts';
 import { listLessons } from '../../../ui/tutor/modes/course/summaries.ts';
-import { previewOfLesson } from '../../../ui/tutor/modes/lesson/lesson-preview.ts';
-import { soloVersionOf } from '../../../ui/tutor/modes/lesson/own-demo.ts';
+import { previewOfLesson } from '../../../ui/tutor/modes/lesson/view/lesson-preview.ts';
+import { soloVersionOf } from '../../../ui/tutor/modes/lesson/view/own-demo.ts';
 import type { WebsiteView, WebsiteViews } from '../../../ui/tutor/modes/website/website.ts';
 import { emptyProgress } from '../../../ui/tutor/saving/progress/progress-file.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
@@ -18,7 +18,7 @@ import { homeOf } from '../../../ui/web/screens/home.ts';
 import { listOf } from '../../../ui/web/screens/pages/list.ts';
 import { previewFrame } from '../../../ui/web/screens/preview.ts';
 import { addressOf, type Link } from '../../../ui/web/site/link.ts';
-import { pageText } from '../../../ui/web/words/page-words.ts';
+import { pageWords } from '../../../ui/web/words/page-words.ts';
 import type { DocumentOptions, Page } from './document.ts';
 import type { FirstPicture, FirstPictures } from './first-pictures.ts';
 
@@ -50,7 +50,7 @@ function pagesIn(
   website: WebsiteView,
   { explanationOf, firstPictures }: TutorPageOptions,
 ): TutorPage[] {
-  const [text, words] = [textFor(language), pageText[language]];
+  const [text, words] = [textFor(language), pageWords[language]];
   const allLessons = listLessons(lessons.map(headOf), emptyProgress, language);
   const page = (
     link: Link,

@@ -3,7 +3,7 @@
 import type { ExamPlan } from '../../../lessons/exam/plan.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { ExamOptions } from '../modes/exam/open-exam.ts';
-import type { Coach } from '../modes/lesson/coach.ts';
+import type { Coach } from '../modes/lesson/notes/coach.ts';
 import type { SandboxOptions } from '../modes/sandbox/sandbox.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import type { Website } from '../modes/website/website.ts';
@@ -11,7 +11,7 @@ import type { WorkspaceOptions } from '../modes/workspaces/workspaces.ts';
 import type { Tutor } from './tutor.ts';
 
 export interface TutorOptions extends ExamOptions, SandboxOptions, WorkspaceOptions {
-  readonly createCoach?: (tutor: Tutor) => Coach;
+  readonly createCoach?: (...parts: ConstructorParameters<typeof Coach>) => Coach;
   readonly language: Language;
   /** Called when the user switches the language. */
   readonly onLanguage?: ((language: Language) => void) | undefined;

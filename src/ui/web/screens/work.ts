@@ -4,10 +4,7 @@ import { hasRemark, remarksOf } from '../../../lessons/run/step-remarks.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { markdownOf, nextActionOf } from '../../tutor/app/views/next-action.ts';
 import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
-import { splitQuestion } from '../../tutor/modes/lesson/sentences.ts';
 import { goalSigns, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
-import type { LessonView } from '../../tutor/modes/lesson/step-view.ts';
-import type { QuestionView } from '../../tutor/modes/lesson/task-view.ts';
 import {
   adviceOfMode,
   decliningWordOf,
@@ -17,6 +14,9 @@ import {
   successOf,
   usualQuestion,
 } from '../../tutor/modes/lesson/to-do.ts';
+import { splitQuestion } from '../../tutor/modes/lesson/view/sentences.ts';
+import type { LessonView } from '../../tutor/modes/lesson/view/step-view.ts';
+import type { QuestionView } from '../../tutor/modes/lesson/view/task-view.ts';
 import type { ProjectView } from '../../tutor/modes/project/project-view.ts';
 import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { asArgument } from '../../tutor/modes/project/to-do.ts';
@@ -26,7 +26,7 @@ import { capitalized } from '../../words/capitalized.ts';
 import type { Button } from '../frame/controls.ts';
 import type { Goal, Option, Question, Verdict, Work } from '../frame/frame.ts';
 import { element, inlineOf, type Rich, richOf } from '../frame/rich.ts';
-import { pageText } from '../words/page-words.ts';
+import { pageWords } from '../words/page-words.ts';
 import { confirmButton } from './confirmation.ts';
 import { examEndButton, flagButton } from './menu.ts';
 import { commandButton, type PageModel, widePixels, wordButton } from './parts.ts';
@@ -143,7 +143,7 @@ function choicesOf({ textPage }: PageModel): Question | undefined {
 /** Does what Enter does, but runs a command at once. If the tutor has asked to give a command again, it does that. */
 function mainButton(model: PageModel): Button[] {
   const { state, step, text } = model;
-  const words = pageText[state.language];
+  const words = pageWords[state.language];
   const main = (label: string, action: Button['action']) => [{ label: capitalized(label), action, isPrimary: true }];
   const confirm = confirmButton(state);
   if (confirm) return [confirm];

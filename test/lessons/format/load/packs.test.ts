@@ -8,9 +8,7 @@ import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import type { Lesson, WrittenLesson } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { loadLessons } from '../../../../src/lessons/format/load/load.ts';
 import { formatSchemaError } from '../../../../src/sim/lib/schema/yaml-position.ts';
-import { LessonReload } from '../../../../src/ui/tutor/modes/lesson/lesson-reload.ts';
-import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/step-view.ts';
-import { fakeLesson } from '../../../ui/ink/fake-cluster.ts';
+import { LessonReload } from '../../../../src/ui/tutor/modes/lesson/open/lesson-reload.ts';
 import { lessons as builtIn } from '../../all-lessons.ts';
 
 const original = fileURLToPath(new URL('../../../../lessons-content/proxy/01-selector', import.meta.url));
@@ -88,17 +86,17 @@ test('a saved lesson is reloaded; errors are shown above the text', () => {
   const reload = new LessonReload(lesson, rewrite, (_folder, onRead) => {
     save = onRead;
   });
-  const shown = (): LessonView => reload.withRemark(fakeLesson, 'en');
-  expect(shown()).toBe(fakeLesson);
+  const shown = () => reload.warning('en');
+  expect(shown()).toBe('');
   save('lesson.yaml:9: steps: is missing');
   expect([reload.takeChange(), reload.takeChange()]).toEqual([true, false]);
-  expect(shown().text).toMatch(/^> lesson\.yaml:9: steps: is missing\n\nThe web team/);
+  expect(shown()).toBe('lesson.yaml:9: steps: is missing');
   save({ ...lesson, minutes: 7 });
-  expect(shown()).toBe(fakeLesson);
+  expect(shown()).toBe('');
   save({ ...lesson, world: { ...lesson.world, seed: 99 } });
-  expect(shown().text).toContain('`restart` starts it again');
+  expect(shown()).toContain('`restart` starts it again');
   reload.restart();
-  expect(shown()).toBe(fakeLesson);
+  expect(shown()).toBe('');
   expect(taken.length).toBe(2);
 });
 
