@@ -18,8 +18,8 @@ import { policyOf } from '../../../src/ui/tutor/core/policy.ts';
 import type { ClusterProvider } from '../../../src/ui/tutor/live-cluster/cluster-provider.ts';
 import { staticCluster } from '../../../src/ui/tutor/live-cluster/static-cluster.ts';
 import type { LessonSummary } from '../../../src/ui/tutor/modes/course/lesson-summary.ts';
-import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/lesson-run.ts';
-import type { LessonView } from '../../../src/ui/tutor/modes/lesson/step-view.ts';
+import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/open/open-lesson.ts';
+import type { LessonView } from '../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { emptyOverview } from '../../../src/ui/tutor/modes/practice/empty-overview.ts';
 import type { LessonProvider } from '../../../src/ui/tutor/modes/workspaces/lesson-provider.ts';
 import { createEditor } from '../../../src/ui/tutor/prompt/shell/line-editor.ts';
@@ -466,6 +466,25 @@ function fakeRun(): LessonRun {
     recheck: async () => undefined,
     autoplay: { answer: 'selector', commands: ['kubectl label pod web app=web'] },
     arrival: 'new',
+    arrivalNotes: { keptAside: undefined, lost: [], hasOldCluster: false },
+    extension: undefined,
+    attempt: undefined,
+    isContinuedElsewhere: () => false,
+    isRefused: () => false,
+    prepareHint: () => undefined,
+    prepareSolution: () => undefined,
+    skip: () => {},
+    giveUp: () => ({ id: fakeLesson.id, kind: 'lesson', outcome: 'skipped', skills: [], at: '' }),
+    noteView: () => {},
+    noteAdvice: () => {},
+    noteOffer: () => {},
+    commands: () => [],
+    tryInCopy: async () => undefined,
+    linksFound: () => [],
+    follow: () => {},
+    takeExpectedCluster: async () => {},
+    returnToOwnCluster: () => undefined,
+    keep: () => undefined,
     typedBefore: [],
     saveProblem: undefined,
     restart: async () => {

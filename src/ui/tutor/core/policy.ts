@@ -1,6 +1,6 @@
 /**
  * The modes of the tutor, as data: which aids, clock, scene and grading apply. Screens and commands read the policy, and never ask which mode is open.
- * A new mode is a new entry here.
+ * A new mode is a new entry here. `modes/lesson/mode.ts` chooses that of a lesson.
  */
 
 import type { Screen } from './screens.ts';
@@ -13,6 +13,8 @@ export interface Policy {
   readonly words: readonly WordCommand[];
   /** The few of them that the short help shows, the most useful first. */
   readonly mainWords: readonly WordCommand[];
+  /** They take the place of `mainWords` in a lesson of level 1. */
+  readonly beginnerWords?: readonly WordCommand[];
   /** The coach remarks on a line that went wrong, and names the way out of an unfinished command. */
   readonly hasCoach: boolean;
   /** Hints, verdicts and remarks are printed between the shell's lines. Otherwise, the tutor speaks only in the last row. */
@@ -25,6 +27,8 @@ export interface Policy {
   readonly hasControls: boolean;
   /** The scene is empty until the task is solved. */
   readonly withholdsScene: boolean;
+  /** If the lesson names no picture, one is guessed from its goals. Otherwise the scene shows what the learner has made. */
+  readonly guessesPicture: boolean;
   /** The picture explains a mechanism, so it gets more room than the text, and than remarks on how a command is typed. */
   readonly isPictureFirst: boolean;
   /** The header shows the cluster's simulated time, or the real time that is left. */
@@ -37,6 +41,8 @@ export interface Policy {
   readonly isSaved: boolean;
   /** The step and the success count as the learner's progress. */
   readonly recordsProgress: boolean;
+  /** It opens at its end once it is finished, which is no new success. */
+  readonly succeedsOnce: boolean;
   /** The result, with the help that it needed, rates the learner's skills. */
   readonly ratesSkills: boolean;
   /** The lesson is visited at one of its steps: the page's address names that step, and no list leads back to it. */
@@ -59,6 +65,8 @@ export interface Policy {
   readonly offersHelp: boolean;
   /** The task was graded in an exam. Nothing is recorded, so no aid warns that it counts as help, and leaving leads to the exam's result. */
   readonly isAfterExam: boolean;
+  /** Until the task is solved, `why` warns first, and then counts as help. */
+  readonly guardsWhy: boolean;
   /** The last hint names `undo` and `restart`. */
   readonly suggestsUndo: boolean;
   /** A script types the commands and goes from lesson to lesson. */
@@ -68,6 +76,7 @@ export interface Policy {
 const everywhere = ['zoom', 'copy', 'filter', 'mouse', 'language', 'help', 'quit'] as const;
 const aboutCluster = ['slowly', 'map', 'trace', 'xray', 'timeline', 'pause', 'speed', 'word', 'attach'] as const;
 const aboutTask = ['next', 'back', 'hint', 'solution', 'goal', 'more', 'skip', 'study', 'restart'] as const;
+const beginnerWords = ['hint', 'back', 'undo', 'word', 'lessons', 'quit'] as const;
 
 const lesson: Policy = {
   texts: 'lesson',
@@ -79,12 +88,14 @@ const lesson: Policy = {
   hasScene: true,
   hasControls: false,
   withholdsScene: false,
+  guessesPicture: true,
   isPictureFirst: false,
   clock: 'simulated',
   hasHelpInHeader: true,
   grading: 'continuous',
   isSaved: true,
   recordsProgress: true,
+  succeedsOnce: false,
   ratesSkills: true,
   isVisit: false,
   findsSetbacks: true,
@@ -96,6 +107,7 @@ const lesson: Policy = {
   canSkip: false,
   offersHelp: true,
   isAfterExam: false,
+  guardsWhy: true,
   suggestsUndo: true,
   isScripted: false,
 };
@@ -142,7 +154,10 @@ const projectOfManifests: Policy = {
   grading: 'onTry',
   isSaved: false,
   ratesSkills: false,
+  succeedsOnce: true,
   checksPremises: false,
+  guessesPicture: false,
+  guardsWhy: false,
   suggestsUndo: false,
 };
 
@@ -166,11 +181,11 @@ export const DURING_TALK = {
 } satisfies Partial<Policy>;
 
 export const POLICIES = {
-  lesson,
+  lesson: { ...lesson, beginnerWords },
   /** The first lesson of a chapter, which explains a mechanism. */
-  opener: { ...lesson, hasControls: true, isPictureFirst: true },
+  opener: { ...lesson, beginnerWords, hasControls: true, isPictureFirst: true },
   /** A user's own Markdown file or shell script. It has no task, and a step may have neither a heading nor a comment. */
-  demo: { ...lesson, chainsCommands: true, titlesSlides: true },
+  demo: { ...lesson, beginnerWords, chainsCommands: true, titlesSlides: true },
   /** An incident cannot be undone. */
   incident: {
     ...lesson,
@@ -226,6 +241,7 @@ export const POLICIES = {
     ratesSkills: false,
     explainsTerms: false,
     isAfterExam: true,
+    guardsWhy: false,
     hasScene: false,
   },
   /** The screens without a prompt: the first screen, the lists, and the pages around an exam. */

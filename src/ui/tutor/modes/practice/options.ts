@@ -6,7 +6,8 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import type { Advice } from '../../saving/progress/advice.ts';
 import type { Progress } from '../../saving/progress/progress-file.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
-import type { OpenLesson, OpenLessonOptions } from '../lesson/open-lesson.ts';
+import type { OpenLesson } from '../lesson/open/open-lesson.ts';
+import type { OpenLessonOptions } from '../lesson/open/options.ts';
 import type { SkillsOverview } from './overview.ts';
 
 export interface PracticeOptions {
@@ -24,8 +25,5 @@ export interface PracticeOptions {
 
 /** The options that differ between a lesson, an incident and an exercise. */
 export type OwnOptions = Partial<
-  Pick<
-    OpenLessonOptions,
-    'begin' | 'exercise' | 'frame' | 'isRefused' | 'linkedStep' | 'onShare' | 'project' | 'startsAnew' | 'watch'
-  >
+  Pick<OpenLessonOptions, 'begin' | 'extension' | 'isRefused' | 'linkedStep' | 'onShare' | 'startsAnew' | 'watch'>
 >;

@@ -5,7 +5,7 @@ import { literal } from '../../../words/markdown.ts';
 import type { WordCommand } from '../../core/tutor-words.ts';
 import type { Mode } from '../lesson/mode.ts';
 import type { LessonModel } from '../lesson/step.ts';
-import type { LessonView } from '../lesson/step-view.ts';
+import type { LessonView } from '../lesson/view/step-view.ts';
 import { type ProjectMode, type ProjectView, projectOf } from './project-view.ts';
 import { type ProjectWords, projectWords } from './words.ts';
 
@@ -20,6 +20,7 @@ export function partOfLesson({ policy }: Mode, project: ProjectView, language: L
     // In a stage, a faulty file is corrected before the next draft is written.
     holdsCommands: faultyLine !== undefined && stageId !== undefined,
     isBeforeTry,
+    ownComputer: project,
     wording: {
       advice: adviceOf(project, words),
       yourTurn: isBeforeTry ? words.tryFirst : adviceOnTask(project, words),

@@ -19,11 +19,11 @@ import { emptyProgress, explainedIn, type Progress } from '../../saving/progress
 import { listLessons } from '../course/summaries.ts';
 import { nextIncident, type UnfinishedIncident, unfinishedIncidents } from '../incident/incident-choice.ts';
 import type { Incidents, OpenedIncident } from '../incident/incidents.ts';
-import { previewOfLesson } from '../lesson/lesson-preview.ts';
-import type { Watch } from '../lesson/lesson-reload.ts';
-import type { LessonServices } from '../lesson/lesson-services.ts';
-import { type OpenLesson, openLesson } from '../lesson/open-lesson.ts';
-import { soloVersionOf } from '../lesson/own-demo.ts';
+import type { Watch } from '../lesson/open/lesson-reload.ts';
+import { type OpenLesson, openLesson } from '../lesson/open/open-lesson.ts';
+import type { LessonServices } from '../lesson/open/options.ts';
+import { previewOfLesson } from '../lesson/view/lesson-preview.ts';
+import { soloVersionOf } from '../lesson/view/own-demo.ts';
 import { isSeries } from '../practice/ids.ts';
 import type { OwnOptions, PracticeOptions } from '../practice/options.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
@@ -164,7 +164,9 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
 /** @returns no options for a lesson that is no project */
 async function asProject({ id, project: data }: Lesson, { openProject }: LessonProviderOptions): Promise<OwnOptions> {
   const project = data && (await openProject?.(id, data));
-  return data && project ? { project, begin: (lesson) => project.begin(lesson, lesson.project ?? data) } : {};
+  return data && project
+    ? { extension: project, begin: (lesson) => project.begin(lesson, lesson.project ?? data) }
+    : {};
 }
 
 /** A pack may have a lesson with the id of an incident. */
