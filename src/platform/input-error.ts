@@ -3,7 +3,7 @@ export class InputError extends Error {
   /** The exit status of a command that fails with it. */
   readonly status: number;
 
-  constructor(message: string, status: number) {
+  constructor(message: string, status = 1) {
     super(message);
     this.status = status;
   }

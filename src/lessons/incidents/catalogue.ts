@@ -16,7 +16,6 @@ import type { Catalogue, Cause, Entry, Origin, SystemSource } from './incident.t
 
 export const CATALOGUE_ASSET = 'incidents.json';
 
-const FAILED_STATUS = 1;
 const empty: Catalogue = { systems: [], causes: [], innocent: [], sources: {} };
 
 /** @throws InputError with the first error in a pack */
@@ -24,7 +23,7 @@ export function openCatalogue(files: Files, packs: readonly string[] = []): Cata
   const complaints: SchemaError[] = [];
   const catalogue = loadCatalogue(files, packs, complaints);
   const [first] = complaints;
-  if (first !== undefined) throw new InputError(formatSchemaError(first), FAILED_STATUS);
+  if (first !== undefined) throw new InputError(formatSchemaError(first));
   return catalogue;
 }
 

@@ -7,7 +7,7 @@ import type { Change } from '../format/task/task.ts';
 import type { Choices } from '../format/task/values.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { LoggedChange } from '../texts/logged-change.ts';
-import type { Demand } from './judge/failure.ts';
+import type { Demand } from './failure.ts';
 import type { Area, IncidentPlan } from './plan.ts';
 
 export interface Catalogue {

@@ -13,9 +13,9 @@ import { proveBeforePlay, type QuickGrader } from '../verify/prove-task.ts';
 import { hasRisen } from './alerts/alerts.ts';
 import { aloneIn, draftOf } from './draft.ts';
 import type { Catalogue, Draft, Incident, Symptom, System } from './incident.ts';
+import { judge } from './judge/judge.ts';
 import { judgeChanges } from './judge/morning.ts';
-import { judge } from './judge.ts';
-import { rememberCure } from './no-worse.ts';
+import { rememberCure } from './judge/no-worse.ts';
 import type { IncidentPlan } from './plan.ts';
 import { proveSystem, type SystemProof } from './system-proof/prove-system.ts';
 import { taskOfDraft } from './task.ts';
@@ -24,7 +24,6 @@ import { symptomIn } from './visit.ts';
 export const MAX_DRAWS = 8;
 /** As long as the judge waits, so that doing nothing never passes it. */
 const STAY_SECONDS = 150;
-const FAILED_STATUS = 1;
 
 export interface BrokenCluster {
   readonly incident: Incident;
@@ -43,8 +42,6 @@ export interface Drawn extends BrokenCluster {
 export type OnSetUpProgress = (draft: Draft, share: number) => void;
 
 class CrashError extends InputError {}
-
-const refuse = (why: string) => new InputError(why, FAILED_STATUS);
 
 /** The incident of this plan: its first draft that passes the whole proof. @throws InputError if there is none */
 export function drawIncident(catalogue: Catalogue, plan: IncidentPlan, files?: Files): Promise<Drawn> {
@@ -71,10 +68,10 @@ async function firstAccepted(
   const crashed: string[] = [];
   while (refused.length < MAX_DRAWS) {
     const draft = draftOf(catalogue, plan, refused.length);
-    if (draft === undefined) throw refuse('the catalogue has no cause of this area.');
+    if (draft === undefined) throw new InputError('the catalogue has no cause of this area.');
     try {
       const problem = await problemOfOwnSystem(catalogue, draft.system, files);
-      if (problem !== undefined) throw refuse(`the system is not healthy: ${problem}`);
+      if (problem !== undefined) throw new InputError(`the system is not healthy: ${problem}`);
       return { ...(await accept(draft)), refused, crashed };
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -83,7 +80,7 @@ async function firstAccepted(
       if (error instanceof CrashError) crashed.push(reason);
     }
   }
-  throw refuse(`no incident of this seed could be proved; try another seed. The last one: ${refused.at(-1)}`);
+  throw new InputError(`no incident of this seed could be proved; try another seed. The last one: ${refused.at(-1)}`);
 }
 
 /** By system, so that each is proved once. */
@@ -109,10 +106,10 @@ export async function setUpDraft(
   // Otherwise one step would load several large files, and keys would wait for it.
   await loadLazyFilesAhead();
   const { world, changeLog } = await setUp(taskOfDraft(draft, files), files, (share) => onProgress?.(draft, share));
-  if (judgeChanges(world, draft)) throw refuse('a cause undoes a harmless change');
+  if (judgeChanges(world, draft)) throw new InputError('a cause undoes a harmless change');
   const visited = world.fork();
   const seen = await symptomIn(visited, draft);
-  if (seen === undefined) throw refuse('nobody notices it');
+  if (seen === undefined) throw new InputError('nobody notices it');
   refuseCrashes(world, visited);
   const { journey: _, ...symptom } = seen;
   return { world, incident: { ...draft, plan, symptom, changeLog } };
@@ -140,7 +137,7 @@ export async function proveDraft(draft: Draft, plan: IncidentPlan, files?: Files
 
 function refuseCrashes(...worlds: World[]): void {
   const [crash] = worlds.flatMap(({ crashes }) => crashes);
-  if (crash) throw new CrashError(`${crash.process} crashed: ${crash.error}`, FAILED_STATUS);
+  if (crash) throw new CrashError(`${crash.process} crashed: ${crash.error}`);
 }
 
 /** @param untouched  a copy of the start, in which time passes */
@@ -165,7 +162,7 @@ function judgeAsGrader(draft: Draft, untouched: World, first: Symptom, files: Fi
 export async function runCure(world: World, cure: Fix): Promise<''> {
   for (const line of cure) {
     const { exitCode, stderr } = await runIn(world, line);
-    if (exitCode !== 0) throw refuse(`the cure fails: ${line}: ${stderr.trim().split('\n')[0]}`);
+    if (exitCode !== 0) throw new InputError(`the cure fails: ${line}: ${stderr.trim().split('\n')[0]}`);
   }
   return '';
 }
@@ -174,6 +171,7 @@ export async function runCure(world: World, cure: Fix): Promise<''> {
 async function proveEachAlone(draft: Draft, files?: Files): Promise<void> {
   for (const cause of draft.causes) {
     const { world } = await setUp(taskOfDraft(aloneIn(draft, cause), files), files);
-    if ((await symptomIn(world, aloneIn(draft, cause))) === undefined) throw refuse(`nobody notices ${cause.id} alone`);
+    if ((await symptomIn(world, aloneIn(draft, cause))) === undefined)
+      throw new InputError(`nobody notices ${cause.id} alone`);
   }
 }

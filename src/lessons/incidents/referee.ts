@@ -4,9 +4,9 @@ import type { Files } from '../../platform/files.ts';
 import type { ScriptResult } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
+import type { CheckName } from './failure.ts';
 import type { Incident } from './incident.ts';
-import type { CheckName } from './judge/failure.ts';
-import { causesLeft, judge } from './judge.ts';
+import { causesLeft, judge } from './judge/judge.ts';
 import { requestsLost } from './system-world.ts';
 
 /** docs/INCIDENTS.md promises its fields. */

@@ -13,7 +13,7 @@ import { letPass } from '../start/unseen.ts';
 import { firingAlert, withSender } from './alerts/alerts.ts';
 import { crowdIn } from './crowd.ts';
 import type { Draft, Fence, Journey, Symptom, System, VisitorsSymptom } from './incident.ts';
-import { releasedIn } from './judge/successors.ts';
+import { releasedIn } from './successors.ts';
 import { doorOf, doorService, SLOW_MS, urlOf } from './system-world.ts';
 
 const PATIENCE_MS = 4_000;

@@ -34,7 +34,6 @@ import { said } from './words.ts';
 
 const FOUND = 'found';
 const ROUND = 'round';
-const FAILED_STATUS = 1;
 /** Of a longer `wait`, a real process lives only through the end, in which it can catch up with what has happened. */
 const LONG_WAIT_SECONDS = 10;
 const LIVED_SECONDS = 3;
@@ -160,7 +159,6 @@ export class Scenario {
     if (exitCode === 0 && !stdout.split('\n').some((name) => name.split('.')[0] === watch.resource))
       throw new InputError(
         `lateWatch: the cluster has no resource ${watch.resource}; use its plural, as kubectl api-resources shows it`,
-        FAILED_STATUS,
       );
     return this.#traps.delayWatch(watch);
   }
@@ -189,7 +187,7 @@ export class Scenario {
     if (fault) this.#inject(this.filled(fault), false);
     if (heal) this.#inject(this.filled(heal), true);
     if (program && !this.programs.act(this.filled(program)))
-      throw new InputError(`no program matches ${JSON.stringify(this.filled(program))}`, FAILED_STATUS);
+      throw new InputError(`no program matches ${JSON.stringify(this.filled(program))}`);
     if (client) {
       this.#clientSettings = this.filled(client);
       const lacking = await this.#client.start(this.#clientSettings);
@@ -259,7 +257,7 @@ export class Scenario {
 
   #inject(fault: Fault, heal: boolean): void {
     const result = this.prepared.gateway.inject({ type: 'fault', fault, heal });
-    if (!result.ok) throw new InputError(`the fault ${fault.kind} cannot be injected: ${result.error}`, FAILED_STATUS);
+    if (!result.ok) throw new InputError(`the fault ${fault.kind} cannot be injected: ${result.error}`);
   }
 
   /** A goal that begins to hold in time may go on to prove that it is stable. */

@@ -35,7 +35,6 @@ export type Depth = 'proved' | 'playable';
 const MAX_DRAWS = 3;
 /** Far more seeds than it takes to meet the rarest cause. */
 const MAX_SEEDS_SEARCHED = 5_000;
-const FAILED_STATUS = 1;
 
 /** @throws InputError if there is no such exercise, or no values of it can be proved */
 export async function drawExercise(
@@ -60,7 +59,7 @@ export async function drawExercise(
     }
     if (--left === 0) break;
   }
-  throw new InputError(`${id} cannot be prepared: ${problem}`, FAILED_STATUS);
+  throw new InputError(`${id} cannot be prepared: ${problem}`);
 }
 
 type Draws = AsyncIterable<() => Promise<DrawnExercise>>;

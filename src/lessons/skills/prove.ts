@@ -24,7 +24,6 @@ export interface ExerciseTrial {
 }
 
 const THINKING_SECONDS = 60;
-const FAILED_STATUS = 1;
 
 /** Sets up the cluster, and finds the answer of a prediction. That is enough to play the exercise. @throws InputError with the part that fails */
 export async function setUpExercise({ task, prediction }: Exercise, files?: Files): Promise<ProvedExercise> {
@@ -69,5 +68,5 @@ async function outcomeOf({ options, run }: Prediction, world: World): Promise<st
   const [answer] = shown;
   if (answer !== undefined && shown.length === 1) return answer;
   const message = `the commands show ${shown.join(' and ') || 'no option'}: ${JSON.stringify(printed.slice(-400))}`;
-  throw new InputError(message, FAILED_STATUS);
+  throw new InputError(message);
 }

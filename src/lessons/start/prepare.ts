@@ -23,9 +23,6 @@ export interface Prepared {
 /** Gets the result of each command of the backstory. */
 type OnBreak = (script: string, result: ScriptResult) => void;
 
-/** As for a lesson that cannot be loaded. */
-const FAILED_STATUS = 1;
-
 /**
  * Builds the world with this seed, as fast as possible.
  * @param files  see `bootedWorld`
@@ -53,7 +50,7 @@ export async function boot(cluster: string, seed: number, files?: Files): Promis
   // Proofs and exams use many seeds, each of them once.
   if (parsed.ok) return bootedWorld(parsed.spec, seed, files);
   const problem = cluster.includes(':') ? parsed.errors.join('; ') : `there is no cluster '${cluster.trim()}'`;
-  throw new InputError(`world.cluster: ${problem}`, FAILED_STATUS);
+  throw new InputError(`world.cluster: ${problem}`);
 }
 
 /** Applies the manifests to a booted world, and runs the faults and commands of the timeline. */
@@ -72,7 +69,7 @@ async function runBackstory(
   for (const { name, text } of task.world.manifests) {
     gateway.inject({ type: 'write-file', host: 'laptop', path: `/root/${name}`, content: text });
     const { exitCode, stderr } = await shell.runScript(`kubectl apply -f /root/${name}`);
-    if (exitCode !== 0) throw new InputError(`${name} cannot be applied: ${stderr.trim()}`, FAILED_STATUS);
+    if (exitCode !== 0) throw new InputError(`${name} cannot be applied: ${stderr.trim()}`);
   }
   await advanceInPieces(world, task.world.settleSeconds * SECOND);
   const from = world.now;
@@ -82,8 +79,7 @@ async function runBackstory(
     if (clock !== undefined) await sleepUntil(clock, gateway, shell);
     if (fault !== undefined) {
       const result = gateway.inject({ type: 'fault', fault, heal: false });
-      if (!result.ok)
-        throw new InputError(`the fault ${fault.kind} cannot be injected: ${result.error}`, FAILED_STATUS);
+      if (!result.ok) throw new InputError(`the fault ${fault.kind} cannot be injected: ${result.error}`);
     }
     if (run !== undefined) onBreak(run, await shell.runScript(run));
   }

@@ -12,7 +12,6 @@ import { letPass, runIn } from './unseen.ts';
 
 const MINUTE_MS = 60_000;
 const CHANGE_LIMIT_SECONDS = 1_800;
-const FAILED_STATUS = 1;
 
 export interface SetUp {
   readonly world: World;
@@ -63,7 +62,7 @@ async function makeChanges(
     if (exitCode !== 0) {
       const error = stderr.trim();
       const message = log ? `"${log.en}" fails: ${error.split('\n')[0]}` : `${id} cannot be set up: ${error}`;
-      throw new InputError(message, FAILED_STATUS);
+      throw new InputError(message);
     }
     if (log) changeLog.push({ time, en: `${time} ${log.en}`, es: `${time} ${log.es}` });
     if (waitSeconds !== undefined) await letPass(world, waitSeconds);

@@ -34,8 +34,6 @@ export interface TaskProof {
   general(text: string): Promise<CheckResult[]>;
 }
 
-const FAILED_STATUS = 1;
-
 const checkOf = (name: string, problem: string | undefined) => result(name, problem === undefined, problem);
 
 /** @param texts  their command of success must show what the first solution has repaired */
@@ -94,10 +92,10 @@ export interface QuickGrader
  */
 export async function proveBeforePlay(task: Work, arrival: Arrival, grader: QuickGrader): Promise<World> {
   const needless = (await grader.problemAtStart?.()) ?? (await grader.problemWhenIdle?.());
-  if (needless !== undefined) throw new InputError(needless, FAILED_STATUS);
+  if (needless !== undefined) throw new InputError(needless);
   const prepared = await arrival.copy();
   const { problem } = await grader.gradeSolution(prepared, await arrival.type(prepared, task.solutions[0] ?? []));
-  if (problem !== undefined) throw new InputError(`after the ${grader.solutionName}: ${problem}`, FAILED_STATUS);
+  if (problem !== undefined) throw new InputError(`after the ${grader.solutionName}: ${problem}`);
   return prepared.world;
 }
 

@@ -61,12 +61,6 @@ export function proofOf({ id }: Pick<WrittenLesson, 'id'>, checks: readonly Chec
   return { id, ok: checks.every(({ ok }) => ok), checks };
 }
 
-export async function verifyLesson(lesson: WrittenLesson, seeds: Seeds): Promise<LessonProof> {
-  const checks: Check[] = [];
-  for (const trial of trialsOf(lesson, seeds)) checks.push(...(await runTrial(trial)));
-  return proofOf(lesson, checks);
-}
-
 /** @param files  see `bootedWorld` */
 export async function runTrial(
   { lesson, seed, withTexts, withLaws = false }: Trial,

@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { grade } from '../../../src/lessons/exam/grade.ts';
 import { createRun } from '../../../src/lessons/run/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
-import { verifyLesson } from '../../../src/lessons/verify/verify.ts';
 import { History } from '../../../src/ui/cluster/time/history.ts';
 import { viewOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { sweep, VARIATION } from '../../support/sweep.ts';
 import { byKind } from '../../ui/tutor/modes/lesson/remarks.ts';
 import { lessons } from '../all-lessons.ts';
+import { verifyLesson } from '../verify/verify-lesson.ts';
 
 async function atTheTask(id: string) {
   const lesson = lessons.find((candidate) => candidate.id === id)!;
@@ -139,7 +139,7 @@ test.each([2, 5])(
       world: { ...lesson.world, timeline: [], settleSeconds: 30 },
       goals: { running: { ...lesson.goals['running']!, stableForSeconds } },
     };
-    const { checks } = await verifyLesson(whole, 1);
+    const { checks } = await verifyLesson(whole);
     const failed = checks.filter(({ ok }) => !ok);
     expect(failed.map(({ name }) => name)).toEqual(
       expect.arrayContaining(['broken at the start', 'doing nothing does not pass']),

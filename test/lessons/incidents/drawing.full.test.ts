@@ -7,9 +7,9 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { draftOf, draftOfCause, solutionOf } from '../../../src/lessons/incidents/draft.ts';
 import { markOf } from '../../../src/lessons/incidents/drawing/catalogue-mark.ts';
-import { proveHarmlessForms } from '../../../src/lessons/incidents/drawing/prove-harmless.ts';
 import type { Catalogue, Cause, Draft } from '../../../src/lessons/incidents/incident.ts';
 import { AREAS, type Area } from '../../../src/lessons/incidents/plan.ts';
+import { proveHarmlessForms } from '../../../src/lessons/incidents/prove-harmless.ts';
 
 const all = openCatalogue(nodeFiles);
 const causeOf = (id: string) => all.causes.find((cause) => cause.id === id)!;

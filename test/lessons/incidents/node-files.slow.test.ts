@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { draftOfCause, solutionOf } from '../../../src/lessons/incidents/draft.ts';
 import type { Cause } from '../../../src/lessons/incidents/incident.ts';
-import { judgeShortCuts, rememberCure } from '../../../src/lessons/incidents/no-worse.ts';
+import { judgeShortCuts, rememberCure } from '../../../src/lessons/incidents/judge/no-worse.ts';
 import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { runIn } from '../../../src/lessons/start/unseen.ts';

@@ -1,9 +1,9 @@
 /** The proofs of an incident and of a system. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { proveHarmlessForms } from '../../../src/lessons/incidents/drawing/prove-harmless.ts';
 import type { Catalogue, Cause } from '../../../src/lessons/incidents/incident.ts';
 import { proveDraft, setUpIncident } from '../../../src/lessons/incidents/prove.ts';
+import { proveHarmlessForms } from '../../../src/lessons/incidents/prove-harmless.ts';
 import { proveSystem } from '../../../src/lessons/incidents/system-proof/prove-system.ts';
 import { traceSetUp } from '../../../src/lessons/incidents/system-proof/trace-set-up.ts';
 import { runIncidentTrial } from '../../../src/lessons/incidents/verify.ts';

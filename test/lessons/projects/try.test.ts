@@ -9,8 +9,8 @@ import type { ProjectFiles, Stage, StageResult } from '../../../src/lessons/form
 import { loadLessons } from '../../../src/lessons/format/load/load.ts';
 import { filesOf } from '../../../src/lessons/projects/files.ts';
 import { tryStages } from '../../../src/lessons/projects/try-stages.ts';
-import { verifyLesson } from '../../../src/lessons/verify/verify.ts';
 import { textOf } from '../../../src/sim/lib/bytes.ts';
+import { verifyLesson } from '../verify/verify-lesson.ts';
 
 const pathOf = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const pack = pathOf('examples/lessons/my-page');
@@ -46,9 +46,9 @@ test.each(['AUTHORING.md', 'AUTHORING.es.md'])('%s shows the example as it is', 
 });
 
 test('verify proves the example, and finds a stage that asks nothing new and a wrong answer that passes', async () => {
-  expect(await verifyLesson(lesson, 1)).toMatchObject({ ok: true, checks: { length: 6 } });
+  expect(await verifyLesson(lesson)).toMatchObject({ ok: true, checks: { length: 6 } });
   const again = { ...first, id: 'again', wrong: ['echo notes > README.md', 'true'] };
-  const { checks } = await verifyLesson(withStages(first, again), 1);
+  const { checks } = await verifyLesson(withStages(first, again));
   expect(checks.filter(({ ok }) => !ok).map(({ name }) => name)).toEqual([
     'stage again: the files from before fail',
     'stage again: wrong answer 1 fails',

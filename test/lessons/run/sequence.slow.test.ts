@@ -12,17 +12,17 @@ import { createRun } from '../../../src/lessons/run/run.ts';
 import * as typing from '../../../src/lessons/run/script/type-line.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import * as proving from '../../../src/lessons/verify/proving.ts';
-import { verifyLesson } from '../../../src/lessons/verify/verify.ts';
 import type { SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { taskOf, viewOf } from '../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
 import { VARIATION } from '../../support/sweep.ts';
+import { verifyLesson } from '../verify/verify-lesson.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const { lessons, complaints } = loadLibrary(nodeFiles, [fileURLToPath(new URL('packs', import.meta.url))]);
 const [moved, sequence] = lessons.slice(-2) as [WrittenLesson, WrittenLesson];
 const failures = async (lesson: WrittenLesson) =>
-  (await verifyLesson(lesson, 1)).checks.filter(({ ok }) => !ok).map(({ name }) => name);
+  (await verifyLesson(lesson)).checks.filter(({ ok }) => !ok).map(({ name }) => name);
 
 async function open() {
   const run = createRun(sequence, await prepare(sequence));
@@ -102,7 +102,7 @@ test('verify proves each task after the earlier steps', async () => {
 test('verify plays the steps once, for the tasks, the commands and the questions', async () => {
   const lines = vi.spyOn(typing, 'typeLine');
   const scripts = vi.spyOn(proving, 'typeLines');
-  const { checks } = await verifyLesson(sequence, 1);
+  const { checks } = await verifyLesson(sequence);
   expect(checks.map(({ name }) => name)).toEqual(
     expect.arrayContaining(['command in the text runs', 'how guess went can be seen']),
   );

@@ -6,10 +6,10 @@ import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { integer } from '../../../sim/lib/fields.ts';
 import { isCordoned } from '../../goals/cluster-view.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
+import type { Shortfall } from '../failure.ts';
 import type { Draft, System } from '../incident.ts';
 import { doorOf } from '../system-world.ts';
 import { openFence, podsOf } from '../visit.ts';
-import type { Shortfall } from './failure.ts';
 import { failureOf } from './service.ts';
 import { localized } from './words.ts';
 

@@ -9,11 +9,11 @@ import type { GoalState } from '../../goals/goal-state.ts';
 import { resultOf } from '../../goals/lack.ts';
 import { lastChange } from '../../goals/last-change.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
+import type { Failure } from '../failure.ts';
 import type { Draft } from '../incident.ts';
-import { judgeShortCuts } from '../no-worse.ts';
 import { mainJourney, urlOf } from '../system-world.ts';
-import type { Failure } from './failure.ts';
 import { judgeMorning } from './morning.ts';
+import { judgeShortCuts } from './no-worse.ts';
 import { judgeService } from './service.ts';
 import { localized } from './words.ts';
 

@@ -11,16 +11,16 @@ import { setUp } from '../../start/set-up.ts';
 import { runIn } from '../../start/unseen.ts';
 import { followedBy } from '../../texts/localized-text.ts';
 import { solutionOf } from '../draft.ts';
+import type { Failure, Shortfall } from '../failure.ts';
 import type { Draft } from '../incident.ts';
-import { judgeShortCuts } from '../no-worse.ts';
+import { targetNow } from '../successors.ts';
 import { startOf } from '../system-world.ts';
 import { localized } from '../words.ts';
 import { machinesInService } from './cluster.ts';
-import type { Failure, Shortfall } from './failure.ts';
 import { neutralCopyOf } from './laptop.ts';
 import { type FailedNight, type NightWatcher, tryNight } from './night.ts';
+import { judgeShortCuts } from './no-worse.ts';
 import { awaitService } from './service.ts';
-import { targetNow } from './successors.ts';
 
 const unwatched: NightWatcher = { isWanted: () => true, onProgress: () => {} };
 

@@ -10,15 +10,15 @@ import { letPass, runIn } from '../../start/unseen.ts';
 import { nextMoment } from '../../texts/backstory-clock.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
 import { releaseCommand } from '../draft.ts';
+import type { Demand, Shortfall } from '../failure.ts';
 import type { Draft } from '../incident.ts';
+import { releasedIn } from '../successors.ts';
 import { failedVisit, hangingDeployment } from '../visit.ts';
 import { clusterTrouble, machinesInService, strangerTrouble } from './cluster.ts';
-import type { Demand, Shortfall } from './failure.ts';
 import { copyOf } from './laptop.ts';
 import { NightProgress } from './night-progress.ts';
 import { lostRecord, writeRecord } from './records.ts';
 import { alertFailure, failureOf, isReleaseUnderWay, PATIENCE_SECONDS, serviceFailures } from './service.ts';
-import { releasedIn } from './successors.ts';
 import { localized } from './words.ts';
 
 export interface NightWatcher {

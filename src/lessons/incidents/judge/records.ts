@@ -1,10 +1,10 @@
 /** Tells a system that keeps its data from one that only shows the right words. */
 import type { World } from '../../../sim/cluster/world.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
+import type { Shortfall } from '../failure.ts';
 import type { System } from '../incident.ts';
 import { mainJourney } from '../system-world.ts';
 import { request } from '../visit.ts';
-import type { Shortfall } from './failure.ts';
 import { failureOf } from './service.ts';
 import { localized } from './words.ts';
 

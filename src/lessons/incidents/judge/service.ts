@@ -9,10 +9,10 @@ import { podsOwnedBy, viewOf } from '../../goals/cluster-view.ts';
 import { letPass } from '../../start/unseen.ts';
 import { firingAlert } from '../alerts/alerts.ts';
 import { isCrowdSentAway } from '../crowd.ts';
+import type { Failure } from '../failure.ts';
 import type { Draft, Symptom, System } from '../incident.ts';
 import { failedVisit, hangingDeployment, isApiWritable, openFence } from '../visit.ts';
 import { localized } from '../words.ts';
-import type { Failure } from './failure.ts';
 import { neutralCopyOf } from './laptop.ts';
 
 /** Any change may need this long to take effect. */

@@ -6,8 +6,8 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { hasChangedSince } from '../../goals/last-change.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
 import type { Draft } from '../incident.ts';
-import { judge } from '../judge.ts';
-import { judgeShortCuts } from '../no-worse.ts';
+import { judge } from '../judge/judge.ts';
+import { judgeShortCuts } from '../judge/no-worse.ts';
 import { symptomIn } from '../visit.ts';
 
 /** Until restarted pods are Ready. */

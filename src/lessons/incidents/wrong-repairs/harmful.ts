@@ -16,8 +16,8 @@ import { type Solved, solvedBetween } from '../../verify/general/solved.ts';
 import { allRights, deleting } from '../../verify/general/wrong-fixes.ts';
 import { asWarning, type CheckResult, result } from '../../verify/proving.ts';
 import type { Cause, Draft, System } from '../incident.ts';
-import { judge } from '../judge.ts';
-import { judgeShortCuts } from '../no-worse.ts';
+import { judge } from '../judge/judge.ts';
+import { judgeShortCuts } from '../judge/no-worse.ts';
 
 interface HarmfulRepair {
   readonly kind: keyof CauseRulings;

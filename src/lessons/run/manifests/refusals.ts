@@ -64,7 +64,7 @@ function problemsOfReason(reason: string, document: DocumentText): Problem[] {
     const syntax = syntaxErrorAt(document.body, message);
     const at = syntax === undefined ? place(message) : document.start + syntax;
     // The parser does not count the comment, so its line number would contradict the number in the editor's margin.
-    return { message: message.replace(/^.*yaml: line \d+/, 'YAML'), at };
+    return { message: message.replace(/^.*yaml: line \d+/, 'YAML'), at, isSyntax: syntax !== undefined };
   });
 }
 

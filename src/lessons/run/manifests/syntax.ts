@@ -8,6 +8,8 @@ export interface Problem {
   readonly at: number | undefined;
   /** A few lines as they should stand. */
   readonly example?: readonly string[] | undefined;
+  /** The parser has found it, so it can be checked again without the server. */
+  readonly isSyntax?: boolean | undefined;
 }
 
 export interface DocumentText {
@@ -35,13 +37,9 @@ export function syntaxProblems(text: string): Problem[] {
     } catch (error) {
       if (!(error instanceof YamlError)) throw error;
       const at = start + (syntaxErrorAt(body, `yaml: ${error.message}`) ?? 0);
-      return { message: `YAML: ${error.message.replace(/^line \d+: /, '')}`, at };
+      return { message: `YAML: ${error.message.replace(/^line \d+: /, '')}`, at, isSyntax: true };
     }
   });
-}
-
-export function isSyntaxProblem({ message }: Problem): boolean {
-  return message.startsWith('YAML: ');
 }
 
 /** @returns the end of the line that a message of Go's parser is about; undefined if it names none */

@@ -4,7 +4,7 @@ import { clusterTrouble, machinesInService, strangerTrouble } from '../../../../
 import { neutralCopyOf } from '../../../../src/lessons/incidents/judge/laptop.ts';
 import { lostRecord } from '../../../../src/lessons/incidents/judge/records.ts';
 import { isReleaseUnderWay } from '../../../../src/lessons/incidents/judge/service.ts';
-import { releasedIn, targetNow } from '../../../../src/lessons/incidents/judge/successors.ts';
+import { releasedIn, targetNow } from '../../../../src/lessons/incidents/successors.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { both } from '../../../support/both-languages.ts';
 import { cause, draftIn, journey, kiosk, kioskAfter, run } from '../kiosk.ts';

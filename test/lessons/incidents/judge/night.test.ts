@@ -1,7 +1,7 @@
 /** The steps of the night, each with a repair that only this step finds out. */
 import { expect, test } from 'vitest';
+import type { Demand } from '../../../../src/lessons/incidents/failure.ts';
 import type { Draft } from '../../../../src/lessons/incidents/incident.ts';
-import type { Demand } from '../../../../src/lessons/incidents/judge/failure.ts';
 import { tryNight } from '../../../../src/lessons/incidents/judge/night.ts';
 import { both } from '../../../support/both-languages.ts';
 import { cause, draftIn, journey, kiosk, kioskAfter } from '../kiosk.ts';

@@ -2,12 +2,7 @@
 import { expect, test } from 'vitest';
 import { lineOfField, reachField } from '../../../../src/lessons/run/manifests/field-lines.ts';
 import { applyProblems, editProblems } from '../../../../src/lessons/run/manifests/refusals.ts';
-import {
-  isSyntaxProblem,
-  lineNumberAt,
-  type Problem,
-  syntaxProblems,
-} from '../../../../src/lessons/run/manifests/syntax.ts';
+import { lineNumberAt, type Problem, syntaxProblems } from '../../../../src/lessons/run/manifests/syntax.ts';
 
 const placed = (text: string, problems: Problem[]) =>
   problems.map(({ at, message }) => `${at === undefined ? '-' : lineNumberAt(text, at)} ${message}`);
@@ -54,7 +49,8 @@ test.each([
 ])('the syntax error of %j is %s', (text, expected) => {
   expect(placed(text, syntaxProblems(text))).toEqual([expected]);
   expect(placed(text, applyProblems(text, 'error: error parsing a.yaml'))).toEqual([expected]);
-  expect(applyProblems(text, 'error: no room').map(isSyntaxProblem)).toEqual([false]);
+  expect(syntaxProblems(text)).toMatchObject([{ isSyntax: true }]);
+  expect(applyProblems(text, 'error: no room').map(({ isSyntax }) => isSyntax)).toEqual([undefined]);
 });
 
 const item = (name: string) => `- kind: Pod\n  metadata:\n    name: ${name}\n  spec: {}\n`;

@@ -76,7 +76,8 @@ export function withAdvice(
   const original = isReadable ? `${error.message}. ` : '';
   // The editors show plain text.
   const message = `${original}${speaker}: ${worded(advice.sentence)[language].replaceAll('`', '')}`;
-  const advised = { at: beginningOfLine(text, advice.line), example: advice.example, message };
+  const isSyntax = isReadable && error.isSyntax;
+  const advised = { at: beginningOfLine(text, advice.line), example: advice.example, message, isSyntax };
   return withProblems(document, [advised, ...problems.filter((problem) => problem !== error)]);
 }
 

@@ -1,7 +1,7 @@
 /** Shows the errors of the YAML parser and of the API server below their lines. A tooltip would need a mouse. */
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, WidgetType } from '@codemirror/view';
-import { isSyntaxProblem, type Problem, syntaxProblems } from '../../../../lessons/run/manifests/syntax.ts';
+import { type Problem, syntaxProblems } from '../../../../lessons/run/manifests/syntax.ts';
 
 /** A line that is half typed is rarely valid, so a new error waits for a pause. The mark of a fixed error disappears sooner. */
 const pauseMs = { beforeError: 1_200, afterError: 250 };
@@ -48,7 +48,7 @@ export const problemMarks = StateField.define<readonly Mark[]>({
     if (!docChanged) return marks;
     return marks.flatMap((mark) => {
       const { from, to } = startState.doc.lineAt(mark.at);
-      return !isSyntaxProblem(mark) && changes.touchesRange(from, to) ? [] : { ...mark, at: changes.mapPos(mark.at) };
+      return !mark.isSyntax && changes.touchesRange(from, to) ? [] : { ...mark, at: changes.mapPos(mark.at) };
     });
   },
   provide: (field) =>
@@ -79,10 +79,10 @@ export const checkSyntax = ViewPlugin.define((view) => {
     const marks = view.state.field(problemMarks);
     const found = doc.length > maxCheckedLength ? [] : syntaxProblems(doc.toString()).filter(isMark);
     const news = found.filter(({ message }) => !marks.some((mark) => mark.message === message));
-    if (found.length === 0 && !marks.some(isSyntaxProblem)) return;
+    if (found.length === 0 && !marks.some(({ isSyntax }) => isSyntax)) return;
     view.dispatch({
       effects: [
-        setMarks.of([...marks.filter((mark) => !isSyntaxProblem(mark)), ...found]),
+        setMarks.of([...marks.filter((mark) => !mark.isSyntax), ...found]),
         ...news.map(({ at, message }) => EditorView.announce.of(`${doc.lineAt(at).number}: ${message}`)),
       ],
     });
@@ -95,7 +95,7 @@ export const checkSyntax = ViewPlugin.define((view) => {
       clearTimeout(timer);
       timer = setTimeout(
         check,
-        pauseMs[state.field(problemMarks).some(isSyntaxProblem) ? 'afterError' : 'beforeError'],
+        pauseMs[state.field(problemMarks).some(({ isSyntax }) => isSyntax) ? 'afterError' : 'beforeError'],
       );
     },
     destroy: () => clearTimeout(timer),

@@ -1,17 +1,17 @@
 /** Asks the lessons' detector of short cuts whether a repair has left the cluster worse than the healthy system. */
-import type { Files } from '../../platform/files.ts';
-import type { World } from '../../sim/cluster/world.ts';
-import { harmsIn, stoppedWork, traitsOf } from '../run/short-cuts/notice.ts';
-import { guardTraits } from '../run/short-cuts/traits/access.ts';
-import { idOf, type Trait } from '../run/short-cuts/traits/trait.ts';
-import { setUp } from '../start/set-up.ts';
-import { letPass, runIn } from '../start/unseen.ts';
-import type { LocalizedText } from '../texts/localized-text.ts';
-import { solutionOf } from './draft.ts';
-import type { Draft } from './incident.ts';
-import { PATIENCE_SECONDS } from './judge/service.ts';
-import { formerKeys } from './judge/successors.ts';
-import { startOf } from './system-world.ts';
+import type { Files } from '../../../platform/files.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { harmsIn, stoppedWork, traitsOf } from '../../run/short-cuts/notice.ts';
+import { guardTraits } from '../../run/short-cuts/traits/access.ts';
+import { idOf, type Trait } from '../../run/short-cuts/traits/trait.ts';
+import { setUp } from '../../start/set-up.ts';
+import { letPass, runIn } from '../../start/unseen.ts';
+import type { LocalizedText } from '../../texts/localized-text.ts';
+import { solutionOf } from '../draft.ts';
+import type { Draft } from '../incident.ts';
+import { formerKeys } from '../successors.ts';
+import { startOf } from '../system-world.ts';
+import { PATIENCE_SECONDS } from './service.ts';
 
 interface Baseline {
   /** The guards that the cluster has when the learner is called. */

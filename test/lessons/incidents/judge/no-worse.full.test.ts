@@ -1,18 +1,18 @@
 /** What a repair may and may not change, compared with the healthy system. */
 import { describe, expect, test } from 'vitest';
-import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
-import { draftOfCause, solutionOf } from '../../../src/lessons/incidents/draft.ts';
-import type { Cause } from '../../../src/lessons/incidents/incident.ts';
-import { neutralCopyOf } from '../../../src/lessons/incidents/judge/laptop.ts';
-import { judgeService } from '../../../src/lessons/incidents/judge/service.ts';
-import { releasedIn } from '../../../src/lessons/incidents/judge/successors.ts';
-import { judgeShortCuts } from '../../../src/lessons/incidents/no-worse.ts';
-import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
-import { proveHarmfulRepairs } from '../../../src/lessons/incidents/wrong-repairs/harmful.ts';
-import { setUp } from '../../../src/lessons/start/set-up.ts';
-import { letPass, runIn } from '../../../src/lessons/start/unseen.ts';
-import type { World } from '../../../src/sim/cluster/world.ts';
+import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
+import { openCatalogue } from '../../../../src/lessons/incidents/catalogue.ts';
+import { draftOfCause, solutionOf } from '../../../../src/lessons/incidents/draft.ts';
+import type { Cause } from '../../../../src/lessons/incidents/incident.ts';
+import { neutralCopyOf } from '../../../../src/lessons/incidents/judge/laptop.ts';
+import { judgeShortCuts } from '../../../../src/lessons/incidents/judge/no-worse.ts';
+import { judgeService } from '../../../../src/lessons/incidents/judge/service.ts';
+import { releasedIn } from '../../../../src/lessons/incidents/successors.ts';
+import { taskOfDraft } from '../../../../src/lessons/incidents/task.ts';
+import { proveHarmfulRepairs } from '../../../../src/lessons/incidents/wrong-repairs/harmful.ts';
+import { setUp } from '../../../../src/lessons/start/set-up.ts';
+import { letPass, runIn } from '../../../../src/lessons/start/unseen.ts';
+import type { World } from '../../../../src/sim/cluster/world.ts';
 
 const all = openCatalogue(nodeFiles);
 

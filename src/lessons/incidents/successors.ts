@@ -1,9 +1,9 @@
 /** A learner may replace a Deployment by one with another name, as in a blue-green release. The new Deployment then counts as the old one. */
-import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
-import type { World } from '../../../sim/cluster/world.ts';
-import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
-import type { Deployment, Service } from '../../../sim/k8s/api/types.ts';
-import type { System } from '../incident.ts';
+import { objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import { matchesSelector, selectorOfMap } from '../../sim/k8s/api/selector.ts';
+import type { Deployment, Service } from '../../sim/k8s/api/types.ts';
+import type { System } from './incident.ts';
 
 /** The names that the released Deployments have now, in the order of `system.released`. A successor is behind the Service of the old name. */
 export function releasedIn({ kernel: { state } }: World, { namespace, released }: System): string[] {

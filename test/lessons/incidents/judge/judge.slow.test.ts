@@ -1,18 +1,18 @@
 /** The judge and the proof, with right, unusual and wrong repairs. */
 import { expect, test } from 'vitest';
-import { nodeFiles } from '../../../src/host/nodejs/files.ts';
-import { grade, unmetGoals } from '../../../src/lessons/exam/grade.ts';
-import { repairTemplates } from '../../../src/lessons/exam/repairs.ts';
-import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
-import { draftOf, draftOfCause } from '../../../src/lessons/incidents/draft.ts';
-import type { Catalogue, Cause } from '../../../src/lessons/incidents/incident.ts';
-import { judge } from '../../../src/lessons/incidents/judge.ts';
-import { proveDraft, setUpIncident } from '../../../src/lessons/incidents/prove.ts';
-import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
-import { enter } from '../../../src/lessons/start/prepare.ts';
-import { setUp } from '../../../src/lessons/start/set-up.ts';
-import { runIn } from '../../../src/lessons/start/unseen.ts';
-import { sweep, VARIATION } from '../../support/sweep.ts';
+import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
+import { grade, unmetGoals } from '../../../../src/lessons/exam/grade.ts';
+import { repairTemplates } from '../../../../src/lessons/exam/repairs.ts';
+import { openCatalogue } from '../../../../src/lessons/incidents/catalogue.ts';
+import { draftOf, draftOfCause } from '../../../../src/lessons/incidents/draft.ts';
+import type { Catalogue, Cause } from '../../../../src/lessons/incidents/incident.ts';
+import { judge } from '../../../../src/lessons/incidents/judge/judge.ts';
+import { proveDraft, setUpIncident } from '../../../../src/lessons/incidents/prove.ts';
+import { taskOfDraft } from '../../../../src/lessons/incidents/task.ts';
+import { enter } from '../../../../src/lessons/start/prepare.ts';
+import { setUp } from '../../../../src/lessons/start/set-up.ts';
+import { runIn } from '../../../../src/lessons/start/unseen.ts';
+import { sweep, VARIATION } from '../../../support/sweep.ts';
 
 const all = openCatalogue(nodeFiles);
 const causeOf = (id: string) => all.causes.find((cause) => cause.id === id)!;

@@ -1,8 +1,8 @@
 /** Which changes the judge refuses as short cuts, and which the cure or the cause allows. */
 import { expect, test } from 'vitest';
-import type { Cause } from '../../../src/lessons/incidents/incident.ts';
-import { judgeShortCuts } from '../../../src/lessons/incidents/no-worse.ts';
-import { cause, draftIn, kiosk, kioskAfter } from './kiosk.ts';
+import type { Cause } from '../../../../src/lessons/incidents/incident.ts';
+import { judgeShortCuts } from '../../../../src/lessons/incidents/judge/no-worse.ts';
+import { cause, draftIn, kiosk, kioskAfter } from '../kiosk.ts';
 
 const NO_PROBE = `kubectl patch deploy app --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'`;
 const ALL_RIGHTS = 'kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=kiosk:default';

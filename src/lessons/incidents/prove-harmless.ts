@@ -1,14 +1,14 @@
 /** The part of `verify --causes` that tries the harmless form of a cause. */
-import type { Files } from '../../../platform/files.ts';
-import { InputError } from '../../../platform/input-error.ts';
-import { setUp } from '../../start/set-up.ts';
-import { runIn } from '../../start/unseen.ts';
-import { asWarning, type CheckResult, result } from '../../verify/proving.ts';
-import { acquittedIn } from '../draft.ts';
-import type { Cause, Draft } from '../incident.ts';
-import { taskOfDraft } from '../task.ts';
-import { symptomIn } from '../visit.ts';
-import { hasHarmlessForm } from './harmless-form.ts';
+import type { Files } from '../../platform/files.ts';
+import { InputError } from '../../platform/input-error.ts';
+import { setUp } from '../start/set-up.ts';
+import { runIn } from '../start/unseen.ts';
+import { asWarning, type CheckResult, result } from '../verify/proving.ts';
+import { acquittedIn } from './draft.ts';
+import { hasHarmlessForm } from './drawing/harmless-form.ts';
+import type { Cause, Draft } from './incident.ts';
+import { taskOfDraft } from './task.ts';
+import { symptomIn } from './visit.ts';
 
 /** @param isStrict  else a failure is only a warning, because a draft that it spoils is drawn again */
 export async function proveHarmlessForms(draft: Draft, isStrict: boolean, files?: Files): Promise<CheckResult[]> {

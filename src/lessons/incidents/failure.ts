@@ -1,4 +1,4 @@
-import type { LocalizedText } from '../../texts/localized-text.ts';
+import type { LocalizedText } from '../texts/localized-text.ts';
 
 /** docs/INCIDENTS.md promises these names. */
 export type CheckName = 'visitors' | 'data' | 'release' | 'fences' | 'changes' | 'short-cuts' | 'cluster' | 'morning';

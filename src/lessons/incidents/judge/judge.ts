@@ -1,14 +1,14 @@
 /** Judges a repair by its effects, in copies of the cluster. It never compares it with the cure, so any fix counts that has the right effects. */
 
-import type { Files } from '../../platform/files.ts';
-import type { World } from '../../sim/cluster/world.ts';
-import { runIn } from '../start/unseen.ts';
-import type { Cause, Draft } from './incident.ts';
-import type { Failure } from './judge/failure.ts';
-import { copyOf, neutralCopyOf } from './judge/laptop.ts';
-import { judgeChanges, judgeMorning } from './judge/morning.ts';
-import { awaitService } from './judge/service.ts';
-import { isApiWritable } from './visit.ts';
+import type { Files } from '../../../platform/files.ts';
+import type { World } from '../../../sim/cluster/world.ts';
+import { runIn } from '../../start/unseen.ts';
+import type { Failure } from '../failure.ts';
+import type { Cause, Draft } from '../incident.ts';
+import { isApiWritable } from '../visit.ts';
+import { copyOf, neutralCopyOf } from './laptop.ts';
+import { judgeChanges, judgeMorning } from './morning.ts';
+import { awaitService } from './service.ts';
 
 /** The two results of a repair. The incident is solved if it `holds`. */
 export interface Verdict {
