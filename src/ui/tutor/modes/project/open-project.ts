@@ -56,7 +56,7 @@ import { Trials, type TrialsOptions } from './trials/trials.ts';
 import { Try } from './trials/try.ts';
 import { projectWords } from './words.ts';
 
-export interface ProjectOptions extends TrialsOptions {
+interface ProjectOptions extends TrialsOptions {
   readonly progress: ProgressStore;
 }
 

@@ -189,7 +189,6 @@ export class OpenLesson {
     this.#showsMore = isShown;
   }
 
-  /** Id of the right option. */
   answer(option: string): void {
     this.#records.noticeHelp();
     this.#run.answer(option);
@@ -212,7 +211,7 @@ export class OpenLesson {
     this.#records.noticeHelp();
   }
 
-  /** Commands to run before answering; once the evidence is printed, the rest can be skipped. */
+  /** The commands of all steps, with solutions and wrong fixes, from which the learner may compose a line. */
   commands(language: Language): readonly string[] {
     return commandsOfLesson(this.#run.lesson, language);
   }

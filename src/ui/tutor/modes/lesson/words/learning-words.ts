@@ -104,7 +104,7 @@ const english = {
   otherWorld: 'The cluster of this lesson is described differently now: `restart` starts it again, at this step.',
 };
 
-export type LearningWords = typeof english;
+type LearningWords = typeof english;
 
 const spanish: LearningWords = {
   suspect: '¿De qué sospechas?',

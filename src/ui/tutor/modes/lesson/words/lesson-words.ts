@@ -49,7 +49,7 @@ const english = {
   preparing: 'Preparing the cluster of this lesson…',
 };
 
-export type LessonWords = typeof english;
+type LessonWords = typeof english;
 
 const spanish: LessonWords = {
   step: (index, count) => `paso ${index} de ${count}`,

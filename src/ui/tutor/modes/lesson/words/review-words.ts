@@ -25,7 +25,7 @@ const english = {
   },
 };
 
-export type ReviewWords = typeof english;
+type ReviewWords = typeof english;
 
 const spanish: ReviewWords = {
   found: (finding) => `Al calificar: ${finding}`,
