@@ -2,12 +2,13 @@
 
 import { loadLazyFilesAhead } from '../../platform/lazy-files.ts';
 import type { Device } from '../../platform/terminal.ts';
+import { createTutor } from '../tutor/app/create-tutor.ts';
 import { createFrameGate } from '../tutor/app/medium/frame-gate.ts';
 import { remoteOf } from '../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
 import { openFirstScreen, startClock, startTalk } from '../tutor/app/start.ts';
 import type { TutorSnapshot } from '../tutor/app/statechart/machine.ts';
-import { Tutor } from '../tutor/app/tutor.ts';
+import type { Tutor } from '../tutor/app/tutor.ts';
 import { isTyping, keyContextOf } from '../tutor/app/views/key-context.ts';
 import type { ViewModel } from '../tutor/app/views/view-model.ts';
 import { autoplay } from '../tutor/modes/lesson/autoplay.ts';
@@ -52,7 +53,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     },
     () => tutor.state.isSlowly || tutor.cluster.clock().speed < 1,
   );
-  const tutor: Tutor = new Tutor(options, {
+  const tutor: Tutor = createTutor(options, {
     websiteStandIn: stillWebsite(options.platform.files),
     hasEditor: true,
     hasPager: true,

@@ -4,11 +4,12 @@
  */
 
 import type { Conversation } from '../../platform/terminal.ts';
+import { createTutor } from '../tutor/app/create-tutor.ts';
 import { bugStatus } from '../tutor/app/medium/bug-report.ts';
 import { remoteOf } from '../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
 import { openFirstScreen, startClock } from '../tutor/app/start.ts';
-import { Tutor } from '../tutor/app/tutor.ts';
+import type { Tutor } from '../tutor/app/tutor.ts';
 import { wayOutOf } from '../tutor/modes/lesson/way-out.ts';
 import { type Remote, until } from '../tutor/modes/workspaces/remote.ts';
 import { shellPrompt } from '../tutor/prompt/shell/place.ts';
@@ -73,7 +74,7 @@ class PlainTutor {
 
   constructor(options: PlainOptions, conversation: Conversation) {
     this.#conversation = conversation;
-    this.tutor = new Tutor(
+    this.tutor = createTutor(
       { ...options, onQuit: () => conversation.end() },
       {
         pages: () => [0],

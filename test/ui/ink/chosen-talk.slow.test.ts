@@ -1,7 +1,9 @@
 /** A talk that is started from the list of a running tutor. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { startChosenTalk } from '../../../src/ui/tutor/app/chosen-talk.ts';
 import { showList } from '../../../src/ui/tutor/modes/home/show-list.ts';
 import { VARIATION } from '../../support/sweep.ts';
 import { openTutor } from './open-tutor.ts';
@@ -15,7 +17,7 @@ async function openList() {
   tutor.give('list');
   const has = (name: string) => existsSync(join(dirname(tutor.options.progressPath), name));
   const present = async (id: string) => {
-    tutor.present(id);
+    void startChosenTalk(tutor, id);
     await app.settled();
     await expect.poll(() => has('talk.json') && has('presentation.json'), patience).toBe(true);
   };
@@ -53,7 +55,7 @@ test('an interrupted talk continues, and only D discards it for another one', VA
   await present('first-labels');
   tutor.give('lessons');
 
-  tutor.present('first-look');
+  void startChosenTalk(tutor, 'first-look');
   await app.sees('Another talk was interrupted');
   expect(tutor.model().screen).toBe('list');
 
@@ -79,7 +81,7 @@ test('an interrupted talk continues, and only D discards it for another one', VA
 test('the minutes choose the version of the talk', patience, async () => {
   const { tutor } = await openList();
   const load = vi.spyOn(tutor.workspaces, 'loadLesson').mockResolvedValue();
-  await tutor.options.present?.(tutor, 'descomponiendo', 10);
+  await startChosenTalk(tutor, 'descomponiendo', 10);
   expect(load).toHaveBeenCalledWith('descomponiendo-short');
   // A lesson that does not open ends the talk.
   expect([tutor.talk, tutor.options.talk, tutor.state.bigScreen.cover]).toEqual([undefined, undefined, undefined]);

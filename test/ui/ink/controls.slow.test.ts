@@ -42,7 +42,7 @@ test('in the sandbox, the controls run their commands, and undo takes them back'
   await screen.sees('[● node-1]');
 
   const scheduler = offeredControls(screen.tutor.model()).filter(({ at }) => at === 'cp-1/kube-scheduler');
-  touch(screen.tutor, scheduler.flatMap(buttonsOf)[0]!.key);
+  touch(screen.tutor, scheduler.flatMap(buttonsOf)[0]!.key, screen.tutor);
   await screen.sees('$ ssh cp-1 mv');
   await screen.settled();
   expect(screen.screen()).not.toContain('Here you are root');
@@ -69,7 +69,7 @@ test('a lesson that is no opener has no controls, and ignores a touch', async ()
   const [button] = screen.tutor.cluster.controls('en').flatMap(buttonsOf);
   expect(button).toBeDefined();
   expect(offeredControls(screen.tutor.model())).toEqual([]);
-  touch(screen.tutor, button!.key);
+  touch(screen.tutor, button!.key, screen.tutor);
   expect(screen.tutor.shell?.terminal.lastOutput).toBeUndefined();
 });
 
@@ -78,7 +78,7 @@ test('a touch in a demo opens the shell, and the next key returns to the script'
   await expect.poll(() => activityOf(screen.tutor), { timeout: 120_000 }).toBe('resting');
   const replicas = () => offeredControls(screen.tutor.model()).find((control) => control.kind === 'replicas')!;
   expect(screen.screen()).not.toContain('[+]');
-  touch(screen.tutor, stepOf(replicas(), 'more')!.key);
+  touch(screen.tutor, stepOf(replicas(), 'more')!.key, screen.tutor);
   await screen.sees('[-] web 4 [+]');
   await screen.settled();
   screen.click('[+]');

@@ -42,6 +42,7 @@ export function stubTutor(partsOf: (spy: Spy) => Parts = () => ({})) {
     onChange: () => stub.view.onChange(),
     onBug: (error: unknown) => stub.options.onBug(error),
     text: () => text,
+    replays: { commands: {} },
     model: (): object => ({
       screen: 'lesson',
       policy: POLICIES.lesson,

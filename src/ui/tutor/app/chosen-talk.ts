@@ -2,27 +2,16 @@
 
 import { savedNamesOf } from '../../../lessons/format/lesson/saved-name.ts';
 import { versionsFor } from '../../../lessons/format/lesson/short-version.ts';
-import type { Talk } from '../modes/talk/talk.ts';
-import type { TutorOptions } from './options.ts';
+import type { TalkSource } from './options.ts';
 import { startTalk } from './start.ts';
 import type { Tutor } from './tutor.ts';
 
-interface TalkSource extends Pick<Talk, 'directory' | 'lessonOf'> {
-  /** @returns the options that differ during the talk */
-  setUp(
-    asked: Pick<Talk, 'lessons' | 'minutes' | 'resumed'>,
-  ): Promise<Pick<TutorOptions, 'lessons' | 'message'> & { readonly talk: Talk }>;
-}
-
-export async function startChosenTalk(
-  tutor: Tutor,
-  id: string,
-  minutes: number | undefined,
-  source: TalkSource,
-): Promise<void> {
-  const whole = source.lessonOf(id);
+/** Starts a lesson as `learn ID --present --minutes N` does. Call it from the list, to which the speaker returns. */
+export async function startChosenTalk(tutor: Tutor, id: string, minutes?: number): Promise<void> {
+  const source = tutor.options.talkSource;
+  const whole = source?.lessonOf(id);
   const lesson = whole && minutes !== undefined ? versionsFor([whole], minutes)[0] : whole;
-  if (!lesson || tutor.model().isLoading) return;
+  if (!source || !lesson || tutor.model().isLoading) return;
   const { goesOn, needsScreen } = tutor.text().present;
   // The plain tutor reads only whole lines, and a speaker leads a talk with single keys.
   const isPlain = tutor.view.echo !== undefined;

@@ -13,6 +13,7 @@ import type { Folding } from '../prompt/shell/folding.ts';
 import { continuedPrompt } from '../prompt/shell/place.ts';
 import { type ShellHost, ShellPane } from '../prompt/shell/shell-pane.ts';
 import { saveWords } from '../saving/save-words.ts';
+import type { Replays } from './commands/slowly.ts';
 import { pagerKeyOf } from './views/keymap.ts';
 import type { AppChannel } from './views/view-model.ts';
 
@@ -25,9 +26,7 @@ export interface PromptParts {
   readonly echo: ShellHost['echo'];
   /** False if the medium has no pager, or the lesson plays by itself. */
   readonly hasPager: () => boolean;
-  /** Called before a command runs, and when it has ended. */
-  readonly expectReplay: () => void;
-  readonly replayIfExpected: () => void;
+  readonly replays: Replays;
 }
 
 export function openPrompt(
@@ -114,7 +113,7 @@ export function openPrompt(
       // The choices come from the lesson's solutions too.
       if (pane.terminal.choices) run()?.noteOffer(line);
       coach?.watchers.commandBegan(line);
-      parts.expectReplay();
+      parts.replays.expectIfStepAsks();
       // A line within an unfinished command does not run.
       const isRead = pane.terminal.prompt !== continuedPrompt;
       const { commands, stepIndex } = tutor.state.lesson ?? {};
@@ -126,7 +125,7 @@ export function openPrompt(
     onEnd(ended) {
       endPagedInput(tutor, pane);
       if (openShell() !== pane) return;
-      parts.replayIfExpected();
+      parts.replays.playIfExpected();
       const { atUs, isPaused } = tutor.cluster.clock();
       const ranUs = clockBefore?.isPaused && isPaused ? atUs - clockBefore.atUs : 0;
       // A paused clock runs for a command that needs time. The usual milliseconds are not worth a line.

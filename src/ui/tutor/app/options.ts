@@ -8,7 +8,6 @@ import type { SandboxOptions } from '../modes/sandbox/sandbox.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import type { Website } from '../modes/website/website.ts';
 import type { WorkspaceOptions } from '../modes/workspaces/workspaces.ts';
-import type { Tutor } from './tutor.ts';
 
 export interface TutorOptions extends ExamOptions, SandboxOptions, WorkspaceOptions {
   readonly createCoach?: (...parts: ConstructorParameters<typeof Coach>) => Coach;
@@ -33,9 +32,16 @@ export interface TutorOptions extends ExamOptions, SandboxOptions, WorkspaceOpti
   readonly isAuto?: boolean;
   /** Present lessons to an audience. */
   readonly talk?: Talk | undefined;
-  /** Carries out `Tutor.present`. */
-  readonly present?: (tutor: Tutor, id: string, minutes: number | undefined) => Promise<void>;
+  /** For a talk that is chosen from the list. */
+  readonly talkSource?: TalkSource;
   readonly onQuit: (status: number) => void;
   /** Called with an unexpected error of the tutor itself. */
   readonly onBug: (error: unknown) => void;
+}
+
+export interface TalkSource extends Pick<Talk, 'directory' | 'lessonOf'> {
+  /** @returns the options that differ during the talk */
+  setUp(
+    asked: Pick<Talk, 'lessons' | 'minutes' | 'resumed'>,
+  ): Promise<Pick<TutorOptions, 'lessons' | 'message'> & { readonly talk: Talk }>;
 }

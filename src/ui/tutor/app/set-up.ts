@@ -37,7 +37,6 @@ import { planToContinue, readSitting, readUnfinishedExam } from '../saving/exam/
 import { progressPath } from '../saving/progress/progress-file.ts';
 import { closeProgress } from '../saving/progress/progress-notices.ts';
 import { ProgressStore } from '../saving/progress/progress-store.ts';
-import { startChosenTalk } from './chosen-talk.ts';
 import { farewellLines } from './farewell/farewell.ts';
 import type { TutorOptions } from './options.ts';
 import { textFor } from './text/text.ts';
@@ -195,12 +194,11 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     sharedMark: opening.sharedMark,
     isAuto: opening.isAuto === true,
     talk: presented?.talk,
-    present: (tutor, id, minutes) =>
-      startChosenTalk(tutor, id, minutes, {
-        directory,
-        lessonOf: library.lessonOf,
-        setUp: (asked) => setUpTalk({ ...shared, opening: {} }, asked, language),
-      }),
+    talkSource: {
+      directory,
+      lessonOf: library.lessonOf,
+      setUp: (asked) => setUpTalk({ ...shared, opening: {} }, asked, language),
+    },
     isSandbox: opening.world !== undefined,
     sandboxName: opening.sandboxName,
     isLarge: settings.isLarge === true,

@@ -31,8 +31,7 @@ import { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { Folding } from '../prompt/shell/folding.ts';
 import type { ShellPane } from '../prompt/shell/shell-pane.ts';
 import { goOnAfterLeaving } from './after-leaving.ts';
-import { createCommands } from './commands/commands.ts';
-import { expectReplayIfStepAsks, replayIfExpected } from './commands/slowly.ts';
+import { Replays } from './commands/slowly.ts';
 import { openPrompt, type PromptParts } from './open-prompt.ts';
 import type { TutorOptions } from './options.ts';
 import type { TutorEvent } from './statechart/events.ts';
@@ -51,6 +50,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly website: WelcomeWebsite | undefined;
   readonly workspaces: Workspaces;
   readonly exam: OpenExam;
+  readonly replays: Replays;
   /** Replaces the options during a talk from the list. Its lessons neither read nor write the learner's progress. */
   chosenTalk: TutorOptions | undefined;
   readonly folding: Folding = new Folding({
@@ -81,10 +81,12 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly #lastHeldLesson = memoizeLast<LessonView>();
   readonly #lastPages = memoizeLast<readonly number[]>();
 
-  constructor(options: TutorOptions, view: ViewPort) {
+  /** Use `createTutor`, which knows the commands of all modes. */
+  constructor(options: TutorOptions, view: ViewPort, createCommands: (tutor: Tutor) => Partial<Commands>) {
     this.#options = options;
     this.view = view;
     this.announcer = new LessonAnnouncer(this, this.noteHost, view);
+    this.replays = new Replays(this, () => this.shell, view);
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
     this.workspaces = new Workspaces(this, {
@@ -95,7 +97,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       openPrompt: (shell, history) => openPrompt(this, this.#promptParts(), shell, history),
       isPresented: (id) => this.options.talk?.lessonOf(id) !== undefined,
       isInChosenTalk: () => this.chosenTalk !== undefined,
-      onLeft: (left) => goOnAfterLeaving(this, left),
+      onLeft: (left) => goOnAfterLeaving(this, left, this.lessonList, this.chosenTalk && (() => this.#endChosenTalk())),
     });
     this.website =
       options.openWelcomeWebsite && new WelcomeWebsite(options.openWelcomeWebsite, () => this.#showWebsite());
@@ -183,11 +185,6 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     this.workspaces.begin(id, sharedMark);
   }
 
-  /** Starts a lesson as a talk, as `learn ID --present --minutes N` does. Call it from the list, to which the speaker returns. */
-  present(id: string, minutes?: number): void {
-    this.options.present?.(this, id, minutes).catch((error) => this.fail(error));
-  }
-
   confirms(command: CommandId, warning: string): boolean {
     if (this.state.askedBefore === command) return true;
     this.askFor(command, warning);
@@ -251,8 +248,13 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     const { otherTutor } = this.text().save;
     const aboutLesson = (name: string) =>
       this.run?.isContinuedElsewhere() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
-    const lessonCopies = this.options.lessons.takeCopies?.() ?? [];
+    const lessonCopies = this.options.lessons.takeCopies();
     return [...lessonCopies.map(aboutLesson), ...this.sandbox.takeCopies().map(otherTutor.sandbox)];
+  }
+
+  #endChosenTalk(): void {
+    this.talk?.getSnapshot().context.presenter.close();
+    this.chosenTalk = undefined;
   }
 
   #promptParts(): PromptParts {
@@ -263,8 +265,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       folding: this.folding,
       echo: this.view.echo,
       hasPager: () => this.view.hasPager === true && !this.options.isAuto,
-      expectReplay: () => expectReplayIfStepAsks(this),
-      replayIfExpected: () => replayIfExpected(this),
+      replays: this.replays,
     };
   }
 
@@ -323,7 +324,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       terminal: this.shell?.terminal,
       exam: this.exam.viewOf(state.exam),
       unfinishedExam: options.exams?.unfinished,
-      unfinishedIncidents: options.lessons.unfinishedIncidents?.(),
+      unfinishedIncidents: options.lessons.unfinishedIncidents(),
       savedExams: () => options.exams?.saved,
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
       examEditor: () => options.editors?.examEditor(),

@@ -2,13 +2,15 @@
 
 import { readBuildOutput } from '../../../lessons/format/load/build-output.ts';
 import { openTabLines } from '../../plain/plain-tab.ts';
+import { startChosenTalk } from '../../tutor/app/chosen-talk.ts';
+import { createTutor } from '../../tutor/app/create-tutor.ts';
 import { Dispatcher } from '../../tutor/app/input/dispatcher.ts';
 import { bugStatus } from '../../tutor/app/medium/bug-report.ts';
 import { createFrameGate } from '../../tutor/app/medium/frame-gate.ts';
 import { remoteOf } from '../../tutor/app/medium/remote-of.ts';
 import type { TutorOptions } from '../../tutor/app/options.ts';
 import { openFirstScreen, startClock, startTalk } from '../../tutor/app/start.ts';
-import { Tutor } from '../../tutor/app/tutor.ts';
+import type { Tutor } from '../../tutor/app/tutor.ts';
 import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
 import type { ViewPort } from '../../tutor/app/views/view-port.ts';
 import { projectOf } from '../../tutor/modes/project/project-view.ts';
@@ -90,7 +92,7 @@ class HtmlTutor implements Site {
     this.follower = follower;
     this.#firstLink = start.link;
     this.#size = start;
-    this.tutor = new Tutor(options, this.#viewPort(start.isEmbedded));
+    this.tutor = createTutor(options, this.#viewPort(start.isEmbedded));
     this.dispatcher = new Dispatcher(this.tutor, pageKeymap);
     this.website = this.tutor.website;
     this.#navigation = {
@@ -98,7 +100,7 @@ class HtmlTutor implements Site {
       workspaces: this.tutor.workspaces,
       options: this.options,
       isInChosenTalk: () => this.tutor.chosenTalk !== undefined,
-      present: (id, minutes) => this.tutor.present(id, minutes),
+      present: (id, minutes) => void startChosenTalk(this.tutor, id, minutes).catch((error) => this.tutor.fail(error)),
     };
     this.#syncOutput = keepOutput(options, this.tutor.sandbox, start.link);
   }

@@ -40,7 +40,11 @@ function open(progress = NO_PROGRESS) {
   });
   const begun: string[] = [];
   vi.spyOn(app.tutor, 'begin').mockImplementation((id = 'sandbox') => void begun.push(id));
-  vi.spyOn(app.tutor, 'present').mockImplementation((id, minutes) => void begun.push(`talk ${id} ${minutes}`));
+  // During a talk of `learn --present`, a talk from the list opens at once.
+  Object.assign(app.tutor.options, {
+    talk: {},
+    talkSource: { lessonOf: (id: string) => lessons.find((each) => each.id === id) },
+  });
   return { app, begun };
 }
 
@@ -53,7 +57,7 @@ test.each([
   ['scheduler', ['down', 'enter', ...down(4), 'enter', 'enter'], ['Course', 'Scheduler', 'How the scheduler works']],
   ['my-operator', [...down(2), 'enter', ...down(6), 'enter'], ['Build', 'My operator']],
   ['incident-1-2', [...down(3), 'enter', ...down(9), 'enter'], ['Practice', 'two causes']],
-  ['talk descomponiendo 10', [...down(4), 'enter', 'down', 'enter'], ['Present', 'The short talk']],
+  ['descomponiendo-short', [...down(4), 'enter', 'down', 'enter'], ['Present', 'The short talk']],
   ['sandbox', [...down(9), 'enter'], ['Sandbox']],
 ])('arrows and Enter lead to %s, and so does the mouse', (id, keys, clicks) => {
   const [withKeys, withMouse] = [open(), open()];

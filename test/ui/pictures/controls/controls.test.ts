@@ -93,7 +93,7 @@ test.each([
   ['interrupts a talk, and opens its shell', more, { policy: talk, isImprovising: true }, {}, ['talk: speaker.interrupted', 'talk: shell.opened', ...scaled]],
   ['opens no shell while the talk is offstage', more, { policy: talk }, { isOffstage: true }, ['talk: speaker.interrupted']],
 ])('a touch %s', (_, key, model, place, expected) => {
-  expect(callsOf((tutor) => touch(tutor, key), model, place)).toEqual(expected);
+  expect(callsOf((tutor) => touch(tutor, key, tutor), model, place)).toEqual(expected);
 });
 
 test('a command is composed where that is offered, and else goes to the prompt', () => {

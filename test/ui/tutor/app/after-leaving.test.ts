@@ -7,14 +7,14 @@ import { inMode } from '../modes/lesson/in-mode.ts';
 import { stubTutor } from '../stub-tutor.ts';
 
 test('a talk from the list ends when it is left', () => {
-  const { calls, tutor } = stubTutor(() => ({ chosenTalk: {}, state: { arrangement: 'present' } }));
-  goOnAfterLeaving(tutor, { lesson: undefined, series: undefined });
-  expect([calls, tutor.chosenTalk]).toEqual([[{ type: 'screen.opened', screen: 'list' }, 'talk.ended'], undefined]);
+  const { calls, tutor } = stubTutor(() => ({ state: { arrangement: 'present' } }));
+  goOnAfterLeaving(tutor, { lesson: undefined, series: undefined }, tutor.lessonList, () => calls.push('end'));
+  expect(calls).toEqual([{ type: 'screen.opened', screen: 'list' }, 'end', 'talk.ended']);
 });
 
 test("a review leads back to the exam's result", () => {
   const { calls, tutor } = stubTutor();
-  goOnAfterLeaving(tutor, { lesson: inMode('review') as never, series: undefined });
+  goOnAfterLeaving(tutor, { lesson: inMode('review') as never, series: undefined }, tutor.lessonList);
   expect(calls).toEqual([{ type: 'screen.opened', screen: 'examResult' }]);
 });
 
@@ -31,7 +31,11 @@ test.each([
   const lessonList = new LessonList({ list } as never);
   const { tutor } = stubTutor(() => ({ lessonList, model: { overview: () => emptyOverview }, state: { arrangement } }));
   const send = vi.spyOn(tutor, 'send');
-  goOnAfterLeaving(tutor, { lesson: { ...inMode('lesson'), id, isFinished } as never, series: undefined });
+  goOnAfterLeaving(
+    tutor,
+    { lesson: { ...inMode('lesson'), id, isFinished } as never, series: undefined },
+    tutor.lessonList,
+  );
   const arranged = send.mock.calls.flat().find(({ type }) => type === 'list.arranged');
   expect(arranged).toEqual(selected && expect.objectContaining({ arrangement, row: ids.indexOf(selected) }));
 });

@@ -36,8 +36,7 @@ function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true,
     folding: tutor.folding,
     echo: undefined,
     hasPager: () => tutor.view.hasPager === true && !tutor.options.isAuto,
-    expectReplay: () => {},
-    replayIfExpected: () => {},
+    replays: { expectIfStepAsks: () => {}, playIfExpected: () => {} } as never,
   };
   const pane = openPrompt(tutor, parts, { prompt: () => prompt, isNested: () => isNested, run, complete }, []);
   Object.assign(tutor, { shell: pane });

@@ -1,8 +1,9 @@
 /** What `Tutor` does itself between its machine and its parts. */
+
 import { expect, test, vi } from 'vitest';
 import { InputError } from '../../../../src/platform/input-error.ts';
+import { createTutor } from '../../../../src/ui/tutor/app/create-tutor.ts';
 import type { TutorOptions } from '../../../../src/ui/tutor/app/options.ts';
-import { Tutor } from '../../../../src/ui/tutor/app/tutor.ts';
 import type { ViewPort } from '../../../../src/ui/tutor/app/views/view-port.ts';
 import { noCluster } from '../../../../src/ui/tutor/live-cluster/static-cluster.ts';
 import { memoryPlatform } from '../../../support/memory-platform.ts';
@@ -12,7 +13,7 @@ import { settle, text } from '../stub-tutor.ts';
 function create(options: Partial<TutorOptions> = {}, view: Partial<ViewPort> = {}) {
   const bugs: unknown[] = [];
   const usual = { platform: memoryPlatform(), lessons: fakeLessonProvider(), openCluster: fakeProvider, message: '' };
-  const tutor = new Tutor(
+  const tutor = createTutor(
     {
       ...usual,
       language: 'en',

@@ -1,37 +1,43 @@
-/** Adds to the lesson's own effects those that also need the workspaces, the list or the project: what opens next, and `undo`. */
+/** The effects on a lesson that also need the workspaces, the list or the project: what opens next, and `undo`. */
 
 import type { DifferenceView, UndoneCommand } from '../../../cluster/time/history-view.ts';
 import { clip } from '../../../words/line.ts';
-import { lessonCommands, offerAgainFrom } from '../../modes/lesson/commands.ts';
+import { offerAgainFrom } from '../../modes/lesson/commands.ts';
+import { controlsOf } from '../../modes/project/project-view.ts';
+import type { LessonList } from '../../modes/workspaces/lesson-list.ts';
+import type { Workspaces } from '../../modes/workspaces/workspaces.ts';
+import type { Folding } from '../../prompt/shell/folding.ts';
 import { firstLineOf } from '../../prompt/shell/long-commands.ts';
+import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { Text } from '../text/text.ts';
-import type { Tutor } from '../tutor.ts';
+import type { AppChannel } from '../views/view-model.ts';
 
 /** Enough of a command to recognise it. */
 const longestQuote = 60;
 
-export function workCommands(tutor: Tutor) {
-  const inLesson = lessonCommands(tutor, {
-    run: () => tutor.run,
-    shell: () => tutor.shell,
-    reply: (note) => tutor.announcer.reply(note),
-    hasPageOfChanges: tutor.view.hasPageOfChanges === true,
-  });
-  const open = (next: { readonly id: string } | undefined) => (next ? tutor.begin(next.id) : tutor.workspaces.leave());
+interface WorkParts {
+  readonly workspaces: Workspaces;
+  readonly lessonList: LessonList;
+  readonly folding: Folding;
+  readonly shell: () => ShellPane | undefined;
+  readonly nextStep: () => void;
+}
+
+export function workCommands(tutor: AppChannel, { folding, lessonList, nextStep, shell, workspaces }: WorkParts) {
+  const open = (next: { readonly id: string } | undefined) => (next ? tutor.begin(next.id) : workspaces.leave());
 
   return {
-    ...inLesson,
-    tell: (_how: string, markdown: string) => tutor.folding.reply({ tone: 'info', markdown }),
+    tell: (_how: string, markdown: string) => folding.reply({ tone: 'info', markdown }),
     /** Replaces the note before it, so that asking again does not push the output away. */
     tellPause(_how: string, markdown: string) {
-      tutor.shell?.takeBack('pause');
-      tutor.shell?.tell({ key: 'pause', tone: 'info', markdown });
+      shell()?.takeBack('pause');
+      shell()?.tell({ key: 'pause', tone: 'info', markdown });
     },
     /** After a stage, the route may lead back to the lessons. */
-    goOn: () => (tutor.model().following ? open(tutor.model().following) : inLesson.nextStep()),
+    goOn: () => (tutor.model().following ? open(tutor.model().following) : nextStep()),
     nextLesson: () => open(tutor.model().following),
     /** Passes by the stage of a project that the end of the lesson offers. */
-    skipToLesson: () => open(tutor.state.lesson && tutor.lessonList.after(tutor.state.lesson, tutor.state)),
+    skipToLesson: () => open(tutor.state.lesson && lessonList.after(tutor.state.lesson, tutor.state)),
     openLesson: (_how: string, id: string) => tutor.begin(id),
     /** Opens the choice with this number, at the end of a page of text. */
     takeChoice(_how: string, number: string) {
@@ -41,22 +47,22 @@ export function workCommands(tutor: Tutor) {
       if (choice) open(choice);
       else tutor.say(options.length > 0 ? text.lesson.chooseFrom(options.length) : text.lesson.noQuestion);
     },
-    restartLesson: () => tutor.workspaces.restart(),
-    takeExpectedCluster: () => tutor.workspaces.takeExpectedCluster(),
+    restartLesson: () => workspaces.restart(),
+    takeExpectedCluster: () => workspaces.takeExpectedCluster(),
     undo() {
-      const { cluster, shell } = tutor;
-      shell?.interrupt();
-      tutor.project?.keep();
-      const command = cluster.undo('asBefore');
-      if (!command && tutor.workspaces.returnToOwnCluster()) return;
-      if (!command) return tutor.say(tutor.text().learning.nothingToUndo);
+      const project = controlsOf(workspaces.open?.run);
+      shell()?.interrupt();
+      project?.keep();
+      const command = tutor.cluster.undo('asBefore');
+      if (!command && workspaces.returnToOwnCluster()) return;
+      if (!command) return tutor.say(tutor.model().text.learning.nothingToUndo);
       offerAgainFrom(command.line, tutor);
-      const text = tutor.text();
-      if (!tutor.project) return tutor.say(describeUndone(command, text));
+      const { text } = tutor.model();
+      if (!project) return tutor.say(describeUndone(command, text));
       const changes = command.changes.filter(({ kind, subject }) => kind !== 'file' || !subject.includes('laptop'));
       tutor.say(describeUndone({ ...command, changes }, text));
-      tutor.project.undoFiles().then(
-        () => tutor.view.onChange(),
+      project.undoFiles().then(
+        () => tutor.onChange(),
         (error) => tutor.fail(error),
       );
     },

@@ -55,7 +55,7 @@ export class Dispatcher {
     lesson: ({ id }, tutor) => tutor.begin(id),
     enter: (_, tutor) => tutor.send({ type: 'enter.pressed' }),
     line: ({ line }) => this.#runLine(line),
-    touch: ({ key }, tutor) => touch(tutor, key),
+    touch: ({ key }, tutor) => touch(tutor, key, { run: tutor.run, shell: tutor.shell, talk: tutor.talk }),
     type: ({ text }) => this.#type(text),
     setLine: ({ line, cursor }, tutor) => this.#fitsInLine(line) && tutor.shell?.suggest(line, cursor),
     compose: ({ line }, tutor) => this.#fitsInLine(line) && compose(tutor.model(), line, tutor.shell, tutor.run),

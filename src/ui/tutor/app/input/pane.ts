@@ -3,11 +3,11 @@
 import { paneWords } from '../../../pictures/xray/pane-words.ts';
 import { inQuotes } from '../../../words/in-quotes.ts';
 import { seriesModeOf } from '../../modes/practice/practice-view.ts';
-import type { Tutor } from '../tutor.ts';
 import type { PaneTab } from '../views/action.ts';
+import type { AppChannel } from '../views/view-model.ts';
 import { cancelInputLine, clearFilter } from './input-line.ts';
 
-export function selectPaneTab(tutor: Tutor, tab: PaneTab, showsTraceAsScene?: () => boolean): void {
+export function selectPaneTab(tutor: AppChannel, tab: PaneTab, showsTraceAsScene?: () => boolean): void {
   const { overlay, state } = tutor.model();
   // Only the timeline shows the past, and `why` would explain the past.
   tutor.cluster.history.look(undefined);
@@ -22,14 +22,14 @@ export function selectPaneTab(tutor: Tutor, tab: PaneTab, showsTraceAsScene?: ()
 }
 
 /** A command is about to run, so the view beside the shell leaves the past. */
-export function showPresent(tutor: Tutor): void {
+export function showPresent(tutor: AppChannel): void {
   if (!tutor.state.hasViewsBeside) return;
   tutor.cluster.history.look(undefined);
   if (tutor.model().overlay === 'trace') tutor.send({ type: 'trace.scrolled', top: undefined });
 }
 
 /** Closes the palette or the question for a name; without one, the view on top with its filter. */
-export function closeTopView(tutor: Tutor): void {
+export function closeTopView(tutor: AppChannel): void {
   const { overlay, state, window } = tutor.model();
   cancelInputLine(tutor);
   if (state.find.asking && state.find.asking.kind !== 'filter') return;

@@ -1,4 +1,4 @@
-import { createCommands } from '../../../../../src/ui/tutor/app/commands/commands.ts';
+import { createCommands } from '../../../../../src/ui/tutor/app/create-tutor.ts';
 import type { Commands } from '../../../../../src/ui/tutor/core/channel.ts';
 import { type Parts, type Spy, settle, stubTutor } from '../../stub-tutor.ts';
 

@@ -1,8 +1,9 @@
 /** The commands that open a view, the editor or a connection to the cluster. */
+
 import { expect, test } from 'vitest';
 import { memoryLink } from '../../../../../src/ui/pictures/xray/machine.ts';
 import { attachCommands } from '../../../../../src/ui/tutor/app/commands/attach.ts';
-import { editorCommands } from '../../../../../src/ui/tutor/app/commands/editor.ts';
+import { createCommands } from '../../../../../src/ui/tutor/app/create-tutor.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { pressInDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import { Editors } from '../../../../../src/ui/tutor/prompt/text-editor/editors.ts';
@@ -116,7 +117,7 @@ function withEditors(parts: Parts) {
     options: { editors, lessons: { keep: spy('save lesson') }, exams: { keep: spy('save exam') } },
     ...parts,
   }));
-  return { ...stub, editors, commands: editorCommands(stub.tutor) };
+  return { ...stub, editors, commands: createCommands(stub.tutor) };
 }
 
 test.each<[Parts, string[]]>([
@@ -147,8 +148,8 @@ test("the tutor's editor writes the file when a key asks for it, and gives it ba
   for (const name of ['b', 'ctrl+s', 'ctrl+x']) {
     const key = { name, text: name.length === 1 ? name : '' };
     tutor.send({ type: 'document.changed', document: pressInDocument(tutor.state.document!, key, 10) });
-    commands.saveDocument();
+    commands.saveDocument('', '');
   }
-  commands.endEditing();
+  commands.endEditing('', '');
   expect([written, await edited]).toEqual([['ba\n'], 'ba\n']);
 });

@@ -1,7 +1,7 @@
 /** The rows of the sandbox's menus, and what choosing them does. */
 
 import { expect, test } from 'vitest';
-import { createCommands } from '../../../../../src/ui/tutor/app/commands/commands.ts';
+import { createCommands } from '../../../../../src/ui/tutor/app/create-tutor.ts';
 import { menuRows } from '../../../../../src/ui/tutor/modes/sandbox/menu.ts';
 import { memoryFiles, memoryPlatform } from '../../../../support/memory-platform.ts';
 import { callsOf, type Row, spies } from '../../app/commands/give.ts';

@@ -1,15 +1,7 @@
-/** The commands of a talk, and of a replay. */
+/** The commands of a talk. */
 import { expect, test } from 'vitest';
-import { allNotes, remarksAt } from '../../../../../src/ui/pictures/slowly/notes.ts';
-import type { ReplayRequest } from '../../../../../src/ui/pictures/slowly/player.ts';
-import {
-  expectReplayIfStepAsks,
-  replayIfExpected,
-  slowlyCommands,
-} from '../../../../../src/ui/tutor/app/commands/slowly.ts';
-import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { callsOf, type Row, spies } from '../../app/commands/give.ts';
-import { type Parts, type Spy, stubTutor, text } from '../../stub-tutor.ts';
+import { type Parts, type Spy, text } from '../../stub-tutor.ts';
 
 const base = (spy: Spy): Parts => ({
   talk: {
@@ -54,82 +46,4 @@ test.each<Row>([
   ['leaveTalk', { ...again, chosenTalk: {} }, ['forget', 'leave']],
 ])('%s acts on the talk (%#)', async (line, parts, calls) => {
   expect(await callsOf(line, base, parts)).toEqual(calls);
-});
-
-function withPlayer(parts: Parts, player: object = {}) {
-  const requests: ReplayRequest[] = [];
-  const stub = stubTutor((spy) => ({
-    cluster: {
-      slowly: {
-        ...spies(spy, 'expect stop skip step find'),
-        play: (asked: ReplayRequest) => requests.push(asked),
-        ...player,
-      },
-    },
-    shell: { tell: (note: { markdown: string }) => spy('tell')(note.markdown) },
-    ...parts,
-  }));
-  return { ...stub, requests, commands: slowlyCommands(stub.tutor) };
-}
-
-test.each([
-  [{ lesson: { playsSlowly: true } }, ['expect en']],
-  [{ lesson: { playsSlowly: true }, overlays: ['map'] }, []],
-  [{ lesson: {} }, []],
-])('a command in the state %j is to be replayed: %j', (state, expected) => {
-  const { calls, tutor } = withPlayer({ state });
-  expectReplayIfStepAsks(tutor);
-  expect(calls).toEqual(expected);
-});
-
-test.each<[Parts, boolean, object[], string[]]>([
-  [{}, false, [], []],
-  [{}, true, [{ isOfStep: true, leavesClock: false, waitsForKeys: false }], []],
-  [
-    { model: { policy: POLICIES.talk }, view: { echo: () => {} } },
-    true,
-    [{ leavesClock: true, waitsForKeys: true }],
-    [],
-  ],
-  [{ state: { overlays: ['pager'] } }, true, [], ['stop']],
-  [{ view: { printsWholeReplays: true } }, true, [], ['find {"isOfStep":true,"leavesClock":false}']],
-])('an expected replay plays unless a view covers it (%#)', (parts, isExpected, played, expected) => {
-  const { calls, requests, tutor } = withPlayer(parts, { isExpected });
-  replayIfExpected(tutor);
-  expect(requests).toMatchObject(played);
-  expect(calls).toEqual(expected);
-});
-
-test('the keys of a replay reach its player, and the player of another cluster stops it', () => {
-  const { calls, commands, requests, tutor } = withPlayer({}, { isExpected: true });
-  replayIfExpected(tutor);
-  replayIfExpected(tutor);
-  for (const isPlaying of [true, false]) requests[0]?.onPlaying?.(isPlaying);
-  for (const key of ['left', 'right']) commands.stepReplay(key);
-  commands.endSlowly();
-  Object.assign(tutor, { cluster: { slowly: { isExpected: true, play: () => {} } } });
-  replayIfExpected(tutor);
-  expect(calls).toEqual(['slowly.began', 'slowly.ended', 'step -1', 'step 1', 'skip', 'stop']);
-});
-
-test('without a player, the word says that there is nothing to play', () => {
-  const { calls, commands } = withPlayer({ cluster: {} });
-  commands.slowly();
-  expect(calls).toEqual(['overlays.closed', `tell ${allNotes(undefined, 'en').join()}`]);
-});
-
-const film = { kind: 'film', hops: [{ atUs: 0 }], change: { line: 'ls' }, nowUs: 0 } as never;
-const title = `tell ${remarksAt(film, 0, 'en')}`;
-
-test.each([
-  [true, []],
-  [false, [title, `tell ${allNotes(undefined, 'en')}`]],
-])('a film has notes below its picture, unless it belongs to the step (%s)', (isOfStep, expected) => {
-  const { calls, commands, requests, tutor } = withPlayer({}, { isExpected: true });
-  if (isOfStep) replayIfExpected(tutor);
-  else commands.slowly();
-  calls.length = 0;
-  requests[0]?.onHop?.(film, 0);
-  requests[0]?.onEnd?.(undefined);
-  expect(calls).toEqual(expected);
 });

@@ -260,6 +260,7 @@ test.each<[string, object, string | undefined, string[]]>([
   };
   if (interrupted) files.save('/state/talk.json', JSON.stringify(earlier));
   const setUp = async (asked: object) => ({ message: '', talk: { ...talk, ...asked } });
-  await startChosenTalk(tutor as never, 'one', undefined, { ...talk, setUp } as never);
+  Object.assign(tutor.options, { talkSource: { ...talk, setUp } });
+  await startChosenTalk(tutor as never, 'one');
   expect(made).toEqual(calls);
 });
