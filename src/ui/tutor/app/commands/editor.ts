@@ -1,8 +1,8 @@
 /** The tutor's own editor, which a shell command opens and waits for. */
 
 import type { SaveEdited } from '../../../../platform/edit.ts';
-import type { Coach } from '../../modes/lesson/coach.ts';
-import type { LessonRun } from '../../modes/lesson/open-lesson.ts';
+import type { Coach } from '../../modes/lesson/notes/coach.ts';
+import type { LessonRun } from '../../modes/lesson/open/open-lesson.ts';
 import type { Sandbox } from '../../modes/sandbox/sandbox.ts';
 import type { TalkActor } from '../../modes/talk/talk.machine.ts';
 import { afterSaving, openDocument } from '../../prompt/text-editor/document.ts';

@@ -3,7 +3,7 @@
 import { buttonsOf } from '../../../pictures/controls/control.ts';
 import { controlWords } from '../../../pictures/controls/words.ts';
 import { isAtPrompt } from '../../core/common-state.ts';
-import type { LessonRun } from '../../modes/lesson/open-lesson.ts';
+import type { LessonRun } from '../../modes/lesson/open/open-lesson.ts';
 import { interruptTalk } from '../../modes/talk/commands.ts';
 import type { TalkActor } from '../../modes/talk/talk.machine.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
