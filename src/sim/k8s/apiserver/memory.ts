@@ -367,7 +367,7 @@ function versionOf(config: unknown): string {
   return typeof tag === 'string' && /^v\d+\.\d+\.\d+$/.test(tag) ? tag : 'v1.36.2';
 }
 
-export function memoizeLastry(start: ProcessStart, options: ServerOptions): ApiServer {
+export function createMemory(start: ProcessStart, options: ServerOptions): ApiServer {
   return {
     args: start.args,
     ip: start.ip,

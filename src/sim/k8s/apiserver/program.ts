@@ -2,7 +2,7 @@
 
 import type { Program } from '../../kernel/kernel.ts';
 import { apiserverMachine } from './apiserver.machine.ts';
-import { memoizeLastry } from './memory.ts';
+import { createMemory } from './memory.ts';
 import { requestMachine } from './request.machine.ts';
 import { apiserverHelp } from './start/help.ts';
 import { NO_OPTIONS } from './start/options.ts';
@@ -13,5 +13,5 @@ export const apiserverProgram: Program = {
   cpu: { idleMillis: 30, eventUs: 1_000 },
   machine: apiserverMachine,
   innerMachines: [requestMachine],
-  init: (start) => memoizeLastry(start, NO_OPTIONS),
+  init: (start) => createMemory(start, NO_OPTIONS),
 };

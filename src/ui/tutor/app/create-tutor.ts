@@ -32,8 +32,10 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
 export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedCommand, 'takeCommand'>> {
   const { exam, folding, lessonList, options, view, workspaces } = tutor;
   const shell = () => tutor.shell;
+  const run = () => tutor.run;
+  const project = () => tutor.project;
   const inLesson = lessonCommands(tutor, {
-    run: () => tutor.run,
+    run,
     shell,
     reply: (note) => tutor.announcer.reply(note),
     hasPageOfChanges: view.hasPageOfChanges === true,
@@ -44,7 +46,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...editorCommands(tutor, {
       options: () => tutor.options,
       sandbox: tutor.sandbox,
-      run: () => tutor.run,
+      run,
       hasEditor: view.hasEditor === true,
       talk: () => tutor.talk,
       coach: () => tutor.coach,
@@ -57,7 +59,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
       present: (id, minutes) => void startChosenTalk(tutor, id, minutes).catch((error) => tutor.fail(error)),
     }),
     ...inLesson,
-    ...workCommands(tutor, { folding, lessonList, shell, workspaces, nextStep: inLesson.nextStep }),
+    ...workCommands(tutor, { folding, lessonList, project, shell, workspaces, nextStep: inLesson.nextStep }),
     ...menuCommands(tutor, options, {
       sandbox: tutor.sandbox,
       shell,
@@ -73,7 +75,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...talkCommands(tutor, () => tutor.talk),
     leaveTalk: () => leaveTalk(tutor, workspaces, tutor.chosenTalk && tutor.talk),
     ...projectCommands(tutor, {
-      project: () => tutor.project,
+      project,
       shell,
       isPlain: view.echo !== undefined,
     }),

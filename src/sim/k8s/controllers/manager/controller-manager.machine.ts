@@ -28,7 +28,7 @@ import { controllerMachine, pollControllers, sendToController } from './controll
 import { releaseWaitingKeys } from './expectations.ts';
 import { controllerManagerHelp } from './help.ts';
 import { identityEvent, startIdentities } from './identities.ts';
-import { type ControllerManager, memoizeLastry } from './memory.ts';
+import { type ControllerManager, createMemory } from './memory.ts';
 import { controllerMetrics } from './metrics.ts';
 import { continueReconcile, type ReconcileTag, reconcileMachine } from './reconcile.machine.ts';
 import { recordTrigger } from './rounds/record.ts';
@@ -129,7 +129,7 @@ export const controllerManagerProgram: Program = {
   cpu: { idleMillis: 8, eventUs: 1_500 },
   machine: controllerManagerMachine,
   innerMachines: [controllerMachine, reconcileMachine],
-  init: ({ args }) => memoizeLastry(args),
+  init: ({ args }) => createMemory(args),
 };
 
 function startControllers({ context: { me, io } }: ManagerArgs): void {

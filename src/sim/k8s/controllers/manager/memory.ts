@@ -75,7 +75,7 @@ export interface Reconcile {
   failure: WriteFailure | undefined;
 }
 
-export function memoizeLastry(args: readonly string[]): ControllerManager {
+export function createMemory(args: readonly string[]): ControllerManager {
   return {
     args,
     flags: undefined,

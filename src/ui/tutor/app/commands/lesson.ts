@@ -3,7 +3,7 @@
 import type { DifferenceView, UndoneCommand } from '../../../cluster/time/history-view.ts';
 import { clip } from '../../../words/line.ts';
 import { offerAgainFrom } from '../../modes/lesson/commands.ts';
-import { controlsOf } from '../../modes/project/project-view.ts';
+import type { ProjectControls } from '../../modes/project/project-view.ts';
 import type { LessonList } from '../../modes/workspaces/lesson-list.ts';
 import type { Workspaces } from '../../modes/workspaces/workspaces.ts';
 import type { Folding } from '../../prompt/shell/folding.ts';
@@ -20,10 +20,12 @@ interface WorkParts {
   readonly lessonList: LessonList;
   readonly folding: Folding;
   readonly shell: () => ShellPane | undefined;
+  readonly project: () => ProjectControls | undefined;
   readonly nextStep: () => void;
 }
 
-export function workCommands(tutor: AppChannel, { folding, lessonList, nextStep, shell, workspaces }: WorkParts) {
+export function workCommands(tutor: AppChannel, parts: WorkParts) {
+  const { folding, lessonList, nextStep, shell, workspaces } = parts;
   const open = (next: { readonly id: string } | undefined) => (next ? tutor.begin(next.id) : workspaces.leave());
 
   return {
@@ -50,7 +52,7 @@ export function workCommands(tutor: AppChannel, { folding, lessonList, nextStep,
     restartLesson: () => workspaces.restart(),
     takeExpectedCluster: () => workspaces.takeExpectedCluster(),
     undo() {
-      const project = controlsOf(workspaces.open?.run);
+      const project = parts.project();
       shell()?.interrupt();
       project?.keep();
       const command = tutor.cluster.undo('asBefore');

@@ -13,7 +13,7 @@ import type {
 } from '../../../../../src/sim/k8s/controllers/controller.ts';
 import { controllerNamed } from '../../../../../src/sim/k8s/controllers/controllers.ts';
 import { controllerManagerFlags } from '../../../../../src/sim/k8s/controllers/manager/flags.ts';
-import { memoizeLastry } from '../../../../../src/sim/k8s/controllers/manager/memory.ts';
+import { createMemory } from '../../../../../src/sim/k8s/controllers/manager/memory.ts';
 import { viewOf } from '../../../../../src/sim/k8s/controllers/manager/view.ts';
 import { type ResourceName, resourceOfKind, resources } from '../../../../../src/sim/k8s/controllers/resources.ts';
 import type { Io } from '../../../../../src/sim/kernel/io.ts';
@@ -47,7 +47,7 @@ const client = createApiClient({ server: '', tls: {}, userAgent: '' });
 /** @param name  the controller's name without `-controller` */
 export function bench(name: string, objects: readonly KubeObject[], settings: Settings = {}) {
   const controller = controllerNamed(`${name}-controller`);
-  const me = memoizeLastry([]);
+  const me = createMemory([]);
   me.flags = settings.flags === undefined ? DEFAULT_FLAGS : flagsOf(settings.flags);
   me.own.set(controller.name, controller.createOwn?.());
   if (settings.failure !== undefined) me.failures.set('', settings.failure);

@@ -7,7 +7,7 @@ import {
   releaseWaitingKeys,
   shareExpectations,
 } from '../../../../../src/sim/k8s/controllers/manager/expectations.ts';
-import { memoizeLastry } from '../../../../../src/sim/k8s/controllers/manager/memory.ts';
+import { createMemory } from '../../../../../src/sim/k8s/controllers/manager/memory.ts';
 import type { Io } from '../../../../../src/sim/kernel/io.ts';
 import { meta, pod } from './objects.ts';
 
@@ -16,7 +16,7 @@ const at = (now: number) => ({ now }) as Io;
 const version = (name: string, number: number) => pod(name, meta({ resourceVersion: String(number) }));
 
 function manager() {
-  const me = memoizeLastry([]);
+  const me = createMemory([]);
   me.caches.pods.resourceVersion = '5';
   return {
     me,

@@ -5,7 +5,7 @@ import {
   enabledControllers,
   unknownControllers,
 } from '../../../../../src/sim/k8s/controllers/manager/controller-names.ts';
-import { memoizeLastry } from '../../../../../src/sim/k8s/controllers/manager/memory.ts';
+import { createMemory } from '../../../../../src/sim/k8s/controllers/manager/memory.ts';
 import { recordTrigger } from '../../../../../src/sim/k8s/controllers/manager/rounds/record.ts';
 import { podsGainedBy, triggerType } from '../../../../../src/sim/k8s/controllers/manager/rounds/trigger.ts';
 import { type Change, flagsOf } from './bench.ts';
@@ -90,7 +90,7 @@ describe('the reason for a round', () => {
     ['deleted', member, OTHER_APP, 'relabelled'],
     [UNREADY, member, 'added', 'added'],
   ])('is the more telling of two changes in case %#', (first, given, second, expected) => {
-    const me = memoizeLastry([]);
+    const me = createMemory([]);
     me.caches.pods.synced = true;
     me.caches.replicasets.synced = true;
     for (const change of [changeOf(member, first), changeOf(given, second)])

@@ -3,7 +3,7 @@ import type { ReplicaSet } from '../../../../../src/sim/k8s/api/types.ts';
 import type { Write } from '../../../../../src/sim/k8s/controllers/controller.ts';
 import {
   type ControllerContext,
-  memoizeLastry,
+  createMemory,
   type Reconcile,
 } from '../../../../../src/sim/k8s/controllers/manager/memory.ts';
 import { effectOf, findingOf } from '../../../../../src/sim/k8s/controllers/manager/rounds/decision.ts';
@@ -23,7 +23,7 @@ const CREATE = write('POST', PODS);
 const STATUS = write('PUT', `${PODS}/a/status`);
 
 function recorder() {
-  const me = memoizeLastry([]);
+  const me = createMemory([]);
   const context = {
     me,
     io: { now: 0 },
