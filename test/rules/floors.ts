@@ -48,6 +48,3 @@ export const FLOORS: Readonly<Record<string, Readonly<Record<string, string>>>> 
     worker: 'starts the tutor, hands actions to its dispatcher, and keeps its files in IndexedDB',
   },
 };
-
-/** The only folders in `ui` and `lessons` whose entries import each other. Delete one when it is untangled, and add none. */
-export const TANGLED: readonly string[] = ['ui/pictures/scene'];

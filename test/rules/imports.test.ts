@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { FLOORS, TANGLED } from './floors.ts';
+import { FLOORS } from './floors.ts';
 import { DOCUMENTED, EXCEPTIONS, type Folder, GROUPS, HOSTED, PORTABLE, SIMULATION } from './folders.ts';
 
 /** Lower it when a change opens a cycle. A new file stays out of one if the types that it needs do not import it. */
@@ -104,13 +104,13 @@ describe('floors', () => {
     expect(upwards).toEqual([]);
   });
 
-  it('have no tangles inside them but the old ones', () => {
+  it('have no folder whose entries import each other', () => {
     const below = files.filter((file) => isBelow(file, 'ui') || isBelow(file, 'lessons'));
     const folders = new Set(
       below.flatMap((file) => [...file.matchAll(/\//g)].map(({ index }) => file.slice(0, index))),
     );
     const tangled = [...folders].filter((folder) => cyclesIn(importsBetweenEntries(folder)).length > 0);
-    expect(tangled.sort()).toEqual(TANGLED);
+    expect(tangled).toEqual([]);
   });
 });
 
@@ -270,6 +270,6 @@ function cyclesIn(graph: ReadonlyMap<string, readonly string[]>): string[][] {
     }
     return low;
   };
-  for (const file of files) if (!order.has(file)) visit(file);
+  for (const file of graph.keys()) if (!order.has(file)) visit(file);
   return found;
 }

@@ -7,10 +7,10 @@ import type { Focus } from '../subject/focus.ts';
 import { type Subject, subjectOf } from '../subject/subject.ts';
 import { lastTouchedIn } from './last-touched.ts';
 import { machinesOf } from './machines/machines-of.ts';
+import { withPrograms } from './machines/programs.ts';
 import { mechanismSceneOf } from './mechanism-of.ts';
 import { withMoments } from './moments/with-moments.ts';
 import { pathOf } from './path/path-of.ts';
-import { withPrograms } from './programs.ts';
 import { type ClusterSceneKind, emptyScene, type Scene } from './scene.ts';
 
 /**

@@ -8,9 +8,9 @@ import { isPart } from '../../../cluster/cluster-map.ts';
 import type { PartView } from '../../../cluster/parts-view.ts';
 import { partOfProgram } from '../../../cluster/stand-ins.ts';
 import { hostsOf } from '../../subject/hosts.ts';
-import { programTones } from '../programs.ts';
 import { type Component, isTrouble, type Note, type Place } from '../scene.ts';
 import { type Context, failedRequests, type Noted, namesIn, noteOf, type State, stateOfPart } from './context.ts';
+import { programTones } from './programs.ts';
 
 interface Copy extends State {
   readonly host: string;

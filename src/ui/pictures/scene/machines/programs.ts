@@ -1,10 +1,10 @@
 /** The notes on the state of the learner's programs, each at the place where its program stands. */
 
-import type { ProgramView } from '../../cluster/parts-view.ts';
-import { programWords } from '../subject/program-words.ts';
-import type { Subject } from '../subject/subject.ts';
-import { machineWordsIn } from './machines/words.ts';
-import { isTrouble, type Note, placesOf, type Scene, type Tone } from './scene.ts';
+import type { ProgramView } from '../../../cluster/parts-view.ts';
+import { programWords } from '../../subject/program-words.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { isTrouble, type Note, placesOf, type Scene, type Tone } from '../scene.ts';
+import { machineWordsIn } from './words.ts';
 
 export const programTones: Readonly<Record<ProgramView['state'], Tone>> = {
   running: 'well',
