@@ -18,7 +18,7 @@ import {
 import type { KeptAside } from '../../../saving/clusters/unopened-session.ts';
 import { progressOf } from '../../../saving/progress/progress-recorder.ts';
 import type { Arrival } from './arrival.ts';
-import { playedUpTo } from './linked-step.ts';
+import { ClusterExchange } from './cluster-exchange.ts';
 import type { OpenLessonOptions } from './options.ts';
 
 export interface Beginning {
@@ -56,4 +56,19 @@ export async function beginLesson(lesson: Lesson, policy: Policy, options: OpenL
   const arrival = policy.isVisit ? 'linked' : left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
   // A file that does not open because of our bug stays, so that a later version can continue from it.
   return { run, seed, known, file: keptAside?.bug === undefined ? file : undefined, left, keptAside, arrival };
+}
+
+/** @returns the lesson as if saved by a learner who has followed the script up to this step; undefined for the first, which needs only a new cluster */
+export async function playedUpTo(
+  lesson: Lesson,
+  index: number,
+  begin: (lesson: Lesson, seed: number) => Promise<LessonPlay>,
+): Promise<OpenedLesson | undefined> {
+  if (index === 0) return undefined;
+  const { seed } = lesson.world;
+  const run = await begin(lesson, seed);
+  const { world } = run.prepared;
+  for (let step = 0; step < index; step++) run.next();
+  const beginning = { beganAtUs: world.now, inputsBefore: world.inputCount, describedAs: hashOfWorld(lesson) };
+  return new ClusterExchange().toExpected(run, { ...beginning, seed, run: run.keep(), commands: [] }, world);
 }

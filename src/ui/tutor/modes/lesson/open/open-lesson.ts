@@ -24,12 +24,11 @@ import { GoalPredictor } from '../watchers/goal-predictor.ts';
 import { checkedPercents } from '../watchers/goal-watch.ts';
 import { type LessonWatchers, watchRun } from '../watchers/lesson-watchers.ts';
 import type { Arrival, ArrivalNotes } from './arrival.ts';
-import { type Beginning, beginLesson } from './beginning.ts';
+import { type Beginning, beginLesson, playedUpTo } from './beginning.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
 import { clusterOf } from './lesson-cluster.ts';
 import { LessonRecords } from './lesson-records.ts';
 import { LessonReload } from './lesson-reload.ts';
-import { playedUpTo } from './linked-step.ts';
 import type { Extension, OpenLessonOptions } from './options.ts';
 import { type ViewFacts, wholeViewOf } from './whole-view.ts';
 

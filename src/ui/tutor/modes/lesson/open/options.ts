@@ -1,3 +1,5 @@
+/** What a lesson is given when it opens: the services that all lessons of a tutor share, its own options, and the mode that builds on it. */
+
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { Attempt } from '../../../../../lessons/skills/attempt.ts';
