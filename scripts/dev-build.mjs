@@ -18,7 +18,7 @@ const SNAPSHOTS = [...SIMULATION, 'src/platform', 'src/shell', 'src/lessons'];
 const DATA = {
   lessons: ['lessons-content', 'src/lessons', 'src/sim/cluster/faults', 'src/sim/cluster/spec', ...TOOLS],
   descriptions: ['src/sim/k8s/api', ...TOOLS],
-  clusters: [...SNAPSHOTS, 'src/ui/cluster', 'src/ui/tutor/modes/website'],
+  clusters: [...SNAPSHOTS, 'src/ui/cluster', 'src/ui/tutor/live-cluster', 'src/ui/tutor/modes/website'],
 };
 
 /**

@@ -11,7 +11,7 @@ const BUILD = ['host/library/package', 'host/cli/loaded-code', 'e2e/tutor'];
  * A folder stands for its slow tests, and the beginning of a file's name for `full` ones too.
  */
 export const ELSEWHERE = {
-  'src/sim/': ['shell/laptop/stories', 'sim/cluster/determinism', 'released/sessions/', 'rules/engine'],
+  'src/sim/': ['shell/laptop/transcripts', 'sim/cluster/determinism', 'released/sessions/', 'rules/engine'],
   'src/sim/cluster/invariants/': ['host/dev/fuzz/'],
   'src/sim/cluster/save/': SAVED_FILES,
   'src/sim/k8s/api/': ['host/refusals/', 'host/serve/api-parity/', 'host/serve/parity'],
@@ -35,9 +35,12 @@ export const ELSEWHERE = {
     'host/cli/own-program',
   ],
   'src/lessons/format/schema/': SAVED_FILES,
+  'src/ui/cluster/': ['ui/ink/', 'ui/tutor/'],
+  'src/ui/pictures/': ['ui/ink/', 'ui/tutor/'],
   'src/ui/tutor/': ['ui/ink/'],
   'src/ui/tutor/modes/talk/': ['e2e/present', 'e2e/talk', 'ui/web/private-notes'],
   'src/ui/tutor/saving/': [...SAVED_FILES, 'e2e/progress'],
+  'src/ui/words/': ['ui/ink/'],
   'src/ui/ink/': ['e2e/'],
   'src/ui/plain/': ['host/cli/screen-reader', 'e2e/tutor'],
   'src/host/check/': ['host/cli/'],

@@ -11,7 +11,7 @@ import { createGateway } from '../../src/shell/laptop/gateway.ts';
 import { SharedSettings } from '../../src/shell/laptop/machine/shared-settings.ts';
 import { createShell } from '../../src/shell/laptop/shell.ts';
 import { Editors } from '../../src/ui/tutor/prompt/text-editor/editors.ts';
-import { openLaptop, say } from '../shell/laptop/story.ts';
+import { openLaptop, say } from '../shell/laptop/transcript.ts';
 import { has } from '../support/tools.ts';
 
 const newFolder = () => mkdtempSync(join(tmpdir(), 'k8sd-edit-'));

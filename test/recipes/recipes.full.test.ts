@@ -250,8 +250,9 @@ function addHintsToHeader(): void {
       source.replace(anchor, () => `${line}\n${anchor}`),
     );
   };
-  for (const file of ['text/en.ts', 'text/es.ts']) insertBefore(file, '    step: (index', printed(/hintCount: .*?`,/));
-  insertBefore('views/header.ts', '  return { items, progress: position };', printed(/items\.push\([^`]+/));
+  for (const anchor of ['  step: (index: number', '  step: (index, count'])
+    insertBefore('modes/lesson/words/lesson-words.ts', anchor, printed(/hintCount: .*?`,/));
+  insertBefore('app/views/header.ts', '  return { items, progress: position };', printed(/items\.push\([^`]+/));
 }
 
 let lessonAdvice = '';
@@ -305,7 +306,7 @@ test('a new built-in lesson passes the checks that new-lesson names, and is list
 }, 600_000);
 
 test('a new item of the header reaches the terminal, the page and the screen reader', () => {
-  expect(run(printed(/npx vitest run \S+header\.test\.ts/))).toContain('passed');
+  expect(run(printed(/npx vitest run \S+header-in-media\.test\.ts/))).toContain('passed');
 });
 
 test('a new fault can be injected, why names it, and the generated lists have it', () => {

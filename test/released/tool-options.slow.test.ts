@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openLaptop, say } from '../shell/laptop/story.ts';
+import { openLaptop, say } from '../shell/laptop/transcript.ts';
 
 const recorded = readFileSync(join(import.meta.dirname, 'files/second/tool-options.txt'), 'utf8');
 const rows = [...recorded.matchAll(/^(\S.*)\n {2}(.*)$/gm)].map(([, line = '', options = '']) => ({ line, options }));

@@ -115,10 +115,14 @@ export const PORTABLE: readonly Folder[] = [
     content: 'a running world as data: its clock, history and traffic',
     imports: [...READER, 'k8s/kubectl'],
   },
-  { path: 'ui/pictures', content: 'a world as plain data to draw', imports: [...READER, 'k8s/kubectl'] },
+  {
+    path: 'ui/pictures',
+    content: 'a world as plain data to draw: scene, close-ups, X-ray, replays, controls',
+    imports: [...READER, 'k8s/kubectl'],
+  },
   {
     path: 'ui/tutor',
-    content: 'the tutor without a screen: statechart, texts, scenes',
+    content: 'the tutor without a screen: its modes, its statechart and its views',
     imports: [...READER, 'k8s/kubectl'],
   },
   { path: 'ui/plain', content: 'plain lines for screen readers, in a terminal and in the page', imports: READER },

@@ -3,7 +3,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { quote } from '../../src/shell/laptop/bash-text.ts';
 import { entriesOf } from '../../src/sim/lib/flags/support.ts';
 import { IGNORED_OPTIONS } from '../../src/sim/sh/tools/ignored-options.ts';
-import { openLaptop, say } from '../shell/laptop/story.ts';
+import { openLaptop, say } from '../shell/laptop/transcript.ts';
 import { nameOf, type Place, reachableTexts } from './support/reachable-texts.ts';
 import { SHELL_TOOLS, TABLE_NODES } from './support/shell-tools.ts';
 import { TOOL_COMMANDS, type ToolCommand } from './support/tool-commands.ts';

@@ -166,7 +166,7 @@ export function proven(input: Finding | undefined): Finding | undefined {
 
 /** Adds what replaced retired flags, fields or kinds. */
 export function withRetired(found: Finding, retired: readonly Retired[]): Finding {
-  const remarks = retired.map((each) => remark({ kind: 'retired', story: each }));
+  const remarks = retired.map((each) => remark({ kind: 'retired', entry: each }));
   return { ...found, because: [...found.because, ...remarks] };
 }
 

@@ -12,7 +12,7 @@ export interface GeneralKinds {
   examinedRequests: NoEvidence;
   tooLarge: NoEvidence;
   hasLogged: { subject: Ref; error: string };
-  retired: { story: Retired };
+  retired: { entry: Retired };
   goalsUnmet: NoEvidence;
   goalUnmet: { goal: string };
   goalFound: { found: string };

@@ -35,7 +35,7 @@ export const retiredByTopic = {
 };
 
 /** `--network-plugin was removed in v1.24: the container runtime reads the CNI configuration.` */
-export function storyOf({ name, fate, since, advice }: Retired, words: WhyWords): string {
+export function describeRetired({ name, fate, since, advice }: Retired, words: WhyWords): string {
   return words.retired[fate](name, sinceText(since, words), advice[words.language]);
 }
 

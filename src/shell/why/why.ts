@@ -74,9 +74,9 @@ function* aboutSubject(world: World, name: string, words: WhyWords, namespace?: 
   const gone = isComponentOrMachine ? undefined : goneCalled(context, named, subject?.object);
   if (gone !== undefined) return yield* told([gone], words);
   if (subject === undefined) {
-    const stories = retiredCalled(name).map((story) => finding({ kind: 'retired', story }));
+    const entries = retiredCalled(name).map((entry) => finding({ kind: 'retired', entry }));
     const unknown = finding({ kind: 'unknown', name: inNamespace(name, namespace) });
-    return yield* told(stories.length > 0 ? stories : [unknown], words);
+    return yield* told(entries.length > 0 ? entries : [unknown], words);
   }
   const { inquiry, object } = subject;
   const question = { world, context, inquiry, object };

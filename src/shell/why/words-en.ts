@@ -1,7 +1,7 @@
 import type { Sentences } from '../../sim/addons/finding.ts';
 import type { GeneralKinds } from './kinds.ts';
 import { whyEnglish } from './print/words-en.ts';
-import { storyOf } from './then-and-now.ts';
+import { describeRetired } from './then-and-now.ts';
 
 function lastWords(error: string, hasRun: boolean): string {
   if (error === '') return '';
@@ -20,7 +20,7 @@ export const generalEnglish: Sentences<GeneralKinds> = {
   goalsUnmet: 'The cluster has no fault, but it is not as the task asks.',
   goalUnmet: ({ goal }) => `Not met: ${goal}`,
   goalFound: ({ found }) => found,
-  retired: ({ story }) => storyOf(story, whyEnglish),
+  retired: ({ entry }) => describeRetired(entry, whyEnglish),
   noOrigin: 'No further cause was found.',
   unknown: ({ name }) => `There is no ${name}: no component, machine or object has that name.`,
   containerEnds: ({ subject, how, error, hasRun }) =>

@@ -1,7 +1,7 @@
 import type { Sentences } from '../../sim/addons/finding.ts';
 import type { GeneralKinds } from './kinds.ts';
 import { whySpanish } from './print/words-es.ts';
-import { storyOf } from './then-and-now.ts';
+import { describeRetired } from './then-and-now.ts';
 
 function lastWords(error: string, hasRun: boolean): string {
   if (error === '') return '';
@@ -20,7 +20,7 @@ export const generalSpanish: Sentences<GeneralKinds> = {
   goalsUnmet: 'El clúster no tiene fallos, pero no está como pide la tarea.',
   goalUnmet: ({ goal }) => `Sin cumplir: ${goal}`,
   goalFound: ({ found }) => found,
-  retired: ({ story }) => storyOf(story, whySpanish),
+  retired: ({ entry }) => describeRetired(entry, whySpanish),
   noOrigin: 'No se encontró ninguna causa más.',
   unknown: ({ name }) => `No hay ningún ${name}: ni componente, ni máquina, ni objeto se llama así.`,
   containerEnds: ({ subject, how, error, hasRun }) =>

@@ -20,7 +20,7 @@ import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { markdownRows } from '../../../src/ui/ink/work/pages.ts';
 import { taskMarkdown } from '../../../src/ui/tutor/modes/exam/sentences.ts';
-import { say } from '../../shell/laptop/story.ts';
+import { say } from '../../shell/laptop/transcript.ts';
 import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { lessons } from '../all-lessons.ts';
 import { skills } from '../skills/scripted-learner.ts';

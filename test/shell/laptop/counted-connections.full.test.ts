@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { clonePlain } from '../../../src/sim/kernel/clone.ts';
 import { networkOf } from '../../../src/sim/linux/network/connection-routing.ts';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 const WEB = '10.96.0.80';
 const { shell, world } = openLaptop({ cluster: 'small', seed: 1, bootSeconds: 60 });

@@ -1,7 +1,7 @@
 /** The simulator names what it drops: a chart's values, a stand-in's command and ports, and kind's configuration. */
 import { expect, test } from 'vitest';
 import { STAND_IN_LIST } from '../../../src/sim/cluster/observe/images.ts';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 const run = (script: string) => say(shell, script);

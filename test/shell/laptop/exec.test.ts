@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 it('streams the output of a command in a pod and keeps stderr separate', async () => {
   const { shell, world } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });

@@ -3,7 +3,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { kubectlPaths } from '../../rules/support/tool-commands.ts';
-import { type Laptop, openLaptop, say } from './story.ts';
+import { type Laptop, openLaptop, say } from './transcript.ts';
 
 /** Creates the objects and files that the examples name. */
 const PREPARE = `set -e

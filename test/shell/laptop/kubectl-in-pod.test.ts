@@ -1,7 +1,7 @@
 /** kubectl in a container: the same program as on the laptop, with the permissions of a service account. */
 import { beforeAll, expect, it } from 'vitest';
 import type { Shell } from '../../../src/shell/laptop/shell.ts';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 let shell: Shell;
 /** Runs a command in the pod. */

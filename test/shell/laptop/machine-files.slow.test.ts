@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { replaySession } from '../../../src/sim/cluster/world.ts';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 const laptop = () => openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 

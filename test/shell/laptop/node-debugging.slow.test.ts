@@ -1,6 +1,6 @@
 /** Looking into a node: its processes and memory, and its commands from a debugging pod. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 const { shell, world } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 const run = (line: string) => say(shell, line);

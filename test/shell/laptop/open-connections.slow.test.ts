@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 /** Boots a cluster once. @returns a function that runs a script in a copy of it */
 function copiesOf(cluster: string, setup = 'true'): (script: string) => Promise<string> {

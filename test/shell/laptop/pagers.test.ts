@@ -1,6 +1,6 @@
 /** Without the tutor's pager, `less` and `more` are `cat`: for the reader, and for the simulation. */
 import { expect, onTestFinished, test } from 'vitest';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 async function session(tool: string) {
   const { end, shell, world } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });

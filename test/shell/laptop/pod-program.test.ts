@@ -1,6 +1,6 @@
 /** Interactive programs in pods, at the learner's terminal. */
 import { describe, expect, it } from 'vitest';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 it('redis-cli reads typed lines and prints the types of replies at a terminal', async () => {
   const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });

@@ -3,7 +3,7 @@ import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 const run = (name: string) =>
   `kubectl run ${name} --image=nginx:alpine; kubectl wait --for=condition=Ready pod/${name}`;

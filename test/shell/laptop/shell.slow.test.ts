@@ -3,7 +3,7 @@ import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { replaySession } from '../../../src/sim/cluster/world.ts';
 import { VARIATION } from '../../support/sweep.ts';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 const laptop = () => openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 

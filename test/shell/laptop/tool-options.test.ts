@@ -1,6 +1,6 @@
 /** Options that change a tool's result. The expected texts are those of the real programs. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 const { shell, end } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 afterAll(end);

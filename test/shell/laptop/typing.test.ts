@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openLaptop, say } from './story.ts';
+import { openLaptop, say } from './transcript.ts';
 
 const laptop = () => openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 

@@ -5,7 +5,7 @@ import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { type World, worldFromSavedState } from '../../../src/sim/cluster/world.ts';
 import { limitIn } from '../../../src/sim/lib/limit.ts';
-import { openLaptop, say } from '../laptop/story.ts';
+import { openLaptop, say } from '../laptop/transcript.ts';
 import { SLOW } from './told.ts';
 
 const laptop = () => openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });

@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-import { openLaptop, say } from '../laptop/story.ts';
+import { openLaptop, say } from '../laptop/transcript.ts';
 import { REPORTS } from './reports.ts';
 
 let lab: World;

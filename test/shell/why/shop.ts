@@ -2,7 +2,7 @@
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-import { openLaptop, say } from '../laptop/story.ts';
+import { openLaptop, say } from '../laptop/transcript.ts';
 
 const CLUSTER = `workers: 2
 addons: { calico: true, localPath: true, metallb: true, traefik: true }

@@ -3,7 +3,13 @@ import { whyEnglish } from '../../../src/shell/why/print/words-en.ts';
 import { whySpanish } from '../../../src/shell/why/print/words-es.ts';
 import { type ProgramName, RETIRED_FLAGS } from '../../../src/shell/why/retired/flags.ts';
 import type { Fate } from '../../../src/shell/why/retired/row.ts';
-import { allRetired, retiredCalled, retiredFlags, retiredIn, storyOf } from '../../../src/shell/why/then-and-now.ts';
+import {
+  allRetired,
+  describeRetired,
+  retiredCalled,
+  retiredFlags,
+  retiredIn,
+} from '../../../src/shell/why/then-and-now.ts';
 import { flagTable } from '../../../src/sim/k8s/apiserver/start/flag-table.ts';
 import { controllerManagerFlags } from '../../../src/sim/k8s/controllers/manager/flags.ts';
 import { parseEtcdFlags } from '../../../src/sim/k8s/etcd/start/flags.ts';
@@ -20,10 +26,10 @@ const tables: Readonly<Record<Exclude<ProgramName, 'etcd'>, FlagTable>> = {
   'kube-controller-manager': controllerManagerFlags,
 };
 
-test('every entry tells its story in both languages', () => {
+test('every entry is described in both languages', () => {
   for (const each of allRetired) {
     const { fate, name, since } = each;
-    const [english, spanish] = [storyOf(each, whyEnglish), storyOf(each, whySpanish)];
+    const [english, spanish] = [describeRetired(each, whyEnglish), describeRetired(each, whySpanish)];
     expect(english, name).toMatch(/^\S.* (was|has|never) .*: \S.*[^.]\.$/);
     expect(spanish, name).toMatch(/^\S.*: \S.*[^.]\.$/);
     expect(spanish, name).not.toBe(english);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { type Session, worldFromSavedState } from '../../../src/sim/cluster/world.ts';
-import { openLaptop, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/transcript.ts';
 
 const podWith = (name: string) =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: main, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}`;

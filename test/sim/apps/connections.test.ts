@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
-import { openLaptop, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/transcript.ts';
 
 const CLUSTER = `workers: 1
 addons: { ingressNginx: true, traefik: true }

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
-import { openLaptop, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/transcript.ts';
 
 let world: World;
 const run = (line: string, on = world.fork()) => say(createShell(createGateway(on)), line);

@@ -6,7 +6,7 @@ import { createGateway } from '../../../src/shell/laptop/gateway.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
-import { openLaptop, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/transcript.ts';
 
 const MANUAL = readFileSync(new URL('../../../docs/CLUSTER-FILE.md', import.meta.url), 'utf8');
 const SHOP = /### Images that call other servers.*?```yaml\n(.*?)```/s.exec(MANUAL)?.[1];

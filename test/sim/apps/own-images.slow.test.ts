@@ -6,7 +6,7 @@ import { sessionFromText, sessionToText } from '../../../src/shell/laptop/sessio
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { registryOf } from '../../../src/sim/cluster/programs.ts';
 import { parseClusterSpec, parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
-import { openLaptop, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/transcript.ts';
 
 const CLUSTER = `
 workers: 1

@@ -6,7 +6,7 @@ import { sessionFromText, sessionToText } from '../../../src/shell/laptop/sessio
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
-import { openLaptop, say } from '../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../shell/laptop/transcript.ts';
 
 const CLUSTER = `
 workers: 1

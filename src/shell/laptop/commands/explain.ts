@@ -7,7 +7,7 @@ import type { DecisionRecord } from '../../../sim/cluster/observe/scheduler.ts';
 import { allKinds, findKind } from '../../../sim/k8s/api/kinds.ts';
 import { editDistance } from '../../../sim/lib/edit-distance.ts';
 import { whyWords } from '../../why/print/words.ts';
-import { allRetired, type Retired, retiredByTopic, retiredCalled, storyOf } from '../../why/then-and-now.ts';
+import { allRetired, describeRetired, type Retired, retiredByTopic, retiredCalled } from '../../why/then-and-now.ts';
 import { COMPONENTS, componentCalled } from '../accounts/accounts.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { decisionText } from '../decision-text.ts';
@@ -27,11 +27,11 @@ export const explain: ShellCommand = {
     if (component) {
       explainComponent(component, io);
       if (retired.length > 0) io.stdout('\n');
-      return stories(retired, io);
+      return printRetired(retired, io);
     }
     const [asked = ''] = args;
     const isKind = findKind(asked.split('.')[0] ?? '') !== undefined;
-    if (retired.length > 0 && !isKind) return stories(retired, io);
+    if (retired.length > 0 && !isKind) return printRetired(retired, io);
     const { words: rest, namespace = 'default' } = splitNamespace(args);
     const [first = '', second] = rest.flatMap((word) =>
       /^(pods?|po|scheduler)\/./.test(word) ? word.split('/') : [word],
@@ -46,7 +46,7 @@ export const explain: ShellCommand = {
       return decision(`${namespace}/${first}`, io);
     const exitCode = await io.runInPlace(`kubectl explain ${rest.join(' ')}`);
     if (exitCode !== 0) suggest(first, io);
-    else if (retired.length > 0) stories(retired, io);
+    else if (retired.length > 0) printRetired(retired, io);
     return exitCode;
   },
   complete(words) {
@@ -85,10 +85,10 @@ function wrapped(names: readonly string[]): string[] {
   return [...lines, `${line}\n`];
 }
 
-function stories(retired: readonly Retired[], io: CommandIo): number {
+function printRetired(retired: readonly Retired[], io: CommandIo): number {
   const words = whyWords[io.memory.language()];
   for (const each of retired)
-    io.stdout(`${each.program === undefined ? '' : `${each.program} `}${storyOf(each, words)}\n`);
+    io.stdout(`${each.program === undefined ? '' : `${each.program} `}${describeRetired(each, words)}\n`);
   return 0;
 }
 

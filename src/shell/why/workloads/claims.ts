@@ -31,7 +31,7 @@ export function whyClaim(context: Investigation, claim: PersistentVolumeClaim): 
     { kind: 'unbound', subject, error: message },
     ...unfitVolumes(context, claim),
     ...retiredNamedIn(`${message} ${text(storageClass, 'provisioner')}`).map((retired) =>
-      remark({ kind: 'retired', story: retired }),
+      remark({ kind: 'retired', entry: retired }),
     ),
     deepest(
       whyNoTopology(context, claim, message),

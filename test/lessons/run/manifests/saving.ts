@@ -1,6 +1,6 @@
 import { nameOf, readManifests } from '../../../../src/lessons/projects/manifests.ts';
 import { refused } from '../../../../src/lessons/projects/places.ts';
-import { openLaptop } from '../../../shell/laptop/story.ts';
+import { openLaptop } from '../../../shell/laptop/transcript.ts';
 
 /** @returns a function that says what a project answers when a text is saved as `a.yaml`. A dry run keeps the cluster as it is */
 export async function clusterWith(existing: string) {

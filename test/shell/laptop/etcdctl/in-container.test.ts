@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openLaptop, say } from '../story.ts';
+import { openLaptop, say } from '../transcript.ts';
 
 const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
 const EXEC = 'kubectl exec -n kube-system etcd-cp-1 --';

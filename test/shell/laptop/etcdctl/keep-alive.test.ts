@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openLaptop } from '../story.ts';
+import { openLaptop } from '../transcript.ts';
 
 /** Runs a script on the control plane, with a lease in `$lease`. */
 async function withLease(ttlSeconds: number, script: string): Promise<string> {

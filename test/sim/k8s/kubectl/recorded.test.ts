@@ -14,20 +14,20 @@ files.set('/etc/hosts', '127.0.0.1 localhost\n');
 
 for (const name of ['commands', 'kubeconfig', 'local', 'refusals', 'templates', 'yaml']) {
   describe(`recorded ${name}`, () => {
-    for (const story of storiesIn(read(new URL(`./recorded-${name}.txt`, import.meta.url)))) {
-      test(story.line, async () => {
-        expect(await typed(story.line)).toBe(story.printed);
+    for (const transcript of transcriptsIn(read(new URL(`./recorded-${name}.txt`, import.meta.url)))) {
+      test(transcript.line, async () => {
+        expect(await typed(transcript.line)).toBe(transcript.printed);
       });
     }
   });
 }
 
-interface Story {
+interface Transcript {
   readonly line: string;
   readonly printed: string;
 }
 
-function storiesIn(text: string): Story[] {
+function transcriptsIn(text: string): Transcript[] {
   return text
     .split(/^(?=\$ kubectl )/m)
     .slice(1)

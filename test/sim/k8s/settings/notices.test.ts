@@ -4,7 +4,7 @@ import { parseEtcdFlags } from '../../../../src/sim/k8s/etcd/start/flags.ts';
 import type { Support } from '../../../../src/sim/lib/flags/support.ts';
 import type { JsonObject } from '../../../../src/sim/lib/is-record.ts';
 import { COMPONENT_TABLES } from '../../../rules/support/component-tables.ts';
-import { openLaptop, say } from '../../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../../shell/laptop/transcript.ts';
 import { sampleText, withSample, withVerdict } from './samples.ts';
 
 const table = (title: string): Support => COMPONENT_TABLES[title]!;

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { findProgram } from '../../../../src/host/nodejs/find-program.ts';
 import { entriesOf, findEntry } from '../../../../src/sim/lib/flags/support.ts';
 import { COMPONENT_TABLES } from '../../../rules/support/component-tables.ts';
-import { openLaptop, say } from '../../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../../shell/laptop/transcript.ts';
 import { has } from '../../../support/tools.ts';
 
 const TITLES = {

@@ -1,7 +1,7 @@
 /** The tab of a component's configuration: its flags, the files that they name, and when each certificate expires. */
 
 import { whyWords } from '../../../../shell/why/print/words.ts';
-import { storyOf } from '../../../../shell/why/then-and-now.ts';
+import { describeRetired } from '../../../../shell/why/then-and-now.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import {
   type Blocks,
@@ -32,7 +32,7 @@ export function configBlocks({ files, flags, source }: ConfigTab, language: Lang
       [clipped(key(name), 40), value],
       [
         written !== undefined && signed('warning', words.written(written)),
-        retired !== undefined && signed('warning', storyOf(retired, whyWords[language])),
+        retired !== undefined && signed('warning', describeRetired(retired, whyWords[language])),
       ],
     ),
   );

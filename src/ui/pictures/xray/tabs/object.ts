@@ -1,7 +1,7 @@
 /** The tabs of an object: its YAML, the tree of its owners, and its Events. */
 
 import { whyWords } from '../../../../shell/why/print/words.ts';
-import { storyOf } from '../../../../shell/why/then-and-now.ts';
+import { describeRetired } from '../../../../shell/why/then-and-now.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { stateWords } from '../../../cluster/describe/state-words.ts';
 import { type Blocks, line, row, type TreeRow, table, tree, yaml } from '../../../words/data-blocks.ts';
@@ -14,7 +14,7 @@ import { xrayWords } from '../words.ts';
 import type { YamlTab } from '../yaml.ts';
 
 export function yamlBlocks({ retired = [], text: source }: YamlTab, language: Language): Blocks {
-  return [retired.map((each) => line(signed('warning', storyOf(each, whyWords[language])))), yaml(source)];
+  return [retired.map((each) => line(signed('warning', describeRetired(each, whyWords[language])))), yaml(source)];
 }
 
 export function ownerBlocks({ nodes }: OwnersTab, language: Language): Blocks {

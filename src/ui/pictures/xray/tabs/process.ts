@@ -1,7 +1,7 @@
 /** The tabs of a running program: its transitions and memory, log, caches, work queues, and the clients that watch it. */
 
 import { whyWords } from '../../../../shell/why/print/words.ts';
-import { storyOf } from '../../../../shell/why/then-and-now.ts';
+import { describeRetired } from '../../../../shell/why/then-and-now.ts';
 import type { CachesView, CacheView } from '../../../../sim/cluster/observe/caches.ts';
 import type { QueueItem, QueuesView } from '../../../../sim/cluster/observe/queues.ts';
 import type { TraceRow } from '../../../../sim/cluster/observe/trace.ts';
@@ -95,7 +95,7 @@ export function logBlocks({ command, lines, retired = [] }: LogTab, language: La
     lines.length === 0
       ? line(dim(xrayWords[language].noLog))
       : code(lines.map((entry) => toned(severityTones[entry.severity], entry.text))),
-    retired.map((each) => line(signed('warning', storyOf(each, whyWords[language])))),
+    retired.map((each) => line(signed('warning', describeRetired(each, whyWords[language])))),
   ];
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { adviceOf } from '../../../../../src/ui/tutor/prompt/coach/advice.ts';
 import { correctionsEnglish } from '../../../../../src/ui/tutor/prompt/coach/correction-words-en.ts';
 import { lastResort } from '../../../../../src/ui/tutor/prompt/coach/last-resort.ts';
-import { openLaptop, say } from '../../../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../../../shell/laptop/transcript.ts';
 import { situation } from './situations.ts';
 
 const { fromServer, seeMessage } = correctionsEnglish;

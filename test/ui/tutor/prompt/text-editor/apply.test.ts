@@ -5,7 +5,7 @@ import { type Problem, syntaxProblems } from '../../../../../src/lessons/run/man
 import { createGateway } from '../../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../../src/shell/laptop/shell.ts';
 import { isManifest } from '../../../../../src/ui/tutor/prompt/text-editor/manifest-files.ts';
-import { openLaptop, say } from '../../../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../../../shell/laptop/transcript.ts';
 
 const pod =
   'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - name: main\n    image: nginx\n';

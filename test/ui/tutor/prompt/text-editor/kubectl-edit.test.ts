@@ -4,7 +4,7 @@ import { createGateway } from '../../../../../src/shell/laptop/gateway.ts';
 import { createShell } from '../../../../../src/shell/laptop/shell.ts';
 import { withAdvice } from '../../../../../src/ui/tutor/prompt/coach/manifests.ts';
 import { openDocument, type TextDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
-import { openLaptop, say } from '../../../../shell/laptop/story.ts';
+import { openLaptop, say } from '../../../../shell/laptop/transcript.ts';
 import { ctrl, keys, screenOf, type } from './editing.ts';
 
 const laptop = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { oneIn, sweep } from '../../support/sweep.ts';
-import { playStory } from './story.ts';
+import { playTranscript } from './transcript.ts';
 
-const directory = fileURLToPath(new URL('stories', import.meta.url));
+const directory = fileURLToPath(new URL('transcripts', import.meta.url));
 
-const stories = readdirSync(directory)
+const transcripts = readdirSync(directory)
   .filter((file) => file.endsWith('.txt'))
   .map((file) => file.replace('.txt', ''));
 /** These take most of the time, so the sample leaves them out. */
@@ -54,10 +54,10 @@ const LONG = [
   'storage-addons',
 ];
 
-describe('stories at the shell', () => {
-  for (const story of sweep(stories, (name, index) => !LONG.includes(name) && oneIn(3)(name, index))) {
-    it(story, async () => {
-      const { wanted, said } = await playStory(join(directory, `${story}.txt`));
+describe('transcripts at the shell', () => {
+  for (const transcript of sweep(transcripts, (name, index) => !LONG.includes(name) && oneIn(3)(name, index))) {
+    it(transcript, async () => {
+      const { wanted, said } = await playTranscript(join(directory, `${transcript}.txt`));
       expect(said).toBe(wanted);
     });
   }

@@ -15,7 +15,7 @@ export interface Scene {
   readonly output: string;
 }
 
-export interface Story {
+export interface Transcript {
   readonly heading: string;
   readonly cluster: string;
   readonly seed: number;
@@ -25,7 +25,7 @@ export interface Story {
 
 const RULE = '----';
 
-export function parseStory(text: string): Story {
+export function parseTranscript(text: string): Transcript {
   const setting = (name: string) => new RegExp(`^# ${name}: *(\\S+)$`, 'm').exec(text)?.[1];
   const lines = text.split('\n');
   const rules = lines.flatMap((line, index) => (line === RULE ? [index] : []));
@@ -59,7 +59,7 @@ export function parseStory(text: string): Story {
   };
 }
 
-export function formatStory({ heading, scenes }: Story): string {
+export function formatTranscript({ heading, scenes }: Transcript): string {
   const parts = scenes.map(
     ({ comment, command, output }) =>
       `${comment === '' ? '' : `${comment}\n`}${command}\n${RULE}\n${output}${output === '' ? '' : '\n'}`,
@@ -74,12 +74,16 @@ export interface Laptop {
   end(): void;
 }
 
-/** Most stories start with one of these clusters: they are booted once, and each story gets a fork. Others are not kept, to save memory. */
+/** Most transcripts start with one of these clusters: they are booted once, and each transcript gets a fork. Others are not kept, to save memory. */
 const USUAL = ['single 1 60', 'small 1 60'];
 const booted = new Map<string, World>();
 
 /** Creates a booted cluster with a shell on its laptop. */
-export function openLaptop({ cluster, seed, bootSeconds }: Pick<Story, 'cluster' | 'seed' | 'bootSeconds'>): Laptop {
+export function openLaptop({
+  cluster,
+  seed,
+  bootSeconds,
+}: Pick<Transcript, 'cluster' | 'seed' | 'bootSeconds'>): Laptop {
   const key = `${cluster} ${seed} ${bootSeconds}`;
   const original = booted.get(key) ?? boot(cluster, seed, bootSeconds);
   if (USUAL.includes(key)) booted.set(key, original);
@@ -116,20 +120,20 @@ export async function say(shell: Shell, line: string): Promise<string> {
   return kept.replace(/^(\[\d+\]) \d+$/gm, '$1 PID');
 }
 
-/** Runs a story from a file. @returns the expected and the actual text */
-export async function playStory(path: string): Promise<{ readonly wanted: string; readonly said: string }> {
+/** Runs a transcript from a file. @returns the expected and the actual text */
+export async function playTranscript(path: string): Promise<{ readonly wanted: string; readonly said: string }> {
   const wanted = readFileSync(path, 'utf8');
-  const story = parseStory(wanted);
-  const { shell, world, end } = openLaptop(story);
+  const transcript = parseTranscript(wanted);
+  const { shell, world, end } = openLaptop(transcript);
   const scenes: Scene[] = [];
-  for (const scene of story.scenes) scenes.push({ ...scene, output: await say(shell, scene.command) });
+  for (const scene of transcript.scenes) scenes.push({ ...scene, output: await say(shell, scene.command) });
   end();
   const [crash] = world.crashes;
   if (crash !== undefined) throw new Error(`${crash.process}: ${crash.error}`);
   // Whatever a user has done, the saved session must not count as damaged.
   const read = sessionFromJson(JSON.stringify(world.save()));
   if (!read.ok) throw new Error(`the saved session does not open: ${JSON.stringify(read)}`);
-  const said = formatStory({ ...story, scenes });
+  const said = formatTranscript({ ...transcript, scenes });
   if (process.env['UPDATE_GOLDEN'] === '1' && said !== wanted) {
     writeFileSync(path, said);
     return { wanted: said, said };

@@ -6,9 +6,9 @@ import { newestFirst } from '../../../../src/sim/kernel/trace.ts';
 import { parseDuration } from '../../../../src/sim/lib/time/time.ts';
 import { EtcdWorld } from './etcd-world.ts';
 
-const file = fileURLToPath(new URL('stories.txt', import.meta.url));
+const file = fileURLToPath(new URL('transcripts.txt', import.meta.url));
 
-/** The commands that a story can use. */
+/** The commands that a transcript can use. */
 const commands: Readonly<Record<string, (world: EtcdWorld, ...words: string[]) => void>> = {
   advance: (world, time) => world.run(parseDuration(time!)! / 1e6),
   put: (world, key, value) => world.good<'Put'>('cp-1', { method: 'Put', key: key!, value: value! }),
@@ -39,9 +39,9 @@ function newsSince(world: EtcdWorld, seen: number): string[] {
 }
 
 it('reports elections and lost members in the event trace', () => {
-  const story = readFileSync(file, 'utf8');
+  const transcript = readFileSync(file, 'utf8');
   const world = new EtcdWorld(3);
-  const entries = story.trimEnd().split('\n\n');
+  const entries = transcript.trimEnd().split('\n\n');
   const told = entries.map((entry) => {
     const [commandLines = ''] = entry.split('\n----\n');
     const [{ row: { seq = -1 } = {} } = {}] = [...newestFirst(world.kernel.trace)];
@@ -49,5 +49,5 @@ it('reports elections and lost members in the event trace', () => {
     return `${commandLines}\n----\n${newsSince(world, seq).join('\n')}\n`;
   });
   if (process.env['UPDATE_GOLDEN']) writeFileSync(file, told.join('\n'));
-  expect(told.join('\n')).toBe(story);
+  expect(told.join('\n')).toBe(transcript);
 });

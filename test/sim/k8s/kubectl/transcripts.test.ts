@@ -3,17 +3,17 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type Cluster, startCluster } from './cluster.ts';
 
-for (const name of ['stories-of-objects', 'stories-of-pods', 'stories-of-refusals']) {
+for (const name of ['transcripts-of-objects', 'transcripts-of-pods', 'transcripts-of-refusals']) {
   const file = new URL(`./${name}.txt`, import.meta.url);
   test(name, async () => {
-    const story = readFileSync(file, 'utf8');
-    const retold = await rerun(await startCluster(), story.split('\n'));
+    const transcript = readFileSync(file, 'utf8');
+    const retold = await rerun(await startCluster(), transcript.split('\n'));
     if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(file, retold);
-    expect(retold).toBe(story);
+    expect(retold).toBe(transcript);
   }, 60_000);
 }
 
-/** Runs every command of a story and replaces its recorded output by the current one. */
+/** Runs every command of a transcript and replaces its recorded output by the current one. */
 async function rerun(cluster: Cluster, lines: readonly string[]): Promise<string> {
   let retold = '';
   for (let i = 0; i < lines.length; i++) {
