@@ -56,7 +56,7 @@ export class Watchers<Ended = EndedCommand> {
     return this.#awaited.size > 0;
   }
 
-  /** Grows whenever something that a watcher shows may have changed. */
+  /** Grows with each `noteChange` and each rewind. */
   get revision(): number {
     this.noticeRewind();
     return this.#revision;
@@ -114,7 +114,7 @@ export class Watchers<Ended = EndedCommand> {
     }
   }
 
-  /** A watcher calls it when its slow work has changed what it shows. */
+  /** Call it when something that the run's view shows has changed. The next tick reports that. */
   noteChange(): void {
     this.#revision++;
   }

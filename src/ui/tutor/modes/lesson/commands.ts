@@ -93,11 +93,11 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
       const words = lessonWords[tutor.state.language];
       if (parts.hasPageOfChanges) showBriefing(tutor);
       else if (changeLog.length > 0) parts.shell()?.tell(changesNote(changeLog, tutor.state.language));
-      const withFinding = (goal: string) => {
+      const withLack = (goal: string) => {
         const { detail = '', state } = shown.find((each) => each.text === goal) ?? {};
         return state === 'open' && detail !== '' ? `${goal} ${words.now} ${literal(detail)}` : goal;
       };
-      const goals = allGoals.map((goal) => `- ${withFinding(goal)}`).join('\n');
+      const goals = allGoals.map((goal) => `- ${withLack(goal)}`).join('\n');
       const markdown = goals === '' ? words.noGoal : `**${words.goals}:**\n${goals}`;
       parts.shell()?.tell({ tone: 'info', markdown });
     },

@@ -29,8 +29,8 @@ export function chooseMode(lesson: Lesson, { given, isAtLinkedStep, isTalk }: Op
   const own = given?.policy ?? POLICIES[kind];
   if (isAtLinkedStep) return { kind, policy: { ...own, ...AT_LINKED_STEP } };
   if (!isTalk) return { kind, policy: own };
-  // An exercise cannot be presented.
-  if (kind === 'exercise') return { kind, policy: { ...own, ...DURING_TALK } };
+  // An exercise or an incident cannot be presented, so the speaker plays it as a learner does.
+  if (kind === 'exercise' || kind === 'incident') return { kind, policy: { ...own, ...DURING_TALK } };
   const { chainsCommands, isPictureFirst, titlesSlides } = own;
   return { kind, policy: { ...POLICIES.talk, chainsCommands, isPictureFirst, titlesSlides } };
 }

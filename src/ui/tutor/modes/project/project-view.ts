@@ -47,7 +47,7 @@ export interface ProjectView {
   readonly isBeforeTry: boolean;
   /** The step's `picture` asks for the panorama. */
   readonly showsPanorama: boolean;
-  /** The trial that is running, and the part of its story. */
+  /** The trial that is running, and the part of its scenario. */
   readonly trying: { readonly stage: string; readonly doing: string } | undefined;
   /** The last try has failed at this step. */
   readonly hasFailed: boolean;

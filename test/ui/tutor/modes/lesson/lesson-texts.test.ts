@@ -67,7 +67,7 @@ test.each([
     `${arrival.back}\ntalk.md:3: a. For 1 more, see verify talk.md`,
   ],
 ])('on arrival (%s) with %j, the learner is told %j', (how, arrivalNotes, told) => {
-  expect(aboutArrival({ arrival: how, arrivalNotes } as never, 'en')).toEqual(told);
+  expect(aboutArrival({ arrival: how, arrivalNotes: { lost: [], ...arrivalNotes } } as never, 'en')).toEqual(told);
 });
 
 test('a demo for one player begins with its summary, and gets a closing step', () => {

@@ -35,6 +35,7 @@ test.each([
   [opener, { isTalk: true }, { isScripted: true, isPictureFirst: true, titlesSlides: false }],
   [demo, { isTalk: true }, { isScripted: true, chainsCommands: true, titlesSlides: true }],
   [{}, { isTalk: true, given }, { isScripted: false, canSkip: true, findsSetbacks: false }],
+  [incident, { isTalk: true }, { isScripted: false, hasNotes: true, words: POLICIES.lesson.words, startsPaused: true }],
 ])('the lesson %j, opened with %j, has the policy %j', (lesson, opening, policy) => {
   expect(modeOf(lesson, opening).policy).toMatchObject(policy);
 });

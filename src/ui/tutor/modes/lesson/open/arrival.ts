@@ -24,19 +24,19 @@ export interface ArrivalNotes {
 
 interface Arrived {
   readonly arrival: Arrival;
-  readonly arrivalNotes?: ArrivalNotes;
+  readonly arrivalNotes: ArrivalNotes;
 }
 
 /** @returns '' if there is nothing to say */
 export function aboutArrival(run: Arrived, language: Language): string {
-  const { demo } = run.arrivalNotes ?? {};
+  const { demo } = run.arrivalNotes;
   return [aboutCluster(run, language), demo && aboutWarnings(demo, language)].filter(Boolean).join('\n');
 }
 
 function aboutCluster({ arrival, arrivalNotes }: Arrived, language: Language): string {
   if (arrival === 'new') return '';
   const [lesson, save] = [lessonWords[language], saveWords[language]];
-  const { keptAside, lost = [], hasOldCluster } = arrivalNotes ?? {};
+  const { keptAside, lost, hasOldCluster } = arrivalNotes;
   if (keptAside) return `${lesson.arrival.fresh} ${save.keptAside(keptAside)}`;
   return [
     lost.length === 0 ? lesson.arrival[arrival] : lesson.arrival.partly,

@@ -14,17 +14,12 @@ import { taskOf } from '../view/lesson-view.ts';
 import type { OpenLessonOptions } from './options.ts';
 import { guardWhy, type WhyGuard } from './why-guard.ts';
 
-/** Callbacks from the cluster to its lesson. */
-interface LessonHooks extends Omit<WhyGuard, 'isOpen'> {
-  readonly onOutput: () => void;
-}
-
 export function clusterOf(
   run: LessonPlay,
   policy: Policy,
   options: OpenLessonOptions,
   left: OpenedLesson | undefined,
-  { onOutput, ...hooks }: LessonHooks,
+  hooks: Omit<WhyGuard, 'isOpen'>,
 ): WorldProvider {
   const { lesson, prepared, state, watchers } = run;
   const { world, gateway } = prepared;
@@ -52,11 +47,15 @@ export function clusterOf(
         run(line, write, signal) {
           watchers.commandBegan(line);
           const inputsBefore = world.inputCount;
+          // Each piece of output, and the end of a command, may be the evidence for a question.
           const print: typeof write = (output, paged) => {
-            onOutput();
+            watchers.noteChange();
             write(output, paged);
           };
-          return shell.run(line, print, signal).finally(() => watchers.commandEnded({ line, inputsBefore }));
+          return shell.run(line, print, signal).finally(() => {
+            watchers.noteChange();
+            watchers.commandEnded({ line, inputsBefore });
+          });
         },
       };
     },

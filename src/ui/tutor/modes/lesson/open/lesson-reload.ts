@@ -13,30 +13,22 @@ export class LessonReload {
   /** The latest version of the lesson. */
   lesson: Lesson;
   #errors = '';
-  #hasChanged = false;
   /** The `world` section from which the open cluster was created, and whether the latest version has another. */
   #openWorld: string;
   #isOld = false;
 
-  constructor(lesson: Lesson, onRewrite: (lesson: Lesson) => void, watch: Watch | undefined) {
+  /** @param onChange  gets no lesson if the files have errors */
+  constructor(lesson: Lesson, onChange: (rewritten?: Lesson) => void, watch: Watch | undefined) {
     this.lesson = lesson;
     this.#openWorld = JSON.stringify(lesson.world);
     watch?.(lesson, (read) => {
-      this.#hasChanged = true;
       const [problem = ''] = typeof read === 'string' ? [read] : (read.demo?.warnings.map(formatSchemaError) ?? []);
       this.#errors = literal(problem);
-      if (typeof read === 'string') return;
+      if (typeof read === 'string') return onChange();
       this.lesson = read;
       this.#isOld = JSON.stringify(read.world) !== this.#openWorld;
-      onRewrite(read);
+      onChange(read);
     });
-  }
-
-  /** @returns whether the files have changed since the last call */
-  takeChange(): boolean {
-    const hasChanged = this.#hasChanged;
-    this.#hasChanged = false;
-    return hasChanged;
   }
 
   /** Call after the cluster was recreated from the latest version. */

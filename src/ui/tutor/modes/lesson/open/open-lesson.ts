@@ -3,8 +3,7 @@
 import { type Lesson, newTermsByStep } from '../../../../../lessons/format/lesson/lesson.ts';
 import { seedOf } from '../../../../../lessons/format/lesson/seeds.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
-import type { Recheck } from '../../../../../lessons/run/recheck.ts';
-import { runRecheck } from '../../../../../lessons/run/recheck.ts';
+import { type Recheck, runRecheck } from '../../../../../lessons/run/recheck.ts';
 import { commandsBeforeAnswer } from '../../../../../lessons/run/script/demonstration.ts';
 import { type Tried, tryInCopy } from '../../../../../lessons/run/try-in-copy.ts';
 import type { Attempt } from '../../../../../lessons/skills/attempt.ts';
@@ -21,7 +20,6 @@ import { progressOf } from '../../../saving/progress/progress-recorder.ts';
 import { chooseMode, type Mode } from '../mode.ts';
 import type { LessonView } from '../view/step-view.ts';
 import { GoalPredictor } from '../watchers/goal-predictor.ts';
-import { checkedPercents } from '../watchers/goal-watch.ts';
 import { type LessonWatchers, watchRun } from '../watchers/lesson-watchers.ts';
 import type { Arrival, ArrivalNotes } from './arrival.ts';
 import { type Beginning, beginLesson, playedUpTo } from './beginning.ts';
@@ -71,8 +69,6 @@ export class OpenLesson {
   #language: Language = 'en';
   #showsMore = false;
   #leader: Leader | undefined;
-  /** Counts the pieces of output and the ends of commands, because each may be the evidence for a question. */
-  #shellRevision = 0;
   readonly #lastView = memoizeLast<LessonView>();
 
   constructor(lesson: Lesson, mode: Mode, options: OpenLessonOptions, beginning: Beginning) {
@@ -82,7 +78,7 @@ export class OpenLesson {
     this.#run = run;
     this.#mode = mode;
     this.#options = options;
-    this.#reload = new LessonReload(lesson, (rewritten) => this.#rewrite(rewritten), options.watch);
+    this.#reload = new LessonReload(lesson, (rewritten) => this.#followFiles(rewritten), options.watch);
     this.#cluster = this.#openCluster(left);
     this.#records = new LessonRecords(beginning, lesson, mode.policy, options, () => this.cluster.history.commands);
     this.#watchers = this.#watchRun();
@@ -135,7 +131,7 @@ export class OpenLesson {
     this.#language = language;
     const [run, { extension }] = [this.#run, this];
     // Reading the watchers' revision notices a rewind, which may change the state.
-    const revisions = [run.watchers.revision, this.cluster.revision, this.#shellRevision, extension?.revision];
+    const revisions = [run.watchers.revision, this.cluster.revision, extension?.revision];
     const { lesson, state } = run;
     // The pause between two hints passes in real time.
     const hintInSeconds = state.hints.length > 0 && Math.ceil(run.hintInMs() / 1_000);
@@ -143,7 +139,7 @@ export class OpenLesson {
       run,
       lesson,
       state,
-      revision: [...revisions, hintInSeconds, checkedPercents(run)].join(),
+      revision: [...revisions, hintInSeconds].join(),
       mode: this.#mode,
       extension,
       language,
@@ -196,7 +192,7 @@ export class OpenLesson {
 
   /** Some hints need an experiment, so call it before `hint`. */
   prepareHint(): Promise<void> | undefined {
-    return this.#run.prepareHint()?.then(() => void this.#shellRevision++);
+    return this.#run.prepareHint()?.then(() => this.#run.watchers.noteChange());
   }
 
   hint(): void {
@@ -311,20 +307,17 @@ export class OpenLesson {
     return this.#run.watchers.tick(onChange);
   }
 
-  /** The part of a tick that checks the goals; cheap if nothing changed. @returns whether the view has changed */
-  observe(): Promise<boolean> {
-    return this.#watchers.goals.check();
-  }
-
   /** Saves the result and the cluster now. @returns the problem if the cluster cannot be saved */
   keep(): SaveProblem | undefined {
     this.#records.keep();
     return this.extension?.keep?.() ?? this.saveProblem;
   }
 
-  #rewrite(lesson: Lesson): void {
+  #followFiles(rewritten: Lesson | undefined): void {
+    this.#run.watchers.noteChange();
+    if (!rewritten) return;
     this.#typedEarlier = [...this.#run.prepared.shell.history()];
-    this.#run.rewrite(lesson);
+    this.#run.rewrite(rewritten);
     this.#records.recordProgress();
   }
 
@@ -357,14 +350,12 @@ export class OpenLesson {
 
   #watchRun(): LessonWatchers {
     const run = this.#run;
-    run.watchers.add({ commandEnded: () => this.#shellRevision++ });
     return watchRun(run, this.#cluster, {
       policy: this.#mode.policy,
       predictor: this.#predictor,
       language: () => this.#language,
       isCurrent: () => run === this.#run && !this.#options.isReopened?.(),
-      takeReload: () => this.#reload.takeChange(),
-      keeper: this.#records,
+      records: this.#records,
     });
   }
 
@@ -372,7 +363,6 @@ export class OpenLesson {
     return clusterOf(this.#run, this.#mode.policy, this.#options, left, {
       onCause: (cause) => this.nameCause(cause),
       language: () => this.#language,
-      onOutput: () => this.#shellRevision++,
     });
   }
 }

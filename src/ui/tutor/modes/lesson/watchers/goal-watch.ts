@@ -10,8 +10,6 @@ export interface GoalWatchHost {
   language(): Language;
   /** False once another run has taken the place of this one. A long check that ends after that must record nothing. */
   isCurrent(): boolean;
-  /** @returns whether the lesson's files have changed since the last call */
-  takeReload(): boolean;
 }
 
 /** A check of the goals may run a copy of the cluster. Afterwards, wait this many times as long before the next check. */
@@ -20,18 +18,14 @@ const restingShare = 4;
 const longestRestMs = 3_000;
 
 export class GoalWatch implements Watcher {
-  /** Shows how far a long check is, during which this watcher gets no tick. */
-  readonly progress: Watcher = { tick: async () => this.#hasCheckAdvanced() && this.#run.watchers.noteChange() };
   readonly #run: LessonPlay;
   readonly #history: History;
   readonly #host: GoalWatchHost;
   /** The goals that have a mark on the timeline. */
   readonly #marked: Set<string>;
-  /** Infinite while the goals are being checked. */
   #restUntilMs = 0;
-  /** The state at the end of the last check, and the progress of the long checks when it was last reported. */
+  /** The state at the end of the last check. */
   #observed: RunState;
-  #percents = '';
 
   constructor(run: LessonPlay, history: History, host: GoalWatchHost) {
     this.#run = run;
@@ -42,33 +36,20 @@ export class GoalWatch implements Watcher {
   }
 
   async tick(): Promise<void> {
-    if (await this.check()) this.#run.watchers.noteChange();
-  }
-
-  /** @returns whether the view has changed */
-  async check(): Promise<boolean> {
     const [run, beganMs] = [this.#run, performance.now()];
-    if (beganMs < this.#restUntilMs) return this.#hasCheckAdvanced();
-    this.#restUntilMs = Number.POSITIVE_INFINITY;
+    if (beganMs < this.#restUntilMs) return;
     try {
       await run.observe();
-      if (!this.#host.isCurrent()) return false;
-      run.watchers.goalsChecked();
+      if (this.#host.isCurrent()) run.watchers.goalsChecked();
       // A skip to the goals also checks them, so compare with the last observed state.
-      const hasChanged = run.state !== this.#observed;
+      if (run.state === this.#observed) return;
       this.#observed = run.state;
-      if (hasChanged) this.#markGoals();
-      return this.#host.takeReload() || hasChanged || this.#hasCheckAdvanced();
+      this.#markGoals();
+      run.watchers.noteChange();
     } finally {
       const nowMs = performance.now();
       this.#restUntilMs = nowMs + Math.min(restingShare * (nowMs - beganMs), longestRestMs);
     }
-  }
-
-  #hasCheckAdvanced(): boolean {
-    const before = this.#percents;
-    this.#percents = checkedPercents(this.#run);
-    return this.#percents !== before;
   }
 
   #markGoals(): void {
@@ -81,11 +62,18 @@ export class GoalWatch implements Watcher {
   }
 }
 
-/** Differs whenever a long check of a goal has advanced. */
-export function checkedPercents(run: LessonPlay): string {
-  return Object.keys(run.lesson.goals)
-    .flatMap((id) => progressOfCheck(run, id)?.percent ?? [])
-    .join();
+/** Reports each advance of a long check, during which `GoalWatch` gets no tick. */
+export function watchLongChecks(run: LessonPlay): Watcher {
+  let reported = '';
+  return {
+    async tick() {
+      const percents = Object.keys(run.lesson.goals)
+        .flatMap((id) => progressOfCheck(run, id)?.percent ?? [])
+        .join();
+      if (percents !== reported) run.watchers.noteChange();
+      reported = percents;
+    },
+  };
 }
 
 export function progressOfCheck({ lesson, prepared, state }: LessonPlay, goal: string): CheckProgress | undefined {

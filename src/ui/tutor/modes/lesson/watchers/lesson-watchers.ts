@@ -6,11 +6,10 @@ import type { Watcher } from '../../../../../lessons/run/watchers.ts';
 import type { Policy } from '../../../core/policy.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
 import type { GoalPredictor } from './goal-predictor.ts';
-import { GoalWatch, type GoalWatchHost } from './goal-watch.ts';
+import { GoalWatch, type GoalWatchHost, watchLongChecks } from './goal-watch.ts';
 import { SetbackWatch } from './setback-watch.ts';
 
 export interface LessonWatchers {
-  readonly goals: GoalWatch;
   setbacks: SetbackWatch | undefined;
   /** Stops the setbacks and the premises, for a cluster that repeats a speaker's. */
   stopAids(): void;
@@ -21,13 +20,13 @@ interface Host extends GoalWatchHost {
   /** It lives longer than a run, because a cluster that replaces the learner's may have a change on its way. */
   readonly predictor: GoalPredictor;
   /** Saves the result and the cluster. */
-  readonly keeper: Watcher;
+  readonly records: Watcher;
 }
 
 export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): LessonWatchers {
-  const { keeper, policy, predictor } = host;
+  const { records, policy, predictor } = host;
   const { history, pauses } = cluster;
-  const goals = new GoalWatch(run, history, host);
+  const goals = [new GoalWatch(run, history, host), watchLongChecks(run)];
   const premises = policy.checksPremises ? new PremiseWatch(run) : undefined;
   const setbacks = policy.findsSetbacks
     ? new SetbackWatch(run, () => history.undoPoints(), policy.offersHelp)
@@ -43,11 +42,11 @@ export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): L
     { stepOpened: holdClock, goalsChecked: holdClock },
   ];
   // The audience of a talk sees no goals, and each of its beats takes time back.
-  const predicts = !policy.startsPaused || run.lesson.requests === undefined || run.lesson.mode === 'incident';
-  for (const watcher of [goals, goals.progress, ...aids, keeper, predicts && predictor])
+  const { mode, requests } = run.lesson;
+  const predicts = policy.grading !== 'none' || requests === undefined || mode === 'incident';
+  for (const watcher of [...goals, ...aids, records, predicts && predictor])
     if (watcher) run.watchers.add(watcher);
   return {
-    goals,
     setbacks,
     stopAids() {
       for (const watcher of aids) if (watcher) run.watchers.remove(watcher);

@@ -24,8 +24,8 @@ import { learningWords } from '../words/learning-words.ts';
 /** Enough of a command to recognise it. */
 const longestName = 60;
 
-/** A result, which holds until the learner goes back to before its inputs. */
-interface Finding<Value> {
+/** It holds until the learner goes back to before its inputs. */
+interface Result<Value> {
   readonly value: Value;
   readonly task: Assignment;
   readonly inputs: number;
@@ -36,8 +36,8 @@ export class SetbackWatch implements Watcher {
   readonly #undoPoints: () => readonly UndoPoint[];
   readonly #tasks = new Map<Assignment, Setbacks>();
   readonly #searches: boolean;
-  #setback: Finding<Setback> | undefined;
-  #fitted: Finding<FittedSolution> | undefined;
+  #setback: Result<Setback> | undefined;
+  #fitted: Result<FittedSolution> | undefined;
   #checkedInputs: number;
 
   /**
@@ -160,7 +160,7 @@ export class SetbackWatch implements Watcher {
     return wayBack === 'restart' ? 0 : this.#undoPoints().findIndex(({ inputs }) => inputs <= wayBack.inputs) + 1;
   }
 
-  #current<Value>(finding: Finding<Value> | undefined): Value | undefined {
-    return finding?.task === this.#run.focus() ? finding.value : undefined;
+  #current<Value>(result: Result<Value> | undefined): Value | undefined {
+    return result?.task === this.#run.focus() ? result.value : undefined;
   }
 }

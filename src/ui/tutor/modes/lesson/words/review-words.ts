@@ -8,7 +8,7 @@ const helpEnglish: readonly (readonly [string, string])[] = [
 ];
 
 const english = {
-  found: (finding: string) => `Found: ${finding}`,
+  found: (lack: string) => `Found: ${lack}`,
   title: (number: number) => `Review of task ${number}`,
   asLeft: 'The cluster is as you left it in the exam. Your score stays. `exit` goes back.',
   asItStarts: 'The cluster is as the task starts. Your score stays. `exit` goes back.',
@@ -28,7 +28,7 @@ const english = {
 type ReviewWords = typeof english;
 
 const spanish: ReviewWords = {
-  found: (finding) => `Al calificar: ${finding}`,
+  found: (lack) => `Al calificar: ${lack}`,
   title: (number) => `Revisión de la tarea ${number}`,
   asLeft: 'Todo está como lo dejaste en el examen. Tu nota no cambia. Vuelve con `exit`.',
   asItStarts: 'El clúster está como al empezar. Tu nota no cambia. Vuelve con `exit`.',

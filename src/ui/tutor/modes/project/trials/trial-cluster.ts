@@ -60,7 +60,7 @@ function isOneOf(files: SharedFiles, { content, path }: { readonly content: stri
   return path.startsWith(HOME) && files.get(path.slice(HOME.length))?.text === content;
 }
 
-/** @returns the commands and faults of the trial's story, so that `slowly` and the timeline know them */
+/** @returns the commands and faults of the trial's scenario, so that `slowly` and the timeline know them */
 function commandsOf(world: World): TypedCommand[] {
   const first = world.forgotten?.count ?? 0;
   const commands: TypedCommand[] = [];
