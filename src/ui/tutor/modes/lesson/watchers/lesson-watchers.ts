@@ -44,8 +44,7 @@ export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): L
   // The audience of a talk sees no goals, and each of its beats takes time back.
   const { mode, requests } = run.lesson;
   const predicts = policy.grading !== 'none' || requests === undefined || mode === 'incident';
-  for (const watcher of [...goals, ...aids, records, predicts && predictor])
-    if (watcher) run.watchers.add(watcher);
+  for (const watcher of [...goals, ...aids, records, predicts && predictor]) if (watcher) run.watchers.add(watcher);
   return {
     setbacks,
     stopAids() {
