@@ -8,6 +8,7 @@ import { passBudgetMs, passEveryMs } from '../../../src/ui/tutor/app/main-loop.t
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { nameOf } from '../../../src/ui/tutor/core/tutor-words.ts';
 import { withoutColours } from '../../../src/ui/words/line.ts';
+import { checkGoals } from '../tutor/modes/lesson/watchers/check-goals.ts';
 import type { OpenTutor } from './open-tutor.ts';
 
 const maxMoves = 600;
@@ -41,7 +42,7 @@ export async function playByScreen(
     while (tutor.cluster.slowly?.isMoving) tutor.cluster.pass(0, passBudgetMs);
     // Enter may have begun to skip a wait, which needs turns of the event loop as it gets them between real keys.
     await setImmediate();
-    await tutor.run?.observe();
+    await checkGoals(tutor.run);
   };
   /** The step at which a solution was last shown, as the header counts it. */
   let solvedStep: string | undefined;

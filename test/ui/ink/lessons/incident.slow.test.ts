@@ -8,6 +8,7 @@ import { spoken } from '../../../../src/ui/plain/plain-screen.ts';
 import { textInSight } from '../../../../src/ui/tutor/app/views/text-in-sight.ts';
 import { filesWith, fixedCatalogue } from '../../../lessons/incidents/fixed-catalogue.ts';
 import { VARIATION } from '../../../support/sweep.ts';
+import { checkGoals } from '../../tutor/modes/lesson/watchers/check-goals.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 async function openWith(cause: string, home: string, language: 'en' | 'es' = 'en') {
@@ -24,7 +25,7 @@ async function waitUntil({ tutor }: OpenTutor, isDone: () => boolean): Promise<v
   for (const end = Date.now() + 120_000; !isDone(); tutor.refresh()) {
     if (Date.now() > end) throw new Error(`waited in vain: ${JSON.stringify(tutor.state.lesson?.goals)}`);
     tutor.cluster.pass(50, 50);
-    await tutor.run?.observe();
+    await checkGoals(tutor.run);
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }

@@ -15,6 +15,7 @@ import {
   expectSceneShowsRepair,
   expectSceneShowsSymptom,
 } from '../../pictures/scene/every-lesson.ts';
+import { checkGoals } from '../../tutor/modes/lesson/watchers/check-goals.ts';
 import { openTutor } from '../open-tutor.ts';
 import { playByScreen, playProjectByScreen } from '../screen-player.ts';
 import { expectWholeScreen } from '../work/whole-screen.ts';
@@ -53,7 +54,7 @@ export function testPlayOf(lesson: (typeof lessons)[number]): void {
       return;
     }
 
-    await played.tutor.run?.observe();
+    await checkGoals(played.tutor.run);
     if (standaloneTask(lesson)) expectSceneShowsSymptom(lesson, played.tutor.cluster);
     expect(played.tutor.cluster.inspect(played.tutor.run?.component() ?? '')).toBeDefined();
     const seen = new Set<number | undefined>();

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { checkGoals } from '../../tutor/modes/lesson/watchers/check-goals.ts';
 import { fakeLesson } from '../fake-cluster.ts';
 import { openStep } from '../open-fake.ts';
 import { openTutor } from '../open-tutor.ts';
@@ -14,7 +15,7 @@ test('a check that ends after its lesson was opened again does not save over the
   old?.next();
   const later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 600_000);
   onTestFinished(() => later.mockRestore());
-  await old?.observe();
+  await checkGoals(old);
   expect(reopened?.isContinuedElsewhere?.()).toBe(false);
 });
 

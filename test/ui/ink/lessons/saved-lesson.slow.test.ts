@@ -8,6 +8,7 @@ import { createOutsideEditor } from '../../../../src/host/nodejs/outside-editor.
 import type { LessonRun } from '../../../../src/ui/tutor/modes/lesson/open/open-lesson.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { builtPlatform } from '../../tutor/built-platform.ts';
+import { checkGoals } from '../../tutor/modes/lesson/watchers/check-goals.ts';
 
 const settled = {
   ok: true,
@@ -53,7 +54,7 @@ async function live(run: LessonRun, seconds: number): Promise<void> {
   for (let passed = 0; passed < seconds; passed++) {
     await type(run, 'sleep 1');
     const startMs = performance.now();
-    await run.observe();
+    await checkGoals(run);
     // After a check, the tutor rests four times as long as it took.
     await new Promise((resolve) => setTimeout(resolve, 50 + 5 * (performance.now() - startMs)));
   }
@@ -145,10 +146,12 @@ test('after a check that took a minute, the next change is noticed within second
   let aheadMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => realNow() + aheadMs);
   onTestFinished(() => clock.mockRestore());
-  const longCheck = run.observe();
+  const longCheck = checkGoals(run);
   aheadMs += 60_000;
   await longCheck;
   await type(run, 'kubectl scale deployment web --replicas=3; sleep 10');
   aheadMs += 3_000;
-  expect(await run.observe()).toBe(true);
+  const { goals } = run.view('en');
+  await checkGoals(run);
+  expect(run.view('en').goals).not.toEqual(goals);
 });

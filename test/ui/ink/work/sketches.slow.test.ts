@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Files } from '../../../../src/platform/files.ts';
 import { filesWith, fixedCatalogue } from '../../../lessons/incidents/fixed-catalogue.ts';
 import { VARIATION } from '../../../support/sweep.ts';
+import { checkGoals } from '../../tutor/modes/lesson/watchers/check-goals.ts';
 import { expectGolden } from '../golden.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
@@ -13,7 +14,7 @@ async function open(lessonId: string, files: Partial<Files> = {}): Promise<OpenT
   const app = await openTutor(1, 'en', { lessonId }, {}, files);
   app.close();
   await app.settled();
-  await app.tutor.run?.observe();
+  await checkGoals(app.tutor.run);
   app.press('ctrl+l');
   return app;
 }
@@ -55,7 +56,7 @@ test('an incident, from its ticket to a post-mortem, which has one page on a lar
   for (const command of app.tutor.state.lesson?.solution ?? []) await app.run(command);
   for (let wait = 0; wait < 30 && !app.tutor.state.lesson?.isSolved; wait++) {
     await app.run('sleep 10');
-    await app.tutor.run?.observe();
+    await checkGoals(app.tutor.run);
     app.tutor.refresh();
   }
   app.tutor.give('nextStep');

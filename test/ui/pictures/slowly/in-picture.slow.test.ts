@@ -5,6 +5,7 @@ import { workLayout } from '../../../../src/ui/ink/work/work-layout.ts';
 import type { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../../ink/open-tutor.ts';
+import { checkGoals } from '../../tutor/modes/lesson/watchers/check-goals.ts';
 import { REPLAY_LESSON, writeReplayPack } from './replay-lesson.ts';
 
 let app: OpenTutor;
@@ -47,7 +48,7 @@ async function cutLeadersPower(): Promise<void> {
   await expect
     .poll(
       async () => {
-        await app.tutor.run?.observe();
+        await checkGoals(app.tutor.run);
         return app.tutor.run?.view('en').isStepDone;
       },
       { timeout: 60_000 },

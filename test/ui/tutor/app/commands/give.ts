@@ -1,4 +1,5 @@
 import { createCommands } from '../../../../../src/ui/tutor/app/create-tutor.ts';
+import type { Tutor } from '../../../../../src/ui/tutor/app/tutor.ts';
 import type { Commands } from '../../../../../src/ui/tutor/core/channel.ts';
 import { type Parts, type Spy, settle, stubTutor } from '../../stub-tutor.ts';
 
@@ -10,7 +11,12 @@ export type Row = [command: string, parts: Parts, calls: unknown[]];
  * @param line  such as `xray xray etcd`; `-` stands for no word
  * @param base  gives the usual parts; each of `changes` is merged into the part with its name, or removes it
  */
-export async function callsOf(line: string, base: (spy: Spy) => Parts, changes: Parts) {
+export async function callsOf(
+  line: string,
+  base: (spy: Spy) => Parts,
+  changes: Parts,
+  commandsOf: (tutor: Tutor) => Partial<Commands> = createCommands,
+) {
   const { calls, tutor } = stubTutor((spy) => {
     const parts: Record<string, unknown> = { ...base(spy) };
     for (const [name, change] of Object.entries(changes))
@@ -18,8 +24,7 @@ export async function callsOf(line: string, base: (spy: Spy) => Parts, changes: 
     return parts;
   });
   const [name, how = '', ...argument] = line.split(' ');
-  const commands: Partial<Commands> = createCommands(tutor);
-  commands[name as keyof Commands]!(how === '-' ? '' : how, argument.join(' '));
+  commandsOf(tutor)[name as keyof Commands]!(how === '-' ? '' : how, argument.join(' '));
   await settle();
   return calls;
 }

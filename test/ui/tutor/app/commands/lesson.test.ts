@@ -1,46 +1,29 @@
 import { expect, test } from 'vitest';
-import { literal } from '../../../../../src/ui/words/markdown.ts';
 import { fakeLesson } from '../../../ink/fake-cluster.ts';
 import { inMode } from '../../modes/lesson/in-mode.ts';
-import { type Parts, type Spy, saveProblem, text } from '../../stub-tutor.ts';
+import { type Parts, type Spy, text } from '../../stub-tutor.ts';
 import { callsOf, type Row, spies } from './give.ts';
 
 const { learning } = text;
 
 const base = (spy: Spy): Parts => ({
   state: { lesson: fakeLesson },
-  run: {
-    ...spies(spy, 'next back skip answer hint peek showMore noteView'),
-    cluster: {},
-    prepareHint: () => undefined,
-    prepareSolution: () => undefined,
-    view: () => ({ ...fakeLesson, solution: ['fix'] }),
-  },
+  run: { ...spies(spy, 'next'), cluster: {} },
   shell: {
-    ...spies(spy, 'interrupt suggest takeBack'),
+    ...spies(spy, 'interrupt takeBack'),
     tell: (note: { markdown: string }) => spy('tell')(note.markdown),
   },
   cluster: { undo: () => undefined },
   workspaces: { ...spies(spy, 'leave'), returnToOwnCluster: () => false },
-  announcer: { reply: (note: { key: string }) => spy('reply')(note.key) },
   lessonList: { after: () => ({ id: 'after' }) },
 });
 
 const step = (changes: object, state: object = {}) => ({ state: { lesson: { ...fakeLesson, ...changes }, ...state } });
 const following = { model: { following: { id: 'other' } } };
 const choices = { model: { textPage: { choices: { options: [{ id: 'a' }, { id: 'b' }] } } } };
-const unsaved = `say ${text.save.problem(saveProblem)}`;
 const ready = () => Promise.resolve();
-const goals = (...lines: string[]) => `tell **${text.lesson.goals}:**\n${lines.join('\n')}`;
 
 test.each<Row>([
-  ['nextStep', {}, ['next']],
-  ['previousStep', {}, ['back']],
-  ['nextStep', { run: undefined }, []],
-  ['nextStep', { run: { saveProblem } }, ['next', unsaved]],
-  ['goToTask', step({ taskStep: 0 }), ['back', 'back']],
-  ['skipRepaired', step({ stepAfterRepair: 4 }), ['next', 'next']],
-  ['skipRepaired', { run: { saveProblem } }, []],
   ['goOn', {}, ['next']],
   ['goOn', following, ['begin other']],
   ['nextLesson', {}, ['leave']],
@@ -48,42 +31,7 @@ test.each<Row>([
   ['takeChoice - 2', choices, ['begin b']],
   ['takeChoice - 3', choices, [`say ${text.lesson.chooseFrom(2)}`]],
   ['takeChoice - 1', {}, [`say ${text.lesson.noQuestion}`]],
-  ['skipExercise', {}, ['interrupt', 'skip']],
   ['tellPause - Paused.', {}, ['takeBack pause', 'tell Paused.']],
-  ['takeCommand', {}, ['suggest kubectl get endpointslices']],
-  ['takeCommand', step({ commands: [] }), [`say ${text.lesson.noCommand}`]],
-  ['takeCommand', { ...step({ commands: [] }), run: undefined }, []],
-  ['showHint', {}, ['hint']],
-  ['showHint', { run: { prepareHint: ready } }, [`load ${learning.setback.examining}`, 'hint']],
-  [
-    'showHint f5',
-    { ...step({ ticket: {} }), run: { prepareHint: ready, view: () => ({}) } },
-    [`load ${learning.setback.examiningIncident}`, 'hint', 'give hint f5'],
-  ],
-  ['showSolution', {}, ['peek']],
-  ['showSolution', { run: { prepareSolution: ready } }, [`load ${learning.setback.trying}`, 'peek']],
-  ['printSolution', {}, ['reply solution fix']],
-  ['printSolution', { run: undefined }, []],
-  ['showLess', {}, ['showMore false']],
-  ['printGoals', step({ allGoals: [], changeLog: [] }), [`tell ${text.lesson.noGoal}`]],
-  [
-    'printGoals',
-    step({
-      changeLog: ['new'],
-      allGoals: ['A', 'B', 'C', 'D'],
-      goals: [
-        { text: 'B', state: 'open', detail: 'none' },
-        { text: 'C', state: 'holding', detail: 'soon' },
-        { text: 'D', state: 'open', detail: '' },
-      ],
-    }),
-    [`tell **${text.lesson.changeLog}:** new`, goals('- A', `- B ${text.lesson.now} ${literal('none')}`, '- C', '- D')],
-  ],
-  [
-    'printGoals',
-    { ...step({ allGoals: ['A'] }), view: { hasPageOfChanges: true } },
-    [{ type: 'zoom.changed', isZoomed: false }, { type: 'band.changed', band: 'briefing' }, goals('- A')],
-  ],
   ['undo', {}, ['interrupt', `say ${learning.nothingToUndo}`]],
   ['undo', { workspaces: { returnToOwnCluster: () => true } }, ['interrupt']],
 ])('%s acts on the lesson (%#)', async (line, parts, calls) => {

@@ -5,6 +5,7 @@ import type { PracticeOptions } from '../../../../../src/ui/tutor/modes/practice
 import { tinyLesson } from '../../../../lessons/tiny-lesson.ts';
 import { inMode } from '../lesson/in-mode.ts';
 import { tinyTutor } from '../lesson/open/tiny-provider.ts';
+import { checkGoals } from '../lesson/watchers/check-goals.ts';
 
 const lessonOf = (id: string, more = {}) =>
   tinyLesson(
@@ -100,7 +101,7 @@ test('an incident begins in its own way, is recorded as one, and may be refused'
   const run = await provider.start(lesson.id);
   expect([run?.isRefused?.(), provider.nextIncident?.()]).toEqual([true, lesson.id]);
   await run?.cluster.shell().run('touch done', () => {}, new AbortController().signal);
-  await run?.observe();
+  await checkGoals(run);
   expect(tutor.attempts()).toMatchObject([{ id: lesson.id, kind: 'incident' }]);
 });
 

@@ -19,6 +19,7 @@ import { ProgressStore } from '../../../../../../src/ui/tutor/saving/progress/pr
 import { lessons } from '../../../../../lessons/all-lessons.ts';
 import { skills, timeOf } from '../../../../../lessons/skills/scripted-learner.ts';
 import { VARIATION } from '../../../../../support/sweep.ts';
+import { checkGoals } from '../watchers/check-goals.ts';
 
 interface Disk {
   readonly folder: string;
@@ -61,7 +62,7 @@ async function play(
         .poll(
           async () => {
             await type('sleep 2');
-            await run.observe();
+            await checkGoals(run);
             return run.view('en').isSolved;
           },
           { timeout: 60_000 },
@@ -224,7 +225,7 @@ describe('an exercise', () => {
   ])('reports nothing before the first command, and never what must be found: %s-%s', async (skill, name, typed) => {
     const { run, solution, type } = await playExercise(name, newFolder(), skill);
     const now = () => run.view('en').goals[0]?.detail;
-    await run.observe();
+    await checkGoals(run);
     expect(now()).toBe('');
     await type('kubectl get nodes');
     expect(now()).not.toContain(typed.exec(solution.join())![1]);
@@ -232,7 +233,7 @@ describe('an exercise', () => {
 
   test('says what it finds after the first command', async () => {
     const { run, type } = await playExercise('expose');
-    await run.observe();
+    await checkGoals(run);
     expect(run.view('en').goals[0]?.detail).toBe('');
     await type('kubectl get nodes');
     expect(run.view('en').goals[0]?.detail).not.toBe('');
@@ -242,7 +243,7 @@ describe('an exercise', () => {
     const { run, type } = await playExercise('mount', newFolder(), 'volumes');
     const nowAfter = async (line: string) => {
       await type(line);
-      await run.observe();
+      await checkGoals(run);
       return run.view('en').goals[0]?.detail;
     };
     expect(await nowAfter('kubectl get pods')).not.toContain('volumes');

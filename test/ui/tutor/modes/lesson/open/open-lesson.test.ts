@@ -7,6 +7,7 @@ import { OpenExercise } from '../../../../../../src/ui/tutor/modes/practice/exer
 import { fileExists, goalOf, question, type TinyStep, tinyLesson } from '../../../../../lessons/tiny-lesson.ts';
 import { inMode } from '../in-mode.ts';
 import { byKind } from '../remarks.ts';
+import { checkGoals } from '../watchers/check-goals.ts';
 import { tinyTutor } from './tiny-provider.ts';
 
 const FILE = '/state/lessons/tiny.json';
@@ -145,13 +146,13 @@ describe('a lesson', () => {
 
   test('gives the same view until something changes, and reports a change once', async () => {
     const { run, type, view } = await tinyTutor(repair()).open();
-    await run.observe();
+    await checkGoals(run);
     const before = view();
-    expect([await run.observe(), view() === before, before.newTerms]).toEqual([false, true, ['pod']]);
+    expect([await checkGoals(run), view() === before, before.newTerms]).toEqual([false, true, ['pod']]);
     await type('ls');
     expect(view()).not.toBe(before);
     run.hint();
-    expect([view().hintInSeconds, await run.observe(), await run.observe()]).toEqual([15, true, false]);
+    expect([view().hintInSeconds, await checkGoals(run), await checkGoals(run)]).toEqual([15, true, false]);
     vi.advanceTimersByTime(5_000);
     expect(view().hintInSeconds).toBe(10);
     run.showMore();
@@ -165,14 +166,14 @@ describe('a lesson', () => {
     [60_000, 3_000],
   ])('rests after a check of %i ms for %i ms', async (tookMs, restMs) => {
     const { run } = await tinyTutor(repair()).open();
-    const check = run.observe();
+    const check = checkGoals(run);
     vi.advanceTimersByTime(tookMs);
     await check;
     run.hint();
     vi.advanceTimersByTime(restMs - 1);
-    expect(await run.observe()).toBe(false);
+    expect(await checkGoals(run)).toBe(false);
     vi.advanceTimersByTime(1);
-    expect(await run.observe()).toBe(true);
+    expect(await checkGoals(run)).toBe(true);
   });
 
   test('reports the progress of a long check', async () => {
@@ -184,11 +185,11 @@ describe('a lesson', () => {
       progress: () => ({ percent, detail }),
     };
     const { run } = await tinyTutor(repair({ goals: { done: { predicate, stableForSeconds: 0 } } })).open();
-    await run.observe();
-    await run.observe();
-    const before = await run.observe();
+    await checkGoals(run);
+    await checkGoals(run);
+    const before = await checkGoals(run);
     percent = 2;
-    expect([before, await run.observe()]).toEqual([false, true]);
+    expect([before, await checkGoals(run)]).toEqual([false, true]);
   });
 
   test('lets the time pass in which its goal has to hold', async () => {
@@ -378,9 +379,13 @@ test('a lesson that its author edits keeps its step, and names errors and a chan
   let onRead: Parameters<Watch>[1] = () => {};
   const { run, view } = await tinyTutor(repair()).open({ watch: (_lesson, call) => (onRead = call) });
   run.next();
-  await run.observe();
+  await checkGoals(run);
   onRead('a_mistake');
-  expect([await run.observe(), await run.observe(), view().text]).toEqual([true, false, '> a\\_mistake\n\nStep task.']);
+  expect([await checkGoals(run), await checkGoals(run), view().text]).toEqual([
+    true,
+    false,
+    '> a\\_mistake\n\nStep task.',
+  ]);
   const { world } = repair();
   onRead(lessonOf([{ id: 'read' }, { id: 'task', text: 'New.', goals: ['done'] }], { world: { ...world, seed: 2 } }));
   expect(view().text).toBe(`> ${textFor('en').learning.otherWorld}\n\nNew.`);
@@ -448,7 +453,7 @@ describe('an exercise', () => {
   test('offers no command and reports nothing at first, and records one result and no lesson', async () => {
     const tutor = tinyTutor(drill);
     const { run, type, view } = await tutor.open(asExercise('drill'));
-    await run.observe();
+    await checkGoals(run);
     expect([run.id, view()]).toMatchObject([
       'practice',
       { commands: [], mode: { areViewsHelp: true }, goals: [{ detail: '' }] },

@@ -14,6 +14,7 @@ import {
 import { ProgressStore } from '../../../../../../src/ui/tutor/saving/progress/progress-store.ts';
 import { bareWorld } from '../../../../../lessons/tiny-lesson.ts';
 import { memoryFiles } from '../../../../../support/memory-platform.ts';
+import { checkGoals } from '../watchers/check-goals.ts';
 
 export function tinyTutor(...lessons: WrittenLesson[]) {
   // An open lesson measures its checks, and rests after them.
@@ -53,7 +54,7 @@ export function tinyTutor(...lessons: WrittenLesson[]) {
           output = '';
           run.cluster.history.typed(line);
           await run.cluster.shell().run(line, (text) => (output += text), new AbortController().signal);
-          await run.observe();
+          await checkGoals(run);
         }
         return output;
       }
