@@ -1,17 +1,14 @@
 /** Creates the `ClusterView` of the screens: machines and processes from the simulation, nodes and pods from etcd's store. */
 
 import { createStoreReader } from '../../sim/cluster/observe/changes.ts';
-import type { EtcdStore } from '../../sim/cluster/observe/etcd.ts';
-import { clusterStore, leaseHolderOf } from '../../sim/cluster/observe/etcd.ts';
+import { clusterStore, type EtcdStore, leaseHolderOf } from '../../sim/cluster/observe/etcd.ts';
 import { memoryOf } from '../../sim/cluster/observe/processes.ts';
 import { hasOnlyFailed } from '../../sim/cluster/observe/trace.ts';
-import type { KernelState, Process } from '../../sim/cluster/world.ts';
-import { allHostsOf, type World } from '../../sim/cluster/world.ts';
+import { allHostsOf, type KernelState, type Process, type World } from '../../sim/cluster/world.ts';
 import { summarizePod } from '../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, Node, Pod } from '../../sim/k8s/api/types.ts';
 import type { Health } from '../words/health.ts';
-import type { ClusterView, LinkView, NodeView, PartView, PodView } from './parts-view.ts';
-import type { TaskView } from './task-view.ts';
+import type { ClusterView, LinkView, NodeView, PartView, PodView, TaskView } from './parts-view.ts';
 
 /** Programs shown as parts of a machine, in display order. */
 const controlPlaneParts = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];

@@ -2,7 +2,6 @@
 import type { ProgramCopy } from '../../lessons/format/lesson/project.ts';
 import type { TakenTransition } from '../../sim/cluster/observe/transitions.ts';
 import type { Health } from '../words/health.ts';
-import type { TaskView } from './task-view.ts';
 
 /** A program of the learner on one of its machines. */
 export interface ProgramView extends Omit<ProgramCopy, 'state'> {
@@ -112,4 +111,12 @@ export interface XRayView extends ChartView {
   /** Newest first. */
   readonly recent: readonly TakenTransition[];
   readonly memory: readonly { readonly key: string; readonly value: string }[];
+}
+
+/** Limits what the cluster views may say during a lesson. */
+export interface TaskView {
+  /** The learner has not named a suspect yet, so show only what any dashboard would. */
+  readonly isSecret: boolean;
+  /** A goal is not met: do not say that all is well, even if all components are healthy. */
+  readonly isOpen: boolean;
 }

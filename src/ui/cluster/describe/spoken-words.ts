@@ -1,7 +1,6 @@
 /** The sentences that describe the cluster and its changes to a screen reader. */
 
-import type { Bilingual } from '../../../sim/lib/language.ts';
-import { counted } from '../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 
 const english = {
   size: (nodes: number, pods: number, services: number) =>

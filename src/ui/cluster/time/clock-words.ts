@@ -16,7 +16,7 @@ const english = {
   nothingEarlier: 'This is the beginning: there is nothing earlier to go back to.',
 };
 
-export type ClockWords = typeof english;
+type ClockWords = typeof english;
 
 const spanish: ClockWords = {
   paused: 'parado',

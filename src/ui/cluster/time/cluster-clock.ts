@@ -26,7 +26,7 @@ const bootLimitUs = 300_000_000;
 /** Virtual time between two checks while a command waits for the boot. */
 const bootStepMs = 250;
 
-export interface ClockParts {
+interface ClockParts {
   readonly world: World;
   readonly gateway: Gateway;
   readonly history: History;

@@ -28,7 +28,7 @@ interface Branch extends BranchView {
   readonly commands: readonly TypedCommand[];
 }
 
-export interface HistoryOptions {
+interface HistoryOptions {
   /** Earlier events get no marks: in a lesson, they would reveal the cause. */
   readonly earliestUs: number;
   /** Called when the world continues from a past moment or another branch. */

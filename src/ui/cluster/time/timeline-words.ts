@@ -48,7 +48,7 @@ const english = {
   quiet: 'Ten quiet minutes: nothing worth stopping for happened.',
 };
 
-export type TimelineWords = typeof english;
+type TimelineWords = typeof english;
 
 const spanish: TimelineWords = {
   title: 'Cronología',

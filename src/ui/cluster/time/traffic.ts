@@ -3,8 +3,7 @@
  * recently are highlighted.
  */
 
-import type { Hop } from '../../../sim/cluster/observe/hops.ts';
-import { hopOf, type Message, subjectOf } from '../../../sim/cluster/observe/hops.ts';
+import { type Hop, hopOf, type Message, subjectOf } from '../../../sim/cluster/observe/hops.ts';
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { TrafficView } from './traffic-view.ts';

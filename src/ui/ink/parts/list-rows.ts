@@ -1,8 +1,7 @@
 /** Paints the rows of the first screen and of the lists: a sign, a name, a note in its column, and a figure at the end. */
 
-import type { Standing } from '../../tutor/modes/course/lesson-summary.ts';
+import { type Standing, standingSigns } from '../../tutor/modes/course/lesson-summary.ts';
 import type { VisibleRow } from '../../tutor/modes/home/lists/folding.ts';
-import { standingSigns } from '../../tutor/modes/home/skills/lesson-card.ts';
 import { cells, clip, ends, neutralise, toWidth, withoutColours } from '../../words/line.ts';
 import { button, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';

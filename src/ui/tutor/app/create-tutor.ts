@@ -30,10 +30,11 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
 
 /** @returns the effects that the statechart emits: they read or change the cluster, the lesson, the shell or files */
 export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedCommand, 'takeCommand'>> {
-  const { exam, folding, lessonList, options, view, workspaces } = tutor;
+  const { exam, folding, lessonList, options, sandbox, view, website, workspaces } = tutor;
   const shell = () => tutor.shell;
   const run = () => tutor.run;
   const project = () => tutor.project;
+  const talk = () => tutor.talk;
   const inLesson = lessonCommands(tutor, {
     run,
     shell,
@@ -45,23 +46,23 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...clockCommands(tutor, () => tutor.run?.goToGoal()),
     ...editorCommands(tutor, {
       options: () => tutor.options,
-      sandbox: tutor.sandbox,
+      sandbox,
       run,
       hasEditor: view.hasEditor === true,
-      talk: () => tutor.talk,
+      talk,
       coach: () => tutor.coach,
     }),
     ...examCommands(tutor, exam, options.exams, workspaces),
     ...homeCommands(tutor, {
       workspaces,
-      website: tutor.website,
+      website,
       nextIncident: (level) => tutor.options.lessons.nextIncident(level),
       present: (id, minutes) => void startChosenTalk(tutor, id, minutes).catch((error) => tutor.fail(error)),
     }),
     ...inLesson,
     ...workCommands(tutor, { folding, lessonList, project, shell, workspaces, nextStep: inLesson.nextStep }),
     ...menuCommands(tutor, options, {
-      sandbox: tutor.sandbox,
+      sandbox,
       shell,
       isInLesson: () => tutor.run !== undefined,
       enterSandbox: () => workspaces.enterNewSandbox(),
@@ -72,13 +73,9 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
         },
     }),
     ...pagerCommands(tutor, shell),
-    ...talkCommands(tutor, () => tutor.talk),
+    ...talkCommands(tutor, talk),
     leaveTalk: () => leaveTalk(tutor, workspaces, tutor.chosenTalk && tutor.talk),
-    ...projectCommands(tutor, {
-      project,
-      shell,
-      isPlain: view.echo !== undefined,
-    }),
+    ...projectCommands(tutor, { project, shell, isPlain: view.echo !== undefined }),
     ...quitCommands(tutor, () => tutor.options, exam),
     ...skillCommands(tutor, workspaces, () => tutor.shell !== undefined),
     ...tutor.replays.commands,

@@ -28,7 +28,7 @@ export function startMainLoop(
 ): () => void {
   const sayNews = () => {
     for (const sentence of takeCopies()) tutor.say(sentence);
-    for (const notice of lessons().takeNotices?.() ?? []) tutor.say(describeNotice(notice, tutor.state.language));
+    for (const notice of lessons().takeNotices()) tutor.say(describeNotice(notice, tutor.state.language));
   };
   let passedAt = performance.now();
   let savedAt = passedAt;
@@ -38,7 +38,7 @@ export function startMainLoop(
     const { isLoading, policy } = tutor.model();
     if (now - savedAt > saveAgainEveryMs) {
       savedAt = now;
-      lessons().saveProgress?.();
+      lessons().saveProgress();
     }
     exam.saveIfDue();
     if (!isLoading) sayNews();

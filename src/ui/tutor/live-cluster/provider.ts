@@ -16,7 +16,7 @@ import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { type ClusterFacts, factsOf } from '../../cluster/cluster-facts.ts';
 import { createClusterReader } from '../../cluster/cluster-view.ts';
 import { reproOf } from '../../cluster/crash-report.ts';
-import type { TaskView } from '../../cluster/task-view.ts';
+import type { TaskView } from '../../cluster/parts-view.ts';
 import { type ClockView, ClusterClock, hurriedShare } from '../../cluster/time/cluster-clock.ts';
 import { History, type TypedCommand } from '../../cluster/time/history.ts';
 import type { Moment } from '../../cluster/time/history-view.ts';

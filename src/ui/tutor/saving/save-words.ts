@@ -1,7 +1,6 @@
 /** The words about clusters and progress that cannot be saved or opened. */
 
-import type { SaveCause } from '../../../platform/save-problem.ts';
-import { explainSaveProblem, type SaveProblem } from '../../../platform/save-problem.ts';
+import { explainSaveProblem, type SaveCause, type SaveProblem } from '../../../platform/save-problem.ts';
 import type { Bilingual } from '../../../sim/lib/language.ts';
 import { atBugTracker } from '../../../sim/lib/project-address.ts';
 import type { KeptAside } from './clusters/unopened-session.ts';
@@ -43,7 +42,7 @@ const english = {
   rescue: 'Your latest progress is not saved. To keep it, run this when the file can be saved again:',
 };
 
-export type SaveWords = typeof english;
+type SaveWords = typeof english;
 
 const spanish: SaveWords = {
   damaged: (file) => `El progreso dañado queda en ${file}; se recuperó lo intacto.`,

@@ -4,7 +4,7 @@ import { speakerFilesPath } from '../site/speaker-files.ts';
 import { createBrowserSnapshots } from './snapshots.ts';
 import type { StoredFile } from './storage.ts';
 
-export interface BrowserFiles extends Files {
+interface BrowserFiles extends Files {
   /** Takes over a change that another tab has stored. */
   take(path: string, file: StoredFile | undefined): void;
 }

@@ -92,7 +92,7 @@ class HtmlTutor implements Site {
     this.follower = follower;
     this.#firstLink = start.link;
     this.#size = start;
-    this.tutor = createTutor(options, this.#viewPort(start.isEmbedded));
+    this.tutor = createTutor(options, this.#viewPort(options, start.isEmbedded));
     this.dispatcher = new Dispatcher(this.tutor, pageKeymap);
     this.website = this.tutor.website;
     this.#navigation = {
@@ -142,7 +142,7 @@ class HtmlTutor implements Site {
     return this.#size.isLow && screen === 'lesson' && this.tutor.options.isOnlyLesson === true && !projectOf(lesson);
   }
 
-  #viewPort(isEmbedded: boolean): ViewPort {
+  #viewPort(options: TutorOptions, isEmbedded: boolean): ViewPort {
     const tutor = () => this.tutor;
     return {
       pages: () => [0],
@@ -159,13 +159,7 @@ class HtmlTutor implements Site {
       onLoaded: () => this.draw(true),
       commands: {
         ...this.#clockHolder.commands,
-        ...(isEmbedded &&
-          talkEdgeCommands(
-            tutor,
-            () => tutor().talk,
-            this.options,
-            () => tutor().run?.id,
-          )),
+        ...(isEmbedded && talkEdgeCommands(tutor, () => tutor().talk, options)),
         copy: () => this.#copy(),
         // The pager's dialog reports its own size.
         fitPager: () => {},

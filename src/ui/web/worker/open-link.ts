@@ -19,7 +19,7 @@ import { leadRoom } from './room.ts';
 import { show } from './scope.ts';
 import { readMoment } from './transfer.ts';
 
-export interface LinkOpening extends TutorOpening {
+interface LinkOpening extends TutorOpening {
   /** Where the lesson or the talk begins, if it is opened apart from what this browser has saved. */
   readonly linkedStep?: number | undefined;
   readonly firstBeat?: number | undefined;

@@ -4,7 +4,7 @@ export interface StoredFile {
   readonly changedAtMs: number;
 }
 
-export interface FileStorage {
+interface FileStorage {
   readonly files: ReadonlyMap<string, StoredFile>;
   /** @param file  undefined removes it */
   store(path: string, file: StoredFile | undefined): void;
@@ -12,7 +12,7 @@ export interface FileStorage {
   flush(): Promise<boolean>;
 }
 
-export interface StorageListeners {
+interface StorageListeners {
   readonly onOtherTab: (path: string, file: StoredFile | undefined) => void;
   /** The browser forbids storage, or it is full. */
   readonly onFailure: () => void;

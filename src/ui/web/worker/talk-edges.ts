@@ -6,13 +6,9 @@ import { talkCommands } from '../../tutor/modes/talk/commands.ts';
 import type { TalkActor } from '../../tutor/modes/talk/talk.machine.ts';
 import { send } from './scope.ts';
 
-/** These functions replace the tutor's commands. @param openId  of the open lesson */
-export function talkEdgeCommands(
-  tutor: () => AppChannel,
-  talk: () => TalkActor | undefined,
-  options: () => TutorOptions,
-  openId: () => string | undefined,
-) {
+/** These functions replace the tutor's commands. */
+export function talkEdgeCommands(tutor: () => AppChannel, talk: () => TalkActor | undefined, options: TutorOptions) {
+  const openId = () => tutor().state.lesson?.id;
   const tell = (type: 'ended' | 'rewound') => send({ type, lesson: openId() ?? '' });
   const usual = () => talkCommands(tutor(), talk);
   /** @returns undefined while the keys have something else to do: end a replay, a black screen or the list of parts */
@@ -24,9 +20,9 @@ export function talkEdgeCommands(
   /** A talk that begins at a linked step has its first beat there. */
   const isAtStart = () => {
     const now = uncovered();
-    if (!now?.matches({ script: { open: 'onScript' } }) || openId() !== options().lessonId || isAtEnd()) return false;
+    if (!now?.matches({ script: { open: 'onScript' } }) || openId() !== options.lessonId || isAtEnd()) return false;
     const { beat, lesson } = now.context;
-    return beat <= (options().talk?.firstBeat ?? 0) && !lesson?.projector.hasPreviousPage();
+    return beat <= (options.talk?.firstBeat ?? 0) && !lesson?.projector.hasPreviousPage();
   };
   return {
     beatForward: (key: string) => (isAtEnd() ? tell('ended') : usual().beatForward(key)),

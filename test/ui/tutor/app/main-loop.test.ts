@@ -21,6 +21,8 @@ test('a cluster stands still while the view hides it', () => {
   expect(pass).toHaveBeenCalledTimes(1);
 });
 
+const lessons = { takeNotices: () => [], saveProgress: () => true, prepare() {} };
+
 /** @returns the calls of each tick */
 function ticking(partsOf: (spy: Spy) => Parts) {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout', 'performance'] });
@@ -30,6 +32,7 @@ function ticking(partsOf: (spy: Spy) => Parts) {
     workspaces: { replaceIfRefused: () => {} },
     view: { onChange: spy('draw') },
     takeCopies: () => [],
+    options: { lessons },
     ...partsOf(spy),
   }));
   const stop = startClock(tutor);
@@ -67,7 +70,7 @@ test('a change of the cluster or of a project is drawn, and progress is saved ag
   const { tick, tutor } = ticking((spy) => ({
     cluster: { pass: () => {}, revision: 1 },
     ...opened({ extension: { revision: 1 } }),
-    options: { lessons: { saveProgress: spy('save'), prepare() {} } },
+    options: { lessons: { ...lessons, saveProgress: spy('save') } },
   }));
   expect([await tick(60), await tick(1), await tick(60)]).toEqual([['draw'], ['save'], []]);
   Object.assign(tutor.cluster, { revision: 2 });

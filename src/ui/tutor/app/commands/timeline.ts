@@ -2,9 +2,7 @@
 
 import { timelineWords } from '../../../cluster/time/timeline-words.ts';
 import { formatTime } from '../../../words/format-time.ts';
-import type { Channel } from '../../core/channel.ts';
-import type { TutorEvent } from '../statechart/events.ts';
-import type { ViewModel } from '../views/view-model.ts';
+import type { AppChannel, ViewModel } from '../views/view-model.ts';
 
 /** Size of a large step, in cells. */
 const farCells = 10;
@@ -25,7 +23,7 @@ export function shownSpan({ state, cluster }: Pick<ViewModel, 'state' | 'cluster
   return { fromUs, toUs: fromUs + spanUs };
 }
 
-export function timelineCommands(tutor: Channel<ViewModel, TutorEvent>, interruptShell: () => void) {
+export function timelineCommands(tutor: AppChannel, interruptShell: () => void) {
   const words = () => timelineWords[tutor.state.language];
   const atUs = () => tutor.cluster.history.lookingAtUs ?? tutor.cluster.history.nowUs;
   const lookAt = (us: number) => tutor.cluster.history.look(Math.max(tutor.cluster.clock().earliestUs, us));

@@ -16,7 +16,7 @@ import { textFor } from '../text/text.ts';
 import { farewellWords } from './words.ts';
 
 /** One run of the tutor, as it is at its end. */
-export interface Sitting {
+interface Sitting {
   readonly language: Language;
   readonly before: Progress;
   readonly after: Progress;

@@ -9,8 +9,7 @@
 import { castDraft, type Draft, produce } from 'immer';
 import { assertEvent, assign, emit, enqueueActions, forwardTo, raise, type SnapshotFrom, setup, stateIn } from 'xstate';
 import type { CommandId } from '../../../words/command-id.ts';
-import type { EffectEvent } from '../../core/outcomes.ts';
-import { effect } from '../../core/outcomes.ts';
+import { type EffectEvent, effect } from '../../core/outcomes.ts';
 import { policyOf } from '../../core/policy.ts';
 import { type ActiveStates, OVERLAYS, type Overlay, SCREENS, type Screen, WINDOWS } from '../../core/screens.ts';
 import { examMachine } from '../../modes/exam/exam.machine.ts';

@@ -9,7 +9,7 @@ import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
 import type { ListState } from '../../modes/course/list-state.ts';
 import { type ExamState, NO_EXAM } from '../../modes/exam/exam-view.ts';
 import { type AtStep, NO_LESSON, type StepState } from '../../modes/lesson/step.ts';
-import type { MenuState } from '../../modes/sandbox/menu-state.ts';
+import type { MenuState } from '../../modes/sandbox/menu.ts';
 import { type BigScreenState, emptyBigScreen } from '../../modes/talk/big-screen/big-screen-state.ts';
 import type { PromptState } from '../../prompt/prompt-state.ts';
 

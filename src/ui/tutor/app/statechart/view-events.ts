@@ -7,7 +7,7 @@ import { beginning, type TabPosition } from '../../../pictures/xray/position.ts'
 import type { CommonViewEvents, EventOf } from '../../core/common-events.ts';
 import type { TraceTop } from '../../live-cluster/trace-scroll.ts';
 import type { ListEvents } from '../../modes/course/list-state.ts';
-import type { MenuEvents } from '../../modes/sandbox/menu-state.ts';
+import type { MenuEvents } from '../../modes/sandbox/menu.ts';
 import { createInputLine } from '../../prompt/find.ts';
 import type { PromptEvents } from '../../prompt/prompt-state.ts';
 import { type TutorState, wholeTimeline } from './state.ts';

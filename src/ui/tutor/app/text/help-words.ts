@@ -199,7 +199,7 @@ const english = {
   ] as readonly Entry[],
 };
 
-export type HelpWords = typeof english;
+type HelpWords = typeof english;
 
 const spanish: HelpWords = {
   help: {

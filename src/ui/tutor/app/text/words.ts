@@ -38,7 +38,7 @@ const english = {
   quitUnsaved: (key: string) => `${key} again quits. Your progress is not saved yet.`,
 };
 
-export type AppWords = typeof english;
+type AppWords = typeof english;
 
 const spanish: AppWords = {
   name: 'Español',

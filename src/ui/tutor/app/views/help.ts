@@ -3,7 +3,7 @@
 import { podSigns } from '../../../pictures/scene/signs.ts';
 import { glyphs, type Health } from '../../../words/health.ts';
 import { type KnownWord, words, wordsOf } from '../../core/tutor-words.ts';
-import { standingSigns } from '../../modes/home/skills/lesson-card.ts';
+import { standingSigns } from '../../modes/course/lesson-summary.ts';
 import { goalSigns } from '../../modes/lesson/step-markdown.ts';
 import type { Text } from '../text/text.ts';
 import { hasViewBeside, screenContextOf } from './key-context.ts';

@@ -14,7 +14,7 @@ import { screenContextOf } from './key-context.ts';
 import { keymap } from './keymap.ts';
 import type { ViewModel } from './view-model.ts';
 
-export interface PaletteRow {
+interface PaletteRow {
   readonly action: Action;
   readonly label: string;
   /** The word or key of an action, or the kind of any other item. */

@@ -7,7 +7,7 @@ import { type Entry, fullHelp, type Section, shortHelp } from './help.ts';
 import { type Binding, keymap } from './keymap.ts';
 import type { ViewModel } from './view-model.ts';
 
-export interface Reference {
+interface Reference {
   readonly title: string;
   /** Only the entries that match the filter, and only the sections that have such an entry. */
   readonly sections: readonly Section[];

@@ -18,8 +18,7 @@ import type { LessonSummary } from './lesson-summary.ts';
 import { missedOpener } from './next-lesson.ts';
 import { routeOf } from './route-progress.ts';
 import type { Following, TextPageView } from './text-page.ts';
-import type { CourseWords } from './words.ts';
-import { courseWords } from './words.ts';
+import { type CourseWords, courseWords } from './words.ts';
 
 /** The page is opened in the place of a lesson, whose id cannot have a colon. */
 function idOfEnd({ id }: Chapter): string {

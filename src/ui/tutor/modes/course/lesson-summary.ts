@@ -3,6 +3,8 @@
 /** Progress in a lesson. `placed`: may be skipped after the placement. */
 export type Standing = 'new' | 'placed' | 'solved' | 'started';
 
+export const standingSigns: Readonly<Record<Standing, string>> = { new: '○', started: '◐', solved: '✓', placed: '»' };
+
 export interface LessonSummary {
   readonly id: string;
   readonly savedName?: string;

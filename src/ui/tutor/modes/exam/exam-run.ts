@@ -15,7 +15,7 @@ import type { ExamStore } from '../../saving/exam/exam-store.ts';
 import { beginSaved, openSaved, type SittingSaver } from '../../saving/exam/sitting-saver.ts';
 import { disabledAids } from './typed-commands.ts';
 
-export interface ExamRunOptions {
+interface ExamRunOptions {
   readonly files: Files;
   readonly lessons: Pick<OpenedLessons, 'heads' | 'lessonOf'>;
   readonly shellOptions: ShellOptions;

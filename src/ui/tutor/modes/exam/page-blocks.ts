@@ -87,7 +87,7 @@ export interface Bars {
   readonly needed?: number;
 }
 
-export type BarTone = 'good' | 'warning' | 'working';
+type BarTone = 'good' | 'warning' | 'working';
 
 export interface TaskPart<Text> {
   readonly text: Text;

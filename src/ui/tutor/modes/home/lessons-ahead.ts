@@ -5,8 +5,7 @@ import { lessonAfter, nextLesson } from '../course/next-lesson.ts';
 import { TODAY } from '../practice/ids.ts';
 import type { LessonProvider } from '../workspaces/lesson-provider.ts';
 import { rowsInSight } from './lists/list.ts';
-import type { HomeChannel, HomeModel } from './model.ts';
-import { openSeriesOf } from './model.ts';
+import { type HomeChannel, type HomeModel, openSeriesOf } from './model.ts';
 
 /** A lesson is prepared when it has been the likely one at two looks, so not while the learner scrolls past it. */
 const lookEveryMs = 500;

@@ -21,9 +21,7 @@ import {
 import { keepLastAside } from '../../saving/clusters/unopened-session.ts';
 import { saveWords } from '../../saving/save-words.ts';
 import { visitFromLaptop, websiteLesson } from '../website/website-world.ts';
-import type { MenuModel } from './menu.ts';
-import { type MenuChoice, menuRows } from './menu.ts';
-import type { MenuEvents } from './menu-state.ts';
+import { type MenuChoice, type MenuEvents, type MenuModel, menuRows } from './menu.ts';
 import type { Sandbox, SandboxOptions } from './sandbox.ts';
 import { sandboxWords } from './words.ts';
 

@@ -3,10 +3,21 @@
 import { formatTime } from '../../../words/format-time.ts';
 import { holds } from '../../../words/matching.ts';
 import type { CommonModel, CommonState } from '../../core/common-state.ts';
+import type { MenuKind } from '../../core/screens.ts';
 import type { PromptState } from '../../prompt/prompt-state.ts';
 import type { SavedMoment } from '../../saving/clusters/sandbox-files.ts';
-import type { MenuState } from './menu-state.ts';
 import { sandboxWords } from './words.ts';
+
+export interface MenuState {
+  readonly kind: MenuKind;
+  /** The choices so far, such as `['cut', 'node-1']`. */
+  readonly path: readonly string[];
+  readonly row: number;
+}
+
+export interface MenuEvents {
+  'menu.navigated': { path: readonly string[] };
+}
 
 export interface MenuModel extends CommonModel {
   readonly state: CommonState & PromptState & { readonly menu: MenuState };

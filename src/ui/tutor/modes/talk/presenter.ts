@@ -12,7 +12,7 @@ import type { WorldProvider } from '../../live-cluster/provider.ts';
 import { replaceLines } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import { saveWords } from '../../saving/save-words.ts';
-import { startEncore } from './encore.ts';
+import { until } from '../workspaces/remote.ts';
 import { readBoard } from './notes/board.ts';
 import type { Progress } from './player/bookmarks.ts';
 import { Player } from './player/player.ts';
@@ -123,8 +123,16 @@ class Presenter implements PresenterPort {
     this.#tutor.begin(this.#lessonAfter(this.#last?.id));
   }
 
+  /** Starts an incident after the talk. `RoomLink` then sends it to the followers. */
   startEncore(): void {
-    startEncore(this.#tutor, this.#parts);
+    const tutor = this.#tutor;
+    if (tutor.model().isLoading) return;
+    const id = this.#parts.nextIncident();
+    tutor.begin(id);
+    until(() => !tutor.model().isLoading)
+      // The clusters of a talk begin paused.
+      .then(() => this.#parts.workspaces.open?.run?.id === id && tutor.cluster.setPaused(false))
+      .catch(tutor.onBug);
   }
 
   forget(): void {

@@ -74,7 +74,7 @@ type BigScreenEvent =
 type Hands = BigScreenState['votes'];
 
 /** A page of the step's caption. A small screen divides it further; `isAtEnd` then shows its last piece. */
-export interface Page {
+interface Page {
   readonly index: number;
   readonly isAtEnd: boolean;
 }

@@ -312,7 +312,7 @@ export const talkMachine = talkSetup.createMachine({
 });
 
 export type TalkActor = ActorRefFrom<typeof talkMachine>;
-export type TalkSnapshot = SnapshotFrom<typeof talkMachine>;
+type TalkSnapshot = SnapshotFrom<typeof talkMachine>;
 
 /** @returns what the audience sees */
 export function bigScreenStateOf(talk: TalkSnapshot): BigScreenState {

@@ -45,7 +45,7 @@ export interface TalkParts {
   readonly platform: TutorPlatform;
   readonly workspaces: Workspaces;
   /** @returns the id of the incident for the encore */
-  nextIncident(): string | undefined;
+  nextIncident(): string;
   /** @returns the talk's machine, which the tutor's machine invokes */
   actor(): TalkActor | undefined;
   /** @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */

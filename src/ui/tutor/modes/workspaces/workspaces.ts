@@ -32,7 +32,7 @@ import { websiteWords } from '../website/words.ts';
 import type { LessonList } from './lesson-list.ts';
 import type { LessonProvider } from './lesson-provider.ts';
 
-export interface Workspace {
+interface Workspace {
   readonly cluster: ClusterProvider;
   readonly shell: ShellPane;
   readonly run?: LessonRun;

@@ -6,7 +6,7 @@ import type { Files } from '../../../../platform/files.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { freeMomentPath, momentName } from './sandbox-files.ts';
 
-export interface SharedFileOptions {
+interface SharedFileOptions {
   readonly files: Files;
   readonly path: string;
   readonly isPrivate: boolean;

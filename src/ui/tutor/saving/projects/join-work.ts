@@ -4,7 +4,7 @@ import { copyPathOf } from '../../../../platform/path.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
 import { type Ancestors, type ProjectWork, STARTER_MS, type StoredFile } from './project-file.ts';
 
-export interface Joined extends ProjectWork {
+interface Joined extends ProjectWork {
   readonly copies: readonly { readonly path: string; readonly keptAs: string }[];
   /** The paths of our files that the other side has removed or renamed. */
   readonly removed: readonly string[];

@@ -19,7 +19,7 @@ import type { ProjectNotice } from './project-notices.ts';
 import { type FolderAccess, workOf } from './project-work.ts';
 import { RecordFile, recordedProjects } from './record-file.ts';
 
-export interface Transfer {
+interface Transfer {
   readonly progress: Progress;
   /** By the project's id. */
   readonly notices: ReadonlyMap<string, readonly ProjectNotice[]>;

@@ -16,7 +16,7 @@ import {
 
 export type FolderAccess = Pick<TutorPlatform, 'files' | 'openFolder'>;
 
-export interface PortableWork extends ProjectWork {
+interface PortableWork extends ProjectWork {
   /** The paths that the learner may expect among the files, and that stay behind. */
   readonly leftOut: readonly string[];
   /** The paths among the files that 1.2.0 took from a folder which is gone. Git may have ignored them. */

@@ -1,7 +1,6 @@
 /** Draws the entries of the first page and every list. `page/row-keys.ts` moves through them. */
 import { useEffect, useRef } from 'react';
-import type { Standing } from '../../../tutor/modes/course/lesson-summary.ts';
-import { standingSigns } from '../../../tutor/modes/home/skills/lesson-card.ts';
+import { type Standing, standingSigns } from '../../../tutor/modes/course/lesson-summary.ts';
 import type { GroupRow, LinkRow, PageRow } from '../../frame/page-blocks.ts';
 import { Control } from '../parts/controls.tsx';
 import { rich } from '../parts/text.tsx';

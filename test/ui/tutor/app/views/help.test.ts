@@ -8,7 +8,7 @@ import { keymap } from '../../../../../src/ui/tutor/app/views/keymap.ts';
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { OVERLAYS } from '../../../../../src/ui/tutor/core/screens.ts';
 import { words } from '../../../../../src/ui/tutor/core/tutor-words.ts';
-import { standingSigns } from '../../../../../src/ui/tutor/modes/home/skills/lesson-card.ts';
+import { standingSigns } from '../../../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import { glyphs } from '../../../../../src/ui/words/health.ts';
 import { fakeLesson, fakeLessons, fakeModel } from '../../../ink/fake-cluster.ts';
 import { openStep } from '../../../ink/open-fake.ts';

@@ -1,7 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { nextTurn } from '../../../../../src/platform/next-turn.ts';
 import { startChosenTalk } from '../../../../../src/ui/tutor/app/chosen-talk.ts';
-import { startEncore } from '../../../../../src/ui/tutor/modes/talk/encore.ts';
 import { readBoard } from '../../../../../src/ui/tutor/modes/talk/notes/board.ts';
 import { recentTalk } from '../../../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { present } from '../../../../../src/ui/tutor/modes/talk/presenter.ts';
@@ -65,7 +64,12 @@ function giveTalk(given: object = {}, lessonOptions: object = {}) {
     askFor: vi.fn(),
   };
   const talk = { lessons: ['one'], directory: '/state', now: () => 0, lessonOf, ...given };
-  const parts = { ...tutor.options, workspaces: tutor.workspaces, actor: () => tutor.talk };
+  const parts = {
+    ...tutor.options,
+    workspaces: tutor.workspaces,
+    actor: () => tutor.talk,
+    nextIncident: () => 'encore',
+  };
   present(tutor as never, talk as never, parts as never);
   const input = sent.pop()?.talk as TalkInput;
   const { presenter } = input;
@@ -222,16 +226,15 @@ test('only the message about hidden commands is cleared after them', () => {
 });
 
 test.each([
-  ['incident-1-1', false, 'incident-1-1', 1, false],
-  ['incident-1-1', false, 'other', 1, true],
-  ['incident-1-1', true, 'incident-1-1', 0, true],
-  [undefined, false, undefined, 0, true],
+  [false, 'encore', 1, false],
+  [false, 'other', 1, true],
+  [true, 'encore', 0, true],
 ])(
-  'the encore %s, while a lesson loads (%s), with %s open, begins %i times',
-  async (id, isLoading, openId, count, isPaused) => {
-    const { tutor } = giveTalk();
+  'the encore, while a lesson loads (%s), with %s open, begins %i times',
+  async (isLoading, openId, count, isPaused) => {
+    const { presenter, tutor } = giveTalk();
     Object.assign(tutor, { isLoading, run: { id: openId } });
-    startEncore(tutor as never, { workspaces: tutor.workspaces, nextIncident: () => id } as never);
+    presenter.startEncore();
     await nextTurn();
     expect([tutor.begin.mock.calls.length, tutor.clock.isPaused]).toEqual([count, isPaused]);
   },

@@ -30,7 +30,7 @@ export interface ListSource extends Learner {
   found(): readonly LessonSummary[];
 }
 
-export interface ListView {
+interface ListView {
   readonly title: string;
   /** `27 of 53`, or the number of results. */
   readonly figure: string;

@@ -1,4 +1,4 @@
-/** A lesson in the map of skills, and the signs for the learner's standing in it. */
+/** A lesson in the map of skills. */
 
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { capitalized } from '../../../../words/capitalized.ts';
@@ -15,8 +15,6 @@ export interface LessonCard extends LessonOffer {
   readonly remark: string;
   readonly standing: Standing;
 }
-
-export const standingSigns: Readonly<Record<Standing, string>> = { new: '○', started: '◐', solved: '✓', placed: '»' };
 
 export function lessonCardOf(lesson: LessonSummary, language: Language): LessonCard {
   const { id, isNext, level, minutes, standing } = lesson;

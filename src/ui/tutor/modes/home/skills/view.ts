@@ -7,8 +7,7 @@ import type { SolidCount } from '../../course/route-progress.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import { type LessonCard, lessonCardOf } from './lesson-card.ts';
 import { firstRowOf, type MappedSkill, SKILL_STATES, type SkillMap } from './skill-map.ts';
-import type { SkillsWords } from './words.ts';
-import { skillsWords } from './words.ts';
+import { type SkillsWords, skillsWords } from './words.ts';
 
 export interface SkillsView {
   readonly title: string;

@@ -24,7 +24,7 @@ import { commandsIn } from '../../../../../lessons/texts/commands-in.ts';
 import type { LocalizedText } from '../../../../../lessons/texts/localized-text.ts';
 import { timeOfChange } from '../../../../../lessons/texts/logged-change.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
-import type { TaskView } from '../../../../cluster/task-view.ts';
+import type { TaskView } from '../../../../cluster/parts-view.ts';
 import { clip } from '../../../../words/line.ts';
 import { literal, quoted } from '../../../../words/markdown.ts';
 import { nameOf } from '../../../core/tutor-words.ts';

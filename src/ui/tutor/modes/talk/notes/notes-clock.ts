@@ -4,7 +4,7 @@ import type { TalkWords } from '../words.ts';
 import type { Presentation } from './board.ts';
 
 /** A line in pieces, which are drawn without space between them. */
-export type NotesLine = readonly {
+type NotesLine = readonly {
   readonly text: string;
   readonly style?: 'accent' | 'bold' | 'dim' | 'good' | 'warn';
 }[];

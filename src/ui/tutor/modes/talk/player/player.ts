@@ -11,7 +11,7 @@ import { perform, runUnseen, type Workspace } from './perform.ts';
 import { everyTick, Take } from './take.ts';
 import { TalkPace } from './talk-pace.ts';
 
-export interface PlayerOptions extends Omit<Workspace, 'pace'> {
+interface PlayerOptions extends Omit<Workspace, 'pace'> {
   readonly script: Script;
   /** The bookmarks of an interrupted talk. */
   readonly saved: Progress['bookmarks'];

@@ -1,7 +1,7 @@
 /** One run of the player, which a key can hurry or cancel, and the pace of a talk. */
 import type { Ending, Phase, Stop } from '../talk-state.ts';
 
-export const tickMs = 50;
+const tickMs = 50;
 
 /** Calls a function at every tick. */
 export function everyTick(look: () => void): Stop {

@@ -26,7 +26,7 @@ import {
 } from './room.ts';
 
 /** The speaker's beat in the follower's language. Its texts are Markdown. */
-export interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {
+interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {
   readonly headline: string;
   readonly text: string;
   readonly options: readonly VoteOption[];
@@ -36,7 +36,7 @@ export interface WatchedBeat extends Pick<SpeakerBeat, 'isPaused' | 'layout'> {
   readonly output: readonly string[];
 }
 
-export interface VoteResult {
+interface VoteResult {
   /** Markdown. */
   readonly answer: string;
   /** Undefined if the follower did not vote in time. */
