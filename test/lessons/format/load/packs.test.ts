@@ -81,15 +81,15 @@ test('a missing folder is reported', () => {
 test('a saved lesson is reloaded; errors are shown above the text', () => {
   const [lesson] = loadLessons(nodeFiles, [original]).lessons as [WrittenLesson];
   let save: (read: WrittenLesson | string) => void = () => {};
-  const taken: Lesson[] = [];
-  const rewrite = (next: Lesson) => taken.push(next);
+  const taken: (Lesson | undefined)[] = [];
+  const rewrite = (next?: Lesson) => taken.push(next);
   const reload = new LessonReload(lesson, rewrite, (_folder, onRead) => {
     save = onRead;
   });
   const shown = () => reload.warning('en');
   expect(shown()).toBe('');
   save('lesson.yaml:9: steps: is missing');
-  expect([reload.takeChange(), reload.takeChange()]).toEqual([true, false]);
+  expect(taken.splice(0)).toEqual([undefined]);
   expect(shown()).toBe('lesson.yaml:9: steps: is missing');
   save({ ...lesson, minutes: 7 });
   expect(shown()).toBe('');

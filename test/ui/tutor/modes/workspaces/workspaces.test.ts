@@ -20,6 +20,7 @@ function start(more: object = {}, runs: object = {}) {
   const runOf = (id: string) => ({
     id,
     arrival: 'new',
+    arrivalNotes: {},
     isContinuedElsewhere: () => false,
     isRefused: () => false,
     returnToOwnCluster: () => undefined,
