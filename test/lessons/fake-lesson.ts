@@ -1,8 +1,10 @@
 /** A lesson whose goals are ConfigMaps, and a run of it in a world of plain data. */
+
 import type { Question, WrittenLesson, WrittenText } from '../../src/lessons/format/lesson/lesson.ts';
 import { emptyWorld } from '../../src/lessons/format/task/task.ts';
 import { Run } from '../../src/lessons/run/run.ts';
 import type { SavedRun } from '../../src/lessons/run/run-state.ts';
+import { laptopPlace } from '../../src/shell/laptop/place.ts';
 import { SECOND } from '../../src/sim/lib/units.ts';
 import { plainWorld } from '../support/plain-world.ts';
 import { goalOf, question, type TinyStep, tinyLesson } from './tiny-lesson.ts';
@@ -44,6 +46,7 @@ export function fakeRun(lesson: WrittenLesson, fake = plainWorld(), kept?: Saved
   const shell = {
     history: () => history,
     prompt: () => '$ ',
+    place: () => laptopPlace,
     endedCommands: () => [],
     async run(line: string, write: (text: string) => void) {
       history.push(line);

@@ -5,6 +5,7 @@ import { enter } from '../../lessons/start/prepare.ts';
 import type { Edit } from '../../platform/edit.ts';
 import { cleanText, type Write } from '../../shell/laptop/clean-text.ts';
 import type { Gateway, Pace } from '../../shell/laptop/gateway.ts';
+import { isOutermost } from '../../shell/laptop/place.ts';
 import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { textFor } from '../../ui/tutor/app/text/text.ts';
@@ -94,7 +95,6 @@ export async function runInteractiveShell(
     return entered.shell;
   };
   let shell = openShell(world);
-  const isOutermost = () => !shell.isNested() && shell.prompt() !== '> ';
   // `watch` redraws the whole screen each time.
   const write: Write = (text, how) => {
     stdout.write(how === 'redraw' ? CLEAR_SCREEN : text);
@@ -129,7 +129,7 @@ export async function runInteractiveShell(
   const take = async (line: string, hasWaited: boolean): Promise<void> => {
     if (isLeft) return;
     if (hasWaited) write(`${line}\n`);
-    const next = await host?.take(line, isOutermost());
+    const next = await host?.take(line, isOutermost(shell.place()));
     if (next === 'leave') {
       isLeft = true;
       lines.close();
@@ -139,7 +139,7 @@ export async function runInteractiveShell(
       shell = shells.get(next) ?? openShell(next);
       return ask();
     }
-    if (/^\s*(exit|logout)\s*$/.test(line) && isOutermost()) {
+    if (/^\s*(exit|logout)\s*$/.test(line) && isOutermost(shell.place())) {
       isLeft = true;
       lines.close();
       return;
@@ -190,11 +190,12 @@ export async function runInteractiveShell(
     };
     /** Ctrl-D leaves the innermost shell, as `exit` does; an unfinished command is discarded. */
     const endOfInput = async () => {
-      if (isLeft || (isOutermost() && host === undefined) || !process.stdin.readable) return resolve(status);
+      if (isLeft || (isOutermost(shell.place()) && host === undefined) || !process.stdin.readable)
+        return resolve(status);
       write('\n');
-      if (shell.prompt() === '> ') await shell.run('', write, AbortSignal.abort());
-      else if ((await host?.take('exit', isOutermost())) === 'leave') return resolve(status);
-      else if (shell.isNested()) await run('exit');
+      if (shell.place().kind === 'unfinished') await shell.run('', write, AbortSignal.abort());
+      else if ((await host?.take('exit', isOutermost(shell.place()))) === 'leave') return resolve(status);
+      else if (!isOutermost(shell.place())) await run('exit');
       startReading();
     };
     startReading();

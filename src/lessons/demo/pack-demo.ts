@@ -1,8 +1,10 @@
 /** Prepares a demo for other people. It plays the demo once, and keeps only those files of its folder that the commands have read. */
+
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
 import { fileOfText, type ReadOnlyFolder, type RefusedPath, type SharedFiles } from '../../platform/shared-folder.ts';
 import { HOME } from '../../shell/laptop/home/real-files.ts';
+import { isOnMachine } from '../../shell/laptop/place.ts';
 import { folderOfDemo } from '../format/demo/demo-folder.ts';
 import { decodedTextOf } from '../format/demo/files-with-notes.ts';
 import type { WrittenLesson } from '../format/lesson/lesson.ts';
@@ -78,7 +80,7 @@ async function usesOf(lesson: WrittenLesson, files: Files, folder: ReadOnlyFolde
   for (const line of lesson.steps.flatMap((_, index) => textCommandsAt(lesson, index, 'en'))) {
     await typeLine(prepared, line);
     const place = shell.place();
-    if (place?.host === 'laptop' && place.directory.startsWith(HOME))
+    if (isOnMachine(place, 'laptop') && place.directory.startsWith(HOME))
       entered.add(`${place.directory.slice(HOME.length)}/`);
   }
   const { read, used } = shell.home();

@@ -112,7 +112,7 @@ export class Activity {
   noteResult(shell: Shell, exitCode: number): void {
     const lines = this.#unfinished;
     const [first] = lines;
-    if (first === undefined || shell.prompt() === '> ') return;
+    if (first === undefined || shell.place().kind === 'unfinished') return;
     this.#unfinished = [];
     const text = lines.map(({ line }) => line).join('\n');
     const endInput = this.#world.inputCount;

@@ -1,4 +1,5 @@
 /** Tries commands in a copy of a learner's cluster, before the tutor proposes them. The copy's shell has no editor and no real files. */
+import { isSamePlace } from '../../shell/laptop/place.ts';
 import { isTooLargeToFork } from '../../shell/why/finding.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { type Goal, predicatesIn } from '../format/task/goal.ts';
@@ -64,16 +65,16 @@ async function isBroken(goal: Goal, before: World, after: World): Promise<boolea
 /** A copy whose shell is on the learner's machine and in their directory, with their aliases and plain variables. */
 async function copyAtPlace({ shell, world }: Prepared): Promise<Prepared | undefined> {
   const place = shell.place();
-  if (!place || isTooLargeToFork(world.kernel.state) || !world.kernel.state.hosts.has(place.host)) return undefined;
-  const { user, host, directory } = place;
+  const { state } = world.kernel;
+  if (place.kind !== 'machine' || isTooLargeToFork(state) || !state.hosts.has(place.host)) return undefined;
+  const { host, directory } = place;
   const copy = enter(world.fork());
   const settings = shell
     .history()
     .filter((line) => /^(alias |export )?\w+=('[^']*'|"[^"`(]*"|[^\s'"`(;&|]*)$/.test(line));
   for (const line of [...(host === 'laptop' ? [] : [`ssh ${host}`]), `cd ${directory}`, ...settings])
     await typeInCopy(copy, line);
-  const reached = copy.shell.place();
-  return reached?.user === user && reached.host === host && reached.directory === directory ? copy : undefined;
+  return isSamePlace(copy.shell.place(), place) ? copy : undefined;
 }
 
 export async function typeInCopy(

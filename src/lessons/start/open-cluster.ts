@@ -3,7 +3,8 @@
 import type { Files } from '../../platform/files.ts';
 import { readSnapshot } from '../../shell/boot/read-snapshot.ts';
 import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
-import { laptopPlace, laptopPrompt } from '../../shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../shell/laptop/machine/laptop-prompt.ts';
+import { laptopPlace } from '../../shell/laptop/place.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import { type Booted, parseClusterSpec, type World, worldAfterBoot } from '../../sim/cluster/world.ts';
@@ -63,10 +64,8 @@ function shellOnDemand(gateway: Gateway, options: ShellOptions): Shell {
   return {
     home: () => open().home(),
     prompt: () => shell?.prompt() ?? laptopPrompt,
-    place: () => (shell ? shell.place() : laptopPlace),
-    isNested: () => shell?.isNested() === true,
+    place: () => shell?.place() ?? laptopPlace,
     outlook: () => shell?.outlook() ?? 'ends',
-    inputReader: () => shell?.inputReader(),
     kubectlFailure: () => shell?.kubectlFailure(),
     endedCommands: () => shell?.endedCommands() ?? [],
     errors: () => shell?.errors() ?? '',

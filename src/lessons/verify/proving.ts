@@ -89,7 +89,7 @@ export function typeScript({ gateway, shell }: Prepared, script: Fix, write = (_
       const output: string[] = [];
       const exitCode = await shell.run(line, (text) => output.push(text), signal);
       write(output.join(''));
-      if (exitCode !== 0 && shell.prompt() !== '> ')
+      if (exitCode !== 0 && shell.place().kind !== 'unfinished')
         errors.push(`${line}: ${output.join('').trim().split('\n').at(-1)} (exit ${exitCode})`);
     }
     return errors.join('; ');

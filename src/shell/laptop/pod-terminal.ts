@@ -9,10 +9,13 @@ import { endOfPaged } from '../../sim/lib/linux/paged-output.ts';
 import { REDRAW } from '../../sim/lib/linux/redraw.ts';
 import type { Gateway } from './gateway.ts';
 import { resultOf } from './gateway.ts';
+import type { ShellPlace } from './place.ts';
 
 export interface PodTerminal {
   /** Text before the cursor: a shell's prompt or a program's question. */
   prompt(): string;
+  /** What has printed that prompt. */
+  place(): ShellPlace;
   outlook(): Outlook;
   /** Ctrl-C while only the reading program runs. */
   interrupt(): Promise<void>;
@@ -39,6 +42,7 @@ export async function openPodTerminal(
 ): Promise<{ readonly terminal: PodTerminal } | { readonly end: CallResult }> {
   const { world } = gateway;
   let received = '';
+  let reader: ReturnType<typeof inputReaderOf>;
   let end: CallResult | undefined;
   world.onAnswer<unknown, ExecOutput | string>(call, (event) => {
     if (event.type !== 'STREAM') end = resultOf(event);
@@ -83,6 +87,7 @@ export async function openPodTerminal(
     }
     await gateway.skip(TRAVEL_MS);
     pass(end !== undefined);
+    reader = inputReaderOf(world.kernel.state, call);
     if (end === undefined && !world.kernel.state.calls.has(call)) end = GONE;
   }
 
@@ -91,6 +96,10 @@ export async function openPodTerminal(
   if (end !== undefined) return { end };
   const terminal: PodTerminal = {
     prompt: () => plain(received),
+    place() {
+      if (reader === 'unfinished') return { kind: 'unfinished', isInPod: true };
+      return { kind: reader === 'shell' ? 'container' : 'program' };
+    },
     outlook: () => outlookOfCall(world.kernel.state, call, world.now),
     async interrupt() {
       feed({ stdin: '\x03' });

@@ -23,6 +23,7 @@ import type { Screen } from './machine/console.ts';
 import { LimitNotices } from './machine/limit-notices.ts';
 import type { SharedSettings } from './machine/shared-settings.ts';
 import { createMachineShell, type MachineShell, type RunResult } from './machine/shell.ts';
+import type { ShellPlace } from './place.ts';
 import type { EndedCommand, SessionMemory, ShellLocation } from './session-memory.ts';
 
 export interface ShellOptions {
@@ -68,23 +69,12 @@ export interface ScriptResult {
   readonly exitCode: number;
 }
 
-interface ShellPlace {
-  readonly user: string;
-  readonly host: string;
-  readonly directory: string;
-}
-
 export interface Shell {
   home(): LaptopHome;
   prompt(): string;
-  /** Where the next line starts a command; undefined if it goes to a pod, answers a question or continues an unfinished line. */
-  place(): ShellPlace | undefined;
-  /** Whether `exit` would return to another shell: after `ssh` or `sudo -i`, or in a pod. */
-  isNested(): boolean;
+  place(): ShellPlace;
   /** Whether the running line will end by itself. */
   outlook(): Outlook;
-  /** What takes the next line instead of a machine's shell: a pod, or a command that has asked a question. */
-  inputReader(): 'pod' | 'question' | undefined;
   /** The last failure of kubectl in the latest typed line. */
   kubectlFailure(): KubectlFailure | undefined;
   /** The calls of kubectl, ssh and the other asynchronous commands in the latest typed line. */
@@ -303,12 +293,13 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     },
     place() {
       const { machine, pod, question } = last();
-      if (unfinished !== '' || pod !== undefined || question !== undefined) return undefined;
-      return { user: machine.user, host: machine.host, directory: machine.task.cwd };
+      if (unfinished !== '') return { kind: 'unfinished', isInPod: false };
+      if (question !== undefined) return { kind: 'question' };
+      if (pod !== undefined) return pod.terminal.place();
+      const { user, host, task } = machine;
+      return { kind: 'machine', user, host, directory: task.cwd, isNested: terminals.length > 1 };
     },
-    isNested: () => terminals.length > 1,
     outlook: () => last().pod?.terminal.outlook() ?? last().machine.outlook(),
-    inputReader: () => last().question?.kind ?? last().pod?.kind,
     kubectlFailure: () => memory.kubectlFailure,
     endedCommands: () => memory.ended,
     errors: () => cleanText(errors),

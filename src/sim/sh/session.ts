@@ -16,7 +16,7 @@ export function newSession(): Session {
   return { history: [], text: '', editing: undefined };
 }
 
-export function sessionOf({ task }: TaskContext): Session | undefined {
+export function sessionOf({ task }: Pick<TaskContext, 'task'>): Session | undefined {
   const frame = task.isInteractive
     ? task.frames.find((one) => one.k === 'command' && one.tool === 'sh-inside')
     : undefined;

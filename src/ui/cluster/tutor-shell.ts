@@ -1,6 +1,7 @@
 /** The shell of a cluster, as the prompt uses it. */
 
 import type { Write } from '../../shell/laptop/clean-text.ts';
+import type { ShellPlace } from '../../shell/laptop/place.ts';
 import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
 import type { Outlook } from '../../sim/lib/linux/outlook.ts';
 
@@ -13,12 +14,9 @@ export interface TutorShell {
   /** Resolves when a continued lesson's shell is back on its machine, and so has another prompt. */
   readonly returning?: Promise<void> | undefined;
   prompt(): string;
-  /** Whether `exit` would return to another shell. */
-  isNested?(): boolean;
+  place(): ShellPlace;
   /** Whether the running line will end by itself. */
   outlook?(): Outlook;
-  /** What takes the next line instead of a machine's shell. */
-  inputReader?(): 'pod' | 'question' | undefined;
   /** The last failure of kubectl in the latest typed line. */
   kubectlFailure?(): KubectlFailure | undefined;
   /** The first origin that `why` has named in the latest typed line. */

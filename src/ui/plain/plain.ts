@@ -4,6 +4,7 @@
  */
 
 import type { Conversation } from '../../platform/terminal.ts';
+import { isAtShell } from '../../shell/laptop/place.ts';
 import { createTutor } from '../tutor/app/create-tutor.ts';
 import { bugStatus } from '../tutor/app/medium/bug-report.ts';
 import { remoteOf } from '../tutor/app/medium/remote-of.ts';
@@ -12,7 +13,6 @@ import { openFirstScreen, startClock } from '../tutor/app/start.ts';
 import type { Tutor } from '../tutor/app/tutor.ts';
 import { wayOutOf } from '../tutor/modes/lesson/notes/way-out.ts';
 import { type Remote, until } from '../tutor/modes/workspaces/remote.ts';
-import { shellPrompt } from '../tutor/prompt/shell/place.ts';
 import { neutralise } from '../words/line.ts';
 import { ClusterAnnouncer } from './plain-cluster.ts';
 import { handleLine, plainCommands } from './plain-commands.ts';
@@ -96,7 +96,7 @@ class PlainTutor {
     if (shell?.terminal.isBusy) shell.interrupt();
     else if (this.tutor.state.isSlowly) this.skipReplay();
     else if (this.tutor.project?.isTrying) this.tutor.give('stopTry');
-    else if (shell && !shellPrompt.test(shell.terminal.prompt)) void this.inTurn(() => shell.cancelInput());
+    else if (shell && !isAtShell(shell.terminal.place)) void this.inTurn(() => shell.cancelInput());
     else this.#conversation.end();
   }
 

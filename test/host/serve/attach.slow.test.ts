@@ -1,3 +1,4 @@
+import { laptopPlace } from '../../../src/shell/laptop/place.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +16,7 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 it("lets the learner's own kubectl use the tutor's cluster, even while it is paused and after a rewind", async () => {
   const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
   const openShell = () => ({
-    prompt: () => '',
+    prompt: () => '', place: () => laptopPlace,
     run: async () => 0,
     complete: async () => ({ from: 0, candidates: [] }),
   });

@@ -1,4 +1,5 @@
 /** The sandbox writes what was typed as a demo, which does the same in a new cluster. */
+
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { type RecordedStart, writeDemo } from '../../../src/lessons/demo/record/write-demo.ts';
@@ -8,6 +9,7 @@ import { playStep } from '../../../src/lessons/run/script/play-step.ts';
 import type { Typed } from '../../../src/lessons/run/script/type-line.ts';
 import { boot, enter, prepare } from '../../../src/lessons/start/prepare.ts';
 import { fileOfText, type SharedFile } from '../../../src/platform/shared-folder.ts';
+import { laptopPlace } from '../../../src/shell/laptop/place.ts';
 import type { ShellOptions } from '../../../src/shell/laptop/shell.ts';
 import { createWorld, parseClusterSpec, type World } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
@@ -169,7 +171,7 @@ test('the website is set up offstage, and any other start is named', VARIATION, 
 test.each(['ha', 'workers: 5\nimages: {example.com/shop: {}}'])('the front matter has the cluster %j', (text) => {
   const parsed = parseClusterSpec(text);
   if (!parsed.ok) throw new Error(parsed.errors.join());
-  const lines = [{ line: 'ls', atUs: 0, inputs: 0, prompt: '$ ', pods: [] }];
+  const lines = [{ line: 'ls', atUs: 0, inputs: 0, place: laptopPlace, pods: [] }];
   const demo = writeDemo({ world: createWorld(parsed.spec), lines, eventsUs: [] }, sandboxWords.en.inDemo);
   expect(demo?.markdown).not.toContain('capacity');
   expect(parseClusterSpec(read(demo?.markdown).lesson.world.cluster)).toMatchObject({ spec: parsed.spec });

@@ -1,4 +1,5 @@
 /** How typed lines, and the inputs that they have made, become a demo. */
+
 import { describe, expect, test } from 'vitest';
 import { entriesOf, type Recording } from '../../../src/lessons/demo/record/commands.ts';
 import { fileCommand } from '../../../src/lessons/demo/record/edits.ts';
@@ -8,6 +9,7 @@ import { DEMO_SEED } from '../../../src/lessons/format/lesson/seeds.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import type { KubeObject } from '../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
+import { placeAt } from '../../support/shell-place.ts';
 import { pod, worldWith } from '../plain-pods.ts';
 
 interface Logged {
@@ -57,12 +59,12 @@ function recording(
       prompt = HOME,
       pods = [],
     } = each;
-    const end = { atUs: endSeconds * SECOND, exitCode, prompt: each.nextPrompt ?? HOME, isMistyped };
+    const end = { atUs: endSeconds * SECOND, exitCode, place: placeAt(each.nextPrompt ?? HOME), isMistyped };
     const count = inputs.length;
     inputs.push(
       ...(each.inputs ?? []).map((logged) => ({ ...logged, at: seconds * SECOND + (logged.isLate ? 1 : 0) })),
     );
-    return { line, atUs: seconds * SECOND, inputs: count, prompt, pods, end };
+    return { line, atUs: seconds * SECOND, inputs: count, place: placeAt(prompt), pods, end };
   });
   const inputsSince = (from: number, to?: number) => inputs.slice(from, to);
   const whole = {

@@ -455,14 +455,14 @@ test('undo stops at changes, but not at reads, at the cache of kubectl or at the
 });
 
 describe('the activity', () => {
-  const shellWith = (prompt: string, ...ended: object[]) =>
-    ({ prompt: () => prompt, endedCommands: () => ended }) as never;
+  const shellWith = (kind: string, ...ended: object[]) =>
+    ({ place: () => ({ kind }), endedCommands: () => ended }) as never;
 
   test('counts a running line once it has changed something, and waits for the end of a here-document', () => {
     const { world, request } = plainWorld();
     const activity = new Activity(world);
     activity.begin({ line: 'make', spelled: 'make' }, false, undefined);
-    activity.noteResult(shellWith('> '), 1);
+    activity.noteResult(shellWith('unfinished'), 1);
     request('GET', 'configmap/a');
     expect([activity.commandsRun(), activity.keep().ownChange]).toEqual([{ typed: [], failed: [] }, undefined]);
     request('GET', 'configmap/a');
@@ -484,7 +484,7 @@ describe('the activity', () => {
       firstInput: 0,
       endInput: 1,
     }));
-    activity.noteResult(shellWith('$ ', ...parts), exitCode);
+    activity.noteResult(shellWith('machine', ...parts), exitCode);
     expect(activity.commandsRun()).toEqual(commands);
   });
 });

@@ -208,6 +208,7 @@ test('why counts as help, and the cause it names counts as seen', async () => {
   const { shell } = run.prepared;
   const session = {
     prompt: () => '',
+    place: shell.place,
     complete: async () => ({ from: 0, candidates: [] }),
     run: shell.run.bind(shell),
     whyOrigin: shell.whyOrigin,

@@ -40,14 +40,14 @@ async function typed({ shell }: Prepared, line: string): Promise<string> {
   return output;
 }
 
-it('the shell knows its place before its first command, and has none in an unfinished line', async () => {
+it('the shell knows its place before its first command, and in an unfinished line', async () => {
   const lesson = tiny({});
   const prepared = await openAnew(lesson, await makeSnapshot(lessonRecipe(lesson)));
   const place = prepared.shell.place();
   await typed(prepared, 'true');
   expect(prepared.shell.place()).toEqual(place);
   await typed(prepared, 'echo "');
-  expect(prepared.shell.place()).toBeUndefined();
+  expect(prepared.shell.place()).toEqual({ kind: 'unfinished', isInPod: false });
 });
 
 describe.each(sweep(['first-look', 'port-6443', 'first-ingress'], oneIn(3)).map(lessonOf))('$id', (lesson) => {

@@ -1,6 +1,8 @@
 /** Runs every example that kubectl's help prints, each in its own copy of one prepared cluster. */
+
 import { beforeAll, expect, it } from 'vitest';
 import { createGateway } from '../../../src/shell/laptop/gateway.ts';
+import { isInPod } from '../../../src/shell/laptop/place.ts';
 import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { kubectlPaths } from '../../rules/support/tool-commands.ts';
 import { type Laptop, openLaptop, say } from './story.ts';
@@ -74,6 +76,6 @@ async function runInCopy(line: string): Promise<string> {
   const edit = async (text: string) => text.replace('replicas: 1', 'replicas: 2').replace('COLOR: blue', 'COLOR: red');
   const shell = createShell(createGateway(laptop.world.fork()), { edit });
   const output = await say(shell, line);
-  expect.soft(shell.isNested(), `${line} opens a shell`).toBe(line.includes(' -it'));
-  return shell.isNested() ? `${output}\n${await say(shell, 'exit')}` : output;
+  expect.soft(isInPod(shell.place()), `${line} opens a shell`).toBe(line.includes(' -it'));
+  return isInPod(shell.place()) ? `${output}\n${await say(shell, 'exit')}` : output;
 }

@@ -6,7 +6,7 @@ it('redis-cli reads typed lines and prints the types of replies at a terminal', 
   const { shell } = openLaptop({ cluster: 'single', seed: 1, bootSeconds: 60 });
   await say(shell, 'kubectl run store --image=redis:8; kubectl wait --for=condition=Ready pod/store');
   await say(shell, 'kubectl exec -it store -- redis-cli');
-  expect(shell.prompt()).toBe('127.0.0.1:6379> ');
+  expect([shell.prompt(), shell.place().kind]).toEqual(['127.0.0.1:6379> ', 'program']);
   expect(await say(shell, 'set greeting "hello world"')).toBe('OK');
   expect(await say(shell, 'get greeting')).toBe('"hello world"');
   await say(shell, 'quit');
@@ -25,7 +25,7 @@ describe("a database's client", () => {
     await say(shell, 'CREATE DATABASE shop;');
     expect(await say(shell, 'USE shop')).toBe('Database changed');
     expect(await say(shell, 'SELECT DATABASE()')).toBe('');
-    expect(shell.prompt()).toBe('    -> ');
+    expect([shell.prompt(), shell.place().kind]).toEqual(['    -> ', 'program']);
     expect(await say(shell, ';')).toContain('| shop       |\n+------------+\n1 row in set');
     expect(await say(shell, 'quit')).toBe('Bye');
     expect(shell.prompt()).toBe('kubernetes-admin@laptop:~$ ');
@@ -34,7 +34,11 @@ describe("a database's client", () => {
     await say(shell, 'mysql -psecret');
     expect(shell.prompt()).toBe('mysql> ');
     await say(shell, 'exit');
-    expect(shell.prompt()).toBe('bash-5.2# ');
+    expect([shell.prompt(), shell.place().kind]).toEqual(['bash-5.2# ', 'container']);
+    await say(shell, 'echo "');
+    expect([shell.prompt(), shell.place()]).toEqual(['> ', { kind: 'unfinished', isInPod: true }]);
+    await shell.run('', () => {}, AbortSignal.abort());
+    expect([shell.prompt(), shell.place().kind]).toEqual(['bash-5.2# ', 'container']);
   });
 });
 
@@ -54,12 +58,12 @@ it('kubectl in a container opens a shell in another one, and a debugging contain
   await say(shell, 'kubectl exec -it box -- sh');
   expect(shell.prompt()).toBe('/ # ');
   expect(await say(shell, 'cd /etc; hostname')).toBe('box');
-  expect(shell.prompt()).toBe('/etc # ');
+  expect([shell.prompt(), shell.place().kind]).toEqual(['/etc # ', 'container']);
   await say(shell, 'exit 3');
   expect(await say(shell, 'echo $?; hostname')).toBe('3\ntool');
   await say(shell, 'kubectl debug node/node-1 -it --image=busybox --profile=general');
   await say(shell, 'chroot /host bash');
-  expect(shell.prompt()).toBe('root@node-1:/# ');
+  expect([shell.prompt(), shell.place().kind]).toEqual(['root@node-1:/# ', 'container']);
   await say(shell, 'exit');
   expect(shell.prompt()).toBe('/ # ');
   await say(shell, 'exit');

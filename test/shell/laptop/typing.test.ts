@@ -7,7 +7,7 @@ test('read takes the next typed line', async () => {
   const { shell } = laptop();
   const home = shell.prompt();
   expect(await say(shell, 'read -p "Name: " name; echo "hello $name"')).toBe('');
-  expect(shell.prompt()).toBe('Name: ');
+  expect([shell.prompt(), shell.place().kind]).toEqual(['Name: ', 'question']);
   expect(await say(shell, 'Ana !! María')).toBe('hello Ana !! María');
   expect(shell.prompt()).toBe(home);
   expect(shell.history()).toEqual(['read -p "Name: " name; echo "hello $name"']);

@@ -1,6 +1,7 @@
 /** A small fake cluster and lesson without a simulation, for tests of the screens. */
 
 import { noLessons } from '../../../src/host/dev/no-lessons.ts';
+import { laptopPlace } from '../../../src/shell/laptop/place.ts';
 import type { Hop } from '../../../src/sim/cluster/observe/hops.ts';
 import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';
@@ -228,6 +229,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     subjects: () => ['cp-1/etcd', 'cp-1/kube-scheduler'],
     shell: () => ({
       prompt: () => 'laptop:~$ ',
+      place: () => laptopPlace,
       run: async (line: string, write: (text: string) => void) => {
         if (line === 'crash')
           setTimeout(() => {
@@ -528,7 +530,7 @@ export function fakeModel(changes: Partial<TutorState> = {}, model: Partial<Term
     allLessons: fakeLessons,
     overview: () => emptyOverview,
     lesson: state.lesson,
-    terminal: { scrollback, editor, prompt: 'laptop:~$ ', isBusy: false },
+    terminal: { scrollback, editor, prompt: 'laptop:~$ ', place: laptopPlace, isBusy: false },
     progressPath: '/home/you/.local/state/k8s-descompuesto',
     savedMoments: () => [],
     ...model,

@@ -1,7 +1,9 @@
 /** Typing in the shell: completion, unfinished commands and input typed ahead. */
+
 import { expect, test, vi } from 'vitest';
 import type { TutorShell } from '../../../src/ui/cluster/tutor-shell.ts';
 import { ShellPane } from '../../../src/ui/tutor/prompt/shell/shell-pane.ts';
+import { placeAt } from '../../support/shell-place.ts';
 import { fakeModel } from './fake-cluster.ts';
 import { partsOf } from './work/parts.ts';
 
@@ -12,6 +14,7 @@ function open(changes: Partial<TutorShell> = {}) {
   let left = 0;
   const session: TutorShell = {
     prompt: () => 'you@laptop:~$ ',
+    place: () => placeAt(session.prompt()),
     run: async (line) => {
       ran.push(line);
       return 0;

@@ -1,5 +1,7 @@
 /** Addresses, Markdown and parts of a frame, without a browser. */
+
 import { expect, test } from 'vitest';
+import { laptopPlace } from '../../../src/shell/laptop/place.ts';
 import { noCluster } from '../../../src/ui/tutor/live-cluster/static-cluster.ts';
 import { createEditor } from '../../../src/ui/tutor/prompt/shell/line-editor.ts';
 import {
@@ -81,7 +83,10 @@ test('a lesson cannot bring HTML, images or scripts', () => {
 
 test('the blocks of the output are made again only after it has changed', () => {
   const scrollback = createScrollback();
-  const model = fakeModel({}, { terminal: { scrollback, editor: createEditor(), prompt: '$ ', isBusy: false } });
+  const model = fakeModel(
+    {},
+    { terminal: { scrollback, editor: createEditor(), prompt: '$ ', place: laptopPlace, isBusy: false } },
+  );
   const textsAfter = (change: () => void) => {
     change();
     expect(outputOf(model)).toBe(outputOf(model));

@@ -4,6 +4,7 @@ import { asAdmin } from '../../../lessons/goals/request-goals.ts';
 import { enter } from '../../../lessons/start/prepare.ts';
 import { bootUntilReady } from '../../../shell/boot/booted-world.ts';
 import { createGateway } from '../../../shell/laptop/gateway.ts';
+import { laptopPlace } from '../../../shell/laptop/place.ts';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../../../sim/cluster/world.ts';
 import type { TutorShell } from '../../../ui/cluster/tutor-shell.ts';
 import { WorldProvider } from '../../../ui/tutor/live-cluster/provider.ts';
@@ -86,6 +87,7 @@ const rewindMinutes: Benchmark = {
 
 const noShell: TutorShell = {
   prompt: () => '',
+  place: () => laptopPlace,
   run: async () => 0,
   complete: async () => ({ from: 0, candidates: [] }),
 };

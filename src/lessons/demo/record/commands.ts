@@ -18,7 +18,6 @@ export interface Recording {
   readonly eventsUs: readonly number[];
 }
 
-const CONTINUED = '> ';
 const SYNTAX_ERROR = 2;
 const UNKNOWN_PROGRAM = 127;
 /** They are about the session, not about the cluster. */
@@ -66,13 +65,13 @@ function wholeCommands(lines: readonly TypedLine[]): TypedLine[] {
   const commands: TypedLine[] = [];
   let begun: TypedLine | undefined;
   for (const typed of lines) {
-    const { end, line, pods, prompt } = typed;
+    const { end, line, place, pods } = typed;
     const isGivenUp = line === '' && end?.exitCode === INTERRUPTED;
     const whole: TypedLine =
-      begun && prompt === CONTINUED
+      begun && place.kind === 'unfinished'
         ? { ...begun, line: `${begun.line}\n${line}`, pods: [...begun.pods, ...pods], end }
         : typed;
-    begun = end?.prompt === CONTINUED ? whole : undefined;
+    begun = end?.place.kind === 'unfinished' ? whole : undefined;
     if (!begun && !isGivenUp && whole.line.trim() !== '') commands.push(whole);
   }
   return commands;

@@ -1,7 +1,9 @@
 /** A demo has no person at an editor. So a saved file becomes a here-document, and `kubectl edit` becomes `kubectl patch`. */
+
 import { fileNameOf } from '../../../platform/path.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
 import { HOME, isFolderCopy, realFilesIn } from '../../../shell/laptop/home/real-files.ts';
+import { isOnMachine, type ShellPlace } from '../../../shell/laptop/place.ts';
 import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
 import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
 import { isUndoable } from '../../run/rewinds.ts';
@@ -40,14 +42,14 @@ export class EditedFiles {
   }
 
   /** @returns the commands that write the files which this command names, by their own name or by a folder's */
-  takeFor({ line, prompt }: TypedLine): Entry[] {
+  takeFor({ line, place }: TypedLine): Entry[] {
     const words = new Set(line.split(/[\s/='"<,;]+/));
     const isNamed = (path: string) => ['.', ...path.slice(HOME.length).split('/')].some((name) => words.has(name));
-    const named = [...this.#due].filter(([path]) => hostOf(prompt) === LAPTOP && isNamed(path));
+    const named = [...this.#due].filter(([path]) => isOnMachine(place, LAPTOP) && isNamed(path));
     for (const [path] of named) this.#due.delete(path);
     return named
       .filter(([path]) => !this.isPrivate(LAPTOP, path))
-      .map(([path, content]) => ({ kind: 'offstage', text: fileCommand(pathFrom(prompt, LAPTOP, path), content) }));
+      .map(([path, content]) => ({ kind: 'offstage', text: fileCommand(pathFrom(place, LAPTOP, path), content) }));
   }
 }
 
@@ -71,7 +73,7 @@ export function withoutEditors(command: TypedLine, inputs: readonly LoggedInput[
 }
 
 /** The room saw the file in the editor, so `cat` shows it. */
-function savedFile({ line, prompt }: TypedLine, inputs: readonly LoggedInput[], files: EditedFiles): Entry[] {
+function savedFile({ line, place }: TypedLine, inputs: readonly LoggedInput[], files: EditedFiles): Entry[] {
   const writes = inputs
     .filter(isUndoable)
     .flatMap(({ input }) => (input.type === 'write-file' && line.includes(fileNameOf(input.path)) ? input : []));
@@ -79,8 +81,8 @@ function savedFile({ line, prompt }: TypedLine, inputs: readonly LoggedInput[], 
   if (last === undefined) return [];
   const { content, host, path } = last;
   if (files.isPrivate(host, path)) return [{ kind: 'leftOut', text: line }];
-  const name = pathFrom(prompt, host, path);
-  const login = host === hostOf(prompt) ? undefined : `ssh ${host}`;
+  const name = pathFrom(place, host, path);
+  const login = isOnMachine(place, host) ? undefined : `ssh ${host}`;
   return [
     { kind: 'offstage', text: fileCommand(name, content, login) },
     { kind: 'command', text: [login ?? [], 'cat', name].flat().join(' '), isChange: true },
@@ -121,12 +123,7 @@ function copiesIn(inputs: readonly LoggedInput[]) {
     .flatMap(({ input }) => (input.type === 'write-file' && input.path.startsWith(HOME) ? input : []));
 }
 
-/** @returns undefined in a container or a program */
-export function hostOf(prompt: string): string | undefined {
-  return /^[\w.-]+@([\w.-]+):/.exec(prompt)?.[1];
-}
-
-function pathFrom(prompt: string, host: string, path: string): string {
-  const isAtHome = prompt.includes(`@${host}:~`) && /~[$#] $/.test(prompt);
+function pathFrom(place: ShellPlace, host: string, path: string): string {
+  const isAtHome = isOnMachine(place, host) && `${place.directory}/` === HOME;
   return quote(isAtHome && path.startsWith(HOME) ? path.slice(HOME.length) : path);
 }

@@ -1,8 +1,9 @@
 /** A pod gets another random name in each run. So a demo looks the pod up offstage, by its labels and its node, and uses a variable. */
+
 import { quote } from '../../../shell/laptop/bash-text.ts';
+import { isOnMachine } from '../../../shell/laptop/place.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { text } from '../../../sim/lib/fields.ts';
-import { hostOf } from './edits.ts';
 import type { Entry, TypedLine } from './typed-lines.ts';
 
 /** Their values are random too, or only repeat another label. */
@@ -14,8 +15,8 @@ export class PodVariables {
   readonly #variables = new Map<string, string>();
 
   /** @returns the entry, after the commands that set the variables which it uses first */
-  replaceNames(entry: Entry, { pods, prompt }: TypedLine): Entry[] {
-    if (entry.kind !== 'command' || hostOf(prompt) !== 'laptop' || entry.text.includes('\n')) return [entry];
+  replaceNames(entry: Entry, { place, pods }: TypedLine): Entry[] {
+    if (entry.kind !== 'command' || !isOnMachine(place, 'laptop') || entry.text.includes('\n')) return [entry];
     const lookUps: Entry[] = [];
     const replace = (word: string): string => {
       if (/^["']/.test(word)) {

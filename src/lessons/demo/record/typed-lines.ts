@@ -1,4 +1,5 @@
 /** What the sandbox keeps of each typed line, so that it can write a demo later. */
+import type { ShellPlace } from '../../../shell/laptop/place.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
@@ -8,8 +9,8 @@ export interface TypedLine {
   readonly atUs: number;
   /** The number of the world's inputs before it. */
   readonly inputs: number;
-  /** The prompt at which it was typed. */
-  readonly prompt: string;
+  /** Where it was typed. */
+  readonly place: ShellPlace;
   /** The pods with random names that it names, as they were before it. */
   readonly pods: readonly KubeObject[];
   /** Absent while it runs. */
@@ -19,8 +20,8 @@ export interface TypedLine {
 interface LineEnd {
   readonly atUs: number;
   readonly exitCode: number;
-  /** The prompt that has followed it. */
-  readonly prompt: string;
+  /** Where it has left the shell. */
+  readonly place: ShellPlace;
   /** kubectl has rejected its arguments or flags. */
   readonly isMistyped: boolean;
 }

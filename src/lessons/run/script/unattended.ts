@@ -1,13 +1,15 @@
 /** Runs a line of a script when no person can press Ctrl-C or answer a question. Every player uses it, so no command can hang one. */
+
 import { CLEAR_SCREEN, type Write } from '../../../shell/laptop/clean-text.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
+import { isInPod } from '../../../shell/laptop/place.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
 import { limitEndless } from '../../start/time-limit.ts';
 import { withRepeatsFolded } from '../../texts/repeats.ts';
 
 export interface UnattendedShell {
   readonly gateway: Gateway;
-  readonly shell: Pick<Shell, 'run'> & Partial<Pick<Shell, 'inputReader' | 'outlook'>>;
+  readonly shell: Pick<Shell, 'place' | 'run'> & Partial<Pick<Shell, 'outlook'>>;
 }
 
 export interface LineResult {
@@ -59,14 +61,14 @@ export async function runUnattended(
       output: [...withRepeatsFolded(linesOf(output)), STOPPED_MARK, ''].join('\n'),
       stopped: 'endless',
     };
-  return { exitCode, output, ...(shell.inputReader?.() === 'question' && { stopped: 'input' }) };
+  return { exitCode, output, ...(shell.place().kind === 'question' && { stopped: 'input' }) };
 }
 
 /** Ends a question or a shell in a pod that would swallow this line. */
 export async function leaveInputFor(unattended: UnattendedShell, line: string): Promise<void> {
   const { shell } = unattended;
-  if (shell.inputReader?.() === 'question' && !ANSWER.test(line)) await shell.run('', () => {}, AbortSignal.abort());
-  for (let count = 0; count < MAX_EXITS && shell.inputReader?.() === 'pod' && LAPTOP_COMMAND.test(line); count++)
+  if (shell.place().kind === 'question' && !ANSWER.test(line)) await shell.run('', () => {}, AbortSignal.abort());
+  for (let count = 0; count < MAX_EXITS && isInPod(shell.place()) && LAPTOP_COMMAND.test(line); count++)
     await runUnattended(unattended, 'exit');
 }
 

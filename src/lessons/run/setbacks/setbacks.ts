@@ -1,5 +1,5 @@
 /** Follows one task of a run: what the learner has lost, which solution still works, and how far `undo` must go back. */
-import { laptopPlace } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { isOnMachine, isSamePlace, laptopPlace } from '../../../shell/laptop/place.ts';
 import { isCacheWrite, isChange, type World } from '../../../sim/cluster/world.ts';
 import { hasGoals, type LessonTask, stepsBetween, tasksOf } from '../../format/lesson/tasks.ts';
 import type { Fix } from '../../format/task/task.ts';
@@ -159,8 +159,8 @@ export class Setbacks {
 
   /** A solution names its files from the laptop's home directory. */
   #wayHome(): string[] {
-    const { directory, host, user } = this.#run.prepared.shell.place() ?? {};
-    const isAway = host === 'laptop' && (user === 'root' || directory !== laptopPlace.directory);
+    const place = this.#run.prepared.shell.place();
+    const isAway = isOnMachine(place, 'laptop') && !isSamePlace(place, laptopPlace);
     return isAway && this.#task.shellMoves.length === 0 ? ['cd'] : [];
   }
 }

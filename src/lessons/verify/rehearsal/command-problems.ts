@@ -1,5 +1,7 @@
 /** Says what has gone wrong with one command of a rehearsal. It quotes only errors, because output may be the text of a private file. */
+
 import { INTERRUPTED } from '../../../shell/laptop/command.ts';
+import { isInPod } from '../../../shell/laptop/place.ts';
 import type { EndedCommand } from '../../../shell/laptop/session-memory.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
 import { limitIn } from '../../../sim/lib/limit.ts';
@@ -31,11 +33,11 @@ type Problem = Pick<Warning, 'kind' | 'message'>;
  */
 export function problemOf(
   { exitCode, line, output, stopped }: Typed,
-  shell: Pick<Shell, 'endedCommands' | 'errors' | 'inputReader'>,
+  shell: Pick<Shell, 'endedCommands' | 'errors' | 'place'>,
   isKnown: (limit: string) => boolean,
 ): Problem | undefined {
   const name = nameOf(line);
-  const isJoined = shell.inputReader() === 'pod' || JOINS_STREAMS.test(line);
+  const isJoined = isInPod(shell.place()) || JOINS_STREAMS.test(line);
   // `set -x` writes each command there, with the values of its variables.
   const errors = `${shell.errors().replace(/^\++ .*/gm, '')}\n${(isJoined && SHELL_ERROR.exec(output)?.[0]) || ''}`;
   if (opensEditor(line)) {

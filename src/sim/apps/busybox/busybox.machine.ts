@@ -16,6 +16,7 @@ import { makeDirectory, stat } from '../../sh/files.ts';
 import { redrawPrompt } from '../../sh/interactive/interactive.ts';
 import { pushArgv } from '../../sh/interpreter/frames.ts';
 import { taskRows } from '../../sh/interpreter/process-list.ts';
+import { sessionOf } from '../../sh/session.ts';
 import { END } from '../../sh/streams.ts';
 import { newShellMemory, newTask, type Stream, withName } from '../../sh/task.ts';
 import type { Commands } from '../../sh/tool.ts';
@@ -164,14 +165,15 @@ function backgroundTasks({ tasks }: ContainerShell): ReadonlySet<number> {
   return found;
 }
 
-/** Whether a shell at its prompt or another program waits for input, once everything typed has been read. */
-export function terminalReader(me: ContainerShell): 'shell' | 'program' | undefined {
+/** What waits for input, once everything typed has been read: a shell at its prompt, a shell within an unfinished command, or another program. */
+export function terminalReader(me: ContainerShell): 'shell' | 'unfinished' | 'program' | undefined {
   const input = inputOf(me);
   if (input?.k !== 'terminal' || input.text !== '') return undefined;
   const reader = [...me.tasks.values()].find(({ wait, files }) => wait?.k === 'input' && files[wait.fd] === input);
   if (reader === undefined) return undefined;
   const frame = reader.frames.at(-1);
-  return frame?.k === 'command' && frame.tool === 'sh-inside' ? 'shell' : 'program';
+  if (frame?.k !== 'command' || frame.tool !== 'sh-inside') return 'program';
+  return sessionOf({ task: reader })?.text ? 'unfinished' : 'shell';
 }
 
 /** @param commands  everything that the shell can run */

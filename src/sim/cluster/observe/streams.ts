@@ -10,7 +10,7 @@ import { terminalOn } from '../../linux/container/terminal.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { memoryOf, runs } from './processes.ts';
 
-type InputReader = 'shell' | 'program' | undefined;
+type InputReader = ReturnType<typeof terminalReader>;
 
 /** Whether the server has accepted a watch or a request for logs, even if it has sent nothing yet. */
 export function isAccepted(state: KernelState, call: CallId): boolean {

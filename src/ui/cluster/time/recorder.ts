@@ -18,13 +18,13 @@ export class Recorder {
   /** Adds the line to the history, and runs it. @returns its exit status */
   async record(line: string, shell: TutorShell, run: () => Promise<number>): Promise<number> {
     const command = this.#history.typed(line);
-    const typed = { ...command, prompt: shell.prompt(), pods: randomPodsIn(line, this.#world) };
+    const typed = { ...command, place: shell.place(), pods: randomPodsIn(line, this.#world) };
     this.#lines.set(command, typed);
     const exitCode = await run();
     const isMistyped = shell.kubectlFailure?.()?.source === 'line';
     this.#lines.set(command, {
       ...typed,
-      end: { atUs: this.#world.now, exitCode, prompt: shell.prompt(), isMistyped },
+      end: { atUs: this.#world.now, exitCode, place: shell.place(), isMistyped },
     });
     return exitCode;
   }

@@ -1,6 +1,7 @@
 /** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
 
 import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
+import { isOutermost } from '../../../shell/laptop/place.ts';
 import type { ClockView } from '../../cluster/time/cluster-clock.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { readWord, type WordCommand, wordsOf } from '../core/tutor-words.ts';
@@ -10,7 +11,6 @@ import { commandRunBy } from '../modes/lesson/step.ts';
 import { controlsOf } from '../modes/project/project-view.ts';
 import { endPagedInput, pressInPager, takePaged } from '../prompt/paging.ts';
 import type { Folding } from '../prompt/shell/folding.ts';
-import { continuedPrompt } from '../prompt/shell/place.ts';
 import { type ShellHost, ShellPane } from '../prompt/shell/shell-pane.ts';
 import { saveWords } from '../saving/save-words.ts';
 import type { Replays } from './commands/slowly.ts';
@@ -59,7 +59,7 @@ export function openPrompt(
       tutor.give('answer', typed);
       return true;
     }
-    if (isVisit() && /^(exit|logout)$/.test(typed) && !shell.isNested?.()) {
+    if (isVisit() && /^(exit|logout)$/.test(typed) && isOutermost(shell.place())) {
       tutor.give(policy.isAfterExam ? 'endReview' : 'endLook');
       return true;
     }
@@ -115,7 +115,7 @@ export function openPrompt(
       coach?.watchers.commandBegan(line);
       parts.replays.expectIfStepAsks();
       // A line within an unfinished command does not run.
-      const isRead = pane.terminal.prompt !== continuedPrompt;
+      const isRead = pane.terminal.place.kind !== 'unfinished';
       const { commands, stepIndex } = tutor.state.lesson ?? {};
       const index = isRead ? commandRunBy(tutor.state, line, tutor.cluster.facts) : undefined;
       running = { step: stepIndex, index };

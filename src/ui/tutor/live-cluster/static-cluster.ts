@@ -1,4 +1,5 @@
 /** A `ClusterProvider` in which nothing happens, for the time before the simulator is loaded and for benchmarks. */
+import { laptopPlace } from '../../../shell/laptop/place.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { ClusterView } from '../../cluster/parts-view.ts';
 import { PauseHolders } from '../../cluster/time/pause-holders.ts';
@@ -28,7 +29,7 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     xray: () => undefined,
     inspect: () => undefined,
     subjects: () => [],
-    shell: () => ({ prompt: () => '', run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) }),
+    shell: () => ({ prompt: () => '', place: () => laptopPlace, run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) }),
     pass: () => {},
     setSpeed: () => {},
     step: () => {},

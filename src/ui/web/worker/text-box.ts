@@ -4,7 +4,7 @@ import { applyProblems } from '../../../lessons/run/manifests/refusals.ts';
 import type { Edit, SaveEdited } from '../../../platform/edit.ts';
 import { fileNameOf } from '../../../platform/path.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
-import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { isSameLogin, laptopPlace, type ShellPlace } from '../../../shell/laptop/place.ts';
 import { type Remote, until } from '../../tutor/modes/workspaces/remote.ts';
 import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
 import { openDocument, textToSave } from '../../tutor/prompt/text-editor/document.ts';
@@ -32,8 +32,6 @@ interface OpenFile {
   readonly save: SaveEdited;
   readonly resolve: (text: string | undefined) => void;
 }
-
-const laptopHome = '/root';
 
 /** @param isInProject  a project applies its files itself when the editor closes */
 export function editInTextBox(remote: () => Remote, drafts: Drafts, isInProject: () => boolean): Edit {
@@ -91,8 +89,9 @@ class TextBox {
     const { isYaml, newline, problems, text } = remote.adviseOn(opened);
     const news = this.#expected && isSameFile(path, this.#expected.path) ? this.#expected.news : {};
     this.#expected = undefined;
-    const [machine = ''] = shell.terminal.prompt.split(':', 1);
-    const isOnLaptop = laptopPrompt.startsWith(`${machine}:`) && !/^\s*ssh /.test(remote.typed().at(-1) ?? '');
+    const { place, prompt } = shell.terminal;
+    const machine = place.kind === 'machine' ? `${place.user}@${place.host}` : prompt;
+    const isOnLaptop = isSameLogin(place, laptopPlace) && !/^\s*ssh /.test(remote.typed().at(-1) ?? '');
     const needsApply = isOnLaptop && isManifest(text, path) && !this.#isInProject();
     const editing: Editing = {
       id: news.id ?? ++this.#lastId,
@@ -212,7 +211,7 @@ class TextBox {
     };
     this.#show(editing, { isApplying: true });
     if (await isGone()) return this.#hideUnlessOpen();
-    const path = asTyped(editing.path, terminal.prompt);
+    const path = asTyped(editing.path, terminal.place);
     const line = `kubectl apply -f ${quote(path)}`;
     await this.#remote().type(line);
     // The last output is of another command if one was typed ahead.
@@ -240,8 +239,8 @@ async function exists(shell: ShellPane, path: string): Promise<boolean> {
   return candidates.includes(line.slice(from));
 }
 
-/** @returns the path relative to the folder that the prompt names, if it is below it */
-function asTyped(path: string, prompt: string): string {
-  const folder = `${/:(.*)[$#] $/.exec(prompt)?.[1]?.replace(/^~/, laptopHome)}/`;
-  return path.startsWith(folder) ? path.slice(folder.length).replace(/^-/, './-') : path;
+/** @returns the path relative to the shell's directory, if it is below it */
+function asTyped(path: string, place: ShellPlace): string {
+  if (place.kind !== 'machine' || !path.startsWith(`${place.directory}/`)) return path;
+  return path.slice(place.directory.length + 1).replace(/^-/, './-');
 }

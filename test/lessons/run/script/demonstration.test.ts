@@ -193,14 +193,14 @@ describe('a line without a person', () => {
 
   test.each([
     ['question', 'input'],
-    ['pod', undefined],
-  ])('keeps its last screen, and with the reader %s is stopped: %s', async (reader, stopped) => {
+    ['container', undefined],
+  ])('keeps its last screen, and with the place %s is stopped: %s', async (kind, stopped) => {
     const run = async (_: string, write: Write) => {
       write('first ');
       for (const screen of ['old', 'new']) write(screen, 'redraw');
       return 0;
     };
-    const shell = { run, inputReader: () => reader };
+    const shell = { run, place: () => ({ kind }) };
     expect(await runUnattended({ gateway: alarmClock().gateway, shell } as never, '')).toEqual({
       exitCode: 0,
       output: 'first new',
@@ -211,12 +211,12 @@ describe('a line without a person', () => {
   test.each([
     ['question', 'yes', []],
     ['question', 'kubectl get pods', ['']],
-    ['pod', 'ls -l', []],
-    ['pod', 'kubectl get pods', ['exit', 'exit', 'exit']],
-    [undefined, 'kubectl get pods', []],
-  ])('for the reader %s and the line "%s", is preceded by %j', async (reader, line, expected) => {
+    ['container', 'ls -l', []],
+    ['container', 'kubectl get pods', ['exit', 'exit', 'exit']],
+    ['machine', 'kubectl get pods', []],
+  ])('for the place %s and the line "%s", is preceded by %j', async (kind, line, expected) => {
     const lines: string[] = [];
-    const shell = { run: async (typed: string) => lines.push(typed), inputReader: () => reader };
+    const shell = { run: async (typed: string) => lines.push(typed), place: () => ({ kind }) };
     await leaveInputFor({ gateway: alarmClock().gateway, shell } as never, line);
     expect(lines).toEqual(expected);
   });

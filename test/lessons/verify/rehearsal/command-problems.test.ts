@@ -9,7 +9,7 @@ interface Ended {
   readonly errors?: string;
   /** The statuses of its parts. */
   readonly parts?: number[];
-  readonly reader?: string;
+  readonly kind?: string;
 }
 
 const NOT_FOUND = 'sh: nope: not found';
@@ -27,7 +27,7 @@ test.each<[Ended, string | undefined]>([
   [{ parts: [3], line: 'a || b' }, undefined],
   [{ errors: NOT_FOUND }, `fails: a part of \`a\` fails: ${NOT_FOUND}`],
   [{ output: NOT_FOUND }, undefined],
-  [{ output: NOT_FOUND, reader: 'pod' }, `fails: a part of \`a\` fails: ${NOT_FOUND}`],
+  [{ output: NOT_FOUND, kind: 'container' }, `fails: a part of \`a\` fails: ${NOT_FOUND}`],
   [{ output: NOT_FOUND, line: 'a 2>&1' }, `fails: a part of \`a 2>&1\` fails: ${NOT_FOUND}`],
   [{ stopped: 'input' }, 'endless: `a` asks a question, and waits for an answer'],
   [{ stopped: 'endless', errors: 'waiting' }, 'endless: `a` never ends by itself'],
@@ -37,10 +37,10 @@ test.each<[Ended, string | undefined]>([
   [{ output: KNOWN }, undefined],
   [{ output: KNOWN, exitCode: 64 }, `limit: \`a\` meets a simulator limit: ${KNOWN}`],
   [{ output: 'not simulated: new', line: 'echo not simulated: new' }, undefined],
-])('the command that ends with %j has the problem %j', ({ errors = '', parts = [], reader, ...typed }, expected) => {
+])('the command that ends with %j has the problem %j', ({ errors = '', parts = [], kind, ...typed }, expected) => {
   const shell = {
     errors: () => errors,
-    inputReader: () => reader,
+    place: () => ({ kind }),
     endedCommands: () => parts.map((exitCode) => ({ exitCode })),
   };
   const problem = problemOf(

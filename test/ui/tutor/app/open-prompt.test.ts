@@ -1,6 +1,7 @@
 /** Which lines and keys at the prompt go to the tutor, and what it learns about the others. */
 
 import { expect, test } from 'vitest';
+import { laptopPlace } from '../../../../src/shell/laptop/place.ts';
 import type { TutorShell } from '../../../../src/ui/cluster/tutor-shell.ts';
 import { openPrompt, type PromptParts } from '../../../../src/ui/tutor/app/open-prompt.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
@@ -13,7 +14,7 @@ const entered = (line: string) => ({ type: 'command.entered', line });
 const under = (name: keyof typeof POLICIES) => ({ model: { policy: POLICIES[name] } });
 
 /** Each command takes `ranUs` on the cluster's clock. */
-function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true, prompt = '$ ', ranUs = 0 } = {}) {
+function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true, ranUs = 0 } = {}) {
   let atUs = 5_000_000;
   const { calls, tutor } = stubTutor((spy) => ({
     state: { lesson },
@@ -38,7 +39,8 @@ function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true,
     hasPager: () => tutor.view.hasPager === true && !tutor.options.isAuto,
     replays: { expectIfStepAsks: () => {}, playIfExpected: () => {} } as never,
   };
-  const pane = openPrompt(tutor, parts, { prompt: () => prompt, isNested: () => isNested, run, complete }, []);
+  const place = () => ({ ...laptopPlace, isNested });
+  const pane = openPrompt(tutor, parts, { prompt: () => '$ ', place, run, complete }, []);
   Object.assign(tutor, { shell: pane });
   const enter = async (line: string) => {
     pane.submit(line);
@@ -73,7 +75,7 @@ test.each<[string, Parts, unknown[]]>([
 test('exit first leaves a nested shell, and a line within a command is not taken for that of the step', async () => {
   expect(await open(() => under('review'), { isNested: true }).enter('exit')).toEqual([entered('exit'), 'run exit']);
   const { enter, pane } = open(() => ({}));
-  pane.terminal.prompt = '> ';
+  pane.terminal.place = { kind: 'unfinished', isInPod: false };
   expect(await enter('kubectl get pods')).toEqual([entered(''), 'run kubectl get pods']);
 });
 

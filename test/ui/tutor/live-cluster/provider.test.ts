@@ -1,5 +1,7 @@
 /** A running cluster as the screens see it: its view, its history, and what the tutor may do to it. */
+
 import { describe, expect, test } from 'vitest';
+import { laptopPlace } from '../../../../src/shell/laptop/place.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
@@ -265,7 +267,7 @@ test('a command waits for the boot, and only bare machines suggest kubeadm', asy
   const shellOf = (name: 'bare' | 'single', more = {}) =>
     new WorldProvider({
       ...{ world: createWorld(NAMED_CLUSTERS[name], 1), speed: 1, earliestUs: 0, ...more },
-      openShell: () => ({ prompt: () => '', run: async () => 0 }) as never,
+      openShell: () => ({ place: () => laptopPlace, run: async () => 0 }) as never,
     }).shell();
   const shells = [
     shellOf('single'),

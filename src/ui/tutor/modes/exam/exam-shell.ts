@@ -1,5 +1,6 @@
 /** Adds the command `exam` to the shell of a task. */
 
+import { isOutermost } from '../../../../shell/laptop/place.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { ExamChannel } from './exam.machine.ts';
 import type { ExamView } from './exam-view.ts';
@@ -13,7 +14,7 @@ export function withExamCommand(shell: TutorShell, tutor: ExamChannel, onCommand
   return {
     ...shell,
     async run(line, write, signal) {
-      const word = examWordOf(line, shell.isNested?.() !== true && shell.prompt() !== '> ');
+      const word = examWordOf(line, isOutermost(shell.place()));
       const isConfirmed = hasAskedToEnd;
       hasAskedToEnd = word === 'end';
       if (word === undefined) return shell.run(line, write, signal).finally(onCommand);

@@ -5,7 +5,7 @@ import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
 import type { CommonModel, CommonState } from '../../core/common-state.ts';
-import { placeOf, wayTo } from '../../prompt/shell/place.ts';
+import { wayTo } from '../../prompt/shell/place.ts';
 import type { TerminalState } from '../../prompt/shell/shell-pane.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import type { Onward, TextPageView } from '../course/text-page.ts';
@@ -128,7 +128,7 @@ export function commandOnOffer({ cluster, lesson, screen, state, terminal }: Les
     const index = dueCommand(state) ?? -1;
     const command = lesson?.commands[index];
     if (command === undefined || command === 'exit' || isSlowly(command) || !terminal || !cluster.facts) return command;
-    return wayTo(lesson?.hosts?.[index], placeOf(terminal.prompt, cluster.facts.machines())) ?? command;
+    return wayTo(lesson?.hosts?.[index], terminal.place) ?? command;
   }
   const isFirst = screen === 'sandbox' && terminal?.lastOutput === undefined;
   return isFirst ? (cluster.shell().firstCommand ?? 'kubectl get nodes') : undefined;

@@ -336,7 +336,7 @@ function shellOfShownCluster(run: LessonRun): TutorShell {
   const shell = () => run.cluster.shell();
   return {
     prompt: () => shell().prompt(),
-    isNested: () => shell().isNested?.() === true,
+    place: () => shell().place(),
     kubectlFailure: () => shell().kubectlFailure?.(),
     run: (...command) => shell().run(...command),
     complete: (...line) => shell().complete(...line),

@@ -1,9 +1,10 @@
 /** The facts with which the coach compares a line, and which of them a remark may reveal. */
+import type { ShellPlace } from '../../../../shell/laptop/place.ts';
 import type { KubectlFailure } from '../../../../sim/k8s/kubectl/client.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';
 import type { OverwrittenFile } from '../overwritten.ts';
-import { HOME, type Place } from '../shell/place.ts';
+import { HOME } from '../shell/place.ts';
 import type { correctionsEnglish } from './correction-words-en.ts';
 
 export interface Evidence {
@@ -13,7 +14,7 @@ export interface Evidence {
   readonly hasFailed: boolean;
   readonly kubectlFailure?: KubectlFailure | undefined;
   /** Where the line was typed. */
-  readonly place: Place;
+  readonly place: ShellPlace;
   readonly cluster: ClusterFacts;
   /** The learner is to find a cause, so no remark may say where an object is, or of which kind. */
   readonly isSecret: boolean;
@@ -55,9 +56,9 @@ export function namesIn(text: string): string[] {
 }
 
 /** @returns the absolute path of a file that the line names; undefined in a container */
-export function pathOf(place: Place, file: string): string | undefined {
+export function pathOf(place: ShellPlace, file: string): string | undefined {
   if (place.kind !== 'machine') return undefined;
-  return resolvePath(place.directory.replace(/^~/, HOME), file.replace(/^~/, HOME));
+  return resolvePath(place.directory, file.replace(/^~/, HOME));
 }
 
 export function contentOf({ cluster, place }: Evidence, file: string): string | undefined {

@@ -72,7 +72,7 @@ export function aboutEmptied({ corrections, hasFailed, past }: Evidence): string
 export function aboutUnapplied({ corrections, past, place }: Evidence): Advice | undefined {
   const path = past.unapplied.at(-1);
   if (path === undefined || place.kind !== 'machine' || place.host !== LAPTOP) return undefined;
-  const file = path.replace(`${HOME}/`, place.directory === '~' ? '' : '~/');
+  const file = path.replace(`${HOME}/`, place.directory === HOME ? '' : '~/');
   const line = `kubectl apply -f ${file}`;
   const reminder = supplying(corrections.notApplied, file, line);
   // If kubectl refuses the file, the learner still has to see that error.

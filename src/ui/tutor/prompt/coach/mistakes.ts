@@ -3,7 +3,7 @@
 import { nearest } from '../../../../lessons/texts/nearest.ts';
 import { readWord, wordsOf } from '../../core/tutor-words.ts';
 import { lessonIdIn } from '../learn-command.ts';
-import { LAPTOP, targetOf } from '../shell/place.ts';
+import { HOME, LAPTOP, targetOf } from '../shell/place.ts';
 import { shellWords } from '../shell/words.ts';
 import { joined, type Remark, supplying } from './advice.ts';
 import { code, contentOf, mayName } from './evidence.ts';
@@ -150,7 +150,7 @@ export function wrongShell(situation: Situation): Remark | undefined {
   if (file !== undefined && command.includes(file)) {
     if (host === LAPTOP && /^\/(etc\/(kubernetes|cni)|var\/lib\/(kubelet|etcd)|var\/log\/pods)/.test(file))
       return supplying(words.fileOnNode, forms.ssh);
-    const isAtHome = host === LAPTOP && place.kind === 'machine' && place.directory === '~';
+    const isAtHome = host === LAPTOP && place.kind === 'machine' && place.directory === HOME;
     if (!isAtHome && cluster.file(LAPTOP, `/root/${file.replace(/^\.\//, '')}`) !== undefined)
       return host === LAPTOP ? words.fileAtHome(code(file)) : words.fileOnLaptop(code(file));
   }

@@ -2,6 +2,7 @@
 
 import { InputError } from '../../../../platform/input-error.ts';
 import { laptopPrompt } from '../../../../shell/laptop/machine/laptop-prompt.ts';
+import { laptopPlace } from '../../../../shell/laptop/place.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 
 /** Load the shell in the background after this delay, so that loading does not block the first keys. */
@@ -29,9 +30,8 @@ export function laptopShell(load: () => Promise<Shell>): TutorShell {
   );
   return {
     prompt: () => shell?.prompt() ?? laptopPrompt,
-    isNested: () => shell?.isNested?.() === true,
+    place: () => shell?.place() ?? laptopPlace,
     outlook: () => shell?.outlook?.() ?? 'ends',
-    inputReader: () => shell?.inputReader?.(),
     kubectlFailure: () => shell?.kubectlFailure?.(),
     whyOrigin: () => shell?.whyOrigin?.(),
     run: (line, write, signal) =>

@@ -1,11 +1,11 @@
 /** Commands of several lines in the shell's output. As in bash, each further line stands behind the prompt `> `. */
 
 import { clip, wrap } from '../../../words/line.ts';
-import { continuedPrompt } from './place.ts';
 import type { Note } from './scrollback.ts';
 
 type Line = Note | string;
 
+const continuedPrompt = '> ';
 /** A line that begins with the prompt of a shell. */
 export const shellLine = /^([\w@.-]+:\S*|\/\S* )[$#] /;
 

@@ -1,6 +1,7 @@
 /** Handles keys in the shell pane: editing, running, completing and interrupting commands. Output is added to the scrollback as it arrives. */
 
 import { CLEAR_SCREEN } from '../../../../shell/laptop/clean-text.ts';
+import { isAtShell, isOutermost, isSameLogin, isSamePlace, type ShellPlace } from '../../../../shell/laptop/place.ts';
 import type { KubectlFailure } from '../../../../sim/k8s/kubectl/client.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { PagedPiece } from '../../../../sim/lib/linux/paged-output.ts';
@@ -12,7 +13,6 @@ import { type CompletionMenu, withCandidates, withNextCandidate } from './comple
 import { type Choices, choicesAfter } from './composing.ts';
 import { createEditor, type Editor, insert, pressKey, remember, rememberMore } from './line-editor.ts';
 import { withContinuedPrompts } from './long-commands.ts';
-import { continuedPrompt as continued, shellPrompt } from './place.ts';
 import {
   addNote,
   clear,
@@ -39,8 +39,9 @@ const longMs = 1_500;
 export interface TerminalState {
   readonly scrollback: Scrollback;
   editor: Editor;
-  /** The prompt changes with the directory and the host. */
+  /** While a command runs, the prompt and the place are those at which it was typed. */
   prompt: string;
+  place: ShellPlace;
   /** True while a command runs; then no prompt is shown. */
   isBusy: boolean;
   /** The command has been running for a while: show how to stop it. */
@@ -58,8 +59,8 @@ export interface TerminalState {
 
 export interface EndedLine {
   readonly line: string;
-  /** The prompt at which it was typed. */
-  readonly prompt: string;
+  /** Where it was typed. */
+  readonly place: ShellPlace;
   /** Without colours. */
   readonly output: string;
   readonly exitCode: number;
@@ -100,8 +101,8 @@ export class ShellPane {
   readonly terminal: TerminalState;
   readonly #shell: TutorShell;
   readonly #host: ShellHost;
-  /** The prompt of the outermost shell. */
-  readonly #homePrompt: string;
+  /** Where the shell was when the pane was opened. */
+  readonly #home: ShellPlace;
   #running: AbortController | undefined;
   /** Set while a completion is under way. */
   #stopCompleting: (() => void) | undefined;
@@ -114,11 +115,12 @@ export class ShellPane {
   constructor(shell: TutorShell, history: readonly string[], host: ShellHost) {
     this.#shell = shell;
     this.#host = host;
-    this.#homePrompt = shell.prompt();
+    this.#home = shell.place();
     this.terminal = {
       scrollback: createScrollback(),
       editor: createEditor(history),
-      prompt: this.#homePrompt,
+      prompt: shell.prompt(),
+      place: this.#home,
       isBusy: false,
     };
     if (host.firstLine) this.#write(`${host.firstLine}\n`);
@@ -142,7 +144,7 @@ export class ShellPane {
 
   /** False on another machine, in a container or a program, and within an unfinished command. */
   get isAtHome(): boolean {
-    return this.#isAtShell && this.#isOnHomeMachine;
+    return isSameLogin(this.terminal.place, this.#home);
   }
 
   /** @returns false if the shell does not use the key */
@@ -215,7 +217,7 @@ export class ShellPane {
   async complete(line: string, cursor: number): ReturnType<TutorShell['complete']> {
     const found = await this.#shell.complete(line, cursor);
     const typed = line.slice(0, cursor).trimStart();
-    const words = this.#isAtShell && /^\S+$/.test(typed) ? this.#host.words(typed) : [];
+    const words = isAtShell(this.terminal.place) && /^\S+$/.test(typed) ? this.#host.words(typed) : [];
     if (words.length === 0) return found;
     return { from: cursor - typed.length, candidates: [...new Set([...words, ...found.candidates])] };
   }
@@ -261,7 +263,7 @@ export class ShellPane {
 
   /** Discards an unfinished command, or interrupts a program that reads input. Resolves when the prompt is up to date. */
   async cancelInput(): Promise<void> {
-    if (this.terminal.prompt === this.#homePrompt) return;
+    if (isSamePlace(this.terminal.place, this.#home)) return;
     await this.#shell.run('', () => {}, AbortSignal.abort());
     this.showPrompt();
   }
@@ -269,20 +271,12 @@ export class ShellPane {
   /** Call when the shell has moved to another place without a command. */
   showPrompt(): void {
     this.terminal.prompt = this.#shell.prompt();
+    this.terminal.place = this.#shell.place();
     this.#host.onChange();
   }
 
   get #isFree(): boolean {
     return !this.terminal.isBusy && !this.#stopCompleting;
-  }
-
-  /** False at the prompt of a program, and within an unfinished command. */
-  get #isAtShell(): boolean {
-    return this.terminal.prompt === this.#homePrompt || shellPrompt.test(this.terminal.prompt);
-  }
-
-  get #isOnHomeMachine(): boolean {
-    return userAndHostOf(this.terminal.prompt) === userAndHostOf(this.#homePrompt);
   }
 
   #makeWay(): void {
@@ -334,30 +328,30 @@ export class ShellPane {
   }
 
   #discardLine(line: string): void {
-    const { prompt, scrollback } = this.terminal;
+    const { place, prompt, scrollback } = this.terminal;
     const { howToQuit, interrupted } = shellWords[this.#host.language()];
     print(scrollback, `${prompt}${withContinuedPrompts(line)}${interrupted}\n`);
-    if (line === '' && prompt === this.#homePrompt) this.tell({ tone: 'info', markdown: howToQuit });
+    if (line === '' && isSamePlace(place, this.#home)) this.tell({ tone: 'info', markdown: howToQuit });
     void this.cancelInput();
   }
 
   #submitLine(): void {
     const { terminal } = this;
-    const { editor, prompt } = terminal;
+    const { editor, place, prompt } = terminal;
     const { line } = editor;
     // A digit or a word of the tutor leaves no line in the output; an answer is not worth recalling either.
     terminal.editor =
-      prompt === continued ? rememberMore(editor, line) : remember(editor, /^\s*\d\s*$/.test(line) ? '' : line);
+      place.kind === 'unfinished' ? rememberMore(editor, line) : remember(editor, /^\s*\d\s*$/.test(line) ? '' : line);
     markEntered(terminal.scrollback);
-    if (this.#isAtShell && this.#host.obey(line)) return;
+    if (isAtShell(place) && this.#host.obey(line)) return;
     printCommand(terminal.scrollback, prompt + withContinuedPrompts(line));
-    if (line.trim() !== '' || !this.#isOnHomeMachine) void this.#run(line);
+    if (line.trim() !== '' || !this.isAtHome) void this.#run(line);
   }
 
   /** As in bash, Ctrl-D ends the innermost level: a here-document, a nested shell or an ssh login. */
   #endInput(): void {
-    if (this.terminal.prompt === continued) void this.cancelInput();
-    else if (this.#shell.isNested?.() || !this.#isOnHomeMachine) void this.#run('exit');
+    if (this.terminal.place.kind === 'unfinished') void this.cancelInput();
+    else if (!isOutermost(this.terminal.place)) void this.#run('exit');
     else this.#host.onLeave();
   }
 
@@ -383,13 +377,13 @@ export class ShellPane {
 
   async #run(line: string): Promise<void> {
     const { terminal } = this;
-    const { prompt } = terminal;
+    const { place } = terminal;
     const host = this.#host;
     this.#running = new AbortController();
     const { signal } = this.#running;
     terminal.isBusy = true;
     terminal.lastOutput = '';
-    terminal.unfinished = prompt === continued ? `${terminal.unfinished}\n${line}` : line;
+    terminal.unfinished = place.kind === 'unfinished' ? `${terminal.unfinished}\n${line}` : line;
     const longer = setTimeout(() => {
       terminal.isWaiting = true;
       this.#makeWay();
@@ -398,7 +392,7 @@ export class ShellPane {
     host.onRun(line);
     let exitCode = 0;
     try {
-      const commands = this.#isAtShell ? commandsOfLine(line, host.available?.()) : [line];
+      const commands = isAtShell(place) ? commandsOfLine(line, host.available?.()) : [line];
       for (const command of commands) {
         if (commands.length === 1 || !host.obey(command))
           exitCode = await this.#shell.run(command, (output, how) => this.#takeOutput(output, how), signal);
@@ -415,9 +409,10 @@ export class ShellPane {
     const isTouched = this.#isForUser;
     this.#isForUser = false;
     terminal.prompt = this.#shell.prompt();
+    terminal.place = this.#shell.place();
     host.onEnd({
       line,
-      prompt,
+      place,
       output: terminal.lastOutput,
       exitCode,
       kubectlFailure: this.#shell.kubectlFailure?.(),
@@ -434,9 +429,4 @@ export class ShellPane {
     } else if (how && this.#host.page?.(how)) this.#host.onChange();
     else if (output !== '') this.addOutput(output);
   }
-}
-
-/** @returns the `user@host` part of a prompt */
-function userAndHostOf(prompt: string): string {
-  return prompt.split(':', 1)[0] ?? '';
 }

@@ -1,5 +1,7 @@
 /** The command `exam`, and the sentences about an exam. */
+
 import { expect, test } from 'vitest';
+import { laptopPlace } from '../../../../../src/shell/laptop/place.ts';
 import { withExamCommand } from '../../../../../src/ui/tutor/modes/exam/exam-shell.ts';
 import {
   describeExamNotice,
@@ -31,7 +33,7 @@ test.each([
 async function effectsOf(lines: readonly string[], shellFields: object = {}, hasExam = true): Promise<unknown[]> {
   const effects: unknown[] = [];
   const tasks = [{ isBegun: true, isFlagged: true }, { isBegun: true }, {}];
-  const shell = { prompt: () => '$ ', run: async (line: string) => effects.push(`runs ${line}`), ...shellFields };
+  const shell = { place: () => laptopPlace, run: async (line: string) => effects.push(`runs ${line}`), ...shellFields };
   const state = { language: 'en', exam: { page: 1 } };
   const tutor = {
     state,
@@ -74,8 +76,8 @@ test.each<[string[], unknown[]]>([
 });
 
 test('exit belongs to a nested shell and to an unfinished line, and the words do nothing after the exam', async () => {
-  for (const shell of [{ isNested: () => true }, { prompt: () => '> ' }])
-    expect(await effectsOf(['exit'], shell)).toEqual(['runs exit', 'saves']);
+  for (const place of [{ ...laptopPlace, isNested: true }, { kind: 'unfinished' }])
+    expect(await effectsOf(['exit'], { place: () => place })).toEqual(['runs exit', 'saves']);
   expect(await effectsOf(['next'], {}, false)).toEqual([]);
 });
 

@@ -12,6 +12,7 @@ import {
   needsOnlyTime,
 } from '../../../../../src/ui/tutor/modes/lesson/step.ts';
 import type { LessonView } from '../../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
+import { placeAt } from '../../../../support/shell-place.ts';
 import { fakeLesson, fakeProvider } from '../../../ink/fake-cluster.ts';
 import { inProject } from './in-mode.ts';
 import { remarked } from './remarks.ts';
@@ -96,7 +97,7 @@ test.each([
       state,
       lesson: state.lesson,
       cluster,
-      terminal: { prompt: `root@${place}:~$ ` },
+      terminal: { place: placeAt(`root@${place}:~$ `) },
     } as never),
   ).toBe(line);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { laptopPlace } from '../../../../../src/shell/laptop/place.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { nextActionOf } from '../../../../../src/ui/tutor/app/views/next-action.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
@@ -22,7 +23,7 @@ const text = textFor('en');
 const words = text.prompt;
 const enter = (label: string, more = {}) => ({ kind: 'enter', label, ...more });
 const advice = (markdown: string) => ({ kind: 'advice', markdown });
-const typing = (line: string) => ({ terminal: { prompt: 'root@laptop:~$ ', editor: { line } } });
+const typing = (line: string) => ({ terminal: { place: laptopPlace, editor: { line } } });
 const reading = (more: object) => ({ reading: { ...NO_LESSON.reading, ...more } });
 const following = (id: string, more = {}) => ({ following: { id, title: 'Next', ...more } });
 function exercise(mode: 'exercise' | 'placement' = 'exercise', result?: object) {

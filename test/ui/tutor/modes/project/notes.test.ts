@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import type { Project, Stage, StageResult } from '../../../../../src/lessons/format/lesson/project.ts';
 import type { BackgroundListeners } from '../../../../../src/lessons/projects/outside-command.ts';
 import type { ScriptLogEntry } from '../../../../../src/shell/laptop/background/script-log.ts';
+import { laptopPlace } from '../../../../../src/shell/laptop/place.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
 import { adviceOfMode, decliningWordOf } from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';
@@ -237,7 +238,7 @@ test.each<[keyof ReturnType<typeof projectCommands>, Record<string, unknown>, st
 ])('%s with %j makes the calls %j and prints %j', (name, given, calls, printed) => {
   const made: string[] = [];
   const note = (call: string) => void made.push(call);
-  const terminal = { prompt: '$ ', scrollback: createScrollback(), ...given };
+  const terminal = { prompt: '$ ', place: laptopPlace, scrollback: createScrollback(), ...given };
   const project = {
     try: ({ picture }: { picture?: object }) => note(picture ? 'try with a picture' : 'try'),
     look: () => note('look'),

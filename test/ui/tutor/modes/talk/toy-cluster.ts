@@ -1,9 +1,11 @@
 /** A cluster that only counts its time and its commands, with a shell pane. The timers are fake until the test ends. */
+
 import { vi } from 'vitest';
 import type { TutorShell } from '../../../../../src/ui/cluster/tutor-shell.ts';
 import type { WorldProvider } from '../../../../../src/ui/tutor/live-cluster/provider.ts';
 import { type ShellHost, ShellPane } from '../../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { fakeTimers } from '../../../../support/fake-timers.ts';
+import { placeAt } from '../../../../support/shell-place.ts';
 
 const nothing = () => {};
 
@@ -21,7 +23,7 @@ export function toyCluster() {
   const shell = {
     prompt: () => `${place.host}:${place.folder}$ `,
     outlook: () => place.outlook,
-    inputReader: () => (place.host === 'pod' ? 'pod' : undefined),
+    place: () => placeAt(`root@${place.host}:${place.folder}# `),
     async run(line: string, write: (text: string) => void, signal: AbortSignal) {
       const [program, word] = line.split(' ');
       if (signal.aborted) return 130;

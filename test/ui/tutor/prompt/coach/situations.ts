@@ -10,7 +10,7 @@ import { namesIn, type Task } from '../../../../../src/ui/tutor/prompt/coach/evi
 import { remarkOn } from '../../../../../src/ui/tutor/prompt/coach/mistakes.ts';
 import type { Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
 import { corrections } from '../../../../../src/ui/tutor/prompt/coach/words.ts';
-import { placeOf } from '../../../../../src/ui/tutor/prompt/shell/place.ts';
+import { placeAt } from '../../../../support/shell-place.ts';
 
 const machines = ['laptop', 'cp-1', 'node-1'];
 
@@ -59,7 +59,7 @@ export function clusterWith(more: Readonly<Record<string, string>> = {}): Cluste
   };
 }
 
-export const at = (prompt: string) => ({ place: placeOf(prompt, machines) });
+export const at = (prompt: string) => ({ place: placeAt(prompt) });
 
 export function task(text: string, more: Partial<Task> = {}): Task {
   return { words: new Set(namesIn(text)), offered: [], solution: [], isSearch: false, ...more };

@@ -1,7 +1,9 @@
 /** Where the shell is, and what it waits for. */
+
 import { expect, test } from 'vitest';
 import { openingIn } from '../../../../../src/ui/tutor/prompt/coach/open-input.ts';
-import { hostAfter, placeOf, wayTo } from '../../../../../src/ui/tutor/prompt/shell/place.ts';
+import { hostAfter, wayTo } from '../../../../../src/ui/tutor/prompt/shell/place.ts';
+import { placeAt } from '../../../../support/shell-place.ts';
 
 test.each([
   ['me@laptop:~$ ', 'machine', 'ssh cp-1'],
@@ -10,7 +12,7 @@ test.each([
   ['root@web:/# ', 'container', 'exit'],
   ['db=# ', 'program', undefined],
 ])('%j is the prompt of a %s, and the way to cp-1 begins with %s', (prompt, kind, way) => {
-  const place = placeOf(prompt, ['cp-1', 'node-1']);
+  const place = placeAt(prompt);
   expect([place.kind, wayTo('cp-1', place)]).toEqual([kind, way]);
 });
 

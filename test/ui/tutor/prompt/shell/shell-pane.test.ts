@@ -1,4 +1,5 @@
 /** The pane without a screen, on a shell that only records its lines. */
+
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { InputError } from '../../../../../src/platform/input-error.ts';
 import { CLEAR_SCREEN } from '../../../../../src/shell/laptop/clean-text.ts';
@@ -13,6 +14,7 @@ import {
   ShellPane,
 } from '../../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { shellWords } from '../../../../../src/ui/tutor/prompt/shell/words.ts';
+import { placeAt } from '../../../../support/shell-place.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -27,6 +29,7 @@ function open(changes: Partial<TutorShell> = {}, host: Partial<ShellHost> = {}) 
   let prompt = home;
   const shell: TutorShell = {
     prompt: () => prompt,
+    place: () => placeAt(prompt),
     async run(line, _write, signal) {
       calls.push(signal.aborted ? 'cancel' : `run ${line}`);
       if (line === 'wait') await new Promise((end) => signal.addEventListener('abort', end));
@@ -73,11 +76,11 @@ test.each([
   [home, false, true, 'leave'],
   [home, true, true, 'run exit'],
   ['me@laptop:/tmp$ ', false, true, 'leave'],
-  ['root@node-1:~# ', false, false, 'run exit'],
+  ['root@node-1:~# ', true, false, 'run exit'],
   ['> ', false, false, 'cancel'],
 ])('at %j (nested: %s, at home: %s), Ctrl-D means %s', (prompt, isNested, isAtHome, call) => {
-  const { calls, moveTo, pane, press } = open({ isNested: () => isNested });
-  moveTo(prompt);
+  const { calls, pane, press } = open();
+  pane.terminal.place = Object.assign(placeAt(prompt), { isNested });
   press('ctrl+d');
   expect([pane.isAtHome, calls]).toEqual([isAtHome, [call]]);
 });
@@ -248,7 +251,7 @@ test.each([
 test("the laptop's shell answers before it is loaded, and loads itself once", async () => {
   const loaded = {
     prompt: () => '> ',
-    isNested: () => true,
+    place: () => placeAt('> '),
     outlook: () => 'endless' as const,
     run: async () => 3,
     complete: async () => ({ from: 1, candidates: ['a'] }),
@@ -256,10 +259,10 @@ test("the laptop's shell answers before it is loaded, and loads itself once", as
   };
   const load = vi.fn(async () => loaded);
   const shell = laptopShell(load);
-  const answers = () => [shell.prompt(), shell.isNested?.(), shell.outlook?.()];
-  expect(answers()).toEqual([laptopPrompt, false, 'ends']);
+  const answers = () => [shell.prompt(), shell.place().kind, shell.outlook?.()];
+  expect(answers()).toEqual([laptopPrompt, 'machine', 'ends']);
   await pass(400);
-  expect(answers()).toEqual(['> ', true, 'endless']);
+  expect(answers()).toEqual(['> ', 'unfinished', 'endless']);
   expect(await shell.run('x', () => {}, AbortSignal.abort())).toBe(3);
   expect([load.mock.calls.length, loaded.warmUp.mock.calls.length]).toEqual([1, 1]);
 });

@@ -2,6 +2,7 @@
 
 import { type Watcher, Watchers } from '../../../../../lessons/run/watchers.ts';
 import { HOME } from '../../../../../shell/laptop/home/real-files.ts';
+import { isAtShell } from '../../../../../shell/laptop/place.ts';
 import { baseName } from '../../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../../cluster/cluster-facts.ts';
 import { cells } from '../../../../words/line.ts';
@@ -32,7 +33,7 @@ import { aboutPlainWords, isSentence, meaningIn } from '../../../prompt/coach/pl
 import { ShellPast } from '../../../prompt/coach/shell-past.ts';
 import type { Explanation, Situation } from '../../../prompt/coach/situation.ts';
 import { coachWords, corrections } from '../../../prompt/coach/words.ts';
-import { continuedPrompt, placeOf, shellPrompt, wayTo } from '../../../prompt/shell/place.ts';
+import { wayTo } from '../../../prompt/shell/place.ts';
 import type { EndedLine, ShellPane } from '../../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../../prompt/text-editor/document.ts';
 import { knownLessons } from '../../course/known-lessons.ts';
@@ -162,7 +163,7 @@ export class Coach implements Watcher<CoachedLine> {
     const isMisplaced = index !== undefined && wayTo(hosts[index], place) !== undefined;
     const isOwn = !isOffered || isMisplaced;
     const accident = isOwn ? undefined : accidentOf(situation, memory, cluster.clock().atUs);
-    const isOpen = shell.terminal.prompt === continuedPrompt;
+    const isOpen = shell.terminal.place.kind === 'unfinished';
     const isAstray = (hasFailed || isOpen) && isOwn;
     if (index !== undefined && (isAstray || accident !== undefined)) tutor.send({ type: 'command.failed', index });
     // Verdicts come first, and the room for a remark depends on them.
@@ -173,9 +174,9 @@ export class Coach implements Watcher<CoachedLine> {
 
     if (/ created$/m.test(output)) memory.createdAtUs = cluster.clock().atUs;
     if (!isOffered) memory.deleted.push(...deletionsIn(output));
-    const isUnread = isOpen || (place.kind === 'program' && ended.prompt !== continuedPrompt);
+    const isUnread = isOpen || place.kind === 'program' || place.kind === 'question';
     const remark = isUnread
-      ? this.#aboutUnread(situation, ended, shell)
+      ? this.#aboutUnread(situation, isOpen)
       : (accident ?? (isOwn ? this.#aboutOwn(situation, memory) : undefined));
     this.#refusedFile = refusedFileOf(situation) ?? this.#refusedFile;
     memory.past.addOutput(output, line);
@@ -322,21 +323,20 @@ export class Coach implements Watcher<CoachedLine> {
   }
 
   /** @returns the remark on a line that bash has not run, because it belongs to an unfinished command or to a program */
-  #aboutUnread(situation: Situation, { prompt }: EndedLine, shell: ShellPane): Remark | undefined {
+  #aboutUnread(situation: Situation, isOpen: boolean): Remark | undefined {
     const tutor = this.#tutor;
-    const { language, line } = situation;
-    if (shellPrompt.test(prompt) && !this.#hasToDoLine) return wayOutOf(tutor.model())?.markdown;
-    if (shellPrompt.test(prompt)) return isSentence(line) ? aboutPlainWords(situation) : undefined;
+    const { language, line, place } = situation;
+    if (isAtShell(place) && !this.#hasToDoLine) return wayOutOf(tutor.model())?.markdown;
+    if (isAtShell(place)) return isSentence(line) ? aboutPlainWords(situation) : undefined;
     const word = readWord(line)?.word;
     const words = coachWords[language];
     const namesHintWord = word?.command === 'hint';
     // A program has its own `help` and `quit`, and a here-document may hold any word.
-    if (prompt !== continuedPrompt)
+    if (place.kind !== 'unfinished')
       return word && !word.takes && !/^(help|quit)$/.test(line)
         ? { markdown: words.notForProgram(code(line)), namesHintWord }
         : undefined;
     const isAnswer = /^\d$/.test(line) && isUnanswered(tutor.state.lesson);
-    const isOpen = shell.terminal.prompt === continuedPrompt;
     return isOpen && (word || isAnswer || line === 'exit')
       ? { markdown: words.swallowed(code(line)), namesHintWord }
       : undefined;
@@ -355,9 +355,8 @@ function situationOf(
   cluster: ClusterFacts,
   memory: Memory,
 ): Situation {
-  const { exitCode, line, output, prompt } = ended;
+  const { exitCode, line, output, place } = ended;
   const { lesson, policy, state } = model;
-  const place = placeOf(prompt, cluster.machines());
   const start =
     output.length > longestOutput ? `${output.slice(0, longestOutput)}${output.slice(-longestLine)}` : output;
   const isSecret = lesson?.isSecret === true;

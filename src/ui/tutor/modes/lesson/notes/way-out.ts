@@ -1,8 +1,8 @@
 /** The text above the prompt while the tutor's words and Enter do not reach the tutor. */
 
+import { isAtShell } from '../../../../../shell/laptop/place.ts';
 import { openingIn } from '../../../prompt/coach/open-input.ts';
 import { coachWords } from '../../../prompt/coach/words.ts';
-import { continuedPrompt, shellPrompt } from '../../../prompt/shell/place.ts';
 import type { LessonModel } from '../step.ts';
 
 export interface WayOut {
@@ -23,8 +23,8 @@ export function wayOutOf({ overlay, policy, state, terminal }: LessonModel): Way
     key,
   });
   if (terminal.isBusy) return terminal.isWaiting ? way(words.running, words.stop) : undefined;
-  if (shellPrompt.test(terminal.prompt)) return undefined;
-  if (terminal.prompt !== continuedPrompt) return way(words.reading, words.leave, 'ctrl+d');
+  if (isAtShell(terminal.place)) return undefined;
+  if (terminal.place.kind !== 'unfinished') return way(words.reading, words.leave, 'ctrl+d');
   const opening = openingIn(terminal.unfinished ?? '');
   const sign = 'sign' in opening ? `\`\` ${opening.sign} \`\`` : '';
   return way(`${words.open[opening.kind](sign)} **${words.cancels}**`, words.cancel);

@@ -1,4 +1,5 @@
 /** Remembers the cluster and the output at the end of each beat, and returns to them. */
+import { isInput } from '../../../../../shell/laptop/place.ts';
 import type { World } from '../../../../../sim/cluster/world.ts';
 import type { Moment } from '../../../../cluster/time/history-view.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
@@ -46,7 +47,7 @@ export function createBookmarks(
   saved: Progress['bookmarks'],
 ): Bookmarks {
   const { world } = cluster;
-  const isInProgram = () => cluster.shell().inputReader?.() !== undefined;
+  const isInProgram = () => isInput(cluster.shell().place());
   const now = (): Bookmark => ({
     isInProgram: isInProgram(),
     ...cluster.moment(),

@@ -6,6 +6,7 @@ import { playLines } from '../../../../../lessons/run/script/play-step.ts';
 import { leaveInputFor, runUnattended, STOPPED_MARK } from '../../../../../lessons/run/script/unattended.ts';
 import { limitEndless } from '../../../../../lessons/start/time-limit.ts';
 import { nextTurn } from '../../../../../platform/next-turn.ts';
+import { isInput } from '../../../../../shell/laptop/place.ts';
 import type { Outlook } from '../../../../../sim/lib/linux/outlook.ts';
 import { SECOND } from '../../../../../sim/lib/units.ts';
 import { readWord } from '../../../core/tutor-words.ts';
@@ -48,7 +49,7 @@ export async function perform(workspace: Workspace, beat: Beat, take: Take, isSe
   const isCommand = beat.kind === 'command';
   const isReached = await playLines(cluster.world, linesOf(beat), state, {
     async type(line, pauseSeconds) {
-      if (cluster.shell().inputReader?.()) await leaveInput(workspace, line);
+      if (isInput(cluster.shell().place())) await leaveInput(workspace, line);
       await (isSeen && isCommand ? typeAndRun(workspace, line, take) : runUnseen(workspace, line, take, isCommand));
       if (pauseSeconds > 0) await pass(cluster, take, pauseSeconds * SECOND, 2);
     },
@@ -139,6 +140,7 @@ export async function runUnseen(workspace: Workspace, line: string, take: Take, 
   cluster.setPaused(true);
   freshLine(terminal.scrollback);
   terminal.prompt = shell.prompt();
+  terminal.place = shell.place();
   take.signal.throwIfAborted();
 }
 

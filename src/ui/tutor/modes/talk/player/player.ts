@@ -2,7 +2,9 @@
  * Moves the cluster and the shell through the beats of one lesson. Every beat that acts begins at the exact moment at which the previous beat ended. The time
  * that passes while the speaker talks or improvises is taken back, so a demonstration runs as `verify` has proved it.
  */
+
 import { movesShell } from '../../../../../lessons/run/script/demonstration.ts';
+import { isInput, isOutermost, isSamePlace, type ShellPlace } from '../../../../../shell/laptop/place.ts';
 import { SECOND } from '../../../../../sim/lib/units.ts';
 import { acts, freshBeatOf, linesOf, opensStep, type Script } from '../script/beats.ts';
 import type { Ending, PlayerPort, Report, Stop, TalkEvent } from '../talk-state.ts';
@@ -27,8 +29,8 @@ const streamUs = 90 * SECOND;
 export class Player implements PlayerPort {
   readonly #options: PlayerOptions & Workspace;
   readonly #bookmarks: Bookmarks;
-  /** The shell's prompt and the cluster's speed when the lesson was opened. */
-  readonly #homePrompt: string;
+  /** The shell's place and the cluster's speed when the lesson was opened. */
+  readonly #home: ShellPlace;
   readonly #speed: number;
   #beat = 0;
   #isResting = false;
@@ -41,7 +43,7 @@ export class Player implements PlayerPort {
     const { cluster, saved, script, shell } = options;
     this.#options = { ...options, pace: new TalkPace(cluster.gateway, () => cluster.shell().outlook?.() ?? 'ends') };
     this.#bookmarks = createBookmarks(script, cluster, shell.terminal.scrollback, saved);
-    this.#homePrompt = cluster.shell().prompt();
+    this.#home = cluster.shell().place();
     this.#speed = cluster.clock().speed;
   }
 
@@ -193,8 +195,8 @@ export class Player implements PlayerPort {
       shell.suggest('');
       this.#moves = lines.join('\n');
     };
-    const isAtHome = lines.length === 0 && shell.terminal.prompt === this.#homePrompt;
-    const hasSameMoves = this.#moves === lines.join('\n') && !cluster.shell().inputReader?.();
+    const isAtHome = lines.length === 0 && isSamePlace(shell.terminal.place, this.#home);
+    const hasSameMoves = this.#moves === lines.join('\n') && !isInput(cluster.shell().place());
     if (isAtHome || hasSameMoves || bookmark.isInProgram) return void arrive();
     this.#bookmarks.restore(bookmark);
     return this.#moveShell(lines, take).then(arrive);
@@ -202,13 +204,13 @@ export class Player implements PlayerPort {
 
   /** Brings the shell to the machine and the directory of the script. */
   async #moveShell(lines: readonly string[], take: Take): Promise<void> {
-    const [workspace, home] = [this.#options, this.#homePrompt];
+    const [workspace, home] = [this.#options, this.#home];
     this.#moves = undefined;
     await workspace.shell.cancelInput();
-    const { isNested, prompt } = workspace.cluster.shell();
-    const isAway = () => isNested?.() || prompt().split(':')[0] !== home.split(':')[0];
-    for (let depth = 0; depth < 10 && isAway(); depth++) await runUnseen(workspace, 'exit', take);
-    for (const line of [...(prompt() === home ? [] : ['cd']), ...lines]) await runUnseen(workspace, line, take);
+    const { place } = workspace.cluster.shell();
+    for (let depth = 0; depth < 10 && !isOutermost(place()); depth++) await runUnseen(workspace, 'exit', take);
+    for (const line of [...(isSamePlace(place(), home) ? [] : ['cd']), ...lines])
+      await runUnseen(workspace, line, take);
   }
 
   #movesBefore(end: number): string[] {

@@ -8,6 +8,7 @@ import { correctionsEnglish as said } from '../../../../../../src/ui/tutor/promp
 import { coachEnglish as words } from '../../../../../../src/ui/tutor/prompt/coach/words-en.ts';
 import type { EndedLine } from '../../../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { openDocument } from '../../../../../../src/ui/tutor/prompt/text-editor/document.ts';
+import { placeAt } from '../../../../../support/shell-place.ts';
 import { fakeLesson, fakeQuestion } from '../../../../ink/fake-cluster.ts';
 import { clusterWith, notFound } from '../../../prompt/coach/situations.ts';
 import { type Parts, settle, stubTutor } from '../../../stub-tutor.ts';
@@ -20,7 +21,7 @@ const pending = 'menu 0/1 Pending 0';
 const manifest = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: new\n';
 
 /** `after` is the prompt that follows the line, and `writes` the text that the line leaves in `a.yaml`. */
-type Line = Partial<EndedLine> & { line: string; after?: string; writes?: string };
+type Line = Partial<EndedLine> & { line: string; prompt?: string; after?: string; writes?: string };
 
 function open(lesson: object = {}, parts: Parts = {}) {
   const files: Record<string, string> = {};
@@ -31,7 +32,7 @@ function open(lesson: object = {}, parts: Parts = {}) {
     model: { allLessons: [] },
     cluster: { clock: () => clock, facts: { ...clusterWith(files), commandsEqualTo } },
     shell: {
-      terminal: { prompt: home },
+      terminal: { place: placeAt(home) },
       tell: ({ markdown }: { markdown: string }) => spy(markdown.replace('**Tutor:** ', ''))(),
       takeBack: () => spy('taken back')(),
     },
@@ -45,13 +46,13 @@ function open(lesson: object = {}, parts: Parts = {}) {
     await settle();
     return calls.splice(0);
   };
-  const end = ({ after = home, writes, ...ended }: Line) => {
+  const end = ({ prompt = home, after = home, writes, ...ended }: Line) => {
     coach.watchers.commandBegan(ended.line);
     if (writes !== undefined) files['laptop /root/a.yaml'] = writes;
-    tutor.shell!.terminal.prompt = after;
+    tutor.shell!.terminal.place = placeAt(after);
     const index = tutor.state.lesson!.commands.indexOf(ended.line);
     coach.watchers.commandEnded({
-      prompt: home,
+      place: placeAt(prompt),
       output: '',
       exitCode: 0,
       ...ended,
@@ -344,13 +345,13 @@ test("the editor opens a refused file at its faulty line, and a project's file a
 });
 
 test.each<[object, object, string | undefined]>([
-  [{ prompt: home }, {}, undefined],
+  [{ place: placeAt(home) }, {}, undefined],
   [{ isBusy: true }, {}, undefined],
   [{ isBusy: true, isWaiting: true }, {}, `ctrl+c ${words.running}`],
   [{ isBusy: true, isWaiting: true }, { overlay: 'editor' }, undefined],
-  [{ prompt: 'db=# ' }, {}, `ctrl+d ${words.reading}`],
-  [{ prompt: 'db=# ' }, { policy: POLICIES.exam }, undefined],
-  [{ prompt: '> ', unfinished: 'ls |' }, {}, `ctrl+c ${words.open.operator('`` | ``')} **${words.cancels}**`],
+  [{ place: placeAt('db=# ') }, {}, `ctrl+d ${words.reading}`],
+  [{ place: placeAt('db=# ') }, { policy: POLICIES.exam }, undefined],
+  [{ place: placeAt('> '), unfinished: 'ls |' }, {}, `ctrl+c ${words.open.operator('`` | ``')} **${words.cancels}**`],
 ])('the way out of %j (%#)', (terminal, model, expected) => {
   const way = wayOutOf(stubTutor(() => ({ model: { terminal, ...model } })).tutor.model());
   expect(way && `${way.key} ${way.markdown}`).toBe(expected);
