@@ -1,10 +1,10 @@
-import { laptopPlace } from '../../../src/shell/laptop/place.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { attach } from '../../../src/host/serve/attach.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
+import { laptopPlace } from '../../../src/shell/laptop/place.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { runReal } from './real-tools.ts';
@@ -16,7 +16,8 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 it("lets the learner's own kubectl use the tutor's cluster, even while it is paused and after a rewind", async () => {
   const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
   const openShell = () => ({
-    prompt: () => '', place: () => laptopPlace,
+    prompt: () => '',
+    place: () => laptopPlace,
     run: async () => 0,
     complete: async () => ({ from: 0, candidates: [] }),
   });

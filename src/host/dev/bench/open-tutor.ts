@@ -1,10 +1,10 @@
 /** Opens the tutor for a benchmark, on a fake terminal. */
 
-import { laptopPlace } from '../../../shell/laptop/place.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Device } from '../../../platform/terminal.ts';
+import { laptopPlace } from '../../../shell/laptop/place.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { mountApp } from '../../../ui/ink/mount.tsx';
 import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';
@@ -69,7 +69,12 @@ export function inLesson(measure: Measure, id = 'service-selector'): Promise<num
 }
 
 export function clusterOf(world: World): ClusterProvider {
-  const shell = { prompt: () => '', place: () => laptopPlace, run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) };
+  const shell = {
+    prompt: () => '',
+    place: () => laptopPlace,
+    run: async () => 0,
+    complete: async () => ({ from: 0, candidates: [] }),
+  };
   return new WorldProvider({ world, openShell: () => shell, speed: 1, earliestUs: 0 });
 }
 

@@ -29,7 +29,12 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     xray: () => undefined,
     inspect: () => undefined,
     subjects: () => [],
-    shell: () => ({ prompt: () => '', place: () => laptopPlace, run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) }),
+    shell: () => ({
+      prompt: () => '',
+      place: () => laptopPlace,
+      run: async () => 0,
+      complete: async () => ({ from: 0, candidates: [] }),
+    }),
     pass: () => {},
     setSpeed: () => {},
     step: () => {},
