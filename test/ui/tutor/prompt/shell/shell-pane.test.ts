@@ -132,7 +132,7 @@ test('Ctrl-C drops the keys that were typed ahead, and the rest of the line', as
   expect(flags()).toEqual([false, true]);
   await pass(2_000);
   expect([calls, terminal.editor.line, terminal.isWaiting]).toEqual([['run wait'], '', false]);
-  expect(ended).toEqual([{ line: 'wait; goal', prompt: home, output: '', exitCode: 130, isTouched: false }]);
+  expect(ended).toEqual([{ line: 'wait; goal', place: placeAt(home), output: '', exitCode: 130, isTouched: false }]);
 });
 
 test('keys that were typed ahead go to a pager that has opened, or to the next pane', async () => {

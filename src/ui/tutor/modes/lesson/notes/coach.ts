@@ -2,7 +2,7 @@
 
 import { type Watcher, Watchers } from '../../../../../lessons/run/watchers.ts';
 import { HOME } from '../../../../../shell/laptop/home/real-files.ts';
-import { isAtShell } from '../../../../../shell/laptop/place.ts';
+import { isAtShell, isOnMachine, laptopPlace } from '../../../../../shell/laptop/place.ts';
 import { baseName } from '../../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../../cluster/cluster-facts.ts';
 import { cells } from '../../../../words/line.ts';
@@ -33,7 +33,7 @@ import { aboutPlainWords, isSentence, meaningIn } from '../../../prompt/coach/pl
 import { ShellPast } from '../../../prompt/coach/shell-past.ts';
 import type { Explanation, Situation } from '../../../prompt/coach/situation.ts';
 import { coachWords, corrections } from '../../../prompt/coach/words.ts';
-import { wayTo } from '../../../prompt/shell/place.ts';
+import { LAPTOP, wayTo } from '../../../prompt/shell/place.ts';
 import type { EndedLine, ShellPane } from '../../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../../prompt/text-editor/document.ts';
 import { knownLessons } from '../../course/known-lessons.ts';
@@ -405,6 +405,6 @@ function accidentOf(situation: Situation, { createdAtUs, deleted }: Memory, nowU
   if (hasFailed && isStarting && nowUs - createdAtUs < startUs) return coachWords[language].tooEarly;
   const isEdited = situation.past.unapplied.some((path) => situation.line.includes(baseName(path)));
   if (hasFailed && isEdited) return aboutManifest(situation, language) ?? errorIn(situation);
-  const hasLeftHome = place.kind === 'machine' && place.host === 'laptop' && place.directory !== '~';
+  const hasLeftHome = isOnMachine(place, LAPTOP) && place.directory !== laptopPlace.directory;
   return hasLeftHome && hasFailed ? wrongShell(situation) : undefined;
 }
