@@ -495,7 +495,6 @@ function fakeRun(): LessonRun {
     },
     goToGoal: async () => {},
     tick: async () => {},
-    observe: async () => false,
   };
 }
 
