@@ -290,7 +290,7 @@ export class Coach implements Watcher<CoachedLine> {
   #explain(shell: ShellPane, memory: Memory, candidates: readonly Explanation[]): void {
     const { lesson } = this.#tutor.state;
     const progress = this.#host.progress();
-    const isNew = ({ id }: Explanation) => !this.#explained.has(id) && !progress.explained?.().includes(id);
+    const isNew = ({ id }: Explanation) => !this.#explained.has(id) && !progress.explained().includes(id);
     // The meaning of a state may be the answer. A step that names a state, or has introduced a term in bold, explains it itself.
     const mayAnswer = lesson?.hasQuestionAhead || isOpenExercise(this.#tutor.model());
     const isTaught = (id: string) =>
@@ -299,7 +299,7 @@ export class Coach implements Watcher<CoachedLine> {
     const first = candidates.filter(isNew).find(isDue);
     if (!first || !this.#tell(shell, memory, first.markdown, false)) return;
     this.#explained.add(first.id);
-    progress.keepExplained?.(first.id);
+    progress.keepExplained(first.id);
   }
 
   /** After a line that needs no remark: reminds of a file that was not applied, or explains a state in the output. */

@@ -99,11 +99,11 @@ export class LessonAnnouncer {
     const [{ language }, progress] = [this.#tutor.state, this.#host.progress()];
     if (!this.#medium.underlinesTerms || this.#hasExplainedUnderlining) return;
     const [term] = termsToExplain(this.#tutor.model());
-    if (term === undefined || progress.explained?.().includes(underlining)) return;
+    if (term === undefined || progress.explained().includes(underlining)) return;
     const glossary = glossaryWords[language];
     const example = `${nameOf('word', language)} ${glossary.nameOf(term)}`;
     shell.tell({ tone: 'info', markdown: glossary.underlined(example) });
     this.#hasExplainedUnderlining = true;
-    progress.keepExplained?.(underlining);
+    progress.keepExplained(underlining);
   }
 }

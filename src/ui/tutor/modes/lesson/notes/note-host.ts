@@ -11,5 +11,5 @@ export interface NoteHost {
   /** Whether the beginning of the last command's output is out of sight. */
   readonly isOverflowing: () => boolean;
   /** Gives the ids of what the learner has been told once and for all. */
-  readonly progress: () => { explained?(): readonly string[]; keepExplained?(id: string): void };
+  readonly progress: () => { explained(): readonly string[]; keepExplained(id: string): void };
 }

@@ -7,5 +7,5 @@ export const noteHostOf = (tutor: Tutor): NoteHost => ({
   run: () => tutor.run,
   folding: tutor.folding,
   isOverflowing: () => Boolean(tutor.view.overflow?.(tutor.model()).above),
-  progress: () => tutor.options.lessons,
+  progress: () => Object.assign({ explained: () => [], keepExplained() {} }, tutor.options.lessons),
 });
