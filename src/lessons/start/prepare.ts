@@ -44,13 +44,13 @@ export async function prepare(
   }
 }
 
-/** @param cluster  a name or a spec, as in `lesson.yaml` */
-export async function boot(cluster: string, seed: number, files?: Files): Promise<World> {
+/** @param cluster  a name or a spec, as in `lesson.yaml`. @param prefix  names that field in an error */
+export async function boot(cluster: string, seed: number, files?: Files, prefix = 'world.cluster: '): Promise<World> {
   const parsed = parseClusterSpec(cluster);
   // Proofs and exams use many seeds, each of them once.
   if (parsed.ok) return bootedWorld(parsed.spec, seed, files);
   const problem = cluster.includes(':') ? parsed.errors.join('; ') : `there is no cluster '${cluster.trim()}'`;
-  throw new InputError(`world.cluster: ${problem}`);
+  throw new InputError(prefix + problem);
 }
 
 /** Applies the manifests to a booted world, and runs the faults and commands of the timeline. */

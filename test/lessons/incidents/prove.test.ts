@@ -105,7 +105,7 @@ test.each([
 ])('the lines of a set-up that fail: %j', async (before, isFinished, failed) => {
   const manifests = '{ apiVersion: v1, kind: ConfigMap, metadata: { name: second } }';
   const system = { ...kiosk, namespace: 'second', before, manifests };
-  expect(await traceSetUp(await kioskAfter(), system)).toEqual({ failed, isFinished });
+  expect(await traceSetUp(await kioskAfter(), system)).toMatchObject({ failed, isFinished });
 });
 
 const source = Object.fromEntries(

@@ -40,8 +40,8 @@ export async function proveSystem(
     const place = source?.[field] ?? { file: `systems/${system.id}.yaml`, line: 0, field, isBlock: false };
     return formatSchemaError({ ...place, line: place.line + (place.isBlock ? (line ?? 0) : 0), message });
   };
-  const world = await boot(system.cluster, healthyWorld(system).seed, files).catch((error) => {
-    if (error instanceof InputError) return error.message.replace(/^world\.cluster: /, '');
+  const world = await boot(system.cluster, healthyWorld(system).seed, files, '').catch((error) => {
+    if (error instanceof InputError) return error.message;
     throw error;
   });
   if (typeof world === 'string') return { problems: [placed({ field: 'cluster', message: world })], warnings: [] };
@@ -62,11 +62,11 @@ export async function proveSystem(
 }
 
 /** The commands for the manifests are ours, so the author is told of the object instead. */
-function explained({ field, line, message }: Complaint, world: World, system: System): Complaint {
+function explained({ command, field, line, message }: Complaint, world: World, system: System): Complaint {
   if (field === 'before' || field === 'after') return { field, line, message };
   const [, kind, name] = /(\w+)(?:\.[\w.]+)? "([^"]+)" is invalid/.exec(message) ?? [];
   if (kind && name) return { field, line: lineOfObject(system, kind, name), message };
-  return (message.includes('rollout status') && unreadyWorkload(world, system, message)) || { field, message };
+  return (command?.includes('rollout status') && unreadyWorkload(world, system, message)) || { field, message };
 }
 
 function unreadyWorkload(world: World, system: System, message: string): Complaint | undefined {

@@ -12,6 +12,8 @@ export interface Complaint {
   readonly field: string;
   /** Within the text of that field, from 1. */
   readonly line?: number | undefined;
+  /** The line of the set-up that has failed. */
+  readonly command?: string;
   readonly message: string;
 }
 
@@ -46,7 +48,7 @@ export async function traceSetUp(world: World, system: System): Promise<SetUpTra
       .replace(/\s+/g, ' ')
       .trim()
       .slice(0, MAX_ERROR_LENGTH);
-    return { field, line, message: `\`${text}\` ${what}${error === '' ? '' : `: ${error}`}` };
+    return { field, line, command: text, message: `\`${text}\` ${what}${error === '' ? '' : `: ${error}`}` };
   };
 
   const { stderr, isInterrupted } = await runSetUp(world, system, TRAPS + parts.map(({ script }) => script).join('\n'));

@@ -30,7 +30,7 @@ export interface CommonViewEvents {
 
   /** The cluster or the shell has changed, so views read them again. */
   'frame.requested': unknown;
-  'message.shown': { message: string };
+  'message.shown': { message: string; key?: string };
   'message.dismissed': unknown;
   'confirmation.asked': { command: string };
   'confirmation.dropped': unknown;

@@ -29,6 +29,8 @@ export interface CommonState extends Settings {
   readonly textTurn: number;
   /** A notice that stays until the next key. */
   readonly message: string;
+  /** Lets whoever has shown the message know it again, to take it back. */
+  readonly messageKey?: string | undefined;
   /** Like `message`, but stays until it no longer applies. */
   readonly sticky: string;
   /** The preview covers the screen while a cluster is set up. */

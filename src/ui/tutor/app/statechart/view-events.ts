@@ -62,11 +62,13 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   'frame.requested'(draft) {
     draft.frame++;
   },
-  'message.shown'(draft, { message }) {
+  'message.shown'(draft, { key, message }) {
     draft.message = message;
+    draft.messageKey = key;
   },
   'message.dismissed'(draft) {
     draft.message = '';
+    draft.messageKey = undefined;
   },
   'confirmation.asked'(draft, { command }) {
     draft.asking = command;

@@ -158,12 +158,13 @@ class Presenter implements PresenterPort {
   }
 
   say(name: 'busy' | 'noRoom'): void {
-    this.#tutor.say(this.#words[name]);
+    if (name === 'busy') this.#tutor.send({ type: 'message.shown', message: this.#words.busy, key: name });
+    else this.#tutor.say(this.#words[name]);
   }
 
   /** The message is no longer true, and would cover the last row of the output. */
   clearBusyMessage(): void {
-    if (this.#tutor.state.message === this.#words.busy) this.#tutor.send({ type: 'message.dismissed' });
+    if (this.#tutor.state.messageKey === 'busy') this.#tutor.send({ type: 'message.dismissed' });
   }
 
   watchRoom(report: Report): Stop | undefined {

@@ -217,12 +217,14 @@ test.each([true, false])('the notes say who can join a room that is public: %s',
 
 test('only the message about hidden commands is cleared after them', () => {
   const { presenter, sent, tutor } = giveTalk();
-  const isCleared = (message: string) => {
-    tutor.state.message = message;
+  presenter.say('busy');
+  expect(sent.splice(0)).toEqual([{ type: 'message.shown', message: words.busy, key: 'busy' }]);
+  const isCleared = (messageKey: string | undefined) => {
+    Object.assign(tutor.state, { messageKey });
     presenter.clearBusyMessage();
     return sent.length > 0;
   };
-  expect(['other', words.busy].map(isCleared)).toEqual([false, true]);
+  expect([undefined, 'busy'].map(isCleared)).toEqual([false, true]);
 });
 
 test.each([

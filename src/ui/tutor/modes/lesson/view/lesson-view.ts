@@ -221,12 +221,9 @@ function ownCauseHint(run: LessonPlay, language: Language): string[] {
   const cause = run.ownCause();
   if (!cause) return [];
   const { ownCause, undo } = learningWords[language].setback;
-  const effect = cause.effect[language].replace(/^(The|An?|El|La|Los|Las|Una?|No) /, (article) =>
-    article.toLowerCase(),
-  );
   const named = ownCause(
     quoted(clip(cause.line, longestCommand)),
-    literal(effect.replace(/[.:]$/, '')),
+    literal(cause.effect[language].replace(/[.:]$/, '')),
     quoted(cause.look),
   );
   return [`${named} ${undo(cause.undos)}`];

@@ -2,6 +2,9 @@
 
 import type { Bilingual } from '../../../../../sim/lib/language.ts';
 
+/** After a colon, a sentence begins in lower case, unless it begins with a name. */
+const lowerCase = (word: string) => word.toLowerCase();
+
 const english = {
   suspect: 'What do you suspect?',
   expect: 'What do you expect?',
@@ -40,7 +43,7 @@ const english = {
     missing: (name: string) => `${name} is gone, but the task needs it.`,
     erased: (command: string) => `${command} removed something that the task needs.`,
     ownCause: (command: string, effect: string, look: string) =>
-      `Your command ${command} has led to this: ${effect}. See it with ${look}.`,
+      `Your command ${command} has led to this: ${effect.replace(/^(The|An?|No) /, lowerCase)}. See it with ${look}.`,
     examining: 'Checking what your commands have changed…',
     examiningIncident: 'Sending a request in a copy of the cluster…',
     noSolution: 'The solution does not work from here.',
@@ -142,7 +145,8 @@ const spanish: LearningWords = {
     changed: (name) => `Había que dejar ${name} como estaba.`,
     missing: (name) => `${name} ya no existe, pero la tarea lo necesita.`,
     erased: (command) => `${command} borró algo que la tarea necesita.`,
-    ownCause: (command, effect, look) => `Tu comando ${command} causó esto: ${effect}. Míralo con ${look}.`,
+    ownCause: (command, effect, look) =>
+      `Tu comando ${command} causó esto: ${effect.replace(/^(El|Las?|Los|Una?|No|A) /, lowerCase)}. Míralo con ${look}.`,
     examining: 'Revisando qué cambiaron tus comandos…',
     examiningIncident: 'Enviando una petición en una copia del clúster…',
     noSolution: 'La solución no funciona desde aquí.',
