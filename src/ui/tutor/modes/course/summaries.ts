@@ -70,7 +70,7 @@ export function listLessons(
   });
 }
 
-/** The title of a case tells its story, and not what it teaches. */
+/** The title of a case tells its backstory, and not what it teaches. */
 function leadsWithSubject(lesson: Pick<LessonSummary, 'id' | 'isFromPack' | 'stages' | 'track'>): boolean {
   const { id, isFromPack, stages, track } = lesson;
   return !(isFromPack || stages || track === 'talk' || isFirstStep(lesson) || OPENERS.includes(id));

@@ -184,7 +184,8 @@ const step = lesson.createStateConfig({
       on: { 'enter.pressed': { actions: 'openNextStep' } },
     },
     task: {
-      description: 'A goal is open. Enter does not skip it. After the story of a stage, Enter starts the first try.',
+      description:
+        'A goal is open. Enter does not skip it. After the introduction of a stage, Enter starts the first try.',
       on: {
         'enter.pressed': { guard: 'isBeforeTry', actions: 'startTry' },
         'goals.expected': 'waiting',

@@ -91,7 +91,7 @@ export function excessNote(sentence: LocalizedText): Telling {
   return (language) => ({ tone: 'wrong', markdown: literal(sentence[language]) });
 }
 
-/** The text of a stage, which has just replaced its story. */
+/** The text of a stage, which has just replaced its introduction. */
 export function explanationNote({ texts }: Lesson, stageId: string): Telling {
   return (language) => {
     const markdown = `**${projectWords[language].explanation}**\n${texts[language].steps[stageId] ?? ''}`;

@@ -68,7 +68,7 @@ export class OpenProject implements ProjectControls {
   readonly #files: LearnerFiles;
   readonly #trials: Trials;
   readonly #passed = new Set<string>();
-  /** The ids of the stages whose own text has replaced their story. */
+  /** The ids of the stages whose own text has replaced their introduction. */
   readonly #explained = new Set<string>();
   readonly #real: RealCluster;
   readonly #goSolution: GoSolutionOffer | undefined;
@@ -184,10 +184,10 @@ export class OpenProject implements ProjectControls {
     this.keep();
     this.#files.readBesideCommand();
     if (this.#options.command) this.#options.progress.changeLesson(run.lesson.id, { usesCommand: true });
-    const story = this.#storyOf(run, 'en');
+    const introduction = this.#introductionOf(run, 'en');
     const { used } = this.#files;
     const files = this.#options.command ? withOurFiles(used, run.stagesSoFar) : used;
-    const now = new Try(this.#project, files, run.stagesSoFar, story !== undefined, this.#runsCommand);
+    const now = new Try(this.#project, files, run.stagesSoFar, introduction !== undefined, this.#runsCommand);
     this.#open.command?.follow(false);
     this.#open.command?.keepQuietUntilSaved();
     try {
@@ -198,9 +198,11 @@ export class OpenProject implements ProjectControls {
       }
     } finally {
       now.end();
-      const explains = story !== undefined && now.hasVerdict;
-      if (explains) this.#explained.add(story.id);
-      this.#tell(...(explains && run.stage?.id === story.id ? [explanationNote(run.lesson, story.id)] : []));
+      const explains = introduction !== undefined && now.hasVerdict;
+      if (explains) this.#explained.add(introduction.id);
+      this.#tell(
+        ...(explains && run.stage?.id === introduction.id ? [explanationNote(run.lesson, introduction.id)] : []),
+      );
       viewer.onNews();
     }
     // Files that were saved outside run here too. The try has said all about them.
@@ -286,11 +288,11 @@ export class OpenProject implements ProjectControls {
     const words = projectWords[language];
     const { firstOpenStage, stage, stages, stagesSoFar } = run;
     const project = this.#projectView(run, language);
-    const story = this.#storyOf(run, language);
+    const introduction = this.#introductionOf(run, language);
     const needsHelp = stage !== undefined && (!view.isStepDone || project.hasFailed);
     return {
       ...view,
-      ...(story && { text: story.text, commands: [] }),
+      ...(introduction && { text: introduction.text, commands: [] }),
       title: this.isLooking ? `${view.title} · ${words.trialCluster}` : view.title,
       subject:
         this.isLooking || !stage
@@ -386,7 +388,7 @@ export class OpenProject implements ProjectControls {
   }
 
   /** @returns the text that stands for the open stage's own until the learner has tried it or asked for help */
-  #storyOf(run: ProjectRun, language: Language): { readonly id: string; readonly text: string } | undefined {
+  #introductionOf(run: ProjectRun, language: Language): { readonly id: string; readonly text: string } | undefined {
     const id = run.stage?.id ?? '';
     const text = run.lesson.texts[language].before?.[id];
     const isExplained = this.#explained.has(id) || this.#passed.has(id) || run.currentHints().length > 0;
@@ -426,7 +428,7 @@ export class OpenProject implements ProjectControls {
       offersFolder: this.#arrive !== undefined,
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,
       showsPanorama: !this.isLooking && !drawn && picture.includes('stage'),
-      isBeforeTry: this.#storyOf(run, language) !== undefined,
+      isBeforeTry: this.#introductionOf(run, language) !== undefined,
       trying: progress && {
         stage: stageName(stages, progress.id, language),
         doing: (isWaiting ? WAITING : progress.doing)[language],

@@ -43,7 +43,7 @@ export interface ProjectView {
   /** The tutor has offered the folder that the project remembers, and waits for the answer. */
   readonly offersFolder: boolean;
   readonly hasPrograms: boolean;
-  /** The text tells only the stage's story. Its explanation follows the first try. */
+  /** The text is only the stage's introduction. Its explanation follows the first try. */
   readonly isBeforeTry: boolean;
   /** The step's `picture` asks for the panorama. */
   readonly showsPanorama: boolean;

@@ -82,7 +82,9 @@ export class OpenLesson {
     this.#cluster = this.#openCluster(left);
     this.#records = new LessonRecords(beginning, lesson, mode.policy, options, () => this.cluster.history.commands);
     this.#watchers = this.#watchRun();
-    this.#newTerms = mode.policy.explainsTerms ? newTermsByStep(lesson, options.knownTerms) : [];
+    // The big screen marks no term, but a screen reader lists them in a talk too.
+    const { explainsTerms, isScripted } = mode.policy;
+    this.#newTerms = explainsTerms || isScripted ? newTermsByStep(lesson, options.knownTerms) : [];
     const hasOldCluster = this.#records.saver.hasOtherCluster(lesson);
     this.arrival = arrival;
     this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster, demo: lesson.demo };

@@ -101,7 +101,7 @@ export interface LessonView extends StepView {
   readonly faultyLine?: LineMessage | undefined;
   /** No command of the step is offered until that line is corrected. */
   readonly holdsCommands?: boolean;
-  /** Enter starts the first try. Until then, the text tells only the story of the task. */
+  /** Enter starts the first try. Until then, the text is only the introduction to the task. */
   readonly isBeforeTry?: boolean;
   /** Whether the task can run, or runs, a program of the learner's own computer, and whether its files are there. */
   readonly ownComputer?: Readonly<Record<'hasCommand' | 'hasFolder' | 'takesCommand', boolean>>;
