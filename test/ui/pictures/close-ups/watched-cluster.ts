@@ -77,6 +77,7 @@ export function expectToFit(closeUp: CloseUp): void {
   ] as const) {
     const text = drawn(closeUp, width, height);
     const lines = text.split('\n');
+    expect(text, 'a sign that the canvas cannot print').not.toContain('??');
     expect(lines.length, text).toBeLessThanOrEqual(height);
     expect(Math.max(...lines.map(cells)), text).toBeLessThanOrEqual(width);
     expect(asciiLine(text.replace(/[◌¿?]/g, ''))).not.toContain('?');

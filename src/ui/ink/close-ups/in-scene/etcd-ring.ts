@@ -81,7 +81,8 @@ function drawLog(canvas: Canvas, { x, y, width, member }: Card, etcd: EtcdCloseU
   const put = (column: Column, left: number) => {
     for (const [at, state] of marksOf(member, column).entries()) {
       const [sign, style] = markOf(state, column.isRun);
-      canvas.write(left + at, y + 2, column.isRun || state === 'absent' ? sign : `${sign}${column.label}`, style);
+      if (column.isRun || state === 'absent') canvas.put(left + at, y + 2, sign, style);
+      else canvas.write(left + at, y + 2, `${sign}${column.label}`, style);
     }
   };
   const columns = committedColumns(etcd, (tried) => widthOf(tried) <= bar - x - 2);

@@ -3,14 +3,14 @@ import { drawnTrialOf, panoramaOfProject } from '../../../../../src/ui/tutor/mod
 
 test.each<[Partial<Record<'cluster' | 'lesson' | 'state', object>>, boolean, boolean]>([
   [{}, true, true],
-  [{ lesson: {} }, false, false],
+  [{ lesson: { mode: { kind: 'lesson' } } }, false, false],
   [{ state: { isSlowly: true } }, false, false],
   [{ state: { overlays: ['map'] } }, false, true],
   [{ cluster: { slowly: { shownKind: 'film' } } }, true, false],
   [{ cluster: { history: { lookingAtUs: 0 } } }, true, false],
 ])('with %j, a project has its panorama (%s) and its trial (%s)', (given, hasPanorama, hasTrial) => {
   const model = {
-    lesson: given.lesson ?? { project: { showsPanorama: true, drawnTrial: 'trial' } },
+    lesson: given.lesson ?? { mode: { kind: 'project', project: { showsPanorama: true, drawnTrial: 'trial' } } },
     state: { overlays: [], ...given.state },
     cluster: { history: {}, panorama: () => 'panorama', ...given.cluster },
   } as never;
