@@ -6,7 +6,7 @@ import { integer } from '../../sim/lib/fields.ts';
 import { isRecord, type JsonObject } from '../../sim/lib/is-record.ts';
 import { OPERATORS } from '../format/task/goal.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { fieldOf, hasText, isAbsent, isSameScalar, otherForms, type Place } from './spellings.ts';
+import { fieldOf, hasText, isAbsent, isAtLeast, isSameScalar, otherForms, type Place } from './spellings.ts';
 
 /** The first place where an object differs from a pattern. */
 export interface Mismatch {
@@ -23,7 +23,7 @@ export interface Mismatch {
 /**
  * A map matches if the fields of the pattern do. A list matches if each item of the pattern matches some item, in any order. `null` stands for
  * absent or empty. `$any: [A, B]` is either pattern, `$not: A` its opposite, `$only: [A, B]` a list without other items, `$has: TEXT` a part of
- * the value's text, `$atLeast: 4` that number or a larger one.
+ * the value's text, `$atLeast: 4` that number or quantity, or a larger one.
  */
 export function isLike(object: unknown, pattern: unknown, cluster?: ClusterView): boolean {
   return mismatchOf(object, pattern, cluster) === undefined;
@@ -68,7 +68,7 @@ function applyOperator(seen: unknown, operator: string, operand: unknown, place:
   const whole = { place, seen, wanted: { [operator]: operand } };
   if (operator === '$not') return compare(seen, operand, place) ? undefined : whole;
   if (operator === '$has') return hasText(seen ?? '', String(operand), place) ? undefined : whole;
-  if (operator === '$atLeast') return Number(seen) >= Number(operand) ? undefined : whole;
+  if (operator === '$atLeast') return isAtLeast(String(seen), String(operand)) ? undefined : whole;
   const choices = [operand].flat();
   const matchesOne = (item: unknown) => choices.some((wanted) => !compare(item, wanted, place));
   if (operator === '$any') {

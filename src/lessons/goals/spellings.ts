@@ -90,6 +90,10 @@ export function isSameQuantity(seen: string, wanted: string): boolean {
   return parseQuantity(seen).ok && parseQuantity(wanted).ok && compareQuantities(seen, wanted) === 0;
 }
 
+export function isAtLeast(seen: string, wanted: string): boolean {
+  return parseQuantity(seen).ok && parseQuantity(wanted).ok && compareQuantities(seen, wanted) >= 0;
+}
+
 /** `nginx` and `docker.io/library/nginx` → `nginx:latest` */
 export function shortImage(image: string): string {
   const parsed = parseImageReference(image);

@@ -26,6 +26,9 @@ const policy = (direction: string, port: string) =>
 test.each([
   ['a: 4', 'a: { $atLeast: 4 }', true],
   ['a: 3', 'a: { $atLeast: 4 }', false],
+  ['a: 1Gi', 'a: { $atLeast: 400Mi }', true],
+  ['a: 1m', 'a: { $atLeast: 0.1 }', false],
+  ['b: 1', 'a: { $atLeast: 0 }', false],
   ['a: x', 'a: { $only: [x] }', false],
   ['a: x', 'a: [x]', false],
   ['a: {}', 'a: {}', true],
