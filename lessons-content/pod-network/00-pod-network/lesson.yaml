@@ -24,6 +24,7 @@ steps:
   - { id: local, premise: serving, ask: { options: [one, pod, node], answer: pod, observeAt: pause, shownBy: ["<title>Welcome"] } }
   - { id: pause, premise: serving }
   - id: cable
+    introduces: [veth]
     premise: [serving, visited]
     goals: [cut]
     solution: ["ssh node-1 ip link delete $(ssh node-1 ip link | grep -om1 'veth[0-9a-f]*')"]
@@ -37,7 +38,7 @@ steps:
       - ["ssh node-1 'crictl stop $(crictl ps -q --name visitor)'"]
       - ["ssh node-1 systemctl restart kubelet"]
       - ["ssh node-1 systemctl restart containerd"]
-  - { id: route, premise: [serving, visited] }
+  - { id: route, introduces: [routes], premise: [serving, visited] }
   - { id: back, premise: [serving, visited], ask: { options: [same, repair, lost], answer: lost, observeAt: break } }
   - id: break
     premise: [serving, visited]

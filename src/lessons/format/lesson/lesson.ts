@@ -11,6 +11,7 @@ import type { Forbidden, Goal, Hint, HintCondition, Premise, WeakFix } from '../
 import type { Mark } from '../task/mark.ts';
 import type { Rulings } from '../task/rulings.ts';
 import type { Fix, Task } from '../task/task.ts';
+import type { CloseUpPart } from './pictures.ts';
 import type { Project, Stage } from './project.ts';
 
 /** The built-in tracks. A pack may name others. */
@@ -152,6 +153,8 @@ export interface Step {
   readonly symptomOnly?: boolean | undefined;
   /** Replaces the lesson's picture from this step on. */
   readonly picture?: readonly string[] | undefined;
+  /** The close-up leaves out these parts before this step. */
+  readonly introduces?: readonly CloseUpPart[] | undefined;
   /** After each command, its close-up or statechart replays what the command has set off. */
   readonly slowly?: boolean | undefined;
   /** A presenter runs its commands unseen. */

@@ -3,6 +3,13 @@ import type { Lesson } from './lesson.ts';
 
 export const CLOSE_UPS = ['api-server', 'controller', 'scheduler', 'kubelet', 'pod-network', 'packet', 'etcd'] as const;
 
+/** The parts of each close-up that a step can introduce. */
+export const CLOSE_UP_PARTS = {
+  'pod-network': ['veth', 'routes'],
+} as const satisfies Partial<Record<(typeof CLOSE_UPS)[number], readonly string[]>>;
+
+export type CloseUpPart = (typeof CLOSE_UP_PARTS)[keyof typeof CLOSE_UP_PARTS][number];
+
 /** The statecharts inside a program. Each program also has a chart of its own name. */
 export const INNER_CHARTS = ['pod', 'container', 'reconcile'] as const;
 
@@ -19,4 +26,9 @@ export function showsMechanism(lesson: Lesson, stepIndex: number): boolean {
 /** The latest `picture` of a step, or else the lesson's. */
 export function pictureAt({ picture, steps }: Lesson, stepIndex: number): Lesson['picture'] {
   return steps.slice(0, stepIndex + 1).findLast((step) => step.picture !== undefined)?.picture ?? picture;
+}
+
+/** The parts that a later step introduces. A part that no step introduces is drawn from the start. */
+export function laterPartsAt({ steps }: Lesson, stepIndex: number): CloseUpPart[] {
+  return steps.slice(stepIndex + 1).flatMap(({ introduces = [] }) => introduces);
 }

@@ -14,6 +14,7 @@ import {
   text,
 } from '../../../sim/lib/schema/shape.ts';
 import { GUIDANCES, TRACKS } from '../lesson/lesson.ts';
+import { CLOSE_UP_PARTS } from '../lesson/pictures.ts';
 import { marksField } from '../task/mark.ts';
 import { explained } from './clear-complaints.ts';
 import { clock } from './fault-shapes.ts';
@@ -160,6 +161,12 @@ export const lessonShape = fields('A lesson', {
       ),
       picture: optional(
         list('What the picture shows from this step on', text('An object or a component: service/web, etcd'), 1),
+      ),
+      introduces: optional(
+        list(
+          'The parts of a close-up that its text explains; the steps before it do not draw them',
+          choice('A part of a close-up', Object.values(CLOSE_UP_PARTS).flat()),
+        ),
       ),
       slowly: optional(flag('After each command, the close-up or statechart replays what it has set off', false)),
       offstage: optional(

@@ -1,5 +1,7 @@
 /** The contract of a close-up or a statechart: its picture, its controls, and its steps for `slowly`. */
+import type { CloseUpPart } from '../../../lessons/format/lesson/pictures.ts';
 import type { Trace } from '../../../sim/cluster/world.ts';
+import type { Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../controls/control.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Change } from './change.ts';
@@ -12,6 +14,8 @@ export interface Mechanism<Picture> {
   narrate(subject: Subject, change: Change): Narrator<Picture>;
   /** What can be touched in the picture, the most useful first, because a terminal has room for only one row of them. */
   controlsOf(subject: Subject, picture: Picture): readonly PictureControl[];
+  /** Takes out the parts that the lesson has not introduced yet. It is applied to the live picture, and to each step of a replay. */
+  without?(picture: Picture, parts: readonly CloseUpPart[], language: Language): Picture;
   /** Commands that change nothing are replayed too, such as `curl`. */
   readonly followsReads?: boolean;
 }

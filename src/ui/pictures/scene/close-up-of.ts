@@ -9,6 +9,7 @@ import { kubeletMechanism } from '../close-ups/kubelet/mechanism.ts';
 import { packetMechanism } from '../close-ups/packet/mechanism.ts';
 import { podNetworkMechanism } from '../close-ups/pod-network/mechanism.ts';
 import { schedulerMechanism } from '../close-ups/scheduler/mechanism.ts';
+import { inParts } from '../mechanism/in-parts.ts';
 import type { Mechanism } from '../mechanism/mechanism.ts';
 import type { Subject } from '../subject/subject.ts';
 
@@ -16,13 +17,13 @@ export const closeUps: ReadonlyMap<string, Mechanism<CloseUp>> = new Map<
   (typeof CLOSE_UPS)[number],
   Mechanism<CloseUp>
 >([
-  ['api-server', apiServerMechanism],
-  ['etcd', etcdMechanism],
-  ['scheduler', schedulerMechanism],
-  ['kubelet', kubeletMechanism],
-  ['pod-network', podNetworkMechanism],
-  ['packet', packetMechanism],
-  ['controller', controllerMechanism],
+  ['api-server', inParts(apiServerMechanism)],
+  ['etcd', inParts(etcdMechanism)],
+  ['scheduler', inParts(schedulerMechanism)],
+  ['kubelet', inParts(kubeletMechanism)],
+  ['pod-network', inParts(podNetworkMechanism)],
+  ['packet', inParts(packetMechanism)],
+  ['controller', inParts(controllerMechanism)],
 ]);
 
 /** @returns undefined if there is no such close-up, or nothing for it to show */

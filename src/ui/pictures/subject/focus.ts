@@ -1,5 +1,6 @@
 /** The facts about a lesson that its pictures depend on. */
 import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
+import type { CloseUpPart } from '../../../lessons/format/lesson/pictures.ts';
 import type { Moment } from '../../../lessons/run/moments/moment.ts';
 import type { RunState } from '../../../lessons/run/run-state.ts';
 import type { World } from '../../../sim/cluster/world.ts';
@@ -10,6 +11,8 @@ export interface Focus {
   readonly lesson: Pick<Lesson, 'demo' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
   /** The lesson's own picture, which that of a step replaces. */
   readonly firstPicture?: readonly string[];
+  /** The parts of the close-up that the text has not introduced yet. */
+  readonly laterParts?: readonly CloseUpPart[];
   /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */
   readonly isSecret: boolean;
   /** The commands before this time have set up the lesson. */

@@ -1,5 +1,6 @@
 /** The input of every picture: a world, and what to show of it. */
 
+import type { CloseUpPart } from '../../../lessons/format/lesson/pictures.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { entriesOf } from './entries.ts';
@@ -17,4 +18,9 @@ export interface Subject {
 
 export function subjectOf(world: World, focus: Focus | undefined, language: Language): Subject {
   return { world, language, focus, entries: focus ? entriesOf(focus) : [] };
+}
+
+/** The parts that a close-up leaves out for now, also of its controls and of the steps of a replay. */
+export function laterPartsOf({ focus }: Subject): readonly CloseUpPart[] {
+  return focus?.laterParts ?? [];
 }

@@ -1,6 +1,6 @@
 /** `verify` names a picture that does not exist, and a replay that has no picture to play in. */
 import { expect, test } from 'vitest';
-import { pictureAt, showsMechanism } from '../../../../src/lessons/format/lesson/pictures.ts';
+import { laterPartsAt, pictureAt, showsMechanism } from '../../../../src/lessons/format/lesson/pictures.ts';
 import { provePictures } from '../../../../src/lessons/verify/prove-pictures.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import { lessons } from '../../all-lessons.ts';
@@ -22,4 +22,9 @@ test("a step's picture lasts from that step on, and the last step's mechanism ta
   expect([2, 3].map((index) => showsMechanism(lesson, index))).toEqual([false, true]);
   expect(showsMechanism(fakeLesson([...steps, { id: 'e' }]), 0)).toBe(true);
   expect(showsMechanism({ ...lesson, project: {} as never }, 3)).toBe(false);
+});
+
+test('a part is left out until the step that introduces it', () => {
+  const lesson = fakeLesson([{ id: 'a' }, { id: 'b', introduces: ['veth'] }, { id: 'c', introduces: ['routes'] }]);
+  expect([0, 1, 2].map((index) => laterPartsAt(lesson, index))).toEqual([['veth', 'routes'], ['routes'], []]);
 });

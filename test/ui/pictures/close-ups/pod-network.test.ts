@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
+import { choose } from '../../../../src/ui/pictures/close-ups/pod-network/choice.ts';
 import { crossingOf } from '../../../../src/ui/pictures/close-ups/pod-network/crossing.ts';
 import { hasReached, type PodNetworkCloseUp } from '../../../../src/ui/pictures/close-ups/pod-network/data.ts';
 import { hopStillsOf } from '../../../../src/ui/pictures/close-ups/pod-network/hop-stills.ts';
@@ -8,7 +9,9 @@ import { podNetworkMechanism } from '../../../../src/ui/pictures/close-ups/pod-n
 import { closeUpOfCrossing, podNetworkCloseUp } from '../../../../src/ui/pictures/close-ups/pod-network/pod-network.ts';
 import { routeText } from '../../../../src/ui/pictures/close-ups/pod-network/routes.ts';
 import { podNetworkWords } from '../../../../src/ui/pictures/close-ups/pod-network/words.ts';
+import { inParts } from '../../../../src/ui/pictures/mechanism/in-parts.ts';
 import type { Still } from '../../../../src/ui/pictures/mechanism/mechanism.ts';
+import { podsOfEntry } from '../../../../src/ui/pictures/subject/workloads.ts';
 import { podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
 import { changeOf, has, sends, together } from './plain-cluster.ts';
@@ -978,4 +981,61 @@ test.each([
 test("a change is told for the lesson's caller, although the user has called from elsewhere before", () => {
   const { changed } = replay([calls({ from: 'node-3', ip: WEB_IP })], [noRouteThere]);
   expect(changed.map(({ sentence }) => sentence)).toEqual(['node-1 loses its route to 10.244.2.0/24.']);
+});
+
+test('a packet that its target’s machine passes on is drawn lost there, as the headline says', () => {
+  const { headline, way } = pictureOf(arranged(pair, routes('node-2', '10.244.2.0/24')));
+  expect(headline.text).toBe('The request to web is lost on node-2');
+  expect(way?.there).toMatchObject({ state: 'lost', reached: 'targetNode', detour: '' });
+});
+
+const twoContainers = runs('web', '2.2', { spec: { containers: [...serves.spec.containers, { name: 'tools' }] } });
+
+cases(
+  'before the veths and the routes are introduced, the picture',
+  (steps: Arrange[]) => {
+    const focus = { laterParts: ['veth', 'routes'] } as never;
+    const subject = { ...arranged(runs('ana', '1.2'), twoContainers, ...steps).subject(...PAIR), focus };
+    const mechanism = inParts(podNetworkMechanism);
+    const picture = mechanism.pictureOf(subject)!;
+    return [...picture.spoken, ...mechanism.controlsOf(subject, picture).map(({ name }) => name)];
+  },
+  [
+    [
+      'has the pods and their containers',
+      [],
+      [
+        'node-1: ana 10.244.1.2.',
+        'node-2: web 10.244.2.2, with the containers app, tools.',
+        'there, arrives: the request arrives.',
+        'back, arrives: the answer arrives.',
+        'Send',
+        'node-2',
+        'node-1',
+      ],
+    ],
+    [
+      'has a veth that is missing',
+      [unplugs('node-1', '10.244.1.2')],
+      expect.arrayContaining(['node-1: ana 10.244.1.2, veth is missing, bridge cni0.', 'veth ana']),
+    ],
+    [
+      'has a route that is missing',
+      [noRouteBack],
+      expect.arrayContaining(['back, lost: node-2: no route to 10.244.1.0/24, so the default one.', 'route back']),
+    ],
+  ],
+);
+
+test('a replay names no part that is still to be introduced', () => {
+  const { state, subject } = arranged(pair);
+  const crossing = choose(state, { caller: podsOfEntry(subject().world, 'pod/ana')[0] })!;
+  expect(hopStillsOf(state, crossing, words, ['veth', 'routes']).map(({ sentence }) => sentence)).toEqual([
+    'ana sends a packet for 10.244.2.2.',
+    'It reaches node-2.',
+    'web gets the packet, from 10.244.1.2.',
+    'web answers 10.244.1.2.',
+    'It reaches node-1.',
+    'ana gets the answer, from 10.244.2.2.',
+  ]);
 });

@@ -1,5 +1,5 @@
 /** The frame of a machine, and the style of a part. */
-import type { Machine, Part, PodWay } from '../../../pictures/close-ups/pod-network/data.ts';
+import { type Machine, type Part, type PodWay, shownContainers } from '../../../pictures/close-ups/pod-network/data.ts';
 import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import type { Canvas, Point } from '../../canvas.ts';
@@ -38,8 +38,9 @@ function cornersOf({ x, y, width, height }: Area): Point[] {
   ];
 }
 
-export function labelOf({ isMissing, name }: Part): string {
-  return isMissing ? `${glyphs.broken} ${name}` : name;
+export function labelOf(way: PodWay, part: Part): string {
+  if (part.isMissing) return `${glyphs.broken} ${part.name}`;
+  return [part.name, ...shownContainers(way, part).map((name) => `[${name}]`)].join(' ');
 }
 
 export function styleOf({ acting, fault }: PodWay, { at, isMissing }: Part): Style | undefined {

@@ -32,20 +32,20 @@ function machineWidthOf({ wire }: PodWay, width: number): number {
   return wire ? Math.floor((width - Math.max(13, Math.round(width / 6))) / 2) : Math.min(widestSingle, width);
 }
 
-function boxWidthOf(part: Part, margin: number): number {
+function boxWidthOf(way: PodWay, part: Part, margin: number): number {
   if (part.kind === 'veth') return 0;
-  return 2 + 2 * margin + Math.max(cells(labelOf(part)), part.kind === 'bridge' ? 0 : cells(part.detail));
+  return 2 + 2 * margin + Math.max(cells(labelOf(way, part)), part.kind === 'bridge' ? 0 : cells(part.detail));
 }
 
 /** The cells that are left for each cable. A box that is not the end has a cable only on one side. */
-function cableWidthOf({ parts }: Machine, width: number, margin: number): number {
-  const left = parts.reduce((sum, part) => sum - boxWidthOf(part, margin), width - 4);
+function cableWidthOf(way: PodWay, { parts }: Machine, width: number, margin: number): number {
+  const left = parts.reduce((sum, part) => sum - boxWidthOf(way, part, margin), width - 4);
   const cables = parts.filter(({ kind }) => kind === 'veth').length;
   return Math.floor(left / Math.max(1, cables, parts.length - cables - 1));
 }
 
 export function fitsInBoxes(way: PodWay, width: number): boolean {
-  return way.machines.every((machine) => cableWidthOf(machine, machineWidthOf(way, width), 0) >= shortestCable);
+  return way.machines.every((machine) => cableWidthOf(way, machine, machineWidthOf(way, width), 0) >= shortestCable);
 }
 
 export function routeRowsOf(way: PodWay, width: number): number {
@@ -76,13 +76,13 @@ export function drawMachinesInBoxes(canvas: Canvas, way: PodWay, area: Area, opt
 
 function drawParts(canvas: Canvas, way: PodWay, machine: Machine, area: Area, isSolid: boolean): void {
   const { parts } = machine;
-  const margin = Number(cableWidthOf(machine, area.width, 1) >= 2 * shortestCable);
-  const cable = cableWidthOf(machine, area.width, margin);
+  const margin = Number(cableWidthOf(way, machine, area.width, 1) >= 2 * shortestCable);
+  const cable = cableWidthOf(way, machine, area.width, margin);
   const lanes = (from: Place, to: Place, x: number, width: number, tips: readonly [back: boolean, there: boolean]) => {
     drawLane(canvas, way, 'there', [from, to], { x, y: area.y + 1, width }, tips[1]);
     drawLane(canvas, way, 'back', [from, to], { x, y: area.y + 2, width }, tips[0]);
   };
-  const widths = parts.map((part) => (part.kind === 'veth' ? cable : boxWidthOf(part, margin)));
+  const widths = parts.map((part) => (part.kind === 'veth' ? cable : boxWidthOf(way, part, margin)));
   const gaps = parts.map((part, at) =>
     part.kind !== 'veth' && (parts[at + 1]?.kind ?? 'veth') !== 'veth' ? cable : 0,
   );
@@ -100,7 +100,7 @@ function drawParts(canvas: Canvas, way: PodWay, machine: Machine, area: Area, is
         false,
         after !== undefined && after.kind !== 'veth',
       ]);
-      writeCentred(canvas, { x, y: area.y, width }, styleOf(way, part) ?? 'bold', labelOf(part));
+      writeCentred(canvas, { x, y: area.y, width }, styleOf(way, part) ?? 'bold', labelOf(way, part));
       writeCentred(canvas, { x, y: area.y + 3, width }, 'dim', part.detail, '');
     } else drawBox(canvas, way, part, { ...area, x, width }, isSolid);
     if (after && gap > 0) lanes(part.at, after.at, x + width, gap, [true, true]);
@@ -118,7 +118,7 @@ function drawBox(canvas: Canvas, way: PodWay, part: Part, area: Area, isSolid: b
   if (part.isMissing) drawEmptyPlace(canvas, area, 'bad');
   else if (solid) fill(canvas, area, solid);
   else canvas.frame(area.x, area.y, area.width, area.height);
-  writeCentred(canvas, inner, solid ?? styleOf(way, part) ?? 'bold', labelOf(part));
+  writeCentred(canvas, inner, solid ?? styleOf(way, part) ?? 'bold', labelOf(way, part));
   writeCentred(
     canvas,
     { ...inner, y: inner.y + 1 },

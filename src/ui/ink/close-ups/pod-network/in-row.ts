@@ -48,21 +48,23 @@ export function drawMachinesInRow(canvas: Canvas, way: PodWay, area: Area): void
     ['back', row.y + 1],
   ] as const) {
     const { reached, state } = way[direction];
-    if (state === 'lost' && reached === 'callerNode') canvas.put(row.x, y, glyphs.broken, 'bad');
-    if (state === 'lost' && reached === 'targetNode') canvas.put(row.x + width - 1, y, glyphs.broken, 'bad');
+    // A packet that has crossed the wire is lost inside the frame.
+    const [left, right] = direction === 'there' ? [row.x, row.x + width + 1] : [row.x - 2, row.x + width - 1];
+    if (state === 'lost' && reached === 'callerNode') canvas.put(left, y, glyphs.broken, 'bad');
+    if (state === 'lost' && reached === 'targetNode') canvas.put(right, y, glyphs.broken, 'bad');
   }
 }
 
-function columnOf(part: Part, { hasDetails }: Form): number {
-  return Math.max(cells(labelOf(part)), hasDetails && part.kind !== 'bridge' ? cells(part.detail) : 0);
+function columnOf(way: PodWay, part: Part, { hasDetails }: Form): number {
+  return Math.max(cells(labelOf(way, part)), hasDetails && part.kind !== 'bridge' ? cells(part.detail) : 0);
 }
 
-function chainWidthOf({ parts }: Machine, form: Form): number {
-  return parts.reduce((sum, part) => sum + columnOf(part, form) + form.joint, -form.joint);
+function chainWidthOf(way: PodWay, { parts }: Machine, form: Form): number {
+  return parts.reduce((sum, part) => sum + columnOf(way, part, form) + form.joint, -form.joint);
 }
 
 function widthOf(way: PodWay, machine: Machine, form: Form): number {
-  return 4 + Math.max(chainWidthOf(machine, form), ...titlesOf(way, machine).map(cells));
+  return 4 + Math.max(chainWidthOf(way, machine, form), ...titlesOf(way, machine).map(cells));
 }
 
 function drawParts(canvas: Canvas, way: PodWay, machine: Machine, box: Area, form: Form): void {
@@ -74,15 +76,15 @@ function drawParts(canvas: Canvas, way: PodWay, machine: Machine, box: Area, for
     if (!way.wire && (endsWithin(way, 'there', span) || endsWithin(way, 'back', span)))
       canvas.put(from, y, glyphs.broken, 'bad');
   };
-  const spare = box.width - 4 - chainWidthOf(machine, form);
+  const spare = box.width - 4 - chainWidthOf(way, machine, form);
   let x = box.x + 2 + (way.wire ? (machine.at === 'targetNode' ? spare : 0) : Math.floor(spare / 2));
   let last: { readonly at: Place; readonly end: number } | undefined =
     machine.at === 'targetNode' ? { at: machine.at, end: box.x + 1 - margin } : undefined;
   for (const part of machine.parts) {
     if (last) join([last.at, part.at], last.end + margin, x - margin);
-    last = { at: part.at, end: x + canvas.write(x, y, labelOf(part), styleOf(way, part)) };
+    last = { at: part.at, end: x + canvas.write(x, y, labelOf(way, part), styleOf(way, part)) };
     if (form.hasDetails && part.kind !== 'bridge') canvas.write(x, y + 1, part.detail, 'dim');
-    x += columnOf(part, form) + form.joint;
+    x += columnOf(way, part, form) + form.joint;
   }
   if (last && way.wire && machine.at === 'callerNode')
     join([last.at, machine.at], last.end + margin, box.x + box.width - 1);

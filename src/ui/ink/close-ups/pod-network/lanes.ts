@@ -39,7 +39,8 @@ export function endsWithin(way: PodWay, direction: Direction, span: Span): boole
   const { reached, state } = way[direction];
   const [from, to] = inOrder(span, direction);
   if (state !== 'lost' || (reached !== 'callerNode' && reached !== 'targetNode')) return false;
-  return reached !== from && hasReached(way, direction, from) && (reached === to || !hasReached(way, direction, to));
+  if (reached === from) return way.wire !== undefined && from === (direction === 'there' ? 'targetNode' : 'callerNode');
+  return hasReached(way, direction, from) && (reached === to || !hasReached(way, direction, to));
 }
 
 /** A line within a machine. @param hasTip  it ends at a box */

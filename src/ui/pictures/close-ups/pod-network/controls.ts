@@ -1,14 +1,15 @@
 /** The controls of the pod network: a request, and the switches of the two veths, the two routes and the two machines. */
 
+import type { CloseUpPart } from '../../../../lessons/format/lesson/pictures.ts';
 import { liveSandboxOf, uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { cableOf, linksOf, type Route } from '../../../../sim/cluster/observe/close-ups/pod-network.ts';
 import { commandsOfImage } from '../../../../sim/cluster/observe/images.ts';
 import type { KernelState, World } from '../../../../sim/cluster/world.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
 import type { PictureControl, Press, Switch } from '../../controls/control.ts';
 import { switchOf } from '../../controls/switches.ts';
 import { endOfName } from '../../subject/pods.ts';
+import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import type { Call, Crossing, Side } from './crossing.ts';
 import { nameOf } from './names.ts';
 import { type NeededRoute, neededRouteOf } from './routes.ts';
@@ -17,21 +18,21 @@ import type { PodNetworkWords } from './words.ts';
 /** As in the table of `crictl pods`. */
 const idLength = 13;
 
-export function controlsOfCrossing(
-  world: World,
-  crossing: Crossing,
-  language: Language,
-  words: PodNetworkWords,
-): PictureControl[] {
+export function controlsOfCrossing(subject: Subject, crossing: Crossing, words: PodNetworkWords): PictureControl[] {
+  const { language, world } = subject;
   const { state } = world.kernel;
   const { caller, isLocal, target } = crossing;
-  const cableAt = (side: Side) => (isLocal ? [] : cableSwitchOf(state, crossing, side, words));
+  // A part that is broken is drawn before the text has introduced it, so it has its switch.
+  const of = (part: CloseUpPart, switches: Switch[]) =>
+    switches.filter(({ isOn }) => !isOn || !laterPartsOf(subject).includes(part));
+  const cableAt = (side: Side) => (isLocal ? [] : of('veth', cableSwitchOf(state, crossing, side, words)));
+  const routeAt = (side: Side) => of('routes', routeSwitchOf(state, crossing, side, words));
   const machines = new Set([target.host, caller.host].flatMap((host) => (host && host !== 'laptop' ? host : [])));
   return [
     ...requestOf(world, crossing, words),
     ...cableAt('caller'),
-    ...routeSwitchOf(state, crossing, 'caller', words),
-    ...routeSwitchOf(state, crossing, 'target', words),
+    ...routeAt('caller'),
+    ...routeAt('target'),
     ...(target.pod === caller.pod ? [] : cableAt('target')),
     ...[...machines].flatMap((host) => switchOf(state, host, language)),
   ];

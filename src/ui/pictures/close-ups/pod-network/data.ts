@@ -21,6 +21,8 @@ export interface PodWay {
   readonly fault: Place | undefined;
   /** `network namespace of web`, if the packet never leaves it. It then encloses all parts. */
   readonly namespace?: string | undefined;
+  /** Until a lesson has introduced the veths, their room goes to the containers of the pods. */
+  readonly showsContainers?: boolean;
   /** Only in a replay. */
   readonly acting?: Place | undefined;
 }
@@ -69,6 +71,8 @@ export interface Part {
   /** Its pod's id in the X-ray; else empty. */
   readonly id: string;
   readonly isMissing: boolean;
+  /** The first containers of a pod that has several. */
+  readonly containers?: readonly string[];
 }
 
 export interface RouteLine {
@@ -111,4 +115,8 @@ export function hasReached(way: PodWay, direction: 'there' | 'back', place: Plac
   if (reached === undefined) return false;
   const ahead = PLACES.indexOf(place) - PLACES.indexOf(reached);
   return direction === 'there' ? ahead <= 0 : ahead >= 0;
+}
+
+export function shownContainers({ showsContainers }: PodWay, { containers = [] }: Part): readonly string[] {
+  return showsContainers ? containers : [];
 }

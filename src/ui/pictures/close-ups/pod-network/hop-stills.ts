@@ -1,4 +1,5 @@
 /** A round trip as the steps of a replay: one for each hop, there and back. */
+import type { CloseUpPart } from '../../../../lessons/format/lesson/pictures.ts';
 import type { Direction, PacketHop } from '../../../../sim/cluster/observe/packets/round-trips.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { isDefaultRange } from '../../../../sim/lib/address.ts';
@@ -7,7 +8,17 @@ import type { Still } from '../../mechanism/mechanism.ts';
 import type { Move } from '../frame.ts';
 import type { Crossing } from './crossing.ts';
 import type { Leg, Place, PodNetworkCloseUp, PodWay } from './data.ts';
-import { causeText, detourOf, envelopeOf, placeAfter, SIDES, TUNNEL_NAMES, textOfRoute, unsent } from './legs.ts';
+import {
+  causeText,
+  detourOf,
+  envelopeOf,
+  placeOfHost,
+  placeReached,
+  SIDES,
+  TUNNEL_NAMES,
+  textOfRoute,
+  unsent,
+} from './legs.ts';
 import { nameOf } from './names.ts';
 import { closeUpOfCrossing } from './pod-network.ts';
 import type { PodNetworkWords } from './words.ts';
@@ -20,20 +31,26 @@ export function hopStillsOf(
   state: KernelState,
   crossing: Crossing,
   words: PodNetworkWords,
+  laterParts: readonly CloseUpPart[] = [],
 ): Still<PodNetworkCloseUp>[] {
   const picture = closeUpOfCrossing(state, crossing, words);
   const { failure, isRefused, trip } = crossing;
   const { way } = picture;
   if (!way || !trip) return [];
+  // A packet that is lost needs all parts to explain it.
+  const untold = failure ? [] : laterParts;
   const stills = (['there', 'back'] as const).flatMap((direction) => {
     const leg = trip[direction];
     if (!leg || (isRefused && direction === 'back')) return [];
     let from: Place = SIDES[direction].sender;
     return leg.hops.flatMap((hop, index) => {
       const isLast = index === leg.hops.length - 1;
-      const sentence = (isLast || index < mostHops) && sentenceOf(state, crossing, direction, index, words);
+      const sentence = (isLast || index < mostHops) && sentenceOf(state, crossing, direction, index, words, untold);
       if (!sentence) return [];
-      const at = placeAfter(crossing, direction, hop);
+      const isInNode = hop.kind === 'fromPod' && untold.includes('veth');
+      const at = isInNode
+        ? placeOfHost(crossing, hop.host)
+        : placeReached(crossing, direction, leg.hops.slice(0, index + 1));
       const envelope = envelopeOf(state, leg, index + 1);
       const isLost = hop.kind === 'lost' || (isLast && isRefused);
       const label = envelope.outer === '' ? (envelope.inner.split(' ').at(-1) ?? '') : (way.wire?.tunnel ?? '');
@@ -44,7 +61,7 @@ export function hopStillsOf(
         isLost,
       );
       from = at;
-      const detour = detourOf(crossing, leg.hops.slice(0, index + 1), words);
+      const detour = detourOf(crossing, direction, leg.hops.slice(0, index + 1), words);
       const underWay: Leg = {
         ...way[direction],
         state: 'underWay',
@@ -94,6 +111,7 @@ function sentenceOf(
   direction: Direction,
   index: number,
   words: PodNetworkWords,
+  untold: readonly CloseUpPart[],
 ): string {
   const { steps } = words;
   const { call, caller, failure, isLocal, isRefused, trip } = crossing;
@@ -105,15 +123,14 @@ function sentenceOf(
   const host = nameOfMachine(hop.host);
   const isWrapped =
     hops.slice(0, index).findLast(({ kind }) => kind === 'wrapped' || kind === 'unwrapped')?.kind === 'wrapped';
-  const answers = hops.some(({ kind }) => kind === 'route') ? 'answersByRoute' : 'answers';
+  const [tellsVeths, tellsRoutes] = [!untold.includes('veth'), !untold.includes('routes')];
+  const sends = !tellsVeths ? 'leaves' : call.isLookup ? 'looksUp' : 'sends';
+  const answers = tellsRoutes && hops.some(({ kind }) => kind === 'route') ? 'answersByRoute' : 'answers';
   switch (hop.kind) {
     case 'fromPod':
-      return steps[direction === 'back' ? answers : call.isLookup ? 'looksUp' : 'sends'](
-        nameOf(crossing[sender], crossing),
-        destination.ip,
-      );
+      return steps[direction === 'back' ? answers : sends](nameOf(crossing[sender], crossing), destination.ip);
     case 'switched':
-      return steps.switched(hop.bridge);
+      return tellsVeths ? steps.switched(hop.bridge) : '';
     case 'passed':
       return '';
     case 'dnat':
@@ -121,7 +138,8 @@ function sentenceOf(
     case 'snat':
       return isWrapped ? '' : steps.snat(host, hop.to.ip);
     case 'route':
-      if (isWrapped || (hop.host !== caller.host && hop.host === 'laptop' && isDefaultRange(hop.range))) return '';
+      if (!tellsRoutes || isWrapped || (hop.host !== caller.host && hop.host === 'laptop' && isDefaultRange(hop.range)))
+        return '';
       return isDefaultRange(hop.range)
         ? steps.defaultRoute(host, hop.destination)
         : steps.route(host, textOfRoute(state, hop));
@@ -134,7 +152,7 @@ function sentenceOf(
     case 'unwrapped':
       return steps.unwraps(hop.device, host);
     case 'wire':
-      return steps.wire(hop.device, nameOfMachine(hop.to));
+      return tellsRoutes ? steps.wire(hop.device, nameOfMachine(hop.to)) : steps.crosses(nameOfMachine(hop.to));
     case 'arrived':
       if (isRefused) return steps.refused(call.port);
       if (isLocal) return steps[direction === 'there' ? 'local' : 'localBack'](nameOf(caller, crossing));

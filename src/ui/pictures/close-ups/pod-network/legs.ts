@@ -22,7 +22,7 @@ export const SIDES = {
 } as const;
 
 /** A third machine lies on the wire. */
-function placeOfHost({ caller, target }: Crossing, host: string): Place {
+export function placeOfHost({ caller, target }: Crossing, host: string): Place {
   if (host === caller.host || caller.host === target.host) return 'callerNode';
   return host === target.host ? 'targetNode' : 'wire';
 }
@@ -50,6 +50,15 @@ export function placeAfter(crossing: Crossing, direction: Direction, hop: Packet
   }
 }
 
+/** Where the packet is drawn after these hops. Once it has reached the receiver's machine, it never goes back onto the wire before that machine. */
+export function placeReached(crossing: Crossing, direction: Direction, hops: readonly PacketHop[]): Place {
+  const { sender, receiver } = SIDES[direction];
+  const places = hops.map((hop) => placeAfter(crossing, direction, hop));
+  const last = places.at(-1) ?? sender;
+  const hasCrossed = places.includes(`${receiver}Node`);
+  return hasCrossed && (last === 'wire' || last === `${sender}Node`) ? `${receiver}Node` : last;
+}
+
 export function faultOf(crossing: Crossing): Place | undefined {
   const { failure, isRefused, trip } = crossing;
   if (isRefused) return 'target';
@@ -65,12 +74,11 @@ export function unsent(direction: Direction, text: string, words: PodNetworkWord
 export function legOf(state: KernelState, crossing: Crossing, direction: Direction, words: PodNetworkWords): Leg {
   const { failure, trip } = crossing;
   const leg = trip?.[direction];
-  const last = leg?.hops.at(-1);
-  if (!leg || !last) return unsent(direction, words.legs.noAnswer, words);
+  if (!leg || leg.hops.length === 0) return unsent(direction, words.legs.noAnswer, words);
   const known = {
     label: words[direction],
-    reached: placeAfter(crossing, direction, last),
-    detour: detourOf(crossing, leg.hops, words),
+    reached: placeReached(crossing, direction, leg.hops),
+    detour: detourOf(crossing, direction, leg.hops, words),
   };
   if (failure?.direction === direction) {
     const text = `${failure.host}: ${causeText(state, crossing, failure, words)}`;
@@ -80,8 +88,16 @@ export function legOf(state: KernelState, crossing: Crossing, direction: Directi
   return { ...known, health: crossing.isRefused && direction === 'back' ? 'broken' : 'good', text, state: 'arrives' };
 }
 
-export function detourOf({ caller, target }: Crossing, hops: readonly PacketHop[], words: PodNetworkWords): string {
-  const third = hops.flatMap((hop) =>
+/** The third machine that lies between the two. One to which the receiver's machine passes the packet on does not count. */
+export function detourOf(
+  crossing: Crossing,
+  direction: Direction,
+  hops: readonly PacketHop[],
+  words: PodNetworkWords,
+): string {
+  const { caller, target } = crossing;
+  const arrival = hops.findIndex((hop) => hop.kind === 'wire' && hop.to === crossing[SIDES[direction].receiver].host);
+  const third = (arrival < 0 ? hops : hops.slice(0, arrival)).flatMap((hop) =>
     hop.kind === 'wire' && hop.to !== caller.host && hop.to !== target.host ? hop.to : [],
   );
   // The laptop is also the machines' gateway.

@@ -10,6 +10,8 @@ import { nameOf, shortName } from './names.ts';
 import { neededRouteOf, rangeOf, routeText } from './routes.ts';
 import type { PodNetworkWords } from './words.ts';
 
+const mostContainers = 2;
+
 export function machinesOf(state: KernelState, crossing: Crossing, words: PodNetworkWords): Machine[] {
   const { caller, isLocal, target } = crossing;
   const machine = (side: Side, parts: readonly Part[]) => machineOf(state, crossing, side, parts, words);
@@ -70,7 +72,16 @@ function partsOf(state: KernelState, crossing: Crossing, side: Side, words: PodN
     return [{ at: side, kind: 'process', name, detail: pod ? 'hostNetwork' : (ip ?? ''), id, isMissing: false }];
   }
   const name = pod || host === undefined ? shortName(nameOf(end, crossing)) : words.noPod;
-  const own: Part = { at: side, kind: 'pod', name, detail: ip ?? words.noAddress, id, isMissing: !pod };
+  const containers = (pod?.spec.containers ?? []).slice(0, mostContainers).map((each) => shortName(each.name));
+  const own: Part = {
+    at: side,
+    kind: 'pod',
+    name,
+    detail: ip ?? words.noAddress,
+    id,
+    isMissing: !pod,
+    ...(containers.length > 1 && { containers }),
+  };
   const links = linksOf(state, host);
   if (host === undefined || !links) return [own];
   const cable = cableOf(state, host, ip ?? '');

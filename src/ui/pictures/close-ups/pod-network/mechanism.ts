@@ -6,7 +6,7 @@ import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
 import { selectionOf } from '../../subject/services.ts';
-import type { Subject } from '../../subject/subject.ts';
+import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
 import { callerOn, choose, type Wish } from './choice.ts';
 import { controlsOfCrossing } from './controls.ts';
@@ -14,6 +14,7 @@ import type { Crossing } from './crossing.ts';
 import type { PodNetworkCloseUp } from './data.ts';
 import { narratePodNetwork } from './narrator.ts';
 import { closeUpOfCrossing } from './pod-network.ts';
+import { podNetworkWithout } from './without.ts';
 import { podNetworkWords } from './words.ts';
 
 const inputsSearched = 200;
@@ -30,10 +31,17 @@ export const podNetworkMechanism: Mechanism<PodNetworkCloseUp> = {
   },
   controlsOf(subject) {
     const crossing = crossingNow(subject);
-    return crossing ? controlsOfCrossing(subject.world, crossing, subject.language, wordsOf(subject)) : [];
+    return crossing ? controlsOfCrossing(subject, crossing, wordsOf(subject)) : [];
   },
   narrate: (subject, change) =>
-    narratePodNetwork(subject.world.kernel.state, () => wishOf(subject), change, wordsOf(subject)),
+    narratePodNetwork(
+      subject.world.kernel.state,
+      () => wishOf(subject),
+      change,
+      wordsOf(subject),
+      laterPartsOf(subject),
+    ),
+  without: podNetworkWithout,
 };
 
 function wordsOf({ language }: Subject) {

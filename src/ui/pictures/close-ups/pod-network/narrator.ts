@@ -1,4 +1,5 @@
 /** Replays a request hop by hop. After a change to a veth, a sandbox, a route or a machine, it shows the change and then the way of the next packet. */
+import type { CloseUpPart } from '../../../../lessons/format/lesson/pictures.ts';
 import { lastChangeIn } from '../../../../sim/cluster/observe/changes.ts';
 import {
   cableOf,
@@ -48,6 +49,7 @@ export function narratePodNetwork(
   wishNow: () => Wish,
   change: Change,
   words: PodNetworkWords,
+  laterParts: readonly CloseUpPart[],
 ): Narrator<PodNetworkCloseUp> {
   // A request that was made before the command says nothing about it.
   const chosen = () => choose(state, { ...wishNow(), sinceUs: wishNow().caller === undefined ? 0 : change.atUs });
@@ -65,8 +67,8 @@ export function narratePodNetwork(
       if (!sent.isOfCommand || earlier.has(sent.id)) continue;
       earlier.add(sent.id);
       const call = callOf(state, sent);
-      if (call?.isLookup) lookup ??= hopStillsOf(state, crossingOf(state, call), words);
-      else if (call) request ??= hopStillsOf(state, crossingOf(state, call), words);
+      if (call?.isLookup) lookup ??= hopStillsOf(state, crossingOf(state, call), words, laterParts);
+      else if (call) request ??= hopStillsOf(state, crossingOf(state, call), words, laterParts);
     }
   }
 
@@ -104,7 +106,7 @@ export function narratePodNetwork(
     end() {
       const [ping] = change.inputs.flatMap((input) => callOfInput(state, input) ?? []);
       const next = ping ? crossingOf(state, ping) : hasChanged ? chosen() : undefined;
-      return request ?? lookup ?? (next ? hopStillsOf(state, next, words) : []);
+      return request ?? lookup ?? (next ? hopStillsOf(state, next, words, laterParts) : []);
     },
   };
 }

@@ -5,7 +5,15 @@ import type { Statement } from '../frame.ts';
 import { podLink } from '../pieces.ts';
 import { callerOn, choose } from './choice.ts';
 import type { Crossing } from './crossing.ts';
-import type { Envelope, Machine, Place, PodNetworkCloseUp, PodWay, Wire } from './data.ts';
+import {
+  type Envelope,
+  type Machine,
+  type Place,
+  type PodNetworkCloseUp,
+  type PodWay,
+  shownContainers,
+  type Wire,
+} from './data.ts';
 import { envelopeOf, faultOf, legOf, TUNNEL_NAMES, unsent } from './legs.ts';
 import { machinesOf } from './machines.ts';
 import { nameOf, serviceName } from './names.ts';
@@ -92,9 +100,13 @@ function packetOf(state: KernelState, { failure, trip }: Crossing): Envelope | u
   return { ...envelopeOf(state, leg, wire < 0 ? leg.hops.length : wire), health: failure ? 'broken' : 'good' };
 }
 
-function spokenOf({ back, machines, namespace, packet, there, wire }: PodWay, { spoken }: PodNetworkWords): string[] {
+export function spokenOf(way: PodWay, { spoken }: PodNetworkWords): string[] {
+  const { back, machines, namespace, packet, there, wire } = way;
   const partsOf = ({ parts }: Machine) =>
-    parts.map(({ detail, isMissing, kind, name }) => {
+    parts.map((part) => {
+      const { detail, isMissing, kind, name } = part;
+      const containers = shownContainers(way, part);
+      if (containers.length > 0) return spoken.containers(`${name} ${detail}`, containers.join(', '));
       const title = kind === 'bridge' ? spoken.bridge(name) : kind === 'pod' ? `${name} ${detail}` : name;
       return isMissing && kind !== 'pod' ? spoken.missing(title) : title;
     });

@@ -36,6 +36,8 @@ const english = {
   },
   legs: {
     noAnswer: 'nothing to answer',
+    arrives: 'the request arrives',
+    returns: 'the answer arrives',
     small: 'small packets',
     local: (name: string) => `through lo (localhost), in the network namespace of ${name}`,
     localBack: (name: string) => `through lo, without leaving ${name}`,
@@ -75,6 +77,7 @@ const english = {
   },
   steps: {
     sends: (pod: string, ip: string) => `${pod} sends a packet for ${ip} through its veth.`,
+    leaves: (pod: string, ip: string) => `${pod} sends a packet for ${ip}.`,
     looksUp: (pod: string, ip: string) => `${pod} sends a DNS lookup to ${ip} through its veth.`,
     gateway: 'the gateway',
     answers: (pod: string, ip: string) => `${pod} answers ${ip}.`,
@@ -87,6 +90,7 @@ const english = {
     wraps: (device: string, tunnel: string, host: string) => `${device} wraps it in a packet for ${host}: ${tunnel}.`,
     unwraps: (device: string, host: string) => `${device} on ${host} takes the inner packet out.`,
     wire: (device: string, host: string) => `It leaves through ${device}, and reaches ${host}.`,
+    crosses: (host: string) => `It reaches ${host}.`,
     arrives: (name: string, ip: string) => `${name} gets the packet, from ${ip}.`,
     returns: (name: string, ip: string) => `${name} gets the answer, from ${ip}.`,
     local: (name: string) => `The packet goes through lo (localhost), and never leaves ${name}.`,
@@ -106,6 +110,7 @@ const english = {
   },
   spoken: {
     bridge: (name: string) => `bridge ${name}`,
+    containers: (pod: string, names: string) => `${pod}, with the containers ${names}`,
     missing: (name: string) => `${name} is missing`,
     wire: (device: string) => `Between the machines: ${device}`,
     wrapped: (outer: string) => `The packet travels inside another one: ${outer}`,
@@ -149,6 +154,8 @@ const spanish: PodNetworkWords = {
   },
   legs: {
     noAnswer: 'nada que responder',
+    arrives: 'la petición llega',
+    returns: 'la respuesta llega',
     small: 'paquetes pequeños',
     local: (name) => `por la interfaz lo, en el namespace de red de ${name}`,
     localBack: (name) => `por la interfaz lo, sin salir de ${name}`,
@@ -188,6 +195,7 @@ const spanish: PodNetworkWords = {
   },
   steps: {
     sends: (pod, ip) => `${pod} envía por su veth un paquete para ${ip}.`,
+    leaves: (pod, ip) => `${pod} envía un paquete para ${ip}.`,
     looksUp: (pod, ip) => `${pod} envía por su veth una consulta DNS a ${ip}.`,
     gateway: 'la puerta de enlace',
     answers: (pod, ip) => `${pod} responde a ${ip}.`,
@@ -200,6 +208,7 @@ const spanish: PodNetworkWords = {
     wraps: (device, tunnel, host) => `${device} lo envuelve en un paquete para ${host}: ${tunnel}.`,
     unwraps: (device, host) => `${device}, en ${host}, saca el paquete interior.`,
     wire: (device, host) => `Sale por ${device} y llega a ${host}.`,
+    crosses: (host) => `Llega a ${host}.`,
     arrives: (name, ip) => `${name} recibe el paquete, de ${ip}.`,
     returns: (name, ip) => `${name} recibe la respuesta, de ${ip}.`,
     local: (name) => `El paquete pasa por la interfaz lo y nunca sale de ${name}.`,
@@ -219,6 +228,7 @@ const spanish: PodNetworkWords = {
   },
   spoken: {
     bridge: (name) => `bridge ${name}`,
+    containers: (pod, names) => `${pod}, con los contenedores ${names}`,
     missing: (name) => `falta ${name}`,
     wire: (device) => `Entre las máquinas: ${device}`,
     wrapped: (outer) => `El paquete viaja dentro de otro: ${outer}`,

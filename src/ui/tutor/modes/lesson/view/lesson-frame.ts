@@ -1,7 +1,7 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
 import { splitDebrief } from '../../../../../lessons/format/lesson/debrief.ts';
-import { pictureAt } from '../../../../../lessons/format/lesson/pictures.ts';
+import { laterPartsAt, pictureAt } from '../../../../../lessons/format/lesson/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { Moment } from '../../../../../lessons/run/moments/moment.ts';
@@ -68,6 +68,7 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
   return {
     lesson: { ...lesson, goals, picture: pictureAt(lesson, stepIndex) },
     firstPicture: lesson.picture,
+    laterParts: laterPartsAt(lesson, stepIndex),
     isSecret,
     goals: state.goals,
     moments: momentsAt(run),

@@ -12,6 +12,7 @@ import {
   type Place,
   type PodNetworkCloseUp,
   type PodWay,
+  shownContainers,
   type Wire,
 } from '../../../../pictures/close-ups/pod-network/data.ts';
 import { ControlsAt } from '../picture-controls.tsx';
@@ -141,7 +142,9 @@ function Column({ base, parts, way }: ColumnProps) {
   );
 }
 
-function PartView({ part: { at, detail, id, isMissing, kind, name }, way }: WayProps & { readonly part: Part }) {
+function PartView({ part, way }: WayProps & { readonly part: Part }) {
+  const { at, detail, id, isMissing, kind, name } = part;
+  const containers = shownContainers(way, part);
   if (kind === 'veth')
     return (
       <div className="cu-net-veth">
@@ -159,6 +162,13 @@ function PartView({ part: { at, detail, id, isMissing, kind, name }, way }: WayP
       <Opener id={id} className={id ? 'cu-net-label pc-reach' : 'cu-net-label'}>
         <b>{name}</b> <code>{detail}</code>
       </Opener>
+      {containers.length > 0 && (
+        <ul className="cu-net-containers">
+          {containers.map((container) => (
+            <li key={container}>{container}</li>
+          ))}
+        </ul>
+      )}
       <ControlsAt at={at} />
     </div>
   );
