@@ -23,8 +23,13 @@ export function unmetEtcd(world: World, members: number): Lack | undefined {
   const servers = etcdServersOf(world.kernel.state).filter(
     ({ isPaused, isInPod, leader }) => !isPaused && !isInPod && leader !== undefined,
   );
-  if (servers.filter(({ state }) => state === 'leader').length !== 1) return lack((words) => words.noLeader);
-  if (servers.length < members) return lack((words) => words.members(servers.length, members));
+  const [leader, rival] = servers.filter(({ state }) => state === 'leader');
+  if (!leader || rival) return lack((words) => words.noLeader);
+  const { size } = leader.disk.store.members;
+  if (servers.length < members)
+    return lack((words) =>
+      size > servers.length ? words.members(servers.length, size) : words.memberCount(size, members),
+    );
   const applied = servers.map(({ disk }) => disk.store.appliedIndex);
   // Followers apply entries slightly later than the leader.
   const isClose = Math.max(...applied) - Math.min(...applied) < 100;
@@ -48,6 +53,7 @@ export function unmetEtcdUnit(
   if (biggest.running === members && biggest.size === members)
     return biggest.leaders === 1 ? undefined : lack((words) => words.unitNoLeader(unit));
   if (clusters.size > 1) return lack((words) => words.unitAlone(unit, clusters.size));
+  if (biggest.size !== members) return lack((words) => words.memberCount(biggest.size, members, unit));
   return lack((words) => words.unit(unit, biggest.running, members));
 }
 
@@ -58,13 +64,34 @@ export function unmetLeader({ kernel: { state } }: World, { machine, leads }: Pr
   return lack((words) => words.leads(leaders.map(({ host }) => host).join(', ')));
 }
 
-export function unmetKey({ kernel: { state } }: World, { machine, key, equals }: PredicateOf<'etcdKey'>) {
+export function unmetKey({ kernel: { state } }: World, { machine, key, equals, sameAs }: PredicateOf<'etcdKey'>) {
   const host = state.hosts.get(machine);
   const store = machine === '' ? clusterStore(state) : host && etcdDiskOf(state, host)?.store.mvcc;
-  const value = store === undefined ? undefined : entryAt(store, key)?.value;
-  const seen = value === undefined ? '' : typeof value === 'string' ? value : JSON.stringify(value);
+  if (sameAs !== undefined) return store ? unmetCopy(store, key, sameAs) : lack((words) => words.noStore);
+  const seen = (store && textAt(store, key)) ?? '';
   if (seen === equals) return undefined;
   if (equals === '') return lack((words) => words.keyPresent);
   if (seen === '') return lack((words) => words.keyMissing);
   return lack(nothing, (words) => words.keyIs(key, excerpt(seen)));
+}
+
+type Store = Parameters<typeof entryAt>[0];
+
+/** Compares two keys, or all keys below two prefixes that end with a slash. */
+function unmetCopy(store: Store, copy: string, original: string): Lack | undefined {
+  const below = (prefix: string) =>
+    [...store.keys.keys()].flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []));
+  for (const rest of copy.endsWith('/') ? [...below(copy), ...below(original)] : ['']) {
+    const [key, other] = [copy + rest, original + rest];
+    const [seen, wanted] = [textAt(store, key), textAt(store, other)];
+    if (seen === wanted) continue;
+    if (seen === undefined) return lack(nothing, (words) => words.keyAlone(other, key));
+    return lack(nothing, (words) => words[wanted === undefined ? 'keyAlone' : 'keyDiffers'](key, other));
+  }
+  return undefined;
+}
+
+function textAt(store: Store, key: string): string | undefined {
+  const value = entryAt(store, key)?.value;
+  return value === undefined || typeof value === 'string' ? value : JSON.stringify(value);
 }

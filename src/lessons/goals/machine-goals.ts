@@ -14,7 +14,8 @@ export function unmetNodes(cluster: ClusterView, { count }: PredicateOf<'nodesRe
   const down = nodes.filter((node) => !isTrue(node, 'Ready')).map(({ metadata }) => metadata.name);
   const ready = nodes.length - down.length;
   if (ready >= count) return undefined;
-  const symptom: Sentence = (words) => words.nodesReady(ready, count);
+  const symptom: Sentence = (words) =>
+    down.length === 0 ? words.nodeCount(nodes.length, count) : words.nodesReady(ready, nodes.length);
   const lacking = lack(
     symptom,
     down.length > 0 ? joined(symptom, (words) => words.nodesDown(excerpt(down.join(', ')))) : undefined,

@@ -85,15 +85,22 @@ function symptomOf(object: KubeObject, path: string, wanted: string): Sentence |
     const sentence = /(Failure|Pressure)$/.test(condition) ? 'lacksNamedCondition' : 'lacksCondition';
     return (words) => words[sentence](kindAndName(object), condition);
   }
+  const asked = fieldText(object, 'spec.replicas') ?? wanted;
   switch (path) {
     case 'status.replicas':
       return (words) => words.replicas(count('replicas'), wanted);
     case 'status.readyReplicas':
       if (Number(count('readyReplicas')) > Number(wanted)) return (words) => words.replicas(count('replicas'), wanted);
-      return (words) => words.podsReady(Number(count('readyReplicas')), Number(wanted), object.metadata.name);
+      return (words) =>
+        words[asked === wanted ? 'podsReady' : 'readyCount'](
+          Number(count('readyReplicas')),
+          Number(wanted),
+          object.metadata.name,
+        );
     case 'status.updatedReplicas':
       if (Number(count('updatedReplicas')) > Number(wanted))
         return (words) => words.replicas(count('replicas'), wanted);
+      if (asked !== wanted) return (words) => words.asksFor(kindAndName(object), Number(asked), Number(wanted));
       return (words) => words.updated(count('updatedReplicas'), wanted);
     case 'status.capacity.pods':
       return (words) => words.admits(object.metadata.name, fieldText(object, path) ?? '0');

@@ -5,7 +5,7 @@ import type { Pod } from '../../sim/k8s/api/types.ts';
 import { at, objects, record, text, texts } from '../../sim/lib/fields.ts';
 import type { PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
-import { belongsTo, type ClusterView, podsIn, selectedPods } from './cluster-view.ts';
+import { belongsTo, type ClusterView, ownersOf, podsIn, selectedPods } from './cluster-view.ts';
 import { explainAbsence } from './explanations/objects.ts';
 import { explainPods } from './explanations/readiness.ts';
 import { explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
@@ -25,7 +25,11 @@ export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsRead
   let pods = selected.filter((pod) => isTrue(pod, 'Ready'));
   if (pods.length < count) {
     const ready = pods.length;
-    const symptom: Sentence = (words) => words.podsReady(ready, count, ownerName(predicate));
+    const owners = [...(of === undefined ? [] : [cluster.named(of)]), ...ownersOf(cluster, selected[0])];
+    // “2 of 5” says that there are five, or that the workload asks for five.
+    const isTotal = selected.length === count || owners.some((owner) => at(owner, 'spec', 'replicas') === count);
+    const symptom: Sentence = (words) =>
+      words[isTotal ? 'podsReady' : 'readyCount'](ready, count, ownerName(predicate));
     if (selected.length === 0) return lack(symptom, whereElse(cluster, namespace, selector));
     return explain(
       lack(symptom, joined(symptom, firstTrouble(selected) ?? ((words) => words.noMorePods))),

@@ -13,11 +13,16 @@ export const english = {
     ready === 0 && wanted === 1
       ? `No pod${whose && ` of ${whose}`} is Ready.`
       : `${ready} of ${wanted} ${whose && `${whose} `}pods ${plural(ready, 'is', 'are')} Ready.`,
+  readyCount: (ready: number, wanted: number, whose = '') =>
+    ready === 0
+      ? `No pod${whose && ` of ${whose}`} is Ready.`
+      : `${ready} ${whose && `${whose} `}${plural(ready, 'pod is', 'pods are')} Ready, not ${wanted}.`,
   spread: (nodes: number, wanted: number) => `They run on ${counted(nodes, 'node')}, not ${wanted}.`,
   unowned: 'Pods that you create by hand do not count.',
   otherProgram: 'The Ready pods run a different image or command.',
   otherProbe: 'The Ready pods lack the required readiness probe.',
-  nodesReady: (ready: number, wanted: number) => `${ready} of ${wanted} nodes ${plural(ready, 'is', 'are')} Ready.`,
+  nodesReady: (ready: number, all: number) => `${ready} of ${all} nodes ${plural(ready, 'is', 'are')} Ready.`,
+  nodeCount: (all: number, wanted: number) => `The cluster has ${counted(all, 'node')}, not ${wanted}.`,
   absent: (target: string) => `There is no ${located(target, 'in')}.`,
   present: (what: string) => `${what} still exists.`,
   admits: (node: string, pods: string) => `${node} admits ${pods} pods.`,
@@ -35,8 +40,10 @@ export const english = {
       : `${counted(running, 'container')} of ${whose} ${plural(running, 'runs', 'run')}, not ${wanted}.`,
   full: 'There is not enough free space.',
   noLeader: 'etcd has no leader.',
-  members: (running: number, wanted: number) =>
-    `Only ${running} of ${wanted} etcd members ${plural(running, 'works', 'work')}.`,
+  members: (running: number, all: number) =>
+    `Only ${running} of ${all} etcd members ${plural(running, 'works', 'work')}.`,
+  memberCount: (all: number, wanted: number, cluster = 'etcd') =>
+    `${cluster} has ${counted(all, 'member')}, not ${wanted}.`,
   catchingUp: 'One etcd member still has to catch up.',
   leads: (machine: string) => `${machine} leads.`,
   unit: (unit: string, running: number, wanted: number) =>
@@ -154,6 +161,8 @@ export const english = {
   releaseIs: (name: string, status: string) => `The release ${name} is ${status}.`,
   noStore: 'etcd has no data of the cluster.',
   leaked: (addresses: number) => `${addresses} reserved ${plural(addresses, 'address has', 'addresses have')} no pod.`,
+  keyDiffers: (key: string, other: string) => `${key} differs from ${other}.`,
+  keyAlone: (key: string, other: string) => `${key} exists, but ${other} does not.`,
   keyIs: (key: string, seen: string) => `${key} is “${seen}”.`,
   stillAnswers: (status: number) => `It still answers, with HTTP ${status}.`,
   pageSays: (seen: string, wanted?: string) => `The page says “${seen}”${wanted ? `, not “${wanted}”` : ''}.`,

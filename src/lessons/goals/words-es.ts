@@ -9,11 +9,16 @@ export const spanish: Words = {
     ready === 0 && wanted === 1
       ? `Ningún pod${whose && ` de ${whose}`} está Ready.`
       : `${ready} de ${wanted} pods${whose && ` de ${whose}`} ${plural(ready, 'está', 'están')} Ready.`,
+  readyCount: (ready, wanted, whose = '') =>
+    ready === 0
+      ? `Ningún pod${whose && ` de ${whose}`} está Ready.`
+      : `Hay ${counted(ready, 'pod')}${whose && ` de ${whose}`} Ready, no ${wanted}.`,
   spread: (nodes, wanted) => `Están en ${counted(nodes, 'nodo')}, no en ${wanted}.`,
   unowned: 'Los pods que creas a mano no cuentan.',
   otherProgram: 'Los pods Ready ejecutan otra imagen u otro comando.',
   otherProbe: 'A los pods Ready les falta la readiness probe que se pide.',
-  nodesReady: (ready, wanted) => `${ready} de ${wanted} nodos ${plural(ready, 'está', 'están')} Ready.`,
+  nodesReady: (ready, all) => `${ready} de ${all} nodos ${plural(ready, 'está', 'están')} Ready.`,
+  nodeCount: (all, wanted) => `El clúster tiene ${counted(all, 'nodo')}, no ${wanted}.`,
   absent: (target) => `No existe ${located(target, 'en')}.`,
   present: (what) => `${what} todavía existe.`,
   admits: (node, pods) => `${node} admite ${pods} pods.`,
@@ -29,8 +34,9 @@ export const spanish: Words = {
       : `${plural(running, 'Corre', 'Corren')} ${containers(running)} de ${whose}, no ${wanted}.`,
   full: 'No hay suficiente espacio libre.',
   noLeader: 'etcd no tiene líder.',
-  members: (running, wanted) =>
-    `Solo ${plural(running, 'funciona', 'funcionan')} ${running} de los ${wanted} miembros de etcd.`,
+  members: (running, all) =>
+    `Solo ${plural(running, 'funciona', 'funcionan')} ${running} de los ${all} miembros de etcd.`,
+  memberCount: (all, wanted, cluster = 'etcd') => `${cluster} tiene ${counted(all, 'miembro')}, no ${wanted}.`,
   catchingUp: 'Un miembro de etcd todavía tiene que ponerse al día.',
   leads: (machine) => `${machine} es el líder.`,
   unit: (unit, running, wanted) => `${running} de ${wanted} miembros de ${unit} están juntos en un clúster.`,
@@ -138,6 +144,8 @@ export const spanish: Words = {
   releaseIs: (name, status) => `La release ${name} está en ${status}.`,
   noStore: 'etcd no tiene datos del clúster.',
   leaked: (addresses) => `Hay ${counted(addresses, 'dirección reservada', 'direcciones reservadas')} sin pod.`,
+  keyDiffers: (key, other) => `${key} no coincide con ${other}.`,
+  keyAlone: (key, other) => `${key} existe, pero ${other} no.`,
   keyIs: (key, seen) => `${key} vale «${seen}».`,
   stillAnswers: (status) => `Sigue contestando, con HTTP ${status}.`,
   pageSays: (seen, wanted) => `La página dice «${seen}»${wanted ? `, no «${wanted}»` : ''}.`,

@@ -9,15 +9,15 @@ import { degreesOf, lacksOf } from './lack-of.ts';
 const LOG = '/var/log/pods/default_web-1_uid/app/0.log';
 const WEB = { 'node-1/nginx': { log: LOG }, 'cp-1/redis': { log: '/var/log/pods/default_db-1_uid/app/0.log' } };
 const logged = (...lines: [number, string][]) => ({ logs: { [`node-1:${LOG}`]: lines } });
-const ONE_OF_TWO = '1 of 2 nodes is Ready.';
+const ONE_OF_THREE = '1 of 3 nodes is Ready.';
 
 test.each<[string, Contents, string[]]>([
   ['nodesReady: 1', { objects: ['node/a ready: true', 'node/b'] }, []],
-  ['nodesReady: 2', { objects: ['node/a ready: true'] }, [ONE_OF_TWO]],
+  ['nodesReady: 2', { objects: ['node/a ready: true'] }, ['The cluster has 1 node, not 2.']],
   [
     'nodesReady: 2',
     { objects: ['node/a ready: true', 'node/b', 'node/c'] },
-    [ONE_OF_TWO, `${ONE_OF_TWO} b, c are not.`, '=', 'node/b is not Ready.'],
+    [ONE_OF_THREE, `${ONE_OF_THREE} b, c are not.`, '=', 'node/b is not Ready.'],
   ],
   ['process: { process: cp-1/etcd }', {}, ['', 'cp-1/etcd is not running.']],
   ['process: { process: cp-1/etcd }', { processes: { 'cp-1/etcd': { paused: true } } }, ['', 'cp-1/etcd is frozen.']],
@@ -97,7 +97,7 @@ const [LEADER, FOLLOWER] = [member('leader'), member('follower')];
 const NO_LEADER = ['etcd has no leader.'];
 const ONE_WORKS = ['Only 1 of 2 etcd members works.'];
 const UNIT = 'etcdUnit: { unit: etcd, members: 2 }';
-const together = (count: number) => [`${count} of 2 members of etcd are together in one cluster.`];
+const ONE_TOGETHER = ['1 of 2 members of etcd are together in one cluster.'];
 
 test.each<[string, object[], string[]]>([
   ['etcdHealthy: 2', [LEADER, member('follower', { appliedIndex: 401 })], []],
@@ -107,11 +107,13 @@ test.each<[string, object[], string[]]>([
   ['etcdHealthy: 2', [LEADER, { ...FOLLOWER, paused: true }], ONE_WORKS],
   ['etcdHealthy: 2', [LEADER, { ...FOLLOWER, ownNetwork: true }], ONE_WORKS],
   ['etcdHealthy: 2', [LEADER, member('follower', { lead: NONE })], ONE_WORKS],
+  ['etcdHealthy: 2', [member('leader', { size: 1 })], ['etcd has 1 member, not 2.']],
+  ['etcdHealthy: 2', [member('leader', { size: 3 })], ['Only 1 of 3 etcd members works.']],
   [UNIT, [LEADER, FOLLOWER], []],
   [UNIT, [member('leader', { clusterId: 'two' }), LEADER, FOLLOWER], []],
-  [UNIT, [], together(0)],
-  [UNIT, [LEADER, { ...FOLLOWER, paused: true }, { ...FOLLOWER, name: 'other' }], together(1)],
-  [UNIT, [member('leader', { size: 3 }), FOLLOWER], together(2)],
+  [UNIT, [], ['etcd has 0 members, not 2.']],
+  [UNIT, [LEADER, { ...FOLLOWER, paused: true }, { ...FOLLOWER, name: 'other' }], ONE_TOGETHER],
+  [UNIT, [member('leader', { size: 3 }), FOLLOWER], ['etcd has 3 members, not 2.']],
   [UNIT, [FOLLOWER, FOLLOWER], ['The members of etcd have no leader.']],
   [UNIT, [LEADER, member('leader', { clusterId: 'two' })], ['The members of etcd have formed 2 clusters, not one.']],
   ['etcdLeader: { machine: cp-1 }', [LEADER, FOLLOWER], []],
@@ -135,6 +137,19 @@ test.each([
   const { world, writeKey } = plainWorld();
   writeKey('/lock', 'mine');
   expect(degreesOf(unmetKey(world, { kind: 'etcdKey', machine, key, equals }))).toEqual(texts);
+});
+
+test.each<[string, string, Record<string, string>, string[]]>([
+  ['/copy/a', '/all/a', { '/copy/a': '1', '/all/a': '1', '/all/b': '2' }, []],
+  ['/copy/a', '/all/a', {}, []],
+  ['/copy/a', '/all/a', { '/copy/a': '1', '/all/a': '2' }, ['', '/copy/a differs from /all/a.']],
+  ['/copy/', '/all/', { '/copy/a': '1', '/all/a': '1' }, []],
+  ['/copy/', '/all/', { '/copy/a': '1', '/all/a': '1', '/all/b': '2' }, ['', '/all/b exists, but /copy/b does not.']],
+  ['/copy/', '/all/', { '/copy/a': '1' }, ['', '/copy/a exists, but /all/a does not.']],
+])('%s is compared with %s among %j', (key, sameAs, keys, texts) => {
+  const { world, writeKey } = plainWorld();
+  for (const [name, value] of Object.entries({ '/other': '0', ...keys })) writeKey(name, value);
+  expect(degreesOf(unmetKey(world, { kind: 'etcdKey', machine: '', key, equals: '', sameAs }))).toEqual(texts);
 });
 
 test.each([

@@ -21,11 +21,17 @@ const NONE = 'No pod of web is Ready.';
 describe('podsReady', () => {
   const PROGRAM = 'The Ready pods run a different image or command.';
   const PROBE = 'The Ready pods lack the required readiness probe.';
+  const ONLY_ONE = '1 web pod is Ready, not 2.';
   const ONE_OF_TWO = '1 of 2 web pods is Ready.';
 
   test.each<[string, string[], string[]]>([
     ['count: 2', [ready('a'), ready('b')], []],
-    ['count: 2', [ready('a')], [ONE_OF_TWO, `${ONE_OF_TWO} There are no others.`]],
+    ['count: 2', [ready('a')], [ONLY_ONE, `${ONLY_ONE} There are no others.`]],
+    [
+      'count: 2, of: deployment/web',
+      ['deployment/web spec: { replicas: 2 }', ready('a')],
+      [ONE_OF_TWO, `${ONE_OF_TWO} There are no others.`],
+    ],
     ['count: 1', [], [NONE, 'There are no pods in default.']],
     ['count: 1', [ready('a', 'metadata: { deletionTimestamp: now }')], [NONE, 'There are no pods in default.']],
     ['count: 1, of: deployment/shop', [], ['No pod of shop is Ready.', 'There are no pods in default.']],

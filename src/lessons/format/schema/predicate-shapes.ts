@@ -197,6 +197,11 @@ const passiveShapes = {
       machine: text('The machine: cp-1; by default, the member that has applied the most', ''),
       key: text('The key: /deploy/lock'),
       equals: text('The value; if it is empty, the key must not exist', ''),
+      sameAs: optional(
+        text(
+          'Instead of equals: another key with the same value. If both end with /, all keys below them are compared',
+        ),
+      ),
     }),
   ),
   encrypted: optional(

@@ -121,7 +121,14 @@ export type Predicate =
   /** This many members of an etcd cluster started by the learner run as this systemd unit and have a leader. */
   | { readonly kind: 'etcdUnit'; readonly unit: string; readonly members: number }
   /** Value of a key in one member's store; '' = the key does not exist. */
-  | { readonly kind: 'etcdKey'; readonly machine: string; readonly key: string; readonly equals: string }
+  | {
+      readonly kind: 'etcdKey';
+      readonly machine: string;
+      readonly key: string;
+      readonly equals: string;
+      /** Another key, whose present value takes the place of `equals`. Two prefixes that end with a slash must have the same keys and values. */
+      readonly sameAs?: string | undefined;
+    }
   /** All values below a key in the cluster's etcd are encrypted with this prefix, and there is at least one. */
   | { readonly kind: 'encrypted'; readonly keys: string; readonly prefix: string }
   /** On this node, host-local has reserved the address of each pod, and no other. */
