@@ -109,7 +109,7 @@ ${ifGuided(`## suspect
 - **pod**: the pods are not Ready
 
 `)}## fix
-✎ What the outcome should be. Not how.
+=> ✎ What the outcome should be. Not how.
 
 ## success
 ✎ One sentence to keep, and the command that failed before.
@@ -164,7 +164,7 @@ ${ifGuided(`## suspect
 - **pod**: los pods no están Ready
 
 `)}## fix
-✎ Cómo debe quedar. No cómo se hace.
+=> ✎ Cómo debe quedar. No cómo se hace.
 
 ## success
 ✎ Una frase para recordar, y el comando que antes fallaba.

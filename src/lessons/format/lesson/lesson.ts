@@ -300,6 +300,8 @@ export interface LessonText {
   readonly success?: string;
   /** Markdown by step id. */
   readonly steps: Readonly<Record<string, string>>;
+  /** The paragraph of a step's text that its author has named as the task, by step id. */
+  readonly tasks?: Readonly<Record<string, string>>;
   /** Texts of the options, by `<step>/<option>`. */
   readonly options: Readonly<Record<string, string>>;
   /** Why an option is wrong, by `<step>/<option>`. */
@@ -325,7 +327,7 @@ export interface LessonText {
 
 /** A part that the author has left out is empty. */
 export type WrittenText = Required<Omit<LessonText, 'ticket' | RareSection>> & Pick<LessonText, RareSection>;
-type RareSection = 'before' | 'opening' | 'parts' | 'premises' | 'replies' | 'slides' | 'withoutBash';
+type RareSection = 'before' | 'opening' | 'parts' | 'premises' | 'replies' | 'slides' | 'tasks' | 'withoutBash';
 
 /** @returns for each step, its terms that neither an earlier step nor `known` has */
 export function newTermsByStep({ steps, texts }: Lesson, known: ReadonlySet<string>): string[][] {

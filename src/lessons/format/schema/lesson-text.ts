@@ -5,7 +5,7 @@
  *     One paragraph with the summary.
  *     ## subject              one line: what the lesson teaches (default: its first concepts)
  *     ## success              one sentence to keep, and the command that failed before
- *     ## <step id>            text of the step; a list item `- **option**: text` describes an option of its question
+ *     ## <step id>            text of the step; `=> ` begins its task, and a list item `- **option**: text` describes an option of its question
  *     ## replies <step id>    a list item `- **option**: text` says why that option is wrong
  *     ## hint <key>           text of a hint
  *     ## goal <id>            one line: the condition to meet
@@ -26,6 +26,7 @@ import type { Step, WrittenText } from '../lesson/lesson.ts';
 import { partStepsOf } from '../lesson/parts.ts';
 import type { LessonData } from './lesson-yaml.ts';
 import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
+import { withoutTaskMarks } from './task-mark.ts';
 
 const MAX_BYTES = 256 * 1024;
 const SUBJECT_CONCEPTS = 3;
@@ -47,6 +48,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   if (title === '') complain(1, 'title', 'must begin with a line # Title');
   const summary = (head?.text ?? '').replace(/^# .*$/m, '').trim();
   const steps: Record<string, string> = {};
+  const tasks: Record<string, string> = {};
   const options: Record<string, string> = {};
   const hints: Record<string, string> = {};
   const goals: Record<string, string> = {};
@@ -119,7 +121,12 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
         options[`${step.id}/${option[1]}`] = option[2]!.trimEnd();
       else lines.push(line);
     }
-    steps[step.id] = lines.join('\n').trim();
+    const marked = withoutTaskMarks(lines.join('\n').trim());
+    const [task, second] = marked.tasks;
+    if (second !== undefined)
+      complain(section.line, section.heading, 'has two tasks; begin only one paragraph with =>');
+    if (task !== undefined) tasks[step.id] = task.trim();
+    steps[step.id] = marked.text;
   }
   const subject = single.subject.replace(/\s+/g, ' ');
   const text = { title, subject, summary, success: single.success, steps, options, hints, goals, weak, notes };
@@ -128,6 +135,7 @@ export function readLessonText(file: string, markdown: string, data: TextKeys, c
   for (const [id, end] of Object.entries(bash)) steps[id] += `\n\n${end}`;
   return {
     ...text,
+    ...(Object.keys(tasks).length > 0 && { tasks }),
     ...(Object.keys(bash).length > 0 && { withoutBash }),
     ...(Object.keys(before).length > 0 && { before }),
     ...(single.opening !== '' && { opening: single.opening }),

@@ -2,8 +2,6 @@
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { hasOpenTask, isLastPage } from '../../tutor/modes/lesson/step.ts';
-import { projectOf } from '../../tutor/modes/project/project-view.ts';
-import { withoutColours } from '../../words/line.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { markedPage } from './marked-page.ts';
@@ -14,7 +12,6 @@ interface Part {
   readonly kind: PartKind;
   /** Indexes into the page. */
   readonly rows: number[];
-  text: string;
 }
 
 /** The indexes of the rows that a folded page shows. */
@@ -62,28 +59,19 @@ function partsOf(rows: readonly PageRow[]): Part[] {
   for (const [index, { begins, text }] of rows.entries()) {
     if (text === '') continue;
     const open = begins ? undefined : parts.at(-1);
-    const part = open ?? { kind: begins ?? 'other', rows: [], text: '' };
+    const part = open ?? { kind: begins ?? 'other', rows: [] };
     if (!open) parts.push(part);
     part.rows.push(index);
-    part.text += ` ${withoutColours(text)}`;
   }
   return parts;
 }
 
 /** @returns undefined if the page asks for nothing, or if the task stands elsewhere: a question above the prompt, a ticket in the header */
 function taskOf(parts: readonly Part[], { exam, lesson, state }: TerminalModel): Part | undefined {
-  const paragraphs = parts.filter(({ kind }) => kind === 'paragraph');
-  if (exam?.openTask) return parts.find(({ kind }) => kind === 'item') ?? paragraphs[0];
+  if (exam?.openTask)
+    return parts.find(({ kind }) => kind === 'item') ?? parts.find(({ kind }) => kind === 'paragraph');
   if (!lesson || lesson.ticket || lesson.kind === 'debrief' || (lesson.question && isLastPage(state))) return undefined;
-  if (lesson.kind !== 'do') return parts.findLast(({ kind }) => kind === 'paragraph' || kind === 'heading');
-  if (!hasOpenTask(lesson)) return undefined;
-  if (projectOf(lesson)) return paragraphs[0];
-  // A text does not mark its task, but the goals repeat its words.
-  const wanted = stemsOf(lesson.goals.map(({ text }) => text).join(' '));
-  const scores = paragraphs.map(({ text }) => [...stemsOf(text)].filter((stem) => wanted.has(stem)).length);
-  return paragraphs[scores.indexOf(Math.max(...scores))];
-}
-
-function stemsOf(text: string): ReadonlySet<string> {
-  return new Set(text.toLowerCase().match(/(?<![\p{L}\d])[\p{L}\d]{3,5}/gu));
+  if (lesson.kind === 'do' && !hasOpenTask(lesson)) return undefined;
+  const named = parts.find(({ kind }) => kind === 'task');
+  return named ?? parts.findLast(({ kind }) => kind === 'paragraph' || kind === 'heading');
 }

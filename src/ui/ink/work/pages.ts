@@ -21,7 +21,7 @@ interface Piece {
   readonly leadsOn?: boolean;
 }
 
-export type PartKind = 'heading' | 'item' | 'other' | 'paragraph';
+export type PartKind = 'heading' | 'item' | 'other' | 'paragraph' | 'task';
 
 /** By the type of a token. */
 const partKinds: Readonly<Record<string, PartKind>> = { heading: 'heading', list: 'item', paragraph: 'paragraph' };
@@ -45,21 +45,26 @@ export interface PageSize {
   readonly lastRows: number;
 }
 
-/** @returns at least one page */
-export function paginate(markdown: string, size: PageSize, theme: Theme): Page[] {
+/** @param task  the paragraph that gets a bar, and that the last page repeats if an earlier one has it @returns at least one page */
+export function paginate(markdown: string, size: PageSize, theme: Theme, task?: string): Page[] {
   const most = Math.max(1, size.rows);
-  const pieces = piecesOf(markdown, size.width, most, theme);
+  const pieces = piecesOf(markdown, size.width, most, theme, task);
   const whole = pageOf(pieces);
   if (whole.rows.length <= Math.max(0, size.lastRows)) return [whole];
+  const lastRows = Math.min(size.lastRows, most);
+  const taskPiece = pieces.find(({ rows }) => rows[0]?.begins === 'task' && rows.length <= lastRows);
+  if (lastRows === most && !taskPiece) return packed(pieces, most).map(pageOf);
+  const lastFrom = (start: number) => [
+    ...pieces.slice(0, start).filter((each) => each === taskPiece),
+    ...pieces.slice(start),
+  ];
   // The end of the text stays beside its question or goals.
   let start = pieces.length;
-  if (size.lastRows < most) {
-    while (start > 0 && pageOf(pieces.slice(start - 1)).rows.length <= size.lastRows) start--;
-    const isAfterColon = pieces[start - 1]?.leadsOn === true;
-    // Commands stay below the sentence that introduces them, if that can be done.
-    if (isAfterColon) while (start < pieces.length && (pieces[start]?.commands ?? 0) > 0) start++;
-  }
-  return [...packed(pieces.slice(0, start), most), ...(size.lastRows < most ? [pieces.slice(start)] : [])].map(pageOf);
+  while (start > 0 && pageOf(lastFrom(start - 1)).rows.length <= lastRows) start--;
+  const isAfterColon = pieces[start - 1]?.leadsOn === true;
+  // Commands stay below the sentence that introduces them, if that can be done.
+  if (isAfterColon) while (start < pieces.length && (pieces[start]?.commands ?? 0) > 0) start++;
+  return [...packed(pieces.slice(0, start), most), lastFrom(start)].map(pageOf);
 }
 
 /** Like `paginate`, but fills the first page instead of the last, for a text that begins with what matters most. */
@@ -143,17 +148,19 @@ function pageOf(pieces: readonly Piece[]): Page {
 }
 
 /** @param most  no piece has more rows */
-function piecesOf(markdown: string, width: number, most: number, theme: Theme): Piece[] {
+function piecesOf(markdown: string, width: number, most: number, theme: Theme, task = ''): Piece[] {
   // A command keeps its tabs, which `<<-` needs.
-  const safe = markdown.replace(/[^\t]+/g, (text) => neutralise(text));
-  const tokens = blockTokensOf(safe).filter(({ type }) => type !== 'space');
+  const safe = (written: string) => written.replace(/[^\t]+/g, (text) => neutralise(text));
+  const tokens = blockTokensOf(safe(markdown)).filter(({ type }) => type !== 'space');
   const pieces = tokens.flatMap((token, index) => {
     // Code stands out by its indentation and colour, and needs no empty rows.
     const hasGap = token.type !== 'code' && token.type !== 'list' && tokens[index - 1]?.type !== 'code';
-    const kind = partKinds[token.type] ?? 'other';
-    return piecesOfBlock(token, width, most, theme).map((piece, at) => ({
+    const isTask = token.raw.trim() === safe(task);
+    const bar = isTask ? `${theme.paint('accent', '┃')} ` : '';
+    const kind = isTask ? 'task' : (partKinds[token.type] ?? 'other');
+    return piecesOfBlock(token, width - cells(bar), most, theme).map((piece, at) => ({
       ...piece,
-      rows: asPart(kind, piece.rows),
+      rows: asPart(kind, piece.rows).map((row) => ({ ...row, text: bar + row.text })),
       hasGap: hasGap && at === 0,
     }));
   });

@@ -31,6 +31,8 @@ export interface StepPage extends Page {
 
 interface Content {
   readonly markdown: string;
+  /** The paragraph of `markdown` that is the task. */
+  readonly task?: string | undefined;
   /** The recent changes, and the Markdown that introduces them. */
   readonly changes: readonly string[];
   readonly lead: string;
@@ -107,9 +109,9 @@ function contentOf(model: TerminalModel): Content {
     };
   const isFirst = lesson.stepIndex === 0;
   const isBriefing = isFirst || state.band === 'briefing';
-  const { changeLog: changes, summary = '', ticket } = lesson;
+  const { changeLog: changes, summary = '', taskText: task, ticket } = lesson;
   if (!ticket)
-    return { ...nothing, markdown, changes: isBriefing ? changes : [], lead: `**${text.lesson.changeLog}**` };
+    return { ...nothing, markdown, task, changes: isBriefing ? changes : [], lead: `**${text.lesson.changeLog}**` };
   // While the learner works on an incident, its ticket is the header.
   if (!isBriefing && !isWide(state)) return nothing;
   const fills = isWide(state) ? 'nothing' : 'screen';
@@ -147,11 +149,11 @@ export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen 
 
 function pagesOf(content: Content, usual: PageSize, full: PageSize, model: TerminalModel): StepPage[] {
   const { state, theme } = model;
-  const { changes, fills, markdown, pagesBesideScene = 0 } = content;
+  const { changes, fills, markdown, pagesBesideScene = 0, task } = content;
   const size = fills === 'screen' ? full : usual;
   if (changes.length > 0)
     return withChanges(content, size, fills === 'nothing' && size.width > wideBand.textWidth ? gapRows : 0, model);
-  const pages = (pagesBesideScene > 1 ? paginateFromStart : paginate)(markdown, size, theme);
+  const pages = pagesBesideScene > 1 ? paginateFromStart(markdown, size, theme) : paginate(markdown, size, theme, task);
   if (fills !== 'laterPages' || pages.length <= pagesBesideScene) return pages;
   const [first, rest] = isWide(state) ? ['', markdown] : splitAfterPage(markdown, usual, theme);
   return [
@@ -162,7 +164,7 @@ function pagesOf(content: Content, usual: PageSize, full: PageSize, model: Termi
 
 /** The changes follow the text: on its last page if they fit there, or else on a page of their own. @param spare  rows to leave free there */
 function withChanges(
-  { changes, lead, markdown }: Content,
+  { changes, lead, markdown, task }: Content,
   size: PageSize,
   spare: number,
   { text, theme }: TerminalModel,
@@ -172,7 +174,7 @@ function withChanges(
     markdownRows(lead, size.width, theme),
     ...changes.map((each) => changeRows(each, size.width, theme)),
   ].map((rows) => asPart('other', rows));
-  const pages = paginate(markdown, open, theme).filter(({ rows }) => rows.length > 0);
+  const pages = paginate(markdown, open, theme, task).filter(({ rows }) => rows.length > 0);
   const last = pages.at(-1);
   const together = [...(last ? [...last.rows, { text: '' }] : []), ...items.flat()];
   if (together.length <= size.lastRows - spare)

@@ -1,6 +1,16 @@
-/** The marks in a step's text: a tick at each command that has run, and a line under each new term. */
+/** The marks in a step's text: a bar beside its task, a tick at each command that has run, and a line under each new term. */
 import { findTerm } from '../../tutor/modes/lesson/step-markdown.ts';
-import type { Rich } from '../frame/rich.ts';
+import { type Rich, richOf, textOf } from '../frame/rich.ts';
+
+/** @param task  a paragraph of the text, as Markdown */
+export function withTask(text: readonly Rich[], task: string | undefined): Rich[] {
+  const wanted = task === undefined ? undefined : textOf(richOf(task));
+  return text.map((node) => {
+    if (typeof node === 'string' || 'command' in node || node.tag !== 'p' || textOf(node.children) !== wanted)
+      return node;
+    return { ...node, attributes: { className: 'step-task' } };
+  });
+}
 
 /** @param ran  indexes into `commands` */
 export function withTicks(text: readonly Rich[], commands: readonly string[], ran: readonly number[]): Rich[] {

@@ -30,12 +30,13 @@ import { pageWords } from '../words/page-words.ts';
 import { confirmButton } from './confirmation.ts';
 import { examEndButton, flagButton } from './menu.ts';
 import { commandButton, type PageModel, widePixels, wordButton } from './parts.ts';
-import { withTerms, withTicks } from './step-marks.ts';
+import { withTask, withTerms, withTicks } from './step-marks.ts';
 
 export function workOf(model: PageModel, screen: Work['screen']): Work {
   const { lesson, state, text } = model;
   const terms = new Set(termsToExplain(model).map(text.glossary.nameOf));
-  const marked = withTicks(withTerms(richOf(markdownOf(model)), terms), lesson?.commands ?? [], state.reading.ran);
+  const prose = withTask(richOf(markdownOf(model)), lesson?.taskText);
+  const marked = withTicks(withTerms(prose, terms), lesson?.commands ?? [], state.reading.ran);
   const task = lesson && taskOf(lesson, model);
   return {
     screen,

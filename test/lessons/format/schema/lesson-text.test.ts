@@ -125,3 +125,16 @@ test('a text includes what explain says about a component', () => {
   const text = withIncludedText(`{{explain kubelet does}}\n${wrong}`, 'es', (message) => complaints.push(message));
   expect([text, complaints.length]).toEqual([`${accountsIn.es.kubelet.does}\n${wrong}`, 2]);
 });
+
+test.each([
+  ['Why.\n\n=> Do it\nnow.\n\nHow.', 'Why.\n\nDo it\nnow.\n\nHow.', 'Do it\nnow.'],
+  ['=> Pay $&.', 'Pay $&.', 'Pay $&.'],
+  ['a => b\n\n```\n=> output\n```', 'a => b\n\n```\n=> output\n```', undefined],
+])('`=> ` names the task only at the beginning of a paragraph: %j', (written, shown, task) => {
+  const { text, complaints } = read(`# Title\n## one\n${written}`);
+  expect([text.steps.one, text.tasks?.one, complaints]).toEqual([shown, task, []]);
+});
+
+test('a step has one task', () => {
+  expect(read('# Title\n## one\n=> This.\n\n=> That.').complaints).toEqual([expect.stringContaining('has two tasks')]);
+});

@@ -31,6 +31,20 @@ test('commands stay with the sentence that introduces them, and each page counts
   ]);
 });
 
+test.each([
+  [5, 5, [['One.', '', '┃ Do it.', '', 'Two.']]],
+  [5, 3, [['One.'], ['┃ Do it.', '', 'Two.']]],
+  [3, 3, [['One.'], ['┃ Do it.', '', 'Two.']]],
+  [5, 1, [['One.', '', '┃ Do it.', '', 'Two.'], ['┃ Do it.']]],
+  [5, 0, [['One.', '', '┃ Do it.', '', 'Two.'], []]],
+])(
+  'with %i rows and %i on the last page, the task has a bar and stands on the last page',
+  (rows, lastRows, expected) => {
+    const pages = paginate('One.\n\nDo it.\n\nTwo.', { width: 40, rows, lastRows }, theme, 'Do it.');
+    expect(pages.map((page) => page.rows.map(({ text }) => text))).toEqual(expected);
+  },
+);
+
 test('a numbered list goes on counting on the next page', () => {
   expect(pagesOf('1. a\n2. b\n3. c', 2)).toEqual([['1. a', '2. b'], ['3. c']]);
 });

@@ -194,15 +194,16 @@ describe('at 80×24', () => {
   ];
 
   const story = 'It is morning.\n\nSam has left.\n\nGet eight pods Ready.\n\nTake your time.';
+  const taskText = 'Get eight pods Ready.';
 
   test('a growing output takes the empty rows, then the scene, then the text around the task', async () => {
-    const app = await open({ text: story });
+    const app = await open({ text: story, taskText });
     const seen: string[] = [];
     for (let count = 1; count < 20; count++) {
       await app.print(count);
       const { layout, output, scene, text } = app.parts();
       seen.push(`${text.filter(Boolean).length} sentences, ${scene.length > 1 ? 'scene' : 'row'}`);
-      expect(text).toContain('Get eight pods Ready.');
+      expect(text).toContain('┃ Get eight pods Ready.');
       if (text.length > 1) expect(output.length - 1).toBeGreaterThan(count);
       if (layout.isTextCut)
         expect([output[0], output.includes('')]).toEqual([expect.stringContaining('whole text: goal'), false]);
@@ -230,10 +231,16 @@ describe('at 80×24', () => {
   });
 
   test('after `map`, a long output leaves the scene and the task', async () => {
-    const app = await open({ text: story });
+    const app = await open({ text: story, taskText });
     await app.run('map');
     await app.print(30);
-    expect([app.parts().text, app.parts().scene.length > 1]).toEqual([['Get eight pods Ready.'], true]);
+    expect([app.parts().text, app.parts().scene.length > 1]).toEqual([['┃ Get eight pods Ready.'], true]);
+  });
+
+  test('a step that names no task keeps its last paragraph, whichever words its goals have', async () => {
+    const app = await open({ text: story });
+    await app.print(30);
+    expect(app.parts().text).toEqual(['Take your time.']);
   });
 
   test('a log that goes on says so, and a large screen shows all of it', async () => {

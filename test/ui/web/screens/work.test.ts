@@ -29,6 +29,12 @@ test.each([
   expect(changes?.at(-1)).toEqual(element('ul', element('li', element('time', time), element('span', what))));
 });
 
+test('the paragraph that is the task has a look of its own', () => {
+  const { text } = workOf(modelOf({ text: 'Why.\n\nDo *it*.\n\nHow.', taskText: 'Do *it*.' }), 'lesson');
+  const task = { ...element('p', 'Do ', element('em', 'it'), '.'), attributes: { className: 'step-task' } };
+  expect(text).toEqual([element('p', 'Why.'), task, element('p', 'How.')]);
+});
+
 test('an exercise says why its scene is empty, until it is solved', () => {
   const figure = (isSolved: boolean) => {
     const model = modelOf({ isSolved, isFinished: false });

@@ -96,6 +96,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
       skippedCommands,
       language,
     )}${text.steps[step.id] ?? ''}`,
+    taskText: text.tasks?.[step.id],
     kind: step.ask ? 'predict' : hasGoals(step) ? 'do' : isLast ? 'debrief' : 'read',
     question: step.ask && questionOf(run, step.id, farthest, language),
     verdicts: verdictsAt(run, state.stepIndex).map((verdict) => verdictView(run, verdict, language)),

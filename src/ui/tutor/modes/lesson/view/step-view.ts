@@ -14,6 +14,8 @@ export interface StepView {
   readonly stepCount: number;
   /** Markdown. */
   readonly text: string;
+  /** The paragraph of `text` that its author has named as the task. */
+  readonly taskText?: string | undefined;
   readonly kind: 'debrief' | 'do' | 'predict' | 'read';
   readonly question: QuestionView | undefined;
   /** Verdicts on earlier answers whose result is now visible. */
