@@ -99,7 +99,7 @@ const passiveShapes = {
     fields('An object matches a part of a manifest', {
       target,
       has: pattern(
-        'The part: { spec: { ports: [{ port: 80 }] } }. Lists match in any order, quantities in any unit; null is absent; $any: [A, B], $not: A, $only: [ITEMS], $has: TEXT, $atLeast: NUMBER',
+        'The part: { spec: { ports: [{ port: 80 }] } }. Lists match in any order, quantities in any unit; null is absent; $any: [A, B], $not: A, $only: [ITEMS], $has: TEXT, $atLeast: QUANTITY',
       ),
       ready: flag('The object must also be Ready; for a workload, all of its pods must be up to date and Ready', false),
     }),

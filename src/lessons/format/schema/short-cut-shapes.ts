@@ -18,6 +18,7 @@ export function rulingsShape(allowed: readonly Ruling[] = RULINGS): Shape<Ruling
         withoutFile: optional(
           choice('The live object is changed, but not the file that the task names', ['right'] as const),
         ),
+        absurdValue: optional(choice('A quantity or a count of a solution gets an absurd value', ['right'] as const)),
         respelled: optional(choice('A solution is written another way with the same meaning', ['refuse'] as const)),
       }),
       'a map from short cuts to rulings, such as untilRestart: right',

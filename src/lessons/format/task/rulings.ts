@@ -10,8 +10,9 @@ export type Ruling = (typeof RULINGS)[number];
 export type Rulings = { readonly [Kind in ShortCutKind]?: Ruling | undefined } & {
   /** A fix that the next rollout undoes. No inventory shows it, so the tutor tries it in a copy of the cluster. */
   readonly untilRestart?: Ruling | undefined;
-  /** Only `verify` tries these two; the tutor cannot notice them. */
+  /** Only `verify` tries these three; the tutor cannot notice them. */
   readonly withoutFile?: 'right' | undefined;
+  readonly absurdValue?: 'right' | undefined;
   readonly respelled?: 'refuse' | undefined;
 };
 

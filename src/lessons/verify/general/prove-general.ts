@@ -1,17 +1,19 @@
 /**
  * The checks that no author has to write: each general wrong fix is refused, remarked on or declared right; each solution takes no short cut, and
- * also passes with other spellings. Lessons, exam tasks and exercises share them.
+ * also passes with other spellings, but not with an absurd value. Lessons, exam tasks and exercises share them.
  */
 import { quote } from '../../../shell/laptop/bash-text.ts';
 import { fileOn } from '../../../sim/cluster/observe/machines.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { Work } from '../../format/task/task.ts';
+import { stableSeconds } from '../../goals/goals-in-copy.ts';
 import { inventoryOf } from '../../run/short-cuts/inventory.ts';
 import { shortCutsTaken } from '../../run/short-cuts/notice.ts';
 import { enter } from '../../start/prepare.ts';
 import type { Grader } from '../grader.ts';
 import { type CheckResult, result, runScripts } from '../proving.ts';
+import { type AbsurdFix, absurdFixesFor, filesWrittenBetween, hasKept } from './absurd-values.ts';
 import { hasOtherSpelling, respellRequests } from './respell.ts';
 import { solvedBetween } from './solved.ts';
 import { type WrongFix, wrongFixesFor } from './wrong-fixes.ts';
@@ -45,7 +47,38 @@ export async function proveGeneral(trial: GeneralTrial): Promise<CheckResult[]> 
   const { task, start, text } = trial;
   for (const fix of wrongFixesFor(solvedBetween(start, solved), task.goals, text))
     if (task.shortCuts?.[fix.kind] !== 'right') results.push(await proveWrong(trial, solved, fix));
+  return [...results, ...(await proveAbsurdValues(trial))];
+}
+
+/** A value that several solutions share is tried in the first of them. */
+export async function proveAbsurdValues(trial: GeneralTrial): Promise<CheckResult[]> {
+  const { start, task } = trial;
+  if (task.shortCuts?.absurdValue === 'right') return [];
+  const results: CheckResult[] = [];
+  const tried = new Set<string>();
+  for (const [index, solved] of trial.solved.entries()) {
+    if (!solved) continue;
+    const all = absurdFixesFor(task.solutions[index] ?? [], filesWrittenBetween(start, solved, start));
+    for (const fix of all.filter(({ rewritten }) => !tried.has(rewritten))) {
+      const problem = `solution ${index + 1} passes without a remark with ${fix.rewritten} for ${fix.written}. Let a goal check the range, add a weak fix, or write shortCuts: { absurdValue: right }`;
+      results.push(
+        result(`absurd value ${fix.rewritten} is answered`, await isValueAnswered(trial, solved, fix), problem),
+      );
+    }
+    for (const { rewritten } of all) tried.add(rewritten);
+  }
   return results;
+}
+
+async function isValueAnswered(trial: GeneralTrial, solved: World, { script, value }: AbsurdFix): Promise<boolean> {
+  const { start, task } = trial;
+  const world = await trial.play(script);
+  if (!hasKept(value, start, solved, world)) return true;
+  // It may take as long to work as the solution did.
+  world.advance(Math.max(0, solved.now - world.now - stableSeconds(task) * SECOND));
+  if ((await trial.objection(world, script, false)) !== undefined) return true;
+  if (shortCutsTaken(world.kernel.state, inventoryOf(start.kernel.state), task).length > 0) return true;
+  return (await trial.problemAfterRestart?.(world)) !== undefined;
 }
 
 async function proveRight(trial: GeneralTrial, solved: World, index: number): Promise<CheckResult[]> {

@@ -2,7 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { boot } from '../../../../src/lessons/start/prepare.ts';
 import { runIn } from '../../../../src/lessons/start/unseen.ts';
-import { type GeneralTrial, proveGeneral } from '../../../../src/lessons/verify/general/prove-general.ts';
+import { absurdFixesFor } from '../../../../src/lessons/verify/general/absurd-values.ts';
+import {
+  type GeneralTrial,
+  proveAbsurdValues,
+  proveGeneral,
+} from '../../../../src/lessons/verify/general/prove-general.ts';
 import { hasOtherSpelling, respellRequests } from '../../../../src/lessons/verify/general/respell.ts';
 import { solvedBetween } from '../../../../src/lessons/verify/general/solved.ts';
 import { wrongFixesFor } from '../../../../src/lessons/verify/general/wrong-fixes.ts';
@@ -287,6 +292,44 @@ describe('other spellings', () => {
   });
 });
 
+describe('absurd values', () => {
+  const varied = (line: string, oldFiles: string[] = []) =>
+    absurdFixesFor(['first', line], oldFiles).map(({ script }) => script.join('; ').replace('first; ', ''));
+
+  test.each([
+    ['scale --replicas=3', 'scale --replicas=200'],
+    ['scale --replicas 30 web', 'scale --replicas 600 web'],
+    ['--set replicaCount=2', '--set replicaCount=200'],
+    ['--limits=memory=512Mi', '--limits=memory=512Gi', '--limits=memory=1Ki'],
+    ['--requests=cpu=0.5', '--requests=cpu=900', '--requests=cpu=1m'],
+    ['{ cpu: 250m }', '{ cpu: 900 }', '{ cpu: 1m }'],
+    ['{"pods":"10"}', '{"pods":"200"}'],
+    ['{"path":"/spec/replicas","value":2}', '{"path":"/spec/replicas","value":200}'],
+    ['initialDelaySeconds: 20', 'initialDelaySeconds: 20000'],
+    ["sed 's/a/b/; s/5Gi/1Gi/' a.yaml", "sed 's/a/b/; s/5Gi/1Ti/' a.yaml", "sed 's/a/b/; s/5Gi/1Ki/' a.yaml"],
+    ["sed 's|replicas: 1|replicas: 2|'", "sed 's|replicas: 1|replicas: 200|'"],
+  ])('%s becomes %s', (line, ...expected) => {
+    expect(varied(line)).toEqual(expected);
+  });
+
+  test.each([
+    'kubectl expose deployment web --port=80 --target-port 8080',
+    'kubectl rollout undo deployment web --to-revision=2',
+    'kubectl scale deployment web-2 --replicas=0',
+    'kubectl set image deployment/web web=shop/count:1.27-alpine',
+    'kubectl autoscale deployment web --cpu=50%',
+    'sleep 30; curl --max-time 2 10.0.0.1:80; kubectl wait --timeout=2m pod/a',
+    'imageGCLowThresholdPercent: 70',
+  ])('%s has no quantity or count', (line) => {
+    expect(varied(line)).toEqual([]);
+  });
+
+  test('a manifest that is written anew keeps the values that it had', () => {
+    const manifest = (count: number) => `cat > a.yaml <<EOF\nreplicas: 2\nfailureThreshold: ${count}\nEOF`;
+    expect(varied(manifest(5), ['replicas: 2\nfailureThreshold: 50\n'])).toEqual([manifest(200)]);
+  });
+});
+
 describe('the general checks', async () => {
   const bare = await boot(BARE, 1);
   const creation = request('POST', PODS, { metadata: { name: 'none' } });
@@ -340,6 +383,27 @@ describe('the general checks', async () => {
       expect.stringMatching(/^with a further label: fix is right: true\./),
     ]);
     expect(await failures({ shortCuts: { respelled: 'refuse' } }, { ...trial, objection }, [])).toEqual([]);
+  });
+
+  test('an absurd value needs an objection, a remark or a ruling, unless it does not stay in the cluster', async () => {
+    const scaledTo = (replicas: number) => {
+      const world = worldWith([{ ...deployment, spec: { replicas } }]);
+      return Object.assign(withInputs(world, [writeOf(deployment)]), { now: 0, advance() {} });
+    };
+    const task = { solutions: [['scale --replicas=3'], ['scale deploy --replicas=3']] };
+    const trial = { start: worldWith([]), solved: [scaledTo(3), scaledTo(3)], play: async () => scaledTo(200) };
+    const absurd = async (more: object, other: Partial<GeneralTrial>) => {
+      const given = { task: { goals: {}, ...task, ...more }, text: '', objection: async () => undefined };
+      return (await proveAbsurdValues({ ...given, ...trial, ...other })).map(({ detail }) => detail);
+    };
+    expect(await absurd({}, {})).toEqual([
+      expect.stringMatching(/^solution 1 passes without a remark with --replicas=200 for --replicas=3\. .*absurdValue/),
+    ]);
+    expect(await absurd({}, { objection: async (_, [typed]) => typed?.match(/=200/)?.[0] })).toEqual(['']);
+    expect(await absurd({}, { problemAfterRestart: async () => 'It is down.' })).toEqual(['']);
+    expect(await absurd({}, { start: worldWith([quota('a')]) })).toEqual(['']);
+    expect(await absurd({}, { play: async () => scaledTo(3) })).toEqual(['']);
+    expect(await absurd({ shortCuts: { absurdValue: 'right' } }, {})).toEqual([]);
   });
 
   test('a fix that follows the solution runs in a copy of the solved cluster', async () => {
