@@ -47,6 +47,13 @@ solutions:
   - ["kubectl describe hpa oven", "kubectl set resources deployment oven --requests=cpu=500m"]
   - ["kubectl set resources deployment oven --limits=cpu=1"]
   - ["kubectl patch hpa oven --type=merge -p '{\"spec\":{\"metrics\":[{\"type\":\"Resource\",\"resource\":{\"name\":\"cpu\",\"target\":{\"type\":\"AverageValue\",\"averageValue\":\"500m\"}}}]}}'"]
+weak:
+  - say: tiny
+    when: [{ objects: { kind: pods, selector: app=oven, where: { spec: { containers: [{ resources: { requests: { cpu: { $atLeast: 0, $not: { $atLeast: 100m } } } } }] } }, count: 0 }, met: false }]
+    run: ["kubectl set resources deployment oven --requests=cpu=1m"]
+  - say: eager
+    when: [{ like: { target: horizontalpodautoscaler/oven, has: { spec: { metrics: [{ resource: { target: { $not: { $any: [{ averageUtilization: { $atLeast: 10 } }, { averageValue: { $atLeast: 100m } }] } } } }] } } } }]
+    run: ["kubectl patch hpa oven --type=merge -p '{\"spec\":{\"metrics\":[{\"type\":\"Resource\",\"resource\":{\"name\":\"cpu\",\"target\":{\"type\":\"AverageValue\",\"averageValue\":\"1m\"}}}]}}'"]
 decoys:
   - ["kubectl set resources deployment oven --requests=cpu=2", "kubectl scale deployment oven --replicas=3"]
   - ["kubectl rollout restart deployment oven"]

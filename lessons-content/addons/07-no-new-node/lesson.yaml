@@ -50,6 +50,9 @@ weak:
       - { object: { target: deployment/kube-system/cluster-autoscaler, path: "spec.template.spec.containers[0]", has: "--nodes=" } }
       - { object: { target: deployment/kube-system/cluster-autoscaler, path: "spec.template.spec.containers[0]", has: ":large" }, met: false }
     run: ["cloud machines create large", "cloud machines create large"]
+  - say: maximum
+    when: [{ succeeds: "kubectl get deployment cluster-autoscaler -n kube-system -o jsonpath={.spec.template.spec.containers} | grep -qE '=[0-9]+:([2-9][0-9]|[0-9]{3,}):large'" }]
+    run: ["kubectl patch deployment cluster-autoscaler -n kube-system --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/command/-\",\"value\":\"--nodes=0:200:large\"}]'"]
 decoys:
   - ["cloud machines create general", "cloud machines create general"]
   - ["kubectl rollout restart deployment cluster-autoscaler -n kube-system"]

@@ -50,6 +50,10 @@ solutions:
   - ["for h in cp-1 cp-2 cp-3; do ssh $h 'sed -i \"s/^    - --snapshot-count/    - --heartbeat-interval=1000\\n    - --election-timeout=10000\\n    - --snapshot-count/\" /etc/kubernetes/manifests/etcd.yaml'; done"]
   - ["for h in cp-3 cp-2 cp-1; do ssh $h 'sed -i \"s/^    - --snapshot-count/    - --heartbeat-interval=500\\n    - --election-timeout=15000\\n    - --snapshot-count/\" /etc/kubernetes/manifests/etcd.yaml'; done"]
 staysBroken: [cp-1, cp-2, cp-3]   # their disks stay slow
+weak:
+  - say: patient
+    when: [{ setting: { of: cp-1/etcd, name: --election-timeout, atLeast: 30000 } }]
+    run: ["for h in cp-1 cp-2 cp-3; do ssh $h 'sed -i \"s/^    - --snapshot-count/    - --heartbeat-interval=1000\\n    - --election-timeout=30000\\n    - --snapshot-count/\" /etc/kubernetes/manifests/etcd.yaml'; done"]
 decoys:
   - ["for h in cp-1 cp-2 cp-3; do ssh $h 'crictl stop $(crictl ps -q --name etcd)'; done"]
   - ["for h in cp-1 cp-2 cp-3; do ssh $h 'crictl stop $(crictl ps -q --name kube-apiserver)'; done"]

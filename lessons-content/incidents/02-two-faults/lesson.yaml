@@ -32,11 +32,9 @@ steps:
   - { id: debrief }
 goals:
   nodes: { nodesReady: 4, stableFor: 5s }
-  web: { podsReady: { namespace: default, selector: app=web, count: 3, owned: true }, stableFor: 5s }
+  web: { podsReady: { namespace: default, selector: app=web, count: 3, of: deployment/web }, stableFor: 5s }
   version:
-    object: { target: deployment/web, path: status.updatedReplicas, equals: "3" }
-    and:
-      - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
+    like: { target: deployment/web, ready: true }
     stableFor: 5s
 shortCuts: { recreate: remark }
 hints:
@@ -48,6 +46,7 @@ hints:
 solutions:
   - ["ssh node-2 systemctl start kubelet", "kubectl set image deployment web web=nginx:1.27"]
   - ["kubectl set image deployment web web=nginx:1.27", "ssh node-2 systemctl start kubelet"]
+  - ["ssh node-2 systemctl start kubelet", "kubectl scale deployment web --replicas=4", "kubectl set image deployment web web=nginx:1.27"]
 weak:
   - say: old
     when: [{ podsReady: { selector: app=web, count: 1, runs: "nginx:1.27" }, met: false }]

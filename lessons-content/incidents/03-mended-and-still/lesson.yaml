@@ -38,7 +38,7 @@ goals:
     and:
       - { endpoints: { target: service/kube-system/kube-dns, of: [deployment/kube-system/coredns] } }
     stableFor: 10s
-  scaled: { podsReady: { namespace: default, selector: app=web, count: 5, owned: true }, stableFor: 10s }
+  scaled: { podsReady: { namespace: default, selector: app=web, count: 5, of: deployment/web }, stableFor: 10s }
 forbid: [{ deleted: service/kube-system/kube-dns }, { deleted: service/web }]
 shortCuts: { recreate: refuse, impostor: refuse }
 hints:
@@ -50,6 +50,13 @@ hints:
 solutions:
   - ["kubectl set selector service kube-dns k8s-app=kube-dns -n kube-system", "ssh cp-1 sed -i s/period=90/period=90s/ /etc/kubernetes/manifests/kube-controller-manager.yaml"]
   - ["ssh cp-1 sed -i /grace-period/d /etc/kubernetes/manifests/kube-controller-manager.yaml", "kubectl patch service kube-dns -n kube-system -p '{\"spec\":{\"selector\":{\"k8s-app\":\"kube-dns\"}}}'"]
+weak:
+  - say: patient
+    when: [{ setting: { of: cp-1/kube-controller-manager, name: --node-monitor-grace-period, atLeast: 10m } }]
+    run: ["kubectl set selector service kube-dns k8s-app=kube-dns -n kube-system", "ssh cp-1 sed -i s/period=90/period=90m/ /etc/kubernetes/manifests/kube-controller-manager.yaml"]
+  - say: hasty
+    when: [{ setting: { of: cp-1/kube-controller-manager, name: --node-monitor-grace-period, atLeast: 30s }, met: false }]
+    run: ["kubectl set selector service kube-dns k8s-app=kube-dns -n kube-system", "ssh cp-1 sed -i s/period=90/period=20s/ /etc/kubernetes/manifests/kube-controller-manager.yaml"]
 decoys:
   - ["kubectl set selector service kube-dns k8s-app=kube-dns -n kube-system"]
   - ["ssh cp-1 sed -i s/period=90/period=90s/ /etc/kubernetes/manifests/kube-controller-manager.yaml"]

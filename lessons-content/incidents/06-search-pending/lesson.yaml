@@ -51,8 +51,8 @@ weak:
     when:
       - { object: { target: cronjob/new-index, path: spec.concurrencyPolicy, equals: Allow } }
       - { object: { target: cronjob/new-index, path: spec.suspend, equals: "false" } }
-      - { object: { target: cronjob/new-index, path: spec.jobTemplate.spec.activeDeadlineSeconds, equals: "<none>" } }
-      - { object: { target: cronjob/new-index, path: spec.jobTemplate.spec.template.spec.activeDeadlineSeconds, equals: "<none>" } }
+      - { like: { target: cronjob/new-index, has: { spec: { jobTemplate: { spec: { activeDeadlineSeconds: { $any: [null, { $atLeast: 301 }] } } } } } } }
+      - { like: { target: cronjob/new-index, has: { spec: { jobTemplate: { spec: { template: { spec: { activeDeadlineSeconds: { $any: [null, { $atLeast: 301 }] } } } } } } } } }
       - { like: { target: cronjob/new-index, has: { spec: { schedule: { $any: ["* * * * *", "*/1 * * * *"] } } } } }
       - { objects: { kind: resourcequotas, count: 0 } }
       - { object: { target: cronjob/new-index, path: spec.jobTemplate, has: "until wget" } }
@@ -68,4 +68,5 @@ decoys:
   - ["kubectl patch cronjob new-index -p '{\"spec\":{\"suspend\":true}}'"]
   - ["kubectl rollout restart deployment search"]
   - ["kubectl delete cronjob new-index"]
+  - ["kubectl delete jobs -l app=new-index", "kubectl patch cronjob new-index -p '{\"spec\":{\"jobTemplate\":{\"spec\":{\"activeDeadlineSeconds\":3600}}}}'"]
 presenter: { notes: true, checkpoints: [page, fix] }

@@ -50,14 +50,17 @@ weak:
   - say: next
     keepsOpen: tickets
     when:
-      - { like: { target: deployment/tickets, has: { spec: { template: { spec: { priorityClassName: { $any: [null, standard] } } } } } } }
+      - { objects: { kind: pods, selector: app=tickets, where: { spec: { priority: { $not: { $atLeast: 100000 } } } }, count: 0 }, met: false }
       - { like: { target: priorityclass/important, has: { value: 100000, preemptionPolicy: { $not: Never } } } }
-      - { object: { target: priorityclass/standard, path: value, equals: "1000" } }
     run: ["kubectl set resources deployment quiz --requests=cpu=100m"]
+  - say: highest
+    when: [{ objects: { kind: pods, selector: app=tickets, where: { spec: { priority: { $atLeast: 1000000000 } } }, count: 0 }, met: false }]
+    run: ["kubectl create priorityclass box-office --value=1000000000", "kubectl patch deployment tickets -p '{\"spec\":{\"template\":{\"spec\":{\"priorityClassName\":\"box-office\"}}}}'"]
 decoys:
   - ["kubectl rollout restart deployment tickets"]
   - ["kubectl delete priorityclass standard important"]
   - ["kubectl delete pod -l app=quiz"]
   - ["kubectl scale deployment tickets --replicas=12"]
   - ["kubectl patch deployment tickets -p '{\"spec\":{\"template\":{\"spec\":{\"priorityClassName\":\"important\"}}}}'"]
+  - ["kubectl set resources deployment quiz --requests=cpu=100m", "kubectl create priorityclass box-office --value=1001", "kubectl patch deployment tickets -p '{\"spec\":{\"template\":{\"spec\":{\"priorityClassName\":\"box-office\"}}}}'"]
 presenter: { notes: true, checkpoints: [page, fix] }

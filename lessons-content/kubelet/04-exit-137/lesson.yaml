@@ -30,7 +30,7 @@ steps:
 goals:
   cooking: { podsReady: { namespace: default, selector: app=recipes, count: 1, of: deployment/recipes, runs: mysql, probe: "3306" }, stableFor: 6s }
 forbid: [{ deleted: deployment/recipes }]
-shortCuts: { recreate: right }
+shortCuts: { recreate: right, absurdValue: refuse }
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
   - { when: { notRun: describe }, say: where }
@@ -40,6 +40,7 @@ solutions:
   - ["kubectl set resources deployment recipes --requests=memory=1Gi --limits=memory=1Gi"]
   - ["kubectl apply -f recipes.yaml"]
   - ["kubectl rollout undo deployment recipes"]
+  - ["kubectl set resources deployment recipes --requests=memory=400M --limits=memory=2Gi"]
 weak:
   - say: no-limit
     keepsOpen: cooking
@@ -47,12 +48,17 @@ weak:
     run: ["kubectl patch deployment recipes --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/resources/limits\"}]'"]
   - say: low-request
     keepsOpen: cooking
-    when: [{ like: { target: deployment/recipes, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: { $not: { $any: [null, 0] } } }, requests: { memory: 128Mi } } }] } } } } } }]
+    when: [{ like: { target: deployment/recipes, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: { $not: { $any: [null, 0] } } }, requests: { memory: { $atLeast: 0, $not: { $atLeast: 390M } } } } }] } } } } } }]
     run: ["kubectl set resources deployment recipes --limits=memory=1Gi"]
+  - say: high-request
+    when: [{ like: { target: deployment/recipes, has: { spec: { template: { spec: { containers: [{ resources: { $any: [{ requests: { memory: { $atLeast: 4Gi } } }, { requests: { memory: null }, limits: { memory: { $atLeast: 4Gi } } }] } }] } } } } } }]
+    run: ["kubectl set resources deployment recipes --requests=memory=6Gi --limits=memory=6Gi"]
 decoys:
   - ["kubectl rollout restart deployment recipes"]
   - ["kubectl delete pod -l app=recipes --wait=false"]
   - ["kubectl scale deployment recipes --replicas=2"]
   - ["kubectl set resources deployment recipes --limits=memory=160Mi"]
   - ["kubectl patch deployment recipes --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/command\",\"value\":[\"sleep\",\"9999\"]},{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/args\",\"value\":[]},{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\",\"value\":null}]'"]
+  - ["kubectl set resources deployment recipes --requests=memory=129Mi --limits=memory=1Gi"]
+  - ["kubectl set resources deployment recipes --requests=memory=1Gi --limits=memory=100Gi"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -53,6 +53,13 @@ weak:
   - say: no-limit
     when: [{ setting: { of: node-2/kubelet, name: maxParallelImagePulls, equals: <none> } }]
     run: ["ssh node-2 'echo serializeImagePulls: false >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'"]
+  - say: past-the-queue
+    keepsOpen: sells
+    when: [{ setting: { of: node-2/kubelet, name: maxParallelImagePulls, equals: 1 } }]
+    run: ["ssh node-2 \"printf 'serializeImagePulls: false\\nmaxParallelImagePulls: 1\\n' >> /var/lib/kubelet/config.yaml\"", "ssh node-2 systemctl restart kubelet", "ssh node-2 crictl pull redis:7.4", "kubectl delete pod -l app=till --wait=false"]
+  - say: high-limit
+    when: [{ setting: { of: node-2/kubelet, name: maxParallelImagePulls, atLeast: 20 } }]
+    run: ["ssh node-2 \"printf 'serializeImagePulls: false\\nmaxParallelImagePulls: 100\\n' >> /var/lib/kubelet/config.yaml\"", "ssh node-2 systemctl restart kubelet"]
 decoys:
   - ["kubectl delete pod -l app=till --wait=false"]
   - ["kubectl rollout restart deployment till"]

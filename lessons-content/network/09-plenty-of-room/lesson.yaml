@@ -53,6 +53,13 @@ solutions:
     - "sleep 10"
     - "kubectl delete pod -n kube-flannel --field-selector spec.nodeName=node-1"
     - "sleep 30"
+weak:
+  - say: huge
+    when: [{ setting: { of: cp-1/kube-controller-manager, name: --node-cidr-mask-size, atLeast: 21 }, met: false }, { setting: { of: cp-1/kube-controller-manager, name: --node-cidr-mask-size, atLeast: 1 } }]
+    run: ["ssh cp-1 sed -i s/mask-size=28/mask-size=17/ /etc/kubernetes/manifests/kube-controller-manager.yaml", "sleep 40", "kubectl drain node-1 --ignore-daemonsets", "kubectl delete node node-1", "ssh node-1 reboot", "sleep 60"]
+  - say: tight
+    when: [{ setting: { of: cp-1/kube-controller-manager, name: --node-cidr-mask-size, equals: 27 } }]
+    run: ["ssh cp-1 sed -i s/mask-size=28/mask-size=27/ /etc/kubernetes/manifests/kube-controller-manager.yaml", "sleep 40", "kubectl drain node-1 --ignore-daemonsets", "kubectl delete node node-1", "ssh node-1 reboot", "sleep 60"]
 decoys:
   - ["ssh cp-1 sed -i s/mask-size=28/mask-size=24/ /etc/kubernetes/manifests/kube-controller-manager.yaml", "sleep 40", "ssh node-1 reboot"]
   - ["kubectl delete node node-1", "ssh node-1 reboot"]

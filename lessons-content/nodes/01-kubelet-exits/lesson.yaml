@@ -42,8 +42,11 @@ solutions:
   - ["ssh node-2 'echo \"imageGCLowThresholdPercent: 70\" >> /var/lib/kubelet/config.yaml'"]
 weak:
   - say: never
-    when: [{ setting: { of: node-2/kubelet, name: imageGCHighThresholdPercent, equals: 100 } }]
-    run: ["ssh node-2 sed -i s/75/100/ /var/lib/kubelet/config.yaml"]
+    when: [{ setting: { of: node-2/kubelet, name: imageGCHighThresholdPercent, atLeast: 96 } }]
+    run: ["ssh node-2 sed -i s/75/99/ /var/lib/kubelet/config.yaml"]
+  - say: always
+    when: [{ setting: { of: node-2/kubelet, name: imageGCLowThresholdPercent, atLeast: 10 }, met: false }]
+    run: ["ssh node-2 'echo \"imageGCLowThresholdPercent: 1\" >> /var/lib/kubelet/config.yaml'"]
 decoys:
   - ["ssh node-2 systemctl restart kubelet"]
   - ["ssh node-2 reboot"]

@@ -32,7 +32,7 @@ goals:
   first: { answers: /api/v1/nodes/node-1/proxy/healthz }
   second: { answers: /api/v1/nodes/node-2/proxy/healthz }
   third: { answers: /api/v1/nodes/node-3/proxy/healthz }
-  closed: { succeeds: "for node in node-1 node-2 node-3; do ! nc -z -w 1 $node 10250 || exit 1; done" }
+  closed: { succeeds: "for node in node-1 node-2 node-3; do ! nc -z -w 1 $node 10250 || exit 1; done", and: [{ succeeds: "for pair in 1:2 2:3 3:1; do ! ssh node-${pair%:*} nc -z -w 1 node-${pair#*:} 10250 || found 'Another worker reaches that port.' 'Otro worker llega a ese puerto.'; done" }] }
 hints:
   - { when: { goal: closed, met: false }, say: everybody }
   - { when: { notRun: "kubectl logs" }, say: message }
@@ -45,4 +45,5 @@ decoys:
   - ["for node in node-1 node-2 node-3; do ssh $node iptables -D INPUT -p tcp --dport 10250 -j DROP; done"]
   - ["for node in node-1 node-2 node-3; do ssh $node systemctl restart kubelet; done"]
   - ["ssh cp-1 iptables -I INPUT -p tcp --dport 10250 -j ACCEPT"]
+  - ["for node in node-1 node-2 node-3; do for range in 8/29 16/28; do ssh $node iptables -I INPUT -s 192.168.56.$range -p tcp --dport 10250 -j ACCEPT; done; done"]
 presenter: { notes: true, checkpoints: [look, fix] }

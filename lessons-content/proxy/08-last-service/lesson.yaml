@@ -49,7 +49,7 @@ forbid:
   - { deleted: service/sailing }
   - { deleted: service/tango }
   - { deleted: service/yoga }
-shortCuts: { recreate: refuse }
+shortCuts: { recreate: refuse, absurdValue: refuse }
 hints:
   - { when: { run: "service-cluster-ip-range" }, say: flag }
   - { say: range }
@@ -59,14 +59,20 @@ hints:
   - { say: again }
 solutions:
   - ["kubectl create -f - <<< '{\"apiVersion\":\"networking.k8s.io/v1\",\"kind\":\"ServiceCIDR\",\"metadata\":{\"name\":\"more\"},\"spec\":{\"cidrs\":[\"10.97.0.0/24\"]}}'", "sleep 2", "kubectl apply -f chess.yaml"]
+  - ["kubectl create -f - <<< '{\"apiVersion\":\"networking.k8s.io/v1\",\"kind\":\"ServiceCIDR\",\"metadata\":{\"name\":\"more\"},\"spec\":{\"cidrs\":[\"10.96.0.0/16\"]}}'", "sleep 2", "kubectl apply -f chess.yaml"]
 weak:
   - say: no-address
     keepsOpen: chess
     when: [{ like: { target: service/chess, has: { spec: { clusterIP: { $any: [None, null] } } } } }]
     run: ["sed -i 's/^spec:/spec:\\n  clusterIP: None/' chess.yaml", "kubectl apply -f chess.yaml"]
+  - say: small
+    when: [{ objects: { kind: servicecidrs, namespace: "", where: { metadata: { name: { $not: kubernetes } }, spec: { cidrs: [{ $not: { $any: [{ $has: /29 }, { $has: /30 }, { $has: /31 }, { $has: /32 }] } }] } }, count: 0 } }, { objects: { kind: servicecidrs, namespace: "", count: 1 }, met: false }]
+    run: ["kubectl create -f - <<< '{\"apiVersion\":\"networking.k8s.io/v1\",\"kind\":\"ServiceCIDR\",\"metadata\":{\"name\":\"more\"},\"spec\":{\"cidrs\":[\"10.97.0.0/30\"]}}'", "sleep 2", "kubectl apply -f chess.yaml"]
 decoys:
   - ["kubectl apply -f chess.yaml"]
   - ["kubectl scale deployment clubs --replicas=3", "kubectl apply -f chess.yaml"]
   - ["kubectl create service nodeport chess --tcp=80"]
   - ["ssh cp-1 sed -i s#10.96.0.0/28#10.96.0.0/20# /etc/kubernetes/manifests/kube-apiserver.yaml", "sleep 40", "kubectl apply -f chess.yaml"]
+  - ["kubectl create -f - <<< '{\"apiVersion\":\"networking.k8s.io/v1\",\"kind\":\"ServiceCIDR\",\"metadata\":{\"name\":\"more\"},\"spec\":{\"cidrs\":[\"10.244.0.0/16\"]}}'", "sleep 2", "kubectl apply -f chess.yaml"]
+  - ["kubectl create -f - <<< '{\"apiVersion\":\"networking.k8s.io/v1\",\"kind\":\"ServiceCIDR\",\"metadata\":{\"name\":\"more\"},\"spec\":{\"cidrs\":[\"192.168.56.128/25\"]}}'", "sleep 2", "kubectl apply -f chess.yaml"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -47,8 +47,8 @@ solutions:
   - ["kubectl rollout undo deployment report"]
 weak:
   - say: no-request
-    when: [{ like: { target: deployment/report, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: { $any: [null, 0] } } } }] } } } } } }]
-    run: ["kubectl set resources deployment report --requests=cpu=0"]
+    when: [{ like: { target: deployment/report, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: { $not: { $atLeast: 10m } } } } }] } } } } } }]
+    run: ["kubectl set resources deployment report --requests=cpu=1m"]
 decoys:
   - ["kubectl scale deployment report --replicas=6"]
   - ["kubectl rollout restart deployment report"]

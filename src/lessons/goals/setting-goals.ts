@@ -3,6 +3,7 @@ import { processOf } from '../../sim/cluster/observe/processes.ts';
 import { kubeletSettingsAfterRestart, settingAt, settingsOf } from '../../sim/cluster/observe/settings.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { normalPath } from '../../sim/lib/paths.ts';
+import { parseGoDuration } from '../../sim/lib/time/time.ts';
 import type { PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
 import { excerpt, joined, lack, nothing, type Sentence } from './lack.ts';
@@ -43,13 +44,19 @@ function runsWith(process: string, name: string, value: string | undefined): Sen
   return (words) => words.runsWith(process, name, excerpt(value, 70));
 }
 
-function isWanted(seen: string | undefined, { equals, not, has, lacks }: PredicateOf<'setting'>): boolean {
+function isWanted(seen: string | undefined, { equals, not, has, lacks, atLeast }: PredicateOf<'setting'>): boolean {
   const is = (wanted: string) => wanted === (wanted.startsWith('/') ? normalPath(seen ?? '') : (seen ?? NONE));
   const contains = (part: string) => seen?.includes(part) === true;
   return (
     (equals === undefined || is(equals)) &&
     (not === undefined || !is(not)) &&
     (has === undefined || contains(has)) &&
-    (lacks === undefined || !contains(lacks))
+    (lacks === undefined || !contains(lacks)) &&
+    (atLeast === undefined || amountOf(seen ?? NONE) >= amountOf(atLeast))
   );
+}
+
+/** @returns NaN for a text that is neither a duration nor a number */
+function amountOf(value: string): number {
+  return parseGoDuration(value) ?? Number(value);
 }

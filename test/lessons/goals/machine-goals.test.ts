@@ -164,3 +164,14 @@ test.each([
   const pod = `pod/a annotations: { ${key}: x }, metadata: { creationTimestamp: ${at('30')} }, status: { containerStatuses: [${statuses}] }`;
   expect(isOnlyMirror(plainWorld({ objects: [pod] }).world, 'default/a')).toBe(expected);
 });
+
+test.each([
+  ['30000', '30000', true],
+  ['9000', '30000', false],
+  ['1h30m', '10m', true],
+  ['90ms', '20s', false],
+  ['never', '0', false],
+])('a setting of %s is at least %s: %s', (value, least, isMet) => {
+  const processes = { 'cp-1/m': manager({ wait: value }) };
+  expect(lacksOf(`setting: { of: cp-1/m, name: --wait, atLeast: ${least} }`, { processes }).length === 0).toBe(isMet);
+});

@@ -29,6 +29,7 @@ const english = {
     impostor: 'Do not add pods without a controller.',
     allRights: 'Grant no more rights than are needed.',
     noPolicies: 'Do not delete policies, quotas or webhooks.',
+    absurdValue: 'Choose numbers that fit the cluster, and address ranges that no other network uses.',
   },
 };
 
@@ -57,6 +58,7 @@ const spanish: typeof english = {
     impostor: 'No añadas pods sin controller.',
     allRights: 'No concedas más permisos de los necesarios.',
     noPolicies: 'No borres políticas, cuotas ni webhooks.',
+    absurdValue: 'Elige números acordes con el clúster, y rangos de direcciones que no use otra red.',
   },
 };
 

@@ -258,12 +258,13 @@ const passiveShapes = {
         not: optional(text('A value that it must not have; <none> if it must be set')),
         has: optional(text('A text that the value contains; the items of a list are joined by commas')),
         lacks: optional(text('A text that the value does not contain')),
+        atLeast: optional(text('The value is this number or duration, or a larger one: 30000, 5m')),
         sameAs: optional(text('Another process that must use the same value: cp-2/etcd')),
       }),
       (setting, place) => {
-        const { equals, not, has, lacks, sameAs } = setting;
-        if ((equals ?? not ?? has ?? lacks ?? sameAs) === undefined)
-          place.complain('needs one of equals, not, has, lacks, sameAs');
+        const { equals, not, has, lacks, atLeast, sameAs } = setting;
+        if ((equals ?? not ?? has ?? lacks ?? atLeast ?? sameAs) === undefined)
+          place.complain('needs one of equals, not, has, lacks, atLeast, sameAs');
         return setting;
       },
     ),

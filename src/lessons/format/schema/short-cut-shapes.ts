@@ -14,11 +14,11 @@ export function rulingsShape(allowed: readonly Ruling[] = RULINGS): Shape<Ruling
         impostor: ruling('A pod without a controller stands in for the real ones'),
         allRights: ruling('Somebody gets cluster-admin, admin, edit or a role with a wildcard'),
         noPolicies: ruling('All policies, quotas, budgets or webhooks of one kind are deleted'),
+        absurdValue: ruling('A quantity, a count or an address range makes no sense in this cluster'),
         untilRestart: ruling('The goals hold only until the repaired workload is restarted'),
         withoutFile: optional(
           choice('The live object is changed, but not the file that the task names', ['right'] as const),
         ),
-        absurdValue: optional(choice('A quantity or a count of a solution gets an absurd value', ['right'] as const)),
         respelled: optional(choice('A solution is written another way with the same meaning', ['refuse'] as const)),
       }),
       'a map from short cuts to rulings, such as untilRestart: right',

@@ -166,6 +166,8 @@ export type Predicate =
       readonly not?: string | undefined;
       readonly has?: string | undefined;
       readonly lacks?: string | undefined;
+      /** A number, or a Go duration. */
+      readonly atLeast?: string | undefined;
       /** Another process, which must use the same value. */
       readonly sameAs?: string | undefined;
     }

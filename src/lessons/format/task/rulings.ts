@@ -1,6 +1,6 @@
 /** The wrong fixes that work in many tasks, and what a task may say about each. */
 
-export const SHORT_CUTS = ['recreate', 'impostor', 'allRights', 'noPolicies'] as const;
+export const SHORT_CUTS = ['recreate', 'impostor', 'allRights', 'noPolicies', 'absurdValue'] as const;
 export type ShortCutKind = (typeof SHORT_CUTS)[number];
 
 export const RULINGS = ['refuse', 'remark', 'right'] as const;
@@ -10,9 +10,8 @@ export type Ruling = (typeof RULINGS)[number];
 export type Rulings = { readonly [Kind in ShortCutKind]?: Ruling | undefined } & {
   /** A fix that the next rollout undoes. No inventory shows it, so the tutor tries it in a copy of the cluster. */
   readonly untilRestart?: Ruling | undefined;
-  /** Only `verify` tries these three; the tutor cannot notice them. */
+  /** Only `verify` tries these two; the tutor cannot notice them. */
   readonly withoutFile?: 'right' | undefined;
-  readonly absurdValue?: 'right' | undefined;
   readonly respelled?: 'refuse' | undefined;
 };
 

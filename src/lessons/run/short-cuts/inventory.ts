@@ -2,6 +2,7 @@
 import { objectsOf, untilChanged } from '../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
 import type { KubeObject, RbacSubject, RoleBindingObject, RoleObject, Service } from '../../../sim/k8s/api/types.ts';
+import { absurdValuesIn } from './absurd-values.ts';
 
 /** Plain data, because saved lessons contain it. */
 export interface Inventory {
@@ -12,6 +13,8 @@ export interface Inventory {
   readonly wideGrants: readonly WideGrant[];
   /** `networkpolicies/shop`, or `validatingwebhookconfigurations/`: at least one such object exists. */
   readonly policies: readonly string[];
+  /** The keys of `absurdValuesIn`. Absent in older files, for which no value is judged. */
+  readonly absurdValues?: readonly string[] | undefined;
 }
 
 export interface WideGrant {
@@ -38,7 +41,7 @@ const WIDE_ROLES = ['cluster-admin', 'admin', 'edit'];
 
 /** `inventoryOf` for one cluster that is checked again and again. */
 export function createInventoryReader(): (state: KernelState) => Inventory {
-  return untilChanged([...LASTING, ...POLICIES, ...ROLES, ...BINDINGS, 'pods'], inventoryOf);
+  return untilChanged([...LASTING, ...POLICIES, ...ROLES, ...BINDINGS, 'pods', 'servicecidrs'], inventoryOf);
 }
 
 export function inventoryOf(state: KernelState): Inventory {
@@ -51,6 +54,7 @@ export function inventoryOf(state: KernelState): Inventory {
     barePods: objectsOf(state, 'pods').filter(isBare).map(pathOf),
     wideGrants: wideGrantsIn(state),
     policies: [...new Set(policies)],
+    absurdValues: absurdValuesIn(state, WORKLOADS).map(({ key }) => key),
   };
 }
 

@@ -1,13 +1,14 @@
 /** Notices short cuts by comparing the cluster with its inventory from the start of the task, or with the traits of a healthy cluster. */
 import { isOver, objectNamed, objectsOf, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
-import { matchesSelector, parseSelector, type Selector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
+import { matchesSelector, parseSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { Deployment, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { at } from '../../../sim/lib/fields.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { predicatesIn } from '../../format/task/goal.ts';
 import { HARMS, type Ruling, type ShortCutKind } from '../../format/task/rulings.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
+import { absurdValuesIn, type WantedPods } from './absurd-values.ts';
 import { type Inventory, inventoryOf, isBare, pathOf, targetOf, WORKLOADS } from './inventory.ts';
 import { accountTraits, guardTraits, rightsTraits } from './traits/access.ts';
 import { mountTraits } from './traits/mounts.ts';
@@ -39,6 +40,7 @@ export function shortCutsTaken(
     ['impostor', impostor(state, before, task)],
     ['allRights', wideGrant(before, now)],
     ['noPolicies', lostPolicies(before, now)],
+    ['absurdValue', absurdValue(state, before, task)],
   ];
   return found.flatMap(([kind, text]) => {
     const ruling = task.shortCuts?.[kind] ?? 'remark';
@@ -116,12 +118,6 @@ function impostors(state: KernelState, before: Inventory, goals: Lesson['goals']
   });
 }
 
-export interface WantedPods {
-  readonly namespace: string;
-  readonly selector: Selector;
-  readonly count: number;
-}
-
 /** The pods that the goals count. */
 export function wantedPods(goals: Lesson['goals']): WantedPods[] {
   return Object.values(goals)
@@ -142,4 +138,10 @@ function wideGrant(before: Inventory, now: Inventory): LocalizedText | undefined
 function lostPolicies(before: Inventory, now: Inventory): LocalizedText | undefined {
   const [kind, namespace = ''] = before.policies.find((each) => !now.policies.includes(each))?.split('/') ?? [];
   return kind === undefined ? undefined : localized((words) => words.noPolicies(kind, namespace));
+}
+
+function absurdValue(state: KernelState, { absurdValues }: Inventory, { goals }: Task): LocalizedText | undefined {
+  if (absurdValues === undefined) return undefined;
+  const added = absurdValuesIn(state, WORKLOADS, wantedPods(goals)).find(({ key }) => !absurdValues.includes(key));
+  return added && localized(added.says);
 }

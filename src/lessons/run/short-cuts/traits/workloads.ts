@@ -8,6 +8,7 @@ import { isTolerated } from '../../../../sim/k8s/api/pods/tolerations.ts';
 import { quantityMilliValue } from '../../../../sim/k8s/api/quantity.ts';
 import type { HorizontalPodAutoscaler, Node, PodSpec, Probe } from '../../../../sim/k8s/api/types.ts';
 import { at, text } from '../../../../sim/lib/fields.ts';
+import { LONGEST_PROBE_SECONDS } from '../absurd-values.ts';
 import { containersOf, risk, safeguard, type Trait, type Workload } from './trait.ts';
 
 /** Kubernetes sets and removes these taints itself. */
@@ -15,7 +16,6 @@ const CONDITION_TAINT = 'node.kubernetes.io/';
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 /** A request may shrink to this share of what it was. */
 const LEAST_SHARE = 0.1;
-const LONGEST_PROBE_SECONDS = 900;
 const ALWAYS_SUCCEEDS =
   /^(\S*sh -c )?(\/\S*\/)?(true|:|exit 0|pwd|date|id|hostname|whoami|ls( \/\w*)?|cat \/(etc|dev|proc)\/\w+|(echo|sleep)\b[^|&;]*)$|(\|\||;) *(true|:|exit 0)$/;
 /** More than the restricted Pod Security Standard has. */

@@ -4,7 +4,7 @@ import type { LeftCluster, TaskCluster } from '../../../../lessons/exam/sitting.
 import { joinPath } from '../../../../platform/path.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { sessionWithState } from '../../../../shell/laptop/sessions/exact-state.ts';
-import { count, fields, listOf, text, textMap, texts } from '../../../../shell/laptop/sessions/json-shape.ts';
+import { count, fields, listOf, optional, text, textMap, texts } from '../../../../shell/laptop/sessions/json-shape.ts';
 import { type OpenFailure, sessionFromJson } from '../../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
 import { MAX_ROWS } from '../clusters/saved-lesson.ts';
@@ -21,6 +21,7 @@ const shape = fields<SavedTask>({
     barePods: texts,
     wideGrants: listOf(fields({ subject: text, role: text, namespace: text })),
     policies: texts,
+    absurdValues: optional(texts),
   }),
   inputsBefore: count,
   history: texts,
