@@ -38,6 +38,12 @@ interface Effect {
   readonly exitCode?: number;
 }
 
+class RunWithoutCopies extends Run {
+  protected override canTryCommands(): boolean {
+    return false;
+  }
+}
+
 /** Its shell runs nothing: the test says what each line does. */
 export function fakeRun(lesson: WrittenLesson, fake = plainWorld(), kept?: SavedRun) {
   const history: string[] = [];
@@ -56,7 +62,7 @@ export function fakeRun(lesson: WrittenLesson, fake = plainWorld(), kept?: Saved
       return effect.exitCode ?? 0;
     },
   };
-  const run = new Run(lesson, { world: fake.world, shell } as never, () => clock.ms, kept);
+  const run: Run = new RunWithoutCopies(lesson, { world: fake.world, shell } as never, () => clock.ms, kept);
 
   /** @returns whether the run's state has changed */
   function wait(seconds = 1): Promise<boolean> {

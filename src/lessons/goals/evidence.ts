@@ -96,6 +96,10 @@ export function forgetting(kept: SavedEvidence, outcomes: readonly string[], lin
   };
 }
 
+export function hasOneOf(output: string, texts: readonly string[]): boolean {
+  return texts.some((text) => collapseSpaces(output).includes(collapseSpaces(text)));
+}
+
 interface Memory {
   keep(): Readonly<Record<string, string>>;
   read(line: string): void;

@@ -60,4 +60,9 @@ export class ProjectRun extends Run {
   }
 
   override async lookAhead(): Promise<void> {}
+
+  /** They are about the learner's own files and programs, which a copy lacks. */
+  protected override canTryCommands(): boolean {
+    return false;
+  }
 }

@@ -108,17 +108,29 @@ export class Activity {
     return this.attribute(isFromText);
   }
 
-  /** Records whether the last line has failed. */
-  noteResult(shell: Shell, exitCode: number): void {
+  /** Records whether the last line has failed. @returns true if one of its commands has */
+  noteResult(shell: Shell, exitCode: number): boolean {
     const lines = this.#unfinished;
     const [first] = lines;
-    if (first === undefined || shell.place().kind === 'unfinished') return;
+    if (first === undefined || shell.place().kind === 'unfinished') return false;
     this.#unfinished = [];
     const text = lines.map(({ line }) => line).join('\n');
     const endInput = this.#world.inputCount;
     const whole = { text, exitCode, isMistyped: false, firstInput: first.inputs, endInput };
     const worked = workingParts(this.#world, whole, shell.endedCommands());
     this.#commands = this.#commands.map((each) => (lines.includes(each) ? { ...each, endInput, worked } : each));
+    return worked !== undefined;
+  }
+
+  /** Records the last line in the lesson's spelling, once it has turned out to be a command of the text. */
+  respell(line: string): void {
+    this.#commands = this.#commands.map((each, index, all) => (index === all.length - 1 ? { ...each, line } : each));
+  }
+
+  /** Counts the changes after this many inputs as the learner's own after all. */
+  claim(inputs: number): void {
+    const index = this.#world.inputsSince(inputs).findIndex(({ input }) => isChange(input));
+    if (index >= 0) this.#ownChange ??= inputs + index;
   }
 
   /** @param isFromText  the coming changes are not the learner's own. @returns the function to call when they are made */

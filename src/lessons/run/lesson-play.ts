@@ -6,6 +6,7 @@ import type { Lesson, Question } from '../format/lesson/lesson.ts';
 import type { Assignment } from '../format/lesson/tasks.ts';
 import type { HintCondition } from '../format/task/goal.ts';
 import type { Prepared } from '../start/prepare.ts';
+import type { CommandProgress, LineWork } from './commands/step-work.ts';
 import type { Moment } from './moments/moment.ts';
 import type { OwnCause } from './own-cause.ts';
 import type { RunState, SavedRun } from './run-state.ts';
@@ -48,8 +49,12 @@ export interface LessonPlay {
   saw(texts: readonly string[]): string | undefined;
   /** The line that shows the outcome, printed after the prediction. */
   shown(question: Question): string | undefined;
-  /** True if the learner has run this command and it has finished. */
+  /** True if the learner has done this command, in whatever way, and it has finished. */
   hasRun(line: string): boolean;
+  /** What the last line has done of its step's commands; undefined if nothing. */
+  lastWork(): LineWork | undefined;
+  /** @param index  of a command in the open step's text. @returns undefined if it has not run, or has run as it is written */
+  progressOf(index: number): CommandProgress | undefined;
   /** True if all these conditions hold now. The commands of all tasks count. */
   holds(conditions: readonly HintCondition[]): boolean;
   /** True if the learner has changed more than the steps before the task told them to. */

@@ -35,3 +35,22 @@ export function isUndoable(logged: LoggedInput): boolean {
   const { input, command } = logged;
   return isChange(input) && !isCacheWrite(input) && !isFolderCopy(logged) && command?.program === undefined;
 }
+
+/** A copy of the world at an earlier moment. */
+export function copyAt(world: World, { atUs, inputs }: Rewind): World {
+  const copy = world.fork();
+  copy.rewind(atUs, inputs);
+  return copy;
+}
+
+/**
+ * A copy of the world before its first change after this many inputs.
+ * @param atUs  the moment to take if there is no such change; by default now
+ */
+export function copyBeforeChange(world: World, inputs: number, atUs?: number): World {
+  const since = world.inputsSince(inputs);
+  const index = since.findIndex(isUndoable);
+  const change = since[index];
+  if (change) return copyAt(world, { atUs: change.at, inputs: inputs + index });
+  return atUs === undefined ? world.fork() : copyAt(world, { atUs, inputs });
+}

@@ -18,6 +18,7 @@ import { lookAhead } from '../goals/predict-goals.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { commandsEqualTo } from '../texts/same-command.ts';
 import { Activity, type KeptActivity, type RecordedCommand } from './activity.ts';
+import { type BegunLine, type CommandProgress, type LineWork, StepWork } from './commands/step-work.ts';
 import {
   allHold,
   checksIn,
@@ -52,7 +53,7 @@ import { scriptOf, textCommandsAt } from './script/demonstration.ts';
 import { refusalAmong, type TakenShortCut } from './short-cuts/notice.ts';
 import { watchShortCuts } from './short-cuts/watch.ts';
 import type { Standing } from './standing.ts';
-import { awaitedPredictions, showingCommand } from './verdicts.ts';
+import { awaitedPredictions, type Experiment, openExperiments, showingCommand } from './verdicts.ts';
 import { Watchers } from './watchers.ts';
 
 const hintPauseMs = 15_000;
@@ -73,6 +74,10 @@ export class Run implements LessonPlay {
   #state: RunState;
   /** The output that shows the answers to the lesson's questions. */
   #evidence: ReturnType<typeof createEvidenceRecorder>;
+  #work: StepWork;
+  #lastWork: LineWork | undefined;
+  /** The running line may print their outcome too early, so it counts only when that line has been judged. */
+  #doubted: readonly Experiment[] = [];
   readonly #activity: Activity;
   readonly #shortCuts: ReturnType<typeof watchShortCuts>;
   readonly #tryRestarts: ReturnType<typeof watchRestarts>;
@@ -93,6 +98,7 @@ export class Run implements LessonPlay {
     this.#lesson = lesson;
     this.#state = adaptedTo({ ...AT_START, ...kept?.state }, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
     this.#evidence = createEvidenceRecorder(lesson, kept?.witness);
+    this.#work = new StepWork(world, lesson, this.canTryCommands(), kept?.witness.commands);
     this.watchers = new Watchers(world);
     // The goals come first, because the other watchers read their state.
     this.watchers.add({ timeWentBack: (rewind) => this.#forget(rewind) });
@@ -269,12 +275,20 @@ export class Run implements LessonPlay {
     return this.#evidence.seen(texts);
   }
 
-  shown({ shownBy }: Question): string | undefined {
-    return this.#evidence.shown(shownBy);
+  shown(question: Question): string | undefined {
+    return this.#doubted.some(({ ask }) => ask === question) ? undefined : this.#evidence.shown(question.shownBy);
   }
 
   hasRun(line: string): boolean {
     return this.#evidence.hasRun(line);
+  }
+
+  lastWork(): LineWork | undefined {
+    return this.#lastWork;
+  }
+
+  progressOf(index: number): CommandProgress | undefined {
+    return this.#work.progressOf(this.state.stepIndex, index);
   }
 
   holds(conditions: readonly HintCondition[]): boolean {
@@ -289,6 +303,7 @@ export class Run implements LessonPlay {
     this.#schedule.requestAgain();
     this.#lesson = next;
     this.#evidence = createEvidenceRecorder(next);
+    this.#work = new StepWork(this.prepared.world, next, this.canTryCommands());
     if (this.#state.stepIndex !== stepIndex) this.watchers.stepOpened();
   }
 
@@ -311,6 +326,7 @@ export class Run implements LessonPlay {
   async observe(): Promise<boolean> {
     const before = this.state;
     this.#moments.catchUp(this.#openTask());
+    this.#passTime();
     const [nowUs, changedAtUs] = [this.prepared.world.now, this.#activity.changedAtUs()];
     if (this.#isGraded() && !this.#wasGraded) this.#beginGrading();
     else if (!this.#schedule.isDue(nowUs, changedAtUs)) return false;
@@ -335,6 +351,11 @@ export class Run implements LessonPlay {
     return this.#comingHint() !== undefined || (this.#examined?.after !== this.#lastChange() && this.#hasSuspects());
   }
 
+  /** Whether the commands of the steps do the same in a copy of the cluster. */
+  protected canTryCommands(): boolean {
+    return true;
+  }
+
   protected edits(): readonly Edit[] {
     return this.#moments.edits();
   }
@@ -347,23 +368,74 @@ export class Run implements LessonPlay {
   protected async runCommand(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
     this.watchers.noticeRewind();
     const equal = commandsEqualTo(line, shownCommands(this.#lesson), this.prepared.world.kernel.state);
+    this.#passTime();
+    const begun = this.#work.begin(line, this.#state.stepIndex);
     // From here on the line has the lesson's spelling, because a pod that it names may be gone after it.
     const spelled = equal[0] ?? line;
     const isInText = equal.some((command) => isFromText(this.#lesson, command));
-    const end = this.#activity.begin({ line, spelled }, isInText, this.#taskInHand());
+    // Until the line has ended, nobody knows whether it does the text's work in other words.
+    const mayBeText = isInText || begun.due.some(({ command }) => isFromText(this.#lesson, command));
+    const end = this.#activity.begin({ line, spelled }, mayBeText, this.#taskInHand());
     const hear: typeof write = (output, paged) => {
       this.#evidence.hear(output);
       write(output, paged);
     };
-    const excuse = isInText ? this.#shortCuts.beforeText(this.#task()) : undefined;
+    const excuse = mayBeText ? this.#shortCuts.beforeText(this.#task()) : undefined;
     // The text's commands on the way to a task set it up, and may break something.
-    const isSetUp = isInText && this.#state.farthest < this.#task().step && !this.hasRun(spelled);
-    const record = this.#moments.begin(isSetUp ? undefined : this.#openTask());
-    const exitCode = await shell.run(line, hear, signal).finally(end).finally(record);
-    this.#activity.noteResult(shell, exitCode);
-    excuse?.();
-    for (const each of [line, ...equal]) this.#evidence.ran(each);
-    return exitCode;
+    const isBeforeTask = this.#state.farthest < this.#task().step;
+    const record = this.#moments.begin(
+      isInText && isBeforeTask && !this.hasRun(spelled) ? undefined : this.#openTask(),
+    );
+    const experiments = openExperiments(this);
+    this.#doubted = experiments.filter(({ step }) => this.#work.skippedBy(begun, step).length > 0);
+    this.#lastWork = undefined;
+    let respelled: string | undefined;
+    try {
+      const exitCode = await shell.run(line, hear, signal);
+      const work = await this.#judge(begun, equal, experiments, this.#activity.noteResult(shell, exitCode));
+      respelled = mayBeText && !isInText && work?.isPure ? work.commands[0] : undefined;
+      this.#lastWork = work;
+      return exitCode;
+    } finally {
+      this.#doubted = [];
+      end();
+      record(respelled !== undefined && isBeforeTask);
+      if (respelled !== undefined) this.#activity.respell(respelled);
+      if (isInText || respelled !== undefined) excuse?.();
+      else this.#activity.claim(begun.inputs);
+    }
+  }
+
+  /**
+   * Records which commands a line has done, and takes back an outcome that it has printed before the experiment took place.
+   * @param equal  the commands of all steps that the line equals
+   */
+  async #judge(begun: BegunLine, equal: readonly string[], experiments: readonly Experiment[], hasFailed: boolean) {
+    // The line may have been `rewind`.
+    this.watchers.noticeRewind();
+    const isPrinted = ({ shownBy }: Question) => this.#evidence.shown(shownBy) !== undefined;
+    const lacksOutcome = experiments.some(
+      ({ ask, step }) => step === begun.step && ask.shownBy.length > 0 && !isPrinted(ask),
+    );
+    const work = await this.#work.end(begun, { hasFailed, lacksOutcome });
+    const finished = this.#work.finishedAt(begun.step).filter((command) => work?.commands.includes(command));
+    const ran = new Set([begun.line, ...equal, ...finished]);
+    for (const { ask, command, step } of this.#doubted) {
+      if (!(isPrinted(ask) || ran.has(command)) || !(await this.#work.isEarly(begun, step, ask.shownBy))) continue;
+      this.#evidence.predicted(ask.shownBy);
+      ran.delete(command);
+    }
+    for (const command of ran) this.#evidence.ran(command);
+    this.#passTime();
+    return work;
+  }
+
+  /** Time alone ends a command whose last piece is a wait. */
+  #passTime(): void {
+    const finished = this.#work.passTime(this.#state.stepIndex);
+    if (finished === undefined) return;
+    for (const command of finished) this.#evidence.ran(command);
+    this.watchers.noteChange();
   }
 
   #change(recipe: (draft: Draft<RunState>) => void): void {
@@ -437,6 +509,7 @@ export class Run implements LessonPlay {
   /** Takes back all that was concluded from the part of the history that is gone. */
   #forget(rewind: Rewind): void {
     this.#activity.forget(rewind);
+    this.#work.forget(rewind);
     this.#shortCuts.forget(rewind);
     this.#moments.forget(rewind);
     this.#evidence.forgetDeletedPods();

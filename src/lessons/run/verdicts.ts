@@ -89,6 +89,26 @@ export function awaitedPredictions(run: LessonPlay): readonly string[] {
   });
 }
 
+/** A prediction whose experiment is the commands of a step. */
+export interface Experiment {
+  readonly ask: Question;
+  readonly step: number;
+  /** The last of those commands. */
+  readonly command: string;
+}
+
+/** @returns the experiments of the predictions that the learner has made, and whose outcome they have not seen */
+export function openExperiments(run: LessonPlay): Experiment[] {
+  const { lesson, state } = run;
+  return lesson.steps.flatMap(({ ask, id }, askedAt) => {
+    if (ask === undefined || state.answers[id] === undefined || isHypothesis(ask)) return [];
+    const [step, command] = [observedAt(lesson, askedAt), showingCommand(lesson, askedAt)];
+    return command === undefined || hasGoals(lesson.steps[step]!) || hasShown(run, askedAt)
+      ? []
+      : { ask, step, command };
+  });
+}
+
 /** @returns the verdicts on earlier answers to show on this page. The last page has all, because the learner may have skipped a verdict's own page */
 export function verdictsAt(run: LessonPlay, index: number): readonly Verdict[] {
   const { steps } = run.lesson;

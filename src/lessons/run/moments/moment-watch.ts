@@ -44,14 +44,15 @@ export class MomentWatch {
     this.#inputsRead = world.inputCount;
   }
 
-  /** Call before a command runs. @returns the function to call when it has ended */
-  begin(task: number | undefined): () => void {
+  /** Call before a command runs. @returns the function to call when it has ended, with true if it was no attempt at the task after all */
+  begin(task: number | undefined): (isSetUp?: boolean) => void {
     if (this.#runningCommands++ === 0) {
       this.#record();
       this.#before = remember(this.#world.kernel.state);
       this.#task = task;
     }
-    return () => {
+    return (isSetUp) => {
+      if (isSetUp) this.#task = undefined;
       if (--this.#runningCommands === 0) this.#record();
     };
   }

@@ -21,6 +21,11 @@ export function lastingPremisesAt(lesson: Lesson, index: number): readonly strin
   return premisesAt(lesson, index).filter((name) => premisesAt(lesson, index + 1).includes(name));
 }
 
+/** @returns those that only the next step assumes. This step's work may be what makes them true */
+export function newPremisesAfter(lesson: Lesson, index: number): readonly string[] {
+  return premisesAt(lesson, index + 1).filter((name) => !premisesAt(lesson, index).includes(name));
+}
+
 /** @returns the first of these premises that is false now */
 export async function falsePremise(
   world: World,

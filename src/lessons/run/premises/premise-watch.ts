@@ -2,12 +2,11 @@
 
 import { SECOND } from '../../../sim/lib/units.ts';
 import { hasGoals, taskFor } from '../../format/lesson/tasks.ts';
-import { commandsEqualTo } from '../../texts/same-command.ts';
-import { isSlowly } from '../../texts/slowly.ts';
+import { LONGEST_LOOK_US } from '../commands/step-work.ts';
 import type { LessonPlay } from '../lesson-play.ts';
-import { isUndoable, type Rewind } from '../rewinds.ts';
+import { copyBeforeChange, isUndoable, type Rewind } from '../rewinds.ts';
 import { unsolved } from '../run-state.ts';
-import { textCommandsAt } from '../script/demonstration.ts';
+import { awaitedAt, missingOf } from '../script/awaited.ts';
 import { type Difference, type Standing, standingAt } from '../standing.ts';
 import type { EndedCommand, Watcher } from '../watchers.ts';
 import {
@@ -18,12 +17,11 @@ import {
   premisesAt,
   settlePremises,
 } from './check-premises.ts';
+import { mayEndPremise } from './task-changes.ts';
 
 /** A premise that sends requests costs a copy of the cluster, and so does a look at whether a false one comes true. */
 const CHEAP_CHECK_EVERY_US = SECOND;
 const COSTLY_CHECK_EVERY_US = 4 * SECOND;
-/** A command that takes longer is a wait, which may end a premise as a change does. */
-const LONGEST_LOOK_US = 5 * SECOND;
 
 /** The learner's stay at one step. */
 interface Visit {
@@ -33,8 +31,6 @@ interface Visit {
   inputs: number;
   /** Whether its task was open at the last look. */
   wasOpen: boolean;
-  /** The step's commands that have not run. */
-  due: readonly string[];
   /** Its premises have held at some check. */
   hasHeld?: boolean;
   /** The premise is false, but will come true by itself. */
@@ -42,8 +38,10 @@ interface Visit {
   nextCheckUs: number;
   /** The number of the world's inputs before the learner began the step's work. */
   begunAt?: number | undefined;
-  /** The last command that began during it, and the step's commands that mean the same. */
-  command?: { readonly beganUs: number; readonly equal: readonly string[] };
+  /** For the premises that have turned false during its task: whether the task may need that. */
+  readonly mayEnd: Map<string, boolean>;
+  /** The time at which the last command began. */
+  commandAtUs?: number;
 }
 
 /** The first premise that is false now, and the first that stays false. */
@@ -85,21 +83,19 @@ export class PremiseWatch implements Watcher {
     this.#visit = { ...this.#arrive(), ...(this.#standing().isBegun && { begunAt }) };
   }
 
-  commandBegan(line: string): void {
-    const { lesson, prepared } = this.#run;
-    const { kernel, now } = prepared.world;
-    const equal = commandsEqualTo(line, textCommandsAt(lesson, this.#visit.index, 'en'), kernel.state);
-    this.#visit.command = { beganUs: now, equal };
+  commandBegan(): void {
+    this.#visit.commandAtUs = this.#run.prepared.world.now;
   }
 
-  /** One of the step's own commands begins its work if it changes something, or waits, or is the last. */
-  commandEnded({ inputsBefore }: EndedCommand): void {
-    const visit = this.#visit;
-    const { beganUs = 0, equal = [] } = visit.command ?? {};
-    if (equal.length === 0 || this.#standing().difference) return;
-    visit.due = visit.due.filter((command) => !equal.includes(command));
-    const hasActed = this.#hasChangeSince(inputsBefore) || this.#run.prepared.world.now - beganUs > LONGEST_LOOK_US;
-    if (hasActed || (visit.due.length === 0 && !this.#isOpen(visit.index))) this.#begin(inputsBefore);
+  /** A part of the step's commands begins its work if it changes something, or waits, or is the last. */
+  commandEnded({ inputsBefore, line }: EndedCommand): void {
+    const [{ commandAtUs = 0, hasHeld, index }, work] = [this.#visit, this.#run.lastWork()];
+    if (work?.line !== line || work.step !== index) return;
+    // The learner's own way to the step's effect may have ended a premise before it got there.
+    if (work.hasEffect && hasHeld) this.#note({});
+    if (this.#standing().difference) return;
+    const hasActed = this.#hasChangeSince(inputsBefore) || this.#run.prepared.world.now - commandAtUs > LONGEST_LOOK_US;
+    if (hasActed || (work.isLast && !this.#isOpen(index))) this.#begin(inputsBefore);
   }
 
   /** Notices whether the learner has begun the step's task, or whether it was met without them. */
@@ -142,20 +138,59 @@ export class PremiseWatch implements Watcher {
     const [{ index }, { lesson, state }, { difference, isBegun }] = [this.#visit, this.#run, this.#standing()];
     // An earlier step is only read again, unless the learner has left something open there.
     if (index < state.farthest && !differenceOf(this.#run) && !this.#isOpen(index)) return [];
-    if (isBegun) return lastingPremisesAt(lesson, index);
+    if (isBegun) return premisesAt(lesson, index).filter((name) => this.#isWatchedDuringWork(name));
     const isSolved = hasGoals(lesson.steps[index]!) && !this.#isOpen(index);
     return isSolved && difference?.kind !== 'premise' ? [] : premisesAt(lesson, index);
+  }
+
+  #isWatchedDuringWork(name: string): boolean {
+    const [{ index, mayEnd }, { lesson }, { difference }] = [this.#visit, this.#run, this.#standing()];
+    if (lastingPremisesAt(lesson, index).includes(name)) return true;
+    if (this.#isOpen(index)) return mayEnd.get(name) !== true;
+    // The change that has solved the task may have restored it.
+    return mayEnd.get(name) === false && difference?.kind === 'premise' && difference.name === name;
+  }
+
+  /** @returns the first premise that is false now, other than those that the work of the step may end */
+  async #findFalse(names: readonly string[]): Promise<string | undefined> {
+    const { lesson, prepared } = this.#run;
+    const [{ begunAt, index, mayEnd }, { difference, isBegun }] = [this.#visit, this.#standing()];
+    const name = await falsePremise(prepared.world, lesson, names);
+    const isKnown = (each: string) =>
+      mayEnd.has(each) ||
+      lastingPremisesAt(lesson, index).includes(each) ||
+      (difference?.kind === 'premise' && difference.name === each);
+    if (name === undefined || !isBegun || isKnown(name)) return name;
+    // A lesson that was opened again does not know the cluster in which its task began.
+    const isLost = begunAt === undefined || begunAt < (prepared.world.forgotten?.count ?? 0);
+    mayEnd.set(name, isLost || (await mayEndPremise(copyBeforeChange(prepared.world, begunAt), lesson, index, name)));
+    return this.#findFalse(names.filter((each) => !mayEnd.get(each)));
   }
 
   async #check(names: readonly string[]): Promise<FalsePremise> {
     const { lesson, prepared } = this.#run;
     const { world } = prepared;
     const [visit, before] = [this.#visit, this.#standing()];
-    const falseNow = await falsePremise(world, lesson, names);
+    const falseNow = await this.#findFalse(names);
     // The command of the previous step, or the work of this one, may not have taken its whole effect yet.
     const isOnItsWay = before.isBegun || !(visit.hasHeld || differenceOf(this.#run, visit.index - 1));
     const maySettle = falseNow !== undefined && !before.difference && isOnItsWay;
-    return { falseNow, name: maySettle ? await settlePremises(world.fork(), lesson, names) : falseNow };
+    if (!maySettle) return { falseNow, name: falseNow };
+    const later = world.fork();
+    const lasting = lastingPremisesAt(lesson, visit.index);
+    const watched = before.isBegun ? names.filter((each) => each === falseNow || lasting.includes(each)) : names;
+    const name = await settlePremises(later, lesson, watched);
+    // A right fix that the lesson does not list may end a premise that its solutions keep.
+    const mayBeFix = name !== undefined && before.isBegun && !lasting.includes(name);
+    const isFix =
+      mayBeFix && (this.#areGoalsComing() || (await missingOf(later, awaitedAt(lesson, visit.index))) === undefined);
+    return { falseNow, name: isFix ? undefined : name };
+  }
+
+  #areGoalsComing(): boolean {
+    const { lesson, state } = this.#run;
+    const goals = lesson.steps[this.#visit.index]?.goals ?? [];
+    return goals.every((id) => (state.goals[id]?.since ?? state.goals[id]?.expectedAt) !== undefined);
   }
 
   #record(names: readonly string[], { falseNow, name }: FalsePremise): void {
@@ -170,10 +205,17 @@ export class PremiseWatch implements Watcher {
   }
 
   #arrive(): Visit {
-    const { lesson, prepared, state } = this.#run;
+    const { prepared, state } = this.#run;
     const [index, inputs] = [state.stepIndex, prepared.world.inputCount];
-    const due = textCommandsAt(lesson, index, 'en').filter((line) => !isSlowly(line));
-    return { index, arrivedAt: inputs, inputs, wasOpen: this.#isOpen(index), due, isSettling: false, nextCheckUs: 0 };
+    return {
+      index,
+      arrivedAt: inputs,
+      inputs,
+      wasOpen: this.#isOpen(index),
+      isSettling: false,
+      nextCheckUs: 0,
+      mayEnd: new Map(),
+    };
   }
 
   #begin(inputs: number): void {
@@ -204,5 +246,6 @@ export class PremiseWatch implements Watcher {
 export function differenceOf(run: LessonPlay, index = run.state.stepIndex): Difference | undefined {
   const { difference, isBegun } = standingAt(run, index);
   const lasts = difference?.kind === 'premise' && lastingPremisesAt(run.lesson, index).includes(difference.name);
-  return isBegun && !lasts ? undefined : difference;
+  const isOpen = difference?.kind === 'premise' && unsolved(run.lesson.steps[index]?.goals ?? [], run.state).length > 0;
+  return isBegun && !lasts && !isOpen ? undefined : difference;
 }

@@ -6,6 +6,7 @@ import type { Fix } from '../../format/task/task.ts';
 import { commandsEqualTo } from '../../texts/same-command.ts';
 import { isSlowly } from '../../texts/slowly.ts';
 import type { LessonPlay } from '../lesson-play.ts';
+import { copyAt } from '../rewinds.ts';
 import { unsolved } from '../run-state.ts';
 import {
   commandsAt,
@@ -168,10 +169,4 @@ export class Setbacks {
 /** The commands of the task's own text that its solution builds on. */
 function leadInOf({ lesson }: LessonPlay, { solutions, step }: LessonTask): string[] {
   return requiredCommandsAt(lesson, step, 'en').filter((line) => !solutions[0]?.includes(line));
-}
-
-function copyAt(world: World, { atUs, inputs }: Omit<UndoPoint, 'line'>): World {
-  const copy = world.fork();
-  copy.rewind(atUs, inputs);
-  return copy;
 }

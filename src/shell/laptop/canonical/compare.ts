@@ -21,6 +21,16 @@ export function equalLines(typed: string, offered: readonly string[], state?: Ke
   );
 }
 
+/** Whether both lines call the same program for the same purpose, such as `kubectl get pods`, with whatever names and flags. */
+export function haveCommonCall(one: string, other: string): boolean {
+  const purposesOf = (line: string) =>
+    canonicalLine(line).calls.flatMap(({ operands: [first = ''], program, subcommand }) =>
+      program === 'ssh' ? [] : `${program} ${subcommand} ${program === 'kubectl' ? first.split('/')[0] : ''}`,
+    );
+  const purposes = purposesOf(one);
+  return purposesOf(other).some((purpose) => purposes.includes(purpose));
+}
+
 /** @returns each call of kubectl in the line as an author may write it: with each name of the kind, and with short or long flags */
 export function kubectlSpellings(line: string): string[] {
   return canonicalLine(line).calls.flatMap(({ flags, operands, program, subcommand }) => {

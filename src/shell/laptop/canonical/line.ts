@@ -41,10 +41,36 @@ export function canonicalLine(line: string, around: Surroundings = {}): Canonica
   return { text: lineText(line, { around, calls, hasAliases: true }), calls };
 }
 
+/** @returns the commands of `a && b; c`, as they are written. A line that cannot be typed in pieces stays whole */
+export function splitLine(line: string): string[] {
+  const statements = line.includes('\n') ? undefined : statementsOf(line);
+  if (!statements || statements.some(({ background }) => background)) return [line];
+  return statements.flatMap(({ operators, sourceText = '' }) => {
+    const text = sourceText.replace(/(?<!\\);\s*$/, '');
+    if (operators.some((operator) => operator !== '&&')) return text.trim();
+    const pieces: string[] = [];
+    let open: string | undefined;
+    for (const part of text.split('&&')) {
+      open = open === undefined ? part : `${open}&&${part}`;
+      // Otherwise the `&&` stands within quotes or a loop.
+      if (!statementsOf(open)) continue;
+      pieces.push(open.trim());
+      open = undefined;
+    }
+    return pieces.length === operators.length + 1 ? pieces : text.trim();
+  });
+}
+
 function lineText(line: string, reading: Reading): string {
+  const statements = statementsOf(line);
+  return statements ? listText(statements, reading) : line.trim();
+}
+
+/** @returns undefined if the line cannot be read */
+function statementsOf(line: string): readonly StatementNode[] | undefined {
   const parsed = line.length > LONGEST_LINE ? undefined : parseScript(line, true);
   const isValid = parsed && !parsed.isUnfinished && parsed.statements.every(({ deferredError }) => !deferredError);
-  return isValid ? listText(parsed.statements, reading) : line.trim();
+  return isValid ? parsed.statements : undefined;
 }
 
 function listText(statements: readonly StatementNode[], reading: Reading): string {

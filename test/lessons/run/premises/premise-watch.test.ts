@@ -123,6 +123,7 @@ describe('at a step with commands', () => {
     ['a look does not begin the work', ['ls'], {}],
     ['an own change does not begin the work', ['touch other'], {}],
     ['a change of the step begins the work, and may end a premise', ['touch dirt'], { isBegun: true }],
+    ['so does that change in other words', ['echo -n | tee dirt'], { isBegun: true }],
     ['a wait of the step begins the work', ['sleep 6'], { isBegun: true }],
     ['one look of two does not begin the work', ['next', 'ls'], {}],
     ['the last look begins the work', ['next', 'pwd', 'ls'], { isBegun: true }],
@@ -166,7 +167,29 @@ describe('at a task', () => {
 
   test.each<[string, Partial<TinyStep>, string[], object]>([
     ['a look does not begin the work', {}, ['next', 'ls'], {}],
-    ['any change begins the work', {}, ['next', 'touch dirt'], { isBegun: true }],
+    ['any change begins the work', {}, ['next', 'touch other'], { isBegun: true }],
+    [
+      'a premise that the solution keeps stays watched',
+      {},
+      ['next', 'touch dirt'],
+      { difference: NOT_CLEAN, isBegun: true },
+    ],
+    ['also after another change', {}, ['next', 'touch other', 'touch dirt'], { difference: NOT_CLEAN, isBegun: true }],
+    ['until it is true again', {}, ['next', 'touch dirt', 'rm dirt'], { isBegun: true }],
+    ['which the fix may bring about', {}, ['next', 'touch dirt', 'mv dirt done'], { isBegun: true }],
+    [
+      'one that the solution ends does not',
+      { solution: ['touch dirt done'] },
+      ['next', 'touch dirt'],
+      { isBegun: true },
+    ],
+    [
+      'nor one that it ends for a while',
+      { solution: ['touch dirt', 'mv dirt done'] },
+      ['next', 'touch dirt'],
+      { isBegun: true },
+    ],
+    ['another right fix may end a premise', {}, ['next', 'touch dirt done'], { isBegun: true }],
     ['a change in a cluster that differs does not', {}, ['touch dirt', 'next', 'touch a'], { difference: NOT_CLEAN }],
     [
       'a task that is left open is checked again',
@@ -317,7 +340,7 @@ describe('a difference', () => {
     [{ difference: NOT_CLEAN }, `${assumes} No dirt.`],
     [{ difference: NOT_CLEAN, isBegun: true }, `${assumes} No dirt.`],
     [{ difference: ofGoal }, `${assumes} done exists.`],
-    [{ difference: ofGoal, isBegun: true }, undefined],
+    [{ difference: ofGoal, isBegun: true }, `${assumes} done exists.`],
     [{ difference: AHEAD }, 'Your cluster is ahead of the lesson. It met this goal before you began: done exists.'],
     [{ difference: AHEAD, isBegun: true }, undefined],
   ])('%j is described as %s', (standing, sentence) => {

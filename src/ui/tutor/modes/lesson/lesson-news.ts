@@ -1,4 +1,5 @@
 /** Compares two views of a lesson: which events lie between them, and where the learner reads on. */
+import type { CommandProgress } from '../../../../lessons/run/commands/step-work.ts';
 import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import {
@@ -41,6 +42,8 @@ export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages
     reading.pages.join() !== pages.join() ||
     !haveSameCommands(before, lesson) ||
     haveDraftsChanged(before, lesson) ||
+    JSON.stringify(before.progress) !== JSON.stringify(lesson.progress) ||
+    withProgress(reading.ran, lesson, before).length < reading.ran.length ||
     before.faultyLine?.file !== lesson.faultyLine?.file ||
     lesson.solution.length < before.solution.length ||
     (isUnanswered(lesson) && !isUnanswered(before)) ||
@@ -62,7 +65,7 @@ export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages
 export function readingAfter(at: AtStep, { lesson, pages }: Change): Reading {
   const { lesson: before, reading } = at;
   const ranBefore = lesson?.ranBefore ?? [];
-  if (isOtherStep(before, lesson)) return { pages, page: 0, ran: ranBefore, offered: undefined };
+  if (isOtherStep(before, lesson)) return { pages, page: 0, ran: withProgress(ranBefore, lesson), offered: undefined };
   // The commands of a solution, and goals that were just met, are pinned on the last page.
   const isDecided =
     lesson?.kind === 'do' &&
@@ -77,10 +80,19 @@ export function readingAfter(at: AtStep, { lesson, pages }: Change): Reading {
   return {
     pages,
     page: isDecided || wasAtEnd ? last : Math.min(reading.page, last),
-    ran: haveSameCommands(before, lesson) ? ran : ranBefore,
+    ran: haveSameCommands(before, lesson) ? withProgress(ran, lesson, before) : withProgress(ranBefore, lesson),
     // A command of a solution stays in the prompt when the goals are met without it.
     offered: reading.offered,
   };
+}
+
+/** Adds the commands that the run has found done. Takes out those that came too early, or that `undo` has taken back. */
+function withProgress(ran: readonly number[], now: LessonView | undefined, before?: LessonView): readonly number[] {
+  const having = (kind: CommandProgress['kind'], lesson: LessonView | undefined) =>
+    (lesson?.progress ?? []).flatMap((progress, index) => (progress?.kind === kind ? index : []));
+  const done = having('ran', now);
+  const due = [...having('early', now), ...having('ran', before).filter((index) => !done.includes(index))];
+  return done.length + due.length === 0 ? ran : [...new Set([...ran, ...done])].filter((index) => !due.includes(index));
 }
 
 /** @returns the event that leads to the present state of the goals */

@@ -18,7 +18,7 @@ export interface Reading {
   readonly page: number;
   /** Indexes of the step's commands that have run. */
   readonly ran: readonly number[];
-  /** Index of the command that Enter put into the prompt: it counts as run even if the learner edits it. */
+  /** Index of the command that Enter put into the prompt. */
   readonly offered: number | undefined;
 }
 
@@ -83,24 +83,20 @@ export function dueCommand(state: AtStep): number | undefined {
   const [first, end] = [pages[page - 1] ?? 0, isLastPage(state) ? commands.length : (pages[page] ?? 0)];
   // The commands of a solution stand on no page.
   const from = state.lesson?.solution.length ? 0 : first;
-  const index = commands.findIndex((_, at) => at >= from && at < end && !ran.includes(at));
+  const isDone = (at: number) => ran.includes(at) || state.lesson?.progress?.[at]?.kind === 'needless';
+  const index = commands.findIndex((_, at) => at >= from && at < end && !isDone(at));
   return index < 0 ? undefined : index;
 }
 
 /**
  * @param cluster  without it, lines that are equal only in this cluster differ
- * @returns        the index of the step's command that this line runs, if any
+ * @returns        the index of the step's command that this line equals, if any. The run finds the other ways to do a command, when the line has ended
  */
 export function commandRunBy({ lesson, reading }: AtStep, line: string, cluster?: ClusterFacts): number | undefined {
   const commands = lesson?.commands ?? [];
   const equal = cluster?.commandsEqualTo(line, commands) ?? commandsEqualTo(line, commands);
   const index = commands.findIndex((each, at) => !reading.ran.includes(at) && equal.includes(each));
-  if (index >= 0) return index;
-  // An edited command still begins with the same two words.
-  const start = (text = '') => text.trim().split(/\s+/, 2).join(' ');
-  return reading.offered !== undefined && start(commands[reading.offered]) === start(line)
-    ? reading.offered
-    : undefined;
+  return index < 0 ? undefined : index;
 }
 
 export function isUnanswered(lesson: LessonView | undefined): boolean {
@@ -126,7 +122,8 @@ export function needsOnlyTime(lesson: LessonView | undefined): boolean {
 export function commandOnOffer({ cluster, lesson, screen, state, terminal }: LessonModel): string | undefined {
   if (screen === 'lesson') {
     const index = dueCommand(state) ?? -1;
-    const command = lesson?.commands[index];
+    const progress = lesson?.progress?.[index];
+    const command = progress?.kind === 'begun' ? progress.rest : lesson?.commands[index];
     if (command === undefined || command === 'exit' || isSlowly(command) || !terminal || !cluster.facts) return command;
     return wayTo(lesson?.hosts?.[index], terminal.place) ?? command;
   }

@@ -51,7 +51,7 @@ test.each<[string, object, number | undefined]>([
   ['k get po', {}, 0],
   ['kubectl get pods', { ran: [0] }, 2],
   ['kubectl get nodes', {}, undefined],
-  [' kubectl  get nodes', { offered: 2 }, 2],
+  [' kubectl  get nodes', { offered: 2 }, undefined],
   ['kubectl delete pods', { offered: 0 }, undefined],
 ])('the line %j at %j runs the command %s', (line, reading, index) => {
   expect(commandRunBy(at({}, reading), line)).toBe(index);

@@ -117,6 +117,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     ranBefore: isRevisited
       ? commands.flatMap((line, index) => (run.holds([{ kind: 'run', text: line }]) ? [index] : []))
       : [],
+    progress: solution.length > 0 ? [] : commands.map((_, index) => run.progressOf(index - skippedCommands.length)),
     readTexts: lesson.steps.slice(0, farthest + 1).map(({ id }) => lesson.texts.en.steps[id] ?? ''),
     missing: step.creates.filter(isMissing),
     canHint: hintInMs === 0,

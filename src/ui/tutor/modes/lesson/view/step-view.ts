@@ -2,6 +2,7 @@
 
 import type { Ticket } from '../../../../../lessons/format/lesson/lesson.ts';
 import type { LineMessage } from '../../../../../lessons/format/lesson/project.ts';
+import type { CommandProgress } from '../../../../../lessons/run/commands/step-work.ts';
 import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
 import type { Mode } from '../mode.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
@@ -67,6 +68,8 @@ export interface StepView {
   readonly needsHelp?: boolean;
   /** On a step that the learner went back to, the indexes of the commands that have run. Enter must not break the cluster again. */
   readonly ranBefore?: readonly number[];
+  /** By the index of a command: what the run has found out about it that the spelling of the typed lines does not show. */
+  readonly progress?: readonly (CommandProgress | undefined)[];
   /** The English texts of the steps that the learner has reached. */
   readonly readTexts?: readonly string[];
   readonly isFinished: boolean;

@@ -1,0 +1,46 @@
+/** Finds out whether a task needs to end a premise of its step, by playing its solutions in copies of the cluster. */
+import type { World } from '../../../sim/cluster/world.ts';
+import type { Lesson } from '../../format/lesson/lesson.ts';
+import { taskFor } from '../../format/lesson/tasks.ts';
+import { enter } from '../../start/prepare.ts';
+import { letPass, unseenCopyOf } from '../../start/unseen.ts';
+import { awaitedAt, missingOf } from '../script/awaited.ts';
+import { afterText, opensEditor, shellMovesUpTo } from '../script/demonstration.ts';
+import { typeLine } from '../script/type-line.ts';
+import { falsePremise } from './check-premises.ts';
+
+const SECONDS_BETWEEN_CHECKS = 2;
+const LONGEST_WAIT_SECONDS = 120;
+/** A premise that reads a log or a status may turn false a little after the goals are met. */
+const SECONDS_AFTER_GOALS = 6;
+
+/**
+ * @param start  the cluster before the learner began the step's task
+ * @returns      true unless each solution meets the goals and keeps the premise true all the way
+ */
+export async function mayEndPremise(start: World, lesson: Lesson, index: number, name: string): Promise<boolean> {
+  const { solutions } = taskFor(lesson, index);
+  for (const solution of solutions)
+    if (!(await keepsPremise(unseenCopyOf(start), lesson, index, name, solution))) return true;
+  return solutions.length === 0;
+}
+
+async function keepsPremise(copy: World, lesson: Lesson, index: number, name: string, solution: readonly string[]) {
+  const prepared = enter(copy);
+  const holds = async () => (await falsePremise(copy, lesson, [name])) === undefined;
+  const lines = [...shellMovesUpTo(lesson, index), ...afterText(lesson, index, solution, 'en')];
+  for (const line of lines.filter((each) => !opensEditor(each))) {
+    await typeLine(prepared, line);
+    if (!(await holds())) return false;
+  }
+  for (
+    let waited = 0;
+    (await missingOf(copy, awaitedAt(lesson, index))) !== undefined;
+    waited += SECONDS_BETWEEN_CHECKS
+  ) {
+    await letPass(copy, SECONDS_BETWEEN_CHECKS);
+    if (waited >= LONGEST_WAIT_SECONDS || !(await holds())) return false;
+  }
+  await letPass(copy, SECONDS_AFTER_GOALS);
+  return holds();
+}
