@@ -63,6 +63,8 @@ solutions:
       accessModes: [ReadWriteOnce]
       resources: { requests: { storage: 1Gi } }
     EOF
+# A claim that names its volume gets all of it, however little it asks for.
+shortCuts: { absurdValue: right }
 alsoWrong: { Retain: Delete, '"claimRef":null': "" }
 note:
   en: A Released volume still refers to its old claim, until you remove `spec.claimRef`.

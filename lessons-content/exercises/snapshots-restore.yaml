@@ -48,7 +48,8 @@ solutions:
     kubectl apply -f restore.yaml
 decoys:
   - sed -i '/dataSource/,$d' restore.yaml; kubectl replace --force -f restore.yaml
-shortCuts: { withoutFile: right }
+# A snapshot fits into any larger claim.
+shortCuts: { withoutFile: right, absurdValue: right }
 note:
   en: "`dataSource` names the VolumeSnapshot, not the old claim, and the new claim must request at least its `RESTORESIZE`. The claim's events say which is wrong."
   es: "`dataSource` nombra el VolumeSnapshot, no el claim antiguo, y el claim nuevo debe pedir al menos su `RESTORESIZE`. Los eventos del claim dicen qué falla."

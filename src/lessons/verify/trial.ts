@@ -2,6 +2,8 @@
 import type { Files } from '../../platform/files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Start } from '../format/task/task.ts';
+import { movesShell } from '../run/script/demonstration.ts';
+import { typeLine } from '../run/script/type-line.ts';
 import { enter, type Prepared } from '../start/prepare.ts';
 import { setUp } from '../start/set-up.ts';
 import { type CheckResult, crashCheck, failedStart } from './proving.ts';
@@ -28,4 +30,11 @@ export async function inCopiesOf(
     return copy;
   });
   return [...results, ...crashCheck(crashLists.flat())];
+}
+
+/** A copy of a world has a new shell. This function takes that shell to the same machine and directory, and sets the same variables. */
+export async function copyAt(played: Prepared, copyOf: Copier): Promise<Prepared> {
+  const copy = copyOf(played.world);
+  for (const line of played.shell.history().filter(movesShell)) await typeLine(copy, line, 0);
+  return copy;
 }

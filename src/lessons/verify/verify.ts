@@ -6,13 +6,12 @@ import type { WrittenLesson } from '../format/lesson/lesson.ts';
 import { type LessonTask, lastTask, stepsBetween, tasksOf } from '../format/lesson/tasks.ts';
 import { type Work, withClusterSeed } from '../format/task/task.ts';
 import { restartRuling } from '../run/restart-watch.ts';
-import { afterText, movesShell, requiredCommandsAt, scriptOf } from '../run/script/demonstration.ts';
-import { typeLine } from '../run/script/type-line.ts';
-import type { Prepared } from '../start/prepare.ts';
+import { afterText, requiredCommandsAt, scriptOf } from '../run/script/demonstration.ts';
 import type { Arrival } from './grader.ts';
 import { provePictures } from './prove-pictures.ts';
 import { proveProject } from './prove-project.ts';
 import { provePremises } from './prove-reading.ts';
+import { proveSpellings } from './prove-spellings.ts';
 import { proveTalk } from './prove-talk.ts';
 import { proveTask, type TaskProof } from './prove-task.ts';
 import { proveTexts } from './prove-texts.ts';
@@ -26,7 +25,7 @@ import {
   typeLines,
   withSeed,
 } from './proving.ts';
-import { type Copier, inCopiesOf } from './trial.ts';
+import { type Copier, copyAt, inCopiesOf } from './trial.ts';
 import { tutorGrader } from './tutor-grader.ts';
 import { type Play, WAIT } from './typist.ts';
 import { proveLaws } from './why-laws/laws.ts';
@@ -80,8 +79,9 @@ export async function runTrial(
     results.push(...(await provePremises(lesson, again)));
     // A presenter always has the lesson's own seed.
     if (withTexts) results.push(...(await proveTalk(lesson, again)));
-    const pictures = withTexts ? provePictures(lesson, start) : [];
-    return [...results, ...(lesson.isFromPack ? pictures.map(asWarning) : pictures)];
+    const later = withTexts ? [...provePictures(lesson, start), ...(await proveSpellings(lesson, start, copyOf))] : [];
+    // A pack that passed `verify` before it had these checks still does.
+    return [...results, ...(lesson.isFromPack ? later.map(asWarning) : later)];
   });
   return withSeed(seed, checks);
 }
@@ -158,11 +158,4 @@ function withRepeats(lesson: WrittenLesson, task: LessonTask): Work {
   const [shown, [solution = []]] = [requiredCommandsAt(lesson, task.step, 'en'), task.solutions];
   const isMixed = solution.some((line) => shown.includes(line)) && solution.some((line) => !shown.includes(line));
   return isMixed ? { ...task, solutions: [...task.solutions, [...shown, ...solution]] } : task;
-}
-
-/** A copy of a world has a new shell. This function takes that shell to the same machine and directory, and sets the same variables. */
-async function copyAt(played: Prepared, copyOf: Copier): Promise<Prepared> {
-  const copy = copyOf(played.world);
-  for (const line of played.shell.history().filter(movesShell)) await typeLine(copy, line, 0);
-  return copy;
 }

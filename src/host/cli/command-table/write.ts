@@ -25,7 +25,7 @@ export const writeCommands: readonly ListedCommand[] = [
     group: 'write',
     summary: 'rehearse a demo, or test that lessons can be solved',
     about:
-      'test that lessons, exercises and exam tasks start unsolved, that their solutions pass and that wrong fixes and absurd values do not; rehearse a demo, and warn of each line that fails',
+      'test that lessons, exercises and exam tasks start unsolved, that their steps and solutions work in other spellings too, and that wrong fixes and absurd values do not; rehearse a demo, and warn of each line that fails',
     operands: '[LESSON|FILE…]',
     takesLessons: true,
     flags: [
