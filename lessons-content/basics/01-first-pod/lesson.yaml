@@ -14,18 +14,23 @@ world:
   manifests: [cache.yaml]
   files: [crash.sh]
 picture: [pod/web]
+premises:
+  cache: { exists: pod/cache }
+  web: { exists: pod/web }
+  restarted: { like: { target: pod/web, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } } }
+  gone: { objects: { kind: pods, where: { metadata: { name: web } }, count: 0 } }
 steps:
   - { id: cluster, picture: [machines] }
-  - { id: pod, picture: [pod/cache] }
+  - { id: pod, premise: cache, picture: [pod/cache] }
   - id: run
     picture: [pod/web]
     goals: [running]
     solution: ["kubectl run web --image=nginx:1.27"]
     decoys: [["kubectl run web --image=redis:7"], ["kubectl run site --image=nginx:1.27"]]
-  - { id: crash }
-  - { id: predict, ask: { options: [back, gone, stopped], answer: gone, observeAt: delete } }
-  - { id: delete }
-  - { id: again, goals: [newer] }
+  - { id: crash, premise: web }
+  - { id: predict, premise: restarted, ask: { options: [back, gone, stopped], answer: gone, observeAt: delete } }
+  - { id: delete, premise: web }
+  - { id: again, premise: gone, goals: [newer] }
   - { id: debrief }
 goals:
   running:

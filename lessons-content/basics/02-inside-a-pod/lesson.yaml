@@ -18,16 +18,18 @@ world:
   manifests: [pods.yaml]
   files: [crash.sh]
 picture: [pod/web]
+premises:
+  web: { exists: pod/web }
 steps:
-  - { id: describe }
-  - { id: logs }
-  - { id: exec }
+  - { id: describe, premise: web }
+  - { id: logs, premise: web }
+  - { id: exec, premise: web }
   - id: page
     goals: [page]
     solution: ["kubectl exec web -- sh -c 'echo Cafe Luna > /usr/share/nginx/html/index.html'"]
     decoys: [["kubectl exec web -- echo Cafe Luna > index.html"]]
-  - { id: predict, ask: { options: [mine, original, error], answer: original, observeAt: restart, shownBy: ["Welcome to nginx"] } }
-  - { id: restart }
+  - { id: predict, premise: page, ask: { options: [mine, original, error], answer: original, observeAt: restart, shownBy: ["Welcome to nginx"] } }
+  - { id: restart, premise: web }
   - id: database
     picture: [pod/db]
     goals: [database]

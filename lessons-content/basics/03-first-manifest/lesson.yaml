@@ -17,6 +17,8 @@ world:
   cluster: single
   files: [cache.yaml, menu.yaml]
 picture: [pod/cache]
+premises:
+  stuck: { like: { target: pod/menu, has: { status: { phase: Pending } } } }
 steps:
   - { id: read }
   - { id: apply }
@@ -42,6 +44,7 @@ steps:
   - { id: fields }
   - { id: sam, picture: [pod/menu] }
   - id: fix
+    premise: stuck
     symptomOnly: true
     goals: [menu]
     marks: { at: pod/menu, en: no image is named htpd, es: ninguna imagen se llama htpd }
@@ -51,12 +54,14 @@ goals:
     object: { target: pod/web, path: status.phase, equals: Running }
     and:
       - { like: { target: pod/web, has: { spec: { containers: [{ image: { $has: "nginx:1.27" }, command: null }] } }, ready: true } }
+      - { reach: { from: pod/web, to: "http://localhost/" } }
       - { manifest: { path: /root/web.yaml, target: pod/web, applied: true } }
     stableFor: 1s
   menu:
     object: { target: pod/menu, path: status.phase, equals: Running }
     and:
       - { like: { target: pod/menu, ready: true } }
+      - { reach: { from: pod/menu, to: "http://localhost/" } }
     stableFor: 1s
 hints:
   - { say: indent, goals: [written], when: { failed: "apply … web.yaml", exists: pod/web, met: false }, unasked: true }
@@ -80,3 +85,4 @@ weak:
 decoys:
   - ["kubectl delete pod menu", "kubectl apply -f menu.yaml"]
   - ["sed -i 's/htpd/httpd/' menu.yaml"]
+  - ["kubectl delete pod menu", "kubectl run menu --image=httpd:2.4 -- sleep 3600"]

@@ -17,16 +17,21 @@ world:
   cluster: single
   manifests: [pods.yaml, menu.yaml]
 picture: [labels]
+premises:
+  four: { objects: { kind: pods, where: { metadata: { name: { $any: [web, web-test, menu, cache] } } }, count: 4 } }
+  testing: { objects: { kind: pods, selector: env=test, names: [menu, web-test] } }
+  gone: { objects: { kind: pods, where: { metadata: { name: menu } }, count: 0 } }
 steps:
-  - { id: labels }
-  - { id: select }
+  - { id: labels, premise: four }
+  - { id: select, premise: four }
   - id: label
     goals: [labelled]
     solution: ["kubectl label pod cache app=cache env=prod"]
     decoys: [["kubectl label pod cache app=cache"]]
-  - { id: predict, ask: { options: [one, two, asks], answer: two, observeAt: clean } }
-  - { id: clean }
+  - { id: predict, premise: testing, ask: { options: [one, two, asks], answer: two, observeAt: clean } }
+  - { id: clean, premise: testing }
   - id: fix
+    premise: gone
     picture: [pod/menu]
     goals: [menu]
     marks: { at: pod/menu, en: "labelled env=test, so it was deleted", es: "tenía env=test, y por eso se borró" }

@@ -17,8 +17,13 @@ world:
   cluster: small
   manifests: [menu.yaml]
 picture: [deployment/menu]
+premises:
+  two: { object: { target: deployment/menu, path: spec.replicas, equals: "2" } }
+  busy: { object: { target: deployment/web, path: spec.replicas, equals: "5" } }
+  web: { exists: deployment/web }
+  closed: { object: { target: deployment/web, path: spec.replicas, equals: "0" } }
 steps:
-  - { id: see }
+  - { id: see, premise: two }
   - id: create
     picture: [deployment/web]
     goals: [three]
@@ -28,10 +33,11 @@ steps:
     goals: [five]
     solution: ["kubectl scale deployment web --replicas=5"]
     decoys: [["for n in 1 2; do kubectl run web-$n --image=nginx:1.27 -l app=web; done"]]
-  - { id: predict, ask: { options: [gone, same, new], answer: new, observeAt: delete } }
-  - { id: delete }
-  - { id: zero }
+  - { id: predict, premise: busy, ask: { options: [gone, same, new], answer: new, observeAt: delete } }
+  - { id: delete, premise: busy }
+  - { id: zero, premise: web }
   - id: fix
+    premise: closed
     picture: [deployment/web, deployment/menu]
     goals: [open]
     marks: { at: deployment/web, en: asks for 0 replicas, es: pide 0 réplicas }

@@ -25,10 +25,13 @@ world:
   manifests: [cafe.yaml]
   files: [release.sh]
 picture: [deployment/menu]
+premises:
+  old: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ image: "cafe/menu:1.0" }] } } } } } }
+  updated: { like: { target: deployment/menu, has: { metadata: { annotations: { deployment.kubernetes.io/revision: { $atLeast: 2 } } } } } }
 steps:
-  - { id: see }
-  - { id: update }
-  - { id: back }
+  - { id: see, premise: old }
+  - { id: update, premise: old }
+  - { id: back, premise: updated }
   - id: release
     picture: [deployment/web]
     goals: [released]
@@ -42,19 +45,15 @@ steps:
   - { id: debrief }
 goals:
   released:
-    podsReady: { selector: app=web, count: 3, owned: true, runs: "cafe/web:2.0" }
+    podsReady: { selector: app=web, count: 1, of: deployment/web, runs: "cafe/web:2.0" }
     and:
-      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "3" } }
-      - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
-      - { object: { target: deployment/web, path: status.readyReplicas, equals: "3" } }
+      - { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ image: "cafe/web:2.0" }] } } } }, ready: true } }
     stableFor: 1s
   healthy:
-    podsReady: { selector: app=web, count: 3, owned: true, runs: "cafe/web" }
+    podsReady: { selector: app=web, count: 1, of: deployment/web, runs: "cafe/web" }
     and:
-      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "3" } }
-      - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
-      - { object: { target: deployment/web, path: status.readyReplicas, equals: "3" } }
-      - { objects: { kind: pods, selector: app=web, count: 3 } }
+      - { like: { target: deployment/web, ready: true } }
+      - { objects: { kind: pods, selector: app=web, where: { status: { conditions: { $not: [{ type: Ready, status: "True" }] } } }, count: 0 } }
     stableFor: 3s
 shortCuts: { recreate: refuse }
 hints:
@@ -66,6 +65,9 @@ hints:
 solutions:
   - ["kubectl rollout undo deployment/web"]
   - ["kubectl set image deployment/web site=cafe/web:2.0"]
+  - ["kubectl scale deployment/web --replicas=4", "kubectl rollout undo deployment/web"]
 decoys:
   - ["kubectl rollout restart deployment/web"]
   - ["kubectl delete pods -l app=web"]
+  - ["kubectl scale deployment/web --replicas=0"]
+  - ["kubectl rollout pause deployment/web", "kubectl scale deployment/web --replicas=1"]

@@ -22,18 +22,24 @@ world:
   manifests: [cafe.yaml]
   files: [tidy.sh]
 picture: [pod/client, service/menu]
+premises:
+  client: { exists: pod/client }
+  menu: { endpoints: { target: service/menu, of: [deployment/menu] } }
+  web: { endpoints: { target: service/web, of: [deployment/web] } }
+  empty: { exists: service/web, not: [{ endpoints: { target: service/web, of: [deployment/web] } }] }
 steps:
-  - { id: see }
-  - { id: call }
+  - { id: see, premise: menu }
+  - { id: call, premise: [menu, client] }
   - id: expose
     picture: [pod/client, service/web]
     goals: [exposed]
     solution: ["kubectl expose deployment web --port=80 --target-port=8080"]
     decoys: [["kubectl expose deployment web --port=80"], ["kubectl expose deployment menu --name=web --port=80 --target-port=5000"]]
-  - { id: endpoints }
-  - { id: predict, ask: { options: [refused, keeps, empty], answer: empty, observeAt: tidy, shownBy: ["Failed to connect"] } }
-  - { id: tidy, picture: [pod/client, service/web] }
+  - { id: endpoints, premise: [web, client] }
+  - { id: predict, premise: [web, client], ask: { options: [refused, keeps, empty], answer: empty, observeAt: tidy, shownBy: ["Failed to connect"] } }
+  - { id: tidy, premise: [web, client], picture: [pod/client, service/web] }
   - id: fix
+    premise: empty
     symptomOnly: true
     goals: [back]
     marks: { at: service/web, en: no pod has app=website, es: ninguno tiene app=website }

@@ -20,27 +20,28 @@ world:
   manifests: [menu.yaml, board.yaml]
   files: [recreate.sh, rename.sh]
 picture: [dns, service/menu]
+premises:
+  both: { exists: service/menu, and: [{ exists: deployment/board }] }
+  named: { like: { target: deployment/board, has: { spec: { template: { spec: { containers: [{ env: [{ name: MENU_URL, value: { $has: menu } }] }] } } } } } }
 steps:
-  - { id: name }
-  - { id: board, picture: [env/board/MENU_URL] }
+  - { id: name, premise: both }
+  - { id: board, premise: both, picture: [env/board/MENU_URL] }
   - id: change
     goals: [by-name]
     solution: ["sed -i 's/10.96.0.50/menu/' board.yaml", "kubectl apply -f board.yaml"]
     decoys: [["sed -i 's/10.96.0.50/menu:5000/' board.yaml", "kubectl apply -f board.yaml"]]
-  - { id: predict, ask: { options: [works, restart, edit], answer: works, observeAt: recreate, shownBy: [espresso] } }
-  - { id: recreate }
-  - { id: rename }
+  - { id: predict, premise: named, ask: { options: [works, restart, edit], answer: works, observeAt: recreate, shownBy: [espresso] } }
+  - { id: recreate, premise: named }
+  - { id: rename, premise: named }
   - id: fix
     goals: [again]
     marks: { at: deployment/board, en: Service was renamed, es: Service renombrado }
   - { id: debrief }
 goals:
   by-name:
-    like: { target: deployment/board, has: { spec: { template: { spec: { containers: [{ env: [{ name: MENU_URL, value: { $has: menu } }] }] } } } } }
+    like: { target: deployment/board, has: { spec: { template: { spec: { containers: [{ env: [{ name: MENU_URL, value: { $has: menu, $not: { $has: 10.96. } } }] }] } } } } }
     and:
-      - { object: { target: deployment/board, path: status.updatedReplicas, equals: "1" } }
-      - { object: { target: deployment/board, path: status.replicas, equals: "1" } }
-      - { object: { target: deployment/board, path: status.readyReplicas, equals: "1" } }
+      - { like: { target: deployment/board, ready: true } }
       - { podsReady: { selector: app=board, count: 1, of: deployment/board, runs: MENU_URL } }
       - { log: { pods: default/board-, has: espresso, within: 3s } }
       - { manifest: { path: /root/board.yaml, target: deployment/board, applied: true } }
@@ -48,7 +49,7 @@ goals:
   again:
     log: { pods: default/board-, has: espresso, within: 3s }
     and:
-      - { like: { target: deployment/board, has: { spec: { template: { spec: { containers: [{ env: [{ name: MENU_URL, value: { $has: menu } }] }] } } } } } }
+      - { like: { target: deployment/board, has: { spec: { template: { spec: { containers: [{ env: [{ name: MENU_URL, value: { $has: menu, $not: { $has: 10.96. } } }] }] } } } } } }
       - { podsReady: { selector: app=board, count: 1, of: deployment/board, runs: MENU_URL } }
     stableFor: 5s
 shortCuts: { recreate: remark, impostor: refuse }

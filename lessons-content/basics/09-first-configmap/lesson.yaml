@@ -17,8 +17,12 @@ world:
   manifests: [cafe.yaml, web.yaml]
   files: [tuesday.sh]
 picture: [deployment/door, configmap/hours]
+premises:
+  hours: { exists: configmap/hours, and: [{ exists: pod/client }] }
+  linked: { like: { target: deployment/web, has: { spec: { template: { $has: today } } } }, and: [{ exists: configmap/today }] }
+  tuesday: { object: { target: configmap/today, path: data.SPECIAL, equals: brownie } }
 steps:
-  - { id: see }
+  - { id: see, premise: hours }
   - id: create
     picture: [deployment/web, configmap/today]
     goals: [created]
@@ -53,9 +57,10 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["kubectl set env deployment/web SPECIAL=cheesecake"]]
-  - { id: page }
-  - { id: sam, picture: [pod/client, service/web] }
+  - { id: page, premise: linked }
+  - { id: sam, premise: linked, picture: [pod/client, service/web] }
   - id: fix
+    premise: tuesday
     symptomOnly: true
     goals: [fresh]
     marks: { at: deployment/web, en: pods keep the old ConfigMap value, es: los pods guardan el valor viejo }
@@ -68,15 +73,14 @@ goals:
       - { like: { target: deployment/web, has: { spec: { template: { spec: { $any: [{ containers: [{ envFrom: [{ configMapRef: { name: today } }] }] }, { containers: [{ env: [{ valueFrom: { configMapKeyRef: { name: today } } }] }] }] } } } } } }
       - { object: { target: deployment/web, path: "spec.template.spec.containers[0].env[name=SPECIAL].value", equals: <none> } }
       - { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ args: { $has: "$(SPECIAL)" } }] } } } } } }
-      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "2" } }
-      - { object: { target: deployment/web, path: status.replicas, equals: "2" } }
-      - { object: { target: deployment/web, path: status.readyReplicas, equals: "2" } }
+      - { like: { target: deployment/web, ready: true } }
       - { manifest: { path: /root/web.yaml, target: deployment/web, has: { spec: { template: { $has: today } } }, applied: true } }
     stableFor: 1s
   fresh:
     share: { from: pod/client, to: "http://web/", says: brownie, percent: 100 }
     and:
       - { like: { target: deployment/web, has: { spec: { template: { spec: { $any: [{ containers: [{ envFrom: [{ configMapRef: { name: today } }] }] }, { containers: [{ env: [{ valueFrom: { configMapKeyRef: { name: today } } }] }] }] } } } } } }
+      - { object: { target: configmap/today, path: data.SPECIAL, equals: brownie } }
     stableFor: 1s
 shortCuts: { recreate: remark }
 hints:
@@ -98,3 +102,4 @@ weak:
 decoys:
   - ["kubectl apply -f web.yaml"]
   - ["kubectl delete $(kubectl get pods -l app=web -o name | head -1)"]
+  - ["kubectl create configmap other --from-literal=SPECIAL=brownie", "kubectl set env deployment/web --from=configmap/other", "kubectl patch configmap today -p '{\"data\":{\"SPECIAL\":\"soup\"}}'"]

@@ -16,8 +16,13 @@ world:
   cluster: single
   manifests: [wifi.yaml, db.yaml]
 picture: [secret/wifi]
+premises:
+  wifi: { exists: secret/wifi }
+  linked: { like: { target: deployment/db, has: { spec: { template: { spec: { $any: [{ $has: secretKeyRef }, { $has: secretRef }] } } } } } }
+  lost: { objects: { kind: secrets, where: { metadata: { name: db } }, count: 0 } }
+  stuck: { exists: deployment/db, not: [{ podsReady: { selector: app=db, count: 1 } }] }
 steps:
-  - { id: see, ask: { options: [key, anybody, nobody], answer: anybody, observeAt: decode, shownBy: [moonlight] } }
+  - { id: see, premise: wifi, ask: { options: [key, anybody, nobody], answer: anybody, observeAt: decode, shownBy: [moonlight] } }
   - { id: decode }
   - id: create
     picture: [deployment/db, secret/db]
@@ -55,9 +60,10 @@ steps:
         EOF
       - kubectl apply -f db.yaml
     decoys: [["kubectl set env deployment/db POSTGRES_PASSWORD=other"], ["kubectl set env deployment/db --from=secret/db --prefix=POSTGRES_"]]
-  - { id: lose }
-  - { id: replace }
+  - { id: lose, premise: linked }
+  - { id: replace, premise: [linked, lost] }
   - id: fix
+    premise: stuck
     goals: [back]
     marks: { at: secret/db, en: the pod's Secret is deleted, es: falta el Secret del pod }
   - { id: debrief }
@@ -68,9 +74,7 @@ goals:
   used:
     like: { target: deployment/db, has: { spec: { template: { spec: { $any: [{ containers: [{ env: [{ name: POSTGRES_PASSWORD, valueFrom: { secretKeyRef: { name: db } } }] }] }, { containers: [{ envFrom: [{ secretRef: { name: db } }], env: null }] }] } } } } }
     and:
-      - { object: { target: deployment/db, path: status.updatedReplicas, equals: "1" } }
-      - { object: { target: deployment/db, path: status.replicas, equals: "1" } }
-      - { object: { target: deployment/db, path: status.readyReplicas, equals: "1" } }
+      - { like: { target: deployment/db, ready: true } }
       - { podsReady: { selector: app=db, count: 1, of: deployment/db, runs: postgres } }
       - { manifest: { path: /root/db.yaml, target: deployment/db, lacks: espresso } }
       - { manifest: { path: /root/db.yaml, target: deployment/db, has: { spec: { template: { spec: { containers: [{ env: [{ name: POSTGRES_PASSWORD, valueFrom: { secretKeyRef: { name: db } } }] }] } } } }, applied: true } }
@@ -80,9 +84,7 @@ goals:
     and:
       - { like: { target: deployment/db, has: { spec: { template: { spec: { $any: [{ containers: [{ env: [{ name: POSTGRES_PASSWORD, valueFrom: { secretKeyRef: { name: db } } }] }] }, { containers: [{ envFrom: [{ secretRef: { name: db } }], env: null }] }] } } } } } }
       - { like: { target: secret/db, has: { $any: [{ stringData: { password: espresso } }, { stringData: { $has: '"espresso"' } }] } } }
-      - { object: { target: deployment/db, path: status.updatedReplicas, equals: "1" } }
-      - { object: { target: deployment/db, path: status.replicas, equals: "1" } }
-      - { object: { target: deployment/db, path: status.readyReplicas, equals: "1" } }
+      - { like: { target: deployment/db, ready: true } }
       - { file: { host: laptop, path: /root/db.yaml, lacks: espresso } }
       - { succeeds: "kubectl exec deployment/db -- printenv POSTGRES_PASSWORD | grep -x espresso" }
     stableFor: 3s

@@ -21,9 +21,13 @@ world:
   manifests: [cafe.yaml, web.yaml]
   files: [rollout.sh, web-live.yaml]
 picture: [deployment/menu, probes]
+premises:
+  bare: { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ readinessProbe: null }] } } } } } }
+  checked: { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ readinessProbe: {} }] } } } } } }
+  hasty: { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ livenessProbe: { initialDelaySeconds: 0, periodSeconds: 2 }, startupProbe: null }] } } } } } }
 steps:
   - { id: see }
-  - { id: without, picture: [pod/client, service/web, probes] }
+  - { id: without, premise: bare, picture: [pod/client, service/web, probes] }
   - id: add
     goals: [probed]
     solution:
@@ -53,10 +57,11 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["printf '        readinessProbe: { httpGet: { path: /healthz, port: 5000 } }\\n' >> web.yaml", "kubectl apply -f web.yaml"]]
-  - { id: with }
+  - { id: with, premise: checked }
   - { id: predict, ask: { options: [late, loop, waits], answer: loop, observeAt: live } }
   - { id: live }
   - id: fix
+    premise: hasty
     goals: [patient]
     marks: { at: deployment/web, en: liveness kills it too soon, es: liveness lo mata antes }
   - { id: debrief }
@@ -64,18 +69,21 @@ goals:
   probed:
     podsReady: { selector: app=web, count: 1, owned: true, runs: cafe/web, probe: /healthz }
     and:
-      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "1" } }
-      - { object: { target: deployment/web, path: status.replicas, equals: "1" } }
-      - { object: { target: deployment/web, path: status.readyReplicas, equals: "1" } }
+      - { like: { target: deployment/web, ready: true } }
       - { manifest: { path: /root/web.yaml, target: deployment/web, has: { spec: { template: { spec: { containers: [{ readinessProbe: {} }] } } } }, applied: true } }
     stableFor: 1s
   patient:
-    object: { target: deployment/web, path: status.replicas, equals: "1" }
+    like: { target: deployment/web, ready: true }
     and:
       - { podsReady: { selector: app=web, count: 1, owned: true, runs: cafe/web, probe: /healthz } }
       - { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ livenessProbe: { $has: /healthz } }] } } } } } }
-      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "1" } }
       - { manifest: { path: /root/web-live.yaml, target: deployment/web, has: { spec: { template: { spec: { containers: [{ readinessProbe: {}, livenessProbe: {} }] } } } }, applied: true } }
+      - experiment:
+          on: deployment/web
+          run: |
+            hang; restarts_within 300 || found \
+              'In a copy of your cluster, the pod hung, and five minutes later it had not been restarted.' \
+              'En una copia de tu clúster, el pod se colgó, y a los cinco minutos seguía sin reiniciarse.'
     stableFor: 3s
 shortCuts: { recreate: remark }
 hints:
@@ -89,3 +97,4 @@ solutions:
 decoys:
   - ["kubectl rollout undo deployment/web"]
   - ["kubectl rollout restart deployment/web"]
+  - ["sed -i 's/initialDelaySeconds: 0/initialDelaySeconds: 600/' web-live.yaml", "kubectl apply -f web-live.yaml"]

@@ -24,6 +24,9 @@ world:
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
 picture: [deployment/menu, resources]
+premises:
+  large: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 1500m } } }] } } } } } }
+  gallery: { like: { target: deployment/photos, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: 128Mi } } }] } } } } } }
 steps:
   - { id: see }
   - { id: top }
@@ -59,10 +62,11 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["kubectl set resources deployment/web --limits=memory=256Mi"]]
-  - { id: predict, picture: [deployment/menu, nodes], ask: { options: [all, waits, slow], answer: waits, observeAt: full, shownBy: [Pending] } }
-  - { id: full }
+  - { id: predict, premise: large, picture: [deployment/menu, nodes], ask: { options: [all, waits, slow], answer: waits, observeAt: full, shownBy: [Pending] } }
+  - { id: full, premise: large }
   - { id: sam, picture: [deployment/photos] }
   - id: fix
+    premise: gallery
     symptomOnly: true
     goals: [photos]
     marks: { at: deployment/photos, en: "needs 300Mi, above its limit", es: "necesita 300Mi, más que su límite" }
@@ -71,17 +75,13 @@ goals:
   sized:
     like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 256Mi } } }] } } } } }
     and:
-      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "1" } }
-      - { object: { target: deployment/web, path: status.replicas, equals: "1" } }
-      - { object: { target: deployment/web, path: status.readyReplicas, equals: "1" } }
+      - { like: { target: deployment/web, ready: true } }
       - { manifest: { path: /root/web.yaml, target: deployment/web, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 256Mi } } }] } } } } } }
     stableFor: 1s
   photos:
     podsReady: { selector: app=photos, count: 1, owned: true, runs: cafe/photos }
     and:
-      - { object: { target: deployment/photos, path: status.updatedReplicas, equals: "1" } }
-      - { object: { target: deployment/photos, path: status.replicas, equals: "1" } }
-      - { object: { target: deployment/photos, path: status.readyReplicas, equals: "1" } }
+      - { like: { target: deployment/photos, ready: true } }
     stableFor: 5s
 shortCuts: { recreate: remark }
 hints:
@@ -99,15 +99,18 @@ solutions:
 staysBroken: [deployment/menu]   # its third pod does not fit
 weak:
   - say: unlimited
-    when: [{ object: { target: deployment/photos, path: "spec.template.spec.containers[0].resources.limits.memory", equals: <none> } }]
+    when: [{ like: { target: deployment/photos, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: { $any: [null, 0] } } } }] } } } } } }]
     run: ["sed -i '/limits:/,$d' photos.yaml", "kubectl apply -f photos.yaml"]
   - say: low
-    when: [{ like: { target: deployment/photos, has: { spec: { template: { spec: { containers: [{ resources: { requests: { memory: 128Mi }, limits: { memory: { $not: null } } } }] } } } } } }]
-    run: ["sed -i '$s/128Mi/400Mi/' photos.yaml", "kubectl apply -f photos.yaml"]
+    when: [{ like: { target: deployment/photos, has: { spec: { template: { spec: { containers: [{ resources: { requests: { memory: { $atLeast: 0, $not: { $atLeast: 300M } } }, limits: { memory: { $atLeast: 1 } } } }] } } } } } }]
+    run: ["sed -i '$s/128Mi/400Mi/; s/128Mi/129Mi/' photos.yaml", "kubectl apply -f photos.yaml"]
   - say: file
     keepsOpen: photos
     when: [{ manifest: { path: /root/photos.yaml, target: deployment/photos, applied: true }, met: false }]
     run: ["kubectl set resources deployment/photos --requests=memory=400Mi --limits=memory=400Mi"]
+  - say: high
+    when: [{ objects: { kind: pods, selector: app=photos, where: { spec: { containers: [{ resources: { requests: { memory: { $atLeast: 3Gi } } } }] } }, count: 0 }, met: false }]
+    run: ["sed -i 's/128Mi/4Gi/' photos.yaml", "kubectl apply -f photos.yaml"]
 decoys:
   - ["kubectl scale deployment menu --replicas=1", "kubectl rollout restart deployment/photos"]
   - ["sed -i 's/128Mi/256Mi/' photos.yaml", "kubectl apply -f photos.yaml"]

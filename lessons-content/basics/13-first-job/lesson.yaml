@@ -22,8 +22,11 @@ world:
   manifests: [backup.yaml]
   files: [invoices.yaml]
 picture: [job/backup]
+premises:
+  backup: { exists: job/backup }
+  failed: { object: { target: job/invoices, path: "status.conditions[type=Failed].status", equals: "True" } }
 steps:
-  - { id: see }
+  - { id: see, premise: backup }
   - id: create
     picture: [job/report]
     goals: [reported]
@@ -37,6 +40,7 @@ steps:
   - { id: predict, picture: [job/invoices], ask: { options: [once, three, forever], answer: three, observeAt: fail } }
   - { id: fail }
   - id: fix
+    premise: failed
     goals: [sent]
     marks: { at: job/invoices, en: the variable MONTH is misspelled, es: la variable MONTH está mal escrita }
   - { id: debrief }

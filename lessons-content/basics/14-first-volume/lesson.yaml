@@ -22,6 +22,9 @@ world:
   manifests: [photos-claim.yaml, photos.yaml, orders.yaml]
   files: [tidy.sh]
 picture: [deployment/photos, pvc/photos]
+premises:
+  own: { like: { target: deployment/orders, has: { spec: { template: { spec: { containers: [{ volumeMounts: [{ mountPath: /data, volume: { persistentVolumeClaim: { claimName: orders } } }] }] } } } } } }
+  other: { like: { target: deployment/orders, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: photos } }] } } } } }, and: [{ exists: pvc/orders }] }
 steps:
   - { id: see }
   - id: claim
@@ -61,10 +64,11 @@ steps:
         EOF
       - kubectl apply -f orders.yaml
     decoys: [["printf '      volumes: [{ name: disk, persistentVolumeClaim: { claimName: orders } }]\\n' >> orders.yaml", "kubectl apply -f orders.yaml"]]
-  - { id: write, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
-  - { id: replace }
-  - { id: tidy, picture: [deployment/orders, volumes] }
+  - { id: write, premise: own, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
+  - { id: replace, premise: own }
+  - { id: tidy, premise: own, picture: [deployment/orders, volumes] }
   - id: fix
+    premise: other
     goals: [found]
     marks: { at: deployment/orders, en: "mounts the claim photos, not orders", es: "monta el claim photos, no orders" }
     shortCuts: { recreate: refuse }
@@ -72,22 +76,18 @@ steps:
 goals:
   claimed: { object: { target: pvc/orders, path: spec.resources.requests.storage, equals: 1Gi }, stableFor: 0s }
   mounted:
-    like: { target: deployment/orders, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: orders } }], containers: [{ volumeMounts: [{ mountPath: /data, subPath: null }] }] } } } } }
+    like: { target: deployment/orders, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: orders } }], containers: [{ volumeMounts: [{ mountPath: /data, subPath: null, readOnly: null }] }] } } } } }
     and:
       - like: { target: deployment/orders, has: { spec: { template: { spec: { containers: [{ volumeMounts: [{ mountPath: /data, volume: { persistentVolumeClaim: { claimName: orders } } }] }] } } } } }
-      - { object: { target: deployment/orders, path: status.updatedReplicas, equals: "1" } }
-      - { object: { target: deployment/orders, path: status.replicas, equals: "1" } }
-      - { object: { target: deployment/orders, path: status.readyReplicas, equals: "1" } }
+      - { like: { target: deployment/orders, ready: true } }
       - { manifest: { path: /root/orders.yaml, target: deployment/orders, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: orders } }] } } } }, applied: true } }
     stableFor: 1s
   found:
-    like: { target: deployment/orders, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: orders } }], containers: [{ volumeMounts: [{ mountPath: /data, subPath: null }] }] } } } } }
+    like: { target: deployment/orders, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: orders } }], containers: [{ volumeMounts: [{ mountPath: /data, subPath: null, readOnly: null }] }] } } } } }
     and:
       - like: { target: deployment/orders, has: { spec: { template: { spec: { containers: [{ volumeMounts: [{ mountPath: /data, volume: { persistentVolumeClaim: { claimName: orders } } }] }] } } } } }
       - { object: { target: pvc/orders, path: status.phase, equals: Bound } }
-      - { object: { target: deployment/orders, path: status.updatedReplicas, equals: "1" } }
-      - { object: { target: deployment/orders, path: status.replicas, equals: "1" } }
-      - { object: { target: deployment/orders, path: status.readyReplicas, equals: "1" } }
+      - { like: { target: deployment/orders, ready: true } }
     stableFor: 1s
 shortCuts: { recreate: remark }
 hints:
@@ -112,3 +112,4 @@ decoys:
       kubectl patch deployment orders --type=merge -p '{"spec":{"template":{"spec":{"volumes":[{"name":"mine","persistentVolumeClaim":{"claimName":"orders"}},{"name":"spare","emptyDir":{}}],"containers":[{"name":"orders","image":"cafe/orders:1.0","volumeMounts":[{"name":"spare","mountPath":"/data"},{"name":"mine","mountPath":"/spare"}]}]}}}}'
   - ["kubectl rollout restart deployment/orders"]
   - ["kubectl exec deployment/orders -- sh -c 'echo 2 espressos > /data/order'"]
+  - ["kubectl rollout undo deployment/orders", "kubectl patch deployment orders --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/volumeMounts/0/readOnly\",\"value\":true}]'"]

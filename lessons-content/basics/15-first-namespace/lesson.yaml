@@ -22,6 +22,10 @@ world:
   manifests: [web.yaml, cafe.yaml]
   files: [menu.yaml]
 picture: [namespace/default, namespace/kube-system]
+premises:
+  twice: { exists: service/web, and: [{ exists: service/staging/web }, { exists: pod/client }] }
+  staging: { exists: namespace/staging }
+  applied: { exists: deployment/sam/menu }
 steps:
   - { id: see }
   - { id: other }
@@ -30,9 +34,10 @@ steps:
     goals: [copied]
     solution: ["kubectl create namespace staging", "kubectl apply -f web.yaml -n staging"]
     decoys: [["kubectl create namespace staging", "kubectl apply -f web.yaml"]]
-  - { id: names }
-  - { id: sam, picture: [pod/client, service/staging/menu] }
+  - { id: names, premise: twice }
+  - { id: sam, premise: staging, picture: [pod/client, service/staging/menu] }
   - id: fix
+    premise: applied
     symptomOnly: true
     goals: [menu]
     marks: { at: service/staging/menu, en: "menu is in namespace sam, not staging", es: "menu está en sam, no en staging" }

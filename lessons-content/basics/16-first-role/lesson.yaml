@@ -18,9 +18,11 @@ world:
   manifests: [cafe.yaml]
   files: [pod-reader.yaml]
 picture: [access/board/list/pods]
+premises:
+  reader: { exists: role/pod-reader, and: [{ exists: rolebinding/board }] }
 steps:
-  - { id: who }
-  - { id: role }
+  - { id: who, premise: reader }
+  - { id: role, premise: reader }
   - id: grant
     picture: [access/monitor/list/deployments.apps]
     goals: [granted]
@@ -30,8 +32,8 @@ steps:
     decoys:
       - ["kubectl create role watcher --verb=list --resource=deployments"]
       - ["kubectl create rolebinding watcher --clusterrole=view --serviceaccount=default:monitor"]
-  - { id: predict, ask: { options: ["all", "seen", "forbidden"], answer: forbidden, observeAt: elsewhere, shownBy: [Forbidden] } }
-  - { id: elsewhere }
+  - { id: predict, premise: granted, ask: { options: ["all", "seen", "forbidden"], answer: forbidden, observeAt: elsewhere, shownBy: [Forbidden] } }
+  - { id: elsewhere, premise: granted }
   - { id: sam, picture: [access/board/list/pods] }
   - id: fix
     goals: [listed]

@@ -24,17 +24,20 @@ world:
   breaks:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/menu, service/menu]
+premises:
+  menu: { exists: ingress/menu, and: [{ exists: service/menu }] }
+  web: { exists: ingress/web, and: [{ exists: service/web }] }
 steps:
-  - { id: see }
+  - { id: see, premise: menu }
   - { id: controller }
   - id: create
     picture: [laptop, ingress/web, service/web]
     goals: [public]
     solution: ["kubectl create ingress web --rule='cafe.example/*=web:80'"]
     decoys: [["kubectl create ingress web --rule='cafe.example/*=web:8080'"], ["kubectl create ingress web --rule='cafe.example/*=menu:80'"]]
-  - { id: predict, ask: { options: [web, menu, error], answer: error, observeAt: address, shownBy: ["404"] } }
-  - { id: address }
-  - { id: sam }
+  - { id: predict, premise: web, ask: { options: [web, menu, error], answer: error, observeAt: address, shownBy: ["404"] } }
+  - { id: address, premise: web }
+  - { id: sam, premise: web }
   - id: fix
     goals: [again]
     marks: { at: ingress/web, en: Service web has no port 80, es: el Service web no tiene puerto 80 }

@@ -22,9 +22,12 @@ world:
   manifests: [cafe.yaml, safe-policy.yaml]
   files: [new-till.sh, till.yaml]
 picture: [pod/guest, service/orders]
+premises:
+  safe: { objects: { kind: networkpolicies, names: [safe] }, and: [{ exists: pod/guest }, { exists: pod/office }] }
+  private: { exists: networkpolicy/orders }
 steps:
-  - { id: open }
-  - { id: see, picture: [pod/guest, networkpolicy/safe, service/safe] }
+  - { id: open, premise: safe }
+  - { id: see, premise: safe, picture: [pod/guest, networkpolicy/safe, service/safe] }
   - { id: read }
   - id: write
     picture: [pod/guest, networkpolicy/orders, service/orders]
@@ -33,7 +36,8 @@ steps:
     decoys:
       - ["sed 's/safe/orders/' safe-policy.yaml | kubectl apply -f -"]
       - ["kubectl delete pod guest"]
-  - { id: sam, picture: [pod/till, networkpolicy/orders, service/orders] }
+      - ["sed 's/name: safe/name: orders/; s/office/till/; /app: safe/d' safe-policy.yaml | kubectl apply -f -"]
+  - { id: sam, premise: private, picture: [pod/till, networkpolicy/orders, service/orders] }
   - id: fix
     symptomOnly: true
     goals: [again, still]
@@ -43,7 +47,7 @@ goals:
   shut:
     reach: { from: pod/guest, to: "http://orders/", status: 0 }
     and:
-      - { like: { target: networkpolicy/orders, has: { spec: { ingress: { $only: [{ from: { $only: [{ podSelector: { matchLabels: { app: till } } }] } }] } } } } }
+      - { like: { target: networkpolicy/orders, has: { spec: { podSelector: { matchLabels: { app: orders } }, ingress: { $only: [{ from: { $only: [{ podSelector: { matchLabels: { app: till } } }] } }] } } } } }
       - { reach: { from: pod/office, to: "http://orders/", status: 0 } }
     stableFor: 1s
   served: { reach: { from: pod/till, to: "http://orders/", says: teas }, stableFor: 1s }

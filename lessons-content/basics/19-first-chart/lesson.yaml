@@ -19,17 +19,22 @@ world:
   breaks:
     - { at: 0s, run: "mkdir -p site/templates && mv Chart.yaml values.yaml site && mv deployment.yaml service.yaml site/templates && helm install menu ./site --set text=espresso" }
 picture: [release/menu, deployment/menu]
+premises:
+  menu: { release: { name: menu } }
+  welcome: { object: { target: deployment/web, path: metadata.annotations.summary, has: Welcome } }
+  reset: { object: { target: deployment/web, path: metadata.annotations.summary, has: Coming soon } }
 steps:
   - { id: chart }
-  - { id: release }
+  - { id: release, premise: menu }
   - id: install
     picture: [release/web, deployment/web]
     goals: [installed]
     solution: ["helm install web ./site --set text=Welcome"]
     decoys: [["helm install web ./site"], ["helm template web ./site --set text=Welcome | kubectl apply -f -"]]
-  - { id: predict, ask: { options: [kept, default, mixed], answer: default, observeAt: upgrade, shownBy: ["Coming soon"] } }
-  - { id: upgrade }
+  - { id: predict, premise: welcome, ask: { options: [kept, default, mixed], answer: default, observeAt: upgrade, shownBy: ["Coming soon"] } }
+  - { id: upgrade, premise: welcome }
   - id: rollback
+    premise: reset
     goals: [restored]
     marks: { at: release/web, en: upgrade reset text to its default, es: el upgrade devolvió text a su valor inicial }
     solution: ["helm history web", "helm rollback web 1"]

@@ -34,7 +34,7 @@ steps:
   - { id: brief }
   - { id: tools }
   - { id: build, goals: [running, settings, guarded, public] }
-  - { id: night }
+  - { id: night, premise: [guarded, public] }
   - { id: debrief }
 goals:
   running:
@@ -56,7 +56,7 @@ goals:
   guarded:
     like: { target: deployment/shop/booking, has: { spec: { template: { spec: { containers: [{ readinessProbe: { $any: [{ httpGet: { path: /ready } }, { exec: { $has: /ready } }] } }] } } } } }
     and:
-      - { like: { target: deployment/shop/booking, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: { $not: null } } } }] } } } } } }
+      - { like: { target: deployment/shop/booking, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: { $atLeast: 1 } } } }] } } } } } }
     stableFor: 0s
   public:
     reach: { from: laptop, to: "http://book.cafe.example/", says: is booked }
@@ -64,6 +64,7 @@ goals:
       - { exists: ingress/shop/booking }
       - { endpoints: { target: service/shop/booking, of: [deployment/shop/booking] } }
     stableFor: 1s
+shortCuts: { absurdValue: refuse }
 hints:
   - { say: order, goals: [running, settings] }
   - { say: values, goals: [settings] }

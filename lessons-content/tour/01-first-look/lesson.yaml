@@ -21,16 +21,19 @@ picture: [service/web]
 marks: { at: deployment/web, en: scaled to 0 replicas, es: escalado a 0 réplicas }
 changeLog:
   - { en: "03:10 nightly script: “save power” ran without errors", es: "03:10 script nocturno: «ahorrar energía» terminó sin errores" }
+premises:
+  # Three is the repair, which the tutor notices by itself.
+  none: { like: { target: deployment/web, has: { spec: { replicas: { $any: [0, 3] } } } } }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [nodes, wanted, image], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }
-  - { id: predict, ask: { options: [nothing, pods-start, needs-images], answer: pods-start, observeAt: fix } }
+  - { id: suspect, premise: none, ask: { options: [nodes, wanted, image], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }
+  - { id: predict, premise: none, ask: { options: [nothing, pods-start, needs-images], answer: pods-start, observeAt: fix } }
   - { id: fix, goals: [running] }
   - { id: chain, show: [trace] }
   - { id: debrief }
 goals:
   running:
-    podsReady: { namespace: default, selector: app=web, count: 3, owned: true }
+    podsReady: { namespace: default, selector: app=web, count: 3, of: deployment/web }
     and:
       - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
     stableFor: 2s

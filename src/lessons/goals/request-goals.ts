@@ -72,7 +72,12 @@ function wrongResponse(
   }
   if (status === 0) return lack(symptom, (words) => words.stillAnswers(answer.status));
   if (answer.status !== status) return lack(symptom);
-  return answer.text.includes(says) ? undefined : otherPage(pageOf(answer.text), says);
+  return withoutAccents(answer.text).includes(withoutAccents(says)) ? undefined : otherPage(pageOf(answer.text), says);
+}
+
+/** A learner who is asked to write `Cafe` may write `Café`. */
+function withoutAccents(text: string): string {
+  return text.normalize('NFD').replaceAll('\u0301', '');
 }
 
 function otherPage(page: string, says: string): Lack {

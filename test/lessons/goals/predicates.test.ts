@@ -89,6 +89,7 @@ test.each([
   'object: { target: deployment/web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: 134217728 }',
   'object: { target: deployment/web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.27" }',
   'podsReady: { selector: app=web, count: 1, of: deployment/web, runs: "nginx:1.27", probe: "80" }',
+  'reach: { from: pod/client, to: "http://web/", says: Wélcome }',
 ])('another spelling meets %s', async (yaml) => {
   expect(await lackOf(yaml)).toBe('');
 });
