@@ -1,7 +1,7 @@
 /** Varies the commands of a step: each line is typed another way with the same effect. `respell.ts` does that for the objects that a line sends. */
 import { quote } from '../../../shell/laptop/bash-text.ts';
 import { type Call, EXPANSION, wordsOfCall } from '../../../shell/laptop/canonical/call.ts';
-import { canonicalLine } from '../../../shell/laptop/canonical/line.ts';
+import { canonicalLine, splitLine } from '../../../shell/laptop/canonical/line.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import { compareText } from '../../../sim/lib/fields.ts';
 import { parseScript } from '../../../sim/sh/parse/parse.ts';
@@ -12,7 +12,7 @@ const APPLY = /\bk apply (?=--)/;
 
 /** @returns the commands of the line one by one, with kubectl's short names, and with its flags in another order */
 export function respelledLines(line: string): string[] {
-  return commandsOf(line).map(withOtherCalls);
+  return (measuresTime(line) ? [line] : splitLine(line)).map(withOtherCalls);
 }
 
 /** @param line  one of `respelledLines` @returns undefined if it applies nothing. It has the same effect only if all its objects are new */
@@ -20,18 +20,9 @@ export function withCreate(line: string): string | undefined {
   return APPLY.test(line) ? line.replace(APPLY, 'k create ') : undefined;
 }
 
-/** A line stays whole if a pause would change it: it has a job in the background, or measures time. The text of a statement lacks its here-document. */
-function commandsOf(line: string): string[] {
-  const { statements } = parseScript(line, true);
-  const needsTiming = statements.some(
-    ({ background, pipelines }) => background || pipelines.some(({ timed }) => timed),
-  );
-  if (needsTiming || line.includes('\n')) return [line];
-  return statements.flatMap(({ operators, sourceText = line }) => {
-    const parts = sourceText.split(' && ');
-    const isChain = operators.every((operator) => operator === '&&') && parts.length === operators.length + 1;
-    return (isChain ? parts : [sourceText]).map((part) => part.replace(/(?<!\\);$/, '').trim());
-  });
+/** A pause between its commands would change what it measures. */
+function measuresTime(line: string): boolean {
+  return parseScript(line, true).statements.some(({ pipelines }) => pipelines.some(({ timed }) => timed));
 }
 
 function withOtherCalls(line: string): string {
