@@ -194,7 +194,9 @@ goals:
   scaled:
     podsReady: { selector: app=web, count: 5, owned: true }
     and: [{ process: { process: cp-1/kube-controller-manager } }, { process: { process: cp-2/kube-controller-manager } }, { process: { process: cp-3/kube-controller-manager } }]
-  names: { reach: { from: pod/visitor, to: "http://web/", status: 200 } }
+  names:
+    reach: { from: pod/visitor, to: "http://web/", status: 200 }
+    and: [{ podsReady: { namespace: kube-system, selector: k8s-app=kube-dns, count: 1 } }]
   plane:
     etcdHealthy: 3
     and:

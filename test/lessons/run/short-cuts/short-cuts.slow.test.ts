@@ -129,7 +129,7 @@ test.each([
     `kubectl patch quota few -p '{"spec":{"hard":{"secrets":"5"}}}'`,
   ],
   [
-    ['withoutFile'],
+    ['withoutFile', 'absurd value replicas: 200'],
     { kind: 'exists', target: 'deployment/db' },
     'sed -i "s/replicas: 1/replicas: 2/" db.yaml; kubectl apply -f db.yaml',
   ],
