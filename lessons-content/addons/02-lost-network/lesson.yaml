@@ -21,15 +21,16 @@ world:
     - { at: 5s, clock: "11:10", run: "ssh node-2 mv /etc/cni/net.d/10-bridge.conflist /etc/cni/net.d/10-bridge.conflist.old" }
     - { at: 30s, clock: "11:12", run: "kubectl rollout restart deployment labels" }
 picture: [machines, deployment/labels]
-marks: { at: node/node-2, en: CNI file is renamed, es: archivo CNI renombrado }
+# The mark appears before the learner has looked at the files, so it says only what the node's condition has shown.
+marks: { at: node/node-2, en: runtime finds no CNI configuration, es: el runtime no encuentra configuración CNI }
 changeLog:
   - { en: "11:10 node-2: leftover files of the old network plugin renamed", es: "11:10 node-2: renombrados los archivos sobrantes del plugin de red antiguo" }
   - { en: "11:12 labels: restarted (it prints the parcel labels; the printer is connected to node-2)", es: "11:12 labels: reiniciado (imprime las etiquetas de los paquetes; la impresora está conectada a node-2)" }
 steps:
-  - { id: look, show: [cluster, shell] }
+  - { id: look, premise: unplugged, show: [cluster, shell] }
   - { id: predict, premise: unplugged, ask: { options: [both, host, none], answer: host, observeAt: evidence, shownBy: ["on-the-host 1/1 Running"] } }
   - { id: evidence, premise: unplugged }
-  - { id: suspect, ask: { options: [kubelet, runtime, cable], answer: runtime, evidence: ["cni plugin not initialized", "NetworkPluginNotReady"], observeAt: fix } }
+  - { id: suspect, premise: unplugged, ask: { options: [kubelet, runtime, cable], answer: runtime, evidence: ["cni plugin not initialized", "NetworkPluginNotReady"], observeAt: fix } }
   - { id: fix, goals: [nodes, reachable] }
   - { id: debrief, picture: [close-up/pod-network, pod/client, service/labels] }
 goals:
@@ -52,6 +53,12 @@ weak:
     keepsOpen: reachable
     when: [{ containers: { pods: default/labels-, host: node-2, count: 0 } }]
     run: ["kubectl patch deployment labels --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/nodeSelector\"}]'"]
+  - say: host
+    keepsOpen: reachable
+    when: [{ like: { target: deployment/labels, has: { spec: { template: { spec: { hostNetwork: true } } } } } }]
+    run:
+      - "ssh node-1 cat /etc/cni/net.d/10-bridge.conflist | ssh node-2 'cat > /etc/cni/net.d/10-bridge.conflist'"
+      - "kubectl patch deployment labels -p 'spec: {template: {spec: {hostNetwork: true}}}'"
 decoys:
   - ["ssh node-2 systemctl restart kubelet"]
   - ["ssh node-2 systemctl restart containerd"]

@@ -21,7 +21,8 @@ function problemsOfTask(task: LessonTask, state: RunState): Problem[] {
     const isFading = goals.every(({ since, expectedAt }) => since !== undefined || expectedAt !== undefined);
     const isMet = mayBeMet && state.shortCut === undefined && goals.every(isMetByLearner);
     const now = isSolved ? 'solved' : isMet ? 'met' : isFading ? 'fading' : 'present';
-    return { task: step, wanted: JSON.stringify(task.goals), state: now } as const;
+    const isPartlyMet = goals.some(isMetByLearner);
+    return { task: step, wanted: JSON.stringify(task.goals), state: now, isPartlyMet } as const;
   };
   if (marks.length > 0)
     return marks.map(({ at, goal, en, es }, index) => ({

@@ -58,17 +58,21 @@ export function momentsOf(
       at,
       words,
       repair,
-      isPresent: !repair && !seemsGone && !isInDoubt(candidates, others),
+      isPresent: !repair && !seemsGone && !isInDoubt(problem, candidates, others),
     });
   }
   return problems.flatMap((problem) => moments.get(problem) ?? []);
 }
 
-/** The words of a cause are outdated once a value that they name is changed. While another cause may keep its goal open, any edit there may have removed it. */
-function isInDoubt(candidates: readonly Candidate[], others: readonly Problem[]): boolean {
+/**
+ * The words of a cause may be outdated once an edit has met one of its goals, has changed a value that they name, or has changed its place in a way
+ * that has no values to compare. While another cause may keep its goal open, any edit there may have removed it.
+ */
+function isInDoubt({ isPartlyMet }: Problem, candidates: readonly Candidate[], others: readonly Problem[]): boolean {
+  if (isPartlyMet && candidates.length > 0) return true;
   const mayBeHidden = others.some(({ state }) => state === 'present');
-  const isMadeOrGone = ({ edit, differences }: Candidate) => edit.kind === 'object' && differences.length === 0;
-  return candidates.some((each) => each.isThere && (mayBeHidden || each.isNamed || isMadeOrGone(each)));
+  const hasNoValues = ({ edit, differences }: Candidate) => edit.kind !== 'restart' && differences.length === 0;
+  return candidates.some((each) => each.isThere && (mayBeHidden || each.isNamed || hasNoValues(each)));
 }
 
 /** A cause of an incident also seems gone if another wrong value has replaced the wrong one. */

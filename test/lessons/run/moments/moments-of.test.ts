@@ -160,6 +160,11 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
   ['an edit of a value that it names, while it is present', { state: 'present', ...saying('port 81') }, [PORT], 'gone'],
   ['a deletion at its place, while it is present', { state: 'present' }, [object('web', {})], 'gone'],
   ['a deletion elsewhere, while it is present', { state: 'present' }, [object('db', {})], 'present'],
+  ['a new file at its place', { at: 'kubelet', state: 'present' }, [{ ...FILE, before: undefined }], 'gone'],
+  ['an action at its place', { at: 'kubelet', state: 'present' }, [other('action', 'ip link set')], 'gone'],
+  ['a restart there, while it is present', { at: 'kubelet', state: 'present' }, [other('restart', 'it')], 'present'],
+  ['an edit that has met one of its goals', { state: 'present', isPartlyMet: true }, [DB], 'gone'],
+  ['such a goal that is met without an edit', { state: 'present', isPartlyMet: true }, [], 'present'],
   ['an edit, while it fades', { state: 'fading' }, [PORT], 'gone'],
   ['no edit, while it fades', { state: 'fading' }, [], 'present'],
   ['an edit, once its goal is met', { state: 'met' }, [PORT], 'web: port 81 → 80'],
@@ -238,6 +243,11 @@ describe('the problems of a lesson', () => {
       { at: WEB, state: states[0] },
       { at: 'etcd', state: states[1] },
     ]);
+  });
+
+  test('are partly met once the learner has met one of their goals', () => {
+    const problems = problemsOf(fakeLesson(STEPS, { marks }), { ...AT_START, goals: { a: OPEN, b: HELD } });
+    expect(problems.map(({ isPartlyMet }) => isPartlyMet)).toEqual([false, true]);
   });
 
   test('are, without marks, the goals that have been open, or else all goals of the tasks reached', () => {
