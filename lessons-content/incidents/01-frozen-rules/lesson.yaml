@@ -25,7 +25,7 @@ changeLog:
   - { en: "13:40 web: a slow page investigated; nothing found", es: "13:40 web: investigada una página lenta; sin hallazgos" }
   - { en: "14:02 web: restarted for new certificates", es: "14:02 web: reiniciado para renovar certificados" }
 steps:
-  - { id: page, premise: monitored, show: [cluster, shell] }
+  - { id: page, premise: [monitored, failing], show: [cluster, shell] }
   - { id: fix, premise: monitored, goals: [reachable] }
   - { id: debrief }
 goals:
@@ -37,8 +37,9 @@ goals:
 premises:
   # A cluster that an earlier release saved has another fault, and lacks this pod.
   monitored: { exists: pod/monitor }
+  failing: { reach: { from: pod/client, to: "http://web/", status: 0 } }
 forbid: [{ deleted: service/web }]
-shortCuts: { recreate: remark }
+shortCuts: { recreate: refuse }
 hints:
   - { when: { containers: { pods: kube-system/kube-proxy-, count: 0 } }, say: stopped }
   - { when: { run: "iptables -t nat -F" }, say: flushed }
@@ -50,7 +51,6 @@ hints:
   - { say: command }
 solutions:
   - ["ssh node-2 iptables -t nat -S PREROUTING", "ssh node-2 iptables -t nat -D PREROUTING 1"]
-  - ["ssh node-2 reboot", "sleep 60"]
 weak:
   - say: leftover
     keepsOpen: reachable
@@ -61,4 +61,5 @@ decoys:
   - ["kubectl rollout restart daemonset kube-proxy -n kube-system"]
   - ["kubectl rollout restart deployment coredns -n kube-system"]
   - ["ssh node-2 systemctl restart kubelet"]
+  - ["kubectl delete service web", "kubectl expose deployment web --port=80", "ssh node-2 iptables -t nat -D PREROUTING 1"]
 presenter: { notes: true, checkpoints: [page, fix] }

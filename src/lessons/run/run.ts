@@ -51,6 +51,7 @@ import {
 } from './run-state.ts';
 import { scriptOf, textCommandsAt } from './script/demonstration.ts';
 import { refusalAmong, type TakenShortCut } from './short-cuts/notice.ts';
+import { remarksOnReboots } from './short-cuts/reboots.ts';
 import { watchShortCuts } from './short-cuts/watch.ts';
 import type { Standing } from './standing.ts';
 import { awaitedPredictions, type Experiment, openExperiments, showingCommand } from './verdicts.ts';
@@ -103,7 +104,7 @@ export class Run implements LessonPlay {
     // The goals come first, because the other watchers read their state.
     this.watchers.add({ timeWentBack: (rewind) => this.#forget(rewind) });
     this.#activity = new Activity(world, kept && (kept.activity ?? activityIn(kept.typed)));
-    this.#shortCuts = watchShortCuts(world, kept?.inventory);
+    this.#shortCuts = watchShortCuts(world, kept?.inventory, remarksOnReboots(lesson));
     this.#tryRestarts = watchRestarts(world);
     this.#moments = new MomentWatch(world, kept?.moments);
     this.#solvedAtUs = new Map(this.#state.solved.map((goal) => [goal, world.now]));
@@ -572,9 +573,9 @@ export class Run implements LessonPlay {
         : this.#state.weak;
     if (isOutdated()) return;
     this.#conclude(weak);
-    // The lesson's own remark is more exact than a remark on a general short cut.
-    if (isComplete)
-      this.#remarkOn(isAchieved(this.#task(), this.state) && weak.length === 0 ? [...taken, ...ofFocus] : []);
+    // The lesson's own remark is more exact than a remark on a general short cut. A reboot gets one even if it has not helped.
+    const isJudged = isAchieved(this.#task(), this.state) && weak.length === 0;
+    if (isComplete) this.#remarkOn([...taken, ...ofFocus].filter(({ kind }) => isJudged || kind === 'reboot'));
   }
 
   /** Adds to `results` either the goals that send requests, or the others. */

@@ -182,6 +182,12 @@ export function isFirstStep(lesson: Listed): boolean {
   return placeInCourse(lesson)?.chapter === FIRST_STEPS;
 }
 
+/** True for the guided cases and the test that follow an opener. */
+export function isChapterCase(lesson: Listed): boolean {
+  const chapter = placeInCourse(lesson)?.chapter;
+  return chapter !== undefined && MECHANISMS.includes(chapter) && chapter.id !== lesson.id;
+}
+
 /** @returns the chapter that has this lesson, or has it below itself; undefined for an elective */
 export function chapterOf({ id, isFromPack, track }: Listed): Chapter | undefined {
   if (isFromPack) return undefined;

@@ -15,7 +15,12 @@ export interface Inventory {
   readonly policies: readonly string[];
   /** The keys of `absurdValuesIn`. Absent in older files, for which no value is judged. */
   readonly absurdValues?: readonly string[] | undefined;
+  /** Only in a lesson that remarks on reboots. Absent in older files. */
+  readonly boots?: Boots;
 }
+
+/** Each machine that runs → how often it has been switched on. */
+export type Boots = Readonly<Record<string, number>>;
 
 export interface WideGrant {
   readonly subject: string;

@@ -21,7 +21,7 @@ import { workloadTraits } from './traits/workloads.ts';
 import { localized } from './words.ts';
 
 export interface TakenShortCut {
-  readonly kind: ShortCutKind | 'untilRestart';
+  readonly kind: ShortCutKind | 'reboot' | 'untilRestart';
   readonly ruling: Exclude<Ruling, 'right'>;
   readonly text: LocalizedText;
 }

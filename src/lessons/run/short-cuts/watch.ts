@@ -5,6 +5,7 @@ import { hasChangedSince } from '../../goals/last-change.ts';
 import type { Rewind } from '../rewinds.ts';
 import { createInventoryReader, type Inventory } from './inventory.ts';
 import { shortCutsTaken, type TakenShortCut } from './notice.ts';
+import { bootsOf, rebootSince } from './reboots.ts';
 
 export interface ShortCutWatch {
   taken(task: Assignment): TakenShortCut[];
@@ -15,13 +16,20 @@ export interface ShortCutWatch {
   keep(): Inventory;
 }
 
-export function watchShortCuts(world: World, kept?: Inventory): ShortCutWatch {
+export function watchShortCuts(world: World, kept?: Inventory, withReboots = false): ShortCutWatch {
   const read = createInventoryReader();
-  const take = () => ({ inventory: read(world.kernel.state), inputs: world.inputCount });
+  const take = () => ({
+    inventory: { ...read(world.kernel.state), ...(withReboots && { boots: bootsOf(world.kernel.state) }) },
+    inputs: world.inputCount,
+  });
   /** Oldest first. An undo goes back to an earlier inventory. */
   let starts = [kept ? { inventory: kept, inputs: 0 } : take()];
   const keep = () => (starts.at(-1) ?? take()).inventory;
-  const taken = (task: Assignment) => shortCutsTaken(world.kernel.state, keep(), task, read(world.kernel.state));
+  const taken = (task: Assignment) => {
+    const [{ state }, before] = [world.kernel, keep()];
+    const reboot = rebootSince(state, before.boots);
+    return [...shortCutsTaken(state, before, task, read(state)), ...(reboot ? [reboot] : [])];
+  };
   const beginTask = () => void starts.push(take());
   return {
     taken,

@@ -29,6 +29,8 @@ const english = {
     `The Services' range ${range} overlaps the pod network, so a Service and a pod could get the same address.`,
   publicRange: (range: string) =>
     `The range ${range} has addresses of the internet, and a Service would hide the real owner of its address. Choose a private range.`,
+  reboot: (machines: string) =>
+    `You rebooted ${machines}. A reboot stops all pods there, and can erase a fault's evidence. Find the cause, and repair only that.`,
   untilRestart: (outcome: string) => `This holds only until a restart: in a copy of your cluster, ${outcome}.`,
   restartInDoubt: (outcome: string, trouble: string) =>
     `After a restart in a copy of your cluster, ${outcome}. Your fix may still be right, because ${trouble}.`,
@@ -69,6 +71,8 @@ const spanish: typeof english = {
     `El rango de Services ${range} se solapa con la red de pods, así que un Service y un pod podrían recibir la misma dirección.`,
   publicRange: (range) =>
     `El rango ${range} tiene direcciones de internet, y un Service taparía al verdadero dueño de su dirección. Elige un rango privado.`,
+  reboot: (machines) =>
+    `Reiniciaste ${machines}. Eso detiene todos sus pods, y puede borrar las pruebas de un fallo. Busca la causa, y arregla solo eso.`,
   untilRestart: (outcome) => `Esto solo dura hasta un reinicio: en una copia de tu clúster, ${outcome}.`,
   restartInDoubt: (outcome, trouble) =>
     `Tras un reinicio en una copia de tu clúster, ${outcome}. Aun así, tu arreglo puede estar bien, porque ${trouble}.`,

@@ -105,6 +105,22 @@ test('a refused short cut keeps the task open, also in a saved lesson and in an 
   expect(await type(REPAIR)).toMatchObject({ isSolved: true, shortCut: undefined, asides: [] });
 });
 
+test("in a chapter's test, a reboot gets a remark at once, and keeps it when it has solved the task", async () => {
+  const lesson = lessons.find(({ id }) => id === 'frozen-rules')!;
+  const run = createRun(lesson, await prepare(lesson));
+  const after = async (line: string) => {
+    await run.prepared.shell.run(line, () => {}, new AbortController().signal);
+    await run.observe();
+    return byKind(viewOf(run, 0, 'en'));
+  };
+  run.next();
+  const cycled = await after('fault inject power node-3; fault heal all');
+  expect(cycled).toMatchObject({ isSolved: false, asides: [expect.stringContaining('You rebooted node-3.')] });
+  await after('ssh node-2 reboot; sleep 60');
+  const solved = await after('sleep 12');
+  expect(solved).toMatchObject({ isSolved: true, asides: [expect.stringContaining('You rebooted node-2, node-3.')] });
+});
+
 async function faultsOf(lesson: WrittenLesson) {
   const checks = await runTrial({ lesson, seed: 1, withTexts: true });
   return checks.filter(({ ok }) => !ok).map(({ name }) => name.replace(/^general wrong fix | is answered$/g, ''));
