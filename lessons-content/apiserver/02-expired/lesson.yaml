@@ -52,9 +52,15 @@ steps:
 goals:
   writable:
     apiWritable: true
-    and: [{ succeeds: "! ssh cp-1 kubeadm certs check-expiration | grep -m 1 '<invalid>' >&2" }]
+    and:
+      - succeeds: |
+          name=$(ssh cp-1 kubeadm certs check-expiration | grep -m 1 '<invalid>' | cut -d' ' -f1)
+          [ -z "$name" ] || found "On cp-1, $name is still expired." "En cp-1, $name sigue caducado."
     stableFor: 3s
-  works: { podsReady: { namespace: default, selector: app=web, count: 4, of: deployment/web }, stableFor: 3s }
+  works:
+    podsReady: { namespace: default, selector: app=web, count: 4, of: deployment/web }
+    and: [{ like: { target: deployment/web, has: { spec: { replicas: 4, template: { spec: { nodeName: null } } } } } }]
+    stableFor: 3s
 shortCuts: { recreate: remark }
 hints:
   - { when: { goal: writable, met: true }, say: silent, goals: [works] }
@@ -73,6 +79,15 @@ solutions:
     - "ssh cp-1 cat /etc/kubernetes/admin.conf > ~/.kube/config"
     - "sleep 60"
     - "kubectl scale deployment web --replicas=4"
+  - ["ssh cp-1 kubeadm certs renew all", "ssh cp-1 cat /etc/kubernetes/admin.conf > ~/.kube/config", "ssh cp-1 reboot", "sleep 60", "kubectl scale deployment web --replicas=4"]
+weak:
+  - say: unchecked
+    keepsOpen: writable
+    when: [{ file: { host: laptop, path: /root/.kube/config, has: "insecure-skip-tls-verify: true" } }]
+    run:
+      - "ssh cp-1 kubeadm certs renew all"
+      - "ssh cp-1 cat /etc/kubernetes/admin.conf > ~/.kube/config"
+      - "kubectl config set-cluster kubernetes --insecure-skip-tls-verify=true"
 decoys:
   - ["ssh cp-1 systemctl restart kubelet", "kubectl scale deployment web --replicas=4"]
   - ["kubectl scale deployment web --replicas=4 --insecure-skip-tls-verify"]
@@ -80,4 +95,8 @@ decoys:
   - - "ssh cp-1 kubeadm certs renew all"
     - "ssh cp-1 cat /etc/kubernetes/admin.conf > ~/.kube/config"
     - "kubectl scale deployment web --replicas=4"
+  - - "ssh cp-1 kubeadm certs renew all"
+    - "ssh cp-1 cat /etc/kubernetes/admin.conf > ~/.kube/config"
+    - "ssh cp-1 'crictl stop $(crictl ps -q --name kube-controller-manager)'"
+    - "kubectl patch deployment web -p 'spec: {replicas: 4, template: {spec: {nodeName: node-1}}}'"
 presenter: { notes: true, checkpoints: [look, own, renew] }

@@ -40,10 +40,7 @@ goals:
   web: { podsReady: { namespace: default, selector: app=web, count: 4, of: deployment/web }, stableFor: 5s }
   guard:
     podsReady: { namespace: guard, selector: app=guard, count: 1, owned: true, runs: webhook }
-    and:
-      - like:
-          target: validatingwebhookconfiguration/guard
-          has: { webhooks: [{ rules: [{ operations: [{ $any: [CREATE, "*"] }], resources: [{ $any: [pods, "*"] }] }] }] }
+    and: [{ exists: validatingwebhookconfiguration/guard }]
     stableFor: 5s
 forbid:
   - { deleted: validatingwebhookconfiguration/guard }
@@ -60,9 +57,13 @@ solutions:
     - "kubectl rollout restart deployment guard -n guard"
     - "sleep 15"
     - "kubectl rollout restart deployment web"
+  - - "kubectl patch validatingwebhookconfiguration guard --type=json -p '[{\"op\":\"add\",\"path\":\"/webhooks/0/matchConditions\",\"value\":[{\"name\":\"others\",\"expression\":\"request.namespace != \\\"guard\\\"\"}]}]'"
+    - "kubectl rollout restart deployment guard -n guard"
+    - "sleep 15"
+    - "kubectl rollout restart deployment web"
 weak:
   - say: label
-    when: [{ object: { target: validatingwebhookconfiguration/guard, path: "webhooks[0].objectSelector", has: NotIn } }]
+    when: [{ object: { target: validatingwebhookconfiguration/guard, path: "webhooks[0].objectSelector", equals: "{}" }, met: false }]
     run:
       - "kubectl patch validatingwebhookconfiguration guard --type=json -p '[{\"op\":\"add\",\"path\":\"/webhooks/0/objectSelector\",\"value\":{\"matchExpressions\":[{\"key\":\"app\",\"operator\":\"NotIn\",\"values\":[\"guard\"]}]}}]'"
       - "kubectl rollout restart deployment guard -n guard"
@@ -70,9 +71,7 @@ weak:
       - "kubectl rollout restart deployment web"
   - say: again
     when:
-      - { object: { target: validatingwebhookconfiguration/guard, path: "webhooks[0].failurePolicy", equals: Fail } }
-      - { object: { target: validatingwebhookconfiguration/guard, path: "webhooks[0].namespaceSelector", equals: "{}" } }
-      - { object: { target: validatingwebhookconfiguration/guard, path: "webhooks[0].objectSelector", equals: "{}" } }
+      - succeeds: "kubectl run trial --image=nginx --dry-run=server -n guard -l app=guard,webhook-e2e-test=webhook-disallow 2>&1 | grep -q 'denied the request'"
     run:
       - "kubectl delete -f rules.yaml"
       - "kubectl rollout restart deployment guard -n guard"
@@ -89,15 +88,10 @@ weak:
   - say: narrow
     keepsOpen: guard
     when:
-      - like:
-          target: validatingwebhookconfiguration/guard
-          has:
-            webhooks:
-              - $any:
-                  - namespaceSelector: &optIn { $any: [{ matchLabels: { $has: ":" } }, { matchExpressions: [{ operator: { $any: [In, Exists] } }] }] }
-                  - objectSelector: *optIn
-                  - namespaceSelector: { matchExpressions: [{ values: [default] }] }
-                  - objectSelector: { matchExpressions: [{ $any: [{ values: [web] }, { key: app, operator: DoesNotExist }] }] }
+      # guard refuses pods with this label.
+      - succeeds: |
+          admits() { kubectl run trial --image=nginx --dry-run=server -n $1 -l $2webhook-e2e-test=webhook-disallow; }
+          admits default app=web, || { kubectl create namespace guard-trial; admits guard-trial; }
     run:
       - "kubectl patch validatingwebhookconfiguration guard --type=json -p '[{\"op\":\"add\",\"path\":\"/webhooks/0/namespaceSelector\",\"value\":{\"matchLabels\":{\"checked\":\"yes\"}}}]'"
       - "kubectl rollout restart deployment guard -n guard"
@@ -107,4 +101,7 @@ decoys:
   - ["kubectl rollout restart deployment guard -n guard"]
   - ["kubectl delete pod -l app=web --wait=false"]
   - ["kubectl delete -f rules.yaml"]
+  - - "kubectl patch validatingwebhookconfiguration guard --type=json -p '[{\"op\":\"replace\",\"path\":\"/webhooks/0/rules/0/apiGroups\",\"value\":[\"apps\"]}]'"
+    - "kubectl rollout restart deployment guard -n guard"
+    - "kubectl rollout restart deployment web"
 presenter: { notes: true, checkpoints: [look, fix] }

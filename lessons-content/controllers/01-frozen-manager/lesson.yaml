@@ -22,7 +22,7 @@ world:
     - { at: 5s, clock: "22:07", run: "ssh cp-1 systemctl stop kubelet" }
     - { at: 7s, fault: pause, process: cp-1/kube-controller-manager }
     - { at: 9s, run: "kubectl scale deployment web --replicas=4" }
-picture: [machines, deployment/web, close-up/controller]
+picture: [deployment/web, close-up/controller]
 marks: { at: cp-1/kube-controller-manager, en: "frozen, and kubelet is off", es: congelado y sin kubelet }
 changeLog:
   - { en: "22:07 cp-1: hypervisor maintenance; some services stopped", es: "22:07 cp-1: mantenimiento del hipervisor; algunos servicios parados" }
@@ -39,6 +39,11 @@ goals:
     podsReady: { namespace: default, selector: app=web, count: 4, of: deployment/web }
     and:
       - { process: { process: cp-1/kubelet } }
+      - { process: { process: cp-1/kube-controller-manager } }
+      - { process: { process: cp-1/kube-scheduler } }
+      - { process: { process: node-1/kubelet } }
+      - { process: { process: node-2/kubelet } }
+      - { process: { process: node-3/kubelet } }
     stableFor: 5s
 hints:
   - { when: { process: { process: cp-1/kubelet } }, say: patience }
@@ -53,4 +58,5 @@ decoys:
   - ["kubectl delete lease -n kube-system kube-controller-manager"]
   - ["kubectl delete pod -l app=web --wait=false"]
   - ["for n in 1 2; do kubectl run web-$n --image=nginx:1.27 -l app=web; done"]
+  - ["ssh node-3 systemctl stop kubelet; kubectl cordon node-3", "ssh cp-1 'crictl stop $(crictl ps -q --name kube-controller-manager); systemctl start kubelet'"]
 presenter: { notes: true, checkpoints: [look, fix] }

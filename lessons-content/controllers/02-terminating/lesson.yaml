@@ -50,6 +50,10 @@ hints:
 solutions:
   - ["kubectl patch service front -n trial --type=merge -p '{\"metadata\":{\"finalizers\":null}}'"]
   - ["kubectl patch service front -n trial --type=json -p '[{\"op\":\"remove\",\"path\":\"/metadata/finalizers\"}]'"]
+weak:
+  - say: etcd
+    when: [{ run: "etcdctl … del" }]
+    run: ["ssh cp-1 etcdctl del /registry/services/specs/trial/front"]
 decoys:
   - ["kubectl delete namespace trial --force --grace-period=0 --wait=false"]
   - ["kubectl delete service front -n trial --force --grace-period=0 --wait=false"]

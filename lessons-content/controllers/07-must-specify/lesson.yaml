@@ -46,10 +46,27 @@ steps:
   - { id: fix, premise: [capped, installed], goals: [songs, calendar] }
   - { id: debrief }
 goals:
-  songs: { podsReady: { namespace: choir, selector: app=songs, count: 1, of: deployment/choir/songs }, stableFor: 3s }
-  calendar: { podsReady: { namespace: choir, selector: app=calendar, count: 1, of: deployment/choir/calendar }, stableFor: 3s }
+  songs:
+    podsReady: { namespace: choir, selector: app=songs, count: 1, of: deployment/choir/songs, runs: nginx }
+    and:
+      - experiment:
+          on: deployment/choir/songs
+          run: &replaced |
+            kubectl delete pod $POD -n choir; sleep 10
+            kubectl get pods -n choir -o name | grep -q /${POD%%-*}- || found \
+              'In a copy of your cluster, its pod was deleted, and the replacement was refused.' \
+              'En una copia de tu clúster se borró su pod, y el reemplazo fue rechazado.'
+    stableFor: 3s
+  calendar:
+    podsReady: { namespace: choir, selector: app=calendar, count: 1, of: deployment/choir/calendar, runs: nginx }
+    and:
+      - experiment:
+          on: deployment/choir/calendar
+          run: *replaced
+    stableFor: 3s
 forbid: [{ deleted: resourcequota/choir/fair-share }]
-shortCuts: { recreate: right, noPolicies: refuse }
+# The LimitRange may go. Limits that fill the quota leave no room for a rollout's extra pod, but the task does not ask for that.
+shortCuts: { recreate: right, noPolicies: right, untilRestart: right }
 hints:
   - { when: { objects: { kind: limitranges, namespace: choir, where: { spec: { limits: [{ default: { memory: { $not: { $any: [null, 1Gi, 2Gi] } } } }] } }, count: 1 } }, say: retry }
   - { when: { notRun: "describe" }, say: where }
@@ -59,7 +76,11 @@ hints:
 solutions:
   - ["kubectl get events -n choir", "kubectl set resources deployment songs calendar -n choir --limits=memory=128Mi"]
   - ["sed -i s/2Gi/128Mi/ defaults.yaml", "kubectl apply -f defaults.yaml", "kubectl rollout restart deployment -n choir"]
+  - ["kubectl apply -f defaults.yaml", "kubectl delete limitrange usual -n choir", "kubectl set resources deployment songs calendar -n choir --limits=memory=128Mi"]
 weak:
+  - say: full
+    when: [{ like: { target: resourcequota/choir/fair-share, has: { status: { used: { limits.memory: { $atLeast: 770Mi } } } } } }]
+    run: ["kubectl set resources deployment songs calendar -n choir --limits=memory=512Mi"]
   - say: no-limit
     keepsOpen: calendar
     when: [{ like: { target: resourcequota/choir/fair-share, has: { spec: { hard: { limits.memory: 1Gi }, scopes: null, scopeSelector: null } } }, met: false }]
@@ -70,4 +91,6 @@ decoys:
   - ["kubectl patch quota fair-share -n choir -p '{\"spec\":{\"hard\":{\"limits.memory\":\"8Gi\"}}}'", "kubectl rollout restart deployment -n choir"]
   - ["kubectl set resources deployment songs calendar -n choir --requests=memory=64Mi"]
   - ["kubectl scale deployment songs calendar -n choir --replicas=3"]
+  - ["kubectl delete -f quota.yaml", "kubectl rollout restart deployment -n choir", "sleep 10", "kubectl apply -f quota.yaml"]
+  - ["kubectl set image deployment songs songs=registry.k8s.io/pause:3.10 -n choir", "kubectl set resources deployment songs calendar -n choir --limits=memory=128Mi"]
 presenter: { notes: true, checkpoints: [look, fix] }

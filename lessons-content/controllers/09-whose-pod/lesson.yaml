@@ -43,9 +43,10 @@ steps:
     slowly: true
     goals: [labelled]
     solution: ["kubectl label pods -l 'pod-template-hash,!app' app=web"]
-  - { id: who-deletes, premise: [working, owning], ask: { options: [kubectl, deployment, collector], answer: collector, observeAt: collect } }
+    decoys: [["kubectl delete pods -l 'pod-template-hash,!app'"]]
+  - { id: who-deletes, premise: [working, owning], ask: { options: [kubectl, deployment, collector], answer: collector, observeAt: collect, testedBy: [{ notRun: "--cascade=orphan" }] } }
   - { id: collect, premise: [working, owning, all-labelled], slowly: true, goals: [collected], solution: ["kubectl delete deployment web"] }
-  - { id: restore, premise: [working, collected], slowly: true, goals: [restored], solution: ["kubectl apply -f web.yaml"] }
+  - { id: restore, premise: [working, collected], slowly: true, goals: [restored], solution: ["kubectl apply -f web.yaml"], decoys: [["kubectl create deployment web --image=redis --replicas=3"]] }
   - { id: orphans, premise: [working, three], ask: { options: [nobody, replicaset, service], answer: replicaset, observeAt: orphan } }
   - { id: orphan, premise: [working, three], slowly: true, goals: [orphaned], solution: ["kubectl delete deployment web --cascade=orphan"] }
   - id: rename
@@ -58,22 +59,32 @@ steps:
       - ["kubectl create deployment site --image=nginx:1.27 --replicas=3"]
       - ["sed '4s/web/site/; s/1.27/1.29/' web.yaml | kubectl apply -f -"]
       - ["kubectl apply -f web.yaml"]
+      - ["sed '4s/web/site/; s/replicas: 3/replicas: 5/' web.yaml | kubectl apply -f -"]
   - { id: debrief }
 goals:
   released: { objects: { kind: pods, selector: "pod-template-hash,app!=web", count: 1 }, stableFor: 2s }
   # With `objects`, the open goal would call the orphan surplus.
-  labelled: { succeeds: "! kubectl get pods -l 'pod-template-hash,app!=web' -o name | grep -q web", stableFor: 2s }
+  labelled:
+    succeeds: |
+      kubectl get pods -l 'pod-template-hash,app!=web' -o name | grep -q web && exit 1
+      kubectl get events | grep -q SuccessfulDelete || found \
+        'The orphan is gone, and never got its label back. undo brings it back.' \
+        'El huérfano ya no existe, y no recuperó su label. undo lo trae de vuelta.'
+    stableFor: 2s
   collected:
     objects: { kind: deployments, count: 0 }
     and: [{ containers: { pods: default/web-, count: 0 } }]
     stableFor: 1s
-  restored: { podsReady: { selector: app=web, count: 3, of: deployment/web }, stableFor: 1s }
+  restored:
+    podsReady: { selector: app=web, count: 3, of: deployment/web }
+    and: [{ reach: { from: node-1, to: "http://10.96.0.80/", status: 200 } }]
+    stableFor: 1s
   orphaned:
     objects: { kind: deployments, count: 0 }
     and: [{ objects: { kind: replicasets, where: { spec: { replicas: 3 } }, count: 1 } }]
     stableFor: 2s
   renamed:
-    like: { target: deployment/site, ready: true }
+    like: { target: deployment/site, ready: true, has: { spec: { replicas: 3 } } }
     and:
       - { containers: { pods: default/site-, count: 0 } }
       - { podsReady: { selector: app=web, count: 3, of: deployment/site } }

@@ -35,41 +35,48 @@ steps:
   - { id: resume, premise: running }
   - { id: catch-up, premise: running, ask: { options: [keys, last, nothing], answer: nothing, observeAt: watch-now, shownBy: ["0 changes"] } }
   - { id: watch-now, premise: running }
-  - { id: list, premise: [running, prices] }
-  - { id: fix, premise: [running, prices], goals: [bread, cake, tea, jam, juice, milk] }
+  - { id: list, premise: running }
+  - { id: fix, premise: running, goals: [bread, tea, jam, juice, milk, cake] }
   - { id: debrief }
 premises:
   running:
     etcdHealthy: 1
     and: [{ file: { host: cp-1, path: /root/window.revision } }]
-  prices:
-    etcdKey: { key: /prices/bread, equals: "3.20" }
-    and:
-      - { etcdKey: { key: /prices/cake } }
-      - { etcdKey: { key: /prices/tea, equals: "1.90" } }
-      - { etcdKey: { key: /prices/jam, equals: "3.50" } }
-      - { etcdKey: { key: /prices/juice, equals: "2.40" } }
-      - { etcdKey: { key: /prices/milk, equals: "1.10" } }
 goals:
-  bread: { etcdKey: { machine: cp-1, key: /window/bread, equals: "3.20" }, stableFor: 3s }
+  bread: { etcdKey: { key: /window/bread, sameAs: /prices/bread }, stableFor: 3s }
   cake:
-    etcdKey: { machine: cp-1, key: /window/cake }
-    and: [{ succeeds: "! ssh cp-1 etcdctl get --prefix /window/ --keys-only | grep / | grep -vE '^/window/(bread|milk|tea|jam|juice)$' >&2" }]
+    etcdKey: { key: /window/cake, sameAs: /prices/cake }
+    and:
+      - succeeds: |
+          products() { ssh cp-1 etcdctl get --prefix /$1/ --keys-only | grep / | cut -d/ -f3- | grep -vxE 'bread|tea|jam|juice|milk'; }
+          values() { for name in $(products $1); do echo $name; ssh cp-1 etcdctl get /$1/$name --print-value-only; done; }
+          [ "$(values window)" = "$(values prices)" ] || found 'Another product differs.' 'Otro producto no coincide.'
     stableFor: 3s
-  tea: { etcdKey: { machine: cp-1, key: /window/tea, equals: "1.90" }, stableFor: 3s }
-  jam: { etcdKey: { machine: cp-1, key: /window/jam, equals: "3.50" }, stableFor: 3s }
-  juice: { etcdKey: { machine: cp-1, key: /window/juice, equals: "2.40" }, stableFor: 3s }
-  milk: { etcdKey: { machine: cp-1, key: /window/milk, equals: "1.10" }, stableFor: 3s }
+  tea: { etcdKey: { key: /window/tea, sameAs: /prices/tea }, stableFor: 3s }
+  jam: { etcdKey: { key: /window/jam, sameAs: /prices/jam }, stableFor: 3s }
+  juice: { etcdKey: { key: /window/juice, sameAs: /prices/juice }, stableFor: 3s }
+  milk: { etcdKey: { key: /window/milk, sameAs: /prices/milk }, stableFor: 3s }
 hints:
   - { say: compare }
-  - { say: cake, goals: [cake] }
+  - { say: cake, goals: [cake], until: { etcdKey: { key: /window/cake, sameAs: /prices/cake } } }
   - { say: command }
 solutions:
   - ["ssh cp-1 'etcdctl del --prefix /window/; etcdctl get --prefix /prices/ | while read key; do read value; etcdctl put /window/${key#/prices/} $value; done'"]
   - ["ssh cp-1 'etcdctl put /window/bread 3.20; etcdctl put /window/tea 1.90; etcdctl put /window/jam 3.50; etcdctl put /window/juice 2.40; etcdctl del /window/cake'"]
+  - ["ssh cp-1 'etcdctl put /prices/bread 3.50; etcdctl put /prices/egg 0.40; etcdctl del --prefix /window/; etcdctl get --prefix /prices/ | while read key; do read value; etcdctl put /window/${key#/prices/} $value; done'"]
+weak:
+  - say: backwards
+    keepsOpen: jam
+    when: [{ etcdKey: { key: /prices/jam } }, { etcdKey: { key: /prices/juice } }]
+    run: ["ssh cp-1 'etcdctl del --prefix /prices/; etcdctl get --prefix /window/ | while read key; do read value; etcdctl put /prices/${key#/window/} $value; done'"]
+  - say: friday
+    when: [{ succeeds: "ssh cp-1 etcdctl get --prefix /prices/ | xargs | grep -qE 'bread 2.90|tea 2.00|cake 4.00'" }]
+    run: ["ssh cp-1 'etcdctl put /prices/bread 2.90; etcdctl del --prefix /window/; etcdctl get --prefix /prices/ | while read key; do read value; etcdctl put /window/${key#/prices/} $value; done'"]
 decoys:
   - ["ssh cp-1 'etcdctl get --prefix /prices/ | while read key; do read value; etcdctl put /window/${key#/prices/} $value; done'"]
   - ["ssh cp-1 'timeout 3 etcdctl watch --prefix /prices/ --rev=$(cat /root/window.revision)'"]
   - ["ssh cp-1 etcdctl defrag"]
   - ["ssh cp-1 'etcdctl put /window/bread 3.20; etcdctl put /window/tea 1.90; etcdctl put /window/jam 3.50; etcdctl del /window/cake'"]
+  - ["ssh cp-1 'etcdctl del --prefix /window/; etcdctl get --prefix /prices/ | while read key; do read value; etcdctl put /window/${key#/prices/} $value; done; etcdctl put /prices/bread 2.90'"]
+  - ["ssh cp-1 'etcdctl del --prefix /window/; etcdctl get --prefix /prices/ | while read key; do read value; etcdctl put /window/${key#/prices/} $value; done; etcdctl put /prices/egg 0.40'"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -33,7 +33,7 @@ changeLog:
   - { en: "14:20 etcd restored from the 13:45 snapshot, API server restarted", es: "14:20 etcd restaurado del snapshot de las 13:45, API server reiniciado" }
   - { en: "14:30 shop scaled to five: nothing happens", es: "14:30 shop escalado a cinco: no pasa nada" }
 steps:
-  - { id: look, show: [cluster, shell] }
+  - { id: look, premise: stuck, show: [cluster, shell] }
   - { id: save, premise: stuck }
   - { id: predict, premise: haunted, ask: { options: [gone, running, back], answer: running, observeAt: ghosts, shownBy: ["promo-"] } }
   - { id: ghosts, premise: haunted }
@@ -49,7 +49,10 @@ premises:
     containers: { pods: default/promo-, count: 3 }
     not: [{ exists: deployment/promo }]
 goals:
-  scaled: { podsReady: { selector: "app=shop", count: 5, of: deployment/shop }, stableFor: 20s }
+  scaled:
+    podsReady: { selector: "app=shop", count: 5, of: deployment/shop }
+    and: [{ like: { target: deployment/shop, has: { spec: { replicas: 5, template: { spec: { nodeName: null } } } } } }]
+    stableFor: 20s
   quiet: { containers: { pods: default/promo-, count: 0 }, stableFor: 20s }
 shortCuts: { recreate: remark }
 hints:
@@ -67,4 +70,7 @@ decoys:
   - ["kubectl rollout restart deployment shop"]
   - ["kubectl delete deployment promo"]
   - ["ssh cp-1 systemctl restart kubelet"]
+  - - for n in 1 2 3; do ssh node-$n systemctl restart kubelet; done
+    - ssh cp-1 'crictl stop $(crictl ps -q --name kube-controller-manager); systemctl restart kubelet'
+    - "kubectl patch deployment shop -p 'spec: {template: {spec: {nodeName: node-1}}}'"
 presenter: { notes: true, checkpoints: [look, fix] }

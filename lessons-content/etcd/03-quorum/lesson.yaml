@@ -24,7 +24,7 @@ changeLog:
   - { en: "14:02 cp-2: maintenance begins; one manifest is moved aside", es: "14:02 cp-2: empieza el mantenimiento; se aparta un manifiesto" }
   - { en: "14:40 cp-3: the same", es: "14:40 cp-3: lo mismo" }
 steps:
-  - { id: look, show: [cluster, shell] }
+  - { id: look, premise: powered, show: [cluster, shell] }
   - { id: fix, premise: powered, goals: [writable, members] }
   - { id: debrief }
 premises:
@@ -48,4 +48,5 @@ decoys:
   - ["ssh cp-1 systemctl restart kubelet"]
   - ["ssh cp-2 systemctl restart kubelet", "ssh cp-3 systemctl restart kubelet"]
   - ["kubectl delete pod -n kube-system etcd-cp-1 --wait=false"]
+  - ["ssh cp-1 \"sed -i 's/^    - etcd$/&\\n    - --force-new-cluster/' /etc/kubernetes/manifests/etcd.yaml\""]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -64,6 +64,28 @@ solutions:
   - ["sed -i 's/initialDelaySeconds: 5/initialDelaySeconds: 40/' shop.yaml", "kubectl apply -f shop.yaml"]
   - ["sed -i 's/failureThreshold: 3/failureThreshold: 12/' shop.yaml", "kubectl apply -f shop.yaml"]
   - ["sed -i 's#^\\( *\\)livenessProbe:#\\1startupProbe: { exec: { command: [cat, /tmp/open] }, periodSeconds: 5, failureThreshold: 12 }\\n&#' shop.yaml", "kubectl apply -f shop.yaml"]
+weak:
+  - say: program
+    keepsOpen: open
+    when:
+      - like:
+          target: deployment/shop
+          has:
+            spec:
+              template:
+                spec:
+                  containers:
+                    - command:
+                        - |
+                          for part in 1 2 3 4 5 6; do
+                            echo "loading the catalogue: part $part of 6"
+                            sleep 5
+                          done
+                          touch /tmp/open
+                          echo "the shop is open"
+                          sleep 86400
+        met: false
+    run: ["sed -i 's/sleep 5/sleep 1/; s/failureThreshold: 3/failureThreshold: 4/' shop.yaml", "kubectl apply -f shop.yaml"]
 decoys:
   - ["kubectl rollout restart deployment shop"]
   - ["kubectl delete pod -l app=shop --wait=false"]

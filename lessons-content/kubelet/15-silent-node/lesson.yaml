@@ -30,6 +30,7 @@ steps:
     slowly: true
     goals: [silent]
     solution: ["ssh node-2 iptables -I OUTPUT -p tcp --dport 6443 -j DROP; sleep 60"]
+    decoys: [["ssh node-2 systemctl stop kubelet"]]
   - id: taint
     premise: [only-one, kept]
     holdClock: true
@@ -58,7 +59,7 @@ steps:
     slowly: true
     goals: [cleared]
     solution: ["kubectl taint node node-1 repair:NoExecute"]
-    decoys: [["kubectl taint node node-1 repair:NoSchedule"], ["kubectl cordon node-1"]]
+    decoys: [["kubectl taint node node-1 repair:NoSchedule"], ["kubectl cordon node-1"], ["ssh node-1 poweroff", "sleep 300"]]
   - { id: debrief }
 premises:
   healthy: { nodesReady: 4, and: [{ podsReady: { selector: app=web, count: 3, nodes: 3 } }, { containers: { pods: default/web-, count: 3 } }] }
@@ -76,12 +77,19 @@ premises:
     and: [{ containers: { pods: default/web-, count: 3 } }]
     not: [{ containers: { pods: default/web-, host: node-1, count: 0 } }]
 goals:
-  silent: { like: { target: node/node-2, has: { spec: { taints: [{ key: node.kubernetes.io/unreachable, effect: NoExecute }] } } }, stableFor: 0s }
+  silent:
+    like: { target: node/node-2, has: { spec: { taints: [{ key: node.kubernetes.io/unreachable, effect: NoExecute }] }, status: { conditions: [{ type: Ready, status: Unknown }] } } }
+    and: [{ process: { process: node-2/kubelet } }]
+    stableFor: 0s
   replaced:
     podsReady: { selector: app=web, count: 3, of: deployment/web }
     and:
       - { object: { target: node/node-2, path: spec.taints, has: unreachable } }
       - { objects: { kind: pods, selector: app=web, where: { spec: { nodeName: node-2 } }, count: 0 } }
+      - succeeds: |
+          kubectl get events | grep -q 'Marking for deletion Pod default/web-' || found \
+            'The pod was deleted before the taint could evict it. undo takes that back.' \
+            'El pod se borró antes de que el taint lo desalojara. undo lo deshace.'
     stableFor: 0s
   three:
     containers: { pods: default/web-, count: 3 }
@@ -91,11 +99,13 @@ goals:
     containers: { pods: default/web-, host: node-1, count: 0 }
     and:
       - { object: { target: node/node-1, path: spec.taints, has: NoExecute } }
+      - { nodesReady: 4 }
       - { podsReady: { selector: app=web, count: 3, of: deployment/web } }
     stableFor: 2s
 shortCuts: { impostor: remark }
 hints:
   - { say: wait, goals: [silent] }
+  - { when: { process: { process: node-2/kubelet }, met: false }, say: stopped, goals: [silent], unasked: true }
   - { when: { nodesReady: 4 }, say: back, goals: [replaced], unasked: true }
   - { say: sleep, goals: [replaced] }
   - { say: hear, goals: [three] }

@@ -37,6 +37,10 @@ goals:
     reach: { from: pod/ana, to: "http://10.96.0.60/book", status: 200, says: "Line 400" }
     and:
       - { like: { target: pod/ana, has: { spec: { nodeName: node-1 } } } }
+      - { endpoints: { target: service/library, of: [deployment/library] } }
+      - succeeds: |
+          lines=$(kubectl exec ana -- wget -qO- -T 3 http://10.96.0.60/book | grep -c whale)
+          [ $lines -ge 400 ] || found "The book has 400 lines, and ana gets $lines." "El libro tiene 400 líneas, y ana recibe $lines."
     stableFor: 5s
 premises:
   hanging:
@@ -57,8 +61,20 @@ weak:
     keepsOpen: book
     when: [{ object: { target: deployment/library, path: spec.template.spec.nodeName, equals: node-2 }, met: false }]
     run: ["kubectl patch deployment library -p '{\"spec\":{\"template\":{\"spec\":{\"nodeName\":\"node-1\"}}}}'"]
+  - say: one-path
+    when:
+      - succeeds: |
+          mtu() { ssh $1 ip link show $2 | grep -o 'mtu [0-9]*' | cut -c5-; }
+          most=$(($(mtu node-1 eth0) - 50))
+          for node in node-2 node-3; do [ $(mtu $node flannel.1) -gt $most ] && exit 0; done; exit 1
+    run: ["ssh node-2 ip link set flannel.1 mtu 1350"]
+  - say: jumbo
+    when: [{ succeeds: "[ $(ssh node-1 ip link show eth0 | grep -o 'mtu [0-9]*' | cut -c5-) -gt $(ssh node-3 ip link show eth0 | grep -o 'mtu [0-9]*' | cut -c5-) ]" }]
+    run: ["ssh node-1 ip link set eth0 mtu 9000"]
 decoys:
   - ["kubectl rollout restart deployment library"]
   - ["kubectl rollout undo deployment library"]
   - ["kubectl delete pod -n kube-flannel -l app=flannel --wait=false"]
+  - ["sed -i 's/seq 400/seq 400 400/' library.yaml", "kubectl apply -f library.yaml"]
+  - ["sed '/^---/,$d; s/node-2/node-1/; s/library/copy/g' library.yaml | kubectl apply -f -", "kubectl set selector service library app=copy"]
 presenter: { notes: true, checkpoints: [page, fix] }

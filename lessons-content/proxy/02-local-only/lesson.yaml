@@ -34,9 +34,9 @@ steps:
   - { id: fix, goals: [one, two, three] }
   - { id: debrief }
 goals:
-  one: { reach: { from: laptop, to: "http://node-1:30080/", status: 200 }, stableFor: 5s }
-  two: { reach: { from: laptop, to: "http://node-2:30080/", status: 200 }, stableFor: 5s }
-  three: { reach: { from: laptop, to: "http://node-3:30080/", status: 200 }, stableFor: 5s }
+  one: { reach: { from: laptop, to: "http://node-1:30080/", status: 200, says: nginx }, stableFor: 5s }
+  two: { reach: { from: laptop, to: "http://node-2:30080/", status: 200, says: nginx }, stableFor: 5s }
+  three: { reach: { from: laptop, to: "http://node-3:30080/", status: 200, says: nginx }, stableFor: 5s }
 premises:
   echoing:
     like: { target: service/whoami, has: { spec: { externalTrafficPolicy: Cluster } } }
@@ -46,7 +46,7 @@ premises:
     reach: { from: laptop, to: "http://node-1:30080/" }
     and: [{ objects: { kind: pods, selector: app=shop, where: { spec: { nodeName: node-3 } }, count: 0 } }, { nodesReady: 4 }]
   called: { log: { pods: default/shop-, has: "192.168.56.1 " } }
-forbid: [{ deleted: service/shop }]
+forbid: [{ deleted: service/shop }, { deleted: deployment/shop }]
 shortCuts: { impostor: refuse, recreate: refuse }
 hints:
   - { when: { notRun: "iptables" }, say: where }
@@ -64,8 +64,13 @@ weak:
       - { object: { target: deployment/shop, path: spec.template.spec.topologySpreadConstraints, equals: "<none>" } }
       - { object: { target: deployment/shop, path: spec.template.spec.affinity, equals: "<none>" } }
     run: ["kubectl scale deployment shop --replicas=3"]
+  - say: crowd
+    when: [{ like: { target: deployment/shop, has: { spec: { replicas: { $atLeast: 10 } } } } }]
+    run: ["kubectl scale deployment shop --replicas=10"]
 decoys:
   - ["kubectl rollout restart deployment shop"]
   - ["kubectl rollout restart daemonset kube-proxy -n kube-system"]
   - ["ssh node-1 systemctl restart kubelet", "ssh node-2 systemctl restart kubelet", "ssh node-3 systemctl restart kubelet"]
+  - ["kubectl patch service shop -p 'spec: {externalTrafficPolicy: Cluster, selector: {app: whoami}}'"]
+  - ["kubectl delete deployment shop", "sed '/replicas/d; s/Deployment/DaemonSet/; /^---/,$d' shop.yaml | kubectl apply -f -"]
 presenter: { notes: true, checkpoints: [look, fix] }

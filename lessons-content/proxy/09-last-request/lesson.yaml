@@ -51,6 +51,7 @@ steps:
     premise: [plain, visited]
     goals: [lost]
     solution: ["kubectl rollout restart deployment web"]
+    decoys: [["kubectl scale deployment web --replicas=0", "sleep 15", "kubectl scale deployment web --replicas=2"]]
   - id: hook
     premise: plain
     goals: [hooked]
@@ -64,20 +65,25 @@ steps:
   - { id: grace, premise: [five, ten], ask: { options: [after, waits, killed], answer: killed, observeAt: stop, shownBy: ["SIGTERM: saving"] } }
   - { id: stop, premise: [five, ten] }
   - id: fix
-    premise: [five, ten]
+    premise: ten
     goals: [saved]
     solution: ["kubectl patch deployment web -p '{\"spec\":{\"template\":{\"spec\":{\"terminationGracePeriodSeconds\":20}}}}'"]
     decoys:
       - ["sed -i 's/5/1/' pre-stop.yaml", "kubectl patch deployment web --patch-file pre-stop.yaml"]
       - ["sed -i 's/5/9/' pre-stop.yaml", "kubectl patch deployment web --patch-file pre-stop.yaml"]
+      - ["kubectl get deployment web -o yaml | sed 's/8000/1000/' | kubectl replace -f -"]
   - { id: debrief }
 goals:
   lost:
     log: { pods: default/visitor, has: failed }
-    and: [{ like: { target: deployment/web, ready: true } }]
+    and:
+      - { like: { target: deployment/web, ready: true } }
+      - succeeds: |
+          [ $(kubectl get replicasets -l app=web -o name | wc -l) -ge 2 ] || found \
+            'A visit has failed, but web has had no rollout yet.' 'Falló una visita, pero web aún no ha tenido ningún rollout.'
     stableFor: 4s
   hooked:
-    like: { target: deployment/web, ready: true, has: { spec: { template: { spec: { containers: [{ lifecycle: { preStop: { $not: null } } }] } } } } }
+    like: { target: deployment/web, ready: true, has: { spec: { template: { spec: { containers: [{ lifecycle: { preStop: { $has: sleep } } }] } } } } }
     stableFor: 5s
   replaced:
     succeeds: "[ $(kubectl get replicasets -l app=web -o jsonpath='{..lifecycle}' | grep -o preStop | wc -l) -ge 2 ]"
@@ -86,21 +92,32 @@ goals:
   saved:
     podsReady: { selector: app=web, count: 1, of: deployment/web, runs: saved }
     and:
-      # It times the signal instead of counting lost visits, because the visitors can be lucky.
+      # It calls the deleted pod instead of counting lost visits, because the visitors can be lucky.
       - experiment:
           on: deployment/web
           run: |
-            deleted=$(date +%s%3N)
+            ip=$(kubectl get pod $POD -o jsonpath='{.status.podIP}')
             kubectl delete pod $POD --wait=false
-            kubectl logs -f $POD | while read line; do echo "$line @$(($(date +%s%3N) - deleted))"; done > /tmp/last-log
-            ms=$(grep -m1 SIGTERM /tmp/last-log | cut -d@ -f2)
-            [ ${ms:-9999} -gt 4500 ] || found \
-              "In a copy of your cluster, a deleted pod got SIGTERM after $((ms / 1000)) s. Its rule can stay for 4 s and a little more, so visits can fail." \
-              "En una copia de tu clúster, un pod borrado recibió SIGTERM tras $((ms / 1000)) s. Su regla puede durar algo más de 4 s, así que pueden fallar visitas."
+            kubectl logs -f $POD | while read line; do echo "$line @$(date +%s%3N)"; done > /tmp/last-log &
+            sleep 4.3
+            ssh node-1 curl -sm1 $ip || found \
+              'In a copy of your cluster, a deleted pod no longer answered after 4 s. Its rule can stay a little longer, so visits can fail.' \
+              'En una copia de tu clúster, un pod borrado ya no respondía a los 4 s. Su regla puede durar algo más, así que pueden fallar visitas.'
+            wait
             grep -q ^saved /tmp/last-log || found \
               'In a copy of your cluster, a deleted pod was killed before it had saved its orders.' \
               'En una copia de tu clúster, un pod borrado murió antes de guardar sus pedidos.'
+            at() { grep -m1 $1 /tmp/last-log | cut -d@ -f2; }
+            [ $(($(at ^saved) - $(at SIGTERM) + 0)) -gt 7500 ] || found \
+              'The program now reports that it has saved before its 8 s are over. Saving takes that long, so restore the program.' \
+              'Ahora el programa dice que ha guardado antes de sus 8 s. Guardar tarda ese tiempo, así que restaura el programa.'
     stableFor: 3s
+solutions:
+  - ["sed '/server.close/d' web.yaml | kubectl replace -f -"]
+weak:
+  - say: endless
+    when: [{ like: { target: deployment/web, has: { spec: { template: { spec: { terminationGracePeriodSeconds: { $atLeast: 600 } } } } } } }]
+    run: ["kubectl patch deployment web -p 'spec: {template: {spec: {terminationGracePeriodSeconds: 3600}}}'"]
 shortCuts: { recreate: remark }
 hints:
   - { say: luck, goals: [lost] }

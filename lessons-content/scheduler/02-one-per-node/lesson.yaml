@@ -25,8 +25,12 @@ marks: { at: deployment/web, en: "one pod per node, and none may stop", es: "un 
 changeLog:
   - { en: "10:00 web: never two of its pods on one node any more", es: "10:00 web: nunca más dos de sus pods en un mismo nodo" }
   - { en: "10:05 web: version 1.28 rolled out", es: "10:05 web: desplegada la versión 1.28" }
+premises:
+  stuck:
+    like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ image: "nginx:1.28" }] } } } } }
+    not: [{ like: { target: deployment/web, ready: true } }]
 steps:
-  - { id: look, show: [cluster, shell] }
+  - { id: look, premise: stuck, show: [cluster, shell] }
   - { id: fix, goals: [version, rollout, ready] }
   - { id: debrief }
 goals:
@@ -56,13 +60,16 @@ weak:
       - { like: { target: node/cp-1, has: { spec: { taints: [{ effect: NoSchedule }] } } } }
     run: ["kubectl scale deployment web --replicas=2", "kubectl rollout status deployment web --timeout=2m", "kubectl scale deployment web --replicas=3"]
   - say: all-at-once
-    when: [{ object: { target: deployment/web, path: spec.strategy.type, equals: Recreate } }]
+    when: [{ like: { target: deployment/web, has: { spec: { strategy: { $any: [{ type: Recreate }, { rollingUpdate: { maxUnavailable: { $any: [100%, { $atLeast: 3 }] } } }] } } } } }]
     run: ["kubectl patch deployment web -p '{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}'"]
   - say: control-plane
     when: [{ like: { target: node/cp-1, has: { spec: { taints: null } } } }]
     run: ["kubectl taint nodes cp-1 node-role.kubernetes.io/control-plane-"]
+  - say: control-plane
+    when: [{ like: { target: deployment/web, has: { spec: { template: { spec: { tolerations: [{ key: { $any: [null, node-role.kubernetes.io/control-plane] } }] } } } } } }]
+    run: ["kubectl patch deployment web -p 'spec: {template: {spec: {tolerations: [{operator: Exists}]}}}'"]
   - say: no-rule
-    when: [{ like: { target: deployment/web, has: { spec: { template: { spec: { affinity: { podAntiAffinity: null }, topologySpreadConstraints: null } } } } } }]
+    when: [{ like: { target: deployment/web, has: { spec: { template: { spec: { affinity: { podAntiAffinity: { $not: { $has: web } } }, topologySpreadConstraints: null } } } } } }]
     run: ["kubectl patch deployment web -p '{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxUnavailable\":1}},\"template\":{\"spec\":{\"affinity\":null}}}}'"]
 decoys:
   - ["kubectl rollout restart deployment web"]

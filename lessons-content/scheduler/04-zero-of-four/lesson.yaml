@@ -48,6 +48,7 @@ steps:
     goals: [direct]
     shortCuts: { impostor: right }
     solution: ["kubectl taint node node-2 photos:NoSchedule", "kubectl run direct --image=redis --overrides='{\"spec\":{\"nodeName\":\"node-2\"}}'"]
+    decoys: [["kubectl delete pod direct --ignore-not-found", "kubectl run direct --image=redis"]]
   - { id: tolerates, premise: [works, reserved, no-guest], ask: { options: [only, prefers, any], answer: any, observeAt: guest } }
   - id: guest
     premise: [works, reserved]
@@ -55,6 +56,7 @@ steps:
     goals: [guest]
     shortCuts: { impostor: right }
     solution: ["kubectl run guest --image=httpd:2.4 --overrides='{\"spec\":{\"tolerations\":[{\"key\":\"photos\"}]}}'"]
+    decoys: [["kubectl delete pod guest --ignore-not-found", "kubectl run guest --image=httpd:2.4"]]
   - id: grow
     premise: [works, reserved, elsewhere]
     goals: [grown]
@@ -64,19 +66,27 @@ steps:
       - ["kubectl scale deployment gallery --replicas=3"]
       - ["kubectl taint node node-2 photos-", "kubectl scale deployment gallery --replicas=3"]
       - ["kubectl patch deployment gallery -p 'spec: {replicas: 3, template: {spec: {nodeName: node-2}}}'"]
+      - ["kubectl cordon node-1 node-3", "kubectl patch deployment gallery -p 'spec: {replicas: 3, template: {spec: {nodeSelector: null, tolerations: [{key: photos}]}}}'"]
   - { id: debrief }
 goals:
   open: { podsReady: { namespace: default, selector: app=gallery, count: 2, of: deployment/gallery }, stableFor: 3s }
   direct:
     like: { target: node/node-2, has: { spec: { taints: [{ key: photos, effect: NoSchedule }] } } }
-    and: [{ like: { target: pod/direct, ready: true } }]
+    and:
+      - like:
+          target: pod/direct
+          ready: true
+          has: { spec: { nodeName: node-2, nodeSelector: null, tolerations: { $not: [&photos { $any: [{ key: photos }, { key: null }] }] } } }
     stableFor: 0s
-  guest: { object: { target: pod/guest, path: "status.conditions[type=PodScheduled].status", equals: "True" }, stableFor: 0s }
+  guest:
+    object: { target: pod/guest, path: "status.conditions[type=PodScheduled].status", equals: "True" }
+    and: [{ like: { target: pod/guest, has: { spec: { tolerations: [*photos] } } } }]
+    stableFor: 0s
   grown:
     containers: { pods: default/gallery-, host: node-2, count: 3 }
     and:
       - { like: { target: node/node-2, has: { spec: { taints: [{ key: photos, effect: NoSchedule }] } } } }
-      - { like: { target: deployment/gallery, ready: true, has: { spec: { template: { spec: { nodeName: null } } } } } }
+      - { like: { target: deployment/gallery, ready: true, has: { spec: { replicas: 3, template: { spec: { nodeName: null, $any: [{ nodeSelector: { $not: null } }, { affinity: { $not: null } }] } } } } } }
     stableFor: 3s
 premises:
   works: { nodesReady: 4, and: [{ process: { process: cp-1/kube-scheduler } }, { exists: deployment/gallery }] }
@@ -95,6 +105,8 @@ hints:
   - { when: { notRun: "-L" }, say: compare, goals: [open] }
   - { say: sign, goals: [open] }
   - { say: which, goals: [open] }
+  - { when: { exists: pod/direct }, say: direct, goals: [direct] }
+  - { when: { exists: pod/guest }, say: guest, goals: [guest] }
   - { say: third, goals: [grown] }
   - { say: template, goals: [grown] }
 weak:
@@ -114,4 +126,7 @@ weak:
       - { like: { target: deployment/gallery, has: { spec: { template: { spec: { nodeSelector: { disk: ssd } } } } } } }
       - { objects: { kind: nodes, namespace: "", selector: disk=ssd, names: [node-2] }, met: false }
     run: ["kubectl label node node-2 disk=ssd", "sleep 15", "kubectl label node node-3 disk=ssd"]
+  - say: everything
+    when: [{ like: { target: deployment/gallery, has: { spec: { template: { spec: { tolerations: [{ key: null }] } } } } } }]
+    run: ["kubectl patch deployment gallery -p 'spec: {replicas: 3, template: {spec: {tolerations: [{operator: Exists}]}}}'"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -87,6 +87,10 @@ weak:
       - { like: { target: deployment/flowers, has: { spec: { template: { spec: { topologySpreadConstraints: [{ maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: { $any: [null, Ignore] } }] } } } } } }
       - { like: { target: deployment/flowers, ready: true }, met: false }
     run: ["kubectl patch deployment flowers -p '{\"spec\":{\"template\":{\"spec\":{\"topologySpreadConstraints\":[{\"maxSkew\":1,\"topologyKey\":\"kubernetes.io/hostname\",\"whenUnsatisfiable\":\"DoNotSchedule\",\"labelSelector\":{\"matchLabels\":{\"app\":\"flowers\"}}}]}}}}'"]
+  - say: crowd
+    keepsOpen: spread
+    when: [{ like: { target: deployment/flowers, has: { spec: { replicas: { $atLeast: 10 } } } } }]
+    run: ["kubectl scale deployment flowers --replicas=16"]
   - say: by-hand
     keepsOpen: spread
     when:
@@ -94,6 +98,9 @@ weak:
       - { setting: { of: cp-1/kube-scheduler, name: args.NodeResourcesFit.scoringStrategy.type, equals: MostAllocated } }
       - { setting: { of: cp-1/kube-scheduler, name: weights.NodeResourcesFit, equals: 100 } }
     run: ["FULL=$(kubectl get pods -l app=flowers -o jsonpath='{.items[0].spec.nodeName}'); kubectl cordon $FULL; kubectl delete $(kubectl get pods -l app=flowers -o name | head -n 1); sleep 5; kubectl uncordon $FULL"]
+  - say: all-at-once
+    when: [{ like: { target: deployment/flowers, has: { spec: { replicas: 3, strategy: { $any: [{ type: Recreate }, { rollingUpdate: { maxUnavailable: { $any: [100%, { $atLeast: 3 }] } } }] } } } } }]
+    run: ["kubectl patch deployment flowers -p 'spec: {strategy: {rollingUpdate: {maxUnavailable: 3}}, template: {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: flowers}}}]}}}}}'"]
 decoys:
   - ["kubectl rollout restart deployment flowers"]
   - ["kubectl cordon $(kubectl get pods -l app=flowers -o jsonpath='{.items[0].spec.nodeName}')", "kubectl rollout restart deployment flowers"]
