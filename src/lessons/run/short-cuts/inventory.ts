@@ -19,7 +19,7 @@ export interface Inventory {
   readonly boots?: Boots;
 }
 
-/** Each machine that runs → how often it has been switched on. */
+/** Each machine that runs → the virtual time at which it booted. */
 export type Boots = Readonly<Record<string, number>>;
 
 export interface WideGrant {

@@ -1,6 +1,6 @@
 /** Notices that the learner has rebooted a machine, by whatever command. That ends many faults without showing their cause. */
+import { processesRunning } from '../../../sim/cluster/observe/processes.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
-import { BOOT_LOG } from '../../../sim/kernel/kernel-log.ts';
 import { isChapterCase, type Listed } from '../../format/lesson/course.ts';
 import type { Work } from '../../format/task/task.ts';
 import { matchesCommand } from '../../texts/same-command.ts';
@@ -13,14 +13,13 @@ export function remarksOnReboots(lesson: Listed & Pick<Work, 'solutions'>): bool
   return isChapterCase(lesson) && !lesson.solutions.flat().some((line) => matchesCommand(line, 'reboot'));
 }
 
-export function bootsOf({ hosts }: KernelState): Boots {
-  const running = [...hosts].filter(([, { powered }]) => powered);
-  return Object.fromEntries(running.map(([name, { logs }]) => [name, logs.get(BOOT_LOG)?.length ?? 0]));
+export function bootsOf(state: KernelState): Boots {
+  return Object.fromEntries(processesRunning(state, 'systemd').map(({ host, startedAt }) => [host, startedAt]));
 }
 
 /** Switching on a machine that was off before is no reboot. */
 export function rebootSince(state: KernelState, before: Boots = {}): TakenShortCut | undefined {
   const machines = Object.entries(bootsOf(state)).flatMap(([name, now]) => (now > (before[name] ?? now) ? name : []));
   if (machines.length === 0) return undefined;
-  return { kind: 'reboot', ruling: 'remark', text: localized((words) => words.reboot(machines.join(', '))) };
+  return { kind: 'reboot', ruling: 'remark', text: localized((words) => words.reboot(machines.sort().join(', '))) };
 }

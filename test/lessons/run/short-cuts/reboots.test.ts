@@ -14,10 +14,13 @@ test.each([
 });
 
 test('a machine is rebooted if it ran before, and has been switched on since', () => {
-  const earlier = plainWorld();
-  earlier.state.hosts.get('node-1')!.powered = false;
-  const before = bootsOf(earlier.state);
-  const { state } = plainWorld({ logs: { 'node-1:boots': [[5, '']], 'node-2:boots': [[5, '']] } });
+  const before = { 'node-2': 0, 'node-3': 0 };
+  const processes = {
+    'node-1/systemd': { startedAt: 5 },
+    'node-2/systemd': { startedAt: 5 },
+    'node-3/systemd': { startedAt: 0 },
+  };
+  const { state } = plainWorld({ processes });
   expect(rebootSince(state, before)?.text.en).toMatch(/^You rebooted node-2\./);
   expect(rebootSince(state, bootsOf(state))).toBeUndefined();
   expect(rebootSince(state, undefined)).toBeUndefined();
