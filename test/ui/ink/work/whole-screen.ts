@@ -24,7 +24,7 @@ const sizes = [
 const letters = (text: string) => withoutColours(text).replace(/\s/g, '');
 const lettersOf = (rows: readonly string[]) => letters(rows.join(''));
 /** A command stands after `$`, a tick, an arrow or nothing. */
-const withoutSigns = (text: string) => text.replace(/[$✓▸]/g, '');
+const withoutSigns = (text: string) => text.replace(/[$✓▸┃]/g, '');
 /** A goal that must keep to one row is cut, but not before this many letters. */
 const leastOfGoal = 40;
 const rendered = (markdown: string, { theme }: TerminalModel) =>
