@@ -19,10 +19,11 @@ function problemsOfTask(task: LessonTask, state: RunState): Problem[] {
   const ofGoals = (ids: readonly string[], mayBeMet: boolean) => {
     const goals = ids.flatMap((id) => state.goals[id] ?? []);
     const isFading = goals.every(({ since, expectedAt }) => since !== undefined || expectedAt !== undefined);
-    const isMet = mayBeMet && state.shortCut === undefined && goals.every(isMetByLearner);
+    const isRefused = state.shortCut !== undefined;
+    const isMet = mayBeMet && !isRefused && goals.every(isMetByLearner);
     const now = isSolved ? 'solved' : isMet ? 'met' : isFading ? 'fading' : 'present';
     const isPartlyMet = goals.some(isMetByLearner);
-    return { task: step, wanted: JSON.stringify(task.goals), state: now, isPartlyMet } as const;
+    return { task: step, wanted: JSON.stringify(task.goals), state: now, isPartlyMet, isRefused } as const;
   };
   if (marks.length > 0)
     return marks.map(({ at, goal, en, es }, index) => ({

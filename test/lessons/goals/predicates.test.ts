@@ -107,7 +107,10 @@ test.each([
   [container('{ resources: { limits: { cpu: 1 } } }'), 'container web has no resources.limits.cpu; it should be 1.'],
   ['like: { target: secret/db, has: { stringData: { password: sol } } }', 'In secret/db, password has another value.'],
   ['object: { target: pod/db, path: metadata.name, equals: <none> }', 'pod/db still exists.'],
-  ['object: { target: deployment/web, path: status.updatedReplicas, equals: 2 }', '1 of 2 pods is of the new version.'],
+  [
+    'object: { target: deployment/web, path: status.updatedReplicas, equals: 2 }',
+    'deployment/web asks for 1 pod, not 2.',
+  ],
   [
     container('{ volumeMounts: [{ mountPath: /fjord, volume: { emptyDir: { sizeLimit: 1Gi } } }] }'),
     'In container web, volume.emptyDir.sizeLimit is 128M, not 1Gi.',

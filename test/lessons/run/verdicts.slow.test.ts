@@ -232,3 +232,15 @@ test('why counts as help, and the cause it names counts as seen', async () => {
   run.answer('selector');
   expect(view().question).toMatchObject({ answer: 'selector', seen: expect.stringContaining('web') });
 });
+
+test('a limit that no node has is refused, and the repair is the value that replaces it', async () => {
+  const { run } = await open('exit-137');
+  goTo(run, 'fix');
+  await type(run, 'kubectl set resources deployment recipes --requests=memory=1Gi --limits=memory=100Gi');
+  await live(run, 30);
+  expect(run.state.shortCut?.en).toMatch(/100Gi, more than any node has/);
+  expect(run.isSolved()).toBe(false);
+  await type(run, 'kubectl set resources deployment recipes --limits=memory=2Gi');
+  await live(run, 30);
+  expect(run.moments()).toMatchObject([{ repair: { text: { en: expect.stringContaining('128Mi → 2Gi') } } }]);
+});

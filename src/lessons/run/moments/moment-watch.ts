@@ -118,13 +118,14 @@ export class MomentWatch {
 
   #noteEnds(problems: readonly Problem[]): void {
     const { inputCount: inputs, now: atUs } = this.#world;
-    for (const { key, state, task } of problems) {
+    for (const { isRefused, key, state, task } of problems) {
       const end = this.#ends.get(key);
       const isAfterEdit = this.#edits.some((edit) => edit.task === task && edit.inputs < (end?.inputs ?? 0));
       // A fault that comes and goes may be absent before its repair.
       const isEarly = end && !isAfterEdit && this.#edits.some((edit) => edit.task === task);
       if (state === 'present') this.#ends.delete(key);
-      else if (!end || isEarly) this.#ends.set(key, { inputs, atUs });
+      else if (!end || isEarly || (isRefused && state === 'fading' && end.inputs < inputs))
+        this.#ends.set(key, { inputs, atUs });
     }
   }
 

@@ -14,6 +14,8 @@ export interface Problem {
   readonly state: 'fading' | 'met' | 'present' | 'solved';
   /** The learner has met some of its goals, so the cluster is no longer as its words describe it. */
   readonly isPartlyMet?: boolean;
+  /** The fix so far is refused, so later edits belong to the repair too. */
+  readonly isRefused?: boolean;
   /** Only the cause of an incident has one. A fading problem counts as fixed if the learner has set the values that these commands set. */
   readonly cure?: string | undefined;
   /** The goals of its task as text. A scratch file or a pod that they name is part of the task. */

@@ -14,7 +14,7 @@ const english = {
   noPolicies: (kind: string, namespace: string) =>
     `${namespace || 'The cluster'} has no ${kind} any more, so nothing enforces their rules. Correct a rule instead of deleting it.`,
   hugeLimit: (name: string, resource: string, limit: string) =>
-    `The ${resource} limit of ${name} is ${limit}, more than any node has, so it limits nothing. Choose one near what the program needs.`,
+    `The ${resource} limit of ${name} is ${limit}, more than any node has, so it limits nothing.`,
   tinyRequest: (name: string, request: string) =>
     `${name} requests ${request} of memory, less than a megabyte, so the scheduler reserves next to nothing for it. Check the unit.`,
   hugeQuota: (name: string, field: string, value: string) =>
@@ -56,7 +56,7 @@ const spanish: typeof english = {
   noPolicies: (kind, namespace) =>
     `En ${namespace || 'el clúster'} ya no quedan ${kind}, así que nada aplica sus reglas. Corrige una regla en vez de borrarla.`,
   hugeLimit: (name, resource, limit) =>
-    `El límite de ${resource} de ${name} es ${limit}, más de lo que tiene cualquier nodo, así que no limita nada. Elige uno cercano a lo que necesita el programa.`,
+    `El límite de ${resource} de ${name} es ${limit}, más de lo que tiene cualquier nodo, así que no limita nada.`,
   tinyRequest: (name, request) =>
     `${name} solicita ${request} de memoria, menos de un megabyte, así que el scheduler no le reserva casi nada. Revisa la unidad.`,
   hugeQuota: (name, field, value) =>
