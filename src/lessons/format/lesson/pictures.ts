@@ -5,6 +5,9 @@ export const CLOSE_UPS = ['api-server', 'controller', 'scheduler', 'kubelet', 'p
 
 /** The parts of each close-up that a step can introduce. */
 export const CLOSE_UP_PARTS = {
+  'api-server': ['admission'],
+  controller: ['manager'],
+  etcd: ['terms'],
   'pod-network': ['veth', 'routes'],
 } as const satisfies Partial<Record<(typeof CLOSE_UPS)[number], readonly string[]>>;
 

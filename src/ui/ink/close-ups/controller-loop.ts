@@ -1,5 +1,5 @@
 /** Draws a controller's loop as a ring: the stations on its upper wire, and the API server on the way back. */
-import type { Cell, Loop } from '../../pictures/close-ups/controller/data.ts';
+import { type Cell, isWriteLit, type Loop } from '../../pictures/close-ups/controller/data.ts';
 import { cells, clip, ends, toWidth } from '../../words/line.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { ink, podGlyph } from './shapes.ts';
@@ -57,7 +57,7 @@ function upperWire(loop: Loop, widths: readonly number[], theme: Theme): string 
   const { stations, lit } = loop;
   const pieces = stations.map(({ id, label }, at) => {
     const next = stations[at + 1];
-    const isLit = lit === (next?.id ?? 'api');
+    const isLit = next ? lit === next.id : isWriteLit(loop);
     const line = wire(loop, (widths[at] ?? 0) - cells(label) - (next ? 3 : 1), isLit);
     const name = theme.paint(id === lit ? 'notice' : 'bold', ` ${label} `);
     return `${name}${theme.paint(isLit ? 'info' : 'border', `${line}${next ? '▸' : '╮'}`)}`;
@@ -74,6 +74,6 @@ function lowerWire(loop: Loop, width: number, theme: Theme): string {
     pods.length > 0 && cells(text) + pods.length < room ? `${pods.map((pod) => podGlyph(pod, theme)).join('')} ` : '';
   const label = `${lit === 'api' ? theme.paint('selected', ` ${text} `) : ` ${text} `}${signs}`;
   const left = theme.paint(lit === 'watch' ? 'info' : 'border', `╰${wire(loop, 1, lit === 'watch')}`);
-  const right = `◂${wire(loop, width - cells(label) - 4, lit === 'api')}╯`;
-  return `${left}${label}${theme.paint(lit === 'api' ? 'info' : 'border', right)}`;
+  const right = `◂${wire(loop, width - cells(label) - 4, isWriteLit(loop))}╯`;
+  return `${left}${label}${theme.paint(isWriteLit(loop) ? 'info' : 'border', right)}`;
 }

@@ -1,5 +1,5 @@
 /** Draws a controller's loop in a large room: a box for each station, in a ring that the API server closes at the bottom. */
-import type { Cell, Loop, Station } from '../../pictures/close-ups/controller/data.ts';
+import { type Cell, isWriteLit, type Loop, type Station } from '../../pictures/close-ups/controller/data.ts';
 import { glyphs } from '../../words/health.ts';
 import { cells, neutraliseLine } from '../../words/line.ts';
 import type { Canvas } from '../canvas.ts';
@@ -31,7 +31,7 @@ export function drawRing(canvas: Canvas, loop: Loop, area: Area): void {
     y: area.y + y * (boxHeight + down),
     height: boxHeight,
   });
-  const wireStyle = (to: Loop['lit']): Style => (to === lit ? 'info' : 'border');
+  const wireStyle = (to: Loop['lit']): Style => ((to === 'api' ? isWriteLit(loop) : to === lit) ? 'info' : 'border');
   const upright = (box: Area, tip: '▴' | '▾', to: Loop['lit']) => {
     for (let row = 0; row < down; row++) {
       const sign = row === (tip === '▴' ? 0 : down - 1) ? tip : isHalted ? '┆' : '│';

@@ -67,7 +67,7 @@ describe('the scheduler', () => {
     const ranking = groups.at(-1)?.nodes.items ?? [];
     const [winner] = ranking;
     expect(pod?.name).toMatch(/^web-/);
-    expect(headline.text).toBe(`${winner?.name} wins with ${winner?.total} points`);
+    expect(headline.text).toBe(`${pod?.shortName} is bound to ${winner?.name}`);
     for (const { scores, total } of ranking) expect(scores.reduce((sum, score) => sum + score)).toBe(total);
     expect(groups[0]?.verdict?.plugin).toBe('TaintToleration');
     expect(groups[0]?.nodes.items.map(({ name }) => name).sort()).toEqual(['cp-1', 'cp-2', 'cp-3']);

@@ -182,7 +182,7 @@ test('a replay passes gate by gate, and ends with the watches', async () => {
   const stills = cluster.stills();
   expect(stills.map(({ sentence }) => steady(sentence))).toMatchInlineSnapshot(`
     [
-      "The client reaches the API server on cp-1 over TLS.",
+      "The client connects to the API server on cp-1, with TLS encryption.",
       "The client’s certificate says who asks: kubernetes-admin.",
       "ClusterRoleBinding "kubeadm:cluster-admins" allows it.",
       "Mutating admission changes the object before it is checked.",

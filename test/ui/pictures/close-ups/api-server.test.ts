@@ -50,7 +50,7 @@ cases(
     [
       'skips admission for a read',
       read,
-      ['✓✓✓--- ✓ good: read / OK', 'A read changes nothing, so it skips admission and validation.'],
+      ['✓✓✓--- ✓ good: read / OK', 'A read changes nothing, so it skips the checks of the object.'],
     ],
     [
       'skips validation for a deletion',
@@ -422,6 +422,43 @@ const CERTIFICATE = '/etc/kubernetes/pki/apiserver.crt';
 const serve = (fields: object) => (cluster: PlainCluster) => void cluster.run('cp-1/kube-apiserver', {}, fields);
 
 cases(
+  'after a write, the picture',
+  (arrange: (cluster: PlainCluster) => void) => {
+    const cluster = clusterAfter({});
+    arrange(cluster);
+    const { headline, rows } = apiServerMechanism.pictureOf(cluster.subject())!;
+    return [outline(headline), rows[0]?.isOutdated];
+  },
+  [
+    ['tells its end', () => {}, ['good: etcd stores the change as revision 7', false]],
+    [
+      'calls it earlier after a minute',
+      ({ state }) => void Object.assign(state, { now: state.now + 120 * SECOND }),
+      ['off: Earlier: etcd stores the change as revision 7', false],
+    ],
+    [
+      'dims it once etcd is gone',
+      ({ state }) => void Object.assign(state.processes.get('cp-1/kube-apiserver')!, { state: 'storageUnavailable' }),
+      ['broken: etcd does not answer, so nothing can be stored', true],
+    ],
+  ],
+);
+
+cases(
+  'before a lesson introduces admission, its gates',
+  (fields: object) => {
+    const { gates, rows } = apiServerCloseUp(clusterAfter(fields).state, { hidesAdmission: true }, words);
+    return [gates.length, gates[rows[0]!.marks.length]?.key];
+  },
+  [
+    ['are left out', {}, [5, 'storage']],
+    ['are left out for an invalid object', refused('validation', 422, 'Invalid'), [5, 'validation']],
+    ['appear when one refuses', by('webhook'), [7, 'admission']],
+    ['appear when one changes the object', { mutations: [{ by: 'Priority', fields: ['priority'] }] }, [7, 'storage']],
+  ],
+);
+
+cases(
   'the servers',
   (arrange: (cluster: PlainCluster) => void) => {
     const cluster = plainCluster();
@@ -455,7 +492,11 @@ cases(
     [
       'have lost etcd',
       serve({ state: 'storageUnavailable' }),
-      ['good: Every request passes the same gates', 'warning: no etcd · cp-1', 'warning: API server on cp-1: no etcd'],
+      [
+        'broken: etcd does not answer, so nothing can be stored',
+        'warning: no etcd · cp-1',
+        'warning: API server on cp-1: no etcd',
+      ],
     ],
     [
       'include a stopped one, but none in a pod or in another cluster',
@@ -569,7 +610,7 @@ cases(
       ],
       [
         'waits 0.6 s',
-        'The client reaches the API server on cp-1 over TLS. | client → connection=TLS: create pod | working at 0 after 0 | ✓',
+        'The client connects to the API server on cp-1, with TLS encryption. | client → connection=TLS: create pod | working at 0 after 0 | ✓',
         'The client’s certificate says who asks: kubernetes-admin. | connection=TLS → authentication: create pod | working at 1 after 1 | ✓ admin',
         'RoleBinding "editors" allows it. | authentication → authorization: create pod | working at 2 after 2 | ✓',
         'Mutating admission changes the object before it is checked. | authorization → mutation=mutate: create pod | working at 3 after 3 | ✓+ | Priority set priority',
@@ -585,7 +626,7 @@ cases(
       [{ ...target('delete', 'configmaps', 'a'), ...ended('stored', { revision: 9 }), credential: 'token' }],
       [
         'waits 0.5 s',
-        'The client reaches the API server on cp-1 over TLS. | client → connection=TLS: delete cm | working at 0 after 0 | ✓',
+        'The client connects to the API server on cp-1, with TLS encryption. | client → connection=TLS: delete cm | working at 0 after 0 | ✓',
         'The token says who asks: kubernetes-admin. | connection=TLS → authentication: delete cm | working at 1 after 1 | ✓ admin',
         'The authorizers allow this user to do this. | authentication → authorization: delete cm | working at 2 after 2 | ✓',
         'Mutating admission could change it, and leaves it as it is. | authorization → mutation=mutate: delete cm | working at 3 after 3 | ✓',
@@ -598,7 +639,7 @@ cases(
       [{}, { ...unauthorized, ...target('deletecollection', 'pods') }],
       [
         'waits 0 s',
-        'The client reaches the API server on cp-1 over TLS. | client → connection=TLS: deleteco…ction | working at 0 after 0 | ✓',
+        'The client connects to the API server on cp-1, with TLS encryption. | client → connection=TLS: deleteco…ction | working at 0 after 0 | ✓',
         'The API server cannot tell who asks, so it goes no further. | connection=TLS ✗ authentication: deleteco…ction | broken at 1 after 1 | ✗ 401 no credentials',
       ],
     ],
@@ -607,7 +648,7 @@ cases(
       [quiet('nodes'), { ...read, ...ended('waiting') }],
       [
         'waits 65 s',
-        'The client reaches the API server on cp-1 over TLS. | client → connection=TLS: list pods | working at 0 after 0 | ✓',
+        'The client connects to the API server on cp-1, with TLS encryption. | client → connection=TLS: list pods | working at 0 after 0 | ✓',
         'The client’s certificate says who asks: kubernetes-admin. | connection=TLS → authentication: list pods | working at 1 after 1 | ✓ admin',
         'The authorizers allow this user to do this. | authentication → authorization: list pods | working at 2 after 2 | ✓',
         'The request is still waiting at this gate. | authorization → storage=etcd: list pods | working at 6 after 6 | ◐ waits',

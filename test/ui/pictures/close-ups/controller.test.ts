@@ -4,7 +4,12 @@ import type { KubeObject } from '../../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { comparison, duration, errorCell, namesOf } from '../../../../src/ui/pictures/close-ups/controller/cells.ts';
 import { controllerCloseUp, workloadCloseUp } from '../../../../src/ui/pictures/close-ups/controller/controller.ts';
-import type { Cell, ControllerCloseUp, Loop } from '../../../../src/ui/pictures/close-ups/controller/data.ts';
+import {
+  type Cell,
+  type ControllerCloseUp,
+  isWriteLit,
+  type Loop,
+} from '../../../../src/ui/pictures/close-ups/controller/data.ts';
 import { controllerMechanism } from '../../../../src/ui/pictures/close-ups/controller/mechanism.ts';
 import { moveTo } from '../../../../src/ui/pictures/close-ups/controller/moves.ts';
 import { sentenceAt } from '../../../../src/ui/pictures/close-ups/controller/sentences.ts';
@@ -210,7 +215,7 @@ cases('the loop', (steps: Arrange[]) => drawn(pictureOf(arranged(...steps), WEB)
     'shows a failure before a later round',
     [loses(pod('b')), ran({ ...fails(), otherKeys: 2 }), ran(), retries],
     [
-      'warning: web wants 2 pods and has 1: 1 to create',
+      'broken: web wants 2 pods and has 1: the write fails',
       'replicaset-controller | ReplicaSet web-1 | broken: ✗ fails, and backs off',
       'off: no news ▸ wants 2, 1 pod ▸ [web-1], warning: retry in 4 s ▸ wanted 2 ●●, warning: found  1 ●◌ ▸ create 1 pod, broken: ✗ failed ×3',
       'broken: API server: ✗ 403 quota',
@@ -258,7 +263,7 @@ cases('the loop', (steps: Arrange[]) => drawn(pictureOf(arranged(...steps), WEB)
     'waits for the Lease',
     [standsBy, (web) => web.stop('cp-1/etcd')],
     [
-      'broken: web wants 2 pods and has 2: no controller manager is at work',
+      'working: web wants 2 pods and has 2: the controller waits for the Lease',
       'replicaset-controller | ReplicaSet web-1 | working: ◐ waits for the Lease | halted',
       'broken: hears nothing ▸ off: empty ▸ off: [ ] ▸  ▸ off: nothing',
       'broken: etcd ✗ no leader; stored: wants 2, has 2',
@@ -270,7 +275,7 @@ cases('the loop', (steps: Arrange[]) => drawn(pictureOf(arranged(...steps), WEB)
     'fills its cache',
     [starts, stores(deployment(3))],
     [
-      'warning: web wants 3 pods and has 2: 1 to create',
+      'working: web wants 3 pods and has 2: the controller fills its cache',
       'deployment-controller | Deployment web | working: ◐ fills its cache | halted',
       'working: lists all ▸ off: empty ▸ off: [ ] ▸  ▸ off: nothing',
       'warning: API server now: wants 3, has 2',
@@ -729,6 +734,23 @@ cases(
     ['of a namespace are only the switch', ['namespace/default'], 'kube-controller-manager'],
   ],
 );
+
+test.each([
+  ['/etc/kubernetes/manifests', false],
+  ['/root', true],
+])('before a lesson introduces the manager, its file in %s gives it a switch: %s', (folder, hasSwitch) => {
+  const web = arranged();
+  web.host('cp-1').files.set(`${folder}/kube-controller-manager.yaml`, '');
+  const subject = { ...web.subject(WEB), focus: { laterParts: ['manager'] } as never };
+  const controls = controllerMechanism.controlsOf!(subject, pictureOf(web, WEB));
+  expect(controls.some(({ kind }) => kind === 'switch')).toBe(hasSwitch);
+});
+
+test('a change that only the API server stores does not light the write of a stopped controller', () => {
+  const { state } = arranged(({ state }) => state.processes.delete(MANAGER));
+  const { loop } = workloadCloseUp(situationOf(state, WEB), words, 'api');
+  expect([loop.lit, isWriteLit(loop), isWriteLit({ ...loop, hasWrite: true })]).toEqual(['api', false, true]);
+});
 
 test('cells have shorter forms', () => {
   expect([namesOf('sixsix'), namesOf('web-7d4b9c6f5')]).toEqual([

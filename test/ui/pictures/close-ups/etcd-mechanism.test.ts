@@ -44,6 +44,15 @@ test("the picture has the control plane's members, and the user's writes since t
   ]);
 });
 
+test('before a lesson introduces terms, only a cluster in trouble shows them', () => {
+  const fork = world.fork();
+  const shown = () =>
+    JSON.stringify(etcdMechanism.pictureOf({ ...subjectOf([], 0, fork), focus: { laterParts: ['terms'] } as never }));
+  expect(shown()).not.toMatch(/term \d|"timer"/);
+  fork.inject({ type: 'fault', fault: { kind: 'power', host: 'cp-3' }, heal: false });
+  expect(shown()).toMatch(/term \d/);
+});
+
 test("the revisions have the user's watch since the lesson began, and no controls", () => {
   const readers = (beganAtUs: number) =>
     etcdMechanism.pictureOf(subjectOf(['revisions'], beganAtUs))?.revisions.readers.map(({ text }) => text);

@@ -73,7 +73,7 @@ test('the leader loses power, then a second member, and one returns', async () =
   expect(film()).toMatchInlineSnapshot(`
     "
     The heartbeats of cp-3 stop. Each follower waits a random time. [cp-3 ✗ cp-1 cp-2: heartbeat]
-    After 1.57 s of silence, cp-1 asks: would you vote for me? [cp-1 → cp-2: pre-vote?]
+    After 1.57 s, cp-1 asks as a pre-candidate: would you vote for me? [cp-1 → cp-2: pre-vote?]
     A majority would elect cp-1, so it starts term 3 and calls a vote. [cp-1 → cp-2: vote for me]
     cp-2 gives its one vote to cp-1, whose log is up to date. [cp-2 → cp-1: yes]
     cp-1 wins with 2 of 3 votes, and opens term 3 in the log. [cp-1 → cp-2: heartbeat]

@@ -627,7 +627,7 @@ cases(
     [
       'a follower times out',
       [healthy, etcd(down, asking, {}), to('b')],
-      'After 2.00 s of silence, b asks: would you vote for me? | b → c: pre-vote? | b asks for pre-votes, timed out',
+      'After 2.00 s, b asks as a pre-candidate: would you vote for me? | b → c: pre-vote? | b asks for pre-votes, timed out',
     ],
     [
       'a member without a leader asks',

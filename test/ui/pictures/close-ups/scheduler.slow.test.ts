@@ -47,17 +47,17 @@ test('a pod is filtered, scored and bound, and its decision stays beside the pre
     "report has no node, so it enters the queue.
     A filter drops cp-1: the pod does not tolerate a taint.
     A filter drops node-1: no room. Requests count, not real use.
-    2 nodes pass every filter. Plugins give each of them points.
-    node-3 wins. NodeResourcesFit decides: more room.
+    2 nodes pass every filter. Several rules give each of them points.
+    node-3 wins by 26 points: more room (NodeResourcesFit).
     The binding writes node-3 into the pod. The scheduler is done."
   `);
   await cluster.type('kubectl delete pod a', 10);
   expect(sentences(cluster)).toBe('');
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
-    "scheduler  [■] one pod’s CPU request          ║ last decision: report
+    "scheduler  [■] one pod’s CPU request          ║ last decision · 10 s ago
     cp-1   [sys]·······│                ⊘ taint   ║ ✗ untolerated taint
-    node-1 ························│    0/4 CPU   ║ ✗ no room: 1 CPU free
-    node-2 [b■■■■■■■■■]············│    2/4 CPU   ║ ✓ 416
+    node-1 ························│    0/4 CPU   ║ then: ✗ no room: 1 CPU free
+    node-2 [b■■■■■■■■■]············│    2/4 CPU   ║ ✓ 416 points
     node-3 [report■]···············│    1.5/4 CPU ║ ✓ 442 ◂ bound: more room"
   `);
 });
@@ -69,9 +69,9 @@ test('a pod that fits nowhere waits, and one of higher priority preempts', VARIA
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
     "scheduler: b requests 3 CPU                   ║ Pending: no node fits
     cp-1   [sys]·······│               ⊘ taint    ║ ✗ untolerated taint
-    node-1 [a■■■■■■■■■■■■■■]╌╌╌╌╌╌│╌╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
-    node-2 ·······················│    ⊘ cordoned ║ ✗ cordoned
-    node-3 ·······················│    ⊘ cordoned ║ ✗ cordoned"
+    node-1 [a■■■■■■■■■■■■■■■]╌╌╌╌╌╌│╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
+    node-2 ························│   ⊘ cordoned ║ ✗ cordoned
+    node-3 ························│   ⊘ cordoned ║ ✗ cordoned"
   `);
   await cluster.type(run('urgent', 3, { priorityClassName: 'high' }), 5);
   expect(sentences(cluster)).toMatchInlineSnapshot(`
@@ -81,7 +81,7 @@ test('a pod that fits nowhere waits, and one of higher priority preempts', VARIA
     A filter drops node-1: no room. Requests count, not real use.
     No node fits, so pods of lower priority must leave node-1.
     After a change, urgent gets another try.
-    The nominated node-1 is tried first, and now the pod fits.
+    The room on node-1 was kept for it, and now the pod fits.
     The binding writes node-1 into the pod. The scheduler is done."
   `);
   await cluster.type('kubectl uncordon node-2', 1);
@@ -102,17 +102,17 @@ test('replicas wait for a stopped scheduler, and then one is told whole', VARIAT
   await cluster.type('kubectl create deployment web --image=nginx:1.27 --replicas=3', 1);
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
     "scheduler ✗ stopped: web-…-p66d6 +0 CPU       ║ Pending: no active scheduler
-    cp-1   [sys]········│                 ⊘ taint ║
-    node-1 ··························│    0/4 CPU ║
-    node-2 ··························│    0/4 CPU ║
-    node-3 ··························│    0/4 CPU ║"
+    cp-1   [sys]·······│                  ⊘ taint ║
+    node-1 ························│      0/4 CPU ║
+    node-2 ························│      0/4 CPU ║
+    node-3 ························│      0/4 CPU ║"
   `);
   await cluster.type(start);
   expect(sentences(cluster)).toMatchInlineSnapshot(`
     "A scheduler is at work again. It only takes pods without a node.
     web-…-gxxw6 has no node, so it enters the queue.
     A filter drops cp-1: the pod does not tolerate a taint.
-    3 nodes pass every filter. Plugins give each of them points.
+    3 nodes pass every filter. Several rules give each of them points.
     The best nodes are tied, so chance picks node-1.
     The binding writes node-1 into the pod. The scheduler is done.
     Next, web-…-p66d6 goes to node-2: tie, random.
@@ -136,17 +136,17 @@ test('replicas are told in the order of their decisions, and fill the nodes one 
   await cluster.type('fault inject power node-3');
   expect(drawn(cluster.picture(), 66)).toMatchInlineSnapshot(`
     "scheduler: batch-…-gcnfb +3 CPU        ║ Pending: no node fits
-    cp-1   [■■]·····│           ⊘ taint    ║ ✗ untolerated taint
-    node-1 [batch■■■■■■]╌╌╌╌│╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
-    node-2 [batch■■■■■■]╌╌╌╌│╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
-    node-3 [batch■■■■■■]╌╌╌╌│╌▸ ✗ no power ║ ✗ no room: 1 CPU free"
+    cp-1   [■]·····│            ⊘ taint    ║ ✗ untolerated taint
+    node-1 [batch■■■■■]╌╌╌╌│╌╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
+    node-2 [batch■■■■■]╌╌╌╌│╌╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
+    node-3 [batch■■■■■]····┆    ✗ no power ║ then: ✗ 1 CPU free"
   `);
   expect(drawn(cluster.picture(), 100, 18)).toMatchInlineSnapshot(`
     "scheduler: batch-…-gcnfb requests 3 CPU
-                                         ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮   ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮   ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮
-                                         ┆     gcnfb      ┆   ┆     gcnfb      ┆   ┆     gcnfb      ┆
-                                        │┆                ┆│ │┆                ┆│ ┆┆                ┆┆
-                                        │╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯│ │╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯│ ┆╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯┆
+                                         ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮   ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮
+                                         ┆     gcnfb      ┆   ┆     gcnfb      ┆
+                                        │┆                ┆│ │┆                ┆│ ┆                  ┆
+                                        │╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯│ │╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯│ ┆                  ┆
                                         │                  │ │                  │ ┆                  ┆
                                         │                  │ │                  │ ┆                  ┆
                    │                  │ │      batch       │ │      batch       │ ┆      batch       ┆
@@ -156,7 +156,7 @@ test('replicas are told in the order of their decisions, and fill the nodes one 
                    ╰────── cp-1 ──────╯ ╰───── node-1 ─────╯ ╰───── node-2 ─────╯ ╰╌╌╌╌╌ node-3 ╌╌╌╌╌╯
                          ⊘ taint              3/4 CPU              3/4 CPU             ✗ no power
     ══ Pending: no node fits ═══════════════════════════════════════════════════════════════════════════
-                   ✗ untolerated taint   ✗ Insufficient cpu   ✗ Insufficient cpu   ✗ Insufficient cpu
+                   ✗ untolerated taint   ✗ Insufficient cpu   ✗ Insufficient cpu    then: ✗ no room
                                              1 CPU free           1 CPU free           1 CPU free
 
     "

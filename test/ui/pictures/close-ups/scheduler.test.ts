@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import type { KubeObject, Pod } from '../../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
+import { gaugeOf, stackOf } from '../../../../src/ui/ink/close-ups/scheduler/parts.ts';
 import type { SchedulerCloseUp } from '../../../../src/ui/pictures/close-ups/scheduler/data.ts';
 import { amountOf } from '../../../../src/ui/pictures/close-ups/scheduler/loads.ts';
 import { schedulerMechanism } from '../../../../src/ui/pictures/close-ups/scheduler/mechanism.ts';
-import { decidersOf, listOf, rowsOf, scaleOf } from '../../../../src/ui/pictures/close-ups/scheduler/rows.ts';
+import { listOf, rowsOf, scaleOf, summandsOf } from '../../../../src/ui/pictures/close-ups/scheduler/rows.ts';
 import { schedulerCloseUp } from '../../../../src/ui/pictures/close-ups/scheduler/scheduler.ts';
 import { isReady, objectOf, ownedBy, type Parts, podOf, timeAt } from '../../../support/plain-objects.ts';
 import { cases, outline, outlines } from './cases.ts';
@@ -30,6 +31,8 @@ const scheduled = (fields: object) => ({
 });
 const leaving = { metadata: { deletionTimestamp: timeAt(130) } };
 const tainted = { plugin: 'TaintToleration', reasons: ['untolerated taint'] };
+const taint = { spec: { taints: [{ effect: 'NoSchedule' }] } };
+const cordon = { spec: { unschedulable: true } };
 const full = { plugin: 'NodeResourcesFit', reasons: ['Insufficient cpu'] };
 const refuses = (refusals: object) => ({ node: '', feasible: [], rejected: new Map(Object.entries(refusals)) });
 const nowhere = refuses({ 'cp-1': tainted, 'node-1': full, 'node-2': full });
@@ -189,11 +192,7 @@ cases(
     [
       'is chosen',
       [waits, decides('a'), runs({ current: { pod: { key: 'a' } } })],
-      [
-        'working: node-2 wins: it is the only node left',
-        'off: filter and score',
-        'working: chosen · the only one left · node-2',
-      ],
+      ['working: a is being bound to node-2', 'off: filter and score', 'working: chosen · the only one left · node-2'],
     ],
     [
       'waits for its volumes',
@@ -249,7 +248,7 @@ cases(
       'wins by points',
       [isBound, decides('a', byPoints)],
       [
-        'good: node-2 wins with 170 points',
+        'good: a is bound to node-2',
         'off: last decision',
         'good: bound · more room · isBound · node-2',
         'off: NodeResourcesFit decides: 30 points more than node-1.',
@@ -258,29 +257,17 @@ cases(
     [
       'wins a tie',
       [isBound, decides('a', scored([9, 9], { ImageLocality: [9, 9] }))],
-      [
-        'good: node-2 wins a tie at 9 points, by chance',
-        'off: last decision',
-        'good: bound · tie, random · isBound · node-2',
-      ],
+      ['good: a is bound to node-2', 'off: last decision', 'good: bound · tie, random · isBound · node-2'],
     ],
     [
       'gets its nominated node',
       [isBound, decides('a', { ...preempts, nominatedNode: 'node-2' }), decides('a', { rejected: new Map() })],
-      [
-        'good: node-2 wins: preemption has made room there',
-        'off: last decision',
-        'good: bound · by preemption · isBound · node-2',
-      ],
+      ['good: a is bound to node-2', 'off: last decision', 'good: bound · by preemption · isBound · node-2'],
     ],
     [
       "does not take another pod's nomination",
       [isBound, decides('b', { ...preempts, nominatedNode: 'node-2' }), decides('a', { rejected: new Map() })],
-      [
-        'good: node-2 wins: it is the only node left',
-        'off: last decision',
-        'good: bound · the only one left · isBound · node-2',
-      ],
+      ['good: a is bound to node-2', 'off: last decision', 'good: bound · the only one left · isBound · node-2'],
     ],
     [
       'names its node itself',
@@ -595,12 +582,12 @@ test('the queue begins with the pod in focus, and the picture is spoken', () => 
     'node-2: 0/4 CPU requested.',
     '5 Pending.',
     'z requests 1.5 CPU.',
-    'cp-1: filtered out (untolerated taint).',
-    'node-1: filtered out (Insufficient cpu), 0 CPU free.',
-    'node-2: filtered out (Insufficient cpu), 1 CPU free.',
+    'cp-1: filtered out (untolerated taint), but the node has changed since.',
+    'node-1: filtered out (Insufficient cpu), 0 CPU free, but the node has changed since.',
+    'node-2: filtered out (Insufficient cpu), 1 CPU free, but the node has changed since.',
   ]);
-  expect(pictureOf(arranged(isBound, decides('a', byPoints))).spoken).toEqual([
-    'cp-1: 0/4 CPU requested.',
+  expect(pictureOf(arranged(has(node('cp-1', taint)), isBound, decides('a', byPoints))).spoken).toEqual([
+    'cp-1: taint, 0/4 CPU requested.',
     'node-1: 0/4 CPU requested.',
     'node-2: 1/4 CPU requested.',
     'last decision.',
@@ -623,13 +610,82 @@ test('the X-ray of a pod has no link to it, and that of a copy says who works', 
   ]);
 });
 
-test('the deciding plugin comes first, with the best score of the rows', () => {
+const turnsOff =
+  (name: string): Arrange =>
+  ({ host }) =>
+    Object.assign(host(name), { powered: false });
+/** cp-1 has a taint, node-1 was cordoned, and node-2 was empty. */
+const afterCordon = together<Cluster>(
+  has(node('cp-1', taint), node('node-1', cordon)),
+  isBound,
+  decides('a', {
+    rejected: new Map(Object.entries({ 'cp-1': tainted, 'node-1': { plugin: 'NodeUnschedulable', reasons: [] } })),
+    loads: { ...loads, own: 1_000, requested: [0, 0, 0] },
+  }),
+);
+const older = (nodeName: string) => pod('b', nodeName, bornAt(5));
+
+cases(
+  'the verdicts that are out of date',
+  (steps: Arrange[]) =>
+    rowsOf(pictureOf(arranged(afterCordon, ...steps), 'pod/a'), 5).flatMap((row) =>
+      row.isOutdated ? row.names.items : [],
+    ),
+  [
+    ['are none after the binding', [], []],
+    ['include a cordon that was lifted', [has(node('node-1'))], ['node-1']],
+    ['include a taint that was removed', [has(node('cp-1'))], ['cp-1']],
+    ['include a winner that is cordoned', [has(node('node-2', cordon))], ['node-2']],
+    ['include a winner without power', [turnsOff('node-2')], ['node-2']],
+    ['include a winner that has got another pod', [has(older('node-2'))], ['node-2']],
+    ['do not include a refusal that the load cannot change', [has(older('node-1'))], []],
+  ],
+);
+
+test('room that is kept for a nominated pod is not called taken', () => {
+  const urgent = pod('urgent', undefined, { spec: { priority: 9 }, status: { nominatedNodeName: 'node-1' } });
+  const decision = { ...refuses({ 'node-1': full }), loads: { ...loads, requested: [1_000] } };
+  const { state } = arranged(has(urgent), waits, decides('a', decision));
+  const [facts] = schedulerCloseUp(state, { pod: pod('a') }, 'en').groups.at(-1)!.nodes.items;
+  expect([facts?.load.text, facts?.free, facts?.hasChanged]).toEqual(['0/4 CPU', 'kept for urgent', false]);
+});
+
+cases('with a dead node, the headline', (steps: Arrange[]) => outline(pictureOf(arranged(...steps)).headline), [
+  [
+    'names it in place of the last decision',
+    [isBound, decides('a', byPoints), turnsOff('node-2')],
+    'broken: node-2: no power. The scheduler moves no pod',
+  ],
+  [
+    'stays with a pod that waits',
+    [waits, decides('a', nowhere), turnsOff('node-2')],
+    'broken: a fits on none of 3 nodes',
+  ],
+]);
+
+test.each([
+  [1_000, 4, 23, '5 5 5 5'],
+  [1_000, 4, 9, '2 2 2 2'],
+  [500, 3, 23, '3 3 3'],
+  [1_300, 3, 8, '2 2 2'],
+])('pods of %im are equal blocks: %i on a node of at most %i cells', (cpu, count, cells, lengths) => {
+  const pods = Array.from({ length: count }, (_, at) => pod(`p${at}`, 'node-1', { spec: asks({ cpu: `${cpu}m` }) }));
+  const picture = pictureOf(arranged(has(...pods)));
+  const rows = rowsOf(picture, 5);
+  const { blocks } = stackOf(rows[1]!, gaugeOf(picture, rows, cells), cells);
+  expect(blocks.map(({ length }) => length).join(' ')).toBe(lengths);
+});
+
+test('the deciding plugin comes first, and the points that all nodes got complete the sum', () => {
   const picture = pictureOf(arranged(isBound, decides('a', byPoints)));
-  expect(outlines(decidersOf(picture, rowsOf(picture, 5)))).toEqual([
-    'more room · at 2 · best 70 · differs · NodeResourcesFit',
-    'has the image · at 1 · best 10 · differs · ImageLocality',
+  expect(
+    summandsOf(picture, rowsOf(picture, 5)).map(({ about, points, best }) => [about, ...points.values(), best]),
+  ).toEqual([
+    ['more room', 40, 70, 70],
+    ['has the image', 10, 0, 10],
+    ['same for all', 100, 100, undefined],
   ]);
-  expect([decidersOf(picture, rowsOf(picture, 5).slice(0, 1)), scaleOf(rowsOf(picture, 5)), scaleOf([])]).toEqual([
+  expect([summandsOf(picture, rowsOf(picture, 5).slice(0, 1)), scaleOf(rowsOf(picture, 5)), scaleOf([])]).toEqual([
     [],
     4_000,
     1,
@@ -795,8 +851,8 @@ cases(
       [
         'a has no node, so it enters the queue. | api=API server → queue: a | a',
         'A filter drops cp-1: the pod does not tolerate a taint. | queue ✗ node/cp-1: a | a',
-        '2 nodes pass every filter. Plugins give each of them points. | scheduler → node/node-2, node/node-1: points | a',
-        'node-2 wins. NodeResourcesFit decides: more room. | scheduler → node/node-2: wins | a',
+        '2 nodes pass every filter. Several rules give each of them points. | scheduler → node/node-2, node/node-1: points | a',
+        'node-2 wins by 20 points: more room (NodeResourcesFit). | scheduler → node/node-2: wins | a',
         'The binding writes node-2 into the pod. The scheduler is done. | queue → node/node-2: a',
         'waits 6 s',
       ],

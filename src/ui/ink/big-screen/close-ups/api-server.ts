@@ -10,7 +10,7 @@ import { healthStyle, solidStyle } from '../../theme.ts';
 const otherRows = 6;
 
 export function drawApiServer(canvas: Canvas, { gates, rows, lit }: ApiServerCloseUp, area: Area): void {
-  const row = rows.find(({ rank }) => rank === 0);
+  const row = rows.find(({ rank, isOutdated }) => rank === 0 && !isOutdated);
   const column = columnsIn(area, gates.length);
   const height = Math.max(1, Math.min(7, area.height - otherRows));
   const gap = Number(area.height > height + otherRows);

@@ -136,13 +136,14 @@ function headOf(
 }
 
 function lineOf(row: RequestRow, layout: Layout, isLit: boolean, theme: Theme): string {
-  const { marks, end, count, rank } = row;
+  const { marks, end, count, rank, isOutdated } = row;
   const { isApart } = layout;
   const passed = (gate: number, room: number) => {
     const mark = marks[gate] ?? 'skipped';
     const name = gate === userGate ? row.user : gate === 0 && isApart ? row.server : '';
     const text =
-      theme.paint('good', markSigns[mark]) + (name && ` ${ink(theme, undefined, shortened(name, room - 2))}`);
+      theme.paint(isOutdated ? 'dim' : 'good', markSigns[mark]) +
+      (name && ` ${ink(theme, undefined, shortened(name, room - 2))}`);
     return centred(text !== '' && cells(text) + 2 <= room ? ` ${text} ` : text, room, '─', theme);
   };
   const post = (gate: number) =>
@@ -153,8 +154,8 @@ function lineOf(row: RequestRow, layout: Layout, isLit: boolean, theme: Theme): 
   const texts = end.texts.map((text) => `${end.sign} ${ink(theme, undefined, text)}`);
   const counted = count > 1 ? texts.map((text) => `${text} ×${count}`) : [];
   const ending = [...counted, ...texts].find((text) => cells(text) <= cells(closed)) ?? end.sign;
-  const label = ink(theme, rank === 0 ? 'bold' : undefined, labelWithin(row, layout.label - 1));
-  const style = (isLit && solidStyle[end.health]) || healthStyle[end.health];
+  const label = ink(theme, isOutdated ? 'dim' : rank === 0 ? 'bold' : undefined, labelWithin(row, layout.label - 1));
+  const style = isOutdated ? 'dim' : (isLit && solidStyle[end.health]) || healthStyle[end.health];
   return `${toWidth(label, layout.label)}${way}${theme.paint(style, ending)}${theme.paint('dim', closed.slice(cells(ending)))}`;
 }
 

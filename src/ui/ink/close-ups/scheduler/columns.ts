@@ -1,20 +1,13 @@
 /** The scheduler in many rows: the nodes stand side by side, their pods fill them from the floor, and the decision is a table below them. */
 import type { PodBlock, SchedulerCloseUp } from '../../../pictures/close-ups/scheduler/data.ts';
-import {
-  decidersOf,
-  listOf,
-  mostColumns,
-  type NodeRow,
-  rowsOf,
-  scaleOf,
-} from '../../../pictures/close-ups/scheduler/rows.ts';
+import { listOf, mostColumns, type NodeRow, rowsOf, summandsOf } from '../../../pictures/close-ups/scheduler/rows.ts';
 import { glyphs } from '../../../words/health.ts';
 import { wrap } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { type Area, columnsIn, drawEmptyPlace, fill, writeCentred, writeLabel } from '../../panorama/blocks.ts';
 import type { RowSpace } from '../../panorama/sketch.ts';
 import { healthStyle } from '../../theme.ts';
-import { figuresOf, type Span, type Stack, stackOf, statusOf, verdictOf, writeTitle } from './parts.ts';
+import { figuresOf, gaugeOf, type Span, type Stack, stackOf, statusOf, verdictOf, writeTitle } from './parts.ts';
 
 /** The title, the nodes' floor and figures, and the decision's heading, verdicts and choice. */
 const fixedRows = 6;
@@ -27,8 +20,8 @@ export function drawColumns(canvas: Canvas, closeUp: SchedulerCloseUp, area: Are
   const column = columnsIn({ x: x + gutter, width: width - gutter }, rows.length, 24);
   const reach = height - fixedRows - pluginRows;
   const floor = y + 1 + reach;
-  const perCell = scaleOf(rows) / Math.max(1, Math.round(reach * 0.8));
-  const deciders = decidersOf(closeUp, rows).slice(0, pluginRows);
+  const gauge = gaugeOf(closeUp, rows, Math.max(1, Math.round(reach * 0.8)));
+  const summands = summandsOf(closeUp, rows).slice(0, pluginRows);
   writeTitle(canvas, closeUp, area);
   canvas.write(x, floor + 2, '═'.repeat(width), 'border');
   canvas.write(x + 2, floor + 2, ` ${statusOf(closeUp, width - 6)} `, healthStyle[closeUp.status.health], width - 2);
@@ -36,22 +29,22 @@ export function drawColumns(canvas: Canvas, closeUp: SchedulerCloseUp, area: Are
     .slice(0, 2 + pluginRows)
     .entries())
     canvas.write(x, floor + 3 + at, line);
-  for (const [at, { about }] of deciders.entries()) canvas.write(x, floor + 5 + at, about, 'dim', gutter - 1);
-  if (deciders.length > 0) canvas.write(x, floor + 3, closeUp.labels.points, 'dim');
+  for (const [at, { about }] of summands.entries()) canvas.write(x, floor + 5 + at, about, 'dim', gutter - 1);
+  if (summands.length > 0) canvas.write(x, floor + 3, closeUp.labels.points, 'dim');
   for (const [index, row] of rows.entries()) {
     const line = (below: number) => ({ ...column(index), y: floor + below });
-    const { texts, free, style, marks, markStyle } = verdictOf(row);
+    const { prefix, texts, free, style, marks, markStyle } = verdictOf(row, closeUp);
     const figures = figuresOf(row);
-    if (row.node) drawNode(canvas, row, stackOf(row, perCell, reach), closeUp.pod?.label ?? '', line(0));
+    if (row.node) drawNode(canvas, row, stackOf(row, gauge, reach), closeUp.pod?.label ?? '', line(0));
     writeLabel(canvas, line(0), 'bold', ...[3, 2, 1].map((most) => listOf(row.names, most)));
     writeCentred(canvas, line(1), figures.style ?? 'bold', figures.text);
-    writeLabel(canvas, line(3), style ?? 'bold', ...texts);
+    writeLabel(canvas, line(3), style ?? 'bold', ...texts.map((text) => prefix + text), ...texts);
     if (markStyle) writeCentred(canvas, line(4), markStyle, ...marks.map((mark) => `▴ ${mark}`));
-    else writeCentred(canvas, line(4), 'bold', free);
-    for (const [below, { at, best }] of deciders.entries()) {
-      const points = row.node?.scores[at];
-      if (points !== undefined)
-        writeCentred(canvas, line(5 + below), points === best ? 'good' : 'bold', String(points));
+    else writeCentred(canvas, line(4), row.isOutdated ? 'dim' : 'bold', free);
+    for (const [below, { points, best }] of summands.entries()) {
+      const own = row.node && points.get(row.node.name);
+      const tone = row.isOutdated || best === undefined ? 'dim' : own === best ? 'good' : 'bold';
+      if (own !== undefined) writeCentred(canvas, line(5 + below), tone, String(own));
     }
   }
 }

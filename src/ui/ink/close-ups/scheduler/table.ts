@@ -1,15 +1,15 @@
 /** The scheduler in few rows: each node lies on its side, and the decision stands apart at the right. Spare rows get details. */
 import type { PodBlock, SchedulerCloseUp } from '../../../pictures/close-ups/scheduler/data.ts';
-import { decidersOf, listOf, type NodeRow, rowsOf, scaleOf } from '../../../pictures/close-ups/scheduler/rows.ts';
+import { listOf, type NodeRow, rowsOf, summandsOf } from '../../../pictures/close-ups/scheduler/rows.ts';
 import { glyphs } from '../../../words/health.ts';
 import { cells, toWidth, wrap } from '../../../words/line.ts';
 import { shortened } from '../../../words/shortened.ts';
-import type { Canvas } from '../../canvas.ts';
+import type { Canvas, Point } from '../../canvas.ts';
 import type { Area } from '../../panorama/blocks.ts';
 import type { RowSpace } from '../../panorama/sketch.ts';
 import { healthStyle } from '../../theme.ts';
 import { widthOf } from '../shapes.ts';
-import { figuresOf, fitting, stackOf, statusOf, verdictOf, writeTitle } from './parts.ts';
+import { figuresOf, fitting, gaugeOf, type Stack, stackOf, statusOf, verdictOf, writeTitle } from './parts.ts';
 
 export function drawTable(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, width, height }: Area): void {
   const rows = rowsOf(closeUp, Math.max(4, Math.ceil(height * 0.6)));
@@ -18,6 +18,8 @@ export function drawTable(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, wid
   const name = Math.min(Math.floor(left / 3), Math.max(6, widthOf(rows.map(({ node }) => node?.name ?? ''))));
   const figures = Math.max(7, widthOf(rows.map((row) => figuresOf(row).text)));
   const bar = left - name - figures - 2;
+  // The wall, and two cells for a pod that sticks out.
+  const gauge = gaugeOf(closeUp, rows, bar - 3);
   const decision = (row: number) => ({ x: x + width - right, y: y + row, width: right });
   const explanation = closeUp.explanation === '' ? [] : wrap(closeUp.explanation, right).slice(0, height - 1);
   const used = 1 + Math.max(rows.length, explanation.length);
@@ -27,7 +29,7 @@ export function drawTable(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, wid
   for (const [at, line] of explanation.entries()) canvas.write(decision(0).x, y + 1 + at, line, undefined, right);
   for (const [at, row] of rows.entries()) {
     const [top, { node, names, choice }] = [y + 1 + at, row];
-    if (at >= explanation.length) writeVerdict(canvas, row, decision(1 + at));
+    if (at >= explanation.length) writeVerdict(canvas, row, closeUp, decision(1 + at));
     if (!node) {
       const lists = [4, 3, 2, 1].map((most) => listOf(names, most));
       canvas.write(x, top, fitting(lists, left), undefined, left);
@@ -35,7 +37,7 @@ export function drawTable(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, wid
     }
     const { text, style } = figuresOf(row);
     canvas.write(x, top, shortened(node.name, name), choice && 'bold', name);
-    if (bar >= 6) drawNode(canvas, row, scaleOf(rows), { x: x + name + 1, y: top, width: bar });
+    if (bar >= 6) drawNode(canvas, row, stackOf(row, gauge, bar - 1), { x: x + name + 1, y: top });
     if (bar >= 0) canvas.write(x + left - figures, top, text, style);
   }
   const first = used + Number(height - used > 3);
@@ -44,9 +46,7 @@ export function drawTable(canvas: Canvas, closeUp: SchedulerCloseUp, { x, y, wid
 }
 
 /** `[shop][batch■■]··╌╌│╌▸` */
-function drawNode(canvas: Canvas, row: NodeRow, scale: number, { x, y, width }: RowSpace): void {
-  const outside = Math.max(2, Math.floor(width / 8));
-  const { size, blocks, used, trial } = stackOf(row, scale / (width - 1 - outside), width - 1);
+function drawNode(canvas: Canvas, row: NodeRow, { size, blocks, used, trial }: Stack, { x, y }: Point): void {
   const isDead = row.node?.mark?.health === 'broken';
   canvas.write(x, y, `${'·'.repeat(size)}${isDead ? '┆' : '│'}`, isDead ? 'bad' : 'dim');
   for (const { block, start, length } of blocks)
@@ -63,36 +63,35 @@ function drawNode(canvas: Canvas, row: NodeRow, scale: number, { x, y, width }: 
 }
 
 function blockText({ label, isLeaving }: PodBlock, length: number): string {
-  if (length === 1) return '▌';
+  if (length < 3) return '█▌'.slice(-length);
   const [room, filler] = [length - 2, isLeaving ? '×' : '■'];
   const name = isLeaving || room < Math.min(3, label.length) ? '' : label.slice(0, room);
   return `[${name.padEnd(room, filler)}]`;
 }
 
-function writeVerdict(canvas: Canvas, row: NodeRow, { x, y, width }: RowSpace): void {
-  const { texts: plain, free, style, marks, markStyle } = verdictOf(row);
+function writeVerdict(canvas: Canvas, row: NodeRow, closeUp: SchedulerCloseUp, { x, y, width }: RowSpace): void {
+  const { prefix, texts: plain, free, style, marks, markStyle } = verdictOf(row, closeUp);
   const texts = free ? [`${plain.at(-1)}: ${free}`, `✗ ${free}`] : plain;
   const shortest = row.choice ? '✗' : `✗ ${row.verdict?.plugin}`;
   const starts = row.verdict?.fits === false ? [...texts, shortest] : texts;
-  const pairs = marks.flatMap((mark) => starts.map((text) => ({ text, mark: mark && `◂ ${mark}` })));
+  const pairs = marks.flatMap((mark) => starts.map((text) => ({ text: prefix + text, mark: mark && `◂ ${mark}` })));
   const pair = pairs.find(({ text, mark }) => cells(`${text} ${mark}`.trim()) <= width) ?? pairs.at(-1);
   const used = canvas.write(x, y, pair?.text ?? '', style, width);
   const indent = used + Math.sign(used);
   canvas.write(x + indent, y, pair?.mark ?? '', markStyle, width - indent);
 }
 
-/** The points that differ, and the refusals in the scheduler's own words. */
+/** How the points add up, and the refusals in the scheduler's own words. */
 function detailsOf(closeUp: SchedulerCloseUp, rows: readonly NodeRow[], width: number): string[] {
-  const scored = rows.flatMap(({ node, total }) => (node && total !== undefined ? node : []));
-  const deciders = decidersOf(closeUp, rows);
-  const aboutWidth = widthOf(deciders.map(({ about }) => about));
-  const points = deciders.map(({ name, about, at }) => {
-    const each = scored.map((node) => `${node.name} ${String(node.scores[at]).padStart(3)}`);
+  const summands = summandsOf(closeUp, rows);
+  const aboutWidth = widthOf(summands.map(({ about }) => about));
+  const sums = summands.map(({ name, about, points }) => {
+    const each = [...points].map(([node, own]) => `${node} ${String(own).padStart(3)}`);
     const line = (most: number) => [toWidth(about, aboutWidth), ...each.slice(0, most)].join('  ');
     return fitting([`${line(each.length)}  ${name}`, ...each.map((_, less) => line(each.length - less))], width);
   });
   const reasons = rows.flatMap(({ verdict }) =>
     verdict?.plugin ? `${verdict.plugin}: ${verdict.reasons.join(', ')}` : [],
   );
-  return [...points, ...new Set(reasons)];
+  return [...sums, ...new Set(reasons)];
 }

@@ -2,6 +2,7 @@
 import {
   apiRequests,
   GATES,
+  type Gate,
   hasFailed,
   isWrite,
   type SeenRequest,
@@ -22,27 +23,38 @@ export interface Choice {
   readonly untilUs?: number;
   /** The id of the request to explain. */
   readonly about?: number;
+  /** Leaves out the two gates of admission, unless one of them has changed or stopped a request. */
+  readonly hidesAdmission?: boolean;
 }
 
 const mostRows = 12;
 /** A little more than the 5 s that `kubectl drain` waits after a refused eviction. */
 const drainPauseUs = 5.5 * SECOND;
+/** After so long, the headline says that its request is no news. */
+const newsUs = 60 * SECOND;
 const lastCloseUp = memoizeLast<ApiServerCloseUp>();
 
 export function apiServerCloseUp(state: KernelState, choice: Choice, words: ApiServerWords): ApiServerCloseUp {
-  const { sinceUs = 0, untilUs = Number.POSITIVE_INFINITY, about } = choice;
+  const { sinceUs = 0, untilUs = Number.POSITIVE_INFINITY, about, hidesAdmission } = choice;
   const all = apiRequests(state);
   const servers = serversOf(state, words);
   const storageFault = storageFaultOf(state, servers, words);
+  const isOld = ({ endedAt = state.now }: SeenRequest) => about === undefined && state.now - endedAt > newsUs;
+  const old = all.filter(isOld).length;
   return lastCloseUp(
-    [all, state.nextLife, words, storageFault, sinceUs, untilUs, about, JSON.stringify(servers)],
+    [all, state.nextLife, words, storageFault, sinceUs, untilUs, about, hidesAdmission, old, JSON.stringify(servers)],
     () => {
       const chosen = all.filter(({ at, isByUser }) => at <= untilUs && (at >= sinceUs || !isByUser));
       const requests = folded(chosen.filter((each) => !hasOldCredentials(state, each) && !isReadOfDrain(each, chosen)));
       const ranked = byImportance(requests, about).slice(0, mostRows);
+      const drawn =
+        hidesAdmission && !ranked.some(hasMetAdmission) ? GATES.filter((gate) => !isAdmission(gate)) : GATES;
+      const outage = outageOf(servers, storageFault, words);
       const rows = [...requests.filter((request) => ranked.indexOf(request) > 0), ...ranked.slice(0, 1)].map(
         (request) => ({
-          ...rowOf(request, words),
+          ...rowOf(request, words, drawn),
+          isOutdated:
+            outage !== undefined && !hasFailed(request) && request.outcome.kind !== 'waiting' && request.id !== about,
           rank: ranked.indexOf(request),
           server: servers.length > 1 ? request.host : '',
         }),
@@ -50,9 +62,9 @@ export function apiServerCloseUp(state: KernelState, choice: Choice, words: ApiS
       const notes = servers
         .filter(({ host, health }) => host !== '' && health !== 'good')
         .map(({ host, health, text }) => ({ health, text: words.serverState(host, text) }));
-      const gates = GATES.map((key) => ({ key, ...words.gates[key] }));
+      const gates = drawn.map((key) => ({ key, ...words.gates[key] }));
       const spoken = ranked.length === 0 ? [words.whenEmpty] : ranked.slice(0, 3).map((each) => spokenOf(each, words));
-      const headline = headlineOf(servers, ranked[0], words);
+      const headline = outage ?? headlineOf(ranked[0], isOld, words);
       return {
         of: 'apiServer',
         headline,
@@ -77,11 +89,36 @@ function hasOldCredentials({ processes }: KernelState, { isByUser, gate, client,
   return [...processes.values()].some(({ program, startedAt }) => program === client && startedAt > endedAt);
 }
 
-function headlineOf(servers: readonly Statement[], request: SeenRequest | undefined, words: ApiServerWords): Statement {
+function isAdmission(gate: Gate): boolean {
+  return gate === 'mutation' || gate === 'admission';
+}
+
+function hasMetAdmission({ gate, mutations }: SeenRequest): boolean {
+  return isAdmission(gate) || mutations.length > 0;
+}
+
+/** Why no write can succeed now. */
+function outageOf(
+  servers: readonly Statement[],
+  storageFault: string | undefined,
+  words: ApiServerWords,
+): Statement | undefined {
   if (servers.every(({ health }) => health === 'broken' || health === 'working'))
     return { health: 'broken', text: words.noServer };
+  const hasStorage = storageFault === undefined && servers.some(({ health }) => health === 'good');
+  return hasStorage ? undefined : { health: 'broken', text: words.noStorage };
+}
+
+function headlineOf(
+  request: SeenRequest | undefined,
+  isOld: (request: SeenRequest) => boolean,
+  words: ApiServerWords,
+): Statement {
   if (!request) return { health: 'good', text: words.idle };
-  return { health: rowOf(request, words).end.health, text: verdictOf(request, words).replace(/\.$/, '') };
+  const text = verdictOf(request, words).replace(/\.$/, '');
+  return isOld(request)
+    ? { health: 'off', text: words.earlier(text) }
+    : { health: rowOf(request, words).end.health, text };
 }
 
 function spokenOf(request: SeenRequest, words: ApiServerWords): string {

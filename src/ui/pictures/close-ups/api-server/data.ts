@@ -36,6 +36,8 @@ export interface RequestRow {
   readonly kinds: readonly string[];
   readonly name: string;
   readonly count: number;
+  /** It has succeeded, and could not now: the API server or etcd has stopped since. */
+  readonly isOutdated: boolean;
   readonly user: string;
   /** The machine whose API server took it; empty if there is only one. */
   readonly server: string;

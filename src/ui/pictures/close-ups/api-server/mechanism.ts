@@ -1,5 +1,5 @@
 import type { Mechanism } from '../../mechanism/mechanism.ts';
-import type { Subject } from '../../subject/subject.ts';
+import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { apiServerCloseUp } from './api-server.ts';
 import { apiServerControls } from './controls.ts';
 import type { ApiServerCloseUp } from './data.ts';
@@ -15,4 +15,7 @@ export const apiServerMechanism: Mechanism<ApiServerCloseUp> = {
 
 const wordsOf = ({ language }: Subject) => apiServerWords[language];
 
-const choiceOf = ({ focus }: Subject) => ({ sinceUs: focus?.beganAtUs ?? 0 });
+const choiceOf = (subject: Subject) => ({
+  sinceUs: subject.focus?.beganAtUs ?? 0,
+  hidesAdmission: laterPartsOf(subject).includes('admission'),
+});

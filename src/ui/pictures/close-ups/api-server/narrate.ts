@@ -1,7 +1,6 @@
 /** Replays one request of a command gate by gate. The gates act within one event, so the steps are made from the request's record. */
 import {
   apiRequests,
-  GATES,
   hasFailed,
   isWrite,
   type SeenRequest,
@@ -62,7 +61,7 @@ export function narrateRequest(
         const heard = withRow(picture, { detail: words.heardBy(clients.join(', ')) });
         const move = {
           label: `rev. ${request.outcome.revision}`,
-          from: stopAt(picture, GATES.length - 1),
+          from: stopAt(picture, picture.gates.length - 1),
           to: [{ key: 'watches', name: 'watches' }],
         };
         steps.push({ picture: { ...heard, move }, sentence: words.heard });
@@ -86,8 +85,8 @@ function gateSteps(picture: ApiServerCloseUp, request: SeenRequest, words: ApiSe
   const passed = row.marks.flatMap((mark, lit): Step[] => {
     if (mark === 'skipped') return [];
     const end = { health: 'good', sign: markSigns[mark], texts: lit === userGate ? [row.user] : [] } as const;
-    const detail = lit >= GATES.indexOf('mutation') ? mutationsOf(request, words) : '';
-    const sentence = passSentence(lit, request, words);
+    const detail = row.marks.slice(0, lit + 1).includes('changed') ? mutationsOf(request, words) : '';
+    const sentence = passSentence(picture.gates[lit]?.key, request, words);
     const partial = withRow(picture, { marks: row.marks.slice(0, lit), end, detail });
     return [{ picture: { ...partial, headline, spoken: [sentence], lit, move: moveTo(picture, row, lit) }, sentence }];
   });
@@ -115,8 +114,8 @@ function withRow(picture: ApiServerCloseUp, fields: Partial<RequestRow>): ApiSer
   return { ...picture, rows: picture.rows.map((row) => (row.rank === 0 ? { ...row, ...fields } : row)) };
 }
 
-function passSentence(index: number, request: SeenRequest, words: ApiServerWords): string {
-  switch (GATES[index]) {
+function passSentence(gate: string | undefined, request: SeenRequest, words: ApiServerWords): string {
+  switch (gate) {
     case 'connection':
       return words.connected(request.host);
     case 'authentication':

@@ -12,10 +12,15 @@ import type { ApiServerWords } from './words.ts';
 
 type Refusal = Extract<SeenRequest['outcome'], { kind: 'refused' }>;
 
-export function rowOf(request: SeenRequest, words: ApiServerWords): Omit<RequestRow, 'rank' | 'server'> {
+/** @param gates  those that are drawn */
+export function rowOf(
+  request: SeenRequest,
+  words: ApiServerWords,
+  gates: readonly (typeof GATES)[number][] = GATES,
+): Omit<RequestRow, 'isOutdated' | 'rank' | 'server'> {
   const { id, count, gate, outcome, target, user } = request;
   const last = gate === 'handler' || outcome.kind === 'served' ? 'storage' : gate;
-  const marks = GATES.slice(0, GATES.indexOf(last)).map((each) => markAt(each, request));
+  const marks = gates.slice(0, gates.indexOf(last)).map((each) => markAt(each, request));
   return {
     id,
     count,

@@ -23,6 +23,8 @@ const english = {
   states: { stopped: 'stopped', frozen: 'frozen', starting: 'starting', noEtcd: 'no etcd', noMajority: 'no majority' },
   serverState: (host: string, state: string) => `API server on ${host}: ${state}`,
   noServer: 'No API server is serving',
+  noStorage: 'etcd does not answer, so nothing can be stored',
+  earlier: (verdict: string) => `Earlier: ${verdict}`,
   idle: 'Every request passes the same gates',
   whenEmpty: 'Each request of kubectl will pass these gates from left to right.',
   ends: {
@@ -39,7 +41,7 @@ const english = {
   changed: (by: string, fields: string) => `${by} set ${fields}`,
   unreachable: (name: string) => `cannot call webhook ${name}`,
   heardBy: (clients: string) => `watches told: ${clients}`,
-  connected: (host: string) => `The client reaches the API server on ${host} over TLS.`,
+  connected: (host: string) => `The client connects to the API server on ${host}, with TLS encryption.`,
   identified: {
     certificate: (user: string) => `The client’s certificate says who asks: ${user}.`,
     token: (user: string) => `The token says who asks: ${user}.`,
@@ -56,7 +58,7 @@ const english = {
   outcomes: {
     waiting: 'The request is still waiting at this gate.',
     watching: 'A watch passes the gates once, and then hears of each change.',
-    read: 'A read changes nothing, so it skips admission and validation.',
+    read: 'A read changes nothing, so it skips the checks of the object.',
     dryRun: 'A dry run passes every check, but nothing is stored.',
     unchanged: 'The object would stay the same, so nothing is written.',
     served: 'The request is allowed, and is answered or passed on.',
@@ -118,6 +120,8 @@ const spanish: ApiServerWords = {
   },
   serverState: (host, state) => `API server de ${host}: ${state}`,
   noServer: 'Ningún API server atiende',
+  noStorage: 'etcd no responde, así que no se puede guardar nada',
+  earlier: (verdict) => `Antes: ${verdict}`,
   idle: 'Toda petición pasa por las mismas puertas',
   whenEmpty: 'Cada petición de kubectl pasará por estas puertas, en orden.',
   ends: {
@@ -134,7 +138,7 @@ const spanish: ApiServerWords = {
   changed: (by, fields) => `${by} puso ${fields}`,
   unreachable: (name) => `falla la llamada al webhook ${name}`,
   heardBy: (clients) => `watches avisados: ${clients}`,
-  connected: (host) => `El cliente llega por TLS al API server de ${host}.`,
+  connected: (host) => `El cliente se conecta al API server de ${host}, con cifrado TLS.`,
   identified: {
     certificate: (user) => `El certificado del cliente dice quién pide: ${user}.`,
     token: (user) => `El token dice quién pide: ${user}.`,
@@ -151,7 +155,7 @@ const spanish: ApiServerWords = {
   outcomes: {
     waiting: 'La petición sigue esperando en esta puerta.',
     watching: 'Un watch pasa las puertas una vez y luego recibe cada cambio.',
-    read: 'Una lectura no cambia nada: se salta admisión y validación.',
+    read: 'Una lectura no cambia nada: se salta la revisión del objeto.',
     dryRun: 'Un dry run pasa todos los controles, pero no se guarda nada.',
     unchanged: 'El objeto quedaría igual, así que no se escribe nada.',
     served: 'La petición está permitida, y se responde o se reenvía.',

@@ -81,16 +81,21 @@ function closeUpOf(situation: Situation, words: ControllerWords, lit?: Part): Co
   };
 }
 
-function headlineOf({ stored, manager, halt, controller, kind, name }: Situation, words: ControllerWords): Statement {
+function headlineOf(situation: Situation, words: ControllerWords): Statement {
+  const { stored, kind, name } = situation;
   if (!stored) return { health: 'off', text: name === '' ? words.noWorkload : words.absent(kind, name) };
-  const stopped = !manager
-    ? words.down
-    : halt === 'frozen'
-      ? words.frozen
-      : halt === 'switchedOff' && words.switchedOff(controller);
-  return stopped
-    ? { health: 'broken', text: `${words.wants(name, stored.wanted, stored.found)}: ${stopped}` }
+  const obstacle = obstacleOf(situation, words);
+  return obstacle
+    ? { ...obstacle, text: `${words.wants(name, stored.wanted, stored.found)}: ${obstacle.text}` }
     : pointOf(stored, words);
+}
+
+/** What keeps the controller from correcting a difference. */
+function obstacleOf({ halt, controller, round }: Situation, words: ControllerWords): Statement | undefined {
+  if (halt === 'switchedOff') return { health: 'broken', text: words.switchedOff(controller) };
+  if (halt)
+    return { health: halt === 'standby' || halt === 'starting' ? 'working' : 'broken', text: words.halts[halt] };
+  return round?.failure && { health: 'broken', text: words.writeFails };
 }
 
 function notesOf({ stored, cached, manager, isStale }: Situation, words: ControllerWords): Statement[] {

@@ -25,8 +25,15 @@ export interface Loop {
   /** The stored pods, the missing ones, and those that have lost their owner. */
   readonly pods: Some<PodTile>;
   readonly isHalted: boolean;
+  /** The controller has sent a write in the round that is shown. */
+  readonly hasWrite: boolean;
   /** The part that acts in this step of a replay. */
   readonly lit: Part | undefined;
+}
+
+/** The API server also acts alone, when it stores a change that no controller hears of. */
+export function isWriteLit({ lit, hasWrite }: Loop): boolean {
+  return lit === 'api' && hasWrite;
 }
 
 export const stationIds = ['watch', 'cache', 'queue', 'reconcile', 'write'] as const;

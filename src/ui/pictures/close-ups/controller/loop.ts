@@ -34,6 +34,7 @@ export function loopOf(situation: Situation, words: LoopWords, lit: Part | undef
     api: round?.failure ? errorCell(round.failure) : storedCell(situation, words),
     pods: podsOf(situation, words),
     isHalted: halt !== undefined,
+    hasWrite: round !== undefined,
     lit,
   };
 }

@@ -5,7 +5,7 @@ import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/obje
 import { deletionOf as podDeletionOf, replicasOf } from '../../controls/objects.ts';
 import { copySwitchesOf } from '../../controls/switches.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
-import type { Subject } from '../../subject/subject.ts';
+import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { workloadNamed } from '../../subject/workloads.ts';
 import { correctionCloseUp, workloadCloseUp } from './controller.ts';
 import type { ControllerCloseUp } from './data.ts';
@@ -33,7 +33,9 @@ export const controllerMechanism: Mechanism<ControllerCloseUp> = {
   controlsOf(subject, { loop }) {
     const { world, language } = subject;
     const { state, id, namespace } = choiceOf(subject);
-    const switches = copySwitchesOf(state, 'kube-controller-manager', language);
+    const switches = copySwitchesOf(state, 'kube-controller-manager', language).filter(
+      ({ isOn }) => !isOn || !laterPartsOf(subject).includes('manager'),
+    );
     if (namespace) return switches;
     const { stored, strays } = situationOf(state, id ?? touchedLast(state));
     const workload = stored && workloadNamed(world, stored.id);

@@ -92,6 +92,7 @@ export function namespaceCloseUp(deletion: Deletion, all: ControllerWords, lit?:
         : apiCell(state, isTerminating ? 'warning' : 'unrevealed', storedFacts(deletion, words), words),
       pods: { items: [], more: 0 },
       isHalted: halt !== undefined,
+      hasWrite: halt === undefined,
       lit,
     },
     sum: isTerminating && !halt ? sumOf(0, found, false, all) : [],

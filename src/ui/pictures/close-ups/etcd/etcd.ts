@@ -65,6 +65,20 @@ export function pictureOfCluster(
   return { ...picture, spoken: spokenOf(picture, words) };
 }
 
+/** For a lesson that has not introduced elections yet. Terms and timers stay while a member is in trouble, because they explain it. */
+export function withoutTerms(picture: EtcdCloseUp, words: EtcdWords): EtcdCloseUp {
+  const { headline, members, entries } = picture;
+  const leader = members.find(({ isLeader }) => isLeader);
+  if (!leader || headline.health !== 'good') return picture;
+  return {
+    ...picture,
+    title: 'etcd',
+    headline: { ...headline, text: words.leadsAll(leader.name, members.length) },
+    members: members.map((member) => ({ ...member, term: '', vote: '', timer: undefined })),
+    entries: entries.map((entry) => ({ ...entry, term: '' })),
+  };
+}
+
 export function pictureWithoutData(host: string, words: EtcdWords): EtcdCloseUp {
   return {
     of: 'etcd',

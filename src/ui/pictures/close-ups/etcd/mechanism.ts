@@ -4,10 +4,10 @@ import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { PictureControl } from '../../controls/control.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
 import { hostsOf } from '../../subject/hosts.ts';
-import type { Subject } from '../../subject/subject.ts';
+import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { etcdControls } from './controls.ts';
 import type { EtcdCloseUp } from './data.ts';
-import { pictureOfCluster, pictureWithoutData, type Step } from './etcd.ts';
+import { pictureOfCluster, pictureWithoutData, type Step, withoutTerms } from './etcd.ts';
 import { createNarrator, type Viewer } from './narrator.ts';
 import { aboutRevisions } from './revisions.ts';
 import { etcdWords } from './words.ts';
@@ -40,7 +40,8 @@ export function controlsOfEtcd(subject: Subject): PictureControl[] {
 
 const lastControlPlane = memoizeLast<string[]>();
 
-function viewerOf({ world, language, entries, focus }: Subject): Viewer {
+function viewerOf(subject: Subject): Viewer {
+  const { world, language, entries, focus } = subject;
   const { state } = world.kernel;
   const words = etcdWords[language];
   const named = entries.flatMap((entry) => /^machine\/(.+)/.exec(entry)?.[1] ?? []);
@@ -50,7 +51,10 @@ function viewerOf({ world, language, entries, focus }: Subject): Viewer {
     state,
     words,
     read: () => etcdClusterOf(state, hosts),
-    draw: (cluster: EtcdCluster | undefined, step?: Step) =>
-      cluster ? pictureOfCluster(cluster, writes(), words, step) : pictureWithoutData(hosts[0] ?? '', words),
+    draw: (cluster: EtcdCluster | undefined, step?: Step) => {
+      if (!cluster) return pictureWithoutData(hosts[0] ?? '', words);
+      const picture = pictureOfCluster(cluster, writes(), words, step);
+      return laterPartsOf(subject).includes('terms') ? withoutTerms(picture, words) : picture;
+    },
   };
 }

@@ -27,7 +27,8 @@ const english = {
   members: (all: number, needed: number) =>
     `The member list has ${counted(all, 'voter')} now, so a majority is ${needed}.`,
   leaderSilent: (name: string) => `The heartbeats of ${name} stop. Each follower waits a random time.`,
-  timesOut: (name: string, us: number) => `After ${seconds(us)} of silence, ${name} asks: would you vote for me?`,
+  timesOut: (name: string, us: number) =>
+    `After ${seconds(us)}, ${name} asks as a pre-candidate: would you vote for me?`,
   asks: (name: string) => `${name} knows no leader, and asks: would you vote for me?`,
   asksInVain: (name: string) => `${name} asks who would vote for it, but reaches no majority.`,
   refusesVote: (name: string, other: string) => `${name} says no: it has entries that ${other} lacks.`,
@@ -88,7 +89,7 @@ const spanish: typeof english = {
   neverArrives: 'La escritura no llega a un miembro activo: ningún log la tiene.',
   members: (all, needed) => `La lista tiene ahora ${counted(all, 'votante')}, así que la mayoría es ${needed}.`,
   leaderSilent: (name) => `Cesan los latidos de ${name}. Cada seguidor espera un plazo al azar.`,
-  timesOut: (name, us) => `Tras ${seconds(us, ',')} de silencio, ${name} pregunta: ¿votarías por mí?`,
+  timesOut: (name, us) => `Tras ${seconds(us, ',')}, ${name} pregunta como precandidato: ¿votarías por mí?`,
   asks: (name) => `${name} no conoce a ningún líder y pregunta: ¿votarías por mí?`,
   asksInVain: (name) => `${name} pregunta quién le daría su voto, pero no alcanza una mayoría.`,
   refusesVote: (name, other) => `${name} dice que no: tiene entradas que le faltan a ${other}.`,

@@ -8,6 +8,7 @@ const english = {
   noData: (host: string) => `etcd has no data on ${host}`,
   leads: (name: string, term: number, able: number, all: number) =>
     all === 1 ? `${name} leads alone in term ${term}` : `${name} leads in term ${term}, with ${able} of ${all} members`,
+  leadsAll: (name: string, all: number) => `${name} leads, with ${all} of ${counted(all, 'member')}`,
   leadsAlone: (name: string, able: number, all: number) =>
     `${name} still leads, but reaches only ${able} of ${all} members`,
   noLeader: (able: number, all: number) => `No leader: ${able} of ${counted(all, 'member')} can vote`,
@@ -139,6 +140,7 @@ const spanish: EtcdWords = {
     all === 1
       ? `${name} lidera en solitario el mandato ${term}`
       : `${name} lidera el mandato ${term}, con ${able} de ${all} miembros`,
+  leadsAll: (name, all) => `${name} lidera, con ${all} de ${counted(all, 'miembro')}`,
   leadsAlone: (name, able, all) => `${name} aún lidera, pero solo alcanza a ${able} de ${all} miembros`,
   noLeader: (able, all) => `Sin líder: ${able} de ${counted(all, 'miembro')} ${plural(able, 'puede', 'pueden')} votar`,
   campaigns: (name, votes, needed) => `Elección: ${name} tiene ${counted(votes, 'voto')} y necesita ${needed}`,

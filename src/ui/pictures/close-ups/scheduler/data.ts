@@ -18,7 +18,9 @@ export interface SchedulerCloseUp extends Frame {
   readonly plugins: readonly { readonly name: string; readonly about: string; readonly differs: boolean }[];
   /** All pods without a node, the pod in focus first. */
   readonly queue: Some<PodBlock>;
-  readonly labels: Readonly<Record<'legend' | 'queue' | 'points' | 'various', string>>;
+  /** One CPU, one Gi or one pod, in the units of a `Load`. */
+  readonly unit: number;
+  readonly labels: Readonly<Record<'legend' | 'queue' | 'points' | 'same' | 'earlier' | 'various' | 'wants', string>>;
   /** The part that acts in a step of a replay. The parts after it are not drawn yet. */
   readonly step?: Step;
 }
@@ -57,8 +59,10 @@ export interface Verdict {
 
 export interface NodeFacts extends NodeNow {
   readonly name: string;
-  /** `1.5 CPU free`: what the filter saw, if it found too little. Otherwise empty. */
+  /** `1.5 CPU free`, `kept for urgent`: what the filter saw, if it found too little room. Otherwise empty. */
   readonly free: string;
+  /** The node has changed since its verdict, which the scheduler might not repeat. */
+  readonly hasChanged: boolean;
   /** In the order of `plugins`. */
   readonly scores: readonly number[];
   /** Undefined unless several nodes fit. */

@@ -7,8 +7,10 @@ import { some } from '../pieces.ts';
 import type { NodeFacts, NodeGroup, Verdict } from './data.ts';
 import { amountOf } from './loads.ts';
 import { nodeNow } from './nodes.ts';
+import { shortName } from './pods.ts';
 import { byNumber } from './rows.ts';
 import { columnsOf } from './scores.ts';
+import { hasChanged, nomineesOf } from './since-decision.ts';
 import type { Situation } from './situation.ts';
 import type { SchedulerWords } from './words.ts';
 
@@ -37,12 +39,15 @@ export function groupsOf(
     const at = places.get(name);
     const here = pods.filter((each) => each.spec.nodeName === name && !isOver(each));
     const machine = { node: nodes.get(name), isOff: hosts.get(name)?.powered === false, pods: here };
+    const nominees = nomineesOf(name, pods, situation);
     const free = Math.max(0, (loads?.allocatable[at ?? -1] ?? 0) - (loads?.requested[at ?? -1] ?? 0));
+    const [nominee] = nominees;
     const lacksRoom = loads && lackingResources(rejected?.get(name)?.reasons ?? []).includes(loads.resource);
     return {
       name,
       ...nodeNow(machine, situation, words),
-      free: lacksRoom ? words.free(amountOf(loads.resource, free)) : '',
+      free: !lacksRoom ? '' : nominee ? words.keptFor(shortName(nominee)) : words.free(amountOf(loads.resource, free)),
+      hasChanged: at !== undefined && hasChanged(name, at, { ...machine, pods: [...here, ...nominees] }, situation),
       scores: columns.flatMap(({ points }) => points[at ?? -1] ?? []),
       total: scores?.totals[at ?? -1],
     };

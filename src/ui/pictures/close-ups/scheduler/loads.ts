@@ -36,7 +36,11 @@ export function unitOf(resource: string): string {
   return resource === 'cpu' ? 'CPU' : isInBytes(resource) ? 'Gi' : resource.replace(/.*\//, '');
 }
 
+export function oneUnitOf(resource: string): number {
+  return resource === 'cpu' ? 1_000 : isInBytes(resource) ? 2 ** 30 : 1;
+}
+
 export function rounded(resource: string, value: number): number {
-  if (!isInBytes(resource)) return resource === 'cpu' ? value / 1_000 : value;
-  return Number((value / 2 ** 30).toFixed(2)) || Number((value / 2 ** 30).toPrecision(1));
+  const units = value / oneUnitOf(resource);
+  return isInBytes(resource) ? Number(units.toFixed(2)) || Number(units.toPrecision(1)) : units;
 }

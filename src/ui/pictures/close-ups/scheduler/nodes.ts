@@ -66,6 +66,9 @@ function markOf({ node, isOff }: Machine, { nodeMarks }: SchedulerWords): Statem
   if (!node) return { health: 'broken', text: nodeMarks.deleted };
   if (!isTrue(node, 'Ready')) return { health: 'broken', text: 'NotReady' };
   if (node.spec?.unschedulable) return { health: 'off', text: nodeMarks.cordoned };
-  const isTainted = node.spec?.taints?.some(({ effect }) => effect !== 'PreferNoSchedule');
-  return isTainted ? { health: 'off', text: 'taint' } : undefined;
+  return isTainted(node) ? { health: 'off', text: 'taint' } : undefined;
+}
+
+export function isTainted({ spec }: Node): boolean {
+  return spec?.taints?.some(({ effect }) => effect !== 'PreferNoSchedule') === true;
 }

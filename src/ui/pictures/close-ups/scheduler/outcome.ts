@@ -50,13 +50,12 @@ function summaryOf(situation: Situation, nodes: number, words: SchedulerWords): 
   const { phase, pod, node } = situation;
   if (!pod) return words.idle;
   const name = shortName(pod);
-  const victory = victoryOf(situation);
   if (phase === 'gated') return words.gated(name);
   if (phase === 'foreign') return words.foreign(name);
   if (phase === 'unschedulable') return words.fitsNowhere(name, nodes);
   if (phase === 'preempting' || phase === 'volumes' || phase === 'bindingFailed') return words[phase](name, node);
-  if (!victory) return node ? words.placed(name, node) : words.undecided(name);
-  return 'total' in victory ? words.wins[victory.by](node, victory.total) : words.wins[victory.by](node);
+  if (phase === 'chosen') return words.chosen(name, node);
+  return node ? words.placed(name, node) : words.undecided(name);
 }
 
 function explanationOf({ phase, pod, decision }: Situation, words: SchedulerWords): string {

@@ -7,6 +7,8 @@ export interface NodeRow {
   /** Undefined if the row stands for several nodes. */
   readonly node: NodeFacts | undefined;
   readonly verdict: Verdict | undefined;
+  /** One of its nodes has changed since the verdict. */
+  readonly isOutdated: boolean;
   /** Of several nodes, the highest. */
   readonly total: number | undefined;
   readonly choice: Choice | undefined;
@@ -80,11 +82,14 @@ function rowOf({ nodes, verdict }: NodeGroup, choice: Choice | undefined, { step
   const shown = verdict && verdict.order <= reached ? verdict : undefined;
   const amount = pod?.isBound === false ? pod.request : 0;
   const fits = node !== undefined && node.load.requested + amount <= node.load.allocatable;
-  const isTried = amount > 0 && shown && (fits ? shown.fits : node?.free);
+  // A replay's step shows the moment of the decision.
+  const isOutdated = !step && nodes.items.some(({ hasChanged }) => hasChanged);
+  const isTried = amount > 0 && shown && !isOutdated && (fits ? shown.fits : node?.free);
   return {
     names: { items: nodes.items.map(({ name }) => name).sort(byNumber), more: nodes.more },
     node,
     verdict: shown,
+    isOutdated,
     total: reached === Infinity ? first?.total : undefined,
     choice: !step || step.at === 'choice' ? choice : undefined,
     lit: step && acts[step.at] ? step.at : undefined,
@@ -92,13 +97,30 @@ function rowOf({ nodes, verdict }: NodeGroup, choice: Choice | undefined, { step
   };
 }
 
-/** The plugins whose points differ between the nodes, the deciding one first. `at` is their place in a node's `scores`. */
-export function decidersOf({ plugins }: SchedulerCloseUp, rows: readonly NodeRow[]) {
+/** A line of the nodes' sums of points. */
+export interface Summand {
+  /** The plugin; empty for all those that gave each node the same. */
+  readonly name: string;
+  readonly about: string;
+  /** By the name of the node. */
+  readonly points: ReadonlyMap<string, number>;
+  /** Undefined if all nodes have the same. */
+  readonly best: number | undefined;
+}
+
+/** The plugins whose points differ between the nodes, the deciding one first, and then all others in one line. They add up to the totals. */
+export function summandsOf({ plugins, labels }: SchedulerCloseUp, rows: readonly NodeRow[]): Summand[] {
   const scored = rows.flatMap(({ node, total }) => (node && total !== undefined ? node : []));
-  return (scored.length > 0 ? plugins : [])
-    .map((plugin, at) => ({ ...plugin, at, best: Math.max(...scored.map(({ scores }) => scores[at] ?? 0)) }))
-    .filter(({ differs }) => differs)
-    .reverse();
+  if (scored.length === 0) return [];
+  const pointsOf = (places: readonly number[]) =>
+    new Map(scored.map(({ name, scores }) => [name, places.reduce((sum, at) => sum + (scores[at] ?? 0), 0)]));
+  const deciders = plugins.flatMap(({ name, about, differs }, at) => {
+    const points = pointsOf([at]);
+    return differs ? { name, about, points, best: Math.max(...points.values()) } : [];
+  });
+  const same = plugins.flatMap(({ differs }, at) => (differs ? [] : at));
+  const rest = { name: '', about: labels.same, points: pointsOf(same), best: undefined };
+  return [...deciders.reverse(), ...(same.length > 0 ? [rest] : [])];
 }
 
 /** The size of the largest node, which gives all blocks their scale. */

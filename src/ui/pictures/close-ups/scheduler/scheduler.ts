@@ -7,10 +7,11 @@ import type { Node, Pod } from '../../../../sim/k8s/api/types.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { storedPods } from '../../subject/pods.ts';
+import type { Statement } from '../frame.ts';
 import { actingCopy, podLink, some, standbyNotes, tileOf } from '../pieces.ts';
 import type { SchedulerCloseUp } from './data.ts';
 import { groupsOf } from './groups.ts';
-import { amountOf, shareOf, unitOf } from './loads.ts';
+import { amountOf, oneUnitOf, shareOf, unitOf } from './loads.ts';
 import { blockOf } from './nodes.ts';
 import { outcomeOf } from './outcome.ts';
 import { isWaiting, podInFocus, shortName } from './pods.ts';
@@ -34,11 +35,20 @@ export function schedulerCloseUp(
   const situation = situationOf(state, schedulersIn(state), pod ?? podInFocus(state, among));
   const picture = pictureOf(state, situation, schedulerWords[language]);
   if (pod) return { ...picture, links: [] };
-  if (host === undefined) return picture;
+  const headline = deadNodeIn(picture, schedulerWords[language]) ?? picture.headline;
+  if (host === undefined) return { ...picture, headline };
   return {
     ...picture,
+    headline,
     notes: [...standbyNotes(state, host, actingCopy(state, 'kube-scheduler'), language), ...picture.notes],
   };
+}
+
+/** While the scheduler has nothing to do, a dead node matters more than the last pod's place. */
+function deadNodeIn({ groups, headline }: SchedulerCloseUp, words: SchedulerWords): Statement | undefined {
+  const dead = groups.flatMap(({ nodes }) => nodes.items).find(({ mark }) => mark?.health === 'broken');
+  if (!dead?.mark || headline.health !== 'good') return undefined;
+  return { health: 'broken', text: words.deadNode(dead.name, dead.mark.text) };
 }
 
 /** @param untold  pods whose binding a replay has not reached, so they are drawn as waiting */
@@ -86,6 +96,7 @@ export function pictureOf(
         differs,
       })),
       queue: { ...queue, items: queue.items.map((each) => blockOf(each, situation)) },
+      unit: oneUnitOf(resource),
       labels: { ...words.labels, legend: words.legend(unitOf(resource)) },
     };
     return withSpoken(picture, words);
@@ -101,12 +112,13 @@ export function withSpoken(picture: SchedulerCloseUp, words: SchedulerWords): Sc
       return facts.length > 0 ? `${listOf(row.names)}: ${facts.join(', ')}` : [];
     });
   const present = listed(({ node }) => [node?.mark?.text, node && words.spoken.load(node.load.text)]);
-  const decision = listed(({ node, verdict, total, choice }) => [
+  const decision = listed(({ node, verdict, total, choice, isOutdated }) => [
     verdict && (verdict.fits ? words.spoken.fits : words.spoken.refused(verdict.why[0] ?? '')),
     verdict && node?.free,
     node && total !== undefined && words.spoken.points(total),
     choice?.text,
     choice?.because,
+    isOutdated && words.spoken.outdated,
   ]);
   const waiting = sizeOf(picture.queue);
   const sentences = [

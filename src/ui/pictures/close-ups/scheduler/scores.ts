@@ -4,11 +4,11 @@ import type { Situation } from './situation.ts';
 import type { SchedulerWords } from './words.ts';
 
 export type Victory =
-  | { readonly by: 'only' | 'nomination' }
-  | { readonly by: 'chance'; readonly total: number }
+  | { readonly by: 'only' | 'nomination' | 'chance' }
   | {
       readonly by: 'points';
-      readonly total: number;
+      /** How far the winner's total is ahead. */
+      readonly margin: number;
       readonly plugin: string;
       readonly lead: number;
       readonly second: string;
@@ -34,10 +34,10 @@ export function victoryOf({ decision, isNominee }: Situation): Victory | undefin
   if (!decision?.node) return undefined;
   if (!decision.scores) return { by: isNominee ? 'nomination' : 'only' };
   const [first, second] = bestTwo(decision);
-  const total = decision.scores.totals[first] ?? 0;
+  const margin = (decision.scores.totals[first] ?? 0) - (decision.scores.totals[second] ?? 0);
   const column = columnsOf(decision).at(-1);
-  if (!column || total === decision.scores.totals[second]) return { by: 'chance', total };
-  return { by: 'points', total, plugin: column.plugin, lead: column.lead, second: decision.feasible[second] ?? '' };
+  if (!column || margin === 0) return { by: 'chance' };
+  return { by: 'points', margin, plugin: column.plugin, lead: column.lead, second: decision.feasible[second] ?? '' };
 }
 
 /** What a plugin rewards. For NodeResourcesFit, its configuration decides that. */

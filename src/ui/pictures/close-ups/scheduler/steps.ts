@@ -38,10 +38,10 @@ export function decisionSteps(picture: SchedulerCloseUp, situation: Situation, w
   }
   const victory = victoryOf(situation);
   if (!victory) return stills;
-  if ('total' in victory) stills.push(still({ at: 'score' }, steps.score(decision?.feasible.length ?? 0)));
+  if (decision?.scores) stills.push(still({ at: 'score' }, steps.score(decision.feasible.length)));
   const why =
     victory.by === 'points'
-      ? steps.points(node, victory.plugin, meritOf(victory.plugin, situation, words))
+      ? steps.points(node, victory.margin, victory.plugin, meritOf(victory.plugin, situation, words))
       : steps[victory.by](node);
   return [...stills, still({ at: 'choice' }, why)];
 }

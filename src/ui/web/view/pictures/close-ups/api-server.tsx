@@ -16,7 +16,7 @@ export function ApiServer(closeUp: ApiServerCloseUp) {
   const [newest, ...earlier] = rows.toReversed();
   const isDown = servers.every(({ health }) => health === 'broken');
   return (
-    <div className="cu-gates">
+    <div className="cu-gates" data-gates={gates.length}>
       <Programs {...closeUp} />
       <div className={isDown ? 'cu-gates-road cu-gates-down' : 'cu-gates-road'}>
         <i data-place="client" />
@@ -25,13 +25,13 @@ export function ApiServer(closeUp: ApiServerCloseUp) {
             key={gate.key}
             gate={gate}
             index={index}
-            row={newest}
+            row={newest?.isOutdated ? undefined : newest}
             isLit={index === lit}
             fault={index === gates.length - 1 ? storageFault : undefined}
           />
         ))}
       </div>
-      <div className={`cu-gates-newest ${newest?.end.health ?? 'off'}`}>
+      <div className={`cu-gates-newest ${newest?.end.health ?? 'off'}`} data-outdated={newest?.isOutdated || undefined}>
         <i data-place="watches" />
         {newest ? (
           <>
@@ -155,6 +155,7 @@ function Row({ row, gatesLeft }: { readonly row: RequestRow; readonly gatesLeft:
   return (
     <div
       data-gates-left={gatesLeft}
+      data-outdated={row.isOutdated || undefined}
       className={`cu-gates-row ${end.health}`}
       style={variables({ '--span': gatesLeft })}
     >

@@ -2,26 +2,25 @@
 import type { ReactNode } from 'react';
 import type { Load, PodBlock, SchedulerCloseUp } from '../../../../pictures/close-ups/scheduler/data.ts';
 import {
-  decidersOf,
   listOf,
   mostColumns,
   type NodeRow,
   rowsOf,
+  type Summand,
   scaleOf,
   sizeOf,
+  summandsOf,
 } from '../../../../pictures/close-ups/scheduler/rows.ts';
 import { glyphs } from '../../../../words/health.ts';
 import { ControlsAt, ControlView, useControls } from '../picture-controls.tsx';
 import { More, Opener, variables } from './shapes.tsx';
 
-type Deciders = ReturnType<typeof decidersOf>;
-
-const mostDeciders = 3;
+const mostSummands = 3;
 
 export function Scheduler(scheduler: SchedulerCloseUp) {
   const { pod, explanation, labels, move } = scheduler;
   const rows = rowsOf(scheduler, mostColumns);
-  const deciders = decidersOf(scheduler, rows).slice(0, mostDeciders);
+  const summands = summandsOf(scheduler, rows).slice(0, mostSummands);
   return (
     <div
       className="cu-scheduler"
@@ -43,14 +42,14 @@ export function Scheduler(scheduler: SchedulerCloseUp) {
           <>
             <p className="cu-scorers">
               <span>{rows.some(({ total }) => total !== undefined) && labels.points}</span>
-              {deciders.map(({ name, about }) => (
+              {summands.map(({ name, about }) => (
                 <small key={name} title={name}>
                   {about}
                 </small>
               ))}
             </p>
             {rows.map((row) => (
-              <Judgement key={row.names.items[0]} row={row} deciders={deciders} />
+              <Judgement key={row.names.items[0]} row={row} summands={summands} earlier={labels.earlier} />
             ))}
           </>
         )}
@@ -59,15 +58,19 @@ export function Scheduler(scheduler: SchedulerCloseUp) {
   );
 }
 
-function Header({ trouble }: SchedulerCloseUp) {
+function Header({ trouble, labels }: SchedulerCloseUp) {
   const controls = useControls();
   const replicas = controls.find(({ kind }) => kind === 'replicas');
   return (
     <div className="cu-deciding">
       <div data-place="api">
         <span>
-          {replicas ? <small>API server</small> : <b>API server</b>}
-          {replicas && <b>{replicas.name}</b>}
+          <b>API server</b>
+          {replicas && (
+            <small>
+              {replicas.name} {labels.wants}
+            </small>
+          )}
         </span>
         {replicas && <ControlView control={replicas} />}
       </div>
@@ -197,35 +200,42 @@ function Status({ pod, status, age }: SchedulerCloseUp) {
   );
 }
 
-function Judgement({ row, deciders }: { readonly row: NodeRow; readonly deciders: Deciders }) {
-  const { verdict, total, node, choice, lit } = row;
+function Judgement(props: { readonly row: NodeRow; readonly summands: readonly Summand[]; readonly earlier: string }) {
+  const { row, summands, earlier } = props;
+  const { verdict, total, node, choice, lit, isOutdated } = row;
+  const prefix = isOutdated && verdict && `${earlier}: `;
+  const longest = Math.max(1, ...summands.map(({ best = 0 }) => best));
   return (
-    <div className={choice ? `cu-judgement cu-chosen ${choice.health}` : 'cu-judgement'} data-lit={lit}>
+    <div
+      className={choice ? `cu-judgement cu-chosen ${choice.health}` : 'cu-judgement'}
+      data-lit={lit}
+      data-outdated={isOutdated || undefined}
+    >
       {verdict?.fits === false ? (
         <>
           <b className="cu-toned broken" title={[verdict.plugin, ...verdict.reasons].join(' · ')}>
-            ✗ {verdict.why.at(node?.free ? -1 : 0)}
+            {prefix}✗ {verdict.why.at(node?.free ? -1 : 0)}
           </b>
           <small>{choice ? choice.because || choice.text : node?.free}</small>
         </>
       ) : (
         <b className={choice ? 'cu-toned' : undefined} title={choice?.because}>
+          {prefix}
           {verdict && '✓'} {total !== undefined && (node ? total : `≤ ${total}`)} {choice && '▴ '}
           <span>{choice?.text}</span>
         </b>
       )}
-      {total !== undefined &&
-        deciders.map(({ name, at, best }) => {
-          const points = node?.scores[at];
-          return (
-            points !== undefined && (
-              <span key={name} className={points === best ? 'cu-points cu-best' : 'cu-points'}>
-                <i style={variables({ '--share': points / Math.max(1, ...deciders.map((each) => each.best)) })} />
-                {points}
-              </span>
-            )
-          );
-        })}
+      {summands.map(({ name, points, best }) => {
+        const own = node && points.get(node.name);
+        return (
+          own !== undefined && (
+            <span key={name} className={own === best ? 'cu-points cu-best' : 'cu-points'}>
+              {best === undefined ? '+' : <i style={variables({ '--share': own / longest })} />}
+              {own}
+            </span>
+          )
+        );
+      })}
     </div>
   );
 }
