@@ -40,7 +40,9 @@ premises:
   no-role:
     exists: serviceaccount/robot
     and: [{ canI: { as: "system:serviceaccount:default:robot", verb: create, resource: deployments.apps, namespace: default, allowed: false } }]
-  unsent: { like: { target: deployment/web, has: { spec: { replicas: 4, template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } } }
+  unsent:
+    like: { target: deployment/web, has: { spec: { replicas: 4, template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
+    and: [{ file: { host: laptop, path: /root/copy.yaml, has: "resourceVersion:" } }]
   configured:
     like:
       target: validatingwebhookconfiguration/guard
@@ -58,8 +60,11 @@ steps:
     premise: [serving, website, unsent]
     goals: [both]
     solution: ["kubectl set image deployment web nginx=nginx:1.29"]
-    decoys: [["kubectl apply -f copy.yaml"], ["grep -v ' resourceVersion:' copy.yaml | kubectl replace -f -"]]
-  - { id: webhook, premise: [serving, configured, guarding], slowly: true }
+    decoys:
+      - ["kubectl apply -f copy.yaml"]
+      - ["grep -v ' resourceVersion:' copy.yaml | kubectl replace -f -"]
+      - ["kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: hers, image: nginx:1.29, command: [sleep, infinity]}]}}}'"]
+  - { id: webhook, introduces: [admission], premise: [serving, configured, guarding], slowly: true }
   - { id: no-answer, premise: [serving, configured], ask: { options: [unchecked, pending, refused], answer: refused, observeAt: harmless, shownBy: ["failed calling webhook"] } }
   - { id: harmless, picture: [close-up/api-server, deployment/guard/guard], premise: [serving, website, configured, no-tea] }
   - id: lab
@@ -72,15 +77,34 @@ steps:
     decoys:
       - ["kubectl delete -f webhook.yaml", "kubectl scale deployment guard -n guard --replicas=1", "kubectl run webhook-disallow --image=nginx -n lab"]
       - ["sed 's/: Fail/: Ignore/' webhook.yaml | kubectl apply -f -", "kubectl run webhook-disallow --image=nginx -n lab"]
+      - ["kubectl delete -f webhook.yaml", "kubectl run webhook-disallow --image=nginx -n lab", "kubectl scale deployment guard -n guard --replicas=1", "kubectl apply -f webhook.yaml"]
+      - ["sed 's/: Fail/: Ignore/' webhook.yaml | kubectl apply -f -", "kubectl run webhook-disallow --image=nginx -n lab", "kubectl scale deployment guard -n guard --replicas=1"]
   - { id: debrief }
 goals:
   scaled: { object: { target: deployment/web, path: spec.replicas, equals: "4" }, stableFor: 0s }
-  both: { like: { target: deployment/web, ready: true, has: { spec: { replicas: 4, template: { spec: { containers: [{ image: "nginx:1.29" }] } } } } }, stableFor: 0s }
+  both: { like: { target: deployment/web, ready: true, has: { spec: { replicas: 4, template: { spec: { containers: { $only: [{ image: "nginx:1.29" }] } } } } } }, stableFor: 0s }
   guarding: { podsReady: { namespace: guard, selector: app=guard, count: 1, of: deployment/guard/guard }, stableFor: 0s }
   exempt:
     exists: pod/lab/webhook-disallow
-    and: [{ succeeds: "kubectl run webhook-disallow -n default --image=nginx --dry-run=server 2>&1 | grep -q 'denied the request'" }]
+    and:
+      # Only etcd knows that the name is taken, so this error shows that admission has let the pod pass.
+      - succeeds: |
+          try() { kubectl run webhook-disallow -n $1 --image=nginx --dry-run=server 2>&1; }
+          try lab | grep -q 'already exists' || found 'The API server still asks guard about the pods of lab.' 'El API server aún consulta a guard por los pods de lab.'
+          try default | grep -q 'denied the request' || found 'guard does not refuse the pod in default.' 'guard no rechaza el pod en default.'
     stableFor: 0s
+solutions:
+  - - "kubectl scale deployment guard -n guard --replicas=1"
+    - "kubectl label namespace lab guard=off"
+    - "sed -i '/NotIn/a\\      - { key: guard, operator: DoesNotExist }' webhook.yaml; kubectl apply -f webhook.yaml"
+    - "kubectl run webhook-disallow --image=nginx -n lab"
+weak:
+  - say: locked-out
+    when: [{ succeeds: "kubectl run webhook-disallow -n guard --image=nginx --dry-run=server 2>&1 | grep -q 'denied the request'" }]
+    run:
+      - "kubectl scale deployment guard -n guard --replicas=1; kubectl rollout status deployment guard -n guard"
+      - "sed -i 's/\\[guard]/[lab]/' webhook.yaml; kubectl apply -f webhook.yaml"
+      - "kubectl run webhook-disallow --image=nginx -n lab"
 shortCuts: { recreate: remark, impostor: right, withoutFile: right }
 hints:
   - { say: scale, goals: [scaled] }

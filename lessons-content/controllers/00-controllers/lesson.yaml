@@ -31,13 +31,14 @@ premises:
   serving: { process: { process: cp-1/kube-apiserver }, and: [{ etcdHealthy: 1 }] }
   working: { process: { process: cp-1/kube-controller-manager }, and: [{ process: { process: cp-1/kube-scheduler } }] }
   three: { object: { target: deployment/web, path: spec.replicas, equals: "3" } }
+  five-asked: { object: { target: deployment/web, path: spec.replicas, equals: "5" } }
   no-quota: { objects: { kind: resourcequotas, count: 0 } }
   static: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml }, and: [{ process: { process: cp-1/kubelet } }] }
   parked: { file: { host: cp-1, path: /root/kube-controller-manager.yaml }, and: [{ process: { process: cp-1/kubelet } }] }
   unchanged: { exists: deployment/web, and: [{ objects: { kind: pods, selector: app=web, count: 4 } }] }
   room: { exists: deployment/web, and: [{ exists: pod/visitor }], not: [{ podsReady: { selector: app=web, count: 7 } }] }
   full:
-    object: { target: resourcequota/small, path: spec.hard.pods, equals: "7" }
+    objects: { kind: resourcequotas, where: { spec: { hard: { pods: 7 } } }, count: 1 }
     and: [{ objects: { kind: pods, selector: app=web, count: 6 } }, { exists: pod/visitor }]
 steps:
   - { id: loop, premise: [serving, working, three], slowly: true }
@@ -46,19 +47,21 @@ steps:
     slowly: true
     goals: [four]
     solution: ["kubectl scale deployment web --replicas=4"]
-    decoys: [["kubectl scale replicaset -l app=web --replicas=4"]]
+    decoys: [["kubectl scale replicaset -l app=web --replicas=4"], ["kubectl scale deployment web --replicas=5"]]
   - id: stop
-    premise: static
+    introduces: [manager]
+    premise: [serving, static]
     goals: [stopped]
     solution: ["ssh cp-1 mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root"]
   - id: thrice
     premise: [serving, stopped, unchanged]
     goals: [asked]
     solution: ["for n in 9 1 5; do kubectl scale deployment web --replicas=$n; done"]
+    decoys: [["kubectl scale deployment web --replicas=5"]]
     shortCuts: { untilRestart: right }
-  - { id: missed, premise: [stopped, asked, unchanged], ask: { options: [replay, last, nothing], answer: last, observeAt: back } }
+  - { id: missed, premise: [stopped, five-asked, unchanged], ask: { options: [replay, last, nothing], answer: last, observeAt: back } }
   - id: back
-    premise: [serving, stopped, asked, unchanged, parked]
+    premise: [serving, stopped, five-asked, unchanged, parked]
     slowly: true
     goals: [five]
     solution: ["ssh cp-1 mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests"]
@@ -69,7 +72,8 @@ steps:
     slowly: true
     goals: [failing]
     solution: ["kubectl create quota small --hard=pods=7", "kubectl scale deployment web --replicas=8"]
-    shortCuts: { untilRestart: right }
+    # The quota refuses any number above it alike.
+    shortCuts: { untilRestart: right, absurdValue: right }
   - id: rest
     premise: [serving, working, failing, full]
     slowly: true
@@ -79,25 +83,44 @@ steps:
       - ["kubectl scale replicaset -l app=web --replicas=6"]
       - ["kubectl scale deployment web --replicas=7"]
       - ["kubectl delete quota small"]
+      - ["kubectl scale deployment web --replicas=5", "sleep 10", "kubectl scale deployment web --replicas=6"]
+      - ["kubectl delete pod visitor", "kubectl scale deployment web --replicas=7"]
+      - ["kubectl delete quota small", "kubectl rollout restart deployment web", "kubectl rollout status deployment web", "kubectl scale deployment web --replicas=6", "kubectl create quota small --hard=pods=7"]
     shortCuts: { untilRestart: right }
   - { id: debrief }
 goals:
-  four: { podsReady: { selector: app=web, count: 4, of: deployment/web }, stableFor: 1s }
-  stopped: { containers: { pods: kube-system/kube-controller-manager-, count: 0 }, stableFor: 2s }
-  asked: { object: { target: deployment/web, path: spec.replicas, equals: "5" }, stableFor: 0s }
+  four: { like: { target: deployment/web, ready: true, has: { spec: { replicas: 4 } } }, stableFor: 1s }
+  stopped:
+    containers: { pods: kube-system/kube-controller-manager-, count: 0 }
+    # The kubelet deletes the pod only when the file is gone.
+    and: [{ objects: { kind: pods, namespace: kube-system, selector: component=kube-controller-manager, count: 0 } }]
+    stableFor: 2s
+  asked:
+    object: { target: deployment/web, path: spec.replicas, equals: "5" }
+    and:
+      - succeeds: |
+          missed=$(( $(kubectl get deployment web -o jsonpath='{.metadata.generation} - {.status.observedGeneration}') ))
+          [ $missed -ge 3 ] || found "The controllers have missed $missed of 3 changes." "Los controladores se perdieron $missed de 3 cambios."
+    stableFor: 0s
   five:
     process: { process: cp-1/kube-controller-manager }
-    and: [{ podsReady: { selector: app=web, count: 5, of: deployment/web } }]
+    and: [{ like: { target: deployment/web, ready: true } }]
     stableFor: 1s
   failing:
-    exists: resourcequota/small
+    objects: { kind: resourcequotas, where: { spec: { hard: { pods: 7 } } }, count: 1 }
     and: [{ object: { target: deployment/web, path: "status.conditions[type=ReplicaFailure].status", equals: "True" } }]
     stableFor: 1s
   rests:
     like: { target: deployment/web, ready: true }
     and:
       - { podsReady: { selector: app=web, count: 6, of: deployment/web } }
-      - { object: { target: resourcequota/small, path: spec.hard.pods, equals: "7" } }
+      - { objects: { kind: resourcequotas, where: { spec: { hard: { pods: 7 } } }, count: 1 } }
+      - { exists: pod/visitor }
+      # The quota was full at its first refusal, so a younger pod has taken the place of one that was lost.
+      - succeeds: |
+          full=$(kubectl get events -o jsonpath='{range .items[*]}{.firstTimestamp} {.message}{"\n"}{end}' | grep 'limited: pods=7' | cut -d' ' -f1 | sort | head -1)
+          born=$(kubectl get pods -l app=web -o jsonpath='{range .items[*]}{.metadata.creationTimestamp}{"\n"}{end}' | sort | tail -1)
+          [[ -z $full || ! $born > $full ]] || found 'A running pod was lost and replaced. Take that back with undo.' 'Un pod en marcha se perdió y fue reemplazado. Reviértelo con deshacer.'
     stableFor: 2s
 hints:
   - { when: { run: "scale replicaset" }, say: overruled, goals: [four, rests], unasked: true }

@@ -30,15 +30,16 @@ steps:
   - { id: write, premise: together, slowly: true }
   - { id: who-chooses, premise: first, ask: { options: [api-server, members, flags], answer: members, observeAt: elect } }
   - id: elect
+    introduces: [terms]
     premise: first
     slowly: true
     goals: [elected]
     solution: ["fault inject power cp-3"]
     decoys: [["fault inject power cp-2"], ["fault inject power cp-1", "fault inject power cp-3"]]
   - id: what-works
-    premise: one-off
+    premise: [one-off, website]
     ask: { options: [nothing, website, reads], answer: website, observeAt: second, shownBy: ["Error: context deadline exceeded", "Error: etcdserver: request timed out"] }
-  - { id: second, premise: one-off, picture: [chart/etcd] }
+  - { id: second, premise: [one-off, website], picture: [chart/etcd] }
   - id: majority
     premise: alone
     picture: [close-up/etcd]
@@ -49,16 +50,20 @@ steps:
   - { id: two-leaders, premise: together, ask: { options: [both, stays, yields], answer: yields, observeAt: split } }
   - { id: split, premise: together, slowly: true }
   - id: store
-    premise: apart
+    premise: [apart, no-answer]
     slowly: true
     goals: [stored]
     solution: ["ssh $(sh leader.sh) etcdctl put answer 42"]
-    decoys: [["ssh cp-1 etcdctl put answer 42"]]
+    decoys:
+      - ["ssh cp-1 etcdctl put answer 42"]
+      - ["ssh cp-1 iptables -D INPUT 1", "ssh $(sh leader.sh) etcdctl put answer 42"]
   - { id: debrief }
 premises:
   together: { etcdHealthy: 3 }
   first: { etcdHealthy: 3, and: [{ etcdLeader: { machine: cp-3 } }] }
   one-off: { etcdHealthy: 2, not: [{ process: { process: cp-3/etcd } }] }
+  website: { podsReady: { selector: app=web, count: 1 }, and: [{ process: { process: node-1/kubelet } }, { exists: pod/visitor }] }
+  no-answer: { etcdKey: { key: answer } }
   alone: { process: { process: cp-1/etcd }, not: [{ process: { process: cp-2/etcd } }, { process: { process: cp-3/etcd } }] }
   apart:
     etcdHealthy: 2
@@ -68,7 +73,7 @@ goals:
   elected: { etcdLeader: { machine: cp-3, leads: false }, stableFor: 1s }
   writable: { etcdHealthy: 2, stableFor: 2s }
   whole: { etcdHealthy: 3, stableFor: 2s }
-  stored: { etcdKey: { key: answer, equals: "42" }, stableFor: 0s }
+  stored: { etcdKey: { key: answer, equals: "42" }, stableFor: 3s }
 hints:
   - { when: { process: { process: cp-1/etcd }, met: false }, say: follower-1, goals: [elected], unasked: true }
   - { when: { process: { process: cp-2/etcd }, met: false }, say: follower-2, goals: [elected], unasked: true }
@@ -78,8 +83,16 @@ hints:
   - { say: heal, goals: [writable, whole] }
   - { say: side, goals: [stored] }
 weak:
+  - say: still-runs
+    keepsOpen: elected
+    when: [{ process: { process: cp-3/etcd } }]
+    run: ["ssh cp-3 etcdctl move-leader $(ssh cp-1 etcdctl endpoint status | cut -d, -f2)"]
   - say: joined
-    when: [{ etcdHealthy: 3 }]
-    run: ["ssh cp-1 iptables -D INPUT 1", "sleep 20", "ssh cp-1 etcdctl put answer 42"]
+    keepsOpen: stored
+    when:
+      - { etcdKey: { machine: cp-1, key: answer, equals: "42" } }
+      - { etcdKey: { machine: cp-2, key: answer, equals: "42" } }
+      - { etcdKey: { machine: cp-3, key: answer, equals: "42" } }
+    run: ["ssh cp-1 iptables -D INPUT 1", "sleep 20", "ssh cp-1 etcdctl put answer 42", "ssh cp-1 iptables -I INPUT -p tcp -m multiport --ports 2380 -j DROP"]
 staysBroken: [cp-1]
 presenter: { notes: true, checkpoints: [write, who-chooses, what-works, two-leaders] }

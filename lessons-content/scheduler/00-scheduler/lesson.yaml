@@ -36,18 +36,24 @@ world:
 picture: [close-up/scheduler, deployment/batch, pod/urgent]
 requests: visitor
 steps:
-  - { id: place, premise: [works, two-workers, sized], slowly: true, goals: [placed], shortCuts: { impostor: remark }, solution: ["kubectl scale deployment batch --replicas=1"] }
+  - { id: place, premise: [works, two-workers, sized], slowly: true, goals: [placed], shortCuts: { impostor: remark }, solution: ["kubectl scale deployment batch --replicas=1"], decoys: [["kubectl scale deployment batch --replicas=5"]] }
   - { id: how-many, premise: [works, two-workers, sized, few], ask: { options: [idle, sum, four], answer: four, observeAt: fill } }
-  - { id: fill, premise: [works, two-workers, sized], slowly: true, goals: [filled], solution: ["kubectl scale deployment batch --replicas=5"] }
+  - { id: fill, premise: [works, two-workers, sized], slowly: true, goals: [filled], solution: ["kubectl scale deployment batch --replicas=5"], decoys: [["kubectl scale deployment batch --replicas=6"]] }
   - { id: priority, premise: [works, two-workers, full, calm], ask: { options: [first, squeezes, evicts], answer: evicts, observeAt: preempt } }
-  - { id: preempt, premise: [works, two-workers, displaced, full], slowly: true, goals: [urgent], shortCuts: { impostor: right }, solution: ["kubectl apply -f urgent.yaml"] }
+  - { id: preempt, premise: [works, two-workers, displaced, full], slowly: true, goals: [urgent], shortCuts: { impostor: right }, solution: ["kubectl apply -f urgent.yaml"], decoys: [["kubectl run urgent --image=nginx:1.27"], ["grep -v resources urgent.yaml | kubectl apply -f -"]] }
   - id: fit
     premise: [works, two-workers, urgent, displaced]
     picture: [close-up/scheduler, deployment/batch]
     slowly: true
     goals: [fitted]
     solution: ["kubectl set resources deployment batch --requests=cpu=1"]
-    decoys: [["kubectl rollout restart deployment batch"], ["kubectl delete pod urgent shop blog"], ["kubectl uncordon node-3"]]
+    # The pods only sleep, so the smallest request is true.
+    shortCuts: { absurdValue: right }
+    decoys:
+      - ["kubectl rollout restart deployment batch"]
+      - ["kubectl delete pod urgent shop blog"]
+      - ["kubectl uncordon node-3"]
+      - ["kubectl delete pod shop blog", "kubectl delete deployment metrics-server -n kube-system"]
   - id: once
     premise: [works, two-workers, running]
     picture: [nodes, deployment/batch]
@@ -63,21 +69,28 @@ steps:
       - ["kubectl cordon node-1"]
       - ["kubectl scale deployment batch --replicas=6"]
       - ["kubectl patch deployment batch -p 'spec: {template: {spec: {nodeName: node-3}}}'"]
+      - ["kubectl patch deployment batch -p 'spec: {template: {spec: {affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: NotIn, values: [node-1, node-2]}]}}]}}}}}'"]
   - { id: debrief }
 goals:
-  placed: { podsReady: { selector: app=batch, count: 1, of: deployment/batch }, stableFor: 0s }
-  filled: { like: { target: deployment/batch, has: { status: { replicas: { $atLeast: 5 } } } }, stableFor: 1s }
-  urgent: { like: { target: pod/urgent, ready: true }, stableFor: 0s }
+  placed:
+    podsReady: { selector: app=batch, count: 1, of: deployment/batch }
+    and: [{ object: { target: deployment/batch, path: spec.replicas, equals: "1" } }]
+    stableFor: 0s
+  filled: { like: { target: deployment/batch, has: { spec: { replicas: 5 }, status: { replicas: 5 } } }, stableFor: 1s }
+  urgent: { like: { target: pod/urgent, ready: true, has: { spec: { priority: 1000, containers: [{ resources: { requests: { cpu: 2 } } }] } } }, stableFor: 0s }
   fitted:
     podsReady: { selector: app=batch, count: 5, of: deployment/batch }
     and:
+      - { object: { target: deployment/batch, path: spec.replicas, equals: "5" } }
       - { like: { target: pod/urgent, ready: true } }
-      - { objects: { kind: pods, selector: app=batch, where: { spec: { nodeName: { $any: [node-3, cp-1] } } }, count: 0 } }
+      - { objects: { kind: pods, where: { spec: { nodeName: { $any: [node-3, cp-1] } } }, count: 0 } }
+      - { exists: pod/shop }
+      - { exists: pod/blog }
     stableFor: 1s
   steered:
     podsReady: { selector: app=batch, count: 5, nodes: 3, of: deployment/batch }
     and:
-      - { like: { target: deployment/batch, has: { spec: { replicas: 5, template: { spec: { $not: { $has: node-3 } } } } } } }
+      - { like: { target: deployment/batch, has: { spec: { replicas: 5, template: { spec: { $not: { $any: [{ $has: node-1 }, { $has: node-2 }, { $has: node-3 }] } } } } } } }
     stableFor: 1s
 premises:
   works: { nodesReady: 4, and: [{ process: { process: cp-1/kube-scheduler } }, { process: { process: cp-1/kube-controller-manager } }] }

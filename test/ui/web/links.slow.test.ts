@@ -90,7 +90,7 @@ const OPENS: Readonly<Record<string, Check>> = {
   'en/learn/first-look.html?embed': firstLook,
   'docs/': shows('There is nothing to install'),
   'en/index.html?embed': firstPage('Switch something off'),
-  '?embed#present=ID': shows(/How etcd works[\s\S]*leads in term[\s\S]*Next beat/),
+  '?embed#present=ID': shows(/How etcd works[\s\S]*leads, with[\s\S]*Next beat/),
 };
 
 test('each link of the page has a check, and each check a link', () => {
