@@ -93,7 +93,15 @@ goals:
       - { like: { target: deployment/batch, has: { spec: { replicas: 5, template: { spec: { $not: { $any: [{ $has: node-1 }, { $has: node-2 }, { $has: node-3 }] } } } } } } }
     stableFor: 1s
 premises:
-  works: { nodesReady: 4, and: [{ process: { process: cp-1/kube-scheduler } }, { process: { process: cp-1/kube-controller-manager } }] }
+  works:
+    nodesReady: 4
+    and:
+      - { process: { process: cp-1/kube-scheduler } }
+      - { process: { process: cp-1/kube-controller-manager } }
+      # A node stays Ready for most of a minute after it has stopped.
+      - { process: { process: node-1/kubelet } }
+      - { process: { process: node-2/kubelet } }
+      - { process: { process: node-3/kubelet } }
   two-workers:
     objects: { kind: nodes, namespace: "", where: { spec: { taints: null } }, names: [node-1, node-2] }
   sized:

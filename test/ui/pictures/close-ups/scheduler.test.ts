@@ -663,6 +663,11 @@ cases('with a dead node, the headline', (steps: Arrange[]) => outline(pictureOf(
   ],
 ]);
 
+test('pods that wait take the headline from a pod that is bound', () => {
+  const { headline } = pictureOf(arranged(isBound, decides('a'), has(pod('b'), pod('c'))), 'pod/a');
+  expect(outline(headline)).toBe('warning: 2 pods wait for a node');
+});
+
 test.each([
   [1_000, 4, 23, '5 5 5 5'],
   [1_000, 4, 9, '2 2 2 2'],

@@ -35,7 +35,7 @@ export function schedulerCloseUp(
   const situation = situationOf(state, schedulersIn(state), pod ?? podInFocus(state, among));
   const picture = pictureOf(state, situation, schedulerWords[language]);
   if (pod) return { ...picture, links: [] };
-  const headline = deadNodeIn(picture, schedulerWords[language]) ?? picture.headline;
+  const headline = headlineAtRest(picture, schedulerWords[language]);
   if (host === undefined) return { ...picture, headline };
   return {
     ...picture,
@@ -44,11 +44,12 @@ export function schedulerCloseUp(
   };
 }
 
-/** While the scheduler has nothing to do, a dead node matters more than the last pod's place. */
-function deadNodeIn({ groups, headline }: SchedulerCloseUp, words: SchedulerWords): Statement | undefined {
+/** Once the pod in focus has its node, a dead node or other pods that wait matter more. */
+function headlineAtRest({ groups, headline, queue }: SchedulerCloseUp, words: SchedulerWords): Statement {
+  if (headline.health !== 'good') return headline;
   const dead = groups.flatMap(({ nodes }) => nodes.items).find(({ mark }) => mark?.health === 'broken');
-  if (!dead?.mark || headline.health !== 'good') return undefined;
-  return { health: 'broken', text: words.deadNode(dead.name, dead.mark.text) };
+  if (dead?.mark) return { health: 'broken', text: words.deadNode(dead.name, dead.mark.text) };
+  return sizeOf(queue) > 0 ? { health: 'warning', text: words.othersWait(sizeOf(queue)) } : headline;
 }
 
 /** @param untold  pods whose binding a replay has not reached, so they are drawn as waiting */

@@ -62,6 +62,7 @@ const english = {
   bindingFailed: (pod: string, node: string) => `${pod} could not be bound to ${node}`,
   placed: (pod: string, node: string) => `${pod} is bound to ${node}`,
   chosen: (pod: string, node: string) => `${pod} is being bound to ${node}`,
+  othersWait: (pods: number) => `${counted(pods, 'pod waits', 'pods wait')} for a node`,
   deadNode: (node: string, mark: string) => `${node}: ${mark}. The scheduler moves no pod`,
   status: {
     idle: 'no pod waits',
@@ -199,6 +200,7 @@ const spanish: SchedulerWords = {
   bindingFailed: (pod, node) => `No se pudo asignar ${pod} a ${node}`,
   placed: (pod, node) => `${pod} está asignado a ${node}`,
   chosen: (pod, node) => `Se está asignando ${pod} a ${node}`,
+  othersWait: (pods) => `${counted(pods, 'pod espera', 'pods esperan')} un nodo`,
   deadNode: (node, mark) => `${node}: ${mark}. El scheduler no mueve pods`,
   status: {
     idle: 'ningún pod espera',
