@@ -30,3 +30,6 @@ export interface LessonOffer extends Offer {
 export function lessonOffer(label: string, id: string): LessonOffer {
   return { label, action: { kind: 'lesson', id } };
 }
+
+/** After a replay, other buttons stand in the places of its own. A press within this time was meant for the replay. */
+export const strayPressMs = 700;

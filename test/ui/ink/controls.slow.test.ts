@@ -64,6 +64,33 @@ test('a control interrupts the command of another one that waits for the cluster
   expect(screen.screen()).toMatch(/--replicas=3\s+\$ fault inject power node-1/);
 });
 
+test('a control starts the replay once, stays during it, and then gets a motion', async () => {
+  const screen = await open({ lessonId: 'controllers' });
+  screen.click('[+]');
+  await screen.sees(/← 1\/\d →.*\n.*\[-\] web 4 \[\+\].*\n.*━━▸ watch/);
+  screen.click('[+]');
+  await screen.settled();
+  screen.close();
+  screen.tutor.cluster.pass(0, 60_000);
+  expect(screen.screen()).toMatch(/━━▸ .*\n.*\[-\] web 5 \[\+\]/);
+  expect(screen.tutor.state.isSlowly).toBe(false);
+
+  await screen.run('kubectl scale deployment web --replicas=3');
+  screen.tutor.cluster.pass(0, 60_000);
+  screen.tutor.give('goToHop', '99');
+  screen.tutor.cluster.pass(0, 60_000);
+  const row = screen
+    .screen()
+    .split('\n')
+    .findIndex((each) => each.includes('Enter ▸ end the replay'));
+  for (let click = 0; click < 2; click++) {
+    screen.input((['press', 'release'] as const).map((kind) => ({ kind, row, column: 3 })));
+    screen.tutor.cluster.pass(0, 60_000);
+  }
+  const { shell, state } = screen.tutor;
+  expect([state.isSlowly, state.lesson?.stepIndex, shell?.terminal.editor.line]).toEqual([false, 0, '']);
+});
+
 test('a lesson that is no opener has no controls, and ignores a touch', async () => {
   const screen = await open({ lessonId: 'whose-pod' });
   const [button] = screen.tutor.cluster.controls('en').flatMap(buttonsOf);

@@ -301,6 +301,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     seek: () => {},
     why: () => ({ name: '', lines: fakeWhy }),
     controls: () => [],
+    shownControls: () => [],
     chooseScene: () => {},
     scene: staticCluster((): ClusterView => provider.view).scene,
     panorama: staticCluster((): ClusterView => provider.view).panorama,

@@ -125,7 +125,7 @@ export class ClusterClock {
   }
 
   /** Runs a command of the shell, which advances the world itself. */
-  async lendTo(command: () => Promise<number>): Promise<number> {
+  async lendTo<Result>(command: () => Promise<Result>): Promise<Result> {
     this.#runningOn?.abort();
     this.#skipToUs = 0;
     this.#runningCommands++;
@@ -206,6 +206,16 @@ export class ClusterClock {
     if (this.#parts.gateway.wakeBackground()) void this.#runWithBackground(this.#skipToUs);
     else runFor(this.#world, this.#skipToUs, endMs, () => false);
     return true;
+  }
+
+  get isSkipping(): boolean {
+    return !this.isPaused && this.#skipToUs > this.#world.now;
+  }
+
+  /** Lets the rest of the time of `skipTo` pass, before a command. */
+  async finishSkip(signal: AbortSignal): Promise<void> {
+    const ms = (this.#skipToUs - this.#world.now) / 1_000;
+    await this.lendTo(() => this.#parts.gateway.skip(ms, signal));
   }
 
   /** Finishes `letPass` immediately. */

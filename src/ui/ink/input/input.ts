@@ -6,6 +6,7 @@ import { smallestScreen } from '../../tutor/app/statechart/state.ts';
 import type { Tutor } from '../../tutor/app/tutor.ts';
 import { keyContextOf } from '../../tutor/app/views/key-context.ts';
 import { editorWords } from '../../tutor/prompt/text-editor/words.ts';
+import { strayPressMs } from '../../words/offer.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Input, pasteLimit } from './keys.ts';
 import { actionAt } from './pointer.ts';
@@ -24,6 +25,8 @@ export class TerminalInput {
   readonly #typedWord: TypedWord;
   /** Where the mouse button went down. */
   #pressedAt: Cell | undefined;
+  /** The last click on the keys of a replay. */
+  #replayClick: { readonly row: number; readonly atMs: number } | undefined;
 
   constructor(tutor: Tutor, look: () => TerminalModel, device: () => Device | undefined) {
     this.#tutor = tutor;
@@ -74,6 +77,9 @@ export class TerminalInput {
     if (!from) return;
     const hasDragged = from.row !== row || Math.abs(from.column - column) > 1;
     const action = hasDragged ? undefined : actionAt(this.#look(), row, column);
+    const [{ isSlowly }, last, atMs] = [this.#tutor.state, this.#replayClick, performance.now()];
+    if (!isSlowly && last?.row === row && atMs - last.atMs < strayPressMs) return;
+    this.#replayClick = isSlowly && (action?.kind === 'enter' || action?.kind === 'key') ? { row, atMs } : undefined;
     if (action) this.#dispatcher.perform(action);
     else if (hasDragged) this.#tutor.send({ type: 'message.shown', message: this.#tutor.text().prompt.toSelect });
   }

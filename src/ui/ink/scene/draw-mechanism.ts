@@ -10,6 +10,7 @@ import type { PaneSize } from '../pane.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { stripOf } from './columns.ts';
+import { moveRow } from './move-row.ts';
 import { asManyAsFit, notesInRow } from './one-row.ts';
 import { type Phrase, paintPhrase, sceneSize, span } from './sheet.ts';
 
@@ -29,9 +30,11 @@ export function drawMechanism(scene: MechanismScene, { width, height }: PaneSize
   return [...toHeight(rowsFrom(lines), room.height), ...toHeight(caption, Math.max(captionHeight, caption.length))];
 }
 
-/** The sentence of `slowly`, or else a row with the notes and the visitors. @param last  is added to that row if it fits */
+/** The sentence of `slowly`, the thing that a touch has sent, or else a row with the notes and the visitors. @param last  is added to that row if it fits */
 export function mechanismCaption(scene: MechanismScene, width: number, theme: Theme, last: Phrase = []): Row[] {
   if (scene.replayed) return replayRows(scene.replayed, width, theme);
+  const move = scene.moving && scene.kind === 'closeUp' && scene.closeUp.move && moveRow(scene.closeUp.move, theme);
+  if (move && cells(move.text) <= width) return [move];
   return [paintPhrase(asManyAsFit([notesInRow(scene, width), visitorsPhrase(scene), last], width), theme)];
 }
 

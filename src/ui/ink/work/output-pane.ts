@@ -4,7 +4,7 @@ import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { createScrollback, type Note, type Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
 import { cells } from '../../words/line.ts';
 import { menuRows } from '../parts/completion-menu.ts';
-import { sceneLabel } from '../parts/scene-label.ts';
+import { moveBelowRule, sceneLabel } from '../parts/scene-label.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Layout, wideBand } from './layout.ts';
@@ -40,7 +40,10 @@ export function outputPaneRows(model: TerminalModel, height: number, edge: BandE
   const ofScene = hasWholeScene ? sceneLabel(model, free - from) : undefined;
   const middle = ofScene && { from, label: ofScene };
   const labels = { left, middle, right, joint: isDivided ? wideBand.divider : undefined };
-  return [ruleRow(labels, width, theme), ...toHeight(output.rows, room - menu.length), ...menu].slice(0, height);
+  const move = hasWholeScene && room - menu.length > 2 ? moveBelowRule(model, free - from) : undefined;
+  const indent = ' '.repeat(Math.min(from + labelMargin - 1, width - cells(move?.text ?? '')));
+  const rows = move ? [joined(indent, move), ...output.rows.slice(1 + menu.length - room)] : output.rows;
+  return [ruleRow(labels, width, theme), ...toHeight(rows, room - menu.length), ...menu].slice(0, height);
 }
 
 /** A typed letter does not change the output, so it is not drawn again. */

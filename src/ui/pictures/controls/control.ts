@@ -51,6 +51,12 @@ export function stepOf(control: Replicas, side: 'fewer' | 'more'): ControlButton
   return touch && { ...touch, key: `${side} ${control.at}` };
 }
 
+/** A touch acts in the present, so a picture of another moment offers only the controls that exist now too. */
+export function stillUsable(controls: readonly PictureControl[], present: readonly PictureControl[]): PictureControl[] {
+  const keys = new Set(present.flatMap(buttonsOf).map(({ key }) => key));
+  return controls.filter((control) => buttonsOf(control).some(({ key }) => keys.has(key)));
+}
+
 export function buttonsOf(control: PictureControl): ControlButton[] {
   if (control.kind !== 'replicas') return [buttonOf(control)];
   return [stepOf(control, 'fewer') ?? [], stepOf(control, 'more') ?? []].flat();

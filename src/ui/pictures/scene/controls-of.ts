@@ -14,10 +14,7 @@ const mostNodes = 3;
 const mostControlPlanes = 3;
 const controlPlanePrograms = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'];
 
-/**
- * @param subject  its world is the present one, also while a replay shows the past
- * @param scene    the scene of that world
- */
+/** @param scene  the scene of the subject's world */
 export function controlsOf(subject: Subject, scene: Scene): readonly PictureControl[] {
   if (scene.kind === 'empty') return [];
   if (isMechanism(scene))

@@ -171,6 +171,8 @@ export interface Caption extends WithNotes {
   readonly visits: readonly Visit[];
   /** Set if the picture is a step of `slowly`, and not the present. `index` counts from 0. */
   readonly replayed?: { readonly index: number; readonly count: number; readonly sentence: string } | undefined;
+  /** Set if the picture is a step of a touch's motion, which stays for `ms`. */
+  readonly moving?: { readonly index: number; readonly ms: number } | undefined;
 }
 
 export interface CloseUpScene extends Caption {

@@ -1,4 +1,4 @@
-/** The place in one replay. It moves on by itself until the user steps through it. */
+/** The place in one replay. */
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { followInPieces, type World } from '../../../sim/cluster/world.ts';
 import type { Replay } from './replay.ts';
@@ -8,7 +8,7 @@ export class Playback {
   /** The hop on screen; -1 before the first. */
   index = -1;
   shownMs = 0;
-  /** The user has pressed an arrow key, so the replay waits for the next key. */
+  /** The user has chosen a hop, so even a replay that plays by itself waits for the next key. */
   isStepped = false;
   /** Only for a story: the world at the hop on screen. */
   world: World | undefined;
@@ -36,6 +36,10 @@ export class Playback {
     return wanted >= 0 && wanted < length;
   }
 
+  moveTo(index: number): void {
+    this.#wanted = Math.max(0, Math.min(index, this.replay.hops.length - 1));
+  }
+
   /** Takes back a move that is under way, and the end. */
   stay(): void {
     this.#wanted = this.index;
@@ -43,7 +47,7 @@ export class Playback {
 
   /** Works until `endMs` at most. @returns whether another hop is on screen now */
   travel(endMs: number): boolean {
-    if (this.isMoving) this.#travel ??= this.#goTo(Math.min(this.index + 1, this.#wanted));
+    if (this.isMoving) this.#travel ??= this.#goTo(Math.min(this.#wanted, this.replay.hops.length - 1));
     if (!this.#travel || oneSlice(this.#travel, endMs).done !== true) return false;
     this.#travel = undefined;
     return true;

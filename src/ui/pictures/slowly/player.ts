@@ -1,19 +1,22 @@
 /**
- * Plays a replay hop by hop at reading speed, whether the user or a lesson's step has asked for it. The cluster stands still meanwhile.
- * A film then rests on its last hop until the mechanism has news, and ← opens the last replay again.
+ * Plays a replay, whether the user or a lesson's step has asked for it. Each hop waits for the reader, and the cluster stands still meanwhile.
+ * A film then rests on its last hop until the mechanism has news, and ← opens the last replay again. A touch without a replay gets a motion.
  */
 
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { runAllSteps } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
+import { SECOND } from '../../../sim/lib/units.ts';
 import type { TrafficView } from '../../cluster/time/traffic-view.ts';
+import type { PictureControl } from '../controls/control.ts';
 import { DrawingMemo } from '../drawing-memo.ts';
 import type { Typed } from '../mechanism/change.ts';
 import { mechanismOf, sceneWith } from '../scene/mechanism-of.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Subject } from '../subject/subject.ts';
+import { Motion } from './motion.ts';
 import { Playback } from './playback.ts';
-import { filmOfLast, findReplay, mayHaveFilm, type Replay, sentenceOf } from './replay.ts';
+import { type Film, filmOfLast, findReplay, mayHaveFilm, motionOfLast, type Replay, sentenceOf } from './replay.ts';
 import { sceneAtHop } from './scene-at-hop.ts';
 import { flightMs, trafficAt } from './traffic.ts';
 
@@ -23,8 +26,10 @@ export interface ReplayRequest {
   readonly isOfStep?: boolean;
   /** The script of a talk moves the cluster, so the replay neither holds nor advances it. */
   readonly leavesClock?: boolean;
-  /** Each hop waits for a key, because new output would interrupt a screen reader. */
-  readonly waitsForKeys?: boolean;
+  /** Nobody presses keys, so each hop leaves after the time that its sentence takes to read. */
+  readonly isAuto?: boolean;
+  /** A screen reader gets only the sentences, so a film does not rest on its last hop. */
+  readonly isSpoken?: boolean;
   /** These replace the entries of the lesson's picture. */
   readonly entries?: readonly string[] | undefined;
   /** Called whenever `isPlaying` changes. */
@@ -36,22 +41,34 @@ export interface ReplayRequest {
 }
 
 /** What the tutor sees of the player. */
-export type Slowly = Omit<SlowlyPlayer, 'holdsClock' | 'pass' | 'revision' | 'scene' | 'shown' | 'traffic'>;
+export type Slowly = Omit<
+  SlowlyPlayer,
+  'controls' | 'holdAgain' | 'holdsClock' | 'pass' | 'revision' | 'scene' | 'shown' | 'still' | 'traffic'
+>;
 
 interface Source {
   subject(language: Language): Subject;
   scene(language: Language): Scene;
+  controls(language: Language): readonly PictureControl[];
   typed(): readonly Typed[];
   isSecret(): boolean;
+  /** Simulated seconds per real second; 0 during a pause. */
+  speed(): number;
   /** Lets the cluster's time pass at once. */
   skipTo(atUs: number): void;
 }
 
-/** A step's command that is running, with the picture from before it. */
+/** What follows a command: the replay that its step asks for, or the motion of a touch. */
+export type Sequel = 'motion' | 'replay';
+
+/** A command that is running, with the picture and the controls from before it. */
 interface Expected {
+  readonly sequel: Sequel;
   readonly subject: Subject;
   readonly scene: Scene;
+  readonly controls: readonly PictureControl[];
   readonly typedBefore: number;
+  waitedMs: number;
 }
 
 interface Play {
@@ -72,6 +89,12 @@ interface Play {
 
 /** The time to read a sentence. */
 const readingMs = { least: 1_200, perCharacter: 45 };
+/** A motion shows what happens within this time after its command. */
+const motionUs = 2 * SECOND;
+/** The command of a touch that takes longer gets no motion, so that the picture does not freeze. */
+const longestTouchMs = 4_000;
+/** The picture of a film's last hop shows the answers to that hop's requests too, which take up to this long. */
+const aftermathUs = SECOND / 2;
 
 export class SlowlyPlayer {
   /** Grows with each visible change. */
@@ -80,6 +103,7 @@ export class SlowlyPlayer {
   readonly #headline = new DrawingMemo<string | undefined>();
   #expected: Expected | undefined;
   #play: Play | undefined;
+  #motion: Motion | undefined;
 
   constructor(source: Source) {
     this.#source = source;
@@ -111,18 +135,27 @@ export class SlowlyPlayer {
 
   /** From the first effect of a step's command until its film has ended or was skipped. */
   get isBeforeOutcome(): boolean {
-    return this.heldScene !== undefined || (this.isOfStep && this.isPlaying && !this.#play?.isRepeated);
+    return this.#held?.sequel === 'replay' || (this.isOfStep && this.isPlaying && !this.#play?.isRepeated);
   }
 
-  /** The picture from before a step's command, until the first hop. A command without a film, such as a watch, leaves the picture alive. */
+  /** The picture from before a command, until the first hop of its replay or its motion. */
   get heldScene(): Scene | undefined {
-    if (!this.#expected) return undefined;
-    const { scene, subject, typedBefore } = this.#expected;
-    return mayHaveFilm(subject, this.#source.typed().slice(typedBefore)) ? scene : undefined;
+    return this.#held?.scene;
   }
 
-  get isExpected(): boolean {
-    return this.#expected !== undefined;
+  get expected(): Sequel | undefined {
+    return this.#expected?.sequel;
+  }
+
+  /** Those of the held picture, of a film's hop or of a motion's step. */
+  get controls(): readonly PictureControl[] | undefined {
+    return (this.#held ?? this.still)?.controls;
+  }
+
+  /** The step of a film or a motion that is on screen. */
+  get still(): Film['hops'][number] | undefined {
+    const { shown } = this;
+    return shown?.replay.kind === 'film' ? shown.replay.hops[shown.index] : this.#motion?.still;
   }
 
   get holdsClock(): boolean {
@@ -138,12 +171,25 @@ export class SlowlyPlayer {
     return this.shown?.replay.kind;
   }
 
-  /** Call before a command whose film a step will ask for. */
-  expect(language: Language): void {
+  /** Call before a command that `play` or `move` will follow. */
+  expect(language: Language, sequel: Sequel): void {
     const source = this.#source;
     this.stop();
-    const [subject, scene] = [source.subject(language), source.scene(language)];
-    this.#expected = { subject, scene, typedBefore: source.typed().length };
+    const [subject, scene, controls] = [source.subject(language), source.scene(language), source.controls(language)];
+    this.#expected = { sequel, subject, scene, controls, typedBefore: source.typed().length, waitedMs: 0 };
+  }
+
+  /** Call if time has passed between `expect` and its command. */
+  holdAgain(): void {
+    if (this.#expected) this.expect(this.#expected.subject.language, this.#expected.sequel);
+  }
+
+  /** Starts the motion of the command that has just ended. */
+  move(language: Language): void {
+    const source = this.#source;
+    const subject = source.subject(language);
+    const untilUs = subject.world.now + Math.floor(motionUs * Math.min(1, source.speed()));
+    this.#motion = new Motion(motionOfLast(subject, source.typed(), untilUs));
   }
 
   /** @returns the whole replay at once, for a view that cannot go through it */
@@ -179,25 +225,40 @@ export class SlowlyPlayer {
     return hasMoved;
   }
 
+  /** Goes to any hop of the replay on screen, and waits there. */
+  goTo(index: number): void {
+    const [{ shown }, play] = [this, this.#play];
+    if (!play || !shown) return;
+    shown.isStepped = true;
+    shown.moveTo(index);
+    this.#enter(play, 'playing');
+  }
+
   /** Shows the present again. @returns false if it was shown already */
   skip(): boolean {
     const play = this.#play;
     if (!play || play.state === 'closed') return false;
-    play.isBehind ||= play.state === 'playing' && movesClock(play.request) && !play.isRepeated;
+    play.isBehind ||= isHoldingBack(play);
     this.#enter(play, 'closed');
     return true;
   }
 
-  /** Forgets the replay, because the user has gone on to something else. */
+  /** Forgets the replay or the motion, because the user has gone on to something else. The rest of a step's film does not run into the next command. */
   stop(): void {
     const play = this.#play;
-    if (this.#expected) this.revision++;
+    const last = play?.playback?.replay.hops.at(-1);
+    if (play && last && (play.isBehind || isHoldingBack(play))) this.#source.skipTo(last.atUs + aftermathUs);
+    if (this.#expected || this.#motion) this.revision++;
     this.#expected = undefined;
+    this.#motion = undefined;
     this.#play = undefined;
     if (play) this.#enter(play, 'closed');
   }
 
   scene(subject: Omit<Subject, 'entries'>): Scene | undefined {
+    const motion = this.#motion;
+    if (motion?.still)
+      return { ...sceneWith(motion.still.picture, subject), moving: { index: motion.index, ms: motion.stepMs } };
     if (!this.shown) return undefined;
     const { index, replay } = this.shown;
     if (replay.kind === 'story') return sceneAtHop(subject, replay, index);
@@ -218,6 +279,7 @@ export class SlowlyPlayer {
 
   /** Works until `endMs` at most (`performance.now()`). */
   pass(elapsedMs: number, endMs: number): void {
+    if (this.#motion || this.expected === 'motion') this.#moveOn(elapsedMs, endMs);
     const play = this.#play;
     if (!play) return;
     const { replay } = play.playback ?? {};
@@ -226,6 +288,26 @@ export class SlowlyPlayer {
     else if (play.state === 'playing') this.#playOn(play, elapsedMs, endMs);
     else if (play.isBehind) this.#catchUp(play, endMs);
     else if (play.state === 'resting' && this.#hasNews(play)) this.#enter(play, 'closed');
+  }
+
+  /** A command without a film, such as a watch, leaves the picture alive. */
+  get #held(): Expected | undefined {
+    const expected = this.#expected;
+    return expected && mayHaveFilm(expected.subject, this.#source.typed().slice(expected.typedBefore))
+      ? expected
+      : undefined;
+  }
+
+  #moveOn(elapsedMs: number, endMs: number): void {
+    const [expected, motion] = [this.#expected, this.#motion];
+    if (expected) expected.waitedMs += elapsedMs;
+    if (motion?.pass(elapsedMs, endMs)) {
+      this.#expected = undefined;
+      this.revision++;
+      // The present that follows the motion must not be earlier than its steps.
+      if (motion.still) this.#source.skipTo(motion.still.atUs);
+    }
+    if (motion ? motion.isOver : expected && expected.waitedMs > longestTouchMs) this.stop();
   }
 
   #playOf(request: ReplayRequest): Play {
@@ -249,7 +331,10 @@ export class SlowlyPlayer {
     if (playback.index > play.farthest) {
       this.#expected = undefined;
       if (movesClock(request)) this.#source.skipTo(timeOfHop(play));
-      request.onHop?.(playback.replay, ++play.farthest);
+    }
+    while (play.farthest < playback.index) {
+      play.farthest++;
+      request.onHop?.(playback.replay, play.farthest);
     }
     if (playback.isOver) this.#end(play);
   }
@@ -273,7 +358,7 @@ export class SlowlyPlayer {
   #end(play: Play): void {
     const replay = play.playback?.replay;
     if (!play.isRepeated) play.request.onEnd?.(replay);
-    this.#enter(play, replay?.kind === 'film' && !play.request.waitsForKeys ? 'resting' : 'closed');
+    this.#enter(play, replay?.kind === 'film' && !play.request.isSpoken ? 'resting' : 'closed');
   }
 
   #enter(play: Play, state: Play['state']): void {
@@ -307,14 +392,19 @@ function movesClock({ isOfStep, leavesClock }: ReplayRequest): boolean {
   return isOfStep === true && !leavesClock;
 }
 
+/** The cluster waits at a hop of a step's film that the user has not seen to its end. */
+function isHoldingBack({ isRepeated, request, state }: Play): boolean {
+  return state === 'playing' && movesClock(request) && !isRepeated;
+}
+
 function timeOfHop({ playback }: Play): number {
   return playback?.replay.hops[playback.index]?.atUs ?? 0;
 }
 
-function isNextDue(playback: Playback, { language, waitsForKeys }: ReplayRequest): boolean {
+function isNextDue(playback: Playback, { isAuto, language }: ReplayRequest): boolean {
   const { index, isMoving, isOver, isStepped, replay, shownMs } = playback;
   if (isMoving || isOver) return false;
   if (index < 0) return true;
-  if (isStepped || waitsForKeys) return false;
+  if (isStepped || !isAuto) return false;
   return shownMs >= readingMs.least + sentenceOf(replay, index, language()).length * readingMs.perCharacter;
 }

@@ -1,7 +1,7 @@
 /** Finds what `slowly` plays: the steps of the mechanism on the screen, or else the story of a change from component to component. */
 import type { Language } from '../../../sim/lib/language.ts';
 import { type Change, changesIn, type Typed } from '../mechanism/change.ts';
-import { stillsOf, type TimedStill } from '../mechanism/stills.ts';
+import { stillsOf, stillsUntil, type TimedStill } from '../mechanism/stills.ts';
 import { mechanismOf, type Picture } from '../scene/mechanism-of.ts';
 import type { Subject } from '../subject/subject.ts';
 import { sentenceAt } from './sentences.ts';
@@ -47,6 +47,17 @@ export function* filmOfLast(subject: Subject, typed: readonly Typed[]): Generato
   const film = change && (yield* filmOf(subject, change));
   // The cluster follows this film, so none of its hops is announced as still to come.
   return film && { ...film, nowUs: Number.POSITIVE_INFINITY };
+}
+
+/** @returns the steps that the mechanism on the screen has for the very last command, up to `untilUs` */
+export function* motionOfLast(
+  subject: Subject,
+  typed: readonly Typed[],
+  untilUs: number,
+): Generator<number, Film['hops'], void> {
+  const [change] = filmableIn(subject, typed.slice(-1));
+  const mechanism = mechanismOf(subject.entries);
+  return change && mechanism ? yield* stillsUntil(mechanism, subject, change, untilUs) : [];
 }
 
 /** Whether `filmOfLast` has a command to follow. It may still find no step. */

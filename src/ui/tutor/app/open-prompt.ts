@@ -108,12 +108,12 @@ export function openPrompt(
           [word[tutor.state.language], word.en].find((name) => plainLetters(name).startsWith(plainLetters(start))) ??
           [],
       ),
-    onRun(line) {
+    onRun(line, isTouched) {
       clockBefore = tutor.cluster.clock();
       // The choices come from the lesson's solutions too.
       if (pane.terminal.choices) run()?.noteOffer(line);
       coach?.watchers.commandBegan(line);
-      parts.replays.expectIfStepAsks();
+      parts.replays.expect(isTouched);
       // A line within an unfinished command does not run.
       const isRead = pane.terminal.place.kind !== 'unfinished';
       const { commands, stepIndex } = tutor.state.lesson ?? {};

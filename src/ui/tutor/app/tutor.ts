@@ -85,7 +85,12 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     this.#options = options;
     this.view = view;
     this.announcer = new LessonAnnouncer(this, this.noteHost, view);
-    this.replays = new Replays(this, () => this.shell, view);
+    this.replays = new Replays(
+      this,
+      () => this.shell,
+      view,
+      () => this.options.isAuto === true,
+    );
     this.lessonList = new LessonList(options.lessons);
     this.sandbox = new Sandbox(options);
     this.workspaces = new Workspaces(this, {

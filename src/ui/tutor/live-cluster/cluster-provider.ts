@@ -63,8 +63,10 @@ export interface ClusterProvider extends ClockControls {
   scene(language: Language, isSwitched?: boolean): Scene;
   /** From now on, the switched scene is this one, whatever the cluster's own scene becomes. */
   chooseScene(kind: ClusterSceneKind): void;
-  /** What can be touched in the scene. They follow the present, also during a replay. @returns the same array until they change */
+  /** What can be touched in the scene of the present. @returns the same array until they change */
   controls(language: Language, isSwitched?: boolean): readonly PictureControl[];
+  /** The same as they were at the moment that the scene shows, which a replay or a motion chooses. */
+  shownControls(language: Language, isSwitched?: boolean): readonly PictureControl[];
   /** Newest last. */
   trace(count: number): readonly TraceRow[];
   traffic(): TrafficView;

@@ -26,7 +26,7 @@ import { PauseHolders } from '../../cluster/time/pause-holders.ts';
 import { Recorder } from '../../cluster/time/recorder.ts';
 import { Traffic } from '../../cluster/time/traffic.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
-import type { PictureControl } from '../../pictures/controls/control.ts';
+import { type PictureControl, stillUsable } from '../../pictures/controls/control.ts';
 import { DrawingMemo } from '../../pictures/drawing-memo.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { panoramaOf } from '../../pictures/panorama/panorama-of.ts';
@@ -44,7 +44,7 @@ import { subjectsOf } from '../../pictures/xray/subjects.ts';
 import type { Attached, ClusterProvider, FaultProvider } from './cluster-provider.ts';
 
 const interruptedStatus = 130;
-const noReplay = { heldScene: undefined, shown: undefined };
+const noReplay = { controls: undefined, heldScene: undefined, shown: undefined, still: undefined };
 
 /** Gives real clients access to the cluster. @returns an error message if that fails; undefined on Bun, which cannot */
 export type Attach = (
@@ -92,6 +92,7 @@ export class WorldProvider implements ClusterProvider {
   readonly #scene = new DrawingMemo<Scene>();
   readonly #presentScene = new DrawingMemo<Scene>();
   readonly #controls = new DrawingMemo<readonly PictureControl[]>();
+  readonly #shownControls = new DrawingMemo<readonly PictureControl[]>();
   readonly #panorama = new DrawingMemo<Panorama>();
   readonly #wholePanorama = new DrawingMemo<Panorama>();
   readonly #pastFocus = memoizeLast<Focus>();
@@ -115,8 +116,10 @@ export class WorldProvider implements ClusterProvider {
     this.slowly = new SlowlyPlayer({
       subject: (language) => subjectOf(world, options.focus?.(language), language),
       scene: (language) => this.scene(language),
+      controls: (language) => this.controls(language),
       typed: () => this.history.commands,
       isSecret: () => this.#isSecret,
+      speed: () => (this.#clock.isPaused ? 0 : this.#clock.speed),
       skipTo: (atUs) => {
         // A follower's cluster gets its time from the speaker.
         if (!this.#mirror) this.#clock.skipTo(atUs);
@@ -168,14 +171,14 @@ export class WorldProvider implements ClusterProvider {
 
   scene(language: Language, isSwitched = false): Scene {
     const [{ lookingAtUs, shown: world }, focus] = [this.history, this.#focus(language)];
-    const { heldScene, shown: played } = isSwitched || lookingAtUs !== undefined ? noReplay : this.slowly;
+    const { heldScene, shown: played, still } = isSwitched || lookingAtUs !== undefined ? noReplay : this.slowly;
     if (heldScene) return heldScene;
-    if (!played && world === this.world) return this.#sceneOfPresent(language, isSwitched);
+    if (!played && !still && world === this.world) return this.#sceneOfPresent(language, isSwitched);
     return this.#scene.read(
       world,
-      [focus, language, isSwitched, this.#chosenScene, played, played?.index],
+      [focus, language, isSwitched, this.#chosenScene, played, played?.index, still],
       () =>
-        (played && this.slowly.scene({ world, language, focus })) ??
+        ((played || still) && this.slowly.scene({ world, language, focus })) ??
         sceneOf(world, focus, language, isSwitched, this.#chosenScene),
     );
   }
@@ -188,6 +191,16 @@ export class WorldProvider implements ClusterProvider {
     const [{ world }, focus] = [this, this.#options.focus?.(language)];
     const scene = this.#sceneOfPresent(language, isSwitched);
     return this.#controls.read(world, [focus, scene], () => controlsOf(subjectOf(world, focus, language), scene));
+  }
+
+  shownControls(language: Language, isSwitched = false): readonly PictureControl[] {
+    const [{ shown: world }, present] = [this.history, this.controls(language, isSwitched)];
+    const { controls } = isSwitched ? noReplay : this.slowly;
+    if (!controls && world === this.world) return present;
+    const [focus, scene] = [this.#focus(language), this.scene(language, isSwitched)];
+    return this.#shownControls.read(world, [controls, present, focus, scene], () =>
+      stillUsable(controls ?? controlsOf(subjectOf(world, focus, language), scene), present),
+    );
   }
 
   trace(count: number): readonly TraceRow[] {
@@ -348,9 +361,10 @@ export class WorldProvider implements ClusterProvider {
       ...(isBare && { firstCommand: 'ssh cp-1 kubeadm init --pod-network-cidr=10.244.0.0/16' }),
       ...opened,
       run: async (line, write, signal) => {
-        if (this.#clock.mustWaitForBoot) {
-          await this.#clock.finishBoot(signal);
+        if (this.#clock.mustWaitForBoot || this.#clock.isSkipping) {
+          await (this.#clock.isSkipping ? this.#clock.finishSkip(signal) : this.#clock.finishBoot(signal));
           if (signal.aborted) return interruptedStatus;
+          this.slowly.holdAgain();
         }
         // A follower who has just arrived must not query a cluster that is still catching up.
         this.#passWithSpeaker(Number.POSITIVE_INFINITY);

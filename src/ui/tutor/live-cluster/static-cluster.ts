@@ -24,6 +24,7 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     scene: (language) => lastScene([language], () => emptyScene(language)),
     chooseScene: () => {},
     controls: () => [],
+    shownControls: () => [],
     trace: () => [],
     traffic: () => ({ flying: [], progress: 1, arrived: [], busy: new Set<string>() }),
     xray: () => undefined,

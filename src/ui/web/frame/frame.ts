@@ -163,7 +163,7 @@ export interface Glance {
   readonly command: string;
   /** One line of its output, or what the reader can do. */
   readonly result: string;
-  /** Runs the step's next command. */
+  /** Runs the step's next command, or goes on in a replay. */
   readonly button: Button | undefined;
 }
 

@@ -18,9 +18,11 @@ export interface SceneBlock {
   readonly link?: Button | undefined;
 }
 
-/** Stands below a close-up or a statechart. */
+/** Stands below a close-up or a statechart, and below the scene of a story. */
 export interface CaptionBlock extends Caption {
   readonly kind: 'caption';
+  /** The scene has the hop's sentence already. */
+  readonly isStory?: boolean;
 }
 
 export interface CloseUpBlock {
@@ -30,4 +32,6 @@ export interface CloseUpBlock {
   readonly isCompact?: boolean;
   readonly heading?: SceneBlock['heading'];
   readonly controls?: readonly PictureControl[];
+  /** Set in a replay or a motion: the number of the step, and how long its thing travels. */
+  readonly travel?: { readonly index: number; readonly ms: number } | undefined;
 }

@@ -4,6 +4,8 @@ import { keyName } from '../view/parts/key-name.ts';
 import { moveInRows } from './row-keys.ts';
 
 const scrolling = /^(up|down|pageup|pagedown|home|end)$/;
+/** The slider of a replay leaves all other keys to the tutor, such as Enter and Esc. */
+const sliding = /^(left|right|up|down|home|end|tab|shift\+tab)$/;
 
 export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
   /** A view's letters are short cuts only for one who came by keyboard. After a click in the pane, they still type at the prompt. */
@@ -26,7 +28,7 @@ export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
     const hasDialog = frame.sheet !== undefined || (frame.view !== undefined && !frame.pane && !frame.talk?.speaker);
     const isPresenting = !hasDialog && frame.talk?.speaker !== undefined && frame.talk.layout !== 'improvise';
     const isForBrowser =
-      (isOn('input, textarea') && !/^(f\d+|alt\+.)$/.test(name)) ||
+      (isOn('.sc-hops input') ? sliding.test(name) : isOn('input, textarea') && !/^(f\d+|alt\+.)$/.test(name)) ||
       (isOn('a, button, summary, [role=button], [role=switch]') && /^(enter|space)$/.test(name)) ||
       (name === 'esc' && hasDialog) ||
       (scrolling.test(name) && isOn('.view .content') && !isPresenting);

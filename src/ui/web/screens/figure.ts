@@ -20,6 +20,10 @@ import { commandButton, type PageModel, widePixels } from './parts.ts';
 /** Below this width the machines are cards. */
 const narrowestPanorama = 600;
 const widestPanorama = 900;
+/** How long a thing travels in a hop of a replay. */
+const hopTravelMs = 800;
+/** A step of a motion leaves the rest of its time to the receiver. */
+const travelShare = 0.75;
 
 const markedMoments: Readonly<Partial<Record<Note['moment'], string>>> = {
   cause: 'marked cause',
@@ -39,7 +43,14 @@ export function figureOf(model: PageModel): Block[] {
   const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
   if (scene.kind === 'empty' && policy.withholdsScene && lesson && !lesson.isSolved && !lesson.isFinished)
     return [{ kind: 'text', text: [element('small', paneWords[state.language].withheld)] }];
-  return sceneBlocks(model, scene, { controls: offeredControls(model), link: switchButton(scene, model), trial });
+  const options = { controls: offeredControls(model), link: switchButton(scene, model), trial };
+  return [...sceneBlocks(model, scene, options), ...storyCaption(model)];
+}
+
+function storyCaption({ cluster, state: { language } }: PageModel): Block[] {
+  const hop = cluster.slowly?.shownKind === 'story' ? cluster.traffic().replayed : undefined;
+  const replayed = hop && { index: hop.index, count: hop.count, sentence: hop.sentence };
+  return replayed ? [{ kind: 'caption', language, notes: [], visits: [], replayed, isStory: true }] : [];
 }
 
 function switchButton({ kind }: Scene, { state }: PageModel): Button {
@@ -100,7 +111,11 @@ export function closeUpFigure(
   controls: readonly PictureControl[],
   heading?: CloseUpBlock['heading'],
 ): Block[] {
-  return [{ kind: 'closeUp', closeUp: scene.closeUp, isCompact: true, controls, heading }, captionOf(scene)];
+  const { closeUp, moving, replayed } = scene;
+  const travel = replayed
+    ? { index: replayed.index, ms: hopTravelMs }
+    : moving && { index: moving.index, ms: moving.ms * travelShare };
+  return [{ kind: 'closeUp', closeUp, isCompact: true, controls, heading, travel }, captionOf(scene)];
 }
 
 function captionOf({ language, notes, replayed, visits }: Caption): Block {

@@ -31,11 +31,12 @@ function glanceOf({ output = [], prompt, work }: Frame, model: PageModel): Glanc
       result: offeredControls(model).length > 0 ? words.embed.invitation : '',
       button: first && { label: words.run, action: first },
     };
+  const nextHop = work?.isReplaying ? work.buttons.find(({ isPrimary }) => isPrimary) : undefined;
   const stop = { label: words.stop, action: { kind: 'key', name: 'ctrl+c' } } as const;
   return {
     command: output[last]?.command ?? '',
     result: gistOf(output.slice(last)) || (prompt?.isBusy ? '…' : ''),
-    button: prompt?.isBusy ? stop : offer && { label: words.embed.next, action: offer },
+    button: prompt?.isBusy ? stop : (nextHop ?? (offer && { label: words.embed.next, action: offer })),
   };
 }
 

@@ -156,7 +156,9 @@ function mainButton(model: PageModel): Button[] {
     return main(`${next.label} (${shownAs(next.key)})`, { kind: 'key', name: next.key });
   if (isCommandInPrompt(model) || isComposing(model) || (state.isSlowly && model.terminal?.editor.line))
     return main(words.run, { kind: 'key', name: 'enter' });
-  if (state.isSlowly && next?.kind === 'enter') return main(next.label, { kind: 'enter' });
+  // Unlike Enter, this command does nothing if the replay has ended before the press arrives.
+  if (next?.kind === 'enter' && next.onEsc !== undefined)
+    return main(next.label, { kind: 'command', command: 'nextHop' });
   if (next?.kind === 'command')
     return main(`${words.run}: ${firstLineOf(next.line)}`, { kind: 'line', line: next.line });
   if (project?.isLooking) return main(text.project.endLook, { kind: 'command', command: 'endLook' });

@@ -9,6 +9,7 @@ import { Icon } from './parts/icons.tsx';
 import { Output } from './parts/output.tsx';
 import { closeTouchKeyboard, PromptButton, PromptView } from './parts/prompt.tsx';
 import { rich, VerdictView } from './parts/text.tsx';
+import { useStrayPresses } from './parts/use-stray-presses.ts';
 
 export function WorkView({
   editing,
@@ -26,6 +27,7 @@ export function WorkView({
   const { hasNewOutput, isDebrief, isPictureFirst, isReplaying, isZoomed = false, question } = work;
   const isPromptIdle = isPictureFirst && prompt?.line === '' && !prompt.choices && work.buttons.length > 0;
   const hasMainButton = question?.isDue || work.buttons.some(({ isPrimary }) => isPrimary);
+  const ignoresPresses = useStrayPresses(isReplaying);
   useEffect(() => {
     if (isReplaying) closeTouchKeyboard();
   }, [isReplaying]);
@@ -44,7 +46,7 @@ export function WorkView({
       <Step work={work} />
       <div className="workspace">
         <PaneView editing={editing} frame={frame} />
-        {glance && <GlanceView {...glance} />}
+        {glance && <GlanceView {...glance} isDisabled={ignoresPresses} />}
         <div className="shell">
           <Output blocks={output} />
           {prompt && (
@@ -54,7 +56,7 @@ export function WorkView({
           )}
         </div>
       </div>
-      <Buttons buttons={work.buttons}>
+      <Buttons buttons={work.buttons} areDisabled={ignoresPresses}>
         {question?.isDue && (
           <button type="button" className="button to-question" onClick={showQuestion}>
             {words.toQuestion}
@@ -66,7 +68,7 @@ export function WorkView({
   );
 }
 
-function GlanceView({ button, command, result }: Glance) {
+function GlanceView({ button, command, isDisabled, result }: Glance & { readonly isDisabled: boolean }) {
   return (
     <div className="shell glance">
       <div role="status">
@@ -78,7 +80,7 @@ function GlanceView({ button, command, result }: Glance) {
         <p title={result}>{result}</p>
       </div>
       {button && (
-        <Control className="button" action={button.action}>
+        <Control className="button" action={button.action} isDisabled={isDisabled}>
           {button.label}
         </Control>
       )}

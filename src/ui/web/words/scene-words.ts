@@ -9,7 +9,12 @@ const english = {
   answered: (count: number) => `${count} answered`,
   slow: (count: number) => `${count} slow`,
   lost: (count: number) => `${count} lost`,
-  replay: { left: 'Previous step of the replay', right: 'Next step of the replay' },
+  replay: {
+    left: 'Previous step of the replay',
+    right: 'Next step of the replay',
+    slider: 'Step of the replay',
+    place: (hop: number, count: number) => `${hop} of ${count}`,
+  },
   oneThen: (first: string, second: string) => `${first}, then ${second}`,
 };
 
@@ -20,7 +25,12 @@ const spanish: typeof english = {
   answered: (count) => counted(count, 'respondida'),
   slow: (count) => counted(count, 'lenta'),
   lost: (count) => counted(count, 'perdida'),
-  replay: { left: 'Paso anterior de la repetición', right: 'Paso siguiente de la repetición' },
+  replay: {
+    left: 'Paso anterior de la repetición',
+    right: 'Paso siguiente de la repetición',
+    slider: 'Paso de la repetición',
+    place: (hop, count) => `${hop} de ${count}`,
+  },
   oneThen: (first, second) => `${first}, luego ${second}`,
 };
 

@@ -151,10 +151,7 @@ class HtmlTutor implements Site {
       hasPageOfChanges: true,
       underlinesTerms: true,
       showsTraceAsScene: () => asksForTrace(this.#model()),
-      // A replay waits until it can be seen. A talk's audience sees it on their own screens.
-      hidesCluster: ({ overlay, policy, screen, state }) =>
-        ((screen === 'list' || screen === 'skills') && !overlay) ||
-        (this.#isHidden && state.isSlowly && !policy.isScripted),
+      hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
       onChange: () => this.draw(false),
       onLoaded: () => this.draw(true),
       commands: {

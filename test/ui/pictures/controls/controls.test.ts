@@ -43,7 +43,7 @@ const modelOf = (changes: object = {}, history = {}) =>
     policy: POLICIES.opener,
     lesson: {},
     state: createState('en'),
-    cluster: { history, controls: () => controls },
+    cluster: { history, controls: () => controls, shownControls: () => controls },
     ...changes,
   }) as never;
 

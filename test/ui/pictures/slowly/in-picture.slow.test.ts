@@ -59,17 +59,15 @@ async function cutLeadersPower(): Promise<void> {
 beforeAll(open);
 afterAll(() => expect(app.bug()).toBeUndefined());
 
-test('a step replays its command at reading speed, beside its text and the output, and rests on the last hop', async () => {
+test('a step replays its command beside its text and the output, waits for the reader, and rests on the last hop', async () => {
   await app.run('kubectl create configmap hello');
   pass(200);
   expect(app.screen()).toMatch(/Add an entry.*← 1\/\d →.*hello created/s);
   expect(app.screen()).toMatch(bothKeys);
-  const { length } = /← 1\/\d → (.*)/.exec(app.screen())![1]!.trim();
-  pass(900 + 45 * length);
-  expect(hop()).toBe(1);
-  pass(500);
-  expect(hop()).toBe(2);
   pass(40_000);
+  expect(hop()).toBe(1);
+  toLastHop();
+  press('enter');
   expect(app.screen()).toMatch(/hello · committed.*← (\d)\/\1 →.*Enter ▸ next step/s);
 });
 

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { runAllSteps } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
-import { changesIn } from '../../../../src/ui/pictures/mechanism/change.ts';
-import { stillsOf } from '../../../../src/ui/pictures/mechanism/stills.ts';
+import { type Change, changesIn } from '../../../../src/ui/pictures/mechanism/change.ts';
+import { causedStills, stillsOf } from '../../../../src/ui/pictures/mechanism/stills.ts';
 import { type ReplayRequest, SlowlyPlayer } from '../../../../src/ui/pictures/slowly/player.ts';
 import { filmOfLast, findReplay, mayHaveFilm, sentenceOf } from '../../../../src/ui/pictures/slowly/replay.ts';
 import { webCluster } from '../../cluster/web-cluster.ts';
@@ -66,18 +66,41 @@ describe('the stills', () => {
   /** @param sentenceAt  the narrator's step after its nth event */
   function stills(sentenceAt: (count: number) => string | false, patienceUs: number) {
     let count = 0;
-    const narrator = {
-      after: () => [sentenceAt(count++)].flatMap((sentence) => (sentence ? { sentence } : [])),
+    const narrate = (_: unknown, { inputs }: Change) => ({
+      after: () => [inputs.length > 0 && sentenceAt(count++)].flatMap((sentence) => (sentence ? { sentence } : [])),
       patienceUs: () => patienceUs,
       end: () => [{ sentence: 'end' }],
-    };
-    return runAllSteps(stillsOf({ narrate: () => narrator } as never, subjectWith([]), change!));
+    });
+    return runAllSteps(stillsOf({ narrate, controlsOf: () => [] } as never, subjectWith([]), change!));
   }
 
   test('keep only the last of equal sentences in a row, and end when the narrator stops waiting', () => {
     const told = stills((count) => ['a', 'b', 'b', 'a'][count] ?? false, SECOND / 2);
     expect(told.map(({ sentence }) => sentence)).toEqual(['a', 'b', 'a', 'end']);
     expect(told.at(-1)?.atUs).toBe(Math.max(told[2]!.atUs, change!.endUs));
+  });
+
+  /** `ab@1 c@2 | end`: an event with two steps after one second, another after two, and the ending. */
+  function narration(text: string) {
+    const [events = '', ending = ''] = text.split('|');
+    const stillsIn = (event: string) => {
+      const [letters = '', seconds = 0] = event.trim().split('@');
+      return [...letters].map((sentence) => ({ sentence, atUs: Number(seconds) * SECOND, picture: 0, controls: [] }));
+    };
+    return { events: events.split(' ').filter(Boolean).map(stillsIn), ending: stillsIn(ending) };
+  }
+
+  test.each([
+    ['all of a quiet cluster', 'ab@0 c@1 | z', '| z', 'abcz'],
+    ['none of an earlier command', 'ab@0 c@1 d@2 | z', 'ab@0.01 d@2 | y', 'cz'],
+    ['a retry that the command has brought forward', 'ab@0 | z', 'ab@8 | z', 'abz'],
+    ['an event that ends differently', 'ab@0', 'ac@0', 'ab'],
+    ['the second of two equal events', 'ab@0 ab@0', 'ab@0', 'ab'],
+    ['nothing if the command has made no difference', 'ab@0 | z', 'ab@0 | z', ''],
+    ["the way of the command's own request", 'ab@0 | xy', 'ab@0 | z', 'xy'],
+  ])('tell %s', (_, told, anyway, expected) => {
+    const caused = causedStills(narration(told), narration(anyway));
+    expect(caused.map(({ sentence }) => sentence).join('')).toBe(expected);
   });
 
   test('are at most sixteen', () => {
@@ -93,6 +116,8 @@ function playerOf(commands = scaling, own = world) {
     commands,
     subject: () => ({ world: own, language: 'en', entries: CHART, focus: undefined }) as const,
     scene: () => 'before' as never,
+    controls: () => ['controls before'] as never,
+    speed: () => 1,
     typed: () => source.commands,
     isSecret: () => false,
     skipTo: (atUs: number) => void calls.push(`skip to ${atUs}`),
@@ -122,17 +147,17 @@ function playerOf(commands = scaling, own = world) {
     'isAtLastHop',
     'hasHops',
     'isBeforeOutcome',
-    'isExpected',
+    'expected',
     'holdsClock',
   ] as const;
   return { calls, pass, play, player, source, toLastHop, flags: () => flags.filter((flag) => player[flag]).join(' ') };
 }
 
 describe('the player', () => {
-  test('shows each hop long enough to read it, and rests on the last', () => {
+  test('with --auto, shows each hop long enough to read it, and rests on the last', () => {
     const { calls, flags, pass, play, player } = playerOf();
     expect([flags(), player.step(-1), player.skip(), pass()]).toEqual(['', false, false, undefined]);
-    play();
+    play({ isAuto: true });
     player.next();
     expect([flags(), player.step(1), player.scene(subjectWith(CHART))]).toEqual([
       'isPlaying isMoving holdsClock',
@@ -157,9 +182,9 @@ describe('the player', () => {
     expect([flags(), player.shownKind, player.step(1)]).toEqual(['isAtLastHop hasHops', 'film', false]);
   });
 
-  test('waits after an arrow key, and tells neither a hop nor the end twice', () => {
+  test('waits after an arrow key even with --auto, and tells neither a hop nor the end twice', () => {
     const { calls, flags, pass, play, player, toLastHop } = playerOf();
-    play();
+    play({ isAuto: true });
     expect([pass(), player.step(-1), pass(10_000), player.step(1), flags(), pass(10_000)]).toEqual([
       0,
       false,
@@ -185,9 +210,59 @@ describe('the player', () => {
     expect(calls).toEqual(['playing', 'not playing', 'playing', 'not playing']);
   });
 
-  test('waits for each key of a screen reader, and closes at the end', () => {
+  test('waits for the reader, who can go to any hop', () => {
+    const { calls, pass, play, player } = playerOf();
+    play();
+    const at = (index: number) => {
+      player.goTo(index);
+      return pass(60_000);
+    };
+    expect([pass(), pass(60_000), at(2), at(1), at(99), at(-1), player.isPlaying]).toEqual([
+      0,
+      0,
+      2,
+      1,
+      hops - 1,
+      0,
+      true,
+    ]);
+    expect(calls).toEqual(['playing', ...film.hops.map((_, index) => `hop ${index}`)]);
+  });
+
+  test('shows the motion of a touch by itself, without a sentence, and holds neither the clock nor the outcome', () => {
+    const { flags, pass, player, source } = playerOf([]);
+    player.expect('en', 'motion');
+    source.commands = scaling;
+    player.move('en');
+    expect([player.heldScene, player.controls, flags()]).toEqual(['before', ['controls before'], 'expected']);
+    pass();
+    const scene = player.scene(subjectWith(CHART));
+    expect([player.heldScene, flags()]).toEqual([undefined, '']);
+    expect(scene).toMatchObject({ kind: 'chart', moving: { index: 0 } });
+    expect(scene).not.toHaveProperty('replayed');
+    for (let ms = 0; ms < 3_500; ms += 50) pass(50);
+    expect([player.scene(subjectWith(CHART)), player.controls]).toEqual([undefined, undefined]);
+  });
+
+  test('lets go of the picture if the command of a touch waits', () => {
+    const { pass, player, source } = playerOf([]);
+    player.expect('en', 'motion');
+    source.commands = scaling;
+    pass(5_000);
+    expect([player.heldScene, player.expected]).toEqual([undefined, undefined]);
+  });
+
+  test("brings the cluster past the last hop of a step's film that a command interrupts", () => {
+    const { calls, pass, play, player } = playerOf();
+    play({ isOfStep: true });
+    pass();
+    player.stop();
+    expect(calls.slice(-2)).toEqual([`skip to ${film.hops.at(-1)!.atUs + SECOND / 2}`, 'not playing']);
+  });
+
+  test('for a screen reader, closes at the end', () => {
     const { flags, pass, play, player, toLastHop } = playerOf();
-    play({ waitsForKeys: true, leavesClock: true });
+    play({ isSpoken: true, leavesClock: true });
     expect([pass(), pass(60_000), flags()]).toEqual([0, 0, 'isPlaying hasHops']);
     toLastHop();
     player.next();
@@ -196,10 +271,10 @@ describe('the player', () => {
 
   test("holds the picture from before a step's command, and the outcome until the film has ended", () => {
     const { calls, flags, pass, play, player, source } = playerOf([]);
-    player.expect('en');
-    expect([player.heldScene, flags()]).toEqual([undefined, 'isExpected']);
+    player.expect('en', 'replay');
+    expect([player.heldScene, flags()]).toEqual([undefined, 'expected']);
     source.commands = scaling;
-    expect([player.heldScene, flags()]).toEqual(['before', 'isBeforeOutcome isExpected']);
+    expect([player.heldScene, flags()]).toEqual(['before', 'isBeforeOutcome expected']);
     play({ isOfStep: true });
     expect([player.heldScene, pass(), flags()]).toEqual(['before', 0, 'isPlaying hasHops isBeforeOutcome holdsClock']);
     player.skip();
@@ -238,10 +313,10 @@ describe('the player', () => {
     [{}, ['playing', 'end of undefined', 'not playing']],
   ])('has nothing to play for a read (%j)', (request, expected) => {
     const { calls, flags, pass, play, player } = playerOf(typed.slice(1));
-    player.expect('en');
+    player.expect('en', 'replay');
     play(request);
-    expect([player.isExpected, player.revision > 0, pass(), flags(), calls]).toEqual([
-      false,
+    expect([player.expected, player.revision > 0, pass(), flags(), calls]).toEqual([
+      undefined,
       true,
       undefined,
       '',
@@ -299,10 +374,10 @@ test("in a lesson, a step's film replaces the scene, and the cluster follows its
   const focus = { lesson: { picture: CHART, goals: {} }, isSecret: false, goals: {} };
   const { cluster: own, type, world: present } = webCluster({ focus: () => focus as never });
   const before = own.scene('en');
-  own.slowly.expect('en');
+  own.slowly.expect('en', 'replay');
   await type(SCALE);
   expect([own.scene('en') === before, own.scene('en', true).kind === 'chart']).toEqual([true, false]);
-  own.slowly.play({ language: () => 'en', isOfStep: true });
+  own.slowly.play({ language: () => 'en', isOfStep: true, isAuto: true });
   for (let hop = 0; hop < 3; hop++) own.pass(10_000, 60_000);
   expect(own.scene('en')).toMatchObject({ kind: 'chart', replayed: { index: 2 } });
   expect(present.now).toBe(own.slowly.shown?.replay.hops[2]?.atUs);
@@ -310,4 +385,41 @@ test("in a lesson, a step's film replaces the scene, and the cluster follows its
   expect(own.scene('en')).not.toHaveProperty('replayed');
   own.rewind(1);
   expect([own.slowly.hasHops, own.history.lookingAtUs]).toEqual([false, undefined]);
+});
+
+const controllerFocus = {
+  lesson: { picture: ['close-up/controller', 'deployment/web'], goals: {} },
+  isSecret: false,
+  goals: {},
+};
+
+test('a film tells nothing of the command before it, even if that has left the cluster in the middle of its work', async () => {
+  const { cluster: own, type, world: present } = webCluster({ focus: () => controllerFocus as never });
+  const sentences = () => {
+    const found = own.slowly.find({ language: () => 'en', isOfStep: true });
+    return found?.kind === 'film' ? found.hops : [];
+  };
+  await type('kubectl scale deployment web --replicas=1');
+  present.runUntil(sentences().at(-1)!.atUs);
+  await type('kubectl run stray --image=nginx -l app=web');
+  expect(
+    sentences()
+      .map(({ sentence }) => sentence)
+      .join(),
+  ).not.toContain('scaled');
+  await type('kubectl scale deployment web --replicas=4');
+  await type('kubectl create configmap unrelated');
+  expect(sentences()).toEqual([]);
+});
+
+test('the controls show the moment of the picture, and a touch gets those of the present', async () => {
+  const { cluster: own, type } = webCluster({ focus: () => controllerFocus as never });
+  const counts = () =>
+    [own.shownControls('en'), own.controls('en')].map(([first]) => first?.kind === 'replicas' && first.count);
+  own.slowly.expect('en', 'replay');
+  await type(SCALE);
+  expect(counts()).toEqual([2, 3]);
+  own.slowly.play({ language: () => 'en', isOfStep: true });
+  own.pass(0, 60_000);
+  expect(counts()).toEqual([3, 3]);
 });

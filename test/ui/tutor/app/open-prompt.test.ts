@@ -37,7 +37,7 @@ function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true,
     folding: tutor.folding,
     echo: undefined,
     hasPager: () => tutor.view.hasPager === true && !tutor.options.isAuto,
-    replays: { expectIfStepAsks: () => {}, playIfExpected: () => {} } as never,
+    replays: { expect: () => {}, playIfExpected: () => {} } as never,
   };
   const place = () => ({ ...laptopPlace, isNested });
   const pane = openPrompt(tutor, parts, { prompt: () => '$ ', place, run, complete }, []);

@@ -1,4 +1,4 @@
-/** Commands of the replay, which plays what the last command has set off. The word `slowly` and a step with `slowly: true` start it. */
+/** Commands of the replay, which plays what the last command has set off. The word `slowly` and a step with `slowly: true` start it. A touch without a replay gets a motion. */
 
 import { allNotes, notesAt, notesAtEnd, remarksAt } from '../../../pictures/slowly/notes.ts';
 import type { ReplayRequest, Slowly } from '../../../pictures/slowly/player.ts';
@@ -13,6 +13,11 @@ export class Replays {
   readonly #tutor: AppChannel;
   readonly #shell: () => ShellPane | undefined;
   readonly #medium: Medium;
+  readonly #isAuto: () => boolean;
+  /** For each cluster, the steps in which a control has started its replay. */
+  readonly #touchedSteps = new WeakMap<Slowly, ReadonlySet<number>>();
+  /** The running command is a control's. */
+  #isTouched = false;
   /** The player that has played last. Its cluster may have left the screen by the time that the replay must end. */
   #player: Slowly | undefined;
 
@@ -24,30 +29,42 @@ export class Replays {
     },
     nextHop: () => this.#tutor.cluster.slowly?.next(),
     stepReplay: (key: string) => this.#tutor.cluster.slowly?.step(key === 'left' ? -1 : 1),
+    goToHop: (index: string) => this.#tutor.cluster.slowly?.goTo(Number(index) || 0),
     endSlowly: () => this.#player?.skip(),
   };
 
-  constructor(tutor: AppChannel, shell: () => ShellPane | undefined, medium: Medium) {
+  constructor(tutor: AppChannel, shell: () => ShellPane | undefined, medium: Medium, isAuto: () => boolean) {
     this.#tutor = tutor;
     this.#shell = shell;
     this.#medium = medium;
+    this.#isAuto = isAuto;
   }
 
-  /** Call before a command runs. */
-  expectIfStepAsks(): void {
+  /** Call before a command runs. A control starts a step's replay only once, because it is pressed many times. */
+  expect(isTouched: boolean): void {
     const { cluster, state } = this.#tutor;
-    if (state.lesson?.playsSlowly && state.overlays.length === 0) cluster.slowly?.expect(state.language);
+    const { playsSlowly, stepIndex = -1 } = state.lesson ?? {};
+    const { slowly } = cluster;
+    if (!slowly || state.overlays.length > 0) return;
+    this.#isTouched = isTouched;
+    const hasPlayed = isTouched && this.#touchedSteps.get(slowly)?.has(stepIndex);
+    if (playsSlowly && !hasPlayed) slowly.expect(state.language, 'replay');
+    else if (isTouched) slowly.expect(state.language, 'motion');
   }
 
   /** Call when a command has ended. A replay below an open view, such as the pager, would take Enter unseen. */
   playIfExpected(): void {
     const { cluster, state } = this.#tutor;
-    if (!cluster.slowly?.isExpected) return;
-    if (state.overlays.length > 0) cluster.slowly.stop();
-    else this.#play({ isOfStep: true, leavesClock: this.#tutor.model().policy.isScripted });
+    const { slowly } = cluster;
+    if (!slowly?.expected) return;
+    const touchedStep = this.#isTouched ? state.lesson?.stepIndex : undefined;
+    if (state.overlays.length > 0) slowly.stop();
+    else if (slowly.expected === 'motion') slowly.move(state.language);
+    else this.#play({ isOfStep: true, leavesClock: this.#tutor.model().policy.isScripted }, touchedStep);
   }
 
-  #play(asked: Pick<ReplayRequest, 'entries' | 'isOfStep' | 'leavesClock'>): void {
+  /** @param touchedStep  the step, if a control has started the replay */
+  #play(asked: Pick<ReplayRequest, 'entries' | 'isOfStep' | 'leavesClock'>, touchedStep?: number): void {
     const tutor = this.#tutor;
     const shell = this.#shell();
     const { slowly } = tutor.cluster;
@@ -66,9 +83,12 @@ export class Replays {
     slowly.play({
       ...asked,
       language,
-      waitsForKeys: !hasPicture,
+      isAuto: this.#isAuto(),
+      isSpoken: !hasPicture,
       onPlaying: (isPlaying) => tutor.send({ type: isPlaying ? 'slowly.began' : 'slowly.ended' }),
-      onHop(played, index) {
+      onHop: (played, index) => {
+        if (touchedStep !== undefined)
+          this.#touchedSteps.set(slowly, new Set(this.#touchedSteps.get(slowly)).add(touchedStep));
         // A film has its sentences in the picture, and that of a step leaves the rows below to the command's output.
         if (!hasPicture || played.kind === 'story') tell(notesAt(played, index, language()));
         else if (!asked.isOfStep) tell(remarksAt(played, index, language()));

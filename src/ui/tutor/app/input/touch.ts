@@ -7,7 +7,7 @@ import type { LessonRun } from '../../modes/lesson/open/open-lesson.ts';
 import { interruptTalk } from '../../modes/talk/commands.ts';
 import type { TalkActor } from '../../modes/talk/talk.machine.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
-import { offeredControls } from '../views/offered-controls.ts';
+import { presentControls } from '../views/offered-controls.ts';
 import type { AppChannel } from '../views/view-model.ts';
 
 interface Touched {
@@ -31,7 +31,7 @@ export function touch(tutor: AppChannel, key: string, { run, shell, talk }: Touc
 }
 
 function lineOf(tutor: AppChannel, key: string): string | undefined {
-  return offeredControls(tutor.model())
+  return presentControls(tutor.model())
     .flatMap(buttonsOf)
     .find((button) => button.key === key)?.line;
 }

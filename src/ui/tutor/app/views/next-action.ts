@@ -14,7 +14,7 @@ export function nextActionOf(model: ViewModel): NextAction | undefined {
   const { page, pages } = state.reading;
   const wayOut = wayOutOf(model);
   if (wayOut) return wayOut;
-  if (state.isSlowly || model.cluster.slowly?.heldScene) return inReplay(model);
+  if (state.isSlowly || model.cluster.slowly?.isBeforeOutcome) return inReplay(model);
   if (screen === 'sandbox') {
     const line = commandOnOffer(model);
     return line === undefined ? undefined : { kind: 'command', line };

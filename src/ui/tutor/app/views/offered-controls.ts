@@ -5,8 +5,19 @@ import type { ViewModel } from './view-model.ts';
 
 const none: readonly PictureControl[] = [];
 
+/** @returns the controls at the moment of the picture */
+export function offeredControls(model: ViewModel): readonly PictureControl[] {
+  const { cluster, state } = model;
+  return hasControls(model) ? cluster.shownControls(state.language, state.overlays.includes('map')) : none;
+}
+
+/** @returns the controls with the commands that fit the cluster now */
+export function presentControls(model: ViewModel): readonly PictureControl[] {
+  const { cluster, state } = model;
+  return hasControls(model) ? cluster.controls(state.language, state.overlays.includes('map')) : none;
+}
+
 /** A picture of the past cannot be changed, and a control would give away the cause of a secret task. */
-export function offeredControls({ cluster, lesson, policy, state }: ViewModel): readonly PictureControl[] {
-  if (!policy.hasControls || lesson?.isSecret || cluster.history.lookingAtUs !== undefined) return none;
-  return cluster.controls(state.language, state.overlays.includes('map'));
+function hasControls({ cluster, lesson, policy }: ViewModel): boolean {
+  return policy.hasControls && !lesson?.isSecret && cluster.history.lookingAtUs === undefined;
 }

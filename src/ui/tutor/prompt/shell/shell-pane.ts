@@ -86,8 +86,8 @@ export interface ShellHost {
   readonly onLeave: () => void;
   /** @returns the tutor's words that begin like this, for completion */
   readonly words: (start: string) => readonly string[];
-  /** Called when the shell starts a line, and when it has ended. */
-  readonly onRun: (line: string) => void;
+  /** Called when the shell starts a line, and when it has ended. @param isTouched  a control of the picture runs it */
+  readonly onRun: (line: string, isTouched: boolean) => void;
   readonly onEnd: (ended: EndedLine) => void;
   /** Offers what `less` or `more` has printed to the pager. @returns false if it is to be printed like other output */
   readonly page?: (piece: PagedPiece) => boolean;
@@ -206,6 +206,7 @@ export class ShellPane {
       const line = lineOf(pane);
       if (line === undefined) return;
       const { choices, editor: draft } = pane.terminal;
+      pane.#isForUser = true;
       pane.submit(line);
       pane.#isForUser = pane.terminal.isBusy;
       pane.#replaceLine(draft.line, draft.cursor);
@@ -389,7 +390,7 @@ export class ShellPane {
       this.#makeWay();
       host.onChange();
     }, longMs);
-    host.onRun(line);
+    host.onRun(line, this.#isForUser);
     let exitCode = 0;
     try {
       const commands = isAtShell(place) ? commandsOfLine(line, host.available?.()) : [line];

@@ -12,12 +12,13 @@ interface ControlProps {
   readonly action: PageAction;
   readonly className?: string | undefined;
   readonly isCurrent?: boolean | undefined;
+  readonly isDisabled?: boolean | undefined;
   /** Only for a link. */
   readonly isInNewTab?: boolean | undefined;
   readonly children: ReactNode;
 }
 
-export function Control({ action, children, className, isCurrent, isInNewTab }: ControlProps) {
+export function Control({ action, children, className, isCurrent, isDisabled, isInNewTab }: ControlProps) {
   const { act, root } = useHost();
   if (action.kind === 'open')
     return (
@@ -35,9 +36,10 @@ export function Control({ action, children, className, isCurrent, isInNewTab }: 
       type="button"
       className={className}
       aria-current={isCurrent}
+      aria-disabled={isDisabled || undefined}
       onMouseDown={keepFocus}
       // The button that confirms may appear under the pointer in the middle of a double click.
-      onClick={({ detail }) => (action.kind === 'confirm' && detail > 1) || act(action)}
+      onClick={({ detail }) => isDisabled || (action.kind === 'confirm' && detail > 1) || act(action)}
     >
       {children}
     </button>
@@ -72,10 +74,12 @@ export function isPlainClick(event: MouseEvent): boolean {
 
 export function Buttons({
   buttons = [],
+  areDisabled,
   areTabs,
   children,
 }: {
   readonly buttons: readonly Button[] | undefined;
+  readonly areDisabled?: boolean;
   readonly areTabs?: boolean;
   readonly children?: ReactNode;
 }) {
@@ -89,6 +93,7 @@ export function Buttons({
           className={isPrimary ? 'button primary' : 'button'}
           action={action}
           isCurrent={areTabs && isPrimary}
+          isDisabled={areDisabled}
         >
           <span>{withWholeFlags(label)}</span>
         </Control>

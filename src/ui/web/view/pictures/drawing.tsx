@@ -12,6 +12,7 @@ import {
 import type { PageAction } from '../../frame/controls.ts';
 import { type Drawing, type Flight, hexagon, type Label, type Shape, targetSize } from '../../frame/drawing.ts';
 import { useHost } from '../parts/host.ts';
+import { prefersReducedMotion } from '../parts/reduced-motion.ts';
 
 /** Flights that have ended are invisible, and are dropped when newer ones come. */
 const maxFlights = 32;
@@ -100,7 +101,7 @@ const ShapeView = memo(
     const group = useRef<SVGGElement>(null);
     const arrival = useRef(from && [from, [x, y]]);
     useLayoutEffect(() => {
-      if (!arrival.current || !isNew.current || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+      if (!arrival.current || !isNew.current || prefersReducedMotion()) return;
       const [start, end] = arrival.current.map(([left, top]) => `translate(${left}px, ${top}px)`);
       const frames = [
         { transform: start, opacity: 0 },

@@ -4,6 +4,7 @@ import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../..
 import { controlWords } from '../../../pictures/controls/words.ts';
 import { keepFocus } from '../parts/controls.tsx';
 import { useHost, useLanguage } from '../parts/host.ts';
+import { prefersReducedMotion } from '../parts/reduced-motion.ts';
 
 /** Empty where the learner must type, as in a test. */
 export const ControlsContext = createContext<readonly PictureControl[]>([]);
@@ -85,9 +86,20 @@ export function TouchButton({ children, className, isOn, touch }: TouchButtonPro
       aria-disabled={!touch}
       title={touch?.line}
       onMouseDown={keepFocus}
-      onClick={() => touch && act({ kind: 'touch', key: touch.key })}
+      onClick={({ currentTarget }) => {
+        if (!touch) return;
+        ripple(currentTarget);
+        act({ kind: 'touch', key: touch.key });
+      }}
     >
       {children}
     </button>
   );
+}
+
+/** Answers the press at once, also if the cluster needs longer or the picture has nothing to send on its way. */
+function ripple(button: HTMLElement): void {
+  if (prefersReducedMotion()) return;
+  const boxShadow = ['0 0 0 0 var(--accent)', '0 0 0 1em transparent'];
+  button.animate({ boxShadow }, { duration: 450, easing: 'ease-out' });
 }

@@ -1,6 +1,7 @@
-/** Draws the thing that travels in a step of a replay. It stops on its way, so that a still picture shows it too. */
+/** Draws the thing that travels in a step of a replay or a motion. It stays in front of its receiver, so that a still picture shows it too. */
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { Move } from '../../../../pictures/close-ups/frame.ts';
+import type { CloseUpBlock } from '../../../frame/picture-blocks.ts';
 import { variables } from './shapes.tsx';
 
 interface Point {
@@ -16,24 +17,30 @@ interface Way {
   readonly angle: number;
 }
 
-/** @param step  changes with each step, and starts the motion again */
-export function MoveView({ move, step }: { readonly move: Move; readonly step: string }) {
+interface MoveProps {
+  readonly move: Move;
+  readonly travel: CloseUpBlock['travel'];
+  /** The places are measured again when this changes. */
+  readonly drawn: CloseUpBlock['closeUp'];
+}
+
+export function MoveView({ drawn, move, travel }: MoveProps) {
   const layer = useRef<HTMLDivElement>(null);
   const [ways, setWays] = useState<readonly Way[]>([]);
   useLayoutEffect(() => {
     const drawing = layer.current?.parentElement;
-    if (!drawing) return;
+    if (!drawing || !drawn) return;
     const measure = () => setWays(waysIn(drawing, move));
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(drawing);
     return () => observer.disconnect();
-  }, [move]);
+  }, [drawn, move]);
   return (
     <div ref={layer} className="cu-moves" aria-hidden="true">
       {ways.map(({ angle, from, to }, index) => (
         <span
-          key={`${step} ${move.label} ${move.from.key} ${index}`}
+          key={`${travel?.index} ${move.label} ${move.from.key} ${index}`}
           className={move.isLost ? 'cu-move lost' : 'cu-move'}
           style={variables({
             '--from-x': from.x,
@@ -41,6 +48,7 @@ export function MoveView({ move, step }: { readonly move: Move; readonly step: s
             '--to-x': to.x,
             '--to-y': to.y,
             '--angle': angle,
+            '--travel-ms': travel?.ms ?? 0,
           })}
         >
           {move.label}

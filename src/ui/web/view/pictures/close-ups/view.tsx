@@ -13,17 +13,16 @@ import { Packet } from './packet.tsx';
 import { PodNetwork } from './pod-network.tsx';
 import { Scheduler } from './scheduler.tsx';
 import { Opener, Sign } from './shapes.tsx';
+import { useArrival } from './use-arrival.ts';
 
-export function CloseUpView({
-  block: { closeUp, controls = [], heading, isCompact },
-}: {
-  readonly block: CloseUpBlock;
-}) {
+export function CloseUpView({ block }: { readonly block: CloseUpBlock }) {
+  const { closeUp, controls = [], heading, isCompact } = useArrival(block);
+  const { move } = block.closeUp;
   const { headline, notes, links } = closeUp;
   const drawing = (
     <div className="cu-drawing">
       <Drawing closeUp={closeUp} />
-      {closeUp.move && <MoveView move={closeUp.move} step={headline.text} />}
+      {move && <MoveView move={move} travel={block.travel} drawn={closeUp} />}
     </div>
   );
   return (

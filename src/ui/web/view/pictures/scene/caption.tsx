@@ -1,12 +1,13 @@
-/** The row below a close-up or a statechart: the step of `slowly` with its arrows, or else the visitors and the notes. */
+/** The row below a picture: the hop of a replay with its arrows and its slider, or else the visitors and the notes of a mechanism. */
 
+import { useState } from 'react';
 import type { CaptionBlock } from '../../../frame/picture-blocks.ts';
 import { keepFocus } from '../../parts/controls.tsx';
 import { useHost, useSceneWords } from '../../parts/host.ts';
 import { Notes } from './notes.tsx';
 import { Strip } from './visitor.tsx';
 
-export function CaptionView({ block: { notes, replayed, visits } }: { readonly block: CaptionBlock }) {
+export function CaptionView({ block: { isStory, notes, replayed, visits } }: { readonly block: CaptionBlock }) {
   const { act } = useHost();
   const words = useSceneWords();
   if (!replayed)
@@ -24,17 +25,44 @@ export function CaptionView({ block: { notes, replayed, visits } }: { readonly b
       aria-label={words.replay[how]}
       aria-disabled={!leadsOn}
       onMouseDown={keepFocus}
-      onClick={() => act({ kind: 'command', command: 'stepReplay', how })}
+      onClick={() => leadsOn && act({ kind: 'command', command: 'stepReplay', how })}
     >
       {sign}
     </button>
   );
   return (
     <div className="sc-caption sc-replay">
-      {arrow('left', '←', index > 0)}
-      <b>{`${index + 1}/${count}`}</b>
-      {arrow('right', '→', index < count - 1)}
-      <p aria-live="polite">{sentence}</p>
+      <div className="sc-hops">
+        {arrow('left', '←', index > 0)}
+        <b>{`${index + 1}/${count}`}</b>
+        {arrow('right', '→', index < count - 1)}
+        <Slider count={count} index={index} />
+      </div>
+      {!isStory && <p aria-live="polite">{sentence}</p>}
     </div>
+  );
+}
+
+/** The thumb stays where the reader has put it, while the tutor goes to that hop. */
+function Slider({ count, index }: { readonly count: number; readonly index: number }) {
+  const { act } = useHost();
+  const words = useSceneWords();
+  const [wanted, setWanted] = useState<number>();
+  if (wanted === index) setWanted(undefined);
+  const hop = (wanted ?? index) + 1;
+  return (
+    <input
+      type="range"
+      min={1}
+      max={count}
+      value={hop}
+      aria-label={words.replay.slider}
+      aria-valuetext={words.replay.place(hop, count)}
+      onBlur={() => setWanted(undefined)}
+      onChange={({ target }) => {
+        setWanted(target.valueAsNumber - 1);
+        act({ kind: 'command', command: 'goToHop', how: String(target.valueAsNumber - 1) });
+      }}
+    />
   );
 }
