@@ -193,3 +193,26 @@ inBrowser(
     await speaker.isInLesson();
   },
 );
+
+inBrowser('a replay has a slider, ignores a press too many, and leaves the next touch to a motion', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=controllers`);
+  const { page } = learner;
+  await learner.isInLesson();
+  const more = page.locator('.pc-step').last();
+  await more.click();
+  const slider = page.getByRole('slider', { name: 'Step of the replay' });
+  await slider.press('ArrowRight');
+  await page.locator('.sc-hops b', { hasText: /^2\// }).waitFor();
+  await slider.press('Enter');
+  await expect.poll(() => slider.getAttribute('aria-valuetext')).toMatch(/^3 of \d+$/);
+  await slider.press('End');
+  await page.getByRole('button', { name: 'End the replay' }).dblclick({ delay: 100 });
+  await page.locator('.work:not([data-replaying]) > .buttons .primary:not([aria-disabled])').waitFor();
+  expect(await learner.screen()).toMatch(/step 1 of/i);
+  expect(await page.locator('.output').innerText()).not.toContain('kubectl delete');
+
+  await more.click();
+  await page.locator('.work:not(:has(.sc-replay)) .cu-move').waitFor();
+  await page.locator('.cu-move').waitFor({ state: 'detached' });
+  expect(await page.locator('.pc-replicas b').innerText()).toBe('5');
+});
