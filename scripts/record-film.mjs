@@ -65,7 +65,10 @@ async function playLesson({ caption, show, sees, type, enter, skipReplay }, capt
   for (let beat = 1; beat < ELECTION_BEATS; beat++) {
     await sees(`← ${beat}/${ELECTION_BEATS} →`);
     show(2.8);
+    await enter();
   }
+  await sees(`← ${ELECTION_BEATS}/${ELECTION_BEATS} →`);
+  await enter();
 
   caption(captions.result);
   // This rule follows the words “Goal met”, and is longer than any arrow.

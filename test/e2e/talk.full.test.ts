@@ -40,6 +40,10 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   // The answer waits for its experiment, which is a replay and then a list of events.
   expect(await speaker.sees('That took a few milliseconds', timeoutMs)).not.toContain('✓ none');
   speaker.type(' ');
+  for (let hop = 1; hop <= 4; hop++) {
+    await speaker.sees(new RegExp(`${hop}/4 +(You|The) `), timeoutMs);
+    speaker.type(' ');
+  }
   await speaker.sees('Failures are left out', timeoutMs);
   await rested(home);
   speaker.type(' ');

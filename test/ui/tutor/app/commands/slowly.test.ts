@@ -49,7 +49,7 @@ test('a control starts the replay once in a step, and a typed command each time'
     replays.expect(isTouched);
     replays.playIfExpected();
     if (hasHop) requests.at(-1)?.onHop?.(film, 0);
-    return calls.pop()?.replace('expect en ', '');
+    return String(calls.pop()).replace('expect en ', '');
   };
   expect([run(false), run(true, false), run(true), run(true), run(false)].join(' ')).toBe(
     'replay replay replay motion replay',
