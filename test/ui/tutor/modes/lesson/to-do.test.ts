@@ -83,7 +83,7 @@ test.each<[string, Parameters<typeof modelOf>[0], object | undefined]>([
   ],
   [
     'the last hop',
-    { cluster: { ...fakeProvider(), slowly: { heldScene: {}, isAtLastHop: true } } },
+    { cluster: { ...fakeProvider(), slowly: { isBeforeOutcome: true, isAtLastHop: true } } },
     enter(words.endReplay, { onEsc: words.skipReplay }),
   ],
   ['a new sandbox', { screen: 'sandbox' }, { kind: 'command', line: 'kubectl get nodes' }],
