@@ -1,6 +1,7 @@
 /** The output of the working screen, below a rule that says what is out of sight. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import { hidesOldOutput } from '../../tutor/app/views/new-output.ts';
 import { createScrollback, type Note, type Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
 import { cells } from '../../words/line.ts';
 import { menuRows } from '../parts/completion-menu.ts';
@@ -47,8 +48,9 @@ export function outputPaneRows(model: TerminalModel, height: number, edge: BandE
 }
 
 /** A typed letter does not change the output, so it is not drawn again. */
-export function outputIn({ state, terminal, theme }: TerminalModel, rows: number): Output {
-  const scrollback = terminal?.scrollback ?? noScrollback;
+export function outputIn(model: TerminalModel, rows: number): Output {
+  const { state, terminal, theme } = model;
+  const scrollback = terminal && !hidesOldOutput(model) ? terminal.scrollback : noScrollback;
   const filter = state.find.filters.shell;
   return lastOutput([scrollback, scrollback.revision, scrollback.offset, state.width, rows, theme, filter], () =>
     outputOf(scrollback, state.width - 2, rows, theme, filter, 'spaced'),

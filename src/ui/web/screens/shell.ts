@@ -4,6 +4,7 @@ import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { canCompose } from '../../tutor/app/input/compose.ts';
 import { filterTarget } from '../../tutor/app/views/filtered-model.ts';
+import { hidesOldOutput } from '../../tutor/app/views/new-output.ts';
 import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 import { bigScreenLinesOf } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';
 import { withoutLastWord, withWord } from '../../tutor/prompt/shell/composing.ts';
@@ -24,10 +25,13 @@ const maxCompletions = 60;
 const typedLine = /^[\w.-]+@[\w.-]+:\S*[$#] /;
 
 const noteBlocks = new WeakMap<Note, OutputBlock>();
+const noOutput: OutputBlock[] = [];
 const lastOutput = memoizeLast<OutputBlock[]>();
 
 /** @returns the same array until the output has changed */
-export function outputOf({ isImprovising, policy, state, terminal }: ViewModel, firstLine = 0): OutputBlock[] {
+export function outputOf(model: ViewModel, firstLine = 0): OutputBlock[] {
+  if (hidesOldOutput(model)) return noOutput;
+  const { isImprovising, policy, state, terminal } = model;
   const { lines = [], revision } = terminal?.scrollback ?? {};
   const query = state.find.filters.shell ?? '';
   // A command may have cleared the screen.

@@ -2,6 +2,7 @@
 
 import { hasRemark, remarksOf } from '../../../lessons/run/step-remarks.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
+import { hasNewOutput, isBetPlaced } from '../../tutor/app/views/new-output.ts';
 import { markdownOf, nextActionOf } from '../../tutor/app/views/next-action.ts';
 import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
 import { goalSigns, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
@@ -20,7 +21,6 @@ import type { QuestionView } from '../../tutor/modes/lesson/view/task-view.ts';
 import type { ProjectView } from '../../tutor/modes/project/project-view.ts';
 import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { asArgument } from '../../tutor/modes/project/to-do.ts';
-import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
 import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
 import { capitalized } from '../../words/capitalized.ts';
 import type { Button } from '../frame/controls.ts';
@@ -52,24 +52,6 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
     isReplaying: state.isSlowly,
     isDebrief: lesson?.kind === 'debrief',
   };
-}
-
-/** A verdict that comes with the step is new too, but beside a question it would seem to be about that question. */
-function hasNewOutput(model: PageModel): boolean {
-  const { lesson, state, step, terminal } = model;
-  if (!terminal) return false;
-  const { isBusy, scrollback } = terminal;
-  if (isBusy || latestOutputOf(scrollback, state.textTurn).some((line) => line !== '')) return true;
-  const endsWithNote = typeof scrollback.lines.findLast((line) => line !== '') === 'object';
-  if (!lesson || !endsWithNote || step === 'question' || isBetPlaced(model)) return false;
-  // The debrief also lists the verdicts of earlier steps.
-  const { kind, stepIndex, verdicts } = lesson;
-  return verdicts.some(({ shownAt = stepIndex }) => kind !== 'debrief' || shownAt >= stepIndex);
-}
-
-/** The learner has chosen an option, and a later step shows whether it is right. */
-function isBetPlaced({ lesson, step }: PageModel): boolean {
-  return step === 'read' && lesson?.question?.chosen !== undefined && lesson.question.answer === undefined;
 }
 
 function changesOf(lesson: LessonView | undefined, title: string): Rich[] {

@@ -42,7 +42,7 @@ export function wholeViewOf(facts: ViewFacts): LessonView {
     ...(isChained && { ranBefore: commandsRunAt(run, facts.typedEarlier) }),
     newTerms,
   };
-  const { text, ...rest } = framed(step, run, language, facts.showsMore, facts.ending);
+  const { text, ...rest } = framed(step, run, language, facts.showsMore, facts.ending, mode.policy);
   const view = { ...rest, mode, text: warning === '' ? text : `> ${warning}\n\n${text}` };
   const hasBegun = run.prepared.shell.history().length > 0 || run.hasOwnChange();
   return extension?.viewOf(view, language, { ...facts, hasBegun }) ?? view;

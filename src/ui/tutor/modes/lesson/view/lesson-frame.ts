@@ -1,5 +1,6 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
+import { OPENERS } from '../../../../../lessons/format/lesson/course.ts';
 import { splitDebrief } from '../../../../../lessons/format/lesson/debrief.ts';
 import { laterPartsAt, pictureAt } from '../../../../../lessons/format/lesson/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../../lessons/format/lesson/tasks.ts';
@@ -10,6 +11,7 @@ import { remarksOf } from '../../../../../lessons/run/step-remarks.ts';
 import { isHypothesis, verdictOn } from '../../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { Focus } from '../../../../pictures/subject/focus.ts';
+import type { Policy } from '../../../core/policy.ts';
 import { learningWords } from '../words/learning-words.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';
 import type { LessonView, StepView } from './step-view.ts';
@@ -24,7 +26,8 @@ export function framed(
   run: LessonPlay,
   language: Language,
   showsMore: boolean,
-  ending = '',
+  ending: string,
+  { endsWithOneMessage }: Pick<Policy, 'endsWithOneMessage'>,
 ): Omit<LessonView, 'mode'> {
   const { lesson, state } = run;
   const texts = lesson.texts[language];
@@ -33,8 +36,10 @@ export function framed(
   const appendix = isDebrief ? texts.ticket?.appendix : undefined;
   // A lesson without a sentence to keep shows its whole debrief. A post-mortem has no room for the ending.
   const [essential, parts] = isDebrief && keep !== '' ? splitDebrief(step.text, lesson) : [[step.text], []];
+  const hasOneMessage = endsWithOneMessage && isDebrief && step.isFinished;
+  const later = appendix === undefined ? parts : [appendix];
   const [shown = [], more = []] = (
-    appendix === undefined ? [[...essential, ending], parts] : [essential, [appendix, ending]]
+    appendix === undefined && !hasOneMessage ? [[...essential, ending], later] : [essential, [...later, ending]]
   ).map((all) => all.filter((part) => part !== ''));
   const remarks = isDebrief
     ? remarksOf(step, 'aside').map((remark) => `**${learningWords[language].remark}:** ${remark}`)
@@ -46,7 +51,8 @@ export function framed(
     subject: texts.subject,
     summary: texts.summary,
     ticket: texts.ticket,
-    keep,
+    keep: hasOneMessage ? '' : keep,
+    ...(hasOneMessage && { hasOneMessage }),
     hasMore: more.length > 0 && !showsMore,
     showsMore,
     hasExplanation: explanationOf(lesson, state.stepIndex, language) !== undefined,
@@ -77,15 +83,15 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
   };
 }
 
-/** The moments of the open task. The note of a repair ends with its step; only the last one comes back beside the debrief. */
+/** The moments of the open task. The note of a repair ends with its step; only the last one comes back beside the debrief, unless that is an opener's. */
 function momentsAt(run: LessonPlay): readonly Moment[] {
   const { lesson, state } = run;
   const task = tasksOf(lesson).findLast(({ openFrom }) => openFrom <= state.stepIndex);
   if (task === undefined) return [];
   const isLast = task === lastTask(lesson);
   if (!isLast && state.stepIndex > task.openTo) return [];
-  const showsRepair =
-    state.stepIndex <= lesson.steps.findLastIndex(hasGoals) || state.stepIndex === lesson.steps.length - 1;
+  const comesBack = state.stepIndex === lesson.steps.length - 1 && !OPENERS.includes(lesson.id);
+  const showsRepair = state.stepIndex <= lesson.steps.findLastIndex(hasGoals) || comesBack;
   return run.moments().filter((moment) => moment.task === task.step && (showsRepair || !moment.repair));
 }
 

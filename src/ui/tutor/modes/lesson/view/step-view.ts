@@ -88,6 +88,8 @@ export interface LessonView extends StepView {
   /** The debrief goes on, with history and real cases, if the learner asks for it. */
   readonly hasMore: boolean;
   readonly showsMore?: boolean;
+  /** The finished lesson shows only its last text and its picture. */
+  readonly hasOneMessage?: boolean;
   /** On the big screen, the text before its question has a slide of its own. */
   readonly hasExplanation?: boolean;
   /** The big screen keeps this text until a replay has shown the step's result. */
