@@ -4,7 +4,7 @@ level: 1
 prerequisites: [first-look]
 concepts: [kubelet, CRI, sandbox, cgroup, QoS, restartPolicy, static pod]
 skills: [kubelet]
-teaches: { commands: [ssh, crictl pods, crictl ps, crictl stop, systemctl stop, systemctl start], terms: [kubelet, containerd, watch, static pod] }
+teaches: { commands: [ssh, crictl pods, crictl ps, crictl stop, systemctl stop, systemctl start], terms: [kubelet, containerd, watch, lease, static pod] }
 needs: { commands: [kubectl apply, kubectl get, kubectl describe, kubectl exec], terms: [API server, container, event, image, kubectl, limit, manifest, node, pod, probe, request] }
 certs: [CKA/components, CKA/self-healing]
 mode: learn
@@ -27,22 +27,27 @@ world:
 picture: [close-up/kubelet, node/node-2, pod/hello]
 requests: visitor
 steps:
-  - { id: start, premise: working, slowly: true, goals: [ready], solution: ["kubectl apply -f hello.yaml"] }
+  - id: start
+    premise: working
+    slowly: true
+    goals: [ready]
+    solution: ["kubectl apply -f hello.yaml"]
+    decoys: [["grep -v limits: hello.yaml | kubectl apply -f -"]]
   - { id: exits, premise: [working, running], ask: { options: [done, container, pod], answer: container, observeAt: kill } }
   - id: kill
     premise: [working, running]
     slowly: true
     goals: [restarted]
     solution: ["ssh node-2 'crictl stop -t 5 $(crictl ps -q --name hello)'"]
-    decoys: [["kubectl delete pod hello", "kubectl apply -f hello.yaml"]]
+    decoys: [["kubectl delete pod hello", "kubectl apply -f hello.yaml"], ["kubectl set image pod/hello hello=nginx:1.27"]]
   - id: who-limits
-    premise: [working, running]
+    premise: [working, running, limited]
     ask: { options: [kubelet, kernel, nobody], answer: kernel, observeAt: cgroup, shownBy: ["exit code 137"] }
-  - { id: cgroup, premise: [working, running], slowly: true, goals: [killed], solution: ["kubectl exec hello -- tail /dev/zero"] }
+  - { id: cgroup, premise: [working, running, limited], slowly: true, goals: [killed], solution: ["kubectl exec hello -- tail /dev/zero"] }
   - id: status
     premise: [working, running, out-of-memory]
     ask: { options: [restarted, error, stale], answer: stale, observeAt: stale, shownBy: ["1/1 Running"] }
-  - { id: stale, premise: [working, running] }
+  - { id: stale, introduces: [lease], premise: [working, running] }
   - id: fix
     premise: unseen
     slowly: true
@@ -58,24 +63,31 @@ steps:
     decoys:
       - ["ssh node-2 cat menu.yaml | kubectl apply -f -"]
       - ["ssh node-2 cp menu.yaml /etc/kubernetes"]
+      - ["kubectl run menu-node-2 --image=nginx:1.29 --annotations=kubernetes.io/config.source=file"]
   - { id: debrief }
 premises:
   working: { process: { process: node-2/kubelet }, and: [{ process: { process: node-2/containerd } }] }
   running: { containers: { pods: default/hello, host: node-2, count: 1 }, and: [{ like: { target: pod/hello, ready: true } }] }
+  limited: { like: { target: pod/hello, has: { spec: { containers: [{ resources: { limits: { memory: 64Mi } } }] } } } }
   out-of-memory: { like: { target: pod/hello, has: { status: { containerStatuses: [{ lastState: { terminated: { reason: OOMKilled } } }] } } } }
   unseen:
     containers: { pods: default/hello, count: 0 }
     and: [{ exists: pod/hello }, { containers: { pods: default/web-, host: node-2, count: 1 } }]
     not: [{ process: { process: node-2/kubelet } }]
 goals:
-  ready: { like: { target: pod/hello, ready: true, has: { spec: { nodeName: node-2, containers: [{ image: "nginx:1.29" }] } } }, stableFor: 0s }
-  restarted: { like: { target: pod/hello, ready: true, has: { status: { containerStatuses: [{ lastState: { terminated: { reason: Completed } } }] } } }, stableFor: 0s }
+  ready: { like: { target: pod/hello, ready: true, has: { spec: { nodeName: node-2, restartPolicy: Always, containers: [{ image: "nginx:1.29", resources: { limits: { memory: 64Mi } } }] } } }, stableFor: 0s }
+  restarted:
+    like: { target: pod/hello, ready: true, has: { status: { containerStatuses: [{ lastState: { terminated: { reason: Completed } } }] } } }
+    and: [{ like: { target: pod/hello, has: { spec: { containers: [{ image: "nginx:1.29" }] } } } }]
+    stableFor: 0s
   killed: { like: { target: pod/hello, ready: true, has: { status: { containerStatuses: [{ lastState: { terminated: { reason: OOMKilled } } }] } } }, stableFor: 0s }
   runs:
-    containers: { pods: default/hello, count: 1 }
+    containers: { pods: default/hello, host: node-2, count: 1 }
     and: [{ process: { process: node-2/kubelet } }, { like: { target: pod/hello, ready: true } }]
     stableFor: 2s
-  static: { like: { target: pod/menu-node-2, ready: true, has: { metadata: { annotations: { kubernetes.io/config.source: file } } } }, stableFor: 1s }
+  static:
+    like: { target: pod/menu-node-2, ready: true, has: { metadata: { annotations: { kubernetes.io/config.source: file }, ownerReferences: [{ kind: Node }] } } }
+    stableFor: 1s
 hints:
   - { when: { exists: pod/hello, met: false }, say: apply, goals: [ready, restarted, killed, runs] }
   - { when: { process: { process: node-2/kubelet }, met: false }, say: down, goals: [ready, restarted, killed, static] }

@@ -21,14 +21,14 @@ world:
 picture: [close-up/pod-network, pod/visitor, pod/web]
 requests: visitor
 steps:
-  - { id: local, premise: serving, ask: { options: [one, pod, node], answer: pod, observeAt: pause, shownBy: ["<title>Welcome"] } }
+  - { id: local, premise: [serving, visited], ask: { options: [one, pod, node], answer: pod, observeAt: pause, shownBy: ["<title>Welcome"] } }
   - { id: pause, premise: serving }
   - id: cable
     introduces: [veth]
     premise: [serving, visited]
     goals: [cut]
     solution: ["ssh node-1 ip link delete $(ssh node-1 ip link | grep -om1 'veth[0-9a-f]*')"]
-    decoys: [["ssh node-1 ip route del 10.244.2.0/24"], ["kubectl delete pod visitor"]]
+    decoys: [["ssh node-1 ip route del 10.244.2.0/24"], ["kubectl delete pod visitor"], ["ssh node-1 ip link delete cni0"]]
   - id: plug
     premise: [serving, cut]
     goals: [plugged]
@@ -38,6 +38,7 @@ steps:
       - ["ssh node-1 'crictl stop $(crictl ps -q --name visitor)'"]
       - ["ssh node-1 systemctl restart kubelet"]
       - ["ssh node-1 systemctl restart containerd"]
+      - ["kubectl delete pod visitor", "kubectl apply -f visitor.yaml"]
   - { id: route, introduces: [routes], premise: [serving, visited] }
   - { id: back, premise: [serving, visited], ask: { options: [same, repair, lost], answer: lost, observeAt: break } }
   - id: break
@@ -45,12 +46,19 @@ steps:
     slowly: true
     goals: [lost]
     solution: ["ssh node-2 ip route del 10.244.1.0/24"]
-    decoys: [["ssh node-1 ip route del 10.244.2.0/24"], ["ssh node-2 ip route del 10.244.3.0/24"]]
+    decoys:
+      - ["ssh node-1 ip route del 10.244.2.0/24"]
+      - ["ssh node-2 ip route del 10.244.3.0/24"]
+      - ["ssh node-2 ip route del 10.244.2.0/24", "ssh node-2 ip route del 10.244.1.0/24"]
+      - ["ssh node-1 ip route del 10.244.2.0/24", "ssh node-2 ip route del 10.244.1.0/24"]
   - id: fix
     premise: [serving, lost]
     goals: [answered]
     solution: ["ssh node-2 ip route add 10.244.1.0/24 via 192.168.56.21"]
-    decoys: [["kubectl -n kube-system rollout restart ds kube-proxy"], ["ssh node-2 systemctl restart kubelet"]]
+    decoys:
+      - ["kubectl -n kube-system rollout restart ds kube-proxy"]
+      - ["ssh node-2 systemctl restart kubelet"]
+      - ["ssh node-2 ip route add $(kubectl get pod visitor -o jsonpath='{.status.podIP}') via 192.168.56.21"]
   - id: names
     premise: [serving, visited, named]
     picture: [close-up/pod-network, pod/visitor, service/kube-system/kube-dns]
@@ -62,28 +70,56 @@ steps:
       - ["ssh node-1 ip route del 10.244.2.0/24"]
       - ["kubectl -n kube-system scale deployment coredns --replicas=0"]
       - ["kubectl delete service web"]
+      - ["ssh node-1 iptables -I FORWARD -p udp --dport 53 -j DROP"]
   - { id: debrief }
 goals:
-  # 10.244.1.1 is the bridge of node-1.
   cut:
     log: { pods: default/visitor, has: failed, within: 5s }
-    and: [{ succeeds: "kubectl exec visitor -- sh -c '! ping -c 1 -W 1 10.244.1.1' 2>/dev/null" }]
+    and:
+      - succeeds: |
+          links=$(kubectl exec visitor -- ip link) && ! echo "$links" | grep -q eth0 ||
+            found 'The visitor still has its end of the veth, eth0.' 'El visitante aún tiene su extremo del veth, eth0.'
     stableFor: 1s
-  plugged: &page
+  plugged:
     log: { pods: default/visitor, has: ok, within: 2s }
-    and: [{ reach: { from: pod/visitor, to: "http://web/", status: 200 } }]
+    and:
+      - &page { reach: { from: pod/visitor, to: "http://web/", status: 200 } }
+      - succeeds: |
+          ssh node-1 crictl pods --name visitor --state ready -o json | grep -q '"attempt": [1-9]' ||
+            found 'This is a new pod, in its first sandbox.' 'Este es un pod nuevo, en su primer sandbox.'
     stableFor: 2s
+  # 10.244.1.1 is the bridge of node-1, and 192.168.56.1 the gateway.
   lost:
     log: { pods: default/visitor, has: failed, within: 5s }
-    and: [{ succeeds: "ssh node-2 '! ip route get 10.244.1.254 | grep -q 192.168.56.21'" }]
+    and:
+      - succeeds: |
+          ssh node-2 ip route get 10.244.1.254 | grep -q 'via 192.168.56.1 ' ||
+            found 'node-2 still has a route for 10.244.1.0/24.' 'node-2 aún tiene una ruta para 10.244.1.0/24.'
+      - succeeds: |
+          kubectl exec visitor -- ping -c 1 -W 1 10.244.1.1 >/dev/null 2>&1 &&
+            ssh node-1 ip route get 10.244.2.254 | grep -q 192.168.56.22 &&
+            ssh node-2 ip route get 10.244.2.254 | grep -q cni0 ||
+            found 'The request itself no longer reaches web.' 'La propia petición ya no llega a web.'
     stableFor: 1s
-  answered: *page
+  answered:
+    log: { pods: default/visitor, has: ok, within: 2s }
+    and:
+      - *page
+      - succeeds: |
+          ssh node-2 ip route get 10.244.1.254 | grep -q 'via 192.168.56.[12][0-9]' ||
+            found 'node-2 has no route for all of 10.244.1.0/24.' 'node-2 no tiene una ruta para todo 10.244.1.0/24.'
+    stableFor: 2s
   nameless:
     log: { pods: default/visitor, has: ok, within: 2s }
     and:
       - { podsReady: { namespace: kube-system, selector: k8s-app=kube-dns, count: 2 } }
       - { reach: { from: pod/visitor, to: "http://web/", status: 0 } }
       - { reach: { from: pod/web, to: "http://web.default/", status: 200 } }
+      - succeeds: |
+          dns=$(kubectl -n kube-system get pods -l k8s-app=kube-dns -o jsonpath='{.items[0].status.podIP}')
+          visitor=$(kubectl get pod visitor -o jsonpath='{.status.podIP}')
+          ! ssh node-1 ip route get $dns 2>&1 | grep -q 192.168.56.11 || ! ssh cp-1 ip route get $visitor 2>&1 | grep -q 192.168.56.21 ||
+            found 'The routes to CoreDNS and back are unchanged.' 'Las rutas de ida y vuelta a CoreDNS no han cambiado.'
     stableFor: 3s
 premises:
   serving: { like: { target: pod/web, ready: true, has: { spec: { nodeName: node-2 } } }, and: [{ containers: { pods: default/web, host: node-2, count: 2 } }] }

@@ -27,23 +27,32 @@ picture: [close-up/packet, service/web, pod/visitor]
 requests: visitor
 steps:
   - { id: call, premise: [proxied, served], slowly: true }
-  - { id: choice, premise: [proxied, one], ask: { options: [turns, load, chance], answer: chance, observeAt: scale } }
-  - { id: scale, premise: [proxied, served], slowly: true, goals: [three], solution: ["kubectl scale deployment web --replicas=3"] }
+  - { id: choice, introduces: [chains], premise: [proxied, one], ask: { options: [turns, load, chance], answer: chance, observeAt: scale } }
+  - id: scale
+    introduces: [endpoint-slice]
+    premise: [proxied, served]
+    slowly: true
+    goals: [three]
+    solution: ["kubectl scale deployment web --replicas=3"]
+    decoys: [["kubectl scale deployment web --replicas=5"]]
   - { id: odds, premise: [proxied, trio, chatting], ask: { options: [spread, same, cut], answer: same, observeAt: conntrack, shownBy: [ESTABLISHED src=] } }
-  - { id: conntrack, premise: [proxied, trio, chatting] }
-  # The picture has followed the last command to the node of chat. This returns to the visitor's.
-  - { id: without, premise: [proxied, served], picture: [close-up/packet, service/web, pod/visitor, node/node-1], ask: { options: [fail, expire, work], answer: work, observeAt: stop } }
+  - { id: conntrack, introduces: [conntrack], premise: [proxied, trio, chatting] }
+  - { id: without, premise: [proxied, served], ask: { options: [fail, expire, work], answer: work, observeAt: stop } }
   - id: stop
     premise: served
     slowly: true
     goals: [stopped]
     solution: ["kubectl -n kube-system patch ds kube-proxy --patch-file nowhere.yaml"]
+    decoys: [["kubectl -n kube-system delete ds kube-proxy"]]
   - id: stale
     premise: [stopped, served]
     slowly: true
     goals: [failing]
     solution: ["kubectl delete $(kubectl get pods -l app=web -o name | head -1)"]
-    decoys: [["kubectl scale deployment web --replicas=4"]]
+    decoys:
+      - ["kubectl scale deployment web --replicas=4"]
+      - ["kubectl scale deployment web --replicas=0"]
+      - ["ssh node-1 iptables -t nat -F KUBE-SERVICES"]
   - id: fix
     premise: [stopped, outdated]
     slowly: true
@@ -52,9 +61,18 @@ steps:
     decoys: [["kubectl rollout restart deployment web"]]
   - { id: debrief }
 goals:
-  three: { podsReady: { selector: app=web, count: 3, of: deployment/web }, stableFor: 2s }
-  stopped: { containers: { pods: kube-system/kube-proxy-, count: 0 }, stableFor: 3s }
-  failing: { log: { pods: default/visitor, has: failed, within: 20s }, stableFor: 1s }
+  three: { podsReady: { selector: app=web, count: 3, of: deployment/web }, and: [{ object: { target: deployment/web, path: spec.replicas, equals: "3" } }], stableFor: 2s }
+  stopped: { containers: { pods: kube-system/kube-proxy-, count: 0 }, and: [{ exists: daemonset/kube-system/kube-proxy }], stableFor: 3s }
+  failing:
+    log: { pods: default/visitor, has: failed, within: 20s }
+    and:
+      - { podsReady: { selector: app=web, count: 1, of: deployment/web } }
+      - &stale
+        succeeds: |
+          pods=$(kubectl get pods -l app=web -o jsonpath='{range .items[*]}{.status.podIP}{"\n"}{end}')
+          ssh node-1 iptables-save | grep -o 'web -> [0-9.]*' | cut -d' ' -f3 | grep -qvxF "$pods" ||
+            found 'No rule of node-1 leads to a pod that is gone.' 'Ninguna regla de node-1 lleva a un pod que ya no está.'
+    stableFor: 1s
   current:
     podsReady: { namespace: kube-system, selector: k8s-app=kube-proxy, count: 4, owned: true }
     and: [{ reach: { from: pod/visitor, to: "http://10.96.0.80/" } }]
@@ -63,9 +81,9 @@ premises:
   proxied: { containers: { pods: kube-system/kube-proxy-, count: 4 } }
   one: { object: { target: deployment/web, path: spec.replicas, equals: "1" }, and: [{ endpoints: { target: service/web, of: [deployment/web] } }] }
   trio: { object: { target: deployment/web, path: spec.replicas, equals: "3" }, and: [{ podsReady: { selector: app=web, count: 3, of: deployment/web } }] }
-  chatting: { like: { target: pod/chat, ready: true }, and: [{ log: { pods: default/web-, has: "/?chat", within: 10s } }] }
+  chatting: { like: { target: pod/chat, ready: true, has: { spec: { nodeName: node-2 } } }, and: [{ log: { pods: default/web-, has: "/?chat", within: 10s } }] }
   served: { endpoints: { target: service/web, of: [deployment/web] }, and: [{ log: { pods: default/visitor, has: ok, within: 10s } }] }
-  outdated: { log: { pods: default/visitor, has: failed, within: 60s } }
+  outdated: { log: { pods: default/visitor, has: failed, within: 60s }, and: [*stale] }
 shortCuts: { recreate: remark, impostor: right }
 hints:
   - { say: scale, goals: [three] }

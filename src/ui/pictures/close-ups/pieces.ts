@@ -20,7 +20,13 @@ export function some<Item>(all: readonly Item[], most: number): Some<Item> {
 export function tileOf(pod: Pod): PodTile {
   const { status, ready, total } = summarizePod(pod);
   const health = podHealth(status, ready === total);
-  return { id: `pod/${keyOf(pod)}`, label: endOfName(pod.metadata.name), health, state: status, isMissing: false };
+  return {
+    id: `pod/${keyOf(pod)}`,
+    label: endOfName(pod.metadata.name, pod.spec.nodeName),
+    health,
+    state: status,
+    isMissing: false,
+  };
 }
 
 export function missingTile(label: string, health: PodTile['health']): PodTile {

@@ -19,13 +19,13 @@ export function replicasOf(workload: WorkloadObject, language: Language): Replic
 }
 
 /** @returns no control or one, because a pod that is being deleted needs none. Its place is the id of the pod's tile */
-export function deletionOf({ metadata }: Pod, language: Language): Press[] {
+export function deletionOf({ metadata, spec }: Pod, language: Language): Press[] {
   const { deletionTimestamp, name, namespace } = metadata;
   if (deletionTimestamp !== undefined) return [];
   // Without a kubelet or an API server, kubectl would wait for the pod for ever.
   const line = `kubectl delete pod ${name}${namespaceFlag(namespace)} --wait=false`;
   const label = controlWords[language].deletePod(name);
-  return [{ kind: 'delete', at: `pod/${namespace}/${name}`, name: endOfName(name), label, line }];
+  return [{ kind: 'delete', at: `pod/${namespace}/${name}`, name: endOfName(name, spec.nodeName), label, line }];
 }
 
 function namespaceFlag(namespace = 'default'): string {

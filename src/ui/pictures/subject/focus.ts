@@ -17,6 +17,8 @@ export interface Focus {
   readonly isSecret: boolean;
   /** The commands before this time have set up the lesson. */
   readonly beganAtUs?: number;
+  /** A request that the learner made before this time belongs to another step's text. */
+  readonly stepBeganAtUs?: number;
   readonly goals: RunState['goals'];
   /** The causes and the repairs that belong to this step. */
   readonly moments?: readonly Moment[];

@@ -22,7 +22,12 @@ export function keyOf({ metadata }: Pod): string {
 }
 
 /** `web-7d4b9c6f5-jw7zc` → `jw7zc`. A short name stays whole, and a name that ends in a number keeps the word before it. */
-export function endOfName(name: string): string {
+export function endOfName(name: string, node = ''): string {
+  // The name of a static pod ends with that of its node.
+  if (node !== '' && name.endsWith(`-${node}`)) {
+    const word = name.slice(0, -node.length - 1).replace(/^(?=.{8}).*-/, '');
+    return word.length <= 7 ? word : `${word.slice(0, 6)}…`;
+  }
   const end = name.length <= 7 ? name : (/[^-]+(-\d+)?$/.exec(name)?.[0] ?? name);
   return end.length <= 7 ? end : `…${end.slice(-6)}`;
 }

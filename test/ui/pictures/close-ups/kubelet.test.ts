@@ -134,7 +134,7 @@ cases(
       'is unknown to its kubelet',
       [{ worker: undefined, sandbox: undefined, ...stuck('') }],
       [
-        'off: not begun | bound to node-1, but no kubelet works on it',
+        'off: not begun | bound to node-1; its kubelet has yet to hear of it',
         'web is bound to node-1. Nothing of it runs yet. [api → kubelet: pod spec]',
       ],
     ],
@@ -1417,4 +1417,17 @@ test.each([
   powers(false)(cluster);
   cluster.state.now += us;
   expect(narrator.after(eventFor(to))).toHaveLength(steps);
+});
+
+test('a pod waits for nobody only if no kubelet runs', () => {
+  const { why } = rowOf([{ worker: undefined, sandbox: undefined, ...stuck('') }, { isKubeletActive: false }]);
+  expect(why).toEqual(['bound to node-1, but no kubelet works on it']);
+});
+
+test('the Lease is left out until a lesson introduces it, unless it is late', () => {
+  const drawnFacts = (isLate: boolean) => {
+    const node = nodeWith([pod({})], { lease: { renewedMs: 0, ageSeconds: isLate ? 30 : 3, isLate } });
+    return kubeletMechanism.without?.(pictureOfNode(node, {}, words), ['lease'], 'en').heartbeat.length;
+  };
+  expect([false, true].map(drawnFacts)).toEqual([0, 2]);
 });

@@ -3,6 +3,7 @@ import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';
 import { runAllSteps, type World } from '../../../../src/sim/cluster/world.ts';
 import { hashText } from '../../../../src/sim/kernel/hash.ts';
 import { packetMechanism } from '../../../../src/ui/pictures/close-ups/packet/mechanism.ts';
+import { packetWithout } from '../../../../src/ui/pictures/close-ups/packet/without.ts';
 import { buttonsOf } from '../../../../src/ui/pictures/controls/control.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { booted, drawn, expectToFit, watch } from './watched-cluster.ts';
@@ -284,4 +285,14 @@ test('a pod without a rule keeps its reason when that fills the column', VARIATI
   await type(patch({ externalTrafficPolicy: 'Local' }), 3);
   const spanish = picture('es');
   expect(drawn(spanish)).toContain(`${spanish.way?.unreached.items[0]?.remark?.text} 10.244.2.2:80`);
+});
+
+test('a connection that stays open is drawn at its pod, once the lesson has introduced conntrack', async () => {
+  const { look, picture, type } = open('service/web', 'pod/visitor');
+  const requests = String.raw`while printf "GET / HTTP/1.1\r\nHost: web\r\n\r\n"; do sleep 3; done`;
+  await type(`kubectl run chat --image=busybox:1.37 -- sh -c '${requests} | nc -w 10 10.96.0.80 80'`, 20);
+  expect(look()).toMatch(/● (\w+) .*◂━ chat[\s\S]*chat skips the rules, and stays with \1/);
+  const early = packetWithout(picture(), ['chains', 'endpoint-slice', 'conntrack'], 'en');
+  expect(early.way?.endpoints).toBe('');
+  expect([drawn(early), ...early.spoken].join()).not.toMatch(/chat|KUBE-/);
 });

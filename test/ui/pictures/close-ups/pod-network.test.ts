@@ -1039,3 +1039,14 @@ test('a replay names no part that is still to be introduced', () => {
     'ana gets the answer, from 10.244.2.2.',
   ]);
 });
+
+test('a call from an earlier step gives way to the lesson’s own', () => {
+  const network = arranged(pair, sends({ type: 'packet', host: 'node-3', to: WEB_IP, port: 0, protocol: 'icmp' }, 95));
+  const headlineSince = (seconds: number) =>
+    podNetworkMechanism.pictureOf({ ...network.subject(...PAIR), focus: { stepBeganAtUs: seconds * SECOND } as never })
+      ?.headline.text;
+  expect([90, 99].map(headlineSince)).toEqual([
+    'node-3 reaches web, there and back',
+    'ana reaches web, there and back',
+  ]);
+});

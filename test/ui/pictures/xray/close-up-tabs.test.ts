@@ -50,8 +50,10 @@ test.each([
   ['web-7d4b9c6f5-jw7zc', 'jw7zc'],
   ['my-redis-0', 'redis-0'],
   ['postgres-0', '…gres-0'],
+  ['menu-node-2', 'menu'],
+  ['kube-apiserver-node-2', 'apiser…'],
 ])('the pod %s has the tile %s', (name, label) => {
-  expect(endOfName(name)).toBe(label);
+  expect(endOfName(name, 'node-2')).toBe(label);
 });
 
 cases(

@@ -3,7 +3,9 @@ import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
 import {
   type Branch,
   fewer,
+  findingOf,
   hasReached,
+  keptAt,
   type PacketCloseUp,
   type PacketWay,
 } from '../../../pictures/close-ups/packet/data.ts';
@@ -18,7 +20,7 @@ const mostRows = 5;
 
 export function drawPacket(canvas: Canvas, { proxy, way }: PacketCloseUp, area: Area): void {
   if (!way || !proxy || area.height < 3) return;
-  const { acting, addresses, age, caller, finding, request, table } = way;
+  const { acting, addresses, age, caller, request, table } = way;
   const result = request?.text ? `  ${glyphs[request.health]} ${request.text}` : '';
   const call = `${[caller, ...addresses].join(' ━▸ ')}${result}`;
   const status = ` ${proxy.name} ${glyphs[proxy.health]} ${proxy.text} `;
@@ -30,7 +32,7 @@ export function drawPacket(canvas: Canvas, { proxy, way }: PacketCloseUp, area: 
   canvas.write(area.x, area.y, call, acting === 'caller' ? 'notice' : 'bold', area.width);
   writeRight(area.y, call, acting === 'rules' ? 'notice' : 'dim', age ? `${table}, ${age}` : table, table);
   canvas.write(area.x, bottom, status, acting === 'proxy' ? 'notice' : (solidStyle[proxy.health] ?? 'dim'), area.width);
-  writeRight(bottom, status, acting === 'api' ? 'notice' : 'bold', finding.text);
+  writeRight(bottom, status, acting === 'api' ? 'notice' : 'bold', findingOf(way).text);
   const body = { ...area, y: area.y + 1, height: area.height - 2 };
   const width = Math.round(area.width * 0.3);
   const exit = drawChains(canvas, way, { ...body, width });
@@ -102,7 +104,8 @@ function drawBranches(canvas: Canvas, way: PacketWay, from: Point, area: Area): 
 }
 
 /** Writes the branch's odds and target on its wire, and its remark or its requests next to that. */
-function describe(canvas: Canvas, { acting }: PacketWay, branch: Branch, wire: Area): void {
+function describe(canvas: Canvas, way: PacketWay, branch: Branch, wire: Area): void {
+  const [{ acting }, kept] = [way, keptAt(way, branch)];
   const { chance, isLit, remark, state, target, visits } = branch;
   const style = (remark && solidStyle[remark.health]) ?? 'dim';
   if (chance !== '') canvas.put(wire.x + wire.width, wire.y, '▸', state === 'stale' ? 'bad' : 'border');
@@ -116,5 +119,6 @@ function describe(canvas: Canvas, { acting }: PacketWay, branch: Branch, wire: A
   const beside = { ...wire, y: wire.y + (wire.height > 2 ? 1 : -1) };
   const marks = visits.map((visit) => STRIP_SIGNS[visit]).join('');
   if (remark) writeLabel(canvas, beside, style, `${remark.text} ${marks}`.trim(), remark.text);
+  else if (kept) writeLabel(canvas, beside, 'notice', `${kept} ━━▸`, kept);
   else writeLabel(canvas, beside, visits.includes('failed') ? 'bad' : 'good', marks);
 }

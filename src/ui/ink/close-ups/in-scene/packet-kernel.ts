@@ -3,7 +3,9 @@ import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
 import type { Move } from '../../../pictures/close-ups/frame.ts';
 import {
   type Branch,
+  findingOf,
   hasReached,
+  keptAt,
   type PacketCloseUp,
   type PacketWay,
   type Place,
@@ -33,7 +35,8 @@ export function packetInScene(closeUp: PacketCloseUp, room: PaneSize, theme: The
   const { move, proxy, way } = closeUp;
   if (!way || !proxy || room.width < smallest.width || room.height < smallest.height)
     return packetBranches(closeUp, room, theme);
-  const { acting, age, finding, table } = way;
+  const { acting, age, table } = way;
+  const finding = findingOf(way);
   const canvas = new Canvas(room.width, Math.min(tallest, room.height));
   const apart = room.width >= 104 ? 6 : 2;
   const kernel = { x: 0, y: headRows, width: room.width - podWidth - apart, height: canvas.height - headRows - 1 };
@@ -63,10 +66,12 @@ function drawActors(canvas: Canvas, way: PacketWay, proxy: Writer, kernelWidth: 
   const box = { x: Math.min(kernelWidth - ruleWidth, api.x - 36), y: 0, width: 16, height: 3 };
   drawBox(canvas, box, proxy.name, proxy.health === 'broken', titleOf('proxy'));
   writeState(canvas, { x: box.x + 2, y: 1 }, proxy, box.width - 3);
-  drawBox(canvas, api, 'EndpointSlice', false, titleOf('api'));
-  canvas.write(api.x + 2, 1, endpoints, undefined, api.width - 3);
-  const watch = { x: box.x + box.width, y: 1, width: api.x - box.x - box.width };
-  drawWire(canvas, watch, ['proxy', 'api'], writes === '' || proxy.health === 'warning', move);
+  if (endpoints !== '') {
+    drawBox(canvas, api, 'EndpointSlice', false, titleOf('api'));
+    canvas.write(api.x + 2, 1, endpoints, undefined, api.width - 3);
+    const watch = { x: box.x + box.width, y: 1, width: api.x - box.x - box.width };
+    drawWire(canvas, watch, ['proxy', 'api'], writes === '' || proxy.health === 'warning', move);
+  }
   const x = box.x + 8;
   const rules = goes('proxy');
   canvas.write(x, 3, writes === '' ? '✗' : '┆', writes === '' ? 'bad' : 'info');
@@ -167,6 +172,8 @@ function drawBranch(canvas: Canvas, way: PacketWay, branch: Branch, { x, y, widt
   let column = box.x + 2;
   column += Math.max(10, canvas.write(column, y, name, healthStyle[pod.health]) + 1);
   if (remark) column += canvas.write(column, y, remark.text, healthStyle[remark.health]) + 1;
+  else if (keptAt(way, branch))
+    column += canvas.write(column, y, `◂━ ${keptAt(way, branch)}`, 'info', canvas.width - 2 - column) + 1;
   const room = Math.max(0, canvas.width - 2 - column);
   for (const [at, visit] of visits.slice(Math.max(0, visits.length - room)).entries())
     canvas.put(column + at, y, STRIP_SIGNS[visit], visit === 'ok' ? 'good' : 'bad');

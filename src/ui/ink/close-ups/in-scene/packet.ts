@@ -4,7 +4,9 @@ import {
   type ActingPart,
   type Branch,
   fewer,
+  findingOf,
   hasReached,
+  keptAt,
   type PacketCloseUp,
   type PacketWay,
 } from '../../../pictures/close-ups/packet/data.ts';
@@ -50,7 +52,7 @@ export function packetBranches(
     label: (part, style, text) => ink(theme, part !== undefined && part === way.acting ? 'selected' : style, text),
   };
   const body = bodyOf(pen, width, height - 2);
-  const { health, text } = way.finding;
+  const { health, text } = findingOf(way);
   const finding = pen.label('api', health === 'good' ? 'dim' : healthStyle[health], text);
   const air = height - 2 - body.length;
   const stem = spread([pen.wire(hasReached(way, 0), '│', '┃')], [pen.label('rules', 'dim', way.age)], width);
@@ -195,7 +197,8 @@ function branchLine(pen: Pen, branch: Branch, columns: Columns): string {
     `${cell('target', `DNAT ${target}`)} ${stroke('target', columns.target - cells(target), '▸')} `,
     podColumns(pen, branch, columns),
   ].join('');
-  return withIfFits(line, remark ? ` ${ink(theme, healthStyle[remark.health], remark.text)}` : '', columns.all);
+  const kept = keptAt(way, branch) && ` ${ink(theme, 'info', `◂━ ${keptAt(way, branch)}`)}`;
+  return withIfFits(line, remark ? ` ${ink(theme, healthStyle[remark.health], remark.text)}` : kept, columns.all);
 }
 
 /** An endpoint without a rule has the reason in the place of one. */

@@ -40,6 +40,6 @@ function stopOf({ host, isRuntimeActive }: NodeReading, pod: NodePod, words: Kub
   const container = running.find(({ kind }) => kind === 'main') ?? running[0];
   if (!container?.newest || !isRuntimeActive) return [];
   const line = `ssh ${host} crictl stop -t ${graceSeconds} ${container.newest.id.slice(0, idLength)}`;
-  const [name, label] = [`${words.stop} ${endOfName(pod.name)}`, words.stopContainer(container.name, pod.name)];
+  const [name, label] = [`${words.stop} ${endOfName(pod.name, host)}`, words.stopContainer(container.name, pod.name)];
   return [{ kind: 'send', at: `container/${pod.uid}`, name, label, line }];
 }

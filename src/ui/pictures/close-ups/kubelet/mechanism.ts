@@ -27,4 +27,9 @@ export const kubeletMechanism: Mechanism<KubeletCloseUp> = {
     return host === undefined ? [] : controlsOfNode(readNode(world.kernel.state, host), chosen, language, words);
   },
   narrate: (subject, change) => new KubeletNarrator(subject, change),
+  // A Lease that is late is drawn all the same, because it explains the node's state.
+  without: (picture, parts) =>
+    parts.includes('lease') && picture.heartbeat.every(({ health, isLit }) => health === 'good' && !isLit)
+      ? { ...picture, heartbeat: [] }
+      : picture,
 };

@@ -105,6 +105,7 @@ export function termsOf(node: NodeReading, { pod, situation }: PlacedPod, words:
   return {
     pod: shortPodName(pod.name, longestName),
     host: node.host,
+    hasKubelet: node.isKubeletActive,
     ip: pod.sandbox?.ip ?? '',
     image: shortened(container?.spec?.image?.split('/').at(-1) ?? '', longestName),
     container: shortened(container?.name ?? '', longestName),

@@ -6,6 +6,7 @@ import type { Bilingual } from '../../../../sim/lib/language.ts';
 export interface Terms {
   readonly pod: string;
   readonly host: string;
+  readonly hasKubelet: boolean;
   readonly ip: string;
   readonly image: string;
   readonly container: string;
@@ -38,9 +39,9 @@ const englishNextTry = (seconds: number) => (seconds > 0 ? `again in ${seconds} 
 const spanishNextTry = (seconds: number) => (seconds > 0 ? `otra vez en ${seconds} s` : 'otra vez pronto');
 
 const english = {
-  unseen: ({ pod, host }) => ({
+  unseen: ({ pod, hasKubelet, host }) => ({
     label: 'not begun',
-    why: [`bound to ${host}, but no kubelet works on it`],
+    why: [`bound to ${host}${hasKubelet ? '; its kubelet has yet to hear of it' : ', but no kubelet works on it'}`],
     sentence: `${pod} is bound to ${host}. Nothing of it runs yet.`,
   }),
   mounting: ({ pod }) => ({ label: 'mounting', sentence: `The kubelet first mounts the volumes of ${pod}.` }),
@@ -170,9 +171,9 @@ const english = {
 type SituationWords = Readonly<Record<keyof typeof english, Wording>>;
 
 const spanish: SituationWords = {
-  unseen: ({ pod, host }) => ({
+  unseen: ({ pod, hasKubelet, host }) => ({
     label: 'sin empezar',
-    why: [`asignado a ${host}, pero ningún kubelet lo atiende`],
+    why: [`asignado a ${host}${hasKubelet ? '; su kubelet aún no lo sabe' : ', pero ningún kubelet lo atiende'}`],
     sentence: `${pod} está asignado a ${host}. Aún no corre nada.`,
   }),
   mounting: ({ pod }) => ({ label: 'montando', sentence: `El kubelet monta primero los volúmenes de ${pod}.` }),

@@ -19,6 +19,8 @@ export interface PacketWish {
   readonly host?: string | undefined;
   /** `laptop` or `pod/default/client`. What the user does goes before it for a while. */
   readonly caller?: string | undefined;
+  /** What the user did before this time belongs to an earlier step, and no longer goes before `caller`. */
+  readonly sinceUs?: number | undefined;
   /** The machine whose rules or kube-proxy the user has touched last. */
   readonly touched?: { readonly host: string; readonly atUs: number } | undefined;
   /** The user's last ping from a machine, which leaves no recorded connection. */
@@ -67,7 +69,10 @@ export function choose(state: KernelState, wish: PacketWish): PacketChoice {
   );
   const nodes = workersFirst(state);
   const isRunningNode = (host: string) => hasPower(state, host) && nodes.includes(host);
-  const isHeld = (host: string, atUs: number) => state.now - atUs < heldUs || (!wish.caller && isRunningNode(host));
+  const isHeld = (host: string, atUs: number) =>
+    wish.caller
+      ? state.now - atUs < heldUs && atUs >= (wish.sinceUs ?? 0)
+      : state.now - atUs < heldUs || isRunningNode(host);
   const service = wish.service ?? lastUsedService(state, all);
   const packets = all.filter((each) => wish.service !== undefined || each.service === service).map(({ sent }) => sent);
   const own = packets.findLast(({ isOfCommand, attempt, atUs }) => isOfCommand && isHeld(attempt.host, atUs));

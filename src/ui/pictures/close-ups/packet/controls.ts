@@ -14,6 +14,7 @@ import type { PictureControl, Press, Switch } from '../../controls/control.ts';
 import { deletionOf, replicasOf } from '../../controls/objects.ts';
 import { switchOf } from '../../controls/switches.ts';
 import { all } from '../../subject/objects.ts';
+import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { templateOf, type WorkloadObject } from '../../subject/workloads.ts';
 import { branchesOf } from './branches.ts';
 import { hasPower, type PacketChoice } from './choice.ts';
@@ -23,11 +24,11 @@ import type { PacketWords } from './words.ts';
 const lastWorkload = memoizeLast<WorkloadObject | undefined>();
 
 export function controlsOfChoice(
-  world: World,
+  subject: Subject,
   { attempt, host, sent }: PacketChoice,
-  language: Language,
   words: PacketWords,
 ): PictureControl[] {
+  const { language, world } = subject;
   const { state } = world.kernel;
   if (!attempt || !hasPower(state, attempt.host))
     return host === undefined || hasPower(state, host) ? [] : switchOf(state, host, language);
@@ -35,7 +36,10 @@ export function controlsOfChoice(
   const { rules, others } = shownBranches(branchesOf(state, forwarding, sent, words));
   const shown = new Set([...rules.items, ...others.items].map(({ target }) => target));
   const backends = forwarding.backends.filter(({ target }) => shown.has(target));
-  const workload = workloadBehind(world, forwarding.service);
+  // The replicas stand at the EndpointSlice.
+  const workload = laterPartsOf(subject).includes('endpoint-slice')
+    ? undefined
+    : workloadBehind(world, forwarding.service);
   return [
     ...requestOf(state, attempt, forwarding.service, words),
     ...(workload ? replicasOf(workload, language) : []),

@@ -23,7 +23,7 @@ export interface PacketWay {
   readonly table: string;
   /** `written 4 s ago`; may be empty. */
   readonly age: string;
-  /** What the API has for this port: `3 ready in the API`. */
+  /** What the API has for this port: `3 ready in the API`. If it is empty, the EndpointSlice is not drawn. */
   readonly endpoints: string;
   /** On the arrow from kube-proxy to the rules; empty while kube-proxy cannot write any. */
   readonly writes: string;
@@ -37,11 +37,35 @@ export interface PacketWay {
   /** Endpoints to which no rule leads. */
   readonly unreached: Some<Branch>;
   /** The latest request, if the rules still have the way that it took. Its text is empty while it is under way. */
-  readonly request: (Statement & { readonly id: number }) | undefined;
+  readonly request: (Statement & { readonly id: number; readonly skipsRules?: boolean }) | undefined;
+  /** The latest request is the user's. Those of a steady client would be read out every second. */
+  readonly isOwn?: boolean;
+  /** A connection to this address that stays open, if there are several pods to choose from. */
+  readonly kept?: KeptConnection | undefined;
   /** What matters most about these rules, in a few words. */
   readonly finding: Statement;
   /** Only in a replay. */
   readonly acting?: ActingPart | undefined;
+}
+
+/** conntrack sends all its requests to one pod, whatever the odds of the rules are. */
+export interface KeptConnection {
+  readonly caller: string;
+  /** That of one of the branches. */
+  readonly target: string;
+  /** Says this in a few words. */
+  readonly text: string;
+  /** Nothing about the rules matters more. */
+  readonly isFinding: boolean;
+}
+
+export function findingOf({ finding, kept }: PacketWay): Statement {
+  return kept?.isFinding ? { health: 'working', text: kept.text } : finding;
+}
+
+/** @returns the caller whose open connection ends at this branch's pod; else '' */
+export function keptAt({ kept }: PacketWay, { target }: Branch): string {
+  return kept?.target === target ? kept.caller : '';
 }
 
 /** A number is the index of a chain. */
@@ -111,6 +135,7 @@ export function shownBranches({ branches, unreached }: Pick<PacketWay, 'branches
 
 /** Whether the request has come as far as this part. */
 export function hasReached({ acting, chains, request }: PacketWay, part: ActingPart): boolean {
+  if (request?.skipsRules && (part === 'chance' || typeof part === 'number')) return false;
   const order: (ActingPart | undefined)[] = ['caller', ...chains.keys(), 'chance', 'target', 'pod'];
   return request !== undefined && (!order.includes(acting) || order.indexOf(part) <= order.indexOf(acting));
 }

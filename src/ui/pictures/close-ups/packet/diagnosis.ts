@@ -7,7 +7,8 @@ import { shortPodName } from '../../../words/pod-name.ts';
 import type { Statement } from '../frame.ts';
 import type { PacketWords } from './words.ts';
 
-type Diagnosis = readonly [health: Health, headline: string, finding: string];
+/** With `odds`, the finding only explains how the rules choose. */
+type Diagnosis = readonly [health: Health, headline: string, finding: string, topic?: 'odds'];
 
 const longestName = 16;
 /** Only so many pods are checked for a listener. */
@@ -22,12 +23,12 @@ export function diagnose(
   state: KernelState,
   forwarding: Forwarding,
   words: PacketWords,
-): Readonly<Record<'headline' | 'finding', Statement>> {
-  const [health, headline, finding] =
+): Readonly<Record<'headline' | 'finding', Statement>> & { readonly isAboutOdds: boolean } {
+  const [health, headline, finding, topic] =
     forwarding.tree.choices.length === 0
       ? withoutDnat(forwarding, words)
       : (againstApi(forwarding, words) ?? withRightRules(state, forwarding, words));
-  return { headline: { health, text: headline }, finding: { health, text: finding } };
+  return { headline: { health, text: headline }, finding: { health, text: finding }, isAboutOdds: topic === 'odds' };
 }
 
 function withoutDnat(forwarding: Forwarding, words: PacketWords): Diagnosis {
@@ -117,5 +118,5 @@ function withRightRules(state: KernelState, forwarding: Forwarding, words: Packe
   if (stickyTarget) return ['good', headline, findings.sticky];
   if (isLocal || choices.length <= 1) return ['good', headline, isLocal ? findings.local(host) : findings.single];
   const [percent = 0, other] = new Set(choices.map(({ share }) => Math.round(share * 100)));
-  return ['good', headline, other === undefined && percent > 0 ? findings.even(percent) : findings.random];
+  return ['good', headline, other === undefined && percent > 0 ? findings.even(percent) : findings.random, 'odds'];
 }

@@ -11,6 +11,7 @@ import type { PacketCloseUp } from './data.ts';
 import { narrateRequests } from './narrate-requests.ts';
 import { narrateRules } from './narrate-rules.ts';
 import { closeUpOfChoice } from './packet.ts';
+import { packetWithout } from './without.ts';
 import { packetWords } from './words.ts';
 
 const inputsSearched = 200;
@@ -27,23 +28,24 @@ export const packetMechanism: Mechanism<PacketCloseUp> = {
   controlsOf(subject) {
     const { language, world } = subject;
     const choice = choose(world.kernel.state, wishOf(subject));
-    return controlsOfChoice(world, choice, language, packetWords[language]);
+    return controlsOfChoice(subject, choice, packetWords[language]);
   },
   narrate(subject, change) {
     const { state } = subject.world.kernel;
     const words = packetWords[subject.language];
     const wish = wishOf(subject, [...subject.world.inputs.slice(-inputsSearched), ...change.inputs]);
-    const narrators = [narrateRequests(state, wish, change, words), narrateRules(state, wish, change, words)];
+    const narrators = [narrateRequests(subject, wish, change), narrateRules(state, wish, change, words)];
     return {
       after: (event) => narrators.flatMap((narrator) => narrator.after(event)),
       patienceUs: () => Math.max(...narrators.map((narrator) => narrator.patienceUs())),
       end: () => narrators.flatMap((narrator) => narrator.end?.() ?? []),
     };
   },
+  without: packetWithout,
 };
 
 function wishOf(
-  { entries, world }: Subject,
+  { entries, focus, world }: Subject,
   inputs: World['inputs'] = world.inputs.slice(-inputsSearched),
 ): PacketWish {
   const named = (kind: string) => entries.map(fullTarget).find((target) => target.startsWith(`${kind}/`));
@@ -54,6 +56,8 @@ function wishOf(
     service: named('service')?.slice('service/'.length),
     host: node && partsOfTarget(node).name,
     caller: named('pod') ?? entries.find((entry) => entry === 'laptop'),
+    // A replay's world stands before its command, which may be from an earlier step.
+    sinceUs: Math.min(world.now, focus?.stepBeganAtUs ?? 0),
     touched: last && { host: hostTouchedBy(last.input), atUs: last.at },
     ping: ping?.input.type === 'packet' ? { host: ping.input.host, ip: ping.input.to, atUs: ping.at } : undefined,
   };

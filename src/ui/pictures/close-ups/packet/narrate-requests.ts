@@ -5,12 +5,15 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import type { Change } from '../../mechanism/change.ts';
 import type { Narrator, Still } from '../../mechanism/mechanism.ts';
+import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { isFailure, resultOf } from './branches.ts';
 import { choiceOf, type PacketWish, packetsToServices } from './choice.ts';
 import type { ActingPart, PacketCloseUp, PacketWay } from './data.ts';
+import { skipsRules } from './kept-connection.ts';
 import { destinationOf, lostPacket, type Message, moveOf, placeBefore } from './moves.ts';
 import { closeUpOfChoice } from './packet.ts';
-import type { PacketWords } from './words.ts';
+import { packetWithout } from './without.ts';
+import { type PacketWords, packetWords } from './words.ts';
 
 type Step = readonly [part: ActingPart, sentence: string, message: Message];
 
@@ -34,19 +37,18 @@ const chainRoles = new Map<string, keyof PacketWords['steps']['chains']>([
   ['local', 'local'],
 ]);
 
-export function narrateRequests(
-  state: KernelState,
-  wish: PacketWish,
-  change: Change,
-  words: PacketWords,
-): Narrator<PacketCloseUp> {
+export function narrateRequests(subject: Subject, wish: PacketWish, change: Change): Narrator<PacketCloseUp> {
+  const { language, world } = subject;
+  const [{ state }, words, laterParts] = [world.kernel, packetWords[language], laterPartsOf(subject)];
   const earlier = new Set(sentPacketsOf(state).map(({ id }) => id));
   const pods = podsCreatedBy(change);
   const [begun, told] = [new Set<number>(), new Set<number>()];
   let failedLookup: Still<PacketCloseUp> | undefined;
   const isOwn = ({ id, caller, isOfCommand }: SentPacket) =>
     !earlier.has(id) && !told.has(id) && (isOfCommand || (told.size === 0 && pods.includes(caller)));
-  const pictureOf = (sent: SentPacket) => closeUpOfChoice(state, choiceOf({ ...sent, isOfCommand: true }), words);
+  // A chain that is not drawn yet is no step either.
+  const pictureOf = (sent: SentPacket) =>
+    packetWithout(closeUpOfChoice(state, choiceOf({ ...sent, isOfCommand: true }), words), laterParts, language);
   const withEnd = (picture: PacketCloseUp, sent: SentPacket): PacketCloseUp => ({
     ...picture,
     move: picture.way && moveOf(lastMessage(picture.way, sent, words), picture.way, words),
@@ -65,7 +67,7 @@ export function narrateRequests(
     const { way } = picture;
     const sentence =
       number === 1 || !way
-        ? ending(picture, sent, words)
+        ? ending(picture, sent, words, !laterParts.includes('conntrack'))
         : words.steps.another(
             number,
             sent.attempt.host,
@@ -126,7 +128,7 @@ function stillsOnTheWay(
   const underWay: PacketWay = {
     ...way,
     branches: { ...way.branches, items },
-    request: { id: sent.id, health: 'working', text: '' },
+    request: { ...way.request, id: sent.id, health: 'working', text: '' },
   };
   return [first, ...(hasArrived ? stepsThrough(way, sent, words) : [])].map(([acting, sentence, message]) => ({
     picture: { ...picture, notes: [], move: moveOf(message, way, words), way: { ...underWay, acting } },
@@ -134,11 +136,12 @@ function stillsOnTheWay(
   }));
 }
 
-function stepsThrough(way: PacketWay, { packet }: SentPacket, { steps }: PacketWords): Step[] {
+function stepsThrough(way: PacketWay, sent: SentPacket, { steps }: PacketWords): Step[] {
+  const { packet } = sent;
   const { branches, chains, end } = way;
   const address = destinationOf(way);
   const taken = branches.items.find(({ isLit }) => isLit);
-  if (taken && packet.translation?.chain === '')
+  if (taken && skipsRules(sent))
     return [['target', steps.tracked(taken.target), ['kernel', { pod: taken.target }, taken.target]]];
   const isStopped = end !== undefined && packet.filters.some(({ passes }) => !passes);
   const passed = chains
@@ -169,14 +172,19 @@ function lastMessage(way: PacketWay, sent: SentPacket, words: PacketWords): Mess
   return [target === undefined ? 'end' : { pod: target }, 'caller', resultOf(sent, words).text];
 }
 
-function ending({ headline, way }: PacketCloseUp, sent: SentPacket, words: PacketWords): string {
+function ending(
+  { headline, way }: PacketCloseUp,
+  sent: SentPacket,
+  words: PacketWords,
+  namesConntrack: boolean,
+): string {
   const { steps } = words;
   const { answer, attempt, packet, target } = sent;
   if (!way) return `${headline.text}.`;
   const result = resultOf(sent, words).text;
   if (packet.outcome === 'delivered') {
     if (answer?.isFromServer === false) return steps.silent;
-    return target ? steps.answers(result) : steps.answersItself(packet.host, result);
+    return target ? steps[namesConntrack ? 'answers' : 'returns'](result) : steps.answersItself(packet.host, result);
   }
   if (packet.outcome === 'refused') return steps.refused(target ?? destinationOf(way));
   if (way.end && way.request && [packet.host, attempt.fromHost].includes(attempt.host))

@@ -288,7 +288,7 @@ function added(before: readonly Backend[], after: readonly Backend[]): Backend[]
 }
 
 function nameOf({ pod, target }: Backend): string {
-  return pod ? endOfName(pod.metadata.name) : target;
+  return pod ? endOfName(pod.metadata.name, pod.spec.nodeName) : target;
 }
 
 function isDown({ proxy }: Forwarding): boolean {

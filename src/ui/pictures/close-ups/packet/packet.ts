@@ -21,6 +21,7 @@ import { branchesOf, isFailure, resultOf } from './branches.ts';
 import { choose, hasPower, type PacketChoice } from './choice.ts';
 import type { PacketChain, PacketCloseUp, PacketWay } from './data.ts';
 import { diagnose, shortName } from './diagnosis.ts';
+import { keptConnectionOf, skipsRules } from './kept-connection.ts';
 import type { PacketWords } from './words.ts';
 import { packetWords } from './words.ts';
 
@@ -66,12 +67,14 @@ export function closeUpOfChoice(
   if (!attempt || !hasPower(state, attempt.host)) return withoutRules(state, choice, words, standIn);
   const forwarding: Forwarding = { ...forwardingOf(state, attempt), ...(standIn && { proxy: 'running' }) };
   const { proxy, tool, written } = forwarding;
-  const { headline, finding } = diagnose(state, forwarding, words);
+  const { headline, finding, isAboutOdds } = diagnose(state, forwarding, words);
   const lit = sent && stillHasWay(forwarding, sent) && !hasLostItsPod(forwarding, sent) ? sent : undefined;
   const age = written && formatDuration(Math.max(1_000_000, state.now - written.atUs));
   const called = state.hostByIp.get(attempt.ip) ?? attempt.ip;
   const address = attempt.protocol === 'icmp' ? `ping ${called}` : joinHostPort(called, attempt.port);
   const writer = standIn ?? proxyIn(proxy, words);
+  const rows = branchesOf(state, forwarding, lit, words);
+  const kept = keptConnectionOf(state, forwarding, rows.branches.items, words);
   const way: PacketWay = {
     caller: choice.caller === undefined ? words.aClient : shortName(choice.caller),
     addresses: sent?.balancer ? [sent.balancer, address] : [address],
@@ -81,26 +84,24 @@ export function closeUpOfChoice(
     writes: proxy === 'absent' || writer.health === 'broken' ? '' : words.writes,
     chains: chainsOf(forwarding),
     end: endOf(state, forwarding, words),
-    ...branchesOf(state, forwarding, lit, words),
+    ...rows,
     moreRules: words.moreRules,
-    request: lit && { ...resultOf(lit, words), id: lit.id },
+    request: lit && { ...resultOf(lit, words), id: lit.id, ...(skipsRules(lit) && { skipsRules: true }) },
+    ...(kept && { kept: { ...kept, isFinding: isAboutOdds } }),
     finding,
+    ...(sent?.isOfCommand && { isOwn: true }),
   };
   const latest = sent
     ? words.latest(formatTime(sent.atUs, false), way.caller, resultOf(sent, words).text)
     : words.noRequest(attempt.host);
+  const drawn = { host: { name: attempt.host, isOn: true }, proxy: writer, way };
   return {
     of: 'packet',
     headline,
-    spoken: [
-      ...spokenOf(way, sent?.isOfCommand === true, words),
-      `${words.of(attempt.host, writer.name)}: ${writer.text}.`,
-    ],
+    spoken: spokenOf(drawn, words),
     notes: [...notesOn(state, forwarding, words), { health: 'off', text: latest }],
     links: [],
-    host: { name: attempt.host, isOn: true },
-    proxy: writer,
-    way,
+    ...drawn,
   };
 }
 
@@ -116,15 +117,15 @@ function withoutRules(
 ): PacketCloseUp {
   const reason = whyNoRules(state, choice, words);
   const proxy = choice.host === undefined ? undefined : (standIn ?? proxyIn(proxyStateOf(state, choice.host), words));
+  const host = choice.host === undefined ? undefined : { name: choice.host, isOn: hasPower(state, choice.host) };
+  const drawn = { host, proxy, way: undefined };
   return {
     of: 'packet',
     headline: { health: 'off', text: reason },
-    spoken: choice.host && proxy ? [`${words.of(choice.host, proxy.name)}: ${proxy.text}.`] : [],
+    spoken: spokenOf(drawn, words),
     notes: [],
     links: [],
-    host: choice.host === undefined ? undefined : { name: choice.host, isOn: hasPower(state, choice.host) },
-    proxy,
-    way: undefined,
+    ...drawn,
   };
 }
 
@@ -196,9 +197,16 @@ function notesOn(state: KernelState, { attempt, proxy, tool }: Forwarding, words
   return [{ health: 'broken', text: isIpvs ? words.ipvs : words.stopped(attempt.host) }];
 }
 
-/** @param isOwn  the request is the user's. Those of a steady client would be read out every second. */
-function spokenOf(way: PacketWay, isOwn: boolean, words: PacketWords): string[] {
-  const { addresses, branches, caller, chains, end, finding, request, table, unreached } = way;
+export function spokenOf(
+  { host, proxy, way }: Pick<PacketCloseUp, 'host' | 'proxy' | 'way'>,
+  words: PacketWords,
+): string[] {
+  const ofProxy = host && proxy ? [`${words.of(host.name, proxy.name)}: ${proxy.text}.`] : [];
+  return [...(way ? spokenWayOf(way, words) : []), ...ofProxy];
+}
+
+function spokenWayOf(way: PacketWay, words: PacketWords): string[] {
+  const { addresses, branches, caller, chains, end, finding, isOwn, request, table, unreached } = way;
   const passed = [
     ...chains.map(({ isFilter, kind }) => (isFilter ? `filter ${kind}` : kind)),
     ...(end ? [end.text, end.about] : []),
@@ -213,5 +221,6 @@ function spokenOf(way: PacketWay, isOwn: boolean, words: PacketWords): string[] 
     ...(branches.more > 0 ? [`${branches.more} ${words.moreRules}`] : []),
     ...(isOwn && request ? [words.spokenResult([taken, request.text].filter(Boolean).join(', '))] : []),
     finding.text,
+    ...(way.kept ? [way.kept.text] : []),
   ].map((sentence) => `${sentence}.`);
 }

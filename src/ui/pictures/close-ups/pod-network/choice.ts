@@ -21,7 +21,7 @@ export interface Wish {
   readonly service?: string | undefined;
   /** The user's latest inputs. A machine's ping leaves no recorded connection. */
   readonly inputs?: readonly LoggedInput[] | undefined;
-  /** The requests before this time have set up the lesson. */
+  /** The requests before this time have set up the lesson, or belong to an earlier step. */
   readonly sinceUs?: number | undefined;
 }
 

@@ -88,7 +88,14 @@ function cableSwitchOf(state: KernelState, crossing: Crossing, side: Side, { con
   const { name } = pod.metadata;
   const label = (device ? controls.cable : controls.newSandbox)(name);
   return [
-    { kind: 'switch', at: `${side}Veth`, name: `veth ${endOfName(name)}`, label, isOn: device !== undefined, line },
+    {
+      kind: 'switch',
+      at: `${side}Veth`,
+      name: `veth ${endOfName(name, host)}`,
+      label,
+      isOn: device !== undefined,
+      line,
+    },
   ];
 }
 

@@ -50,9 +50,9 @@ function wordsOf({ language }: Subject) {
 
 /** A key that is pressed redraws the screen, but changes nothing in the cluster. */
 function crossingNow(subject: Subject): Crossing | undefined {
-  const { entries, world } = subject;
+  const { entries, focus, world } = subject;
   const { state } = world.kernel;
-  return lastCrossing([state, state.now, state.steps, world.inputs.at(-1), ...entries], () =>
+  return lastCrossing([state, state.now, state.steps, world.inputs.at(-1), focus?.stepBeganAtUs, ...entries], () =>
     choose(state, wishOf(subject)),
   );
 }
@@ -70,7 +70,7 @@ function wishOf({ entries, focus, world }: Subject): Wish {
     target: selected ? podOf(world, selected) : typeof target === 'object' ? target : undefined,
     service: service?.slice('service/'.length),
     inputs: world.inputs.slice(-inputsSearched),
-    sinceUs: focus?.beganAtUs,
+    sinceUs: focus?.stepBeganAtUs ?? focus?.beganAtUs,
   };
 }
 

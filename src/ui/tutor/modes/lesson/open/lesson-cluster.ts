@@ -26,11 +26,16 @@ export function clusterOf(
   const beganAtUs = left?.lesson.beganAtUs ?? world.now;
   const whyGuard = { ...hooks, isOpen: () => policy.guardsWhy && !run.isSolved() };
   const lastFocus = memoizeLast<Focus>();
+  let step = { index: run.state.stepIndex, beganAtUs };
   const focus = (language: Language) => {
-    const own = lastFocus([run.state, run.lesson, run.moments(), hasSeenCause(run), language], () => ({
+    // A rewind may go back to before the step.
+    if (step.index !== run.state.stepIndex || step.beganAtUs > world.now)
+      step = { index: run.state.stepIndex, beganAtUs: world.now };
+    const own = lastFocus([step, run.state, run.lesson, run.moments(), hasSeenCause(run), language], () => ({
       ...focusOf(run, language),
       isWithheld: policy.withholdsScene && !run.isSolved() && !run.isFinished(),
       beganAtUs,
+      stepBeganAtUs: step.beganAtUs,
     }));
     return options.extension?.focusOf?.(own) ?? own;
   };

@@ -7,7 +7,9 @@ import { STRIP_SIGNS } from '../../../../../lessons/texts/strip-block.ts';
 import {
   type ActingPart,
   type Branch,
+  findingOf,
   hasReached,
+  keptAt,
   type PacketCloseUp,
   type PacketWay,
   type Place,
@@ -39,7 +41,8 @@ export function Packet({ host, proxy, way }: PacketCloseUp) {
         </p>
       </div>
     );
-  const { age, finding, request, table } = way;
+  const { age, request, table } = way;
+  const finding = findingOf(way);
   return (
     <div className={`cu-packet ${request?.health ?? 'off'}`}>
       <Actors host={host.name} proxy={proxy} way={way} />
@@ -82,12 +85,16 @@ function Actors({ host, proxy, way }: { readonly host: string; readonly proxy: W
         {writes || '✗'}
         <i {...at('rules')} />
       </small>
-      <i className="cu-packet-watch" data-cut={proxy.health !== 'good' && proxy.health !== 'working'} />
-      <div className={`cu-packet-card cu-packet-api${acts(way, 'api')}`} {...at('api')}>
-        <b>EndpointSlice</b>
-        <small>{endpoints}</small>
-        {replicas && <ControlView control={replicas} />}
-      </div>
+      {endpoints !== '' && (
+        <>
+          <i className="cu-packet-watch" data-cut={proxy.health !== 'good' && proxy.health !== 'working'} />
+          <div className={`cu-packet-card cu-packet-api${acts(way, 'api')}`} {...at('api')}>
+            <b>EndpointSlice</b>
+            <small>{endpoints}</small>
+            {replicas && <ControlView control={replicas} />}
+          </div>
+        </>
+      )}
     </>
   );
 }
@@ -96,7 +103,7 @@ function Chains({ way }: { readonly way: PacketWay }) {
   return (
     <div className="cu-packet-chains">
       <i {...at('kernel')} />
-      <ol>
+      <ol className={way.chains.length === 0 && hasReached(way, 'chance') ? 'cu-packet-passed' : undefined}>
         {way.chains.map(({ name, kind, service, isFilter }, index) => (
           <li key={name} className={hasReached(way, index) ? 'cu-packet-passed' : undefined} data-filter={isFilter}>
             <code title={name} className={acts(way, index)} {...at(index)}>
@@ -174,9 +181,10 @@ interface RowProps {
 function Row({ way, branch, isTaken, children }: RowProps) {
   const { chain, chance, isNodeOff, node, pod, remark, share, state, target, visits } = branch;
   const hasRule = state === 'current' || state === 'stale';
+  const kept = keptAt(way, branch);
   const marks = isTaken ? acts(way, 'chance') + acts(way, 'target') : '';
   return (
-    <li className={isTaken ? 'cu-packet-passed' : undefined} data-state={state}>
+    <li className={isTaken ? 'cu-packet-passed' : undefined} data-state={state} data-kept={kept !== ''}>
       <p className={`cu-packet-rule${marks}`} {...at({ rule: target })}>
         <span>
           {hasRule && <b title={share}>{chance}</b>} {hasRule && <small title={chain}>DNAT</small>}
@@ -192,6 +200,7 @@ function Row({ way, branch, isTaken, children }: RowProps) {
         </Opener>
         <span className="cu-packet-visits">
           {remark && <small className={`cu-packet-state ${remark.health}`}>{remark.text}</small>}
+          {!remark && kept && <b className="cu-packet-kept">{kept}</b>}
           <span aria-hidden="true">
             {visits.map((visit, index) => (
               <i key={index} className={visit === 'ok' ? 'good' : 'broken'}>
