@@ -161,13 +161,13 @@ test('a liveness probe that would take days is refused, with the reason', VARIAT
 const HOOKS = [
   ['{exec: {command: [sh, -c, "echo bye >&2; sleep 6"]}}', 30, undefined],
   ['{sleep: {seconds: 40}}', 60, undefined],
-  ['{exec: {command: [sh, -c, sleep, "6"]}}', 30, /SIGTERM after 0 s/],
-  ['{sleep: {seconds: 1}}', 30, /SIGTERM after 1 s/],
+  ['{exec: {command: [sh, -c, sleep, "6"]}}', 30, /no longer answered after 4 s/],
+  ['{sleep: {seconds: 4}}', 30, /no longer answered after 4 s/],
   ['{sleep: {seconds: 5}}', 12, /killed before it had saved/],
 ] as const;
 
 test.each(sweep(HOOKS, (_, index) => index === 3))(
-  'the hook %s with a grace period of %d s is judged by when SIGTERM comes',
+  'the hook %s with a grace period of %d s is judged by how long a deleted pod answers',
   async (hook, grace, reason) => {
     const spec = `{terminationGracePeriodSeconds: ${grace}, containers: [{name: web, lifecycle: {preStop: ${hook}}}]}`;
     const line = `kubectl patch deployment web -p 'spec: {template: {spec: ${spec}}}'`;
