@@ -53,7 +53,7 @@ export interface LessonPlay {
   hasRun(line: string): boolean;
   /** What the last line has done of its step's commands; undefined if nothing. */
   lastWork(): LineWork | undefined;
-  /** @param index  of a command in the open step's text. @returns undefined if it has not run, or has run as it is written */
+  /** @param index  of a command in the open step's text, or in its solution once that is shown. @returns undefined if it has not run, or has run as it is written */
   progressOf(index: number): CommandProgress | undefined;
   /** True if all these conditions hold now. The commands of all tasks count. */
   holds(conditions: readonly HintCondition[]): boolean;

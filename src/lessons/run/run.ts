@@ -5,7 +5,7 @@ import type { Shell } from '../../shell/laptop/shell.ts';
 import { isChange } from '../../sim/cluster/world.ts';
 import type { Lesson, Question } from '../format/lesson/lesson.ts';
 import { releasedStepIds, stepIdsOf } from '../format/lesson/step-after-edit.ts';
-import { type Assignment, hasGoals, lastTask, taskFor, tasksOf } from '../format/lesson/tasks.ts';
+import { type Assignment, hasGoals, lastTask, solutionAt, taskFor, tasksOf } from '../format/lesson/tasks.ts';
 import type { HintCondition } from '../format/task/goal.ts';
 import { CheckSchedule } from '../goals/check-schedule.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
@@ -79,6 +79,8 @@ export class Run implements LessonPlay {
   #lastWork: LineWork | undefined;
   /** The running line may print their outcome too early, so it counts only when that line has been judged. */
   #doubted: readonly Experiment[] = [];
+  /** A speaker has made changes here, which may be those of an experiment. */
+  #isDemonstrated = false;
   readonly #activity: Activity;
   readonly #shortCuts: ReturnType<typeof watchShortCuts>;
   readonly #tryRestarts: ReturnType<typeof watchRestarts>;
@@ -99,7 +101,7 @@ export class Run implements LessonPlay {
     this.#lesson = lesson;
     this.#state = adaptedTo({ ...AT_START, ...kept?.state }, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
     this.#evidence = createEvidenceRecorder(lesson, kept?.witness);
-    this.#work = new StepWork(world, lesson, this.canTryCommands(), kept?.witness.commands);
+    this.#work = this.#createWork(kept?.witness.commands);
     this.watchers = new Watchers(world);
     // The goals come first, because the other watchers read their state.
     this.watchers.add({ timeWentBack: (rewind) => this.#forget(rewind) });
@@ -243,6 +245,7 @@ export class Run implements LessonPlay {
     const isOpen = unsolved(this.#step().goals, this.state).length > 0;
     const { inputCount, inputsSince } = this.prepared.world;
     const [end, excuse] = [this.#activity.attribute(true), this.#shortCuts.beforeText(this.#task())];
+    this.#isDemonstrated = true;
     change();
     end();
     excuse();
@@ -304,7 +307,7 @@ export class Run implements LessonPlay {
     this.#schedule.requestAgain();
     this.#lesson = next;
     this.#evidence = createEvidenceRecorder(next);
-    this.#work = new StepWork(this.prepared.world, next, this.canTryCommands());
+    this.#work = this.#createWork();
     if (this.#state.stepIndex !== stepIndex) this.watchers.stepOpened();
   }
 
@@ -388,7 +391,9 @@ export class Run implements LessonPlay {
       isInText && isBeforeTask && !this.hasRun(spelled) ? undefined : this.#openTask(),
     );
     const experiments = openExperiments(this);
-    this.#doubted = experiments.filter(({ step }) => this.#work.skippedBy(begun, step).length > 0);
+    this.#doubted = experiments.filter(
+      ({ step }) => !this.#isDemonstrated && this.#work.skippedBy(begun, step).length > 0,
+    );
     this.#lastWork = undefined;
     let respelled: string | undefined;
     try {
@@ -429,6 +434,16 @@ export class Run implements LessonPlay {
     for (const command of ran) this.#evidence.ran(command);
     this.#passTime();
     return work;
+  }
+
+  #createWork(ranEarlier: readonly string[] = []): StepWork {
+    const showsSolution = (step: number) =>
+      step === this.#state.stepIndex && solutionAt(this.#lesson, step) !== undefined && this.isSolutionShown();
+    return new StepWork(this.prepared.world, this.#lesson, {
+      canCopy: this.canTryCommands(),
+      ranEarlier,
+      showsSolution,
+    });
   }
 
   /** Time alone ends a command whose last piece is a wait. */

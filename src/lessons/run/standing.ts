@@ -10,6 +10,8 @@ export interface Standing {
   readonly difference?: Difference | undefined;
   /** The learner has begun the step's work, which may make its premise false. */
   readonly isBegun?: boolean | undefined;
+  /** The difference came after the step had shown the outcome of a bet, which keeps its mark. */
+  readonly isLate?: boolean | undefined;
 }
 
 /** By the id of the step. */

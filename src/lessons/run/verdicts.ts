@@ -68,7 +68,15 @@ function whyUnmarked(run: LessonPlay, askedAt: number): Verdict['unmarked'] {
 }
 
 function hasDiffered(run: LessonPlay, index: number): boolean {
-  return standingAt(run, index).difference !== undefined;
+  const { difference, isLate } = standingAt(run, index);
+  return difference !== undefined && !isLate;
+}
+
+/** True if this step shows the outcomes of predictions, and the learner has seen them all. */
+export function hasShownOutcomes(run: LessonPlay, index: number): boolean {
+  const { lesson } = run;
+  const asked = [...lesson.steps.keys()].filter((at) => hasExperiment(lesson, at) && observedAt(lesson, at) === index);
+  return asked.length > 0 && asked.every((at) => hasShown(run, at));
 }
 
 /** False for a hypothesis, and for a question for thought, which the last step answers in words. */

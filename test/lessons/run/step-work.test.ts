@@ -47,6 +47,19 @@ test.each<[string, string[], object | undefined, boolean]>([
   expect([run.progressOf(0), run.hasRun(command)]).toEqual([progress, hasRun]);
 });
 
+test('a command that has failed in the wrong place can be done in other words', async () => {
+  const steps = [{ id: 'one', commands: ['cd /etc', 'rm -v a'] }];
+  const run = await after(steps, ['touch /etc/a', 'rm -v a', 'rm /etc/a']);
+  expect(run.progressOf(1)).toEqual(RAN);
+});
+
+test('a solution that is shown takes the place of the commands', async () => {
+  const run = await after([{ id: 'task', goals: ['done'], commands: ['ls'], solution: ['touch a; touch done'] }], []);
+  run.peek();
+  await typeIn(run, 'touch a');
+  expect(run.progressOf(0)).toEqual(begun('touch done'));
+});
+
 test('a rewind takes back a command that was done in another way', async () => {
   const run = await after([{ id: 'one', commands: ['echo a > a'] }], ['sleep 1']);
   const { inputCount, now } = run.prepared.world;
@@ -83,8 +96,8 @@ describe.each([[['seen']], [[]]])('a prediction that is shown by %j', (shownBy) 
   test.each<[string[], boolean, object | undefined]>([
     [['touch a', 'echo seen'], true, undefined],
     [[': > a', 'echo seen'], true, undefined],
-    [['echo seen'], false, { kind: 'early' }],
-    [['echo seen', 'touch a'], false, { kind: 'early' }],
+    [['echo seen'], false, { kind: 'due' }],
+    [['echo seen', 'touch a'], false, { kind: 'due' }],
     [['echo seen', 'touch a', 'echo seen'], true, RAN],
   ])('after %j is marked: %s', async (lines, isMarked, progress) => {
     const steps = [

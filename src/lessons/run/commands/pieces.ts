@@ -3,7 +3,7 @@ import { INTERRUPTED } from '../../../shell/laptop/command.ts';
 import { splitLine } from '../../../shell/laptop/shell.lazy.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
-import { stepsBetween } from '../../format/lesson/tasks.ts';
+import { solutionAt, stepsBetween, taskFor } from '../../format/lesson/tasks.ts';
 import { enter } from '../../start/prepare.ts';
 import { isSlowly } from '../../texts/slowly.ts';
 import { movesShell, opensEditor, textCommandsAt } from '../script/demonstration.ts';
@@ -13,7 +13,8 @@ import { type Requests, requestsIn } from './requests.ts';
 /** `a && b; c` has three. */
 export interface Piece {
   readonly step: number;
-  /** The index of its command in the step's text, and that command. */
+  readonly isOfSolution: boolean;
+  /** The index of its command in the step's text or solution, and that command. */
   readonly index: number;
   readonly command: string;
   readonly text: string;
@@ -28,20 +29,22 @@ export interface TriedPiece extends Requests {
 
 const PIECE_SECONDS = 30;
 const SECONDS_OF: Readonly<Record<string, number>> = { m: 60, h: 3_600 };
-const divided = new WeakMap<Lesson, Map<number, readonly Piece[]>>();
+const divided = new WeakMap<Lesson, Map<string, readonly Piece[]>>();
 
-/** @returns the same objects for the same lesson */
-export function piecesAt(lesson: Lesson, step: number): readonly Piece[] {
-  const ofLesson = divided.get(lesson) ?? new Map<number, readonly Piece[]>();
+/**
+ * @param isOfSolution  a solution that is shown takes the place of the text's commands
+ * @returns             the same objects for the same lesson
+ */
+export function piecesAt(lesson: Lesson, step: number, isOfSolution = false): readonly Piece[] {
+  const [ofLesson, key] = [divided.get(lesson) ?? new Map<string, readonly Piece[]>(), `${step} ${isOfSolution}`];
+  const divide = (command: string, index: number): Piece[] =>
+    isSlowly(command)
+      ? []
+      : splitLine(command).map((text) => ({ step, isOfSolution, index, command, text, waitSeconds: waitOf(text) }));
   // All languages show the same commands.
-  const pieces =
-    ofLesson.get(step) ??
-    textCommandsAt(lesson, step, 'en').flatMap((command, index) =>
-      isSlowly(command)
-        ? []
-        : splitLine(command).map((text) => ({ step, index, command, text, waitSeconds: waitOf(text) })),
-    );
-  divided.set(lesson, ofLesson.set(step, pieces));
+  const commands = () => (isOfSolution ? (solutionAt(lesson, step) ?? []) : textCommandsAt(lesson, step, 'en'));
+  const pieces = ofLesson.get(key) ?? commands().flatMap(divide);
+  divided.set(lesson, ofLesson.set(key, pieces));
   return pieces;
 }
 
@@ -52,7 +55,7 @@ export function piecesAt(lesson: Lesson, step: number): readonly Piece[] {
 export async function tryPieces(copy: World, lesson: Lesson, due: readonly Piece[]): Promise<TriedPiece[]> {
   const prepared = enter(copy);
   const tried: TriedPiece[] = [];
-  const all = stepsBetween(-1, (due[0]?.step ?? -1) + 1).flatMap((step) => piecesAt(lesson, step));
+  const all = due[0] ? piecesUpTo(lesson, due[0]) : [];
   for (const piece of all.slice(0, all.findLastIndex((each) => due.includes(each)) + 1)) {
     const { text, waitSeconds } = piece;
     if (!(due.includes(piece) || movesShell(text)) || waitSeconds !== undefined || opensEditor(text)) continue;
@@ -63,6 +66,16 @@ export async function tryPieces(copy: World, lesson: Lesson, due: readonly Piece
       tried.push({ piece, output, ...requestsIn(copy.kernel.state, copy.inputsSince(inputCount)) });
   }
   return tried;
+}
+
+/** @returns the pieces that a learner who follows the lesson types up to the end of this one's step */
+function piecesUpTo(lesson: Lesson, { isOfSolution, step }: Piece): Piece[] {
+  const own = piecesAt(lesson, step, isOfSolution);
+  if (isOfSolution && !taskFor(lesson, step).needsEarlierSteps) return [...own];
+  const inText = isOfSolution
+    ? piecesAt(lesson, step).filter(({ text }) => own.every((piece) => piece.text !== text))
+    : [];
+  return [...stepsBetween(-1, step).flatMap((earlier) => piecesAt(lesson, earlier)), ...inText, ...own];
 }
 
 function waitOf(text: string): number | undefined {

@@ -16,13 +16,14 @@ import { unseenCopyOf } from '../../start/unseen.ts';
 import { commandsEqualTo } from '../../texts/same-command.ts';
 import { falsePremise, newPremisesAfter, settlePremises } from '../premises/check-premises.ts';
 import { copyBeforeChange, isUndoable, type Rewind } from '../rewinds.ts';
+import { movesShell } from '../script/demonstration.ts';
 import { type Piece, piecesAt, type TriedPiece, tryPieces } from './pieces.ts';
 import { type Requests, requestsIn, without } from './requests.ts';
 
 /** What the prompt cannot know from the spelling of a line. */
 export type CommandProgress =
-  /** `early`: it has run before the change whose outcome it shows. `needless`: its effect was brought about in another way. */
-  | { readonly kind: 'ran' | 'early' | 'needless' }
+  /** `due`: it has to run again, because it came too early or was undone. `needless`: its effect was brought about in another way. */
+  | { readonly kind: 'ran' | 'due' | 'needless' }
   /** Some of its pieces are done. */
   | { readonly kind: 'begun'; readonly rest: string };
 
@@ -61,8 +62,17 @@ interface Ending {
   readonly lacksOutcome: boolean;
 }
 
+interface Options {
+  /** With false, only the spelling counts. */
+  readonly canCopy: boolean;
+  /** The commands that had run when the lesson was saved. */
+  readonly ranEarlier: readonly string[];
+  showsSolution(step: number): boolean;
+}
+
 interface Done {
-  readonly how: 'typed' | 'otherwise' | 'needless';
+  /** A command may be meant to fail, so `failed` counts as done. Another line can still do it better. */
+  readonly how: 'typed' | 'failed' | 'otherwise' | 'needless';
   readonly inputs: number;
   readonly atUs: number;
 }
@@ -73,29 +83,27 @@ export const LONGEST_LOOK_US = 5 * SECOND;
 export class StepWork {
   readonly #world: World;
   readonly #lesson: Lesson;
-  /** The commands that had run when the lesson was saved. */
-  readonly #ranEarlier: readonly string[];
+  readonly #options: Options;
   readonly #done = new Map<Piece, Done>();
-  readonly #early = new Set<Piece>();
+  readonly #dueAgain = new Set<Piece>();
   /** The requests that a piece still lacks, because the learner types a loop line by line. */
   readonly #lacking = new Map<Piece, Requests>();
   readonly #canCopy: boolean;
   /** The time from which a wait at the beginning of a command counts. */
   #changedAtUs: number;
 
-  /** @param canCopy  with false, only the spelling counts */
-  constructor(world: World, lesson: Lesson, canCopy: boolean, ranEarlier: readonly string[] = []) {
+  constructor(world: World, lesson: Lesson, options: Options) {
     this.#world = world;
     this.#lesson = lesson;
-    this.#canCopy = canCopy && !isTooLargeToFork(world.kernel.state);
-    this.#ranEarlier = ranEarlier;
+    this.#canCopy = options.canCopy && !isTooLargeToFork(world.kernel.state);
+    this.#options = options;
     this.#changedAtUs = world.now;
   }
 
   /** Call before the line runs, because a pod that it names may be gone afterwards. */
   begin(line: string, step: number): BegunLine {
     const { inputCount: inputs, kernel, now: atUs } = this.#world;
-    const [pieces, due] = [piecesAt(this.#lesson, step), this.#dueAt(step)];
+    const [pieces, due] = [this.#piecesAt(step), this.#dueAt(step)];
     const equalAmong = (among: readonly Piece[], typed: string, field: 'command' | 'text') => {
       const texts = among.map((piece) => piece[field]);
       const equal = among.length === 0 ? [] : commandsEqualTo(typed, texts, kernel.state);
@@ -117,13 +125,17 @@ export class StepWork {
     // An earlier look does not show what has changed since.
     for (const [piece, { changes }] of this.#lacking)
       if (made.changes.length > 0 && changes.length === 0) this.#lacking.delete(piece);
-    const isPlain = whole.every((piece) => due.includes(piece) && !this.#early.has(piece));
-    for (const piece of whole) if (due.includes(piece)) this.#mark(piece, isPlain ? 'typed' : 'otherwise', begun);
+    const isPlain = whole.every((piece) => due.includes(piece) && !this.#dueAgain.has(piece));
+    const how = !isPlain ? 'otherwise' : ending.hasFailed ? 'failed' : 'typed';
+    for (const piece of whole) if (due.includes(piece)) this.#mark(piece, how, begun);
     const spelled = ending.hasFailed ? [] : equal.flatMap((pieces) => this.#takeFirst(pieces, made, begun) ?? []);
     const isKnown = whole.length > 0 || (spelled.length > 0 && spelled.length === equal.length);
     const alike = isKnown ? undefined : await this.#compare(begun, made, ending);
     const own = [...whole, ...spelled, ...(alike?.pieces ?? [])];
-    const needless = await this.#findEffect(begun, own);
+    const isPure = isKnown || alike?.isPure === true;
+    // A line that only does the next piece has the effect that the text expects of it.
+    const isInOrder = isPure && own.some((piece) => piece === due[0]);
+    const needless = isInOrder ? undefined : await this.#findEffect(begun);
     for (const piece of needless ?? []) this.#mark(piece, 'needless', begun);
     if (made.changes.length > 0) this.#changedAtUs = world.now;
     if (own.length === 0 && !needless) return undefined;
@@ -131,7 +143,7 @@ export class StepWork {
       line,
       step,
       commands: [...new Set([...own, ...(needless ?? [])].map(({ command }) => command))],
-      isPure: isKnown || alike?.isPure === true || needless !== undefined,
+      isPure: isPure || needless !== undefined,
       hasEffect: needless !== undefined,
       isLast: this.#dueAt(step).length === 0,
     };
@@ -141,7 +153,7 @@ export class StepWork {
   passTime(step: number): string[] | undefined {
     if (this.#isUntouched()) return undefined;
     const { inputCount: inputs, now } = this.#world;
-    const pieces = piecesAt(this.#lesson, step);
+    const pieces = this.#piecesAt(step);
     const ended: string[] = [];
     for (const [at, piece] of pieces.entries()) {
       const [before, { index, waitSeconds }] = [pieces[at - 1], piece];
@@ -157,18 +169,18 @@ export class StepWork {
   /** @returns the step's commands whose pieces are all done */
   finishedAt(step: number): string[] {
     const due = this.#dueAt(step);
-    const finished = piecesAt(this.#lesson, step).filter(({ index }) => !due.some((piece) => piece.index === index));
+    const finished = this.#piecesAt(step).filter(({ index }) => !due.some((piece) => piece.index === index));
     return [...new Set(finished.map(({ command }) => command))];
   }
 
-  /** @param index  of a command in the step's text. @returns undefined if it has not run, or has run as it is written */
+  /** @param index  of a command in the step's text or shown solution. @returns undefined if it has not run, or has run as it is written */
   progressOf(step: number, index: number): CommandProgress | undefined {
     if (this.#isUntouched()) return undefined;
-    const pieces = piecesAt(this.#lesson, step).filter((piece) => piece.index === index);
+    const pieces = this.#piecesAt(step).filter((piece) => piece.index === index);
     const hows = pieces.map((piece) => this.#done.get(piece)?.how);
     const rest = pieces.filter((piece) => !this.#done.has(piece)).map(({ text }) => text);
     if (rest.length === pieces.length)
-      return pieces.some((piece) => this.#early.has(piece)) ? { kind: 'early' } : undefined;
+      return pieces.some((piece) => this.#dueAgain.has(piece)) ? { kind: 'due' } : undefined;
     if (rest.length > 0) return { kind: 'begun', rest: rest.join('; ') };
     if (hows.includes('needless')) return { kind: 'needless' };
     return hows.includes('otherwise') ? { kind: 'ran' } : undefined;
@@ -176,12 +188,12 @@ export class StepWork {
 
   /** @returns the step's pieces that are not done, and that come before the command which this line equals, or else before the last piece */
   skippedBy({ whole }: BegunLine, step: number): Piece[] {
-    const pieces = piecesAt(this.#lesson, step);
+    const pieces = this.#piecesAt(step);
     const end = pieces.findIndex((piece) => whole.includes(piece));
     return pieces
       .slice(0, end)
       .filter((piece) => !this.#done.has(piece) && piece.waitSeconds === undefined)
-      .filter(({ command }) => !this.#ranEarlier.includes(command));
+      .filter(({ command }) => !this.#options.ranEarlier.includes(command));
   }
 
   /**
@@ -192,8 +204,10 @@ export class StepWork {
     const tried = await this.#try(() => unseenCopyOf(this.#world), this.skippedBy(begun, step));
     const first = tried.find(({ changes, output }) => changes.length > 0 || hasOneOf(output, outcome));
     if (!first || hasOneOf(first.output, outcome)) return false;
+    // It may still have its tick from before an `undo`.
+    this.#dueAgain.add(first.piece);
     if (requestsIn(this.#world.kernel.state, this.#world.inputsSince(begun.inputs)).changes.length > 0) return true;
-    for (const piece of begun.due) if (piece.step === step && this.#done.delete(piece)) this.#early.add(piece);
+    for (const piece of begun.due) if (piece.step === step && this.#done.delete(piece)) this.#dueAgain.add(piece);
     return true;
   }
 
@@ -205,11 +219,15 @@ export class StepWork {
 
   /** Dividing a command loads the shell, which the first screen must not wait for. */
   #isUntouched(): boolean {
-    return this.#done.size + this.#early.size === 0;
+    return this.#done.size + this.#dueAgain.size === 0;
+  }
+
+  #piecesAt(step: number): readonly Piece[] {
+    return piecesAt(this.#lesson, step, this.#options.showsSolution(step));
   }
 
   #dueAt(step: number): Piece[] {
-    return piecesAt(this.#lesson, step).filter((piece) => !this.#done.has(piece));
+    return this.#piecesAt(step).filter((piece) => !this.#done.has(piece));
   }
 
   #mark(piece: Piece, how: Done['how'], { inputs }: BegunLine): void {
@@ -230,45 +248,44 @@ export class StepWork {
 
   /** Compares the line's requests with those of the due pieces. @returns the pieces of which it has done a part or all */
   async #compare(begun: BegunLine, made: Requests, { lacksOutcome }: Ending) {
-    const { due, inputs, line, step } = begun;
+    const { inputs, line, step } = begun;
+    const hasFailed = (piece: Piece) => this.#done.get(piece)?.how === 'failed';
+    const due = this.#piecesAt(step).filter((piece) => begun.due.includes(piece) || hasFailed(piece));
     const isChange = made.changes.length > 0;
-    const last = piecesAt(this.#lesson, step).at(-1);
+    const last = this.#piecesAt(step).at(-1);
     const mayBeLook = (piece: Piece) =>
-      made.looks.length > 0 && !(lacksOutcome && piece === last) && haveCommonCall(line, piece.text);
+      made.looks.length > 0 &&
+      !movesShell(piece.text) &&
+      !(lacksOutcome && piece === last) &&
+      haveCommonCall(line, piece.text);
     const wanted = isChange ? due : due.slice(0, due.findLastIndex(mayBeLook) + 1);
     const tried = await this.#try(() => copyBeforeChange(this.#world, inputs), wanted);
-    const isPure =
-      without(
-        tried.flatMap((each) => each.changes),
-        made.changes,
-      ) !== undefined;
+    const asked = tried.flatMap((each) => each.changes);
     const unused = { ...made };
     const pieces = tried.flatMap(({ piece, ...all }) => {
       const lacking = this.#lacking.get(piece) ?? all;
       const kind = lacking.changes.length > 0 ? 'changes' : 'looks';
       if (lacking[kind].length === 0 || unused[kind].length === 0 || (kind === 'looks' && !mayBeLook(piece))) return [];
       const [left, rest] = [without(unused[kind], lacking[kind]), without(lacking[kind], unused[kind])];
+      if (left && hasFailed(piece)) this.#mark(piece, 'otherwise', begun);
       // The piece may be done already, because the line has spelled it out.
       if (left && (this.#done.has(piece) || this.#takeFirst([piece], lacking, begun))) unused[kind] = left;
       else if (rest?.length) this.#lacking.set(piece, { ...lacking, [kind]: rest });
       else return [];
       return piece;
     });
-    return { pieces, isPure };
+    return { pieces, isPure: without(asked, made.changes) !== undefined };
   }
 
   /**
    * In a step without goals or a question, checks whether the line has made the new premises of the next step true, as the due pieces would have.
-   * @param own  the pieces that the line has done
-   * @returns    the due pieces that would change something; undefined if the line has not had that effect
+   * @returns the due pieces that would change something; undefined if the line has not had that effect
    */
-  async #findEffect({ atUs, due, inputs, step }: BegunLine, own: readonly Piece[]): Promise<Piece[] | undefined> {
+  async #findEffect({ atUs, due, inputs, step }: BegunLine): Promise<Piece[] | undefined> {
     const [lesson, world] = [this.#lesson, this.#world];
     const [open, names] = [lesson.steps[step], newPremisesAfter(lesson, step)];
     const hasActed = world.inputsSince(inputs).some(isUndoable) || world.now - atUs > LONGEST_LOOK_US;
-    const [next] = due;
-    const isInOrder = next === undefined || own.includes(next);
-    if (!open || open.ask || hasGoals(open) || names.length === 0 || !hasActed || isInOrder) return undefined;
+    if (!open || open.ask || hasGoals(open) || names.length === 0 || !hasActed || due.length === 0) return undefined;
     if (!this.#canCopy) return undefined;
     const before = copyBeforeChange(world, inputs, atUs);
     if ((await falsePremise(before, lesson, names)) === undefined) return undefined;

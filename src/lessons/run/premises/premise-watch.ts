@@ -8,6 +8,7 @@ import { copyBeforeChange, isUndoable, type Rewind } from '../rewinds.ts';
 import { unsolved } from '../run-state.ts';
 import { awaitedAt, missingOf } from '../script/awaited.ts';
 import { type Difference, type Standing, standingAt } from '../standing.ts';
+import { hasShownOutcomes } from '../verdicts.ts';
 import type { EndedCommand, Watcher } from '../watchers.ts';
 import {
   falsePremise,
@@ -38,8 +39,13 @@ interface Visit {
   nextCheckUs: number;
   /** The number of the world's inputs before the learner began the step's work. */
   begunAt?: number | undefined;
-  /** For the premises that have turned false during its task: whether the task may need that. */
+  /** For the premises that have turned false during its work: whether that work may need that. */
   readonly mayEnd: Map<string, boolean>;
+  /** The learner has changed something that the step's commands do not, before the last of them. */
+  hasStrayed?: boolean;
+  areCommandsDone?: boolean;
+  /** The outcomes that it shows had been seen while its premises held. */
+  isDecided?: boolean;
   /** The time at which the last command began. */
   commandAtUs?: number;
 }
@@ -89,8 +95,12 @@ export class PremiseWatch implements Watcher {
 
   /** A part of the step's commands begins its work if it changes something, or waits, or is the last. */
   commandEnded({ inputsBefore, line }: EndedCommand): void {
-    const [{ commandAtUs = 0, hasHeld, index }, work] = [this.#visit, this.#run.lastWork()];
-    if (work?.line !== line || work.step !== index) return;
+    const [visit, last] = [this.#visit, this.#run.lastWork()];
+    const { commandAtUs = 0, hasHeld, index } = visit;
+    const work = last?.line === line && last.step === index ? last : undefined;
+    visit.hasStrayed ||= !visit.areCommandsDone && !work?.isPure && this.#hasChangeSince(inputsBefore);
+    if (!work) return;
+    visit.areCommandsDone = work.isLast;
     // The learner's own way to the step's effect may have ended a premise before it got there.
     if (work.hasEffect && hasHeld) this.#note({});
     if (this.#standing().difference) return;
@@ -144,11 +154,14 @@ export class PremiseWatch implements Watcher {
   }
 
   #isWatchedDuringWork(name: string): boolean {
-    const [{ index, mayEnd }, { lesson }, { difference }] = [this.#visit, this.#run, this.#standing()];
+    const [{ areCommandsDone, hasStrayed, index, mayEnd }, { lesson }] = [this.#visit, this.#run];
+    const { difference } = this.#standing();
     if (lastingPremisesAt(lesson, index).includes(name)) return true;
-    if (this.#isOpen(index)) return mayEnd.get(name) !== true;
-    // The change that has solved the task may have restored it.
-    return mayEnd.get(name) === false && difference?.kind === 'premise' && difference.name === name;
+    const isTask = hasGoals(lesson.steps[index]!);
+    // A premise that has ended after the step's own commands alone may be their late effect.
+    if (isTask ? this.#isOpen(index) : hasStrayed && !areCommandsDone) return mayEnd.get(name) !== true;
+    // A later change may restore it, such as the one that solves the task.
+    return (!isTask || mayEnd.get(name) === false) && difference?.kind === 'premise' && difference.name === name;
   }
 
   /** @returns the first premise that is false now, other than those that the work of the step may end */
@@ -181,7 +194,7 @@ export class PremiseWatch implements Watcher {
     const watched = before.isBegun ? names.filter((each) => each === falseNow || lasting.includes(each)) : names;
     const name = await settlePremises(later, lesson, watched);
     // A right fix that the lesson does not list may end a premise that its solutions keep.
-    const mayBeFix = name !== undefined && before.isBegun && !lasting.includes(name);
+    const mayBeFix = name !== undefined && before.isBegun && this.#isOpen(visit.index) && !lasting.includes(name);
     const isFix =
       mayBeFix && (this.#areGoalsComing() || (await missingOf(later, awaitedAt(lesson, visit.index))) === undefined);
     return { falseNow, name: isFix ? undefined : name };
@@ -200,7 +213,9 @@ export class PremiseWatch implements Watcher {
     const isCostly = visit.isSettling || names.some((each) => premiseSendsRequests(lesson, each));
     visit.nextCheckUs = prepared.world.now + (isCostly ? COSTLY_CHECK_EVERY_US : CHEAP_CHECK_EVERY_US);
     const { difference, isBegun } = this.#standing();
-    if (name !== undefined) this.#note({ difference: { kind: 'premise', name }, isBegun });
+    visit.isDecided ||= falseNow === undefined && isBegun === true && hasShownOutcomes(this.#run, visit.index);
+    const isLate = visit.isDecided || this.#standing().isLate;
+    if (name !== undefined) this.#note({ difference: { kind: 'premise', name }, isBegun, ...(isLate && { isLate }) });
     else if (difference?.kind === 'premise' && names.includes(difference.name)) this.#note({ isBegun });
   }
 
@@ -242,10 +257,11 @@ export class PremiseWatch implements Watcher {
   }
 }
 
-/** @returns how the cluster differs from what a step expects, unless the learner has done the step's work anyway and the difference ends with it */
+/** @returns how the cluster differs from what a step expects, unless the learner has solved the step's task anyway and the difference ends with it */
 export function differenceOf(run: LessonPlay, index = run.state.stepIndex): Difference | undefined {
   const { difference, isBegun } = standingAt(run, index);
   const lasts = difference?.kind === 'premise' && lastingPremisesAt(run.lesson, index).includes(difference.name);
-  const isOpen = difference?.kind === 'premise' && unsolved(run.lesson.steps[index]?.goals ?? [], run.state).length > 0;
-  return isBegun && !lasts && !isOpen ? undefined : difference;
+  const goals = run.lesson.steps[index]?.goals ?? [];
+  const isUnsolved = difference?.kind === 'premise' && (goals.length === 0 || unsolved(goals, run.state).length > 0);
+  return isBegun && !lasts && !isUnsolved ? undefined : difference;
 }

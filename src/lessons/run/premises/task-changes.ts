@@ -1,11 +1,11 @@
-/** Finds out whether a task needs to end a premise of its step, by playing its solutions in copies of the cluster. */
+/** Finds out whether the work of a step needs to end one of its premises, by playing its commands and solutions in copies of the cluster. */
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
-import { taskFor } from '../../format/lesson/tasks.ts';
+import { hasGoals, taskFor } from '../../format/lesson/tasks.ts';
 import { enter } from '../../start/prepare.ts';
 import { letPass, unseenCopyOf } from '../../start/unseen.ts';
 import { awaitedAt, missingOf } from '../script/awaited.ts';
-import { afterText, opensEditor, shellMovesUpTo } from '../script/demonstration.ts';
+import { afterText, opensEditor, shellMovesUpTo, textCommandsAt } from '../script/demonstration.ts';
 import { typeLine } from '../script/type-line.ts';
 import { falsePremise } from './check-premises.ts';
 
@@ -15,20 +15,22 @@ const LONGEST_WAIT_SECONDS = 120;
 const SECONDS_AFTER_GOALS = 6;
 
 /**
- * @param start  the cluster before the learner began the step's task
+ * @param start  the cluster before the learner began the step's work
  * @returns      true unless each solution meets the goals and keeps the premise true all the way
  */
 export async function mayEndPremise(start: World, lesson: Lesson, index: number, name: string): Promise<boolean> {
-  const { solutions } = taskFor(lesson, index);
-  for (const solution of solutions)
-    if (!(await keepsPremise(unseenCopyOf(start), lesson, index, name, solution))) return true;
-  return solutions.length === 0;
+  const scripts = hasGoals(lesson.steps[index]!)
+    ? taskFor(lesson, index).solutions.map((solution) => afterText(lesson, index, solution, 'en'))
+    : [textCommandsAt(lesson, index, 'en')];
+  for (const script of scripts)
+    if (!(await keepsPremise(unseenCopyOf(start), lesson, index, name, script))) return true;
+  return scripts.length === 0;
 }
 
-async function keepsPremise(copy: World, lesson: Lesson, index: number, name: string, solution: readonly string[]) {
+async function keepsPremise(copy: World, lesson: Lesson, index: number, name: string, script: readonly string[]) {
   const prepared = enter(copy);
   const holds = async () => (await falsePremise(copy, lesson, [name])) === undefined;
-  const lines = [...shellMovesUpTo(lesson, index), ...afterText(lesson, index, solution, 'en')];
+  const lines = [...shellMovesUpTo(lesson, index), ...script];
   for (const line of lines.filter((each) => !opensEditor(each))) {
     await typeLine(prepared, line);
     if (!(await holds())) return false;

@@ -11,11 +11,12 @@ import { differenceOf, PremiseWatch } from '../../../../src/lessons/run/premises
 import type { RunState } from '../../../../src/lessons/run/run-state.ts';
 import { typeLine } from '../../../../src/lessons/run/script/type-line.ts';
 import { standingAt } from '../../../../src/lessons/run/standing.ts';
+import { verdictsAt } from '../../../../src/lessons/run/verdicts.ts';
 import { letPass } from '../../../../src/lessons/start/unseen.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { remarksOfRun } from '../../../../src/ui/tutor/modes/lesson/watchers/run-remarks.ts';
-import { bareWorld, fileExists, goalOf, runAt, type TinyStep, tinyLesson } from '../../tiny-lesson.ts';
+import { bareWorld, fileExists, goalOf, question, runAt, type TinyStep, tinyLesson } from '../../tiny-lesson.ts';
 
 const beganAtUs = bareWorld().now;
 const judged = (isMet: (world: World) => boolean) => ({
@@ -26,6 +27,7 @@ const after = (seconds: number) => ({ holds: [judged(({ now }) => now >= beganAt
 const premises = {
   clean: { holds: [], not: [fileExists('dirt')] },
   tidy: { holds: [], not: [fileExists('mess')] },
+  swept: { holds: [], not: [fileExists('dust')] },
   made: { holds: [fileExists('made')], not: [] },
   mixed: { holds: [fileExists('made')], not: [judged(() => false)] },
   soon: after(20),
@@ -111,7 +113,7 @@ describe('a premise', () => {
 describe('at a step with commands', () => {
   const commands = ['ls', 'touch dirt', 'sleep 6', 'pwd', 'slowly'];
   const lesson = lessonOf([
-    { id: 'one', premise: ['clean', 'tidy'], commands },
+    { id: 'one', premise: ['clean', 'tidy', 'swept'], commands },
     { id: 'two', premise: ['tidy'], commands: ['ls', 'pwd', 'slowly'] },
   ]);
   const NOT_TIDY = { kind: 'premise', name: 'tidy' };
@@ -133,6 +135,12 @@ describe('at a step with commands', () => {
       ['touch dirt', 'touch mess'],
       { difference: NOT_TIDY, isBegun: true },
     ],
+    [
+      'so is one that the commands keep',
+      ['touch dirt', 'touch dust'],
+      { difference: { kind: 'premise', name: 'swept' }, isBegun: true },
+    ],
+    ['but not after the last command', [...commands, 'touch dust'], { isBegun: true }],
     ['undo of the first change takes the beginning back', ['touch dirt', 'undo'], {}],
     ['undo of a later change does not', ['touch dirt', 'touch other', 'undo'], { isBegun: true }],
     ['undo of both does', ['touch dirt', 'touch other', 'undo', 'undo'], {}],
@@ -160,6 +168,24 @@ describe('at a step with commands', () => {
     run.watchers.commandEnded({ line: 'sleep 6', inputsBefore: 0 });
     expect(standing()).toEqual({});
   });
+});
+
+test.each<[string, string[], boolean]>([
+  ['another change with the effect', ['echo b > made'], true],
+  ['that change in two steps, of which the first ends a premise', ['touch dirt', 'echo b > made'], true],
+  ['a detour before the experiment', ['touch mess', 'echo a > made; touch dirt'], false],
+  ['a detour after it', ['echo a > made; touch dirt', 'touch mess'], true],
+])('whether a bet is marked after %s', async (_, lines, isMarked) => {
+  const { does, run } = learnerIn(
+    lessonOf([
+      { id: 'bet', ask: question({ observeAt: 'try' }) },
+      { id: 'try', premise: ['clean', 'tidy'], commands: ['echo a > made; touch dirt'] },
+      { id: 'then', premise: ['made', 'tidy'] },
+    ]),
+  );
+  run.answer('yes');
+  await does('next', ...lines);
+  expect(verdictsAt(run, 1).map(({ unmarked }) => unmarked)).toEqual(isMarked ? [undefined] : []);
 });
 
 describe('at a task', () => {

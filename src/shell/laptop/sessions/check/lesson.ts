@@ -35,6 +35,7 @@ const state = fields({
       fields({
         difference: optional(fields({ kind: oneOf('ahead', 'premise'), name: optional(text) })),
         isBegun: optional(flag),
+        isLate: optional(flag),
       }),
     ),
   ),

@@ -91,7 +91,7 @@ function withProgress(ran: readonly number[], now: LessonView | undefined, befor
   const having = (kind: CommandProgress['kind'], lesson: LessonView | undefined) =>
     (lesson?.progress ?? []).flatMap((progress, index) => (progress?.kind === kind ? index : []));
   const done = having('ran', now);
-  const due = [...having('early', now), ...having('ran', before).filter((index) => !done.includes(index))];
+  const due = [...having('due', now), ...having('ran', before).filter((index) => !done.includes(index))];
   return done.length + due.length === 0 ? ran : [...new Set([...ran, ...done])].filter((index) => !due.includes(index));
 }
 

@@ -2,7 +2,14 @@
 
 import { optionOrder } from '../../../../../lessons/format/lesson/option-order.ts';
 import { showsMechanism } from '../../../../../lessons/format/lesson/pictures.ts';
-import { goalsUpTo, hasGoals, isSymptomAlone, taskAhead, taskFor } from '../../../../../lessons/format/lesson/tasks.ts';
+import {
+  goalsUpTo,
+  hasGoals,
+  isSymptomAlone,
+  solutionAt,
+  taskAhead,
+  taskFor,
+} from '../../../../../lessons/format/lesson/tasks.ts';
 import type { GoalState } from '../../../../../lessons/goals/goal-state.ts';
 import { type Disclosure, disclosed, localized } from '../../../../../lessons/goals/lack.ts';
 import { lackWithout } from '../../../../../lessons/goals/unstated.ts';
@@ -70,6 +77,9 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     : lesson.steps.slice(0, state.stepIndex).filter(({ creates }) => creates.some(isMissing));
   const skippedCommands = skipped.flatMap(({ id }) => commandsIn(text.steps[id] ?? ''));
   const commands = solution.length > 0 ? solution : [...skippedCommands, ...commandsIn(text.steps[step.id] ?? '')];
+  // The run follows the step's own commands and its own solution, but not one that was fitted or belongs to a skipped task.
+  const isFitted = solution.length > 0 && solution.join('\n') !== solutionAt(lesson, state.stepIndex)?.join('\n');
+  const firstOwn = solution.length > 0 ? 0 : skippedCommands.length;
   // A solution that needs no earlier step begins on the laptop.
   const isFromStart = solution.length > 0 && !taskFor(lesson, state.stepIndex).needsEarlierSteps;
   const typedBefore = lesson.steps
@@ -117,7 +127,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     ranBefore: isRevisited
       ? commands.flatMap((line, index) => (run.holds([{ kind: 'run', text: line }]) ? [index] : []))
       : [],
-    progress: solution.length > 0 ? [] : commands.map((_, index) => run.progressOf(index - skippedCommands.length)),
+    progress: isFitted ? [] : commands.map((_, index) => run.progressOf(index - firstOwn)),
     readTexts: lesson.steps.slice(0, farthest + 1).map(({ id }) => lesson.texts.en.steps[id] ?? ''),
     missing: step.creates.filter(isMissing),
     canHint: hintInMs === 0,
