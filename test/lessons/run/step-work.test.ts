@@ -114,3 +114,18 @@ describe.each([[['seen']], [[]]])('a prediction that is shown by %j', (shownBy) 
     expect([verdictOn(run, 'bet') !== undefined, before]).toEqual([isMarked, progress]);
   });
 });
+
+test.each([
+  [['echo seen here > a', 'cat a'], true],
+  [['touch b', 'echo seen'], false],
+])('whether another change has made the experiment after %j: %s', async (lines, isMarked) => {
+  const bet = { id: 'bet', ask: question({ observeAt: 'try', shownBy: ['seen'] }) };
+  const run = await after([bet, { id: 'try', commands: ['echo seen > a', 'cat a'] }], []);
+  run.answer('yes');
+  run.next();
+  await typeIn(run, ...lines);
+  expect([run.shown(bet.ask) !== undefined, run.progressOf(0)]).toEqual([
+    isMarked,
+    { kind: isMarked ? 'needless' : 'due' },
+  ]);
+});

@@ -88,6 +88,8 @@ export class StepWork {
   readonly #dueAgain = new Set<Piece>();
   /** The requests that a piece still lacks, because the learner types a loop line by line. */
   readonly #lacking = new Map<Piece, Requests>();
+  /** By step, the number of the world's inputs before its first line. */
+  readonly #firstInputs = new Map<number, number>();
   readonly #canCopy: boolean;
   /** The time from which a wait at the beginning of a command counts. */
   #changedAtUs: number;
@@ -103,6 +105,7 @@ export class StepWork {
   /** Call before the line runs, because a pod that it names may be gone afterwards. */
   begin(line: string, step: number): BegunLine {
     const { inputCount: inputs, kernel, now: atUs } = this.#world;
+    if (!this.#firstInputs.has(step)) this.#firstInputs.set(step, inputs);
     const [pieces, due] = [this.#piecesAt(step), this.#dueAt(step)];
     const equalAmong = (among: readonly Piece[], typed: string, field: 'command' | 'text') => {
       const texts = among.map((piece) => piece[field]);
@@ -198,12 +201,18 @@ export class StepWork {
 
   /**
    * Whether the line has looked at the outcome of a step's experiment while a change of that step is still missing. Its looks are then due again.
+   * If another change of the learner has caused that outcome, the missing one is needless instead.
    * @param outcome  the texts that show it
    */
   async isEarly(begun: BegunLine, step: number, outcome: readonly string[]): Promise<boolean> {
     const tried = await this.#try(() => unseenCopyOf(this.#world), this.skippedBy(begun, step));
     const first = tried.find(({ changes, output }) => changes.length > 0 || hasOneOf(output, outcome));
     if (!first || hasOneOf(first.output, outcome)) return false;
+    const changing = tried.flatMap(({ changes, piece }) => (changes.length > 0 ? piece : []));
+    if (await this.#hasCaused(step, outcome, changing)) {
+      for (const piece of changing) this.#mark(piece, 'needless', begun);
+      return false;
+    }
     // It may still have its tick from before an `undo`.
     this.#dueAgain.add(first.piece);
     if (requestsIn(this.#world.kernel.state, this.#world.inputsSince(begun.inputs)).changes.length > 0) return true;
@@ -213,6 +222,7 @@ export class StepWork {
 
   forget({ atUs, inputs }: Rewind): void {
     for (const [piece, done] of this.#done) if (done.inputs >= inputs || done.atUs > atUs) this.#done.delete(piece);
+    for (const [step, first] of this.#firstInputs) if (first > inputs) this.#firstInputs.delete(step);
     this.#lacking.clear();
     this.#changedAtUs = Math.min(this.#changedAtUs, atUs);
   }
@@ -295,6 +305,16 @@ export class StepWork {
     // Otherwise the learner has only repaired something that they had broken.
     if (!(await comesTrue(before))) return undefined;
     return tried.flatMap(({ changes, piece }) => (changes.length > 0 && !this.#done.has(piece) ? piece : []));
+  }
+
+  /** Whether the step's looks show the outcome now, and did not before the learner's changes in this step. */
+  async #hasCaused(step: number, outcome: readonly string[], changing: readonly Piece[]): Promise<boolean> {
+    const [world, inputs] = [this.#world, this.#firstInputs.get(step)];
+    if (outcome.length === 0 || inputs === undefined || !world.inputsSince(inputs).some(isUndoable)) return false;
+    const looks = this.#piecesAt(step).filter((piece) => piece.index > (changing.at(-1)?.index ?? 0));
+    const shows = async (copy: () => World) =>
+      (await this.#try(copy, looks)).some(({ output }) => hasOneOf(output, outcome));
+    return (await shows(() => unseenCopyOf(world))) && !(await shows(() => copyBeforeChange(world, inputs)));
   }
 
   async #try(copy: () => World, pieces: readonly Piece[]): Promise<TriedPiece[]> {

@@ -160,6 +160,20 @@ test('a bet gets its mark in the expected cluster, also after a detour', async (
   await screen.sees(/[✓✗] (As y|Y)ou expected/);
 });
 
+test('only a line that makes the requests of the command gets its tick and the mark', async () => {
+  const screen = await open();
+  await followTo(screen, 'scale');
+  await screen.run('');
+  screen.press('ctrl+u');
+  await screen.run('kubectl scale deployment other --replicas=1');
+  expect(screen.screen()).toContain(`▸ ${SCALE}`);
+  await screen.run('kubectl scale --current-replicas=2 --replicas=1 deployments -l app=web');
+  await screen.sees(`✓ ${SCALE}`);
+  await screen.sees(/[✓✗] (As y|Y)ou expected/);
+  await aWhile();
+  expect(stepOf(screen)).toBe('read');
+});
+
 test('a bet whose experiment was skipped gets no mark', VARIATION, async () => {
   const screen = await open();
   await followTo(screen, 'scale');
