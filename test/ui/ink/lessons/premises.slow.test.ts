@@ -167,7 +167,7 @@ test('only a line that makes the requests of the command gets its tick and the m
   screen.press('ctrl+u');
   await screen.run('kubectl scale deployment other --replicas=1');
   expect(screen.screen()).toContain(`▸ ${SCALE}`);
-  await screen.run('kubectl scale --current-replicas=2 --replicas=1 deployments -l app=web');
+  await screen.run('kubectl scale deployments --all --replicas=1');
   await screen.sees(`✓ ${SCALE}`);
   await screen.sees(/[✓✗] (As y|Y)ou expected/);
   await aWhile();
