@@ -6,7 +6,7 @@ import type { Lesson, Question } from '../format/lesson/lesson.ts';
 import type { Assignment } from '../format/lesson/tasks.ts';
 import type { HintCondition } from '../format/task/goal.ts';
 import type { Prepared } from '../start/prepare.ts';
-import type { CommandProgress, LineWork } from './commands/step-work.ts';
+import type { CommandProgress, LineWork } from './line-work.ts';
 import type { Moment } from './moments/moment.ts';
 import type { OwnCause } from './own-cause.ts';
 import type { RunState, SavedRun } from './run-state.ts';

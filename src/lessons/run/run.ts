@@ -18,7 +18,7 @@ import { lookAhead } from '../goals/predict-goals.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { commandsEqualTo } from '../texts/same-command.ts';
 import { Activity, type KeptActivity, type RecordedCommand } from './activity.ts';
-import { type BegunLine, type CommandProgress, type LineWork, StepWork } from './commands/step-work.ts';
+import { type BegunLine, StepWork } from './commands/step-work.ts';
 import {
   allHold,
   checksIn,
@@ -30,6 +30,7 @@ import {
   weakFixRemarks,
 } from './hints.ts';
 import type { LessonPlay } from './lesson-play.ts';
+import type { CommandProgress, LineWork } from './line-work.ts';
 import type { Edit } from './moments/edit.ts';
 import type { Moment, Problem } from './moments/moment.ts';
 import { MomentWatch } from './moments/moment-watch.ts';

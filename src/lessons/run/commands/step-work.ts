@@ -14,32 +14,12 @@ import { hasGoals } from '../../format/lesson/tasks.ts';
 import { hasOneOf } from '../../goals/evidence.ts';
 import { unseenCopyOf } from '../../start/unseen.ts';
 import { commandsEqualTo } from '../../texts/same-command.ts';
+import type { CommandProgress, LineWork } from '../line-work.ts';
 import { falsePremise, newPremisesAfter, settlePremises } from '../premises/check-premises.ts';
 import { copyBeforeChange, isUndoable, type Rewind } from '../rewinds.ts';
 import { movesShell } from '../script/demonstration.ts';
 import { type Piece, piecesAt, type TriedPiece, tryPieces } from './pieces.ts';
 import { type Requests, requestsIn, without } from './requests.ts';
-
-/** What the prompt cannot know from the spelling of a line. */
-export type CommandProgress =
-  /** `due`: it has to run again, because it came too early or was undone. `needless`: its effect was brought about in another way. */
-  | { readonly kind: 'ran' | 'due' | 'needless' }
-  /** Some of its pieces are done. */
-  | { readonly kind: 'begun'; readonly rest: string };
-
-/** What a line has done of a step's work. */
-export interface LineWork {
-  readonly line: string;
-  readonly step: number;
-  /** The step's commands of which it has done a part or all. */
-  readonly commands: readonly string[];
-  /** It has changed nothing besides. */
-  readonly isPure: boolean;
-  /** It has brought about what the next step assumes. */
-  readonly hasEffect: boolean;
-  /** No command of the step is left. */
-  readonly isLast: boolean;
-}
 
 /** A line that is about to run. */
 export interface BegunLine {
@@ -78,7 +58,7 @@ interface Done {
 }
 
 /** A command that takes longer is a wait, which may have an effect as a change does. */
-export const LONGEST_LOOK_US = 5 * SECOND;
+const LONGEST_LOOK_US = 5 * SECOND;
 
 export class StepWork {
   readonly #world: World;
@@ -124,6 +104,7 @@ export class StepWork {
   async end(begun: BegunLine, ending: Ending): Promise<LineWork | undefined> {
     const { due, equal, inputs, line, step, whole } = begun;
     const world = this.#world;
+    const hasActed = world.inputsSince(inputs).some(isUndoable) || world.now - begun.atUs > LONGEST_LOOK_US;
     const made = requestsIn(world.kernel.state, world.inputsSince(inputs));
     // An earlier look does not show what has changed since.
     for (const [piece, { changes }] of this.#lacking)
@@ -138,7 +119,7 @@ export class StepWork {
     const isPure = isKnown || alike?.isPure === true;
     // A line that only does the next piece has the effect that the text expects of it.
     const isInOrder = isPure && own.some((piece) => piece === due[0]);
-    const needless = isInOrder ? undefined : await this.#findEffect(begun);
+    const needless = isInOrder || !hasActed ? undefined : await this.#findEffect(begun);
     for (const piece of needless ?? []) this.#mark(piece, 'needless', begun);
     if (made.changes.length > 0) this.#changedAtUs = world.now;
     if (own.length === 0 && !needless) return undefined;
@@ -147,6 +128,7 @@ export class StepWork {
       step,
       commands: [...new Set([...own, ...(needless ?? [])].map(({ command }) => command))],
       isPure: isPure || needless !== undefined,
+      hasActed,
       hasEffect: needless !== undefined,
       isLast: this.#dueAt(step).length === 0,
     };
@@ -294,8 +276,7 @@ export class StepWork {
   async #findEffect({ atUs, due, inputs, step }: BegunLine): Promise<Piece[] | undefined> {
     const [lesson, world] = [this.#lesson, this.#world];
     const [open, names] = [lesson.steps[step], newPremisesAfter(lesson, step)];
-    const hasActed = world.inputsSince(inputs).some(isUndoable) || world.now - atUs > LONGEST_LOOK_US;
-    if (!open || open.ask || hasGoals(open) || names.length === 0 || !hasActed || due.length === 0) return undefined;
+    if (!open || open.ask || hasGoals(open) || names.length === 0 || due.length === 0) return undefined;
     if (!this.#canCopy) return undefined;
     const before = copyBeforeChange(world, inputs, atUs);
     if ((await falsePremise(before, lesson, names)) === undefined) return undefined;

@@ -2,7 +2,6 @@
 
 import { SECOND } from '../../../sim/lib/units.ts';
 import { hasGoals, taskFor } from '../../format/lesson/tasks.ts';
-import { LONGEST_LOOK_US } from '../commands/step-work.ts';
 import type { LessonPlay } from '../lesson-play.ts';
 import { copyBeforeChange, isUndoable, type Rewind } from '../rewinds.ts';
 import { unsolved } from '../run-state.ts';
@@ -46,8 +45,6 @@ interface Visit {
   areCommandsDone?: boolean;
   /** The outcomes that it shows had been seen while its premises held. */
   isDecided?: boolean;
-  /** The time at which the last command began. */
-  commandAtUs?: number;
 }
 
 /** The first premise that is false now, and the first that stays false. */
@@ -89,14 +86,10 @@ export class PremiseWatch implements Watcher {
     this.#visit = { ...this.#arrive(), ...(this.#standing().isBegun && { begunAt }) };
   }
 
-  commandBegan(): void {
-    this.#visit.commandAtUs = this.#run.prepared.world.now;
-  }
-
   /** A part of the step's commands begins its work if it changes something, or waits, or is the last. */
   commandEnded({ inputsBefore, line }: EndedCommand): void {
     const [visit, last] = [this.#visit, this.#run.lastWork()];
-    const { commandAtUs = 0, hasHeld, index } = visit;
+    const { hasHeld, index } = visit;
     const work = last?.line === line && last.step === index ? last : undefined;
     visit.hasStrayed ||= !visit.areCommandsDone && !work?.isPure && this.#hasChangeSince(inputsBefore);
     if (!work) return;
@@ -104,8 +97,7 @@ export class PremiseWatch implements Watcher {
     // The learner's own way to the step's effect may have ended a premise before it got there.
     if (work.hasEffect && hasHeld) this.#note({});
     if (this.#standing().difference) return;
-    const hasActed = this.#hasChangeSince(inputsBefore) || this.#run.prepared.world.now - commandAtUs > LONGEST_LOOK_US;
-    if (hasActed || (work.isLast && !this.#isOpen(index))) this.#begin(inputsBefore);
+    if (work.hasActed || (work.isLast && !this.#isOpen(index))) this.#begin(inputsBefore);
   }
 
   /** Notices whether the learner has begun the step's task, or whether it was met without them. */

@@ -1,5 +1,5 @@
 /** Compares two views of a lesson: which events lie between them, and where the learner reads on. */
-import type { CommandProgress } from '../../../../lessons/run/commands/step-work.ts';
+import type { CommandProgress } from '../../../../lessons/run/line-work.ts';
 import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import {

@@ -2,7 +2,7 @@
 
 import type { Ticket } from '../../../../../lessons/format/lesson/lesson.ts';
 import type { LineMessage } from '../../../../../lessons/format/lesson/project.ts';
-import type { CommandProgress } from '../../../../../lessons/run/commands/step-work.ts';
+import type { CommandProgress } from '../../../../../lessons/run/line-work.ts';
 import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
 import type { Mode } from '../mode.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
