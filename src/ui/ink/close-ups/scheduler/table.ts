@@ -63,7 +63,7 @@ function drawNode(canvas: Canvas, row: NodeRow, { size, blocks, used, trial }: S
 }
 
 function blockText({ label, isLeaving }: PodBlock, length: number): string {
-  if (length < 3) return '█▌'.slice(-length);
+  if (length < 3) return '■▌'.slice(-length);
   const [room, filler] = [length - 2, isLeaving ? '×' : '■'];
   const name = isLeaving || room < Math.min(3, label.length) ? '' : label.slice(0, room);
   return `[${name.padEnd(room, filler)}]`;
