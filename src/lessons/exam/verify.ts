@@ -87,6 +87,8 @@ export async function examGrader(task: Work, arrival: Arrival, wrong: Grade[] = 
       passes: 'earns full credit',
       fails: 'does not earn full credit',
     },
+    // Only exercises may have this ruling.
+    hidesRemarks: !Object.values(task.shortCuts ?? {}).includes('remark'),
     problemAtStart: async () => (open.length > 0 ? undefined : 'every goal is met at the start'),
     async problemWhenIdle() {
       const idle = await grade(start, task, open, { patienceSeconds: WATCH_SECONDS });

@@ -33,6 +33,8 @@ export interface Grader {
   acceptsDecoy(decoy: Fix): Promise<boolean>;
   /** Grades a fix that the general checks have derived, see `GeneralTrial`. */
   objection(world: World, typed: Fix, isRight: boolean): Promise<string | undefined>;
+  /** The learner never sees a remark on a short cut, as in an exam. */
+  readonly hidesRemarks?: boolean | undefined;
   /** Absent if a repair need not survive a restart. @param solved  it is only copied */
   readonly problemAfterRestart?: ((solved: World) => Promise<string | undefined>) | undefined;
 }

@@ -72,6 +72,7 @@ export async function proveTask(
       start: arrival.start,
       play: playerOf(task, arrival),
       objection: grader.objection,
+      hidesRemarks: grader.hidesRemarks,
       problemAfterRestart: grader.problemAfterRestart,
     });
   return { results, start: arrival.start, solved: solved[0], general: async (text) => (hasGoals ? general(text) : []) };

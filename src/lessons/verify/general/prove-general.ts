@@ -30,6 +30,7 @@ export interface GeneralTrial {
   play(fix: readonly string[] | number, prepare?: (world: World) => void): Promise<World>;
   /** Lets time pass in the world. @param isRight  a right fix is given more time @returns why it does not pass, or the task's own remark on it; else undefined */
   objection(world: World, typed: readonly string[], isRight: boolean): Promise<string | undefined>;
+  readonly hidesRemarks?: Grader['hidesRemarks'];
   readonly problemAfterRestart?: Grader['problemAfterRestart'];
 }
 
@@ -77,7 +78,8 @@ async function isValueAnswered(trial: GeneralTrial, solved: World, { script, val
   // It may take as long to work as the solution did.
   world.advance(Math.max(0, solved.now - world.now - stableSeconds(task) * SECOND));
   if ((await trial.objection(world, script, false)) !== undefined) return true;
-  if (shortCutsTaken(world.kernel.state, inventoryOf(start.kernel.state), task).length > 0) return true;
+  const taken = shortCutsTaken(world.kernel.state, inventoryOf(start.kernel.state), task);
+  if (taken.some(({ ruling }) => ruling === 'refuse' || !trial.hidesRemarks)) return true;
   return (await trial.problemAfterRestart?.(world)) !== undefined;
 }
 

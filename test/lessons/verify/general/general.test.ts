@@ -402,6 +402,7 @@ describe('the general checks', async () => {
     expect(await absurd({}, { objection: async (_, [typed]) => typed?.match(/=200/)?.[0] })).toEqual(['']);
     expect(await absurd({}, { problemAfterRestart: async () => 'It is down.' })).toEqual(['']);
     expect(await absurd({}, { start: worldWith([quota('a')]) })).toEqual(['']);
+    expect(await absurd({}, { start: worldWith([quota('a')]), hidesRemarks: true })).not.toEqual(['']);
     expect(await absurd({}, { play: async () => scaledTo(3) })).toEqual(['']);
     expect(await absurd({ shortCuts: { absurdValue: 'right' } }, {})).toEqual([]);
   });
