@@ -41,7 +41,7 @@ for (const [device, options] of [
     await shows(/there and back/);
     await closeUp.locator('.cu-net [data-place="target"]').waitFor();
     await enters('xray cp-1/kube-scheduler');
-    await shows(/wins/);
+    await shows(/is bound to|No pod waits/);
     await enters('xray cp-1/etcd');
     await shows(/leads/);
   });

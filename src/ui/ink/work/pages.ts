@@ -64,6 +64,9 @@ export function paginate(markdown: string, size: PageSize, theme: Theme, task?: 
   const isAfterColon = pieces[start - 1]?.leadsOn === true;
   // Commands stay below the sentence that introduces them, if that can be done.
   if (isAfterColon) while (start < pieces.length && (pieces[start]?.commands ?? 0) > 0) start++;
+  // Below a repeated task, a part of a block of code would seem to belong to that task.
+  const isTaskRepeated = taskPiece !== undefined && pieces.indexOf(taskPiece) < start;
+  if (isTaskRepeated) while (start < pieces.length && pieces[start]?.rows[0]?.begins !== 'paragraph') start++;
   return [...packed(pieces.slice(0, start), most), lastFrom(start)].map(pageOf);
 }
 

@@ -45,6 +45,11 @@ test.each([
   },
 );
 
+test('a repeated task is not followed by the end of a block of code', () => {
+  const pages = paginate('Write:\n\n```\na\nb\nc\n```\n\nSave.', { width: 40, rows: 5, lastRows: 4 }, theme, 'Write:');
+  expect(pages.at(-1)?.rows.map(({ text }) => text)).toEqual(['┃ Write:', 'Save.']);
+});
+
 test('a numbered list goes on counting on the next page', () => {
   expect(pagesOf('1. a\n2. b\n3. c', 2)).toEqual([['1. a', '2. b'], ['3. c']]);
 });

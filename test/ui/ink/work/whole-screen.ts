@@ -81,8 +81,11 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
   });
   const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, app.model());
   const where = `step ${lesson.stepIndex + 1} at ${width}×${height}`;
+  const [before, last] = [withoutSigns(pages.slice(0, -1).join('')), withoutSigns(pages.at(-1) ?? '')];
+  const task = withoutSigns(rendered(lesson.taskText ?? '', app.model()));
+  const withTaskOnce = before + (before.includes(task) ? last.replace(task, '') : last);
   // A table's cells are cut to its columns.
-  if (!/^\|/m.test(lesson.text)) expect(withoutSigns(pages.join('')), where).toContain(withoutSigns(whole));
+  if (!/^\|/m.test(lesson.text)) expect(withTaskOnce, where).toContain(withoutSigns(whole));
   if (lesson.stepIndex === 0)
     for (const change of lesson.changeLog) expect(pages.join(''), where).toContain(letters(change));
 }
