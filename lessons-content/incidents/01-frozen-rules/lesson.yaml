@@ -5,7 +5,7 @@ prerequisites: [kube-proxy, silent-node]
 concepts: [kube-proxy, iptables, DNAT, EndpointSlice]
 skills: [kube-proxy]
 teaches: { commands: [ssh, iptables-save, iptables] }
-needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl describe, kubectl -n, kubectl edit, kubectl -l], terms: [kubectl, node, pod, Service] }
+needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl describe, kubectl -n, kubectl edit, kubectl -l], terms: [kubectl, node, pod, Deployment, Service] }
 certs: [CKA/services-and-networking, CKA/service-types]
 mode: incident
 sources:

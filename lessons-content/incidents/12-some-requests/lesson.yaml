@@ -5,7 +5,7 @@ prerequisites: [pod-network]
 concepts: [routes, pod network, Service]
 skills: [pod-network]
 teaches: { commands: [ssh] }
-needs: { commands: [kubectl exec, kubectl get, kubectl -l, kubectl -o], terms: [kubectl, pod, Service] }
+needs: { commands: [kubectl exec, kubectl get, kubectl -l, kubectl -o], terms: [kubectl, pod, Deployment, Service] }
 certs: [CKA/pod-connectivity, CKA/clusters-and-nodes]
 mode: incident
 sources: ["Datadog 2023: multi-region infrastructure connectivity issue", "Heroku 2025: summary of the June 10 outage"]
