@@ -39,7 +39,7 @@ steps:
   - id: toleration
     premise: [only-one, kept]
     holdClock: true
-    ask: { options: [two, three, four], answer: four, observeAt: evict, shownBy: [Terminating] }
+    ask: { options: [two, three, four], answer: four, observeAt: evict }
   - { id: evict, premise: [only-one, kept], holdClock: true, goals: [replaced], solution: ["sleep 310; kubectl get pods -l app=web"] }
   - id: force
     premise: [only-one, evicted, extra]

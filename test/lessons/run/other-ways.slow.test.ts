@@ -29,6 +29,8 @@ const cases: [id: string, stepId: string, lines: string[], Result][] = [
   ],
   ['scheduler', 'empty', ['kubectl uncordon node-3', 'sleep 60', ON_NODE_3], { ran: [true, true], isMarked: true }],
   ['scheduler', 'empty', [ON_NODE_3], { ran: [false, false] }],
+  // The replacement finds no node, so only three containers run.
+  ['silent-node', 'evict', ['kubectl cordon node-1 node-3', 'sleep 310; kubectl get pods -l app=web'], { ran: [true] }],
   [
     'api-server',
     'three-users',
