@@ -33,6 +33,7 @@ test.each([
   ['kubectl logs deployment/web', 'kubectl logs web-1'],
   ['kubectl delete $(kubectl get pods -l app=web -o name | head -n 1)', 'kubectl delete pod web-1'],
   ['kubectl exec -it a -- curl -sS -m 2 web', 'kubectl exec pod/a -ti -- curl http://web:80/ -S --silent -m2'],
+  ['wget -qO- localhost', 'wget -q -O - http://127.0.0.1:80/', 'wget localhost --output-document=- --quiet'],
   ['kubectl drain node-1 --timeout=1m', 'kubectl drain node/node-1 --timeout 60s'],
   ['kubectl auth can-i list pods', 'kubectl auth can-i list po'],
   ['kubectl explain pod.spec', 'kubectl explain pods.spec'],
@@ -81,6 +82,7 @@ test.each([
   ['a; b', 'a && b', 'a || b', 'a | b', 'b; a'],
   ['grep a b', 'grep b a', 'grep ./a b', 'grep -v a b'],
   ['curl web', 'curl https://web', 'curl web:8080', 'curl web/a', 'curl web/a/'],
+  ['wget localhost', 'wget -O- localhost', 'wget 127.0.0.10', 'wget https://localhost', 'wget https://127.0.0.1'],
 ])('%s differs from similar lines', (...lines) => {
   expect(new Set(lines.map(formOf)).size).toBe(lines.length);
 });

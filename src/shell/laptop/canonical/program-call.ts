@@ -6,6 +6,7 @@ import type { Support } from '../../../sim/lib/flags/support.ts';
 import { withCountOption } from '../../../sim/sh/tools/counts.ts';
 import { LS_OPTIONS } from '../../../sim/sh/tools/files/list-files.ts';
 import { CURL_OPTIONS } from '../../../sim/sh/tools/network/curl-options.ts';
+import { WGET_OPTIONS } from '../../../sim/sh/tools/network/wget.ts';
 import { arityOfLetter, type OptionTable } from '../../../sim/sh/tools/options.ts';
 import { GREP_OPTIONS } from '../../../sim/sh/tools/search/grep-options.ts';
 import { BASE64_OPTIONS } from '../../../sim/sh/tools/text/digest.ts';
@@ -37,7 +38,8 @@ const READERS: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   ['ssh', sshArguments],
   ['systemctl', systemctlArguments],
   ['journalctl', journalctlArguments],
-  ['curl', curlArguments],
+  ['curl', (args) => withUrls(byOptions(CURL_OPTIONS, args))],
+  ['wget', (args) => withUrls(byOptions(WGET_OPTIONS, args))],
   ['grep', grepArguments],
   ['egrep', (args) => grepArguments(['-E', ...args])],
   ['head', (args) => withPaths(byOptions(PART_OPTIONS, withCountOption(args, 'n')))],
@@ -111,11 +113,13 @@ function journalctlArguments(args: readonly string[]): Arguments | undefined {
 const unitName = (unit: string) => unit.replace(/\.service$/, '');
 const isNoPagerFlag = ([name]: Flag) => name !== '--no-pager';
 
-/** curl assumes `http://`, port 80 and the path `/`. */
-function curlArguments(args: readonly string[]): Arguments | undefined {
-  const read = byOptions(CURL_OPTIONS, args);
+/** curl and wget assume `http://`, port 80 and the path `/`. Over HTTPS, `localhost` differs from its address, because a certificate may name only one. */
+function withUrls(read: Arguments | undefined): Arguments | undefined {
   const plainUrl = (url: string) =>
-    url.replace(/^http:\/\//, '').replace(/^([\w.-]+?)(?::80)?(?:\/$|(?=\/[^/])|$)/, '$1');
+    url
+      .replace(/^http:\/\//, '')
+      .replace(/^127\.0\.0\.1(?=[:/]|$)/, 'localhost')
+      .replace(/^([\w.-]+?)(?::80)?(?:\/$|(?=\/[^/])|$)/, '$1');
   return read && { ...read, operands: read.operands.map(plainUrl) };
 }
 

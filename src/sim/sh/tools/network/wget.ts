@@ -6,7 +6,7 @@ import { stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
-import { fail, readOptions, usage } from '../options.ts';
+import { fail, type OptionTable, readOptions, usage } from '../options.ts';
 import { alpineWgetProblem } from '../tls-problems.ts';
 import { beginFetch, millisecondsOf, noteInternet, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
 import type { Fetch } from './http-client.ts';
@@ -26,16 +26,18 @@ interface Download extends Fetch {
 
 const MAX_REDIRECTS = 20;
 
+export const WGET_OPTIONS: OptionTable = {
+  letters: 'qSO:T:t:U:P:Y:n:vp:h:kC:',
+  others: 'co',
+  long: {
+    quiet: 'q', 'output-document': 'O', timeout: 'T', tries: 't', 'user-agent': 'U', spider: 's', 'post-data': 'p', header: 'h', 'no-check-certificate': 'k', 'ca-certificate': 'C',
+    'no-verbose': 'q', 'server-response': 'S', 'directory-prefix': 'P',
+  },
+}; // biome-ignore format: a table reads best as running text
+
 export const busyboxWget: Tool<Download> = {
   start(run, args) {
-    const options = readOptions(run, 'wget', args, {
-      letters: 'qSO:T:t:U:P:Y:n:vp:h:kC:',
-      others: 'co',
-      long: {
-        quiet: 'q', 'output-document': 'O', timeout: 'T', tries: 't', 'user-agent': 'U', spider: 's', 'post-data': 'p', header: 'h', 'no-check-certificate': 'k', 'ca-certificate': 'C',
-        'no-verbose': 'q', 'server-response': 'S', 'directory-prefix': 'P',
-      },
-    }); // biome-ignore format: a table reads best as running text
+    const options = readOptions(run, 'wget', args, WGET_OPTIONS);
     if (typeof options === 'number') return options;
     const [target] = options.rest;
     if (target === undefined) return usage(run, 'wget');
