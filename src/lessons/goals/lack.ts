@@ -64,3 +64,10 @@ export function excerpt(text: string, length = 40): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim();
   return line.length > length ? `${line.slice(0, length - 1).trimEnd()}…` : line;
 }
+
+/** Shows a line break at the end, as `echo | base64` leaves it. Maps are compared as JSON, but learners write YAML. */
+export function scalarText(value: unknown): string {
+  const written = String(value);
+  if (written === '' || written !== written.trim()) return JSON.stringify(written);
+  return written.includes('":') ? written.replaceAll('":', ': ').replace(/["{}[\]]/g, '') : written;
+}

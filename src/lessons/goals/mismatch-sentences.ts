@@ -2,7 +2,7 @@
 import { record, text } from '../../sim/lib/fields.ts';
 import { isRecord } from '../../sim/lib/is-record.ts';
 import { similarTo } from '../../sim/lib/schema/did-you-mean.ts';
-import { excerpt, nothing, plainText, type Sentence } from './lack.ts';
+import { excerpt, nothing, plainText, type Sentence, scalarText } from './lack.ts';
 import type { Mismatch } from './object-pattern.ts';
 import { isScalar, type Place } from './spellings.ts';
 import type { Words } from './words-en.ts';
@@ -138,7 +138,8 @@ function shortPath(path: readonly string[]): string {
 
 /** @returns undefined for a list, a map, or a text that is code */
 function valueText(value: unknown): string | undefined {
-  return isScalar(value) ? plainText(String(value) || '""', VALUE_LENGTH) : undefined;
+  const isPlain = isScalar(value) && plainText(String(value)) !== undefined;
+  return isPlain ? excerpt(scalarText(value), VALUE_LENGTH) : undefined;
 }
 
 function nameOfItem(item: unknown): string | undefined {

@@ -204,6 +204,11 @@ test.each<[string, string, string[]]>([
     ['=', 'In it, nothing in containers mentions db.', 'In it, containers has name: app, but not “db”.'],
   ],
   [
+    'data: { soup: "pea\\n" }',
+    'data: { soup: pea }',
+    ['In it, data.soup is "pea\\n".', 'In it, data.soup is "pea\\n", not pea.'],
+  ],
+  [
     'metadata: { generation: 2 }',
     'metadata: { generation: 1 }',
     [

@@ -1,7 +1,7 @@
 /** Explains where an object differs from a pattern: the field, the value that was found, and the value that was asked. */
 import { at, record, text } from '../../../sim/lib/fields.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
-import { excerpt, type Sentence } from '../lack.ts';
+import { excerpt, type Sentence, scalarText } from '../lack.ts';
 import { fieldIn } from '../mismatch-sentences.ts';
 import { compare, isLike, type Mismatch } from '../object-pattern.ts';
 import { isScalar, type Place } from '../spellings.ts';
@@ -150,11 +150,4 @@ function phrase(words: Words, value: unknown, field: string): string {
     }
   });
   return parts.filter(Boolean).join(', ') || field;
-}
-
-/** Shows a line break at the end, as `echo | base64` leaves it. Maps are compared as JSON, but learners write YAML. */
-function scalarText(value: unknown): string {
-  const written = String(value);
-  if (written === '' || written !== written.trim()) return JSON.stringify(written);
-  return written.includes('":') ? written.replaceAll('":', ': ').replace(/["{}[\]]/g, '') : written;
 }

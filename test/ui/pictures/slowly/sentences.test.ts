@@ -174,4 +174,9 @@ test('until a replay has shown it, the view keeps the earlier outcome, without w
   const [open, holding] = fakeLesson.goals;
   const goals = [{ ...open, detail: '' }, holding];
   expect(withOutcomeOf(fakeLesson, solved)).toEqual({ ...fakeLesson, text: 'New.', goals });
+  const refused = {
+    ...fakeLesson,
+    goals: fakeLesson.goals.slice(0, 1).map((goal) => ({ ...goal, reason: 'It runs.' })),
+  };
+  expect(withOutcomeOf(refused, solved).goals).toEqual([goals[0]]);
 });

@@ -4,7 +4,7 @@ import type { LessonView } from './step-view.ts';
 /** @returns the view, with the goals, verdicts and remarks that it had before the command */
 export function withOutcomeOf(before: LessonView, view: LessonView): LessonView {
   // What a goal found before the command is out of date.
-  const goals = before.goals.map((goal) => (goal.state === 'open' ? { ...goal, detail: '' } : goal));
+  const goals = before.goals.map((goal) => (goal.state === 'open' ? { ...goal, detail: '', reason: undefined } : goal));
   const { isFinished, isSolved, isStepDone, stepAfterRepair } = before;
   const { remarks, verdicts } = before;
   const progress = { goals, isFinished, isSolved, isStepDone, stepAfterRepair };

@@ -7,7 +7,7 @@ export interface GoalView {
   /** The state that is found instead of the goal, or how long the goal must still hold; may be empty. */
   readonly detail: string;
   /** Why the learner's fix leaves the sentence false, Markdown. Only for an open goal. */
-  readonly reason?: string;
+  readonly reason?: string | undefined;
   /** Seconds until it will be met without further action, if that is predicted. */
   readonly comesInSeconds?: number;
   /** Set during a long check, whose progress `detail` then tells. */
