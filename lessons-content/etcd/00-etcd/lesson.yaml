@@ -50,7 +50,7 @@ steps:
   - { id: two-leaders, premise: together, ask: { options: [both, stays, yields], answer: yields, observeAt: split } }
   - { id: split, premise: together, slowly: true }
   - id: store
-    premise: [apart, no-answer]
+    premise: [apart, deposed, no-answer]
     slowly: true
     goals: [stored]
     solution: ["ssh $(sh leader.sh) etcdctl put answer 42"]
@@ -69,6 +69,8 @@ premises:
     etcdHealthy: 2
     and: [{ process: { process: cp-1/etcd } }, { process: { process: cp-2/etcd } }, { process: { process: cp-3/etcd } }]
     not: [{ etcdHealthy: 3 }]
+  # Only a member that was cut off as the leader has missed an election. The eleventh value is the term.
+  deposed: { succeeds: "test $(for n in 1 2 3; do ssh cp-$n etcdctl endpoint status | cut -d, -f11; done | sort -u | wc -l) = 2" }
 goals:
   elected: { etcdLeader: { machine: cp-3, leads: false }, stableFor: 1s }
   writable: { etcdHealthy: 2, stableFor: 2s }

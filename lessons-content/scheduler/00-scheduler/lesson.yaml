@@ -129,6 +129,11 @@ hints:
   - { say: resources, goals: [fitted] }
   - { say: room, goals: [steered] }
   - { say: stays, goals: [steered] }
+weak:
+  - say: no-victim
+    keepsOpen: urgent
+    when: [{ objects: { kind: events, where: { reason: Preempted }, count: 0 } }]
+    run: ["echo '  tolerations: [{operator: Exists}]' >> urgent.yaml", "kubectl apply -f urgent.yaml"]
 solutions:
   - ["kubectl delete pods -l app=batch"]
 presenter: { notes: true, checkpoints: [place, how-many, priority, once] }

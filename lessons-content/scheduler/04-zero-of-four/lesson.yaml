@@ -126,6 +126,10 @@ weak:
       - { like: { target: deployment/gallery, has: { spec: { template: { spec: { nodeSelector: { disk: ssd } } } } } } }
       - { objects: { kind: nodes, namespace: "", selector: disk=ssd, names: [node-2] }, met: false }
     run: ["kubectl label node node-2 disk=ssd", "sleep 15", "kubectl label node node-3 disk=ssd"]
+  - say: steered
+    keepsOpen: guest
+    when: [{ like: { target: pod/guest, has: { spec: { $any: [{ nodeName: node-2 }, { nodeSelector: { $not: null } }, { affinity: { $not: null } }] } } } }]
+    run: ["kubectl delete pod guest --ignore-not-found", "kubectl run guest --image=httpd:2.4 --overrides='{\"spec\":{\"nodeSelector\":{\"disk\":\"ssd\"},\"tolerations\":[{\"key\":\"photos\"}]}}'"]
   - say: everything
     when: [{ like: { target: deployment/gallery, has: { spec: { template: { spec: { tolerations: [{ key: null }] } } } } } }]
     run: ["kubectl patch deployment gallery -p 'spec: {replicas: 3, template: {spec: {tolerations: [{operator: Exists}]}}}'"]

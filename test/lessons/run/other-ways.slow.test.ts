@@ -45,6 +45,8 @@ const cases: [id: string, stepId: string, lines: string[], Result][] = [
     { ran: [true] },
   ],
   ['etcd', 'split', ['ssh $(sh leader.sh) iptables -A INPUT -p tcp --dport 2380 -j DROP'], { isMarked: true }],
+  // cp-3 is a follower.
+  ['etcd', 'split', ['ssh cp-3 iptables -I INPUT -p tcp -m multiport --ports 2380 -j DROP'], { differs: true }],
   [
     'first-volume',
     'replace',
