@@ -141,12 +141,23 @@ export function unmetPattern(cluster: ClusterView, { target, pattern, ready }: P
     return explain(difference(target, mismatch), isOutcome ? explainUnready(cluster, object) : undefined);
   }
   if (!ready || isRolledOut(object)) return undefined;
-  const symptom: Sentence = (words) => words.notReady(shortTarget(target));
+  // `kubectl get` may show all pods as Ready while they are of the old version.
+  const sentence = hasReadyPods(object) ? 'notRolledOut' : 'notReady';
+  const symptom: Sentence = (words) => words[sentence](shortTarget(target));
   const asPod = podsIn(cluster, object.metadata.namespace).filter(
     ({ metadata }) => metadata.uid === object.metadata.uid,
   );
   const lacking = lack(symptom, firstTrouble(asPod) ?? withPodTrouble(symptom, cluster, object));
   return explain(lacking, explainUnready(cluster, object) ?? stalledRollout(shortTarget(target), object));
+}
+
+/** True for a workload that has as many Ready pods as it wants, of any version. */
+function hasReadyPods(object: KubeObject): boolean {
+  const [wanted, ready] =
+    object.kind === 'DaemonSet'
+      ? [integer(object, 'status', 'desiredNumberScheduled'), integer(object, 'status', 'numberReady')]
+      : [integer(object, 'spec', 'replicas'), integer(object, 'status', 'readyReplicas')];
+  return wanted > 0 && ready >= wanted;
 }
 
 function stalledRollout(what: string, workload: KubeObject): Sentence | undefined {

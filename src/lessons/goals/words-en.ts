@@ -78,6 +78,7 @@ export const english = {
   instead: (target: string, other: string) => `There is no ${located(target, 'in')}, but there is ${other}.`,
   deleting: (what: string) => `${what} is being deleted.`,
   notReady: (what: string) => `${what} is not Ready.`,
+  notRolledOut: (what: string) => `${what} has not finished its rollout.`,
   lacksCondition: (what: string, condition: string) => `${what} is not ${condition}.`,
   lacksNamedCondition: (what: string, condition: string) => `${what} does not report ${condition}.`,
   fieldIs: (what: string, field: string, seen: string, wanted?: string) =>

@@ -68,6 +68,7 @@ export const spanish: Words = {
   instead: (target, other) => `No existe ${located(target, 'en')}, pero sí ${other}.`,
   deleting: (what) => `${what} se está borrando.`,
   notReady: (what) => `${what} no está Ready.`,
+  notRolledOut: (what) => `${what} no terminó su rollout.`,
   lacksCondition: (what, condition) => `${what} no está ${condition}.`,
   lacksNamedCondition: (what, condition) => `${what} no tiene la condición ${condition}.`,
   fieldIs: (what, field, seen, wanted) => `En ${what}, ${field} es ${seen}${wanted ? `, no ${wanted}` : ''}.`,

@@ -134,6 +134,7 @@ describe('object', () => {
 describe('like', () => {
   const ALL = 'observedGeneration: 2, replicas: 2, updatedReplicas: 2, readyReplicas: 2';
   const UNREADY = 'deployment/web is not Ready.';
+  const UNFINISHED = 'deployment/web has not finished its rollout.';
   const rollout = (updated: number) =>
     `deployment/web has not rolled out. Pods wanted: 2, up to date: ${updated}, Ready: 2.`;
   const agent = (ready: number) =>
@@ -142,11 +143,11 @@ describe('like', () => {
   test.each<Row>([
     ['deployment/web', [web('')], []],
     ['deployment/web, ready: true', [web(ALL)], []],
-    ['deployment/web, ready: true', [web(ALL.replace('2', '1'))], [UNREADY, '=', '=', rollout(2)]],
+    ['deployment/web, ready: true', [web(ALL.replace('2', '1'))], [UNFINISHED, '=', '=', rollout(2)]],
     [
       'deployment/web, ready: true',
       [web(ALL.replace('updatedReplicas: 2', 'updatedReplicas: 1'))],
-      [UNREADY, '=', '=', rollout(1)],
+      [UNFINISHED, '=', '=', rollout(1)],
     ],
     [
       'deployment/web, ready: true',
@@ -161,6 +162,11 @@ describe('like', () => {
     ['statefulset/web, ready: true', [web(ALL).replace('deployment', 'statefulset')], []],
     ['daemonset/web, ready: true', [agent(2)], []],
     ['daemonset/web, ready: true', [agent(1)], ['daemonset/web is not Ready.']],
+    [
+      'daemonset/web, ready: true',
+      [agent(2).replace('updatedNumberScheduled: 2', 'updatedNumberScheduled: 1')],
+      ['daemonset/web has not finished its rollout.'],
+    ],
     ['pod/a, ready: true', ['pod/a ready: true'], []],
     ['pod/a, ready: true', [WAITING], ['pod/a is not Ready.', 'a shows Pending.', '=', UNPLACED]],
     ['pod/a', ['pod/a metadata: { deletionTimestamp: now }'], ['pod/a is being deleted.']],
