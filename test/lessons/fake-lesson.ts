@@ -69,10 +69,10 @@ export function fakeRun(lesson: WrittenLesson, fake = plainWorld(), kept?: Saved
     fake.world.advance(seconds * SECOND);
     return run.observe();
   }
-  async function type(line: string, does: Effect = {}): Promise<void> {
+  async function type(line: string, does: Effect = {}, seconds = 1): Promise<void> {
     effect = does;
     await run.prepared.shell.run(line, () => {}, new AbortController().signal);
-    await wait();
+    await wait(seconds);
   }
   return {
     run,

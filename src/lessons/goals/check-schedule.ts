@@ -42,9 +42,14 @@ export class CheckSchedule {
     this.#applied = ++this.#begun;
   }
 
+  /** Makes the next check due at once. */
+  makeDue(): void {
+    this.#checkedAtUs = Number.NEGATIVE_INFINITY;
+  }
+
   /** Makes a complete check due at once. */
   checkAgain(): void {
-    this.#checkedAtUs = Number.NEGATIVE_INFINITY;
+    this.makeDue();
     this.requestAgain();
   }
 

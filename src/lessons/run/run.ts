@@ -13,6 +13,7 @@ import { checkGoal, type GoalResult, sendsRequests } from '../goals/goal-check.t
 import { type GoalState, rewoundGoal, unseen, updatedGoal } from '../goals/goal-state.ts';
 import { check } from '../goals/goals.ts';
 import { firstShortCut } from '../goals/goals-in-copy.ts';
+import { hasChangedSince } from '../goals/last-change.ts';
 import { isOnlyMirror } from '../goals/mirror-pod.ts';
 import { lookAhead } from '../goals/predict-goals.ts';
 import type { Prepared } from '../start/prepare.ts';
@@ -406,6 +407,8 @@ export class Run implements LessonPlay {
     } finally {
       this.#doubted = [];
       end();
+      // A check may have come between a request and its effect, and a replay now stops the clock.
+      if (hasChangedSince(this.prepared.world, begun.inputs)) this.#schedule.makeDue();
       record(respelled !== undefined && isBeforeTask);
       if (respelled !== undefined) this.#activity.respell(respelled);
       if (isInText || respelled !== undefined) excuse?.();

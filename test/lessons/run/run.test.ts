@@ -90,6 +90,15 @@ describe('a goal', () => {
     expect([...status(), run.state.goals['a']?.met, run.state.solved]).toEqual([true, true, true, false, ['a']]);
   });
 
+  test('is checked when a command that changes something ends, although the clock stands', async () => {
+    const { run, fake, goTo, type, wait } = fakeRun(ONE_TASK);
+    goTo('fix');
+    fake.request('PUT', 'configmap/other');
+    await wait(0);
+    await type('kubectl create configmap a', { puts: 'configmap/a' }, 0);
+    expect(run.isSolved()).toBe(true);
+  });
+
   test('counts only together with the others of its step', async () => {
     const { run, create } = fakeRun(fakeLesson([{ id: 'fix', goals: ['a', 'b'] }]));
     await create('a');
