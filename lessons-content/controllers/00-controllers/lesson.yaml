@@ -53,6 +53,7 @@ steps:
     premise: [serving, static]
     goals: [stopped]
     solution: ["ssh cp-1 mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root"]
+    decoys: [["ssh cp-1 mv /root/kube-controller-manager.yaml /tmp/kcm.yaml"]]
   - id: thrice
     premise: [serving, stopped, unchanged]
     goals: [asked]
@@ -93,7 +94,10 @@ goals:
   stopped:
     containers: { pods: kube-system/kube-controller-manager-, count: 0 }
     # The kubelet deletes the pod only when the file is gone.
-    and: [{ objects: { kind: pods, namespace: kube-system, selector: component=kube-controller-manager, count: 0 } }]
+    and:
+      - { objects: { kind: pods, namespace: kube-system, selector: component=kube-controller-manager, count: 0 } }
+      # A later step takes the file from there.
+      - { file: { host: cp-1, path: /root/kube-controller-manager.yaml } }
     stableFor: 2s
   asked:
     object: { target: deployment/web, path: spec.replicas, equals: "5" }

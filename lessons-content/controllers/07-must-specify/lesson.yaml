@@ -81,6 +81,9 @@ weak:
   - say: full
     when: [{ like: { target: resourcequota/choir/fair-share, has: { status: { used: { limits.memory: { $atLeast: 770Mi } } } } } }]
     run: ["kubectl set resources deployment songs calendar -n choir --limits=memory=512Mi"]
+  - say: tight
+    when: [{ objects: { kind: pods, namespace: choir, selector: "app in (songs, calendar)", where: { spec: { containers: [{ resources: { limits: { memory: { $not: { $atLeast: 120M } } } } }] } }, count: 0 }, met: false }]
+    run: ["kubectl set resources deployment songs calendar -n choir --limits=memory=32Mi"]
   - say: no-limit
     keepsOpen: calendar
     when: [{ like: { target: resourcequota/choir/fair-share, has: { spec: { hard: { limits.memory: 1Gi }, scopes: null, scopeSelector: null } } }, met: false }]
