@@ -27,7 +27,7 @@ test.each([
 
 test('a pod can be deleted once', () => {
   const metadata = { name: 'web-0', namespace: 'shop' };
-  expect(deletionOf({ metadata } as never, 'en').flatMap(buttonsOf)).toEqual([
+  expect(deletionOf({ metadata, spec: {} } as never, 'en').flatMap(buttonsOf)).toEqual([
     {
       key: 'delete pod/shop/web-0 web-0',
       label: 'Delete the pod web-0',

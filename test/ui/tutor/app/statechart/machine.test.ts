@@ -108,11 +108,13 @@ describe('in a lesson', () => {
     expect(placeAfter(enter, enter)).toEqual(['question', 1]);
   });
 
-  test('an offered command counts as run if the learner edits its end, but not if another one replaces it', () => {
+  test('an offered command does not count as run if another line replaces it, however that line begins', () => {
     const app = at({ ...text, commands: ['kubectl get pods'] });
     app.send(run('kubectl get nodes'), { type: 'command.offered' }, run('ls -l'));
     expect(app.where().step).toBe('command');
-    app.send({ type: 'command.offered' }, run('kubectl get pods -o wide'));
+    app.send({ type: 'command.offered' }, run('kubectl get secrets'));
+    expect(app.where().step).toBe('command');
+    app.send({ type: 'command.offered' }, run('kubectl get po'));
     expect(app.where().step).toBe('read');
   });
 
