@@ -34,7 +34,9 @@ steps:
     slowly: true
     goals: [three]
     solution: ["kubectl scale deployment web --replicas=3"]
-    decoys: [["kubectl scale deployment web --replicas=5"]]
+    decoys:
+      - ["kubectl scale deployment web --replicas=5"]
+      - ["kubectl scale deployment web --replicas=2", "kubectl run extra --image=nginx:1.27 --labels=app=web"]
   - { id: odds, premise: [proxied, trio, chatting], ask: { options: [spread, same, cut], answer: same, observeAt: conntrack, shownBy: [ESTABLISHED src=] } }
   - { id: conntrack, introduces: [conntrack], premise: [proxied, trio, chatting] }
   - { id: without, premise: [proxied, served], ask: { options: [fail, expire, work], answer: work, observeAt: stop } }

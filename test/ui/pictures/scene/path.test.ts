@@ -36,6 +36,15 @@ test('a Service has the pods that it really selects, and names their owners only
   expect((await both()).join()).not.toContain('[');
 });
 
+test('a selector is shown with the hash that a pod passes on to it, and labels without', async () => {
+  const { line, run } = await openCluster();
+  await run(web);
+  await run('kubectl expose $(kubectl get pods -o name | head -1) --name=web --port=80');
+  const building = (...picture: string[]) => line(lessonOf(picture, [], { mode: 'learn' }));
+  expect(await building('service/web')).toMatch(/selector app=web,pod-template-hash=\w+$/);
+  expect(await building('deployment/web', 'labels')).toMatch(/ app=web$/);
+});
+
 test('a request that the first tier passes on breaks the wire behind it, also if a goal sends it too', async () => {
   const { line, run, type } = await openCluster();
   const proxy = 'server { listen 80; location / { proxy_pass http://api:8080; proxy_connect_timeout 1s; } }';
