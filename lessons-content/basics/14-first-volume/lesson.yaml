@@ -24,6 +24,7 @@ world:
 picture: [deployment/photos, pvc/photos]
 premises:
   own: { like: { target: deployment/orders, has: { spec: { template: { spec: { containers: [{ volumeMounts: [{ mountPath: /data, volume: { persistentVolumeClaim: { claimName: orders } } }] }] } } } } } }
+  order: { succeeds: "kubectl exec deployment/orders -- cat /data/a" }
   other: { like: { target: deployment/orders, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: photos } }] } } } } }, and: [{ exists: pvc/orders }] }
 steps:
   - { id: see }
@@ -65,8 +66,8 @@ steps:
       - kubectl apply -f orders.yaml
     decoys: [["printf '      volumes: [{ name: disk, persistentVolumeClaim: { claimName: orders } }]\\n' >> orders.yaml", "kubectl apply -f orders.yaml"]]
   - { id: write, premise: own, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
-  - { id: replace, premise: own }
-  - { id: tidy, premise: own, picture: [deployment/orders, volumes] }
+  - { id: replace, premise: [own, order] }
+  - { id: tidy, premise: [own, order], picture: [deployment/orders, volumes] }
   - id: fix
     premise: other
     goals: [found]

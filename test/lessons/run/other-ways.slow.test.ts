@@ -53,6 +53,16 @@ const cases: [id: string, stepId: string, lines: string[], Result][] = [
     ['kubectl rollout restart deployment orders', 'sleep 20', 'kubectl exec deployment/orders -- cat /data/a /tmp/a'],
     { isMarked: true },
   ],
+  [
+    'first-volume',
+    'replace',
+    [
+      'kubectl exec deployment/orders -- mv /data/a /tmp/b',
+      'kubectl delete pods -l app=orders; sleep 5',
+      'kubectl exec deployment/orders -- cat /data/a /tmp/a',
+    ],
+    { differs: true },
+  ],
 ];
 
 test.each(sweep(cases, oneIn(4)))('%s at %s: %j', { timeout: 300_000 }, async (id, stepId, lines, expected) => {
