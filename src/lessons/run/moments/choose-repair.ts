@@ -41,7 +41,18 @@ export function candidatesFor(problem: Problem, edits: readonly Edit[]): Candida
         ? problem.wanted.includes(own.name)
         : isAt(problem, own) || problem.wanted.includes(shortName(own.at));
     if (first.isScratch && !isWanted) return [];
-    return candidateOf(problem, own, { ...own, before: first.before, after: last.after }) ?? [];
+    const { before } = firstAfterGap(own, ofThing) ?? first;
+    return candidateOf(problem, own, { ...own, before, after: last.after }) ?? [];
+  });
+}
+
+/** Between two edits, something else may have changed a field that `own` changes, such as a command of the text. The values before that are outdated. */
+function firstAfterGap(own: Edit, ofThing: readonly Edit[]): Edit | undefined {
+  return ofThing.findLast(({ before }, index) => {
+    const left = ofThing[index - 1]?.after;
+    if (left === undefined || before === undefined || left === before) return false;
+    const labels = differencesOf(own).map(({ label }) => label);
+    return differencesOf({ ...own, before: left, after: before }).some(({ label }) => labels.includes(label));
   });
 }
 

@@ -70,6 +70,24 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
   ['an edit of another task', {}, [DB, { ...PORT, task: 1 }], 'db: size 1 → 2'],
   ['two edits of one field', {}, [set('web', 'port', 81, 82), set('web', 'port', 82, 80)], 'web: port 81 → 80'],
   [
+    'a field that the text has changed since an edit beside it',
+    {},
+    [object('web', { a: 1, size: 5 }, { a: 2, size: 5 }), object('web', { a: 2, size: 0 }, { a: 2, size: 4 })],
+    'web: size 0 → 4',
+  ],
+  [
+    'a field that the text has changed since an edit of it',
+    {},
+    [set('web', 'size', 5, 6), set('web', 'size', 0, 3), set('web', 'size', 3, 4)],
+    'web: size 0 → 4',
+  ],
+  [
+    'two edits of one field, with a foreign change of another between them',
+    {},
+    [object('web', { a: 1, size: 0 }, { a: 1, size: 3 }), object('web', { a: 2, size: 3 }, { a: 2, size: 4 })],
+    'web: size 0 → 4',
+  ],
+  [
     'edits of two fields',
     {},
     [object('web', { a: 1, b: 1 }, { a: 2, b: 1 }), object('web', { a: 2, b: 1 }, { a: 2, b: 2 })],
