@@ -8,7 +8,7 @@ const english = {
     `You deleted ${name} and created it again. It has a new cluster IP, so clients that keep the old one fail.`,
   newClaim: (name: string) => `You deleted ${name} and created it again. It has another volume, without the old data.`,
   impostor: (pod: string) =>
-    `The pod ${pod} stands in for the real ones, but belongs to no controller: when it is lost, nobody replaces it.`,
+    `The pod ${pod} has the labels of the real ones, but belongs to no controller: when it is lost, nobody replaces it.`,
   wideGrant: (subject: string, role: string, namespace: string) =>
     `${subject} now has the role ${role} in ${namespace || 'the whole cluster'}, which allows far more than it needs. Grant only the verbs and resources that it uses.`,
   noPolicies: (kind: string, namespace: string) =>
@@ -50,7 +50,7 @@ const spanish: typeof english = {
     `Borraste ${name} y lo creaste de nuevo. Tiene otra IP de clúster, y los clientes que conservan la anterior fallan.`,
   newClaim: (name) => `Borraste ${name} y lo creaste de nuevo. Tiene otro volumen, sin los datos de antes.`,
   impostor: (pod) =>
-    `El pod ${pod} ocupa el lugar de los de verdad, pero no pertenece a ningún controlador: si se pierde, nadie lo reemplaza.`,
+    `El pod ${pod} tiene los labels de los de verdad, pero no pertenece a ningún controlador: si se pierde, nadie lo reemplaza.`,
   wideGrant: (subject, role, namespace) =>
     `Ahora ${subject} tiene el rol ${role} en ${namespace || 'todo el clúster'}, que permite mucho más de lo que necesita. Concede solo los verbos y recursos que usa.`,
   noPolicies: (kind, namespace) =>

@@ -78,10 +78,10 @@ export const coachSpanish: typeof coachEnglish = {
     immutable: 'Ese campo queda fijo al crear el objeto. Para otro valor hace falta un objeto nuevo.',
     invalidName: 'En ese nombre usa minúsculas, dígitos y `-`.',
     selectorMismatch: 'Los labels de `selector.matchLabels` tienen que estar también en `template.metadata.labels`.',
-    required: 'No se guardó nada: falta el campo que aparece antes de `Required value`.',
+    required: 'Ese objeto no se guardó: falta el campo que aparece antes de `Required value`.',
     schedule:
       "Un horario tiene cinco campos: minuto, hora, día, mes y día de la semana. `'15 6 * * *'` es cada día a las 6:15.",
-    invalid: 'No se guardó nada: el mensaje dice qué campo falla y qué regla incumple.',
+    invalid: 'Ese objeto no se guardó: el mensaje dice qué campo falla y qué regla incumple.',
     editCancelled: 'No cambió nada: el editor se cerró sin guardar un cambio válido.',
     conflict: 'El objeto cambió mientras tanto. Empieza otra vez desde su versión actual.',
     alreadyExists: 'Ese nombre ya está en uso. Cambia el objeto que existe, o elige otro nombre.',
