@@ -43,7 +43,9 @@ steps:
     slowly: true
     goals: [labelled]
     solution: ["kubectl label pods -l 'pod-template-hash,!app' app=web"]
-    decoys: [["kubectl delete pods -l 'pod-template-hash,!app'"]]
+    decoys:
+      - ["kubectl delete pods -l 'pod-template-hash,!app'"]
+      - ["kubectl label pods -l 'pod-template-hash,!app' app=web pod-template-hash-"]
   - { id: who-deletes, premise: [working, owning], ask: { options: [kubectl, deployment, collector], answer: collector, observeAt: collect, testedBy: [{ notRun: "--cascade=orphan" }] } }
   - { id: collect, premise: [working, owning, all-labelled], slowly: true, goals: [collected], solution: ["kubectl delete deployment web"] }
   - { id: restore, premise: [working, collected], slowly: true, goals: [restored], solution: ["kubectl apply -f web.yaml"], decoys: [["kubectl create deployment web --image=redis --replicas=3"]] }
@@ -67,7 +69,11 @@ goals:
   labelled:
     succeeds: |
       kubectl get pods -l 'pod-template-hash,app!=web' -o name | grep -q web && exit 1
-      kubectl get events | grep -q SuccessfulDelete || found \
+      kubectl get events | grep -q SuccessfulDelete && exit 0
+      kubectl get pods -l '!pod-template-hash' -o name | grep -q pod/web- && found \
+        'A pod of web lacks pod-template-hash, which the selector needs too. undo brings it back.' \
+        'A un pod de web le falta pod-template-hash, que el selector también pide. undo lo repone.'
+      found \
         'The orphan is gone, and never got its label back. undo brings it back.' \
         'El huérfano ya no existe, y no recuperó su label. undo lo trae de vuelta.'
     stableFor: 2s

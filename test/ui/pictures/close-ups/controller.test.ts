@@ -321,12 +321,20 @@ cases('the loop', (steps: Arrange[]) => drawn(pictureOf(arranged(...steps), WEB)
   ],
   [
     'counts pods that are not Ready or have no owner',
-    [has(unready, stray, pod('other', { ownerReferences: [], namespace: 'shop' }))],
+    [
+      has(
+        unready,
+        stray,
+        pod('other', { ownerReferences: [], namespace: 'shop' }),
+        pod('no-hash', { ownerReferences: [], labels: {}, generateName: 'web-d49dcfd6f-' }),
+        pod('cache', { ownerReferences: [], labels: {}, generateName: 'web-cache-' }),
+      ),
+    ],
     [
       'working: web wants 2 pods and has 2: 1 not Ready',
       'replicaset-controller | ReplicaSet web-1 | off: idle',
       'off: no news ▸ wants 2, 2 pods ▸ off: [ ] ▸ wanted 2 ●●, found  2 ●● ▸ off: nothing',
-      'API server now: wants 2, has 2 · 1 not Ready · 1 more without owner',
+      'API server now: wants 2, has 2 · 1 not Ready · 2 more without owner',
       '2 wanted, 2 found, 0 good: difference',
       'off: As the controller’s cache on cp-1 has it.',
     ],

@@ -95,6 +95,11 @@ export function isRoutine({ lineage, trigger }: Round): boolean {
   );
 }
 
+/** The hash of a pod template has only these characters, which tells it from a word in another workload's name. */
+function hashIn(generateName: string): string | undefined {
+  return /-([bcdf4-9]+)-$/.exec(generateName)?.[1];
+}
+
 const lastStrays = memoizeLast<readonly Pod[]>();
 
 function straysOf(state: KernelState, id: string, exists: boolean): readonly Pod[] {
@@ -103,7 +108,10 @@ function straysOf(state: KernelState, id: string, exists: boolean): readonly Pod
   return lastStrays([pods, id, exists], () =>
     pods.filter(({ metadata }) => {
       if (metadata.namespace !== namespace || (exists && metadata.ownerReferences?.length)) return false;
-      return [`${name}-`, `${name}-${metadata.labels?.['pod-template-hash']}-`].includes(metadata.generateName ?? '');
+      const { generateName = '', labels, ownerReferences } = metadata;
+      // A pod may have lost its owner because it has lost this label.
+      const hash = labels?.['pod-template-hash'] ?? (ownerReferences?.length ? undefined : hashIn(generateName));
+      return [`${name}-`, `${name}-${hash}-`].includes(generateName);
     }),
   );
 }
