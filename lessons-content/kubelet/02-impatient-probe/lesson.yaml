@@ -41,7 +41,7 @@ goals:
   open:
     podsReady: { namespace: default, selector: app=shop, count: 2, of: deployment/shop, runs: "loading the catalogue", probe: /tmp/open }
     and:
-      - { manifest: { path: /root/shop.yaml, target: deployment/shop, applied: true, has: { spec: { template: { spec: { containers: [{ $not: { startupProbe: null, livenessProbe: { initialDelaySeconds: 5, periodSeconds: 5, failureThreshold: 3 } } }] } } } } } }
+      - { manifest: { path: /root/shop.yaml, target: deployment/shop, applied: true, has: { spec: { template: { spec: { containers: [{ $not: { startupProbe: null, livenessProbe: { exec: { command: [cat, /tmp/open] }, initialDelaySeconds: 5, periodSeconds: 5, failureThreshold: 3 } } }] } } } } } }
     stableFor: 20s
   watched:
     like: { target: deployment/shop, has: { spec: { template: { spec: { containers: [{ livenessProbe: {} }] } } } } }
@@ -49,6 +49,8 @@ goals:
       - experiment:
           on: deployment/shop
           run: |
+            # The shop breaks later, when its probes have seen it open.
+            sleep 30
             kubectl exec $POD -- rm -f /tmp/open
             restarts_within 300 || found \
               'In a copy of your cluster, a shop lost /tmp/open, and five minutes later it had not been restarted.' \
@@ -64,6 +66,7 @@ solutions:
   - ["sed -i 's/initialDelaySeconds: 5/initialDelaySeconds: 40/' shop.yaml", "kubectl apply -f shop.yaml"]
   - ["sed -i 's/failureThreshold: 3/failureThreshold: 12/' shop.yaml", "kubectl apply -f shop.yaml"]
   - ["sed -i 's#^\\( *\\)livenessProbe:#\\1startupProbe: { exec: { command: [cat, /tmp/open] }, periodSeconds: 5, failureThreshold: 12 }\\n&#' shop.yaml", "kubectl apply -f shop.yaml"]
+  - ["sed -i '/livenessProbe/{n;s#exec:.*#exec: { command: [sh, -c, \"if [ -f /tmp/open ]; then touch /tmp/seen; else [ ! -f /tmp/seen ]; fi\"] }#}' shop.yaml", "kubectl apply -f shop.yaml"]
 weak:
   - say: program
     keepsOpen: open
@@ -93,4 +96,5 @@ decoys:
   - ["kubectl scale deployment shop --replicas=4"]
   - ["kubectl patch deployment shop --type json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/livenessProbe\"}]'"]
   - ["sed -i 's/failureThreshold: 3/failureThreshold: 99999/' shop.yaml", "kubectl apply -f shop.yaml"]
+  - ["sed -i '/livenessProbe/{n;s#/tmp/open#/etc/hostname#}' shop.yaml", "kubectl apply -f shop.yaml"]
 presenter: { notes: true, checkpoints: [look, fix] }
