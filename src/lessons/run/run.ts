@@ -379,7 +379,7 @@ export class Run implements LessonPlay {
     // From here on the line has the lesson's spelling, because a pod that it names may be gone after it.
     const spelled = equal[0] ?? line;
     const isInText = equal.some((command) => isFromText(this.#lesson, command));
-    // Until the line has ended, nobody knows whether it does the text's work in other words.
+    // The line may be another spelling of a command in the text. `#judge` decides that when the line has ended.
     const mayBeText = isInText || begun.due.some(({ command }) => isFromText(this.#lesson, command));
     const end = this.#activity.begin({ line, spelled }, mayBeText, this.#taskInHand());
     const hear: typeof write = (output, paged) => {

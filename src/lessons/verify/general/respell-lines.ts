@@ -29,7 +29,7 @@ function withOtherCalls(line: string): string {
   return kubectlTextsIn(line).reduce((respelled, text) => {
     const { calls, text: canonical } = canonicalLine(text);
     const [call] = calls;
-    // Only the shell knows what an expansion stands for.
+    // A call with an expansion stays as it is, because the expansion has no value until the shell runs it.
     return call?.subcommand && !canonical.includes(EXPANSION) ? respelled.replace(text, () => textOf(call)) : respelled;
   }, line);
 }

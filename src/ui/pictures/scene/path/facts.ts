@@ -12,7 +12,7 @@ const mostChecked = 6;
 
 /** A map of texts as `app=web,env=prod`; only its keys if that is too long. */
 function pairsAt(object: unknown, path: string, hasValues = true): string {
-  // Controllers add a hash to a pod's labels. In a selector or in data, somebody chose it.
+  // Only a pod's labels hide the hash that a controller has added. In a selector or in data, it may be the fault.
   const isShown = (key: string) => path !== 'metadata.labels' || !key.endsWith('-hash');
   const pairs = Object.entries(valuesAt(object, path)[0] ?? {}).filter(([key]) => isShown(key));
   const forms = [pairs.map((pair) => pair.join('=')), pairs.map(([key]) => key)].slice(hasValues ? 0 : 1);
