@@ -8,19 +8,7 @@ export type CommandId =
   | 'oneEvent'
   | ('timeline' | 'compare' | 'scrub' | 'scrubFar' | 'scrubToEnd' | 'scrubToMark' | 'timelineCloser' | 'timelineWider')
   | ('fork' | 'otherCourse' | 'undo')
-  | (
-      | 'map'
-      | 'chooseScene'
-      | 'trace'
-      | 'xray'
-      | 'why'
-      | 'toRoot'
-      | 'slowly'
-      | 'nextHop'
-      | 'stepReplay'
-      | 'goToHop'
-      | 'endSlowly'
-    )
+  | ('map' | 'trace' | 'xray' | 'why' | 'toRoot' | 'slowly' | 'nextHop' | 'stepReplay' | 'goToHop' | 'endSlowly')
   | ('tell' | 'tellPause' | 'filter' | 'copy' | 'word' | 'attach' | 'saveDocument' | 'endEditing' | 'pageOutput')
   | ('fitPager' | 'endPaging')
   | ('close' | 'help' | 'fullHelp' | 'language' | 'large' | 'mouse' | 'zoom' | 'quit')

@@ -302,7 +302,8 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     why: () => ({ name: '', lines: fakeWhy }),
     controls: () => [],
     shownControls: () => [],
-    chooseScene: () => {},
+    stage: staticCluster((): ClusterView => provider.view).stage,
+    asksForStage: () => false,
     scene: staticCluster((): ClusterView => provider.view).scene,
     panorama: staticCluster((): ClusterView => provider.view).panorama,
     faults: {

@@ -12,6 +12,7 @@ import type { Language } from '../../../sim/lib/language.ts';
 import { drawScene } from '../../../ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { sceneOf } from '../../../ui/pictures/scene/scene-of.ts';
+import { subjectOf } from '../../../ui/pictures/subject/subject.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { createDemonstrator } from '../../../ui/tutor/modes/lesson/view/demonstrator.ts';
 import { focusOf } from '../../../ui/tutor/modes/lesson/view/lesson-frame.ts';
@@ -126,7 +127,11 @@ async function runLines(demonstrate: ReturnType<typeof createDemonstrator>, line
 /** @returns undefined if the lesson has no scene */
 function sceneBlock(run: LessonPlay, language: Language): (Block & { readonly text: string }) | undefined {
   const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
-  const rows = drawScene(sceneOf(run.prepared.world, focusOf(run, language), language), theme);
+  const rows = drawScene(sceneOf(subjectOf(run.prepared.world, focusOf(run, language), language)), {
+    width: 78,
+    height: 12,
+    theme,
+  });
   const text = rows.map((row) => row.text.trimEnd()).join('\n');
   return rows.length === 0 ? undefined : { kind: 'scene', text: text.trimEnd() };
 }

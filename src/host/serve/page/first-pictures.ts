@@ -29,7 +29,7 @@ export async function takeFirstPictures(lessons: readonly WrittenLesson[], files
     const { world } = run.prepared;
     const pictureIn = (language: Language) => {
       const focus = { ...focusOf(run, language), beganAtUs: world.now };
-      const scene = sceneOf(world, focus, language);
+      const scene = sceneOf(subjectOf(world, focus, language));
       if (scene.kind !== 'closeUp') return undefined;
       return { scene, controls: controlsOf(subjectOf(world, focus, language), scene) };
     };

@@ -52,7 +52,9 @@ export function closeUpPolygons(scene: CloseUpScene, font: Font, box: Box): Reco
 
 /** @returns the rows with their colours, and never two empty ones in a row */
 function rowsOf(scene: CloseUpScene): string[] {
-  const rows = drawScene(scene, createTheme({ hasColour: true, isAscii: false }), room).map(({ text }) => text);
+  const rows = drawScene(scene, { ...room, theme: createTheme({ hasColour: true, isAscii: false }) }).map(
+    ({ text }) => text,
+  );
   const isEmpty = (row = '') => withoutColours(row).trim() === '';
   return rows.filter((row, index) => !isEmpty(row) || !isEmpty(rows[index - 1]));
 }

@@ -11,7 +11,7 @@ import { drawStrip } from '../panorama/draw-requests.ts';
 import { rowsWithNodes } from '../panorama/layout.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { mechanismCaption } from '../scene/draw-mechanism.ts';
-import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
+import { drawScene } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { drawCloseUp } from './close-ups/draw-close-up.ts';
 
@@ -59,9 +59,8 @@ export function sceneLines({ width, height }: PaneSize, model: TerminalModel): r
         : drawCloseUp(scene.closeUp, { width, height: rows }, theme);
     return [...drawn, ...blank(rows - drawn.length), ...caption];
   }
-  const fits = height >= sceneSize.height && width >= sceneSize.width;
   const room = { width, height: Math.min(height, wholeSceneRows) };
-  const rows = fits ? drawScene(scene, theme, room) : [drawSceneRow(scene, width, theme) ?? []].flat();
+  const rows = drawScene(scene, { ...room, theme });
   return rows.slice(0, height).map((row) => row.text);
 }
 

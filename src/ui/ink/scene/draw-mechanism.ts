@@ -9,9 +9,8 @@ import { closeUpInScene } from '../close-ups/in-scene/close-up-in-scene.ts';
 import type { PaneSize } from '../pane.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import { healthStyle, type Theme } from '../theme.ts';
-import { stripOf } from './columns.ts';
 import { moveRow } from './move-row.ts';
-import { asManyAsFit, notesInRow } from './one-row.ts';
+import { asManyAsFit, notesInRow, stripOf } from './parts/notes.ts';
 import { type Phrase, paintPhrase, sceneSize, span } from './sheet.ts';
 
 /** @returns `height` rows; one more if the smallest scene has a sentence of two rows */

@@ -8,7 +8,7 @@ import { useModel } from '../hooks/use-model.ts';
 import { inside, type PaneSize } from '../pane.ts';
 import { composeDifferences, composeTimeline } from '../parts/timeline.ts';
 import { composeTrace } from '../parts/trace.ts';
-import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
+import { drawScene, sceneSize } from '../scene/draw-scene.ts';
 
 /** The scene with the border and the padding of its pane. */
 const scenePane = { width: sceneSize.width + 4, height: sceneSize.height + 2 };
@@ -76,8 +76,7 @@ function MomentScene({ width, height }: PaneSize) {
         ? text.time.asItWas(time)
         : text.time.goingTo(time);
   const scene = cluster.scene(state.language, state.overlays.includes('map'));
-  const isWhole = width >= scenePane.width && height >= scenePane.height;
-  const rows = isWhole ? drawScene(scene, theme) : [drawSceneRow(scene, inside(width, height).width, theme)];
+  const rows = drawScene(scene, { ...inside(width, height), theme });
   const lines = rows.map((row) => row?.text ?? '');
   const remark = clusterRemark(cluster.cluster(), text.language);
   return <Pane title={title} remark={remark} width={width} height={height} lines={lines} />;

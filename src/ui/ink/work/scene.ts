@@ -10,7 +10,7 @@ import type { PaneSize } from '../pane.ts';
 import { drawPanorama } from '../panorama/draw-panorama.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
-import { drawScene, drawSceneRow, sceneSize } from '../scene/draw-scene.ts';
+import { drawScene, sceneSize } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { isSideBySide, usualHeight, wideBand } from './layout.ts';
 import { openPage } from './step-text.ts';
@@ -56,7 +56,7 @@ export function wholeSceneOf(model: TerminalModel): readonly Row[] {
   const caption = captionOfTrial(model, widthOfScene(model));
   return lastScene([scene, theme, width, height, caption.join()], () => [
     ...rowsFrom(caption),
-    ...drawScene(scene, theme, { width, height }),
+    ...drawScene(scene, { width, height, theme }),
   ]);
 }
 
@@ -98,7 +98,7 @@ export function sceneRowOf(model: TerminalModel, width: number): Row | undefined
   const mark = drawnTrialOf(model) ? `${theme.paint('bold', text.project.drawnTrial.short)} ` : '';
   if (!scene) return undefined;
   return lastRow([scene, width, theme, mark], () => {
-    const row = drawSceneRow(scene, width - cells(mark), theme);
+    const [row] = drawScene(scene, { width: width - cells(mark), height: 1, theme });
     return row && joined(mark, row);
   });
 }

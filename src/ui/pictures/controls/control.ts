@@ -61,3 +61,11 @@ export function buttonsOf(control: PictureControl): ControlButton[] {
   if (control.kind !== 'replicas') return [buttonOf(control)];
   return [stepOf(control, 'fewer') ?? [], stepOf(control, 'more') ?? []].flat();
 }
+
+/** @returns the controls that sit on a thing of the scene */
+export function controlsAt(
+  controls: readonly PictureControl[],
+  { key, name, shape }: { readonly key: string; readonly name: string; readonly shape: string },
+): PictureControl[] {
+  return controls.filter(({ at }) => at === key || (shape === 'node' && at === name));
+}

@@ -1,12 +1,6 @@
 /** Dims what the entries of a step do not name. A fault, an empty place and a pod that outlives its kubelet stay lit. */
 
-import { fullTarget } from '../../../lessons/run/moments/target.ts';
-import { partOfProgram } from '../../cluster/stand-ins.ts';
 import type { ReplayedHop } from '../../cluster/time/traffic-view.ts';
-import { selectedBy } from '../scene/path/services.ts';
-import { targetOf } from '../subject/objects.ts';
-import type { Subject } from '../subject/subject.ts';
-import { podsOfEntry } from '../subject/workloads.ts';
 import { type Component, isFault, isTrouble, type NodeBox, type Panorama, type Thing } from './panorama.ts';
 
 /** The entries that stand for others. */
@@ -21,12 +15,6 @@ const meanings: Readonly<Record<string, readonly string[]>> = {
   'close-up/packet': ['kube-proxy'],
   'close-up/scheduler': ['kube-scheduler'],
 };
-
-export function withOnlySubjectLit(panorama: Panorama, subject: Subject): Panorama {
-  const keys = new Set(subject.entries.flatMap((entry) => keysOf(entry, panorama, subject)));
-  const programs = subject.focus?.programs?.map(partOfProgram) ?? [];
-  return keys.size === 0 ? panorama : withOnlyLit(panorama, new Set([...keys, ...programs]));
-}
 
 /** While `slowly` plays, the subject is the components that act, and the object on which they act. */
 export function withBeat(panorama: Panorama, beat: ReplayedHop): Panorama {
@@ -79,26 +67,4 @@ function withOnlyLit(panorama: Panorama, keys: ReadonlySet<string>): Panorama {
       you: lit(plane.you),
     },
   };
-}
-
-/** @returns the keys of things, or the name of a program for all its copies */
-function keysOf(entry: string, { addons, nodes, plane }: Panorama, { world }: Subject): readonly string[] {
-  const [kind, name] = entry.split('/');
-  const meaning = meanings[entry];
-  if (meaning) return meaning;
-  if (entry === 'addons') return ['dns', ...addons.map(({ key }) => key)];
-  if (entry === 'nodes' || entry === 'pod-network') return nodes.map(({ key }) => key);
-  if (name === undefined || kind === 'node') return [entry];
-  if (kind === 'copies' || kind === 'close-up') return [name];
-  if (kind === 'machine') {
-    const { apiServer, controllers, etcd, scheduler } = plane;
-    const parts = [
-      ...nodes.flatMap((node) => node.parts),
-      ...[apiServer, controllers, etcd, scheduler].flatMap(({ copies }) => copies),
-    ];
-    return parts.flatMap(({ key }) => (key.startsWith(`${name}/`) ? key : []));
-  }
-  const target = fullTarget(entry);
-  const owners = target.startsWith('service/') ? selectedBy(world, target) : [entry];
-  return [target, ...owners.flatMap((owner) => podsOfEntry(world, owner)).map(targetOf)];
 }

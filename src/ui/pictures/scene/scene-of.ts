@@ -1,36 +1,35 @@
 /** The one function from a cluster to its scene. */
 
-import type { World } from '../../../sim/cluster/world.ts';
-import type { Language } from '../../../sim/lib/language.ts';
-import { isOfMachines } from '../subject/entries.ts';
-import type { Focus } from '../subject/focus.ts';
-import { type Subject, subjectOf } from '../subject/subject.ts';
-import { lastTouchedIn } from './last-touched.ts';
-import { machinesOf } from './machines/machines-of.ts';
-import { withPrograms } from './machines/programs.ts';
+import type { Subject } from '../subject/subject.ts';
+import { withAttention } from './attention/with-attention.ts';
+import { byNodeOf } from './by-node/by-node-of.ts';
+import { byOwnerOf } from './by-owner/by-owner-of.ts';
+import { arrangementOf } from './chosen.ts';
+import type { ByNodeScene } from './cluster-scene.ts';
 import { mechanismSceneOf } from './mechanism-of.ts';
 import { withMoments } from './moments/with-moments.ts';
-import { pathOf } from './path/path-of.ts';
-import { type ClusterSceneKind, emptyScene, type Scene } from './scene.ts';
+import { emptyScene, isOfCluster, type Scene } from './scene.ts';
+
+/** @param isSwitched  the user has asked for the other arrangement */
+export function sceneOf(subject: Subject, isSwitched = false): Scene {
+  if (subject.focus?.isWithheld) return emptyScene(subject.language);
+  const own = ownSceneOf(subject);
+  const scene = !isSwitched ? own : own.kind === 'byNode' ? byOwnerOf(subject) : byNodeOf(subject);
+  const marked = withMoments(scene, subject);
+  return isOfCluster(marked) ? withAttention(marked, subject) : marked;
+}
 
 /**
- * @param focus       undefined outside a lesson
- * @param isSwitched  the user has asked for the other one of the path and the machines
- * @param chosen      which of the two that was. The sandbox needs it, because its own scene changes with what is touched
+ * The arrangement by node, for the first screen and the big screen.
+ * @param _isWhole  everything is solid, and there is no close-up
  */
-export function sceneOf(
-  world: World,
-  focus: Focus | undefined,
-  language: Language,
-  isSwitched = false,
-  chosen?: ClusterSceneKind,
-): Scene {
-  if (focus?.isWithheld) return emptyScene(language);
-  const subject = subjectOf(world, focus, language);
-  const own = ownSceneOf(subject);
-  const isOwn = !isSwitched || own.kind === chosen;
-  const scene = isOwn ? own : own.kind === 'machines' ? pathOf(subject) : machinesOf(subject);
-  return withMoments(withPrograms(scene, subject), subject);
+export function stageOf(subject: Subject, _isWhole = false): ByNodeScene {
+  return withAttention(byNodeOf(subject), subject);
+}
+
+/** Whether the step asks for the stage. */
+export function asksForStage({ entries, focus }: Subject): boolean {
+  return entries.includes('stage') && !focus?.isSecret;
 }
 
 function ownSceneOf(subject: Subject): Scene {
@@ -38,9 +37,6 @@ function ownSceneOf(subject: Subject): Scene {
   if (focus && (entries.length === 0 || entries.includes('none'))) return emptyScene(language);
   const mechanism = mechanismSceneOf(subject);
   if (mechanism) return mechanism;
-  // An incident has visitors on the laptop. It opens on the path, so that the choice of its scene tells nothing.
-  if (isOfMachines(entries) && focus?.lesson.requests !== 'laptop') return machinesOf(subject);
-  if (!focus && lastTouchedIn(subject.world) === 'machines') return machinesOf(subject);
-  const path = pathOf(subject);
-  return path.paths.length > 0 ? path : machinesOf(subject);
+  const byOwner = arrangementOf(subject) === 'byOwner' ? byOwnerOf(subject) : undefined;
+  return byOwner && byOwner.groups.length > 0 ? byOwner : byNodeOf(subject);
 }

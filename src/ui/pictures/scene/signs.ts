@@ -1,19 +1,21 @@
 /** The signs of the scene, in every medium. A state never has a colour alone. */
-import type { Lifecycle, Note, Tone } from './scene.ts';
+import { glyphs } from '../../words/health.ts';
+import type { Lifecycle } from '../facts/thing.ts';
+import type { Note } from './cluster-scene.ts';
 
 export const podSigns: Readonly<Record<Lifecycle, string>> = {
   wanted: '◌',
   waiting: '○',
+  starting: '◐',
   unready: '◕',
   ready: '●',
   failing: '✗',
   leaving: '◑',
   done: '⊘',
+  gone: '◌',
 };
 
-export const toneSigns: Readonly<Record<Tone, string>> = { failing: '✗', waiting: '▲', well: '●', plain: '' };
-
-export function signOfNote({ moment, tone }: Note): string {
+export function signOfNote({ health, moment }: Note): string {
   if (moment === 'mended') return '✓';
-  return moment === 'fact' || moment === 'beat' ? '' : toneSigns[tone];
+  return moment === 'fact' || moment === 'beat' ? '' : glyphs[health];
 }

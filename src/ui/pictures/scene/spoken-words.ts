@@ -1,15 +1,8 @@
 /** The words that the media add to a scene. kubectl's own words, such as `Ready` and `Pending`, are the same in both languages. */
 import type { Bilingual } from '../../../sim/lib/language.ts';
-import type { Lifecycle, Pod } from './scene.ts';
-
-/** @param words  for the pods whose STATUS in kubectl does not tell their state */
-function statusWith(words: Readonly<Partial<Record<Lifecycle, string>>>) {
-  return ({ lifecycle, status }: Pick<Pod, 'lifecycle' | 'status'>): string => words[lifecycle] ?? status;
-}
 
 const en = {
   was: (cause: string) => (cause.includes(': ') ? `was “${cause}”` : `was: ${cause}`),
-  status: statusWith({ wanted: 'not created', unready: 'not Ready', ready: 'Ready' }),
   visitors: 'visitors',
   problem: 'Problem',
   cause: 'Cause',
@@ -26,7 +19,6 @@ const en = {
 
 const es: typeof en = {
   was: (cause) => (cause.includes(': ') ? `antes «${cause}»` : `antes: ${cause}`),
-  status: statusWith({ wanted: 'sin crear', unready: 'no Ready', ready: 'Ready' }),
   visitors: 'visitas',
   problem: 'Problema',
   cause: 'Causa',

@@ -17,7 +17,8 @@ import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import type { WhyAnswer } from '../../cluster/why-view.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
-import type { ClusterSceneKind, Scene } from '../../pictures/scene/scene.ts';
+import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
+import type { Scene } from '../../pictures/scene/scene.ts';
 import type { Slowly } from '../../pictures/slowly/player.ts';
 import type { Inspection, TabId } from '../../pictures/xray/inspection.ts';
 
@@ -59,10 +60,12 @@ export interface ClusterProvider extends ClockControls {
   cluster(): ClusterView;
   /** @param isWhole  also shows what a lesson's subject leaves out, and dims nothing. @returns the same object until the picture changes */
   panorama(language: Language, isWhole?: boolean): Panorama;
-  /** @param isSwitched  gives the other scene, as `map` does: the machines instead of the path, or the reverse. @returns the same object until it changes */
+  /** The arrangement by node for the first screen and the big screen. @param isWhole  everything is solid, and there is no close-up */
+  stage(language: Language, isWhole?: boolean): ByNodeScene;
+  /** Whether the step's `picture` asks for the stage. */
+  asksForStage(language: Language): boolean;
+  /** @param isSwitched  gives the other arrangement, as `map` does. @returns the same object until it changes */
   scene(language: Language, isSwitched?: boolean): Scene;
-  /** From now on, the switched scene is this one, whatever the cluster's own scene becomes. */
-  chooseScene(kind: ClusterSceneKind): void;
   /** What can be touched in the scene of the present. @returns the same array until they change */
   controls(language: Language, isSwitched?: boolean): readonly PictureControl[];
   /** The same as they were at the moment that the scene shows, which a replay or a motion chooses. */

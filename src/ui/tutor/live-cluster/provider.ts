@@ -28,11 +28,12 @@ import { Traffic } from '../../cluster/time/traffic.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { type PictureControl, stillUsable } from '../../pictures/controls/control.ts';
 import { DrawingMemo } from '../../pictures/drawing-memo.ts';
+import { panoramaOfView } from '../../pictures/panorama/machines.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
-import { panoramaOf } from '../../pictures/panorama/panorama-of.ts';
+import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { controlsOf } from '../../pictures/scene/controls-of.ts';
-import type { ClusterSceneKind, Scene } from '../../pictures/scene/scene.ts';
-import { sceneOf } from '../../pictures/scene/scene-of.ts';
+import type { Scene } from '../../pictures/scene/scene.ts';
+import { asksForStage, sceneOf, stageOf } from '../../pictures/scene/scene-of.ts';
 import { SlowlyPlayer } from '../../pictures/slowly/player.ts';
 import type { Focus } from '../../pictures/subject/focus.ts';
 import { subjectOf } from '../../pictures/subject/subject.ts';
@@ -94,12 +95,12 @@ export class WorldProvider implements ClusterProvider {
   readonly #controls = new DrawingMemo<readonly PictureControl[]>();
   readonly #shownControls = new DrawingMemo<readonly PictureControl[]>();
   readonly #panorama = new DrawingMemo<Panorama>();
-  readonly #wholePanorama = new DrawingMemo<Panorama>();
+  readonly #stage = new DrawingMemo<ByNodeScene>();
+  readonly #wholeStage = new DrawingMemo<ByNodeScene>();
   readonly #pastFocus = memoizeLast<Focus>();
   /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
   readonly #missingPast: ReturnType<World['rebuildPast']> | undefined;
   #shell: TutorShell | undefined;
-  #chosenScene: ClusterSceneKind | undefined;
   #mirror: Mirror | undefined;
   /** Set while the speaker's cluster moves this one, instead of the clock. */
   #mirrored: SpeakerMoment | undefined;
@@ -163,10 +164,18 @@ export class WorldProvider implements ClusterProvider {
     return this.world.crashes;
   }
 
-  panorama(language: Language, isWhole = false): Panorama {
-    const [{ shown }, view, focus] = [this.history, this.cluster(), this.#focus(language)];
-    const memo = isWhole ? this.#wholePanorama : this.#panorama;
-    return memo.read(shown, [view, focus, language], () => panoramaOf(shown, view, focus, language, isWhole));
+  panorama(language: Language): Panorama {
+    return this.#panorama.read(this.history.shown, [language], () => panoramaOfView(this.cluster(), language));
+  }
+
+  stage(language: Language, isWhole = false): ByNodeScene {
+    const [{ shown }, focus] = [this.history, this.#focus(language)];
+    const memo = isWhole ? this.#wholeStage : this.#stage;
+    return memo.read(shown, [focus, language], () => stageOf(subjectOf(shown, focus, language), isWhole));
+  }
+
+  asksForStage(language: Language): boolean {
+    return asksForStage(subjectOf(this.world, this.#focus(language), language));
   }
 
   scene(language: Language, isSwitched = false): Scene {
@@ -176,15 +185,11 @@ export class WorldProvider implements ClusterProvider {
     if (!played && !still && world === this.world) return this.#sceneOfPresent(language, isSwitched);
     return this.#scene.read(
       world,
-      [focus, language, isSwitched, this.#chosenScene, played, played?.index, still],
+      [focus, language, isSwitched, played, played?.index, still],
       () =>
         ((played || still) && this.slowly.scene({ world, language, focus })) ??
-        sceneOf(world, focus, language, isSwitched, this.#chosenScene),
+        sceneOf(subjectOf(world, focus, language), isSwitched),
     );
-  }
-
-  chooseScene(kind: ClusterSceneKind): void {
-    this.#chosenScene = kind;
   }
 
   controls(language: Language, isSwitched = false): readonly PictureControl[] {
@@ -326,8 +331,8 @@ export class WorldProvider implements ClusterProvider {
 
   #sceneOfPresent(language: Language, isSwitched: boolean): Scene {
     const [{ world }, focus] = [this, this.#options.focus?.(language)];
-    return this.#presentScene.read(world, [focus, language, isSwitched, this.#chosenScene], () =>
-      sceneOf(world, focus, language, isSwitched, this.#chosenScene),
+    return this.#presentScene.read(world, [focus, language, isSwitched], () =>
+      sceneOf(subjectOf(world, focus, language), isSwitched),
     );
   }
 

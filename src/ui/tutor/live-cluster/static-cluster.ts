@@ -5,11 +5,14 @@ import type { ClusterView } from '../../cluster/parts-view.ts';
 import { PauseHolders } from '../../cluster/time/pause-holders.ts';
 import { panoramaOfView } from '../../pictures/panorama/machines.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import { emptyByNode } from '../../pictures/scene/by-node/by-node-of.ts';
+import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { emptyScene, type Scene } from '../../pictures/scene/scene.ts';
 import type { ClusterProvider } from './cluster-provider.ts';
 
 export function staticCluster(view: () => ClusterView): ClusterProvider {
   const lastPanorama = memoizeLast<Panorama>();
+  const lastStage = memoizeLast<ByNodeScene>();
   const lastScene = memoizeLast<Scene>();
   const clock = { clock: () => ({ atUs: 0, isPaused: true, speed: 1, earliestUs: 0 }), setPaused: () => {} };
   return {
@@ -22,7 +25,8 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     cluster: view,
     panorama: (language) => lastPanorama([view(), language], () => panoramaOfView(view(), language)),
     scene: (language) => lastScene([language], () => emptyScene(language)),
-    chooseScene: () => {},
+    stage: (language) => lastStage([language], () => emptyByNode(language)),
+    asksForStage: () => false,
     controls: () => [],
     shownControls: () => [],
     trace: () => [],

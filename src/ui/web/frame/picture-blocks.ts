@@ -1,20 +1,21 @@
 /** The blocks that show a scene or a close-up. */
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
-import type { Caption, EmptyScene, MachinesScene, PathScene } from '../../pictures/scene/scene.ts';
+import type { Note } from '../../pictures/scene/cluster-scene.ts';
+import type { Caption } from '../../pictures/scene/scene.ts';
 import type { Button } from './controls.ts';
 import type { Drawing } from './drawing.ts';
 
 export interface SceneBlock {
   readonly kind: 'scene';
-  readonly scene: EmptyScene | MachinesScene | PathScene;
+  /** Those that the drawing has no place for. */
+  readonly notes: readonly Note[];
   /** Says that the scene is a trial's. */
   readonly heading?: { readonly state: 'failed' | 'passed' | 'running'; readonly text: string } | undefined;
   /** For screen readers. */
   readonly description: string;
-  /** The panorama, which stands for the machines where it fits without being scaled down. */
   readonly drawing?: Drawing | undefined;
-  /** Shows the other scene. */
+  /** Shows the other arrangement. */
   readonly link?: Button | undefined;
 }
 

@@ -3,33 +3,26 @@
 import type { PictureControl } from '../../pictures/controls/control.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { describeScene } from '../../pictures/scene/describe-scene.ts';
-import type { Caption, CloseUpScene, MachinesScene, Note, Scene } from '../../pictures/scene/scene.ts';
+import type { Caption, CloseUpScene, Scene } from '../../pictures/scene/scene.ts';
 import { paneWords } from '../../pictures/xray/pane-words.ts';
 import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/project/project-scene.ts';
-import type { Drawings, TrialView } from '../../tutor/modes/project/project-view.ts';
+import type { TrialView } from '../../tutor/modes/project/project-view.ts';
 import { chartBlock } from '../chart/blocks.ts';
+import { drawByNode } from '../drawing/by-node/draw-by-node.ts';
+import { drawByOwner } from '../drawing/by-owner/draw-by-owner.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
 import type { Button } from '../frame/controls.ts';
-import type { Drawing } from '../frame/drawing.ts';
 import type { Block } from '../frame/frame.ts';
 import type { CloseUpBlock } from '../frame/picture-blocks.ts';
 import { element } from '../frame/rich.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
 
-/** Below this width the machines are cards. */
-const narrowestPanorama = 600;
 const widestPanorama = 900;
 /** How long a thing travels in a hop of a replay. */
 const hopTravelMs = 800;
 /** A step of a motion leaves the rest of its time to the receiver. */
 const travelShare = 0.75;
-
-const markedMoments: Readonly<Partial<Record<Note['moment'], string>>> = {
-  cause: 'marked cause',
-  mended: 'marked mended',
-  beat: 'marked lit-by-beat',
-};
 
 /** The scene of the pane. A follower sees the speaker's until they run a command. */
 export function figureOf(model: PageModel): Block[] {
@@ -38,7 +31,7 @@ export function figureOf(model: PageModel): Block[] {
   if (!policy.hasScene && !isSwitched && !state.isSlowly) return [];
   const speakers = isSwitched ? undefined : follower?.scenery();
   if (speakers?.panorama) return bigScreenBlocks(model, speakers.panorama, widthOf(model));
-  if (speakers?.scene) return sceneBlocks(model, speakers.scene, { hasPanorama: false });
+  if (speakers?.scene) return sceneBlocks(model, speakers.scene);
   const trial = drawnTrialOf(model);
   const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
   if (scene.kind === 'empty' && policy.withholdsScene && lesson && !lesson.isSolved && !lesson.isFinished)
@@ -55,7 +48,7 @@ function storyCaption({ cluster, state: { language } }: PageModel): Block[] {
 
 function switchButton({ kind }: Scene, { state }: PageModel): Button {
   const { showMachines, showPath } = paneWords[state.language];
-  return commandButton('map', kind === 'machines' ? showPath : showMachines);
+  return commandButton('map', kind === 'byNode' ? showPath : showMachines);
 }
 
 /** @returns the width inside the pane, in CSS pixels. `work.css` gives the pane its share of the window */
@@ -69,33 +62,29 @@ interface SceneOptions {
   readonly link?: Button;
   /** Set if the scene is a trial's. */
   readonly trial?: TrialView | undefined;
-  /** False if the machines must be cards, such as those of the speaker's cluster. */
-  readonly hasPanorama?: boolean;
 }
 
 export function sceneBlocks(
   model: PageModel,
   scene: Scene,
-  { controls = [], hasPanorama = true, link, trial }: SceneOptions = {},
+  { controls = [], link, trial }: SceneOptions = {},
 ): Block[] {
-  const { language, notes } = scene;
+  const { notes } = scene;
   const description = describeScene(scene).join(' ');
   const width = widthOf(model);
   const bar: Block[] = controls.length === 0 ? [] : [{ kind: 'controls', controls }];
   const heading = trial && { state: trial.state, text: model.text.project.drawnTrial[trial.state](trial.stage) };
-  const onlyNotes: Block[] =
-    notes.length === 0 ? [] : [{ kind: 'scene', scene: { kind: 'empty', language, notes }, description }];
+  const onlyNotes: Block[] = notes.length === 0 ? [] : [{ kind: 'scene', notes, description }];
   switch (scene.kind) {
-    case 'path':
-      return scene.paths.length === 0 && !link
-        ? onlyNotes
-        : [{ kind: 'scene', scene, description, link, heading }, ...bar];
-    case 'machines': {
+    case 'byOwner':
+    case 'byNode': {
       const panorama = panoramaOfProject(model);
       if (panorama) return bigScreenBlocks(model, panorama, width);
-      const drawing =
-        hasPanorama && width >= narrowestPanorama ? machinesDrawing(model, scene, width, trial?.drawings) : undefined;
-      return [{ kind: 'scene', scene, description, drawing, link, heading }, ...bar];
+      const room = { width, controls, traffic: trial ? undefined : model.cluster.traffic() };
+      const drawing = scene.kind === 'byOwner' ? drawByOwner(scene, room) : drawByNode(scene, room);
+      return [
+        { kind: 'scene', notes: notes.filter(({ at }) => at === undefined), description, drawing, link, heading },
+      ];
     }
     case 'closeUp':
       return closeUpFigure(scene, controls, heading);
@@ -120,30 +109,6 @@ export function closeUpFigure(
 
 function captionOf({ language, notes, replayed, visits }: Caption): Block {
   return { kind: 'caption', language, notes, replayed, visits };
-}
-
-function machinesDrawing({ cluster }: PageModel, scene: MachinesScene, width: number, ofTrial?: Drawings): Drawing {
-  // Requests belong to the path.
-  const panorama = {
-    ...(ofTrial ?? cluster).panorama(scene.language, true),
-    visitor: undefined,
-    service: undefined,
-    requests: undefined,
-  };
-  const { nodes, plane } = panorama;
-  const keys = new Map([
-    ...(['you', 'apiServer', 'etcd', 'controllers', 'scheduler'] as const).map(
-      (name) => [scene[name].key, plane[name].key] as const,
-    ),
-    ...scene.nodes.map(({ key, name }) => [key, nodes.find((node) => node.name === name)?.key] as const),
-  ]);
-  const marks = new Map(
-    scene.notes.toReversed().flatMap(({ at = '', moment }) => {
-      const [key, looks] = [keys.get(at), markedMoments[moment]];
-      return key && looks ? [[key, looks] as const] : [];
-    }),
-  );
-  return drawPanorama(panorama, { width, marks, traffic: ofTrial ? undefined : cluster.traffic() });
 }
 
 /** The big screen of a talk, with the close-up of its step. */

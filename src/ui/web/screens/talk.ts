@@ -87,10 +87,7 @@ function figureFor(
   if (layout === 'black' || layout === 'link') return [];
   const isProjected = model.pixels >= widePixels;
   // The panorama is not scaled with the print of a talk, so the machines are cards there.
-  if (!panorama)
-    return scene && !(isProjected && layout === 'vote')
-      ? sceneBlocks(model, scene, { controls, hasPanorama: false })
-      : [];
+  if (!panorama) return scene && !(isProjected && layout === 'vote') ? sceneBlocks(model, scene, { controls }) : [];
   const { language, requests } = panorama;
   const hasCloseUp = panorama.closeUp !== undefined && (layout === 'scene' || layout === 'command');
   const shown = hasCloseUp ? panorama : { ...panorama, closeUp: undefined };

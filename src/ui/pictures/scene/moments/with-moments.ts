@@ -5,17 +5,16 @@ import { isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/
 import { isChange } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { type Note, type PathScene, placesOf, type Scene, type Tier } from '../scene.ts';
+import { type Note, thingsOf } from '../cluster-scene.ts';
+import { isOfCluster, type Scene } from '../scene.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
 import { placeFor } from './places.ts';
-import { withoutRed } from './without-red.ts';
 
 const order: readonly Note['moment'][] = ['beat', 'cause', 'mended', 'symptom', 'fact'];
 
-export function withMoments(present: Scene, subject: Subject): Scene {
+export function withMoments(scene: Scene, subject: Subject): Scene {
   const { focus, language, world } = subject;
   const isSolved = isJustAsSolved(subject);
-  const scene = isSolved ? withoutRed(present) : present;
   const { moments = [], showsCauses = false } = focus ?? {};
   // The timeline may show a moment before a repair.
   const isMended = ({ repair }: Moment) => repair !== undefined && repair.atUs <= world.now;
@@ -37,8 +36,7 @@ export function withMoments(present: Scene, subject: Subject): Scene {
     ),
     ...scene.notes.filter((note) => !isReplaced(note)),
   ];
-  const sorted = { ...scene, notes: notes.sort((a, b) => order.indexOf(a.moment) - order.indexOf(b.moment)) };
-  return sorted.kind === 'path' ? withWires(sorted, open.length > 0 && !showsCauses && causes.length === 0) : sorted;
+  return { ...scene, notes: notes.sort((a, b) => order.indexOf(a.moment) - order.indexOf(b.moment)) };
 }
 
 /** All goals hold, and the learner has changed nothing since the last repair. */
@@ -51,8 +49,8 @@ function isJustAsSolved({ focus, world }: Subject): boolean {
 
 /** The learner has built something, and it is gone again. */
 function isDeletedSince(scene: Scene, { repair, words }: Moment): boolean {
-  if (scene.kind !== 'path' || words !== undefined) return false;
-  return placesOf(scene).some(({ isMissing, key }) => isMissing && spelledOut(key) === repair?.at);
+  if (!isOfCluster(scene) || words !== undefined) return false;
+  return thingsOf(scene).some(({ isMissing, key }) => isMissing && spelledOut(key) === repair?.at);
 }
 
 function noteOfCause(scene: Scene, { at = '', words }: Moment, language: Language): Note[] {
@@ -62,7 +60,7 @@ function noteOfCause(scene: Scene, { at = '', words }: Moment, language: Languag
   // Words that stand at no place would be read as being about the place below which they happen to be.
   const isNamed =
     place !== undefined || [name, programOf(at)?.host].some((each) => each && text.toLowerCase().includes(each));
-  return [{ moment: 'cause', tone: 'failing', at: place?.key, text: isNamed ? text : `${name}: ${text}` }];
+  return [{ moment: 'cause', health: 'broken', at: place?.key, text: isNamed ? text : `${name}: ${text}` }];
 }
 
 function noteOfRepair(scene: Scene, { at: cause, words }: Moment, repair: Repair, language: Language): Note {
@@ -71,13 +69,13 @@ function noteOfRepair(scene: Scene, { at: cause, words }: Moment, repair: Repair
   );
   const isAtCause = repair.at !== undefined && cause !== undefined && isPartOf(repair.at, cause);
   // A repair on a machine without a box falls back to the API server's box. The box of the cause is then the better place.
-  const isStandIn = scene.kind === 'machines' && own?.key === scene.apiServer.key && !own.isExact;
+  const isStandIn = scene.kind === 'byNode' && own?.key === scene.plane.apiServer.key && !own.isExact;
   // Without a change to name, only a cause that is gone is worth a note.
   const text = repair.text[language] || (words ? sceneWordsIn[language].mended : '');
   const isClear = repair.text[language] === '' || repair.owner === '' || own?.isExact || (own && isAtCause);
   return {
     moment: 'mended',
-    tone: 'well',
+    health: 'good',
     at: (isStandIn ? (ofCause ?? own) : (own ?? ofCause))?.key,
     text: isClear ? text : `${repair.owner}: ${text}`,
     was: words?.[language],
@@ -89,19 +87,4 @@ function withoutRepeats(repairs: readonly Note[], language: Language): Note[] {
   const isSame = (a: Note, b: Note) =>
     a.at === b.at && a.text === b.text && (a.text !== sceneWordsIn[language].mended || a.was === b.was);
   return repairs.filter((note, index) => repairs.findIndex((other) => isSame(note, other)) === index);
-}
-
-/** @param isSecret  the place where a request ends would give the cause away */
-function withWires(scene: PathScene, isSecret: boolean): PathScene {
-  const mended = scene.notes.filter(({ moment }) => moment === 'mended').map(({ at }) => at);
-  const wireOf = ({ wire, pill }: Tier): Tier['wire'] => {
-    if (wire === 'broken') return isSecret ? 'meant' : wire;
-    const isEntrance = pill !== undefined && /^(Service|Ingress|HTTPRoute|Gateway)$/.test(pill.kind);
-    return wire === 'meant' && isEntrance && mended.includes(pill.key) ? 'mended' : wire;
-  };
-  const paths = scene.paths.map((path) => ({
-    ...path,
-    tiers: path.tiers.map((tier) => ({ ...tier, wire: wireOf(tier) })),
-  }));
-  return { ...scene, paths };
 }

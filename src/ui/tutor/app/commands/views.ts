@@ -20,18 +20,6 @@ interface Lookups {
 
 export function viewCommands(tutor: AppChannel, { component, folding, meaningOf }: Lookups) {
   return {
-    /**
-     * Follows `map` in the sandbox, whose own scene changes with what is touched. The scene that `map` has switched to stays. The next `map` always shows
-     * the other one, and the picture follows the touches again if that is the cluster's own.
-     */
-    chooseScene() {
-      const { cluster, overlay, state } = tutor.model();
-      const own = cluster.scene(state.language).kind;
-      if (overlay !== 'map' && own !== cluster.scene(state.language, true).kind) return;
-      cluster.chooseScene(own === 'machines' ? 'path' : 'machines');
-      if (overlay !== 'map') tutor.send({ type: 'overlay.opened', overlay: 'map' });
-      tutor.onChange();
-    },
     /** Opens at the learner's last change, whose effects follow it. */
     trace: () => tutor.send({ type: 'overlay.opened', overlay: 'trace', top: lastChange(tutor.cluster) }),
     /**

@@ -1,6 +1,6 @@
 /** The commands that change only what is shown: overlays, reference windows and settings. */
 
-import { effect, say } from '../../core/outcomes.ts';
+import { say } from '../../core/outcomes.ts';
 import type { Decision } from './outcome.ts';
 import { isHelpShort, isXRayInTheWay } from './state.ts';
 
@@ -18,11 +18,10 @@ export type ViewCommand =
   | 'zoom';
 
 export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
-  map: ({ overlay, screen, state }) => [
+  map: ({ overlay, state }) => [
     ...(isXRayInTheWay(state) ? [{ type: 'overlays.closed' } as const] : []),
     { type: 'zoom.changed', isZoomed: false },
     overlay === 'map' ? { type: 'overlay.closed' } : { type: 'overlay.opened', overlay: 'map' },
-    ...(screen === 'sandbox' ? [effect('chooseScene')] : []),
   ],
   timeline: () => [{ type: 'overlay.opened', overlay: 'timeline' }],
   compare: () => [{ type: 'comparison.toggled' }],

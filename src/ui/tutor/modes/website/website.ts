@@ -75,7 +75,7 @@ export class Website {
   }
 
   readonly view = (language: Language): WebsiteView => ({
-    picture: this.cluster.panorama(language, true),
+    picture: this.cluster.panorama(language),
     switches: websiteSwitches.flatMap((id) => switchOf(this.cluster.world.kernel.state, id, language)),
     touched: this.#touched?.id,
     line: this.#line,

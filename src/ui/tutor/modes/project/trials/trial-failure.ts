@@ -8,11 +8,14 @@ import type { World } from '../../../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../../../sim/k8s/api/types.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { isFailure } from '../../../../pictures/close-ups/packet/branches.ts';
+import { isFault } from '../../../../pictures/facts/thing.ts';
+import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
 import { placeFor } from '../../../../pictures/scene/moments/places.ts';
-import { type CloseUpScene, isTrouble, type Note, type Path, type Scene } from '../../../../pictures/scene/scene.ts';
+import type { CloseUpScene, Scene } from '../../../../pictures/scene/scene.ts';
 import { sceneOf } from '../../../../pictures/scene/scene-of.ts';
 import type { Focus } from '../../../../pictures/subject/focus.ts';
 import { targetOf } from '../../../../pictures/subject/objects.ts';
+import { subjectOf } from '../../../../pictures/subject/subject.ts';
 import { projectWords } from '../words.ts';
 
 /** Of the objects with one name, the first kind is meant. */
@@ -38,24 +41,24 @@ export function sceneOfFailure(
   const object = objectOf(world, failure);
   const scenes = subjectsOf(world, failure, focus, object).map((entry) => {
     const about = focus && { ...focus, lesson: { ...focus.lesson, picture: [...focus.lesson.picture, entry] } };
-    return sceneOf(world, about, language, isSwitched);
+    return sceneOf(subjectOf(world, about, language), isSwitched);
   });
-  const scene = scenes.find(showsTrouble) ?? scenes[0] ?? sceneOf(world, focus, language, isSwitched);
+  const scene = scenes.find(showsTrouble) ?? scenes[0] ?? sceneOf(subjectOf(world, focus, language), isSwitched);
   const words = projectWords[language].drawnTrial;
   const text = failure.firstLoss
     ? words.firstLoss
     : object && !showsRules(focus)
       ? words.failsAt(`${object.kind} ${object.metadata.name}`)
       : words.failsWhen(failure.doing?.[language]);
-  const mark: Note = { moment: 'cause', tone: 'failing', at: undefined, text };
+  const mark: Note = { moment: 'cause', health: 'broken', at: undefined, text };
   // In one row, the notes go before the headline, and a mere fact must not push it out.
   if (scene.kind === 'closeUp')
     return {
       ...withFailingHeadline(scene, text),
-      notes: [...(failure.firstLoss ? [mark] : []), ...scene.notes.filter(isTrouble)],
+      notes: [...(failure.firstLoss ? [mark] : []), ...scene.notes.filter(isFault)],
     };
   const notes = [{ ...mark, at: object && placeFor(scene, targetOf(object))?.key }, ...scene.notes];
-  return scene.kind === 'path' ? { ...scene, notes, paths: scene.paths.map(withoutSuccess) } : { ...scene, notes };
+  return { ...scene, notes };
 }
 
 function showsRules(focus: Focus | undefined): boolean {
@@ -92,11 +95,4 @@ function showsTrouble(scene: Scene): boolean {
 function withFailingHeadline(scene: CloseUpScene, otherwise: string): CloseUpScene {
   const text = showsTrouble(scene) ? scene.closeUp.headline.text : otherwise;
   return { ...scene, closeUp: { ...scene.closeUp, headline: { health: 'broken', text } } };
-}
-
-/** An answered request was not what the trial failed at, or its answer was the wrong one. */
-function withoutSuccess(path: Path): Path {
-  const { visitor } = path;
-  if (!visitor || isTrouble(visitor)) return path;
-  return { ...path, visitor: { ...visitor, tone: 'plain', visits: [], request: '', result: '' } };
 }

@@ -8,12 +8,13 @@ import type { Language } from '../../../../../sim/lib/language.ts';
 import { createClusterReader } from '../../../../cluster/cluster-view.ts';
 import type { ProgramView } from '../../../../cluster/parts-view.ts';
 import { DrawingMemo } from '../../../../pictures/drawing-memo.ts';
+import { panoramaOfView } from '../../../../pictures/panorama/machines.ts';
 import type { Panorama } from '../../../../pictures/panorama/panorama.ts';
-import { panoramaOf } from '../../../../pictures/panorama/panorama-of.ts';
-import type { Path, Scene, Tier } from '../../../../pictures/scene/scene.ts';
+import { isOfCluster, type Scene } from '../../../../pictures/scene/scene.ts';
 import { sceneOf } from '../../../../pictures/scene/scene-of.ts';
 import { isOfMachines } from '../../../../pictures/subject/entries.ts';
 import type { Focus } from '../../../../pictures/subject/focus.ts';
+import { subjectOf } from '../../../../pictures/subject/subject.ts';
 import type { Drawings } from '../project-view.ts';
 import { sceneOfFailure, worldOfFailure } from './trial-failure.ts';
 
@@ -29,8 +30,8 @@ export function drawingsOfTrial(
   const focus = () => focusOfTrial(lesson, programs());
   let failed: World | undefined;
   const sceneIn = (language: Language, isSwitched: boolean | undefined) => {
-    if (!end) return sceneOf(world, focus(), language, isSwitched);
-    if (end === 'passed') return withoutLostRequests(sceneOf(world, focus(), language, isSwitched));
+    if (!end) return sceneOf(subjectOf(world, focus(), language), isSwitched);
+    if (end === 'passed') return withoutLostRequests(sceneOf(subjectOf(world, focus(), language), isSwitched));
     failed ??= worldOfFailure(world, end, focus());
     return sceneOfFailure(failed, end, focus(), language, isSwitched);
   };
@@ -41,7 +42,7 @@ export function drawingsOfTrial(
       ),
     panorama: (language, isWhole) =>
       panoramas.read(world, [JSON.stringify(programs()), language, isWhole], () =>
-        withoutIds(panoramaOf(world, view(), focus(), language, isWhole)),
+        withoutIds(panoramaOfView(view(), language)),
       ),
   };
 }
@@ -65,9 +66,7 @@ export function focusOfTrial(lesson: Lesson, programs: readonly ProgramView[]): 
 
 /** A trial also checks that some requests fail. In red, such a request would contradict the pass. */
 function withoutLostRequests(scene: Scene): Scene {
-  const whole = (tier: Tier): Tier => (tier.wire === 'broken' ? { ...tier, wire: 'meant' } : tier);
-  const calm = (path: Path): Path => (path.visitor?.tone === 'failing' ? { tiers: path.tiers.map(whole) } : path);
-  return scene.kind === 'path' ? { ...scene, paths: scene.paths.map(calm) } : scene;
+  return isOfCluster(scene) ? { ...scene, links: scene.links.filter(({ health }) => health !== 'broken') } : scene;
 }
 
 /** A click on a thing with an id would open the X-ray of the learner's own cluster. */

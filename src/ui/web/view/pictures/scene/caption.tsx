@@ -5,7 +5,7 @@ import type { CaptionBlock } from '../../../frame/picture-blocks.ts';
 import { keepFocus } from '../../parts/controls.tsx';
 import { useHost, useSceneWords } from '../../parts/host.ts';
 import { Notes } from './notes.tsx';
-import { Strip } from './visitor.tsx';
+import { Strip } from './strip.tsx';
 
 export function CaptionView({ block: { isStory, notes, replayed, visits } }: { readonly block: CaptionBlock }) {
   const { act } = useHost();

@@ -1,13 +1,13 @@
 /** The symptom, the cause and the repair, as labels at their place. */
 import type { ReactNode } from 'react';
-import type { Note, Place } from '../../../../pictures/scene/scene.ts';
+import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
 import { signOfNote } from '../../../../pictures/scene/signs.ts';
 import { useSceneWords } from '../../parts/host.ts';
 
 interface NotesProps {
   readonly notes: readonly Note[];
   /** If the notes stand apart from their places, each begins with the name of its place. */
-  readonly places?: readonly Place[];
+  readonly places?: readonly { readonly key: string; readonly name: string }[];
   readonly className?: string;
 }
 
@@ -24,10 +24,10 @@ export function Notes({ className = '', notes, places = [] }: NotesProps) {
 
 function NoteView({ name, note }: { readonly note: Note; readonly name: string | undefined }) {
   const words = useSceneWords();
-  const { moment, text, tone, was } = note;
+  const { moment, text, health, was } = note;
   const said = [signOfNote(note), text];
   return (
-    <p className={`sc-note sc-${moment} sc-${tone}`}>
+    <p className={`sc-note sc-${moment} sc-${health}`}>
       {name !== undefined && <span className="sc-at">{name} </span>}
       {withWholeNames(said.join('\u00a0').trim())}
       {was && <small> {withWholeNames(words.was(was))}</small>}
@@ -46,17 +46,4 @@ function withWholeNames(text: string): ReactNode[] {
       </span>
     ),
   );
-}
-
-/** Such a note names its subject itself. */
-export function isSentence({ moment }: Note): boolean {
-  return moment === 'fact' || moment === 'beat';
-}
-
-export function notesAt(notes: readonly Note[], place: Place | undefined): Note[] {
-  return place ? notes.filter(({ at }) => at === place.key) : [];
-}
-
-export function notesApartFrom(notes: readonly Note[], places: readonly Place[]): Note[] {
-  return notes.filter(({ at }) => !places.some(({ key }) => key === at));
 }

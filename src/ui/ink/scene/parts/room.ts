@@ -1,0 +1,14 @@
+/** What a painter of the scene is given besides the scene. */
+import type { TrafficView } from '../../../cluster/time/traffic-view.ts';
+import type { PictureControl } from '../../../pictures/controls/control.ts';
+import type { PaneSize } from '../../pane.ts';
+import type { Theme } from '../../theme.ts';
+
+export interface SceneRoom extends PaneSize {
+  readonly theme: Theme;
+  /** Large print, for a projector. */
+  readonly isLarge?: boolean | undefined;
+  readonly controls?: readonly PictureControl[] | undefined;
+  /** Without it nothing travels. */
+  readonly traffic?: TrafficView | undefined;
+}
