@@ -2,7 +2,7 @@
 import { type Arrow, type Chart, healthOf, isLit, type Token, tokensIn } from '../../pictures/charts/chart.ts';
 import { glyphs } from '../../words/health.ts';
 import type { Canvas, Point } from '../canvas.ts';
-import { type Area, fill, writeCentred } from '../panorama/blocks.ts';
+import { type Area, fill, writeCentred } from '../shapes.ts';
 import { healthStyle, type Style, solidStyle } from '../theme.ts';
 
 interface Piece {

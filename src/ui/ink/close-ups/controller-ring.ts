@@ -3,7 +3,7 @@ import { type Cell, isWriteLit, type Loop, type Station } from '../../pictures/c
 import { glyphs } from '../../words/health.ts';
 import { cells, neutraliseLine } from '../../words/line.ts';
 import type { Canvas } from '../canvas.ts';
-import { type Area, columnsIn, middleOf, writeCentred, writeLabel } from '../panorama/blocks.ts';
+import { type Area, columnsIn, middleOf, writeCentred, writeLabel } from '../shapes.ts';
 import { healthStyle, type Style } from '../theme.ts';
 
 const boxHeight = 5;

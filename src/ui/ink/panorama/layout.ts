@@ -5,10 +5,11 @@ import { captionsOfLinks, stationsOf } from '../../pictures/panorama/places.ts';
 import { glyphs } from '../../words/health.ts';
 import { cells } from '../../words/line.ts';
 import type { Point } from '../canvas.ts';
+import type { RowSpace } from '../shapes.ts';
+import { columnsIn, drawBlock, middleOf, writeLabel } from '../shapes.ts';
 import { solidStyle } from '../theme.ts';
-import { columnsIn, drawBlock, middleOf, writeLabel } from './blocks.ts';
 import { drawNode } from './nodes.ts';
-import type { RowSpace, Sketch } from './sketch.ts';
+import type { Sketch } from './sketch.ts';
 import { drawStation } from './stations.ts';
 import { drawWay } from './way.ts';
 

@@ -5,8 +5,8 @@ import { captionsOfPods, worstCaptionOf } from '../../pictures/panorama/places.t
 import { glyphs } from '../../words/health.ts';
 import { cells } from '../../words/line.ts';
 import type { Canvas } from '../canvas.ts';
+import { type Area, columnsIn, drawBlock, drawEmptyPlace, middleOf, writeCentred, writeLabel } from '../shapes.ts';
 import { healthStyle, solidStyle } from '../theme.ts';
-import { type Area, columnsIn, drawBlock, drawEmptyPlace, middleOf, writeCentred, writeLabel } from './blocks.ts';
 import type { Sketch } from './sketch.ts';
 
 export interface NodeRows {

@@ -10,7 +10,3 @@ export interface Sketch {
   /** From the Service to each pod, by the pod's key. */
   readonly wires: Map<string, readonly Point[]>;
 }
-
-export interface RowSpace extends Point {
-  readonly width: number;
-}

@@ -4,8 +4,17 @@ import { type Component, type Copy, isTrouble, type Link } from '../../pictures/
 import type { Station } from '../../pictures/panorama/places.ts';
 import { glyphs } from '../../words/health.ts';
 import type { Canvas } from '../canvas.ts';
+import {
+  type Area,
+  columnsIn,
+  drawBlock,
+  drawEmptyPlace,
+  fill,
+  middleOf,
+  writeCentred,
+  writeLabel,
+} from '../shapes.ts';
 import { healthStyle, solidStyle } from '../theme.ts';
-import { type Area, columnsIn, drawBlock, drawEmptyPlace, fill, middleOf, writeCentred, writeLabel } from './blocks.ts';
 import { drawPod } from './nodes.ts';
 import type { Sketch } from './sketch.ts';
 

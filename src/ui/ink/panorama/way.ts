@@ -3,8 +3,8 @@
 import { isDown, isFault, isTrouble, type Panorama, type Wire } from '../../pictures/panorama/panorama.ts';
 import { glyphs } from '../../words/health.ts';
 import type { Point } from '../canvas.ts';
+import { type Area, drawBlock, writeLabel } from '../shapes.ts';
 import { healthStyle, type Style } from '../theme.ts';
-import { type Area, drawBlock, writeLabel } from './blocks.ts';
 import type { Sketch } from './sketch.ts';
 
 /**

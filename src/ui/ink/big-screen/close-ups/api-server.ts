@@ -3,7 +3,7 @@ import { type ApiServerCloseUp, markSigns, userGate } from '../../../pictures/cl
 import { labelOf } from '../../../pictures/close-ups/api-server/row.ts';
 import { cells, neutraliseLine, wrap } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
-import { type Area, columnsIn, drawBlock, middleOf, writeCentred, writeLabel } from '../../panorama/blocks.ts';
+import { type Area, columnsIn, drawBlock, middleOf, writeCentred, writeLabel } from '../../shapes.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';
 
 /** The request, the arrow, the names, the end, and two rows of detail. */

@@ -2,8 +2,8 @@
 import type { Cell, ControllerCloseUp, Loop } from '../../../pictures/close-ups/controller/data.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
-import { type Area, columnsIn, fill, writeCentred } from '../../panorama/blocks.ts';
 import { bigLetters } from '../../parts/big-letters.ts';
+import { type Area, columnsIn, fill, writeCentred } from '../../shapes.ts';
 import { healthStyle, type Style } from '../../theme.ts';
 import { drawPod } from './pod.ts';
 

@@ -7,7 +7,7 @@ import { drawColumns } from '../../close-ups/scheduler/columns.ts';
 import { drawTable } from '../../close-ups/scheduler/table.ts';
 import { hanging } from '../../close-ups/shapes.ts';
 import type { PaneSize } from '../../pane.ts';
-import type { Area } from '../../panorama/blocks.ts';
+import type { Area } from '../../shapes.ts';
 import type { Theme } from '../../theme.ts';
 import { drawApiServer } from './api-server.ts';
 import { drawController } from './controller.ts';

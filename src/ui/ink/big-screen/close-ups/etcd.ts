@@ -11,7 +11,7 @@ import {
 import type { EtcdCloseUp, Member } from '../../../pictures/close-ups/etcd/data.ts';
 import type { Canvas } from '../../canvas.ts';
 import { captionText, markOf, titleOf, wireStyles } from '../../close-ups/in-scene/etcd-signs.ts';
-import { type Area, columnsIn, drawBlock, fill, middleOf, writeCentred, writeLabel } from '../../panorama/blocks.ts';
+import { type Area, columnsIn, drawBlock, fill, middleOf, writeCentred, writeLabel } from '../../shapes.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';
 
 /** The rows around the members: the wire above, the log, its remark, and the majority. */
@@ -61,7 +61,7 @@ function drawMember(canvas: Canvas, member: Member, area: Area): void {
   const isDown = health === 'broken' || health === 'off';
   const title = isLit ? `▸ ${titleOf(member)} ◂` : titleOf(member);
   if (isDown) {
-    drawBlock(canvas, { health, isLit: true, isRemoved: true }, area, `${title} ${role}`, title);
+    drawBlock(canvas, { health, isLit: true, isMissing: true }, area, `${title} ${role}`, title);
     return;
   }
   const style = isLeader ? 'notice' : health === 'good' ? 'success' : 'caution';

@@ -4,7 +4,7 @@ import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
 import { joinFitting, trackSigns } from '../../close-ups/in-scene/kubelet.ts';
-import { type Area, columnsIn, drawBlock, writeCentred } from '../../panorama/blocks.ts';
+import { type Area, columnsIn, drawBlock, writeCentred } from '../../shapes.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';
 
 /** A pod's name and its reason, below its blocks. */

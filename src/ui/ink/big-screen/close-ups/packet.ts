@@ -12,7 +12,7 @@ import {
 import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import { type Canvas, cellsAlong, type Point } from '../../canvas.ts';
-import { type Area, drawBlock, writeLabel } from '../../panorama/blocks.ts';
+import { type Area, drawBlock, writeLabel } from '../../shapes.ts';
 import { healthStyle, type Style, solidStyle } from '../../theme.ts';
 import { drawPod } from './pod.ts';
 

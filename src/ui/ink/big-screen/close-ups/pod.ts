@@ -2,7 +2,7 @@
 import type { PodTile } from '../../../pictures/close-ups/frame.ts';
 import { glyphs } from '../../../words/health.ts';
 import type { Canvas } from '../../canvas.ts';
-import { type Area, drawBlock, drawEmptyPlace, writeLabel } from '../../panorama/blocks.ts';
+import { type Area, drawBlock, drawEmptyPlace, writeLabel } from '../../shapes.ts';
 import { healthStyle, solidStyle } from '../../theme.ts';
 
 export function drawPod(canvas: Canvas, { health, isMissing, label }: PodTile, area: Area, isLit: boolean): void {

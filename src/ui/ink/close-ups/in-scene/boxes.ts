@@ -3,7 +3,7 @@ import type { Move, Statement } from '../../../pictures/close-ups/frame.ts';
 import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import type { Canvas, Point } from '../../canvas.ts';
-import { type Area, drawEmptyPlace } from '../../panorama/blocks.ts';
+import { type Area, drawEmptyPlace } from '../../shapes.ts';
 import { healthStyle, type Style } from '../../theme.ts';
 
 /** A frame with its title in the upper edge. That of something dead is dashed. */

@@ -10,7 +10,7 @@ import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import { Canvas } from '../../canvas.ts';
 import type { PaneSize } from '../../pane.ts';
-import type { Area } from '../../panorama/blocks.ts';
+import type { Area } from '../../shapes.ts';
 import { healthStyle, solidStyle, type Theme } from '../../theme.ts';
 import { drawBox, drawWire, labelOf, styleOf, writeState } from './boxes.ts';
 import { detailsOf, joinFitting, kubeletTracks, trackSigns } from './kubelet.ts';

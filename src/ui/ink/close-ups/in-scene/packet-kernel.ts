@@ -16,7 +16,7 @@ import {
 import { glyphs } from '../../../words/health.ts';
 import { Canvas, cellsAlong, type Point } from '../../canvas.ts';
 import type { PaneSize } from '../../pane.ts';
-import { type Area, writeCentred } from '../../panorama/blocks.ts';
+import { type Area, writeCentred } from '../../shapes.ts';
 import { healthStyle, type Style, type Theme } from '../../theme.ts';
 import { drawBox, drawWire, labelOf, styleOf, writeState } from './boxes.ts';
 import { packetBranches } from './packet.ts';

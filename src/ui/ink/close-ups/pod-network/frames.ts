@@ -3,7 +3,7 @@ import { type Machine, type Part, type PodWay, shownContainers } from '../../../
 import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import type { Canvas, Point } from '../../canvas.ts';
-import type { Area } from '../../panorama/blocks.ts';
+import type { Area } from '../../shapes.ts';
 import type { Style } from '../../theme.ts';
 
 /** A packet that stays in its pod has that pod's frame, with the machine's name below. */

@@ -3,7 +3,7 @@ import type { Machine, Part, Place, PodWay, RouteLine } from '../../../pictures/
 import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
-import { type Area, drawEmptyPlace, fill, writeCentred } from '../../panorama/blocks.ts';
+import { type Area, drawEmptyPlace, fill, writeCentred } from '../../shapes.ts';
 import type { Style } from '../../theme.ts';
 import { drawMachine, labelOf, styleOf } from './frames.ts';
 import { drawLane, drawWireLane } from './lanes.ts';

@@ -9,7 +9,7 @@ import {
 import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
-import type { Area } from '../../panorama/blocks.ts';
+import type { Area } from '../../shapes.ts';
 import { drawMachine, labelOf, styleOf, titlesOf } from './frames.ts';
 import { drawWireLane, endsWithin, type Span, strokeOf } from './lanes.ts';
 

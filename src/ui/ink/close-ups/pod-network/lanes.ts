@@ -3,7 +3,7 @@ import { hasReached, type Leg, type Place, type PodWay } from '../../../pictures
 import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
-import type { RowSpace } from '../../panorama/sketch.ts';
+import type { RowSpace } from '../../shapes.ts';
 import type { Style } from '../../theme.ts';
 
 export type Direction = 'there' | 'back';

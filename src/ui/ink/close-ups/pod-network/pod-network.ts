@@ -4,7 +4,7 @@ import { glyphs } from '../../../words/health.ts';
 import { cells, wrap } from '../../../words/line.ts';
 import { Canvas } from '../../canvas.ts';
 import type { PaneSize } from '../../pane.ts';
-import type { Area } from '../../panorama/blocks.ts';
+import type { Area } from '../../shapes.ts';
 import { healthStyle, type Theme } from '../../theme.ts';
 import { drawMachinesInBoxes, fitsInBoxes, leastBoxRows, routeRowsOf } from './in-boxes.ts';
 import { drawMachinesInRow } from './in-row.ts';

@@ -4,8 +4,8 @@ import { listOf, mostColumns, type NodeRow, rowsOf, summandsOf } from '../../../
 import { glyphs } from '../../../words/health.ts';
 import { wrap } from '../../../words/line.ts';
 import type { Canvas } from '../../canvas.ts';
-import { type Area, columnsIn, drawEmptyPlace, fill, writeCentred, writeLabel } from '../../panorama/blocks.ts';
-import type { RowSpace } from '../../panorama/sketch.ts';
+import type { RowSpace } from '../../shapes.ts';
+import { type Area, columnsIn, drawEmptyPlace, fill, writeCentred, writeLabel } from '../../shapes.ts';
 import { healthStyle } from '../../theme.ts';
 import { figuresOf, gaugeOf, type Span, type Stack, stackOf, statusOf, verdictOf, writeTitle } from './parts.ts';
 

@@ -5,7 +5,7 @@ import { glyphs } from '../../../words/health.ts';
 import { cells } from '../../../words/line.ts';
 import { shortened } from '../../../words/shortened.ts';
 import type { Canvas } from '../../canvas.ts';
-import type { RowSpace } from '../../panorama/sketch.ts';
+import type { RowSpace } from '../../shapes.ts';
 import { healthStyle, type Style, solidStyle } from '../../theme.ts';
 
 export interface Span {

@@ -1,16 +1,23 @@
-/** The shapes of the panorama. The subject and the trouble are solid, the rest is an outline, and what is absent leaves a dashed, empty place. */
+/** Areas of a canvas, and the shapes of large print. The subject and the trouble are solid, the rest is an outline, and what is absent leaves a dashed, empty place. */
 
-import type { Thing } from '../../pictures/panorama/panorama.ts';
-import { cells, clip } from '../../words/line.ts';
-import type { Canvas } from '../canvas.ts';
-import { type Style, solidStyle } from '../theme.ts';
-import type { RowSpace } from './sketch.ts';
+import type { Health } from '../words/health.ts';
+import { cells, clip } from '../words/line.ts';
+import type { Canvas, Point } from './canvas.ts';
+import { type Style, solidStyle } from './theme.ts';
+
+export interface RowSpace extends Point {
+  readonly width: number;
+}
 
 export interface Area extends RowSpace {
   readonly height: number;
 }
 
-export type Look = Pick<Thing, 'health' | 'isLit' | 'isRemoved'>;
+export interface Look {
+  readonly health: Health;
+  readonly isLit: boolean;
+  readonly isMissing?: boolean | undefined;
+}
 
 /** In a narrower area, an outline would leave no room for a sign. */
 const narrowestOutline = 3;
@@ -59,8 +66,8 @@ export function drawBlock(canvas: Canvas, look: Look, area: Area, ...texts: stri
   const middle = { x, y: y + Math.floor((height - 1) / 2), width };
   const inner = width < narrowestOutline ? middle : { ...middle, x: x + 1, width: width - 2 };
   // An empty place of one row has no room for both its outline and its words.
-  const solid = look.isRemoved ? 'failure' : look.isLit ? solidStyle[look.health] : undefined;
-  if (look.isRemoved && height > 1) {
+  const solid = look.isMissing ? 'failure' : look.isLit ? solidStyle[look.health] : undefined;
+  if (look.isMissing && height > 1) {
     drawEmptyPlace(canvas, area, 'bad');
     writeLabel(canvas, inner, 'failure', ...texts);
   } else if (solid) {
