@@ -48,14 +48,30 @@ export interface Outside {
   catchUp(): Promise<void>;
 }
 
+/** What a command in the foreground does. The `answer` is one piece of the reply to `request`. */
+export type Activity =
+  | { readonly kind: 'input'; readonly input: Input }
+  | { readonly kind: 'answer'; readonly request: unknown; readonly answer: ReplyChunk }
+  | { readonly kind: 'login'; readonly host: string };
+
+/** @param command  the same object for all activities of one call of a program */
+export type ActivityListener = (activity: Activity, command: TypedCommand | undefined) => void;
+
 export interface Gateway {
   /** Undefined: as fast as possible, for scripts. The tutor sets it to follow its clock. */
   pace: Pace | undefined;
   /** The current world. A rewind changes this object instead of replacing it. */
   readonly world: World;
   inject(input: Input): InputResult;
-  /** The same gateway, but it logs its changes as those of this command. */
-  forCommand(command: TypedCommand | undefined): Gateway;
+  /**
+   * The same gateway, but it logs its changes as those of this command.
+   * @param isForeground  by default as before. What a job starts is never in the foreground
+   */
+  forCommand(command: TypedCommand | undefined, isForeground?: boolean): Gateway;
+  /** Reports the activities of commands in the foreground, and none of jobs, goals or other clients. @returns a function that stops listening */
+  onActivity(listener: ActivityListener): () => void;
+  /** Reports that the command has logged in to a machine, which needs no input. */
+  noteLogin(host: string): void;
   /** The same gateway for work in the background, whose waits end only when others let time pass. */
   inBackground(owner: Background): Gateway;
   /** Lets that work catch up after the world has run without a gateway. @returns false if there is none */
@@ -115,12 +131,15 @@ interface Shared {
   readonly outside: Outside | undefined;
   readonly takeTurn: TakeTurn;
   readonly sleepers: Sleepers;
+  readonly listeners: Set<ActivityListener>;
 }
 
 /** For whom a gateway works. */
 interface Origin {
   readonly command?: TypedCommand | undefined;
   readonly background?: Background | undefined;
+  /** Undefined outside a command. */
+  readonly isForeground?: boolean | undefined;
 }
 
 export function createGateway(world: World, outside?: Outside): Gateway {
@@ -135,6 +154,7 @@ export function createGateway(world: World, outside?: Outside): Gateway {
       outside,
       takeTurn,
       sleepers: new Sleepers(),
+      listeners: new Set(),
     },
     undefined,
     {},
@@ -146,7 +166,18 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
   const { world, alarms, roundAlarms, tasks, outside, sleepers } = shared;
   const { background } = origin;
 
+  function report(activity: Activity): void {
+    if (origin.isForeground === true && !background)
+      for (const listener of shared.listeners) listener(activity, origin.command);
+  }
+
   function inject(input: Input): InputResult {
+    const result = injectAndLog(input);
+    if (result.ok) report({ kind: 'input', input });
+    return result;
+  }
+
+  function injectAndLog(input: Input): InputResult {
     // Keystrokes belong to the request that has opened their stream.
     if (!isChange(input) || (input.type === 'feed' && !background)) return world.inject(input);
     if (!background) return world.inject(input, origin.command);
@@ -314,6 +345,7 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
           return;
         }
         if (piece !== undefined) {
+          report({ kind: 'answer', request: body, answer: piece });
           yield piece;
           if ('end' in piece) return;
         } else if (!(await drive(() => queue.length > 0, Number.MAX_SAFE_INTEGER, options.signal, openedAt))) {
@@ -340,7 +372,13 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined, origin: Origin):
       shared.pace = pace;
     },
     inject,
-    forCommand: (other) => gatewayOf(shared, mine, { background, command: other }),
+    forCommand: (command, isForeground = origin.isForeground) =>
+      gatewayOf(shared, mine, { background, command, isForeground: origin.isForeground !== false && isForeground }),
+    onActivity(listener) {
+      shared.listeners.add(listener);
+      return () => shared.listeners.delete(listener);
+    },
+    noteLogin: (host) => report({ kind: 'login', host }),
     inBackground: (owner) => gatewayOf(shared, undefined, { background: owner }),
     wakeBackground() {
       const isThere = !sleepers.isEmpty;

@@ -40,7 +40,7 @@ export function bridged(command: ShellCommand, bridge: Bridge): Tool {
       const isTyped = bridge.driver().isForeground(run.task);
       bridge.driver().call(run.task, async (gateway, signal) => {
         const typed = beginCommand(run, bridge.host, [command.name, ...args]);
-        const io = commandIo(run, bridge, gateway.forCommand(typed), signal);
+        const io = commandIo(run, bridge, gateway.forCommand(typed, isTyped), signal);
         const [firstInput, earlierFailure] = [gateway.world.inputCount, bridge.memory.kubectlFailure];
         const status = await runCommand(command, args, io);
         endCommand(run);

@@ -73,6 +73,7 @@ export async function connect(
     }
     from = host;
   }
+  io.gateway.noteLogin(from);
   return { host: from };
 }
 
