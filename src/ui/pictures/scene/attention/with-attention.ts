@@ -1,9 +1,55 @@
-/** Adds to a scene where to look. */
+/** Says where to look in a scene: at what the last command has read and changed, and at what the step's text names. */
 
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import { matchesSelector } from '../../../../sim/k8s/api/selector.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Subject } from '../../subject/subject.ts';
 import type { ClusterScene } from '../cluster-scene.ts';
+import { drawnThingsOf } from '../drawn-things.ts';
+import type { Footprint, Mark } from './footprint.ts';
+import type { LastCommand } from './footprints.ts';
+import { mentionsIn } from './mentions.ts';
+import { pickedBy } from './selection.ts';
 
-/** It keeps `attention.solid`, which the stage sets. */
-export function withAttention<Scene extends ClusterScene>(scene: Scene, _subject: Subject): Scene {
-  return scene;
+const changeLastsUs = 4 * SECOND;
+
+export function withAttention(scene: ClusterScene, subject: Subject, last?: LastCommand): ClusterScene {
+  const { focus, world } = subject;
+  const things = drawnThingsOf(scene);
+  const footprint = footprintInStep(last, subject);
+  const keys = [...new Set(things.map(({ key }) => key))];
+  const mentions = mentionsIn(focus?.stepText ?? '', things);
+  const attention = {
+    ...scene.attention,
+    read: keys.filter((key) => isStillTrue(footprint?.read.get(key), world)),
+    changed: keys.filter((key) => isRecent(footprint?.changed.get(key), world)),
+    named: [...new Set(mentions.flatMap((mention) => mention.keys))],
+    mentions,
+    ...pickedBy(footprint?.selection, things, subject),
+  };
+  // A selector makes the labels the most useful detail.
+  const wantsLabels = attention.picked.length > 0 && !scene.askedDetails.includes('label');
+  const others = scene.furtherDetails.filter((kind) => kind !== 'label');
+  return { ...scene, attention, furtherDetails: wantsLabels ? ['label', ...others] : scene.furtherDetails };
+}
+
+/** A new step ends the light of the last command. A look into the past may be at a time before that step. */
+function footprintInStep(last: LastCommand | undefined, { focus, world }: Subject): Footprint | undefined {
+  const beganAtUs = focus?.stepBeganAtUs ?? 0;
+  return last && (last.atUs >= beganAtUs || world.now < beganAtUs) ? last.footprint : undefined;
+}
+
+/** The same command would no longer return an object that is gone, was replaced under its name, or has lost the labels. */
+function isStillTrue(mark: Mark | undefined, { kernel, now }: World): boolean {
+  if (!mark || mark.atUs > now) return false;
+  if (!mark.object) return true;
+  const { target, uid } = mark.object;
+  const metadata = objectNamed(kernel.state, target)?.metadata;
+  if (!metadata || (uid !== '' && uid !== metadata.uid)) return false;
+  return !mark.selector || matchesSelector(mark.selector, metadata.labels);
+}
+
+function isRecent(mark: Mark | undefined, { now }: World): boolean {
+  return mark !== undefined && mark.atUs <= now && now < mark.atUs + changeLastsUs;
 }

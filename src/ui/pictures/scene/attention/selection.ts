@@ -1,0 +1,52 @@
+/** What a label selector has picked, for as long as that is true. */
+
+import { objectsOf, untilChanged } from '../../../../sim/cluster/observe/objects.ts';
+import type { KernelState } from '../../../../sim/cluster/world.ts';
+import { findKind } from '../../../../sim/k8s/api/kinds.ts';
+import { formatSelector, matchesSelector } from '../../../../sim/k8s/api/selector.ts';
+import type { Thing } from '../../facts/thing.ts';
+import type { Subject } from '../../subject/subject.ts';
+import type { Attention } from '../cluster-scene.ts';
+import type { Selection } from './footprint.ts';
+import { attentionWords } from './words.ts';
+
+type Picked = Pick<Attention, 'caption' | 'picked'>;
+
+const nothing: Picked = { caption: '', picked: [] };
+
+const counters = new WeakMap<Selection, (state: KernelState) => { readonly found: number; readonly total: number }>();
+
+export function pickedBy(selection: Selection | undefined, things: readonly Thing[], subject: Subject): Picked {
+  const { language, world } = subject;
+  const kind = selection && findKind(selection.kind);
+  if (!selection || !kind || selection.atUs > world.now) return nothing;
+  const ofKind = things.filter(({ key }) => key.startsWith(`${kind.singular}/`));
+  const { found, total } = counterOf(selection)(world.kernel.state);
+  if (ofKind.length === 0 || found !== selection.found) return nothing;
+  const words = attentionWords[language];
+  const parts = selection.selector.requirements.map((requirement) => ({ requirements: [requirement], nothing: false }));
+  const isPicked = (name: string, value: string) =>
+    parts.some((part) => part.requirements[0]?.key === name && matchesSelector(part, { [name]: value }));
+  const labels = ofKind
+    .flatMap(({ details }) => details)
+    .flatMap(({ kind, name, value }) => (kind === 'label' && isPicked(name, value) ? `${name}=${value}` : []));
+  const asked = parts.map(formatSelector).join(words.and);
+  return {
+    caption: words.picked(asked, found, total, total === 1 ? kind.singular : kind.plural),
+    picked: kind.singular === 'pod' ? [...new Set(labels)] : [],
+  };
+}
+
+/** It counts again only after an object of the kind has changed. */
+function counterOf(selection: Selection) {
+  const { kind, namespace, selector } = selection;
+  const counter =
+    counters.get(selection) ??
+    untilChanged([kind], (state) => {
+      const objects = objectsOf(state, kind, namespace || undefined);
+      const found = objects.filter(({ metadata }) => matchesSelector(selector, metadata.labels)).length;
+      return { found, total: objects.length };
+    });
+  counters.set(selection, counter);
+  return counter;
+}
