@@ -1,7 +1,8 @@
-/** What the rule below a scene says about it: the controls for the mouse, or else the thing that moves in a replay's step. */
+/** What the rule below a scene says about it: the controls of a close-up or a statechart for the mouse, or else the thing that moves in a replay's step. */
 
 import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../pictures/controls/control.ts';
 import { controlWords } from '../../pictures/controls/words.ts';
+import { isMechanism } from '../../pictures/scene/scene.ts';
 import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { cells, neutraliseLine } from '../../words/line.ts';
 import { button, joined, type Row } from '../rows.ts';
@@ -26,9 +27,11 @@ function replayedMove({ cluster, state, theme }: TerminalModel, width: number): 
   return row && cells(row.text) <= width ? row : undefined;
 }
 
-/** The controls come in their order, as far as they fit. Of the pods, only the first can be deleted. */
+/** The controls come in their order, as far as they fit. Of the pods, only the first can be deleted. A cluster's scene has its controls on its things. */
 function controlsRow(model: TerminalModel, width: number): Row | undefined {
-  const controls = model.state.hasMouse ? offeredControls(model) : [];
+  const { cluster, state } = model;
+  const isOffered = state.hasMouse && isMechanism(cluster.scene(state.language, state.overlays.includes('map')));
+  const controls = isOffered ? offeredControls(model) : [];
   const firstDeletion = controls.find(({ kind }) => kind === 'delete');
   let row: Row | undefined;
   for (const control of controls.filter((each) => each.kind !== 'delete' || each === firstDeletion)) {

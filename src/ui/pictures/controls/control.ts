@@ -62,10 +62,15 @@ export function buttonsOf(control: PictureControl): ControlButton[] {
   return [stepOf(control, 'fewer') ?? [], stepOf(control, 'more') ?? []].flat();
 }
 
-/** @returns the controls that sit on a thing of the scene */
-export function controlsAt(
-  controls: readonly PictureControl[],
-  { key, name, shape }: { readonly key: string; readonly name: string; readonly shape: string },
-): PictureControl[] {
-  return controls.filter(({ at }) => at === key || (shape === 'node' && at === name));
+interface Seat {
+  readonly key: string;
+  readonly name: string;
+  readonly shape: string;
+  readonly copies?: readonly { readonly key: string }[];
+}
+
+/** @returns the controls that sit on a thing of the scene. A component with one copy has the switch of that copy */
+export function controlsAt(controls: readonly PictureControl[], { copies, key, name, shape }: Seat): PictureControl[] {
+  const place = shape === 'node' ? name : ((copies?.length === 1 ? copies[0]?.key : undefined) ?? key);
+  return controls.filter(({ at }) => at === place);
 }

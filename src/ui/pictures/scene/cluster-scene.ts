@@ -89,12 +89,20 @@ export interface Attention {
   readonly changed: readonly string[];
   /** The step's text names them. */
   readonly named: readonly string[];
+  /** The words by which it names them. */
+  readonly mentions?: readonly Mention[] | undefined;
   /** Set on the stage, where only these things and those in trouble are solid. */
   readonly solid?: readonly string[] | undefined;
   /** The labels that the last command's selector has matched, as `app=web`. They are ticked on every pod that has them. */
   readonly picked: readonly string[];
   /** What the last command has asked for and found, such as `app=web and env=prod: 1 of 4 pods`; may be empty. */
   readonly caption: string;
+}
+
+/** A code span of the step's text, and the keys of the things that it names. */
+export interface Mention {
+  readonly word: string;
+  readonly keys: readonly string[];
 }
 
 export const noAttention: Attention = { read: [], changed: [], named: [], picked: [], caption: '' };

@@ -1,12 +1,39 @@
 /** The controls of a scene. A mechanism names its own, and in a cluster's scene each sits on its thing. */
 
+import { programOf } from '../../../lessons/run/moments/target.ts';
+import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import type { PictureControl } from '../controls/control.ts';
+import { deletionOf, replicasOf } from '../controls/objects.ts';
+import { switchOf } from '../controls/switches.ts';
+import type { Thing } from '../facts/thing.ts';
 import type { Subject } from '../subject/subject.ts';
+import { workloadsNamed } from '../subject/workloads.ts';
+import { drawnThingsOf } from './drawn-things.ts';
 import { mechanismOf } from './mechanism-of.ts';
-import { isMechanism, type Scene } from './scene.ts';
+import { isOfCluster, type Scene } from './scene.ts';
 
 /** @param scene  the scene of the subject's world */
 export function controlsOf(subject: Subject, scene: Scene): readonly PictureControl[] {
-  if (!isMechanism(scene)) return [];
-  return mechanismOf(subject.entries)?.controlsOf(subject, scene.kind === 'chart' ? scene.chart : scene.closeUp) ?? [];
+  if (scene.kind === 'empty') return [];
+  if (!isOfCluster(scene))
+    return (
+      mechanismOf(subject.entries)?.controlsOf(subject, scene.kind === 'chart' ? scene.chart : scene.closeUp) ?? []
+    );
+  // The control plane's machine is drawn twice while it runs the user's pods.
+  const things = new Map(drawnThingsOf(scene).map((thing) => [thing.key, thing]));
+  return [...things.values()].flatMap((thing) => controlsOfThing(thing, subject));
+}
+
+function controlsOfThing({ key, name, shape }: Thing, { language, world }: Subject): PictureControl[] {
+  const { state } = world.kernel;
+  if (shape === 'node') return switchOf(state, name, language);
+  if (programOf(key)?.host) return switchOf(state, key, language);
+  if (shape === 'owner') return workloadsNamed(world, [key]).flatMap((workload) => replicasOf(workload, language));
+  const object = shape === 'pod' ? objectNamed(state, key) : undefined;
+  return object && isPod(object) ? deletionOf(object, language) : [];
+}
+
+function isPod(object: KubeObject): object is Pod {
+  return object.kind === 'Pod';
 }

@@ -5,6 +5,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { entriesOf } from './entries.ts';
 import type { Focus } from './focus.ts';
+import type { LastCommand } from './last-command.ts';
 
 export interface Subject {
   /** The cluster on screen, which may be a past one. */
@@ -14,6 +15,8 @@ export interface Subject {
   readonly focus: Focus | undefined;
   /** The entries of `picture` that may be shown now, without `cause:`. If there are none, the subject is what the user has made. */
   readonly entries: readonly string[];
+  /** The last one at the moment of `world`. */
+  readonly lastCommand?: LastCommand | undefined;
 }
 
 export function subjectOf(world: World, focus: Focus | undefined, language: Language): Subject {

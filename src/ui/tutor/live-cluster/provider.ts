@@ -30,13 +30,14 @@ import { type PictureControl, stillUsable } from '../../pictures/controls/contro
 import { DrawingMemo } from '../../pictures/drawing-memo.ts';
 import { panoramaOfView } from '../../pictures/panorama/machines.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import { Footprints } from '../../pictures/scene/attention/footprints.ts';
 import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { controlsOf } from '../../pictures/scene/controls-of.ts';
 import type { Scene } from '../../pictures/scene/scene.ts';
 import { asksForStage, sceneOf, stageOf } from '../../pictures/scene/scene-of.ts';
 import { SlowlyPlayer } from '../../pictures/slowly/player.ts';
 import type { Focus } from '../../pictures/subject/focus.ts';
-import { subjectOf } from '../../pictures/subject/subject.ts';
+import { type Subject, subjectOf } from '../../pictures/subject/subject.ts';
 import { copyThatMatters } from '../../pictures/xray/copy-that-matters.ts';
 import { inspect } from '../../pictures/xray/inspect.ts';
 import type { TabId } from '../../pictures/xray/inspection.ts';
@@ -90,6 +91,7 @@ export class WorldProvider implements ClusterProvider {
   readonly #clock: ClusterClock;
   readonly #traffic: Traffic;
   readonly #recorder: Recorder;
+  readonly #footprints: Footprints;
   readonly #scene = new DrawingMemo<Scene>();
   readonly #presentScene = new DrawingMemo<Scene>();
   readonly #controls = new DrawingMemo<readonly PictureControl[]>();
@@ -134,6 +136,7 @@ export class WorldProvider implements ClusterProvider {
     });
     this.history = history;
     this.#recorder = new Recorder(world, history);
+    this.#footprints = new Footprints(gateway, history);
     this.#missingPast = isResumed(world) ? world.rebuildPast(earliestUs) : undefined;
     this.#traffic = new Traffic(() => history.shown);
     // A lesson's cluster has always booted, even if it is broken by now.
@@ -149,7 +152,7 @@ export class WorldProvider implements ClusterProvider {
     const { kernel, now } = this.world;
     // Heartbeats, probes and leases change nothing on the screen that cannot wait for the clock's next second.
     const ofWorld = Math.floor(now / 1_000_000) + kernel.trace.notableCount;
-    return ofWorld + this.#timeTravels + this.#clock.revision + this.slowly.revision;
+    return ofWorld + this.#timeTravels + this.#clock.revision + this.slowly.revision + this.#footprints.revision;
   }
 
   get repro(): string {
@@ -171,7 +174,9 @@ export class WorldProvider implements ClusterProvider {
   stage(language: Language, isWhole = false): ByNodeScene {
     const [{ shown }, focus] = [this.history, this.#focus(language)];
     const memo = isWhole ? this.#wholeStage : this.#stage;
-    return memo.read(shown, [focus, language], () => stageOf(subjectOf(shown, focus, language), isWhole));
+    return memo.read(shown, [focus, language, this.#footprints.revision], () =>
+      stageOf(this.#subjectOf(shown, focus, language), isWhole),
+    );
   }
 
   asksForStage(language: Language): boolean {
@@ -188,7 +193,7 @@ export class WorldProvider implements ClusterProvider {
       [focus, language, isSwitched, played, played?.index, still],
       () =>
         ((played || still) && this.slowly.scene({ world, language, focus })) ??
-        sceneOf(subjectOf(world, focus, language), isSwitched),
+        sceneOf(this.#subjectOf(world, focus, language), isSwitched),
     );
   }
 
@@ -331,9 +336,13 @@ export class WorldProvider implements ClusterProvider {
 
   #sceneOfPresent(language: Language, isSwitched: boolean): Scene {
     const [{ world }, focus] = [this, this.#options.focus?.(language)];
-    return this.#presentScene.read(world, [focus, language, isSwitched], () =>
-      sceneOf(subjectOf(world, focus, language), isSwitched),
+    return this.#presentScene.read(world, [focus, language, isSwitched, this.#footprints.revision], () =>
+      sceneOf(this.#subjectOf(world, focus, language), isSwitched),
     );
+  }
+
+  #subjectOf(world: World, focus: Focus | undefined, language: Language): Subject {
+    return { ...subjectOf(world, focus, language), lastCommand: this.#footprints.lastIn(world) };
   }
 
   /** The goals' requests were sent in the present, and say nothing about an earlier moment. */
@@ -373,7 +382,8 @@ export class WorldProvider implements ClusterProvider {
         }
         // A follower who has just arrived must not query a cluster that is still catching up.
         this.#passWithSpeaker(Number.POSITIVE_INFINITY);
-        return this.#recorder.record(line, opened, () => this.#clock.lendTo(() => opened.run(line, write, signal)));
+        const run = () => this.#clock.lendTo(() => opened.run(line, write, signal));
+        return this.#recorder.record(line, opened, () => this.#footprints.record(opened, run));
       },
     };
   }

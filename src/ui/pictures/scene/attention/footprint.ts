@@ -10,27 +10,7 @@ import { parseSelector, type Selector } from '../../../../sim/k8s/api/selector.t
 import type { ReplyChunk } from '../../../../sim/k8s/kubectl/connection.ts';
 import { at, has, integer, list, nameOf, namespaceOf, text } from '../../../../sim/lib/fields.ts';
 import { hostsOf } from '../../mechanism/change.ts';
-
-/** One thing that the line has read or changed. */
-export interface Mark {
-  readonly atUs: number;
-  /** The call of a program that has made it. */
-  readonly by: TypedCommand | undefined;
-  /** The object as it was answered. Undefined for a machine, a component, and a namespace that was looked into. */
-  readonly object?: { readonly target: string; readonly uid: string; readonly version: string } | undefined;
-  /** Set if it came in a list or a watch. Without a label selector, it picks everything. */
-  readonly selector?: Selector | undefined;
-}
-
-/** A list with a label selector that the user has asked for. */
-export interface Selection {
-  readonly atUs: number;
-  readonly kind: string;
-  /** Empty for all namespaces. */
-  readonly namespace: string;
-  readonly selector: Selector;
-  readonly found: number;
-}
+import type { LastCommand, Mark, Selection } from '../../subject/last-command.ts';
 
 interface ApiRequest extends ResourcePath {
   /** In the singular. */
@@ -43,8 +23,8 @@ interface ApiRequest extends ResourcePath {
 /** A request for one of these runs on its pod, and changes no object. */
 const onPod = ['attach', 'exec', 'log', 'portforward', 'proxy'];
 
-export class Footprint {
-  /** By the keys of things. */
+export class Footprint implements LastCommand {
+  readonly atUs: number;
   readonly read = new Map<string, Mark>();
   readonly changed = new Map<string, Mark>();
   selection: Selection | undefined;
@@ -56,6 +36,7 @@ export class Footprint {
 
   constructor(world: World, earlier?: Footprint) {
     this.#world = world;
+    this.atUs = world.now;
     this.terminal = earlier?.terminal;
   }
 

@@ -4,16 +4,14 @@ import type { Gateway } from '../../../../shell/laptop/gateway.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { History, TypedCommand } from '../../../cluster/time/history.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
+import type { LastCommand } from '../../subject/last-command.ts';
 import { Footprint } from './footprint.ts';
 
 const mostKept = 100;
 
-export interface LastCommand {
-  readonly atUs: number;
-  readonly footprint: Footprint;
-}
-
 export class Footprints {
+  /** Changes whenever a line begins, or its footprint grows. */
+  revision = 0;
   readonly #gateway: Gateway;
   readonly #history: Pick<History, 'commands'>;
   /** Oldest first. */
@@ -24,9 +22,6 @@ export class Footprints {
     this.#gateway = gateway;
     this.#history = history;
   }
-
-  /** Changes whenever a line begins, or its footprint grows. */
-  revision = 0;
 
   /** Runs the line that the history has got last, and keeps its footprint. @returns its exit status */
   async record(shell: Pick<TutorShell, 'place'>, run: () => Promise<number>): Promise<number> {
@@ -51,8 +46,7 @@ export class Footprints {
     const command = this.#history.commands.findLast(
       (each) => each.atUs <= now && each.inputs <= inputCount && !isBlank(each),
     );
-    const footprint = command && this.#kept.get(command);
-    return footprint && { atUs: command.atUs, footprint };
+    return command && this.#kept.get(command);
   }
 }
 

@@ -4,7 +4,7 @@ import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { Thing } from '../../facts/thing.ts';
 import type { Mention } from '../cluster-scene.ts';
 
-const codeBlocks = /^ *```[^]*?^ *```/gm;
+const codeBlocks = /^ *```.*?^ *```/gms;
 /** A code span, and the word before it. */
 const spans = /(?:(\p{L}+)\s+)?`([^`]+)`/gu;
 

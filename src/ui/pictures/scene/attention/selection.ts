@@ -5,9 +5,9 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { formatSelector, matchesSelector } from '../../../../sim/k8s/api/selector.ts';
 import type { Thing } from '../../facts/thing.ts';
+import type { Selection } from '../../subject/last-command.ts';
 import type { Subject } from '../../subject/subject.ts';
 import type { Attention } from '../cluster-scene.ts';
-import type { Selection } from './footprint.ts';
 import { attentionWords } from './words.ts';
 
 type Picked = Pick<Attention, 'caption' | 'picked'>;

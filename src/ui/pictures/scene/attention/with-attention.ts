@@ -4,29 +4,29 @@ import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { matchesSelector } from '../../../../sim/k8s/api/selector.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
+import type { LastCommand, Mark } from '../../subject/last-command.ts';
 import type { Subject } from '../../subject/subject.ts';
 import type { ClusterScene } from '../cluster-scene.ts';
 import { drawnThingsOf } from '../drawn-things.ts';
-import type { Footprint, Mark } from './footprint.ts';
-import type { LastCommand } from './footprints.ts';
 import { mentionsIn } from './mentions.ts';
 import { pickedBy } from './selection.ts';
 
 const changeLastsUs = 4 * SECOND;
 
-export function withAttention(scene: ClusterScene, subject: Subject, last?: LastCommand): ClusterScene {
+/** It keeps `attention.solid`, which the stage sets. */
+export function withAttention<Scene extends ClusterScene>(scene: Scene, subject: Subject): Scene {
   const { focus, world } = subject;
   const things = drawnThingsOf(scene);
-  const footprint = footprintInStep(last, subject);
+  const command = commandOfStep(subject);
   const keys = [...new Set(things.map(({ key }) => key))];
   const mentions = mentionsIn(focus?.stepText ?? '', things);
   const attention = {
     ...scene.attention,
-    read: keys.filter((key) => isStillTrue(footprint?.read.get(key), world)),
-    changed: keys.filter((key) => isRecent(footprint?.changed.get(key), world)),
+    read: keys.filter((key) => isStillTrue(command?.read.get(key), world)),
+    changed: keys.filter((key) => isRecent(command?.changed.get(key), world)),
     named: [...new Set(mentions.flatMap((mention) => mention.keys))],
     mentions,
-    ...pickedBy(footprint?.selection, things, subject),
+    ...pickedBy(command?.selection, things, subject),
   };
   // A selector makes the labels the most useful detail.
   const wantsLabels = attention.picked.length > 0 && !scene.askedDetails.includes('label');
@@ -35,9 +35,9 @@ export function withAttention(scene: ClusterScene, subject: Subject, last?: Last
 }
 
 /** A new step ends the light of the last command. A look into the past may be at a time before that step. */
-function footprintInStep(last: LastCommand | undefined, { focus, world }: Subject): Footprint | undefined {
+function commandOfStep({ focus, lastCommand: last, world }: Subject): LastCommand | undefined {
   const beganAtUs = focus?.stepBeganAtUs ?? 0;
-  return last && (last.atUs >= beganAtUs || world.now < beganAtUs) ? last.footprint : undefined;
+  return last && (last.atUs >= beganAtUs || world.now < beganAtUs) ? last : undefined;
 }
 
 /** The same command would no longer return an object that is gone, was replaced under its name, or has lost the labels. */

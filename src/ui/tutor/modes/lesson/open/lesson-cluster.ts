@@ -27,10 +27,13 @@ export function clusterOf(
   const whyGuard = { ...hooks, isOpen: () => policy.guardsWhy && !run.isSolved() };
   const lastFocus = memoizeLast<Focus>();
   let step = { index: run.state.stepIndex, beganAtUs };
-  const focus = (language: Language) => {
+  const noteStep = () => {
     // A rewind may go back to before the step.
     if (step.index !== run.state.stepIndex || step.beganAtUs > world.now)
       step = { index: run.state.stepIndex, beganAtUs: world.now };
+  };
+  const focus = (language: Language) => {
+    noteStep();
     const own = lastFocus([step, run.state, run.lesson, run.moments(), hasSeenCause(run), language], () => ({
       ...focusOf(run, language),
       isWithheld: policy.withholdsScene && !run.isSolved() && !run.isFinished(),
@@ -50,6 +53,8 @@ export function clusterOf(
         lost: left?.lost,
         returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
         run(line, write, signal) {
+          // No frame may have been drawn since the step began, and this command belongs to it.
+          noteStep();
           watchers.commandBegan(line);
           const inputsBefore = world.inputCount;
           // Each piece of output, and the end of a command, may be the evidence for a question.

@@ -1,0 +1,33 @@
+/** What the last typed line has read and changed. */
+import type { TypedCommand } from '../../../sim/cluster/world.ts';
+import type { Selector } from '../../../sim/k8s/api/selector.ts';
+
+export interface LastCommand {
+  /** When it was typed. */
+  readonly atUs: number;
+  /** By the keys of things. */
+  readonly read: ReadonlyMap<string, Mark>;
+  readonly changed: ReadonlyMap<string, Mark>;
+  readonly selection: Selection | undefined;
+}
+
+/** One thing that the line has read or changed. */
+export interface Mark {
+  readonly atUs: number;
+  /** The call of a program that has made it. */
+  readonly by: TypedCommand | undefined;
+  /** The object as it was answered. Undefined for a machine, a component, and a namespace that was looked into. */
+  readonly object?: { readonly target: string; readonly uid: string; readonly version: string } | undefined;
+  /** Set if it came in a list or a watch. Without a label selector, it picks everything. */
+  readonly selector?: Selector | undefined;
+}
+
+/** A list with a label selector that the user has asked for. */
+export interface Selection {
+  readonly atUs: number;
+  readonly kind: string;
+  /** Empty for all namespaces. */
+  readonly namespace: string;
+  readonly selector: Selector;
+  readonly found: number;
+}
