@@ -12,7 +12,7 @@ import type { ControllerCloseUp, Part, PodSet } from './data.ts';
 import { loopOf } from './loop.ts';
 import { isSettled, spokenOf } from './sentences.ts';
 import { atPresent, type Situation, situationOf } from './situation.ts';
-import { sumOf } from './sum.ts';
+import { sumOf, sumOfTally } from './sum.ts';
 import type { ControllerWords } from './words.ts';
 import { controllerWords } from './words.ts';
 
@@ -74,7 +74,7 @@ function closeUpOf(situation: Situation, words: ControllerWords, lit?: Part): Co
     notes: notesOf(situation, words),
     links: [],
     loop: loopOf(situation, words.loop, lit),
-    sum: tally ? sumOf(tally.wanted, tally.found, false, words) : [],
+    sum: tally ? sumOfTally(tally, words) : [],
     sets: tally ? lastSets([tally, words], () => setsOf(tally, words)) : [],
     actionsTitle: words.lastActions,
     actions: tally ? actionsOf(situation, tally, words) : [],

@@ -4,7 +4,7 @@ import type { Frame, PodTile, Some, Statement } from '../frame.ts';
 export interface ControllerCloseUp extends Frame {
   readonly of: 'controller';
   readonly loop: Loop;
-  /** Wanted, found, and the difference, for large print. */
+  /** A subtraction for large print: wanted and found, the larger one first, and their difference. */
   readonly sum: readonly (Statement & { readonly count: number })[];
   readonly sets: readonly PodSet[];
   readonly actionsTitle: string;
