@@ -7,7 +7,7 @@ export type Use =
   | { readonly kind: 'open'; readonly path: string; readonly mayCreate: boolean }
   /** The command that opens a lesson in a terminal. */
   | { readonly kind: 'lesson'; readonly id: string }
-  /** A command that only opens the editor. */
+  /** A command that only opens the editor or the X-ray. */
   | { readonly kind: 'run'; readonly line: string }
   /** Any other command goes to the prompt, because a sentence may name only its beginning, or warn of it. */
   | { readonly kind: 'type'; readonly line: string }
@@ -24,6 +24,7 @@ export function meaningOf(code: string): Use | undefined {
   if (id !== undefined) return { kind: 'lesson', id };
   if (fileName.test(code)) return { kind: 'open', path: code, mayCreate: false };
   if (/^kubectl edit [a-z]+[ /][a-z][a-z\d.-]*( -n [a-z\d-]+)?$/.test(code)) return { kind: 'run', line: code };
+  if (/^(xray|radiografía) [a-z][a-z\d/-]*$/.test(code)) return { kind: 'run', line: code };
   return isCommand(code) || code === 'hint' || code === 'pista' ? { kind: 'type', line: code } : undefined;
 }
 

@@ -9,6 +9,8 @@ const english = {
   title: 'Sandbox',
   about:
     'This cluster is yours, and has no task. Create something, or break something with `faults`.\n\n`undo` takes your last change back. `menu` saves the cluster, or starts another one.',
+  closeUps:
+    'See how it works inside: `xray apiserver`, `xray etcd`, `xray scheduler`, `xray controller`, `xray kubelet`, `xray proxy`, or `xray node` for the pod network.',
   faultMenu: 'Break something',
   heal: 'Repair:',
   healAbout: 'as it was before',
@@ -89,6 +91,8 @@ const spanish: SandboxWords = {
   title: 'Modo libre',
   about:
     'Este clúster es tuyo y no tiene tarea. Crea algo, o rompe algo con `averías`.\n\n`deshacer` revierte tu último cambio. `menú` guarda el clúster o empieza otro.',
+  closeUps:
+    'Mira cómo funciona por dentro: `radiografía apiserver`, `radiografía etcd`, `radiografía scheduler`, `radiografía controller`, `radiografía kubelet`, `radiografía proxy`, o `radiografía node` para la red de pods.',
   faultMenu: 'Romper algo',
   heal: 'Reparar:',
   healAbout: 'como estaba antes',

@@ -324,6 +324,7 @@ export class Workspaces {
   #enterSandbox(): void {
     const isNew = this.#sandbox === undefined;
     this.#sandbox ??= this.#withShell(this.#parts.sandbox.cluster);
+    if (isNew) this.#sandbox.shell.tell({ tone: 'info', markdown: sandboxWords[this.#language].closeUps });
     this.#enter(this.#sandbox);
     const aside = isNew ? this.#parts.sandbox.claimFile() : undefined;
     const save = saveWords[this.#language];
