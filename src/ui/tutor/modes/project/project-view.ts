@@ -4,7 +4,6 @@ import type { LineMessage, ProjectFiles } from '../../../../lessons/format/lesso
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { LoggedRequest } from '../../../../shell/laptop/background/logged-request.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { Panorama } from '../../../pictures/panorama/panorama.ts';
 import type { Scene } from '../../../pictures/scene/scene.ts';
 import type { Mode } from '../lesson/mode.ts';
 import type { Extension } from '../lesson/open/options.ts';
@@ -68,7 +67,6 @@ export interface TrialView {
 
 export interface Drawings {
   scene(language: Language, isSwitched?: boolean): Scene;
-  panorama(language: Language, isWhole?: boolean): Panorama;
 }
 
 export interface TryViewer {

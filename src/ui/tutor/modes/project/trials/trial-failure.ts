@@ -11,12 +11,13 @@ import { isFailure } from '../../../../pictures/close-ups/packet/branches.ts';
 import { isFault } from '../../../../pictures/facts/thing.ts';
 import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
 import { placeFor } from '../../../../pictures/scene/moments/places.ts';
-import type { CloseUpScene, Scene } from '../../../../pictures/scene/scene.ts';
+import { type CloseUpScene, isOfCluster, type Scene } from '../../../../pictures/scene/scene.ts';
 import { sceneOf } from '../../../../pictures/scene/scene-of.ts';
 import type { Focus } from '../../../../pictures/subject/focus.ts';
 import { targetOf } from '../../../../pictures/subject/objects.ts';
 import { subjectOf } from '../../../../pictures/subject/subject.ts';
 import { projectWords } from '../words.ts';
+import { withoutAnsweredRequests } from './trial-visitors.ts';
 
 /** Of the objects with one name, the first kind is meant. */
 const kinds = ['pod', 'deployment', 'replicaset', 'service', 'node'];
@@ -58,7 +59,7 @@ export function sceneOfFailure(
       notes: [...(failure.firstLoss ? [mark] : []), ...scene.notes.filter(isFault)],
     };
   const notes = [{ ...mark, at: object && placeFor(scene, targetOf(object))?.key }, ...scene.notes];
-  return { ...scene, notes };
+  return { ...(isOfCluster(scene) ? withoutAnsweredRequests(scene) : scene), notes };
 }
 
 function showsRules(focus: Focus | undefined): boolean {

@@ -5,11 +5,8 @@ import { namesMechanism } from '../../../../../lessons/format/lesson/pictures.ts
 import type { FailurePoint } from '../../../../../lessons/format/lesson/project.ts';
 import type { World } from '../../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
-import { createClusterReader } from '../../../../cluster/cluster-view.ts';
 import type { ProgramView } from '../../../../cluster/parts-view.ts';
 import { DrawingMemo } from '../../../../pictures/drawing-memo.ts';
-import { panoramaOfView } from '../../../../pictures/panorama/machines.ts';
-import type { Panorama } from '../../../../pictures/panorama/panorama.ts';
 import { isOfCluster, type Scene } from '../../../../pictures/scene/scene.ts';
 import { sceneOf } from '../../../../pictures/scene/scene-of.ts';
 import { isOfMachines } from '../../../../pictures/subject/entries.ts';
@@ -17,6 +14,7 @@ import type { Focus } from '../../../../pictures/subject/focus.ts';
 import { subjectOf } from '../../../../pictures/subject/subject.ts';
 import type { Drawings } from '../project-view.ts';
 import { sceneOfFailure, worldOfFailure } from './trial-failure.ts';
+import { withoutLostRequests } from './trial-visitors.ts';
 
 /** @param end  of a trial that has ended */
 export function drawingsOfTrial(
@@ -25,13 +23,14 @@ export function drawingsOfTrial(
   programs: () => readonly ProgramView[],
   end?: FailurePoint | 'passed',
 ): Drawings {
-  const [scenes, panoramas] = [new DrawingMemo<Scene>(), new DrawingMemo<Panorama>()];
-  const view = createClusterReader(() => world);
+  const scenes = new DrawingMemo<Scene>();
   const focus = () => focusOfTrial(lesson, programs());
   let failed: World | undefined;
   const sceneIn = (language: Language, isSwitched: boolean | undefined) => {
-    if (!end) return sceneOf(subjectOf(world, focus(), language), isSwitched);
-    if (end === 'passed') return withoutLostRequests(sceneOf(subjectOf(world, focus(), language), isSwitched));
+    if (!end || end === 'passed') {
+      const scene = sceneOf(subjectOf(world, focus(), language), isSwitched);
+      return end && isOfCluster(scene) ? withoutLostRequests(scene) : scene;
+    }
     failed ??= worldOfFailure(world, end, focus());
     return sceneOfFailure(failed, end, focus(), language, isSwitched);
   };
@@ -39,10 +38,6 @@ export function drawingsOfTrial(
     scene: (language, isSwitched) =>
       scenes.read(world, [JSON.stringify(programs()), language, isSwitched], () =>
         withoutIds(sceneIn(language, isSwitched)),
-      ),
-    panorama: (language, isWhole) =>
-      panoramas.read(world, [JSON.stringify(programs()), language, isWhole], () =>
-        withoutIds(panoramaOfView(view(), language)),
       ),
   };
 }
@@ -62,11 +57,6 @@ export function focusOfTrial(lesson: Lesson, programs: readonly ProgramView[]): 
     goals: {},
     programs,
   };
-}
-
-/** A trial also checks that some requests fail. In red, such a request would contradict the pass. */
-function withoutLostRequests(scene: Scene): Scene {
-  return isOfCluster(scene) ? { ...scene, links: scene.links.filter(({ health }) => health !== 'broken') } : scene;
 }
 
 /** A click on a thing with an id would open the X-ray of the learner's own cluster. */

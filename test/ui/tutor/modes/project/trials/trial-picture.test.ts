@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { tryStages } from '../../../../../../src/lessons/projects/try-stages.ts';
+import { thingsOf } from '../../../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { describeScene } from '../../../../../../src/ui/pictures/scene/describe-scene.ts';
-import { placesOf } from '../../../../../../src/ui/pictures/scene/scene.ts';
+import { isOfCluster } from '../../../../../../src/ui/pictures/scene/scene.ts';
 import { programViews } from '../../../../../../src/ui/tutor/modes/project/programs/program-views.ts';
 import { drawingsOfTrial } from '../../../../../../src/ui/tutor/modes/project/trials/trial-picture.ts';
 import { lessons } from '../../../../../lessons/all-lessons.ts';
@@ -21,7 +22,16 @@ async function tried(id: string, stageId: string, edit?: readonly [RegExp, strin
     const scene = drawingsOfTrial(world!, lesson, () => views, ok ? 'passed' : failure).scene('en');
     const closeUp = scene.kind === 'closeUp' ? scene.closeUp : undefined;
     const way = closeUp?.of === 'packet' ? closeUp.way : undefined;
-    return { ok, verdict: detail.en, scene, headline: closeUp?.headline, way, spoken: describeScene(scene).join(' ') };
+    const things = isOfCluster(scene) ? thingsOf(scene) : [];
+    return {
+      ok,
+      verdict: detail.en,
+      scene,
+      things,
+      headline: closeUp?.headline,
+      way,
+      spoken: describeScene(scene).join(' '),
+    };
   }
   throw new Error('no result');
 }
@@ -69,15 +79,16 @@ test('my-kubelet shows the container that runs, although its pod is not Ready', 
 });
 
 test('my-scheduler marks the node to which the pod was wrongly bound', async () => {
-  const { scene, verdict } = await tried('my-scheduler', 'filter');
+  const { scene, things, verdict } = await tried('my-scheduler', 'filter');
   const [, pod, node] = /You bound (\S+) to (\S+)/.exec(verdict) ?? [];
-  const at = placesOf(scene).find(({ name }) => name === node)?.key;
-  expect(scene.notes[0]).toEqual({ moment: 'cause', tone: 'failing', at, text: `The trial fails at Pod ${pod}` });
+  const at = things.find(({ name }) => name === node)?.key;
+  expect(at).toBe(`node/default/${node}`);
+  expect(scene.notes[0]).toEqual({ moment: 'cause', health: 'broken', at, text: `The trial fails at Pod ${pod}` });
 });
 
 test('my-operator leads from each Website to its objects, and shows no failed request after a pass', async () => {
-  const { ok, scene, spoken } = await tried('my-operator', 'objects', [/^$/, '']);
+  const { ok, scene, spoken, things } = await tried('my-operator', 'objects', [/^$/, '']);
   expect(ok).toBe(true);
   expect(spoken).toMatch(/Website (\w+), then Service \1, then Deployment \1/);
-  expect(placesOf(scene).filter(({ tone }) => tone === 'failing')).toEqual([]);
+  expect(things.filter(({ health }) => health === 'broken')).toEqual([]);
 });
