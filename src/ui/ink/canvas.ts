@@ -1,6 +1,6 @@
 /** A grid of cells to draw boxes, lines and text on; lines join where they meet. */
-import { neutralise } from '../words/line.ts';
-import { isNarrowCode } from '../words/narrow.ts';
+import { neutralise, cells as widthOf } from '../words/line.ts';
+import { isNarrowCode, narrowWidth } from '../words/narrow.ts';
 import type { Style, Theme } from './theme.ts';
 
 export interface Point {
@@ -49,6 +49,8 @@ const dashed: Readonly<Record<string, string>> = { '│': '┆', '─': '╌' };
 
 /** In `ways`: the cell holds text. */
 const TEXT = 16;
+/** In `cells`: the cell belongs to a text with wide characters. */
+const COVERED = 0;
 const SPACE = 0x20;
 const QUESTION_MARK = 0x3f;
 const ELLIPSIS = 0x2026;
@@ -60,15 +62,16 @@ function opposite(way: number): number {
 /** A cell is one number with the character in the low and the style in the high bits, which avoids allocating strings for every frame. */
 const styleShift = 16;
 const characterMask = 0xffff;
-const styleNumbers = new Map<Style | undefined, number>([[undefined, 0]]);
-const numberedStyles: (Style | undefined)[] = [undefined];
+const styleNumbers = new Map<string, number>([['', 0]]);
+const numberedStyles: (readonly Style[])[] = [[]];
 
-/** @returns the style's bits in a cell */
-function styleBits(style: Style | undefined): number {
-  let number = styleNumbers.get(style);
+/** @returns the bits of these styles in a cell */
+function styleBits(styles: Style | readonly Style[] = []): number {
+  const name = typeof styles === 'string' ? styles : styles.join();
+  let number = styleNumbers.get(name);
   if (number === undefined) {
-    number = numberedStyles.push(style) - 1;
-    styleNumbers.set(style, number);
+    number = numberedStyles.push([styles].flat()) - 1;
+    styleNumbers.set(name, number);
   }
   return number << styleShift;
 }
@@ -89,6 +92,8 @@ export class Canvas {
   readonly #cells: Uint32Array;
   /** Directions of the line in each cell, as a bit set. */
   readonly #ways: Uint8Array;
+  /** The texts with wide characters, by their first cell. */
+  readonly #wide = new Map<number, string>();
 
   constructor(width: number, height: number) {
     this.width = width;
@@ -120,6 +125,17 @@ export class Canvas {
     return column;
   }
 
+  /** Writes one line of text that is already neutralised, with its wide characters. Text that would leave the canvas is left out. */
+  writeWhole(x: number, y: number, text: string, styles: readonly Style[]): void {
+    const narrow = narrowWidth(text);
+    const width = narrow ?? widthOf(text);
+    if (width === 0 || !this.#isInside(x, y) || x + width > this.width) return;
+    const bits = styleBits(styles);
+    if (narrow === undefined) this.#wide.set(y * this.width + x, text);
+    for (let index = 0; index < width; index++)
+      this.#setText(x + index, y, bits | (narrow === undefined ? COVERED : text.charCodeAt(index)));
+  }
+
   /** Draws a line through the points; it joins other lines where they meet, and passes behind text. */
   line(points: readonly Point[], style: Style = 'border', isDashed = false): void {
     const bits = styleBits(style);
@@ -149,18 +165,18 @@ export class Canvas {
   }
 
   /** Draws a frame with rounded corners. */
-  frame(x: number, y: number, width: number, height: number, style: Style = 'border'): void {
+  frame(x: number, y: number, width: number, height: number, style: Style = 'border', isDashed = false): void {
     const bits = styleBits(style);
     const [endX, endY] = [x + width - 1, y + height - 1];
     for (let column = x; column <= endX; column++) {
       const way = (column > x ? left : 0) | (column < endX ? right : 0);
-      this.#join(column, y, way, bits);
-      this.#join(column, endY, way, bits);
+      this.#join(column, y, way, bits, isDashed);
+      this.#join(column, endY, way, bits, isDashed);
     }
     for (let row = y; row <= endY; row++) {
       const way = (row > y ? up : 0) | (row < endY ? down : 0);
-      this.#join(x, row, way, bits);
-      this.#join(endX, row, way, bits);
+      this.#join(x, row, way, bits, isDashed);
+      this.#join(endX, row, way, bits, isDashed);
     }
   }
 
@@ -175,7 +191,8 @@ export class Canvas {
 
   rows(theme: Theme): string[] {
     const { height, width } = this;
-    const before = last?.theme === theme && last.width === width ? last : undefined;
+    const isComparable = this.#wide.size === 0;
+    const before = isComparable && last?.theme === theme && last.width === width ? last : undefined;
     const rows = Array.from({ length: height }, (_, y) => {
       const known = before?.rows[y];
       return known !== undefined && isSame(this.#cells, before!.cells, y * width, (y + 1) * width)
@@ -209,6 +226,11 @@ export class Canvas {
     return this.#isInside(x, y) ? joints[this.#ways[y * this.width + x]!] : undefined;
   }
 
+  #textAt(cell: number): string {
+    const code = this.#cells[cell]! & characterMask;
+    return code === COVERED ? (this.#wide.get(cell) ?? '') : String.fromCharCode(code);
+  }
+
   #paintRow(y: number, theme: Theme): string {
     const cells = this.#cells;
     const end = (y + 1) * this.width;
@@ -216,10 +238,9 @@ export class Canvas {
     for (let cell = y * this.width; cell < end; ) {
       const number = cells[cell]! >> styleShift;
       let text = '';
-      for (; cell < end && cells[cell]! >> styleShift === number; cell++)
-        text += String.fromCharCode(cells[cell]! & characterMask);
-      const style = numberedStyles[number];
-      line += style ? theme.paint(style, text) : text;
+      for (; cell < end && cells[cell]! >> styleShift === number; cell++) text += this.#textAt(cell);
+      for (const style of numberedStyles[number] ?? []) text = theme.paint(style, text);
+      line += text;
     }
     return line;
   }

@@ -17,6 +17,8 @@ export type Style =
   | 'failure'
   | 'good'
   | 'heading'
+  /** The hues of revisions. None is the colour of a state. */
+  | `${'hue' | 'solidHue'}${0 | 1 | 2 | 3}`
   | 'info'
   | 'italic'
   | 'key'
@@ -63,6 +65,13 @@ export const solidStyle: Readonly<Partial<Record<Health, Style>>> = {
   broken: 'failure',
 };
 
+const hues = [0, 1, 2, 3] as const;
+
+/** A revision also has its number, because a colour never stands alone. */
+export function hueStyle(hue: number, isSolid = false): Style {
+  return `${isSolid ? 'solidHue' : 'hue'}${hues[hue % hues.length] ?? 0}`;
+}
+
 type Sgr = readonly [open: string, close: string];
 
 const coloured: Readonly<Record<Style, Sgr>> = {
@@ -78,12 +87,21 @@ const coloured: Readonly<Record<Style, Sgr>> = {
   failure: ['1;7;31', '39;27;22'],
   good: ['32', '39'],
   heading: ['1', '22'],
+  // Bright magenta and bright blue read on both black and white.
+  hue0: ['95', '39'],
+  hue1: ['36', '39'],
+  hue2: ['94', '39'],
+  hue3: ['39', '39'],
   info: ['34', '39'],
   italic: ['3', '23'],
   key: ['1', '22'],
   notice: ['1;7;34', '39;27;22'],
   paper: ['30;107', '39;49'],
   selected: ['7', '27'],
+  solidHue0: ['1;7;95', '39;27;22'],
+  solidHue1: ['1;7;36', '39;27;22'],
+  solidHue2: ['1;7;94', '39;27;22'],
+  solidHue3: ['1;7', '27;22'],
   success: ['1;7;32', '39;27;22'],
   term: ['4', '24'],
   warn: ['33', '39'],
@@ -98,9 +116,16 @@ const colourless: Readonly<Record<Style, Sgr | undefined>> = {
   code: ['4', '24'],
   failure: ['1;7', '27;22'],
   good: undefined,
+  hue0: undefined,
+  hue1: undefined,
+  hue2: undefined,
+  hue3: undefined,
   info: undefined,
   notice: ['1;7', '27;22'],
   paper: undefined,
+  solidHue0: ['1;7', '27;22'],
+  solidHue1: ['1;7', '27;22'],
+  solidHue2: ['1;7', '27;22'],
   success: ['1;7', '27;22'],
   warn: undefined,
 };

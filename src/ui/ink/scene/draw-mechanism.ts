@@ -1,5 +1,6 @@
 /** Draws a close-up or a statechart, and below it its caption. */
 
+import { STRIP_SIGNS } from '../../../lessons/texts/strip-block.ts';
 import { headlineOf, type MechanismScene } from '../../pictures/scene/scene.ts';
 import { sceneWordsIn } from '../../pictures/scene/spoken-words.ts';
 import { glyphs } from '../../words/health.ts';
@@ -10,8 +11,12 @@ import type { PaneSize } from '../pane.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { moveRow } from './move-row.ts';
-import { asManyAsFit, notesInRow, stripOf } from './parts/notes.ts';
-import { type Phrase, paintPhrase, sceneSize, span } from './sheet.ts';
+import { notesInRow } from './parts/notes.ts';
+import { asManyAsFit, type Phrase, paintPhrase, span } from './parts/phrase.ts';
+import { visitStyles } from './parts/visitor.ts';
+import { sceneSize } from './sheet.ts';
+
+const stripLength = 8;
 
 /** @returns `height` rows; one more if the smallest scene has a sentence of two rows */
 export function drawMechanism(scene: MechanismScene, { width, height }: PaneSize, theme: Theme): Row[] {
@@ -47,7 +52,8 @@ function headlinePhrase(scene: MechanismScene): Phrase {
 }
 
 function visitorsPhrase(scene: MechanismScene): Phrase {
-  return scene.visits.length === 0 ? [] : [span(`${sceneWordsIn[scene.language].visitors} `, 'dim'), ...stripOf(scene)];
+  const strip = scene.visits.slice(-stripLength).map((visit) => span(STRIP_SIGNS[visit], visitStyles[visit]));
+  return strip.length === 0 ? [] : [span(`${sceneWordsIn[scene.language].visitors} `, 'dim'), ...strip];
 }
 
 /** `← 3/6 → cp-2 asks for votes in term 4` */

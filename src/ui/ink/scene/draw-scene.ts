@@ -5,8 +5,9 @@ import { drawByNode } from './by-node/draw-by-node.ts';
 import { drawByOwner } from './by-owner/draw-by-owner.ts';
 import { drawMechanism, mechanismInRow } from './draw-mechanism.ts';
 import { notesInRow } from './parts/notes.ts';
+import { type Phrase, paintPhrase } from './parts/phrase.ts';
 import type { SceneRoom } from './parts/room.ts';
-import { type Phrase, paintPhrase, sceneSize } from './sheet.ts';
+import { sceneSize } from './sheet.ts';
 
 export { sceneSize };
 

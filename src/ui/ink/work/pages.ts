@@ -8,7 +8,7 @@ import { sentencesOf } from '../../tutor/modes/lesson/view/sentences.ts';
 import { cells, neutralise, wrap } from '../../words/line.ts';
 import { codeLines, composeMarkdown, composeTokens } from '../../words/markdown-lines.ts';
 import { type Row, rowsFrom } from '../rows.ts';
-import { visitStyles } from '../scene/parts/notes.ts';
+import { visitStyles } from '../scene/parts/visitor.ts';
 import type { Theme } from '../theme.ts';
 
 /** A part of a text that stays on one page. */

@@ -1,0 +1,108 @@
+/** A detail of a thing in one row: a label, a value, a probe, a gauge. */
+import { type Detail, isTrouble, type Thing } from '../../../pictures/facts/thing.ts';
+import { detailsAt } from '../../../pictures/scene/levels.ts';
+import { glyphs } from '../../../words/health.ts';
+import { type Brush, stateStyles } from './look.ts';
+import { firstThatFits, isEmpty, type Phrase, separated, span } from './phrase.ts';
+import { partWordsIn } from './words.ts';
+
+const gaugeWidth = 6;
+/** No detail is wider, so that one long value does not cost a picture all of its details. */
+export const widestDetail = 48;
+
+/**
+ * @param widest  a detail loses whole parts until it fits
+ * @returns       a row for each detail that the thing shows at the brush's level. The last one counts those that are left out.
+ */
+export function detailRows(thing: Thing, brush: Brush, widest = widestDetail): Phrase[] {
+  const { leftOut, shown } = detailsAt(thing, brush.level, (detail) => isPicked(detail, brush) || hasTrouble(detail));
+  const rows = shown.map((detail) => detailOf(detail, brush, widest)).filter((row) => !isEmpty(row));
+  const count = leftOut + shown.length - rows.length;
+  return rows.map((row, index) =>
+    index === rows.length - 1 && count > 0 ? separated([row, [span(`+${count}`, 'dim')]]) : row,
+  );
+}
+
+/** @returns an empty phrase if not even its shortest form fits */
+export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): Phrase {
+  const { health, word = '' } = detail;
+  const style = health !== undefined && hasTrouble(detail) ? stateStyles[health] : 'dim';
+  const sign = signOf(detail, brush);
+  const forms = formsOf(detail, brush);
+  const worded = forms.map((form) => separated([sign, form, [span(word, style)]]));
+  const bare = forms.map((form) => separated([sign, form]));
+  // The word of a trouble matters more than the rest of the row.
+  const order = hasTrouble(detail)
+    ? [worded[0], bare[0], ...worded, ...bare]
+    : worded.flatMap((each, at) => [each, bare[at]]);
+  return firstThatFits(
+    order.filter((form) => form !== undefined),
+    widest,
+  );
+}
+
+function hasTrouble({ health }: Detail): boolean {
+  return health !== undefined && isTrouble({ health });
+}
+
+function isPicked({ kind, name, value }: Detail, { scene }: Brush): boolean {
+  return kind === 'label' && scene.attention.picked.includes(`${name}=${value}`);
+}
+
+function signOf(detail: Detail, brush: Brush): Phrase {
+  const { health, kind } = detail;
+  if (isPicked(detail, brush)) return [span('✓', 'accent')];
+  if (health === undefined) return [];
+  if (hasTrouble(detail)) return [span(glyphs[health], stateStyles[health])];
+  return kind === 'probe' && health === 'good' ? [span('✓', 'good')] : [];
+}
+
+/** @returns the detail without its sign and its word, the longest form first */
+function formsOf(detail: Detail, brush: Brush): Phrase[] {
+  const { health, kind, name, share, value } = detail;
+  const style = health === 'off' ? 'dim' : health && hasTrouble(detail) ? stateStyles[health] : undefined;
+  const named = [span(name, style)];
+  const faintValue = [span(value, 'dim')];
+  switch (kind) {
+    case 'address':
+    case 'node':
+      return [separated([[span(name, 'dim')], faintValue])];
+    case 'container': {
+      const box = [span('[', 'border'), ...named, span(']', 'border')];
+      return [separated([box, faintValue]), separated([box, [span(value.replace(/.*\//, ''), 'dim')]]), box];
+    }
+    case 'file':
+      return [separated([named, [span(value === '' ? '' : `"${value}"`, style ?? 'code')]]), named];
+    case 'label':
+      return [[isPicked(detail, brush) ? span(`${name}=${value}`, 'bold', 'accent') : span(`${name}=${value}`, style)]];
+    case 'selector':
+      return [[span(`${partWordsIn[brush.scene.language].picks} `, 'dim'), span(pairOf(name, value), style)]];
+    case 'value':
+      return value === ''
+        ? [named]
+        : [[span(`${name}=`, style), span(value, style ?? 'code')], [span(`${name}=…`, style)]];
+    case 'mount':
+    case 'rule':
+      return [separated([named, [span(value, style)]], span(' → ', 'dim')), named];
+    case 'resource': {
+      const gauge = share === undefined ? [] : gaugeOf(share, detail);
+      const figures = [span(value, style)];
+      return [separated([named, gauge, figures]), separated([named, figures]), separated([named, gauge])];
+    }
+    case 'probe':
+    case 'remark':
+      return [separated([named, faintValue]), named];
+  }
+}
+
+function pairOf(name: string, value: string): string {
+  return name === '' || value === '' ? name + value : `${name}=${value}`;
+}
+
+/** `███░░░`. It is empty only at 0, and full only at 1. */
+export function gaugeOf(share: number, { health }: Pick<Detail, 'health'>, width = gaugeWidth): Phrase {
+  const rounded = Math.min(width - 1, Math.max(1, Math.round(share * width)));
+  const filled = share <= 0 ? 0 : share >= 1 ? width : rounded;
+  const style = health !== undefined && isTrouble({ health }) ? stateStyles[health] : 'info';
+  return [span('█'.repeat(filled), style), span('░'.repeat(width - filled), 'dim')];
+}

@@ -1,0 +1,94 @@
+/** How a thing looks at this moment: its state, and its emphasis by the scene's attention and notes. */
+import type { PictureControl } from '../../../pictures/controls/control.ts';
+import { isFault, isTrouble, type Revision, type State, type Thing } from '../../../pictures/facts/thing.ts';
+import type { Arranged, Note } from '../../../pictures/scene/cluster-scene.ts';
+import type { Level } from '../../../pictures/scene/levels.ts';
+import { glyphs, type Health } from '../../../words/health.ts';
+import { shortened } from '../../../words/shortened.ts';
+import { healthStyle, hueStyle, type Style } from '../../theme.ts';
+import { type Edge, plainEdge } from './block.ts';
+import { opening, type Phrase, separated, span } from './phrase.ts';
+
+/** What every part is drawn with. */
+export interface Brush {
+  readonly scene: Arranged;
+  readonly level: Level;
+  /** Empty where nobody can click. */
+  readonly controls: readonly PictureControl[];
+}
+
+/** In a scene, all that waits is yellow. */
+export const stateStyles: Readonly<Record<Health, Style>> = { ...healthStyle, working: 'warn' };
+
+const longestName = 28;
+
+export type Emphasis = Note['moment'] | 'changed' | 'named' | 'read';
+
+/** @returns the strongest emphasis of the thing with this key */
+export function emphasisOf(key: string, { attention, notes }: Arranged): Emphasis | undefined {
+  const moment = (['beat', 'cause', 'mended'] as const).find((wanted) =>
+    notes.some((note) => note.at === key && note.moment === wanted),
+  );
+  return moment ?? (['changed', 'read', 'named'] as const).find((kind) => attention[kind].includes(key));
+}
+
+/** On the stage, only the subject and the trouble are solid. */
+export function isSolid(thing: Thing, scene: Arranged): boolean {
+  const { solid } = scene.attention;
+  return (
+    solid === undefined || solid.includes(thing.key) || isTrouble(thing) || emphasisOf(thing.key, scene) === 'beat'
+  );
+}
+
+/** @returns undefined while it is the only revision */
+export function styleOfRevision(revision: Revision | undefined, isFilled = false): Style | undefined {
+  return revision?.hue === undefined ? undefined : hueStyle(revision.hue, isFilled);
+}
+
+/** A thing that was read has a heavy frame, and one that is missing a dashed one. @param hue  of its revision */
+export function edgeOf(thing: Thing, scene: Arranged, hue?: Style): Edge {
+  const emphasis = emphasisOf(thing.key, scene);
+  const line = thing.isMissing ? 'dashed' : emphasis === undefined || emphasis === 'named' ? 'thin' : 'heavy';
+  if (emphasis === 'cause') return { line, style: 'bad' };
+  if (emphasis === 'mended') return { line, style: 'good' };
+  if (line === 'heavy') return { line, style: hue ?? 'accent' };
+  return { line, style: isFault(thing) ? stateStyles[thing.health] : (hue ?? plainEdge.style) };
+}
+
+export interface NameForm {
+  /** Of its revision. */
+  readonly hue?: Style | undefined;
+  /** It stands in a frame, which shows that it was read. */
+  readonly isFramed?: boolean | undefined;
+  /** In the place of the thing's own name. */
+  readonly text?: string | undefined;
+}
+
+/** A click on a name opens the X-ray. A name that is too long shows its gap. */
+export function nameOf(thing: Thing, scene: Arranged, { hue, isFramed, text = thing.name }: NameForm = {}): Phrase {
+  const emphasis = emphasisOf(thing.key, scene);
+  const styles: Readonly<Partial<Record<Emphasis, readonly (Style | undefined)[]>>> = {
+    beat: ['bold', 'selected'],
+    cause: ['bold', 'bad'],
+    mended: ['bold', 'good'],
+    changed: ['bold', hue ?? 'accent', 'selected'],
+    read: ['bold', hue ?? 'accent', isFramed ? undefined : 'selected'],
+    named: ['bold', hue ?? 'code', hue && 'term'],
+  };
+  const isFaint = thing.isMissing || thing.health === 'off' || !isSolid(thing, scene);
+  const plain = isFaint ? [hue ?? 'dim'] : (['bold', hue] as const);
+  return [opening(thing.id, span(shortened(text, longestName), ...((emphasis && styles[emphasis]) ?? plain)))];
+}
+
+/** `✗` for a cause, `✓` for its repair, and else nothing. */
+export function markOf({ key }: Thing, scene: Arranged): Phrase {
+  const emphasis = emphasisOf(key, scene);
+  return emphasis === 'cause' ? [span('✗', 'bad')] : emphasis === 'mended' ? [span('✓', 'good')] : [];
+}
+
+/** `▲ Pending`. A state that is no trouble has only its word. */
+export function stateOf(state: State): Phrase {
+  if (!isTrouble(state)) return [span(state.word, 'dim')];
+  const style = stateStyles[state.health];
+  return separated([[span(glyphs[state.health], style)], [span(state.word, style)]]);
+}

@@ -1,0 +1,71 @@
+/** Any thing that is no pod, as a pill in one row or as a card with its details. */
+import { isTrouble, type Shape, type Thing } from '../../../pictures/facts/thing.ts';
+import { type Block, boxed, keyed, lines } from './block.ts';
+import { controlsOn } from './controls.ts';
+import { detailRows } from './details.ts';
+import { type Brush, edgeOf, markOf, nameOf, stateOf } from './look.ts';
+import { isEmpty, type Phrase, separated, span } from './phrase.ts';
+
+/** kubectl's short names. */
+const shortKinds: Readonly<Record<string, string>> = {
+  CustomResourceDefinition: 'CRD',
+  HorizontalPodAutoscaler: 'HPA',
+  PersistentVolume: 'PV',
+  PersistentVolumeClaim: 'PVC',
+  PodDisruptionBudget: 'PDB',
+};
+
+/** What a request or a reference passes through is round, and what holds something is square. */
+const roundShapes: ReadonlySet<Shape> = new Set(['binding', 'claim', 'component', 'name', 'route', 'service', 'user']);
+
+export function isRound({ shape }: Thing): boolean {
+  return roundShapes.has(shape);
+}
+
+export interface ThingForm {
+  /** Leaves out its kind, and the word of a state that is no trouble. */
+  readonly isBrief?: boolean | undefined;
+  /** Of a detail. */
+  readonly widest?: number | undefined;
+}
+
+/** `ConfigMap today` */
+export function titleOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}, isFramed = false): Phrase {
+  const kind = isBrief ? '' : (shortKinds[thing.kind] ?? thing.kind);
+  return separated([[span(kind, 'dim')], nameOf(thing, scene, { isFramed })]);
+}
+
+/** The mark of a cause or a repair, and else the thing's state. A note at the thing may already say its word. */
+export function statusOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}): Phrase {
+  const mark = markOf(thing, scene);
+  if (!isEmpty(mark)) return mark;
+  const isSaid = scene.notes.some(({ at, text }) => at === thing.key && text.includes(thing.word));
+  return stateOf(isSaid || (isBrief && !isTrouble(thing)) ? { ...thing, word: '' } : thing);
+}
+
+/** `( Service menu )`, `[ ConfigMap today ]`, or `┆ Secret key ┆` if it is missing. */
+export function pillOf(thing: Thing, brush: Brush, form: ThingForm = {}): Phrase {
+  const [left = '', right = ''] = thing.isMissing ? '┆┆' : isRound(thing) ? '()' : '[]';
+  const { style } = edgeOf(thing, brush.scene);
+  return separated([
+    [span(left, style)],
+    titleOf(thing, brush, form),
+    statusOf(thing, brush, form),
+    controlsOn(thing, brush),
+    [span(right, style)],
+  ]);
+}
+
+/** A frame with the thing's name above, its details inside, and its state below. */
+export function cardOf(thing: Thing, brush: Brush, form: ThingForm = {}): Block {
+  const rows = detailRows(thing, brush, form.widest);
+  const status = statusOf(thing, brush, form);
+  const card = boxed({
+    edge: edgeOf(thing, brush.scene),
+    title: titleOf(thing, brush, form, true),
+    corner: controlsOn(thing, brush),
+    inside: lines(rows.length > 0 ? rows : [status]),
+    label: rows.length > 0 ? status : [],
+  });
+  return keyed(thing.key, card);
+}

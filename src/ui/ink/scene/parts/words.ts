@@ -1,0 +1,24 @@
+/** The words that the terminal adds to the parts of a scene. */
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
+const en = {
+  picks: 'picks',
+  wants: 'wants',
+  calls: 'calls',
+  noPods: 'no pods',
+  more: (count: number) => `+${count} more`,
+  switchOff: 'stop',
+  switchOn: 'start',
+};
+
+const es: typeof en = {
+  picks: 'elige',
+  wants: 'quiere',
+  calls: 'llama a',
+  noPods: 'sin pods',
+  more: (count) => `+${count} más`,
+  switchOff: 'parar',
+  switchOn: 'iniciar',
+};
+
+export const partWordsIn: Bilingual<typeof en> = { en, es };

@@ -1,0 +1,72 @@
+/** The ever smaller levels of detail of a scene. A painter takes the first level that fits its room. */
+
+import type { Detail, DetailKind, Thing } from '../facts/thing.ts';
+import { type ClusterScene, thingsOf } from './cluster-scene.ts';
+
+export interface Level {
+  /** A pod is drawn with its sign and name, as its sign alone, or as part of a count. */
+  readonly pods: 'counts' | 'names' | 'signs';
+  /** In the order of drawing. */
+  readonly details: readonly DetailKind[];
+  /** A thing shows at most this many details of one kind. */
+  readonly mostOfKind: number;
+  /** It has details that are not the subject. */
+  readonly isSpare: boolean;
+}
+
+const mostOfAskedKind = 6;
+const mostOfFurtherKind = 3;
+
+/** @returns the richest level first. The further details go first, then the subject's details, then the names, and then the single signs. */
+export function levelsOf(scene: ClusterScene): Level[] {
+  const counts = mostByKind(thingsOf(scene));
+  const asked = scene.askedDetails.filter((kind) => counts.has(kind));
+  const further = scene.furtherDetails.filter((kind) => counts.has(kind) && !asked.includes(kind));
+  const most = Math.min(mostOfAskedKind, Math.max(0, ...asked.map((kind) => counts.get(kind) ?? 0)));
+  const named = (details: readonly DetailKind[], mostOfKind: number, isSpare = false): Level => ({
+    pods: 'names',
+    details,
+    mostOfKind,
+    isSpare,
+  });
+  return [
+    ...prefixesOf(further).map((kinds) => named([...asked, ...kinds], Math.max(most, mostOfFurtherKind), true)),
+    ...[mostOfAskedKind, 3, 2].filter((each) => each / 2 < most).map((each) => named(asked, each)),
+    ...prefixesOf(asked).map((kinds) => named(kinds, 1)),
+    named([], 0),
+    { ...named([], 0), pods: 'signs' },
+    { ...named([], 0), pods: 'counts' },
+  ];
+}
+
+/**
+ * @param first  picks the details that stay when others of their kind are left out, such as the labels that a selector has matched
+ * @returns      the details that a thing shows at this level, and the number of those of the same kinds that it leaves out
+ */
+export function detailsAt(
+  thing: Thing,
+  level: Level,
+  first: (detail: Detail) => boolean = () => false,
+): { readonly shown: readonly Detail[]; readonly leftOut: number } {
+  const byKind = level.details.map((kind) => thing.details.filter((detail) => detail.kind === kind));
+  const shown = byKind.flatMap((details) => {
+    if (details.length <= level.mostOfKind) return details;
+    const kept = details.toSorted((a, b) => Number(first(b)) - Number(first(a))).slice(0, level.mostOfKind);
+    return details.filter((detail) => kept.includes(detail));
+  });
+  return { shown, leftOut: byKind.flat().length - shown.length };
+}
+
+/** @returns for each kind of detail, the most that one thing has */
+function mostByKind(things: readonly Thing[]): Map<DetailKind, number> {
+  const most = new Map<DetailKind, number>();
+  for (const { details } of things)
+    for (const { kind } of details)
+      most.set(kind, Math.max(most.get(kind) ?? 0, details.filter((each) => each.kind === kind).length));
+  return most;
+}
+
+/** @returns the longest first, and not the empty one */
+function prefixesOf<T>(items: readonly T[]): T[][] {
+  return items.map((_, dropped) => items.slice(0, items.length - dropped));
+}
