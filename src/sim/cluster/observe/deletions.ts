@@ -22,6 +22,11 @@ export function deletionsOf({ recording }: KernelState, { kind, namespace, name 
     .sort((a, b) => timeOf(b) - timeOf(a));
 }
 
+/** The deletions of the first cluster's pods, by `NAMESPACE/NAME`, oldest first. */
+export function podDeletionsOf({ recording }: KernelState): ReadonlyMap<string, Deletion> {
+  return recording.deletions?.get('//pods') ?? new Map();
+}
+
 function isCalled({ group, kind, plural, singular, shortNames }: ObjectType, word: string): boolean {
   if (findKind(word)?.kind === kind) return true;
   const [resource = '', ...rest] = word.toLowerCase().split('.');

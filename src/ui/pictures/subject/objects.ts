@@ -10,6 +10,7 @@ import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 interface Kinds {
   ClusterRole: Api.RoleObject;
   ClusterRoleBinding: Api.RoleBindingObject;
+  ControllerRevision: Api.ControllerRevision;
   CronJob: Api.CronJob;
   CustomResourceDefinition: Api.KubeObject;
   DaemonSet: Api.DaemonSet;

@@ -90,6 +90,16 @@ export function liveSandboxOf(state: KernelState, host: string, uid: string): St
   return sandboxesOf(diskOf(state, host), uid).findLast(({ ready, shim }) => ready && state.processes.has(shim));
 }
 
+/** The containers of a pod that have a process now, whatever the API says. */
+export function runningContainersOf(state: KernelState, pod: Pod): StoredContainer[] {
+  const disk = diskOf(state, pod.spec.nodeName ?? '');
+  return sandboxesOf(disk, uidOnNode(pod)).flatMap(({ id, shim }) =>
+    [...(disk?.bySandbox.get(id) ?? [])]
+      .flatMap((each) => disk?.containers.get(each) ?? [])
+      .filter((container) => instanceOf(state, shim, container).state === 'running'),
+  );
+}
+
 function diskOf(state: KernelState, host: string): ContainerdDisk | undefined {
   return state.hosts.get(host)?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
 }

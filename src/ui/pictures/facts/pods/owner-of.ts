@@ -1,19 +1,200 @@
-/** A workload with its pods. */
+/** A workload with its pods. It counts the pods themselves, because its status is written by a controller that may be down. */
 
-import type { ReplicaSet } from '../../../../sim/k8s/api/types.ts';
-import { idOf, targetOf } from '../../subject/objects.ts';
+import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
+import { type World, wallMs } from '../../../../sim/cluster/world.ts';
+import { untilNextMs } from '../../../../sim/k8s/api/cronjob-schedule.ts';
+import { REVISION } from '../../../../sim/k8s/api/deployment-annotations.ts';
+import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
+import type { Pod as ApiPod, CronJob, Deployment, Job, ReplicaSet } from '../../../../sim/k8s/api/types.ts';
+import { parseCron } from '../../../../sim/lib/time/cron-schedule.ts';
+import { formatDuration } from '../../../words/format-time.ts';
+import type { Health } from '../../../words/health.ts';
+import { neutraliseLine } from '../../../words/line.ts';
+import { all, idOf, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfWorkload, type WorkloadObject } from '../../subject/workloads.ts';
-import { type Owner, unrevealed } from '../thing.ts';
-import { podOf, podsOf } from './pod-of.ts';
+import { isFault, type Lifecycle, noPods, type Owner, type Pods } from '../thing.ts';
+import { isRecent, justDeletedPods, oldestFirst } from './ages.ts';
+import { detailsOfTemplate, remark } from './details.ts';
+import { podsOf, podThingsOf } from './pod-of.ts';
+import { revisionOfOwner } from './revisions.ts';
+import { podWords } from './words.ts';
 
-export function ownerThingOf(subject: Subject, workload: ReplicaSet | WorkloadObject): Owner {
-  const pods = podsOf(podsOfWorkload(subject.world, workload).map((pod) => podOf(subject, pod)));
-  const names = { key: targetOf(workload), id: idOf(workload), kind: workload.kind, name: workload.metadata.name };
-  return { ...names, ...unrevealed, shape: 'owner', wanted: undefined, pods, owners: [], details: [] };
+export type OwnerObject = ReplicaSet | WorkloadObject;
+
+const mostSets = 4;
+const mostJobs = 3;
+/** With more pods, the deleted ones leave no place. */
+const mostWithGone = 12;
+
+export function ownerThingOf(subject: Subject, workload: OwnerObject): Owner {
+  if (workload.kind === 'Deployment') return deploymentOf(subject, workload);
+  if (workload.kind === 'CronJob') return cronJobOf(subject, workload);
+  if (workload.kind === 'Job') return jobOf(subject, workload);
+  const wanted = wantedBy(workload);
+  const pods = ownPodsOf(subject, workload);
+  return {
+    ...namesOf(workload),
+    health: healthOf([pods], wanted),
+    word: (workload.kind === 'ReplicaSet' && changeOf(pods, wanted)) || `${countOf([pods], 'ready')}/${wanted}`,
+    wanted,
+    revision: revisionOfOwner(subject, workload),
+    pods,
+    details: detailsOfTemplate(subject, workload.spec.template.spec),
+  };
 }
 
 /** The number of pods that a workload wants and that do not exist. */
-export function lackingPodsOf(_subject: Subject, _workload: ReplicaSet | WorkloadObject): number {
-  return 0;
+export function lackingPodsOf({ world }: Subject, workload: OwnerObject): number {
+  if (workload.kind === 'CronJob') return 0;
+  const pods = podsOfWorkload(world, workload);
+  if (workload.kind === 'Job')
+    return Number(pods.length === 0 && !workload.status?.conditions?.length && !workload.spec.suspend);
+  const sets = workload.kind === 'ReplicaSet' ? [workload] : all(world, 'ReplicaSet', workload.metadata.uid ?? '-');
+  // During a rollout, the ReplicaSets together want more pods than their Deployment.
+  const wanted = Math.max(
+    wantedBy(workload),
+    sets.reduce((sum, set) => sum + wantedBy(set), 0),
+  );
+  // The next pod of a StatefulSet takes the name, and so the place, of one that is leaving.
+  const isCounted = (pod: ApiPod) => workload.kind === 'StatefulSet' || isAlive(pod);
+  const lacking = wanted - pods.filter(isCounted).length;
+  return lacking > 0 ? Math.max(0, lacking - orphansOf(world, sets).length) : 0;
+}
+
+function isAlive(pod: ApiPod): boolean {
+  return !isOver(pod) && !pod.metadata.deletionTimestamp;
+}
+
+/** The pods without an owner that a ReplicaSet counts. They stay so while no controller adopts them. */
+function orphansOf(world: World, sets: readonly ReplicaSet[]): ApiPod[] {
+  if (sets.length === 0) return [];
+  return all(world, 'Pod', sets[0]?.metadata.namespace).filter(
+    (pod) =>
+      !pod.metadata.ownerReferences?.length &&
+      isAlive(pod) &&
+      sets.some(({ spec }) => matchesSelector(selectorOf(spec.selector), pod.metadata.labels)),
+  );
+}
+
+function namesOf(workload: OwnerObject) {
+  const { kind, metadata } = workload;
+  const names = { key: targetOf(workload), id: idOf(workload), kind, name: metadata.name };
+  return { ...names, shape: 'owner', owners: [] } as const;
+}
+
+function wantedBy(workload: Exclude<OwnerObject, CronJob | Job>): number {
+  return workload.kind === 'DaemonSet' ? (workload.status?.desiredNumberScheduled ?? 0) : (workload.spec.replicas ?? 1);
+}
+
+/** Finished pods matter only to a Job, or while no others exist. */
+function ownPodsOf(subject: Subject, workload: Exclude<OwnerObject, CronJob | Deployment>): Pods {
+  const { focus, world } = subject;
+  const { kind, metadata } = workload;
+  const own = all(world, 'Pod', metadata.uid ?? '-');
+  const shown = kind === 'Job' || own.every(isOver) ? own : own.filter(isShown);
+  const gone = focus?.isSecret || shown.length > mostWithGone ? [] : justDeletedPods(world);
+  const objects = [...shown, ...gone.filter((pod) => pod.metadata.ownerReferences?.[0]?.uid === metadata.uid)];
+  const things = podThingsOf(subject, objects.sort(kind === 'StatefulSet' ? byOrdinal : oldestFirst));
+  const isComplete = kind === 'Job' && isTrue(workload, 'Complete');
+  const pods = isComplete ? things.map((pod) => ({ ...pod, health: 'off' }) as const) : things;
+  const isComing = isRecent(world, metadata.creationTimestamp) || pods.some(({ health }) => health === 'working');
+  const health = isComing || objects.length > shown.length ? 'working' : 'warning';
+  return podsOf(pods, lackingPodsOf(subject, workload), targetOf(workload), health);
+}
+
+/** A pod ends shortly before its deletion does, and keeps its place meanwhile. */
+function isShown(pod: ApiPod): boolean {
+  return !isOver(pod) || pod.metadata.deletionTimestamp !== undefined;
+}
+
+function byOrdinal({ metadata: a }: ApiPod, { metadata: b }: ApiPod): number {
+  return a.name.length - b.name.length || (a.name < b.name ? -1 : 1);
+}
+
+function countOf(boxes: readonly Pods[], ...lifecycles: Lifecycle[]): number {
+  const counts = boxes.flatMap((pods) => pods.counts).filter(({ lifecycle }) => lifecycles.includes(lifecycle));
+  return counts.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** `3 → 2` while a ReplicaSet shrinks, and `1 → 2` while it grows; otherwise empty. */
+function changeOf(pods: Pods, wanted: number): string {
+  const ready = countOf([pods], 'ready');
+  const present = countOf([pods], 'ready', 'unready', 'starting', 'waiting', 'failing', 'leaving');
+  if (pods.counts.some(isFault)) return '';
+  if (ready < wanted) return pods.counts.some(({ health }) => health === 'working') ? `${ready} → ${wanted}` : '';
+  return present > wanted ? `${present} → ${wanted}` : '';
+}
+
+function healthOf(boxes: readonly Pods[], wanted: number): Health {
+  const [ready, counts] = [countOf(boxes, 'ready'), boxes.flatMap((pods) => pods.counts)];
+  if (counts.some(({ health }) => health === 'broken')) return ready === 0 ? 'broken' : 'warning';
+  if (counts.some(isFault)) return 'warning';
+  if (ready >= wanted) return wanted === 0 ? 'off' : 'good';
+  return counts.some(({ health }) => health === 'working') ? 'working' : ready === 0 ? 'broken' : 'warning';
+}
+
+/** Its newest ReplicaSet stays, also without pods. */
+function deploymentOf(subject: Subject, deployment: Deployment): Owner {
+  const { language, world } = subject;
+  const { metadata, spec } = deployment;
+  const numberOf = (set: ReplicaSet) => Number(set.metadata.annotations?.[REVISION]) || 0;
+  const sets = all(world, 'ReplicaSet', metadata.uid ?? '-').sort(oldestFirst);
+  const newest = Math.max(...sets.map(numberOf));
+  const used = sets
+    .map((set) => ({ isNewest: numberOf(set) === newest, owner: ownerThingOf(subject, set) }))
+    .flatMap(({ isNewest, owner }) => (isNewest || owner.pods.total > 0 ? owner : []));
+  const [wanted, boxes] = [wantedBy(deployment), used.map(({ pods }) => pods)];
+  // No ReplicaSet wants these pods yet, as while the controller manager is down.
+  const lacking = Math.max(0, lackingPodsOf(subject, deployment) - countOf(boxes, 'wanted'));
+  const isWaiting = isRecent(world, metadata.creationTimestamp) || countOf(boxes, 'leaving', 'gone') > 0;
+  const pods = podsOf([], lacking, targetOf(deployment), isWaiting ? 'working' : 'warning');
+  const paused = spec.paused && !subject.focus?.isSecret ? [remark(podWords[language].paused, 'warning')] : [];
+  return {
+    ...namesOf(deployment),
+    health: healthOf([...boxes, pods], wanted),
+    word: `${countOf(boxes, 'ready')}/${wanted}`,
+    wanted,
+    pods,
+    owners: used.slice(-mostSets),
+    details: [...paused, ...(used.length === 0 ? detailsOfTemplate(subject, spec.template.spec) : [])],
+  };
+}
+
+function jobOf(subject: Subject, job: Job): Owner {
+  const { completions = 1, suspend, template } = job.spec;
+  const pods = ownPodsOf(subject, job);
+  const [end] = ['Complete', 'Failed'].filter((condition) => isTrue(job, condition));
+  const running: Health = suspend || pods.counts.some(isFault) ? 'warning' : 'working';
+  const health = end === undefined ? running : end === 'Failed' ? 'broken' : 'good';
+  const status = end ?? (suspend ? podWords[subject.language].suspended : undefined);
+  return {
+    ...namesOf(job),
+    health,
+    word: `${job.status?.succeeded ?? 0}/${completions}`,
+    wanted: completions,
+    pods,
+    details: [...(status ? [remark(status, health)] : []), ...detailsOfTemplate(subject, template.spec)],
+  };
+}
+
+function cronJobOf(subject: Subject, cronJob: CronJob): Owner {
+  const { focus, language, world } = subject;
+  const { schedule, suspend, timeZone } = cronJob.spec;
+  const jobs = all(world, 'Job', cronJob.metadata.uid ?? '-').sort(oldestFirst);
+  const owners = jobs.slice(-mostJobs).map((job) => jobOf(subject, job));
+  const parsed = parseCron(schedule, timeZone);
+  const leftMs = parsed.ok ? untilNextMs(cronJob, parsed.schedule, wallMs(world.kernel.state, 'laptop')) : undefined;
+  const next = leftMs === undefined || focus?.isSecret ? [] : [formatDuration(Math.max(1_000, leftMs) * 1_000)];
+  const words = podWords[language];
+  const last = owners.at(-1);
+  return {
+    ...namesOf(cronJob),
+    health: suspend ? 'warning' : last && isFault(last) ? last.health : 'good',
+    word: neutraliseLine(schedule),
+    wanted: undefined,
+    pods: noPods,
+    owners,
+    details: suspend ? [remark(words.suspended, 'warning')] : next.map((left) => remark(words.nextRun(left))),
+  };
 }

@@ -1,42 +1,108 @@
-/** A pod as it really is. */
+/** A pod as it really is, and the pods in a box. */
 
+import { podsThatRun } from '../../../../sim/cluster/observe/machines.ts';
+import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
-import { podView } from '../../../cluster/cluster-view.ts';
-import { targetOf } from '../../subject/objects.ts';
-import { endOfName } from '../../subject/pods.ts';
+import type { Health } from '../../../words/health.ts';
+import { splitPodName } from '../../../words/pod-name.ts';
+import { all, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import type { Pod, Pods, Revision } from '../thing.ts';
+import { good, isFault, isTrouble, type Lifecycle, type Pod, type Pods, type Revision, warning } from '../thing.ts';
+import { isPod, justDeletedPods } from './ages.ts';
+import { detailsOfPod } from './details.ts';
+import { stateOfPod } from './pod-state.ts';
+import { revisionOfPod } from './revisions.ts';
+import { podWords } from './words.ts';
 
-export function podOf(_subject: Subject, pod: ApiPod): Pod {
-  const { health, name, node, state } = podView(pod);
+const mostListed = 24;
+/** No medium has room for the details of more pods in one box. */
+const mostDetailed = 12;
+
+/** The order in which counts are shown. */
+const lifecycles: readonly Lifecycle[] = [
+  'ready',
+  'done',
+  'leaving',
+  'gone',
+  'unready',
+  'failing',
+  'starting',
+  'waiting',
+  'wanted',
+];
+const worstFirst: readonly Health[] = ['broken', 'warning', 'working', 'unknown', 'good', 'unrevealed', 'off'];
+
+/** @param pod  may have been deleted */
+export function podOf(subject: Subject, pod: ApiPod): Pod {
+  return { ...plainPodOf(subject, pod), details: detailsOfPod(subject, pod) };
+}
+
+/** The pods of a box in this order, with their details if they are few. */
+export function podThingsOf(subject: Subject, pods: readonly ApiPod[]): Pod[] {
+  return pods.map((pod) => (pods.length > mostDetailed ? plainPodOf : podOf)(subject, pod));
+}
+
+/** Without its details, which cost more than the rest. */
+export function plainPodOf(subject: Subject, pod: ApiPod): Pod {
   const key = targetOf(pod);
-  const lifecycle = health === 'good' ? 'ready' : 'starting';
   return {
+    ...namesOf(pod.metadata.name),
+    ...stateOfPod(subject, pod),
     key,
     id: key,
-    shape: 'pod',
-    kind: 'Pod',
-    name: endOfName(name, node),
-    group: '',
-    node,
-    lifecycle,
-    health,
-    word: state,
-    details: [],
+    node: pod.spec.nodeName ?? '',
+    revision: revisionOfPod(subject, pod),
   };
 }
 
-/** The pods that the API no longer has: those that were deleted a moment ago, and containers that have outlived their pod. */
-export function unlistedPodsOf(_subject: Subject): Pod[] {
-  return [];
+function namesOf(whole: string): Pick<Pod, 'details' | 'group' | 'kind' | 'name' | 'shape'> {
+  const { end, owner } = splitPodName(whole);
+  const names = /^-\w{5}$/.test(end) ? { group: owner, name: end.slice(1) } : { group: '', name: whole };
+  return { ...names, shape: 'pod', kind: 'Pod', details: [] };
 }
 
-/** @param lacking  the number of further pods that their owner wants and that do not exist */
-export function podsOf(pods: readonly Pod[], lacking = 0): Pods {
-  return { listed: pods.slice(0, 24), counts: [], total: pods.length + lacking };
+/** The pods that the API no longer has: those that were deleted a moment ago, and containers that have outlived their pod. */
+export function unlistedPodsOf(subject: Subject): Pod[] {
+  const { focus, language, world } = subject;
+  if (focus?.isSecret) return [];
+  const deleted = justDeletedPods(world);
+  const known = new Set([...all(world, 'Pod'), ...deleted].map((pod) => `${pod.spec.nodeName} ${targetOf(pod)}`));
+  const strays = [...podsThatRun(world.kernel.state)].flatMap(([placed, { name, namespace, node }]): Pod[] => {
+    if (known.has(placed)) return [];
+    // A static pod needs no API server.
+    const state = name.endsWith(`-${node}`)
+      ? good(podWords[language].staticPod)
+      : warning(podWords[language].stillRuns);
+    // The API may have a new pod of this name on another node.
+    const target = `pod/${namespace}/${name}`;
+    const key = storedObject(world.kernel.state, target)?.isDeleted === false ? `${target}@${node}` : target;
+    return [{ ...namesOf(name), ...state, key, node, lifecycle: 'ready' }];
+  });
+  return [...deleted.map((pod) => podOf(subject, pod)), ...strays];
+}
+
+/**
+ * @param lacking  the number of further pods that their owner wants and that do not exist
+ * @param owner    its key, which sets their places apart from those in other boxes
+ */
+export function podsOf(pods: readonly Pod[], lacking = 0, owner = '', health: Health = 'working'): Pods {
+  const places = Array.from({ length: Math.min(lacking, mostListed) }, (_, index): Pod => {
+    const key = `wanted/${owner}/${index}`;
+    return { ...namesOf(''), key, node: '', lifecycle: 'wanted', health, word: '', isMissing: true };
+  });
+  const whole = [...pods, ...places];
+  const urgency = (pod: Pod) => (pod.lifecycle === 'wanted' ? 0 : Number(isFault(pod)) + Number(isTrouble(pod)));
+  const kept = new Set(whole.toSorted((a, b) => urgency(b) - urgency(a)).slice(0, mostListed));
+  const counts = lifecycles.flatMap((lifecycle) => {
+    const alike = whole.filter((pod) => pod.lifecycle === lifecycle);
+    const worst = worstFirst.find((each) => alike.some((pod) => pod.health === each));
+    return worst ? { lifecycle, health: worst, count: lifecycle === 'wanted' ? lacking : alike.length } : [];
+  });
+  return { listed: whole.filter((pod) => kept.has(pod)), counts, total: pods.length + lacking };
 }
 
 /** @param target  of a pod, which may be gone by now */
-export function revisionOf(_subject: Subject, _target: string): Revision | undefined {
-  return undefined;
+export function revisionOf(subject: Subject, target: string): Revision | undefined {
+  const object = storedObject(subject.world.kernel.state, target)?.object;
+  return isPod(object) ? revisionOfPod(subject, object) : undefined;
 }

@@ -1,0 +1,58 @@
+/** How long ago something has happened in the cluster. */
+import { podDeletionsOf } from '../../../../sim/cluster/observe/deletions.ts';
+import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
+import { type World, wallMs } from '../../../../sim/cluster/world.ts';
+import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
+import { keyOf } from '../../subject/pods.ts';
+
+/** Pods and other objects may take this long to come or go before they count as waiting. */
+const patienceSeconds = 10;
+/** A deleted pod keeps its place for this long. */
+const goneSeconds = 12;
+const mostGone = 12;
+
+/** @returns NaN without a time */
+export function secondsSince({ kernel }: World, time: string | undefined): number {
+  return (wallMs(kernel.state, 'laptop') - Date.parse(time ?? '')) / 1_000;
+}
+
+export function isRecent(world: World, time: string | undefined): boolean {
+  return Math.abs(secondsSince(world, time)) < patienceSeconds;
+}
+
+export function oldestFirst({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
+  const [one, other] = [`${a.creationTimestamp} ${a.name}`, `${b.creationTimestamp} ${b.name}`];
+  return one < other ? -1 : Number(one > other);
+}
+
+export function isPod(object: KubeObject | undefined): object is Pod {
+  return object?.kind === 'Pod';
+}
+
+/** Whether the API no longer has this pod. */
+export function isDeleted({ kernel }: World, pod: Pod): boolean {
+  const deletion = podDeletionsOf(kernel.state).get(keyOf(pod));
+  return deletion?.end !== undefined && deletion.object.uid === pod.metadata.uid;
+}
+
+/** The deletions of pods that have ended in the last seconds, oldest first. */
+export function deletionsWithin({ kernel, now }: World, seconds: number) {
+  return [...podDeletionsOf(kernel.state).values()].filter(({ end }) => end && now - end.at < seconds * SECOND);
+}
+
+const lastGone = memoizeLast<Pod[]>();
+
+/** The last versions of the pods that were deleted a moment ago, unless a new pod has taken the name. */
+export function justDeletedPods(world: World): Pod[] {
+  const { state } = world.kernel;
+  return lastGone([state, state.steps, state.now], () =>
+    deletionsWithin(world, goneSeconds)
+      .slice(-mostGone)
+      .flatMap(({ object: { name, namespace } }) => {
+        const stored = storedObject(state, `pod/${namespace}/${name}`);
+        return stored?.isDeleted && isPod(stored.object) ? stored.object : [];
+      }),
+  );
+}

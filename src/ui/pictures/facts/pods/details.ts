@@ -1,0 +1,169 @@
+/** What is inside a pod: its containers, labels, probes and resources. */
+import { runningContainersOf } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
+import { memoryOf, workerOfPod } from '../../../../sim/cluster/observe/processes.ts';
+import { podQuantities } from '../../../../sim/k8s/api/pods/pod-resources.ts';
+import { memoryBytes } from '../../../../sim/k8s/api/quantity.ts';
+import type { Container, ContainerStatus, Pod, PodSpec, Probe } from '../../../../sim/k8s/api/types.ts';
+import { podView } from '../../../cluster/cluster-view.ts';
+import type { Health } from '../../../words/health.ts';
+import { neutraliseLine } from '../../../words/line.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { usedDetailsOf } from '../objects/object-of.ts';
+import type { Detail, DetailKind } from '../thing.ts';
+import { isDeleted, secondsSince } from './ages.ts';
+import { podWords } from './words.ts';
+
+const mostOfKind = 6;
+/** A restart counts as a symptom for this long. */
+const restartSeconds = 60;
+const MEBIBYTE = 2 ** 20;
+/** A container that uses this share of its limit is about to be killed. */
+const nearlyFull = 0.9;
+const probeKinds = ['readiness', 'liveness', 'startup'] as const;
+
+/** Controllers add these labels. */
+const generatedLabel =
+  /^(pod-template-(hash|generation)|controller-(revision-hash|uid)|job-name|(batch|statefulset|apps)\.kubernetes\.io\/.*)$/;
+
+export function detailsOfPod(subject: Subject, pod: Pod): Detail[] {
+  const { focus, language, world } = subject;
+  const { node, restarts } = podView(pod);
+  const placed = node === '' ? [] : [plain('node', node)];
+  if (focus?.isSecret) return [...(restarts > 0 ? [remark(podWords[language].restarts(restarts))] : []), ...placed];
+  if (isDeleted(world, pod)) return [...labelsOf(subject, pod), ...placed, ...usedDetailsOf(subject, pod)];
+  const address = pod.status?.podIP;
+  return [
+    ...containersOf(subject, pod),
+    ...labelsOf(subject, pod),
+    ...(address ? [plain('address', address)] : []),
+    ...placed,
+    ...probesOf(subject, pod),
+    ...resourcesOf(subject, pod),
+    ...usedDetailsOf(subject, pod),
+  ];
+}
+
+/** The containers that a workload asks for. */
+export function detailsOfTemplate({ focus }: Subject, { containers }: PodSpec): Detail[] {
+  return focus?.isSecret ? [] : containers.slice(0, mostOfKind).map(containerOf);
+}
+
+export function remark(word: string, health?: Health): Detail {
+  return { kind: 'remark', name: '', value: '', word, health };
+}
+
+export function hasJustRestarted({ world }: Subject, pod: Pod): boolean {
+  return statusesOf(pod).some(
+    ({ lastState }) => Math.abs(secondsSince(world, lastState?.terminated?.finishedAt)) < restartSeconds,
+  );
+}
+
+function plain(kind: DetailKind, value: string): Detail {
+  return { kind, name: '', value: neutraliseLine(value) };
+}
+
+/** Says that there are none, if the entry asks for them. */
+function orNone({ entries }: Subject, entry: string, kind: DetailKind, details: Detail[], word: string): Detail[] {
+  const isAsked = details.length === 0 && entries.includes(entry);
+  return isAsked ? [{ kind, name: '', value: '', word }] : details.slice(0, mostOfKind);
+}
+
+function statusesOf({ status }: Pod): ContainerStatus[] {
+  return [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
+}
+
+function containerOf({ image, name }: Container): Detail {
+  return { kind: 'container', name, value: neutraliseLine(image ?? '') };
+}
+
+/** An init container that has not finished holds up the others, and so comes first. */
+function containersOf({ language, world }: Subject, pod: Pod): Detail[] {
+  const running = runningContainersOf(world.kernel.state, pod).map(({ config }) => config.name);
+  const detailOf = (container: Container, role: string): Detail => {
+    const status = statusesOf(pod).find(({ name }) => name === container.name);
+    const restarts = status?.restartCount ? podWords[language].restarts(status.restartCount) : '';
+    const word = [role, restarts].filter(Boolean).join(', ') || undefined;
+    return { ...containerOf(container), word, health: healthOfContainer(status, running.includes(container.name)) };
+  };
+  const first = (pod.spec.initContainers ?? []).map((each) => detailOf(each, each.restartPolicy ? 'sidecar' : 'init'));
+  const main = pod.spec.containers.map((each) => detailOf(each, ''));
+  const isHeldUp = podView(pod).state.startsWith('Init:');
+  return (isHeldUp ? [...first, ...main] : [...main, ...first]).slice(0, mostOfKind);
+}
+
+function healthOfContainer(status: ContainerStatus | undefined, isRunning: boolean): Health {
+  const { running, terminated, waiting } = status?.state ?? {};
+  if (isRunning) return status?.ready ? 'good' : 'working';
+  if (terminated) return terminated.exitCode === 0 ? 'off' : 'broken';
+  return running || /BackOff|Err|Invalid/.test(waiting?.reason ?? '') ? 'broken' : 'working';
+}
+
+function labelsOf(subject: Subject, { metadata }: Pod): Detail[] {
+  const labels = Object.entries(metadata.labels ?? {})
+    .filter(([name]) => !generatedLabel.test(name))
+    .map(([name, value]): Detail => ({ kind: 'label', name, value }))
+    .sort((a, b) => Number(a.name.includes('/')) - Number(b.name.includes('/')) || (a.name < b.name ? -1 : 1));
+  return orNone(subject, 'labels', 'label', labels, podWords[subject.language].noLabels);
+}
+
+/** Only the kubelet knows the last result of a probe. */
+function probesOf(subject: Subject, pod: Pod): Detail[] {
+  const words = podWords[subject.language];
+  const kubelet = memoryOf(subject.world.kernel.state.processes.get(`${pod.spec.nodeName}/kubelet`), 'kubelet');
+  const workers = workerOfPod(kubelet, pod)?.containers ?? [];
+  const probes = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].flatMap((container) =>
+    probeKinds.flatMap((name): Detail[] => {
+      const probe = container[`${name}Probe`];
+      if (!probe) return [];
+      const isPassing = workers.find((each) => each.name === container.name)?.probes.get(name)?.passing;
+      const [word, health]: [string, Health] =
+        isPassing === undefined
+          ? [words.noResult, 'working']
+          : isPassing
+            ? [words.passes, 'good']
+            : [words.fails, 'broken'];
+      return [{ kind: 'probe', name, value: neutraliseLine(actionOf(probe)), word, health }];
+    }),
+  );
+  return orNone(subject, 'probes', 'probe', probes, words.noProbes);
+}
+
+/** A command may hold a password, so only its program is named. */
+function actionOf({ exec, grpc, httpGet, tcpSocket }: Probe): string {
+  if (httpGet) return `GET ${httpGet.path ?? '/'}`;
+  if (tcpSocket) return `TCP ${tcpSocket.port}`;
+  return grpc ? `gRPC ${grpc.port}` : `exec ${exec?.command?.[0] ?? ''}`;
+}
+
+function resourcesOf(subject: Subject, pod: Pod): Detail[] {
+  const words = podWords[subject.language];
+  const [requests, limits] = [podQuantities(pod.spec, 'requests'), podQuantities(pod.spec, 'limits')];
+  const row = (name: string, value: string | undefined, word: string): Detail[] =>
+    value === undefined ? [] : [{ kind: 'resource', name, value, word }];
+  const reserved = ['memory', 'cpu'].flatMap((name) => row(name, requests[name], words.reserved));
+  if (reserved.length === 0 && !subject.entries.includes('resources')) return [];
+  return [
+    ...orNone(subject, 'resources', 'resource', reserved, words.noRequests),
+    ...(memoryUseOf(subject, pod, limits['memory']) ?? row('memory', limits['memory'], words.limit)),
+    ...row('cpu', limits['cpu'], words.limit),
+  ];
+}
+
+/** @returns undefined if no container runs */
+function memoryUseOf({ language, world }: Subject, pod: Pod, limit: string | undefined): Detail[] | undefined {
+  const words = podWords[language];
+  const containers = runningContainersOf(world.kernel.state, pod);
+  if (containers.length === 0) return undefined;
+  const bytes = containers.reduce((sum, container) => sum + container.memoryBytes, 0);
+  const used: Detail = {
+    kind: 'resource',
+    name: 'memory',
+    value: `${Math.floor(bytes / MEBIBYTE)}Mi`,
+    word: words.used,
+  };
+  if (limit === undefined || memoryBytes(limit) === 0) return [used];
+  const share = Math.min(1, Math.round((100 * bytes) / memoryBytes(limit)) / 100);
+  return [
+    { ...used, value: words.partOf(used.value, limit), share, health: share < nearlyFull ? undefined : 'warning' },
+  ];
+}

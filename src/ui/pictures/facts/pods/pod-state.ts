@@ -1,0 +1,75 @@
+/** Where a pod is in its life. Its status may be out of date, so its node decides whether it runs, unless that is secret. */
+import { runningContainersOf } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
+import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
+import { memoryOf } from '../../../../sim/cluster/observe/processes.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
+import { podView } from '../../../cluster/cluster-view.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { broken, emptyPlace, good, type Pod, warning, working } from '../thing.ts';
+import { isDeleted, isRecent, secondsSince } from './ages.ts';
+import { podWords } from './words.ts';
+
+export type PodState = Pick<Pod, 'health' | 'isMissing' | 'lifecycle' | 'word'>;
+
+export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
+  const { focus, language, world } = subject;
+  const [words, node] = [podWords[language], pod.spec.nodeName ?? ''];
+  const runs = () => runningContainersOf(world.kernel.state, pod).length > 0;
+  if (isDeleted(world, pod))
+    return !focus?.isSecret && runs()
+      ? { lifecycle: 'leaving', ...warning(words.stillRuns) }
+      : { lifecycle: 'gone', ...emptyPlace(words.deleted) };
+  const reported = reportedStateOf(subject, pod);
+  if (focus?.isSecret || node === '' || isOver(pod)) return reported;
+  if (hasNoPower(subject, node)) return { lifecycle: 'gone', ...emptyPlace(words.noPower) };
+  const isSilent = !isReporting(world, node);
+  if (isSilent && runs() && reported.lifecycle !== 'failing')
+    return reported.lifecycle === 'leaving'
+      ? { lifecycle: 'leaving', ...warning(words.stillRuns) }
+      : { ...reported, word: reported.lifecycle === 'ready' || isAbandoned(pod) ? words.stillRuns : reported.word };
+  const isSaidToRun = reported.lifecycle === 'ready' || reported.lifecycle === 'unready';
+  if (!isSaidToRun || !world.kernel.state.hosts.has(node) || runs()) return reported;
+  // A container that is meant to end has ended, and the kubelet reports it within a second.
+  const mayEnd = pod.spec.restartPolicy !== 'Always' && !isSilent;
+  return mayEnd
+    ? { lifecycle: 'done', health: 'off', word: '' }
+    : { lifecycle: 'failing', ...broken(words.notRunning) };
+}
+
+/** `kubectl get` cannot tell, so it is false while the cause is secret. */
+export function hasNoPower({ focus, world }: Subject, machine: string): boolean {
+  return !focus?.isSecret && world.kernel.state.hosts.get(machine)?.powered === false;
+}
+
+/** What `kubectl get pods` prints. A pod that has only just begun to start or to stop is no fault, unless the scheduler has refused it. */
+function reportedStateOf({ language, world }: Subject, pod: ApiPod): PodState {
+  const { health, node, state } = podView(pod);
+  const { creationTimestamp, deletionTimestamp } = pod.metadata;
+  const { notReady } = podWords[language];
+  if (state === 'Terminating') {
+    const isStuck = secondsSince(world, deletionTimestamp) > 0 && !isRecent(world, deletionTimestamp);
+    return { lifecycle: 'leaving', health: isStuck ? 'warning' : 'off', word: state };
+  }
+  if (health === 'good')
+    return isAbandoned(pod) ? { lifecycle: 'unready', ...warning(notReady) } : { lifecycle: 'ready', ...good('Ready') };
+  if (health === 'off') {
+    const isRestarted = pod.spec.restartPolicy === 'Always' && !deletionTimestamp;
+    return { lifecycle: 'done', health: isRestarted ? 'warning' : 'off', word: state };
+  }
+  if (health !== 'working') return { lifecycle: 'failing', health, word: state };
+  const isRefused = pod.status?.conditions?.some(({ reason }) => reason === 'Unschedulable') === true;
+  const stateOf = isRecent(world, creationTimestamp) && !isRefused ? working : warning;
+  if (state === 'Running') return { lifecycle: 'unready', ...stateOf(notReady) };
+  return { lifecycle: node === '' ? 'waiting' : 'starting', ...stateOf(state) };
+}
+
+/** On a node that does not answer, the containers keep their last status, and only the pod's condition changes. */
+function isAbandoned(pod: ApiPod): boolean {
+  return podView(pod).health === 'good' && !isTrue(pod, 'Ready');
+}
+
+function isReporting({ kernel }: World, node: string): boolean {
+  const process = kernel.state.processes.get(`${node}/kubelet`);
+  return process?.paused === false && memoryOf(process, 'kubelet')?.leaseFailures === 0;
+}

@@ -1,0 +1,156 @@
+/** The versions of a workload's pods, each with a number, a hue and the tag of its image. */
+import type { World } from '../../../../sim/cluster/world.ts';
+import { REVISION } from '../../../../sim/k8s/api/deployment-annotations.ts';
+import type { KubeObject, Pod, Service } from '../../../../sim/k8s/api/types.ts';
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { neutraliseLine } from '../../../words/line.ts';
+import { all, textsAt } from '../../subject/objects.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { templateOf, type WorkloadObject, workloadsIn } from '../../subject/workloads.ts';
+import type { Revision } from '../thing.ts';
+import { deletionsWithin, oldestFirst } from './ages.ts';
+
+const hueCount = 4;
+/** The visitor's strip may have answers of a pod for this long after its end. */
+const answerSeconds = 45;
+/** Only so many workloads and Services of a namespace are compared, so that the cost does not grow with the cluster. */
+const mostCompared = 40;
+const HASH = 'controller-revision-hash';
+
+/** A ReplicaSet or a ControllerRevision. */
+interface Version {
+  readonly key: string;
+  readonly number: number;
+  readonly images: readonly string[];
+  /** It has pods, wants some, or had some a moment ago. */
+  readonly isLive: boolean;
+}
+
+export function revisionOfPod(subject: Subject, { metadata }: Pod): Revision | undefined {
+  const [owner] = metadata.ownerReferences ?? [];
+  if (owner?.kind === 'ReplicaSet') return revisionsIn(subject, metadata.namespace).get(owner.uid);
+  return owner && revisionsIn(subject, metadata.namespace).get(keyOfHash(owner.uid, metadata.labels?.[HASH]));
+}
+
+/** The revision of a Deployment's ReplicaSet, or the newest one of a StatefulSet or a DaemonSet. */
+export function revisionOfOwner(subject: Subject, { kind, metadata }: KubeObject): Revision | undefined {
+  const { namespace, uid = '' } = metadata;
+  if (kind === 'ReplicaSet') return revisionsIn(subject, namespace).get(uid);
+  const [newest] = all(subject.world, 'ControllerRevision', uid).sort((a, b) => b.revision - a.revision);
+  return newest && revisionsIn(subject, namespace).get(keyOfHash(uid, newest.metadata.name));
+}
+
+/**
+ * The workloads behind a Service, oldest first: those that it picks, as in a canary release, and those that wait for their turn, as in a blue/green release.
+ * One that waits has the same image in any version, differs in one of several labels, and has no Service of its own.
+ */
+export function rivalsBehind(world: World, { metadata: { namespace }, spec }: Service): WorkloadObject[] {
+  const workloads = servingIn(world, namespace);
+  const picked = workloads.filter((workload) => differencesOf(spec.selector, workload) === 0);
+  const isWaiting = (workload: WorkloadObject) =>
+    Object.keys(spec.selector ?? {}).length > 1 &&
+    differencesOf(spec.selector, workload) === 1 &&
+    picked.some((each) => repositoryOf(each) === repositoryOf(workload)) &&
+    !servicesIn(world, namespace).some((other) => differencesOf(other.spec.selector, workload) === 0);
+  return workloads.filter((workload) => picked.includes(workload) || isWaiting(workload)).sort(oldestFirst);
+}
+
+function servingIn(world: World, namespace: string | undefined): WorkloadObject[] {
+  return workloadsIn(world, namespace)
+    .filter(({ kind }) => !kind.endsWith('Job'))
+    .slice(0, mostCompared);
+}
+
+function servicesIn(world: World, namespace: string | undefined): Service[] {
+  return all(world, 'Service', namespace).slice(0, mostCompared);
+}
+
+/** @returns the number of labels that have another value than the selector; infinite if one is missing */
+function differencesOf(selector: Service['spec']['selector'], workload: WorkloadObject): number {
+  const [pairs, labels] = [Object.entries(selector ?? {}), templateOf(workload).metadata?.labels ?? {}];
+  const hasAll = pairs.length > 0 && pairs.every(([key]) => Object.hasOwn(labels, key));
+  return hasAll ? pairs.filter(([key, value]) => labels[key] !== value).length : Number.POSITIVE_INFINITY;
+}
+
+function repositoryOf(workload: WorkloadObject): string {
+  return (templateOf(workload).spec.containers[0]?.image ?? '').replace(/(:[^/]*)?(@.*)?$/, '');
+}
+
+/** A DaemonSet's pods have only the hash in their label, and a StatefulSet's the whole name of the ControllerRevision. */
+function keyOfHash(ownerUid: string, name = ''): string {
+  return `${ownerUid}/${name.slice(name.lastIndexOf('-') + 1)}`;
+}
+
+const lastRevisions = memoizeLast<Map<string, ReadonlyMap<string, Revision>>>();
+
+/** By the keys of the versions. */
+function revisionsIn(subject: Subject, namespace = ''): ReadonlyMap<string, Revision> {
+  const { state } = subject.world.kernel;
+  const known = lastRevisions([state, state.steps, state.now, subject.focus?.isSecret], () => new Map());
+  const revisions = known.get(namespace) ?? readRevisions(subject, namespace);
+  known.set(namespace, revisions);
+  return revisions;
+}
+
+/** Which workloads a Service picks, and their images, would give a cause away. */
+function readRevisions({ focus, world }: Subject, namespace: string): Map<string, Revision> {
+  const isSecret = focus?.isSecret === true;
+  const lately = new Set(deletionsWithin(world, answerSeconds).map(({ object }) => object.owners[0]?.uid));
+  const shared = isSecret ? [] : servicesIn(world, namespace).map((service) => rivalsBehind(world, service));
+  const families = [
+    ...servingIn(world, namespace).map((workload) => versionsOf(world, workload, lately)),
+    ...shared
+      .filter(({ length }) => length > 1)
+      .map((rivals) =>
+        rivals.flatMap((workload, index) =>
+          versionsOf(world, workload, lately).map((version) => ({ ...version, number: index + 1 })),
+        ),
+      ),
+  ];
+  return new Map(families.flatMap((versions) => revisionsOf(versions, isSecret)));
+}
+
+/** @param lately  the uids of the owners that have lost a pod a moment ago. @returns oldest first, so that a rollback brings back a version's hue */
+function versionsOf(world: World, { kind, metadata }: WorkloadObject, lately: ReadonlySet<unknown>): Version[] {
+  const { uid = '-' } = metadata;
+  if (kind === 'Deployment')
+    return all(world, 'ReplicaSet', uid)
+      .sort(oldestFirst)
+      .map(({ metadata: { annotations, uid: key = '-' }, spec }) => ({
+        key,
+        number: Number(annotations?.[REVISION]) || 1,
+        images: textsAt(spec, 'template.spec.containers.image'),
+        isLive: (spec.replicas ?? 0) > 0 || lately.has(key) || all(world, 'Pod', key).length > 0,
+      }));
+  const used = new Set(all(world, 'Pod', uid).map((pod) => keyOfHash(uid, pod.metadata.labels?.[HASH])));
+  const stored = all(world, 'ControllerRevision', uid).sort(oldestFirst);
+  const newest = Math.max(...stored.map(({ revision }) => revision));
+  return stored.map(({ data, metadata: { name }, revision }) => ({
+    key: keyOfHash(uid, name),
+    number: revision,
+    images: textsAt(data, 'spec.template.spec.containers.image'),
+    isLive: revision === newest || used.has(keyOfHash(uid, name)),
+  }));
+}
+
+function revisionsOf(versions: readonly Version[], isSecret: boolean): [string, Revision][] {
+  const live = versions.filter(({ isLive }) => isLive);
+  const hues = new Map<Version, number>();
+  for (const version of live.length > 1 ? live : []) {
+    const wanted = Array.from({ length: hueCount }, (_, step) => (versions.indexOf(version) + step) % hueCount);
+    hues.set(version, wanted.find((hue) => ![...hues.values()].includes(hue)) ?? hues.size % hueCount);
+  }
+  const tagOf = isSecret ? () => '' : tagAmong(live);
+  return versions.map((version) => [
+    version.key,
+    { number: version.number, hue: hues.get(version), tag: tagOf(version) },
+  ]);
+}
+
+/** The tag of the first container whose tag tells the versions apart. */
+function tagAmong(versions: readonly Version[]): (version: Version) => string {
+  const tagAt = (index: number) => (version: Version) =>
+    neutraliseLine(/:([^/@:]+)$/.exec(version.images[index]?.replace(/@.*/, '') ?? '')?.[1] ?? '');
+  const readers = (versions[0]?.images ?? ['']).map((_, index) => tagAt(index));
+  return readers.find((read) => new Set(versions.map(read)).size === versions.length) ?? (() => '');
+}

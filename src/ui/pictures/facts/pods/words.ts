@@ -1,0 +1,52 @@
+/** The words of pods and their owners. Kubernetes' own terms (kinds, fields, statuses) are not translated. */
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
+const english = {
+  notReady: 'not Ready',
+  notRunning: 'not running',
+  stillRuns: 'still running',
+  staticPod: 'static pod',
+  noPower: 'no power',
+  deleted: 'deleted',
+  restarts: (count: number) => (count === 1 ? '1 restart' : `${count} restarts`),
+  passes: 'passes',
+  fails: 'fails',
+  noResult: 'no result yet',
+  reserved: 'reserved',
+  used: 'used',
+  limit: 'limit',
+  partOf: (part: string, whole: string) => `${part} of ${whole}`,
+  noLabels: 'no labels',
+  noProbes: 'no probes',
+  noRequests: 'nothing reserved',
+  nextRun: (duration: string) => `next run in ${duration}`,
+  suspended: 'suspended',
+  paused: 'rollout paused',
+};
+
+export type PodWords = typeof english;
+
+const spanish: PodWords = {
+  notReady: 'sin Ready',
+  notRunning: 'caído',
+  stillRuns: 'aún en marcha',
+  staticPod: 'pod estático',
+  noPower: 'sin corriente',
+  deleted: 'borrado',
+  restarts: (count) => (count === 1 ? '1 reinicio' : `${count} reinicios`),
+  passes: 'pasa',
+  fails: 'falla',
+  noResult: 'aún sin resultado',
+  reserved: 'reservado',
+  used: 'en uso',
+  limit: 'límite',
+  partOf: (part, whole) => `${part} de ${whole}`,
+  noLabels: 'sin etiquetas',
+  noProbes: 'sin sondas',
+  noRequests: 'nada reservado',
+  nextRun: (duration) => `se ejecuta en ${duration}`,
+  suspended: 'suspendido',
+  paused: 'rollout en pausa',
+};
+
+export const podWords: Bilingual<PodWords> = { en: english, es: spanish };
