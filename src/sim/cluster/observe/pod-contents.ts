@@ -54,7 +54,9 @@ export function runningContainersOf(state: KernelState, pod: Pod): RunningContai
   const disk = host?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
   if (!host || !disk) return [];
   const sandboxes = [...(disk.byPod.get(pod.metadata.uid ?? '') ?? [])];
-  const stored = sandboxes.flatMap((id) => [...(disk.bySandbox.get(id) ?? [])].flatMap((each) => disk.containers.get(each) ?? []));
+  const stored = sandboxes.flatMap((id) =>
+    [...(disk.bySandbox.get(id) ?? [])].flatMap((each) => disk.containers.get(each) ?? []),
+  );
   return [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].flatMap((spec) => {
     const own = stored.find(({ config, state }) => config.name === spec.name && state === 'CONTAINER_RUNNING');
     const process = own && state.processes.get(own.process);
@@ -94,12 +96,14 @@ function held(source: string, value: string, now: string | undefined, mayBeSecre
 
 /** As in the kubelet, a later `envFrom` wins over an earlier one, and `env` over both. */
 function variablesOf(state: KernelState, { pod, process, spec }: RunningContainer): HeldValue[] {
-  const sourceNamed = (isSecret: boolean, name = '') => `${isSecret ? 'secret' : 'configmap'}/${pod.metadata.namespace}/${name}`;
+  const sourceNamed = (isSecret: boolean, name = '') =>
+    `${isSecret ? 'secret' : 'configmap'}/${pod.metadata.namespace}/${name}`;
   const hasWholeSecret = spec.envFrom?.some(({ secretRef }) => secretRef) === true;
   const variables = new Map<string, HeldValue>();
   const add = (name: string, source: string, now: string | undefined) => {
     const value = Object.hasOwn(process.env, name) ? process.env[name] : undefined;
-    if (value !== undefined) variables.set(name, { ...held(source, value, now, hasWholeSecret), form: 'variable', name });
+    if (value !== undefined)
+      variables.set(name, { ...held(source, value, now, hasWholeSecret), form: 'variable', name });
   };
   for (const { configMapRef, prefix = '', secretRef } of spec.envFrom ?? []) {
     const source = sourceNamed(!configMapRef, (configMapRef ?? secretRef)?.name);
@@ -128,13 +132,15 @@ function mountedValuesOf(state: KernelState, container: RunningContainer): HeldV
       const source = `${isSecret ? 'secret' : 'configmap'}/${pod.metadata.namespace}/${text(reference, 'name')}`;
       const { keys, now } = settingAt(state, source);
       const items = objects(reference, 'items').map((item) => ({ key: text(item, 'key'), path: text(item, 'path') }));
-      return (items.length > 0 ? items : keys.map((key) => ({ key, path: key }))).flatMap(({ key, path }): HeldValue[] => {
-        if (subPath !== '' && subPath !== path) return [];
-        const name = subPath === '' ? within(mountPath, path) : mountPath;
-        const value = host.files.get(followLinks(host, sourceOf(process.mounts, name), true))?.content;
-        if (value === undefined) return [];
-        return [{ ...held(source, value, now.get(key), hasSecret), form: subPath === '' ? 'file' : 'subPath', name }];
-      });
+      return (items.length > 0 ? items : keys.map((key) => ({ key, path: key }))).flatMap(
+        ({ key, path }): HeldValue[] => {
+          if (subPath !== '' && subPath !== path) return [];
+          const name = subPath === '' ? within(mountPath, path) : mountPath;
+          const value = host.files.get(followLinks(host, sourceOf(process.mounts, name), true))?.content;
+          if (value === undefined) return [];
+          return [{ ...held(source, value, now.get(key), hasSecret), form: subPath === '' ? 'file' : 'subPath', name }];
+        },
+      );
     });
   });
 }
@@ -163,11 +169,16 @@ export function claimMountsOf(pod: Pod): { readonly claim: string; readonly path
 }
 
 /** Where the files of a claim are, which may be on another machine. @returns undefined if the container does not mount it */
-export function directoryOfClaim(state: KernelState, container: RunningContainer, claim: string): Directory | undefined {
+export function directoryOfClaim(
+  state: KernelState,
+  container: RunningContainer,
+  claim: string,
+): Directory | undefined {
   const mount = mountsIn(container).find(({ volume }) => claimNameOf(container.pod, volume) === claim);
   if (!mount) return undefined;
   const source = sourceOf(container.process.mounts, mount.path);
-  const root = mount.subPath !== '' && source.endsWith(`/${mount.subPath}`) ? source.slice(0, -mount.subPath.length - 1) : source;
+  const root =
+    mount.subPath !== '' && source.endsWith(`/${mount.subPath}`) ? source.slice(0, -mount.subPath.length - 1) : source;
   const { host, path } = throughMounts(state, container.host, root);
   return { host: host.name, path };
 }
@@ -182,7 +193,10 @@ export function filesIn(state: KernelState, { host, path: directory }: Directory
 }
 
 /** The files that were written into a container, or into an `emptyDir` of its pod, by their paths in it. `holder` is the id of what they end with. */
-export function writtenFilesOf(state: KernelState, container: RunningContainer): (FoundFile & { readonly holder: string })[] {
+export function writtenFilesOf(
+  state: KernelState,
+  container: RunningContainer,
+): (FoundFile & { readonly holder: string })[] {
   const { host, id, pod, process } = container;
   const below = (path: string, prefix: string, holder: string) =>
     filesIn(state, { host: host.name, path }).map((file) => ({ ...file, path: prefix + file.path, holder }));

@@ -1,36 +1,126 @@
 /** Settings, volumes, roles, releases, and objects of any other kind. */
 
-import { shortName } from '../../../../lessons/run/moments/target.ts';
-import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
+import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { findKind } from '../../../../sim/k8s/api/kinds.ts';
+import type { Pod as ApiPod, KubeObject } from '../../../../sim/k8s/api/types.ts';
+import { all, idOf, textAt, textsAt, valuesAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { type Detail, type Link, type Thing, unrevealed } from '../thing.ts';
+import { type Detail, type Shape, type State, type Thing, unrevealed } from '../thing.ts';
+import { excerptOf, firstRows } from './excerpt.ts';
+import { fileDetailsOf, filesOfVolume, mountDetailsOf } from './files.ts';
+import { fileThingOf } from './manifest.ts';
+import { releaseThingOf } from './release.ts';
+import { contentOfSetting, valueDetailsOf } from './settings.ts';
+import { absenceOf, columnsOf, neutral, statusOf } from './status.ts';
+import { objectWordsIn } from './words.ts';
+
+export { accessOf } from './access.ts';
+export { chainOf, usesOf } from './references.ts';
+export { useLinksOf } from './use-links.ts';
+
+/** Names that kubectl accepts or that are common, for kinds that are too long for a box or whose definition may be missing. */
+const shownKinds = new Map(
+  Object.entries({
+    certificate: 'Certificate',
+    certificatesigningrequest: 'CSR',
+    clusterissuer: 'ClusterIssuer',
+    customresourcedefinition: 'CRD',
+    gateway: 'Gateway',
+    group: 'Group',
+    horizontalpodautoscaler: 'HPA',
+    httproute: 'HTTPRoute',
+    issuer: 'Issuer',
+    mutatingwebhookconfiguration: 'Webhook',
+    persistentvolume: 'PV',
+    persistentvolumeclaim: 'PVC',
+    poddisruptionbudget: 'PDB',
+    user: 'User',
+    validatingwebhookconfiguration: 'Webhook',
+    volumesnapshot: 'VolumeSnapshot',
+    volumesnapshotclass: 'VolumeSnapshotClass',
+  }),
+);
+
+const shapes = new Map<string, Shape>([
+  ['clusterrole', 'role'],
+  ['clusterrolebinding', 'binding'],
+  ['configmap', 'setting'],
+  ['group', 'user'],
+  ['namespace', 'namespace'],
+  ['persistentvolume', 'volume'],
+  ['persistentvolumeclaim', 'claim'],
+  ['role', 'role'],
+  ['rolebinding', 'binding'],
+  ['secret', 'setting'],
+  ['serviceaccount', 'user'],
+  ['user', 'user'],
+]);
 
 /** @param target  any object that is no pod, workload or entrance; `release/NAMESPACE/NAME`; `file/PATH`. It need not exist */
-export function objectThingOf(_subject: Subject, target: string): Thing {
-  return { key: target, shape: 'other', kind: '', name: shortName(target), details: [], ...unrevealed };
+export function objectThingOf(subject: Subject, target: string): Thing {
+  const { kind, name } = partsOfTarget(target);
+  if (kind === 'file') return fileThingOf(subject, target);
+  if (kind === 'release') return releaseThingOf(subject, target);
+  const object = objectNamed(subject.world.kernel.state, target);
+  const shape = shapes.get(kind) ?? 'other';
+  const names = {
+    key: target,
+    id: object && idOf(object),
+    shape,
+    kind: shownKinds.get(kind) ?? object?.kind ?? findKind(kind)?.kind ?? kind,
+    name: excerptOfName(name),
+    details: [],
+  };
+  // Users and groups are only names in a certificate or a token.
+  if (!object) return { ...names, ...(kind === 'user' || kind === 'group' ? unrevealed : absenceOf(subject, target)) };
+  const status = statusOf(subject, object);
+  if (subject.focus?.isSecret) return { ...names, ...status };
+  return { ...names, ...status, ...contentOf(subject, object, shape, status) };
 }
 
-/** @returns the targets of an object and of what it refers to, such as a claim and its volume */
-export function chainOf(_subject: Subject, target: string): string[] {
-  return [target];
+/** A volume that a driver has made is named after the UID of its claim. A user's name may hold any character. */
+function excerptOfName(name: string): string {
+  return /^[\w.:@-]*$/.test(name) ? name.replace(/^pvc-[\da-f-]{31}([\da-f]{5})$/, 'pvc-…-$1') : excerptOf(name);
 }
 
-/** @param target  a workload or a pod. @returns the targets of its settings and of its claims */
-export function usesOf(_subject: Subject, _target: string): { readonly settings: string[]; readonly claims: string[] } {
-  return { settings: [], claims: [] };
+function contentOf(subject: Subject, object: KubeObject, shape: Shape, status: State): Partial<Thing> {
+  const words = objectWordsIn[subject.language];
+  const isDeleted = object.metadata.deletionTimestamp !== undefined;
+  const withSize = (path: string) => [textAt(object, path), status.word].filter((part) => part !== '').join(' ');
+  switch (shape) {
+    case 'setting':
+      return { ...contentOfSetting(subject, object), ...(isDeleted && status) };
+    case 'claim':
+      return { word: withSize(textAt(object, 'status.phase') === 'Bound' ? '' : 'spec.resources.requests.storage') };
+    case 'volume': {
+      const word =
+        status.word === 'Bound' ? textAt(object, 'spec.capacity.storage') : withSize('spec.capacity.storage');
+      return { word, details: filesOfVolume(subject, object) };
+    }
+    case 'role':
+      return { details: firstRows(valuesAt(object, 'rules').map(detailOfRule), words) };
+    case 'namespace':
+      return isDeleted ? {} : neutral(words.pods(all(subject.world, 'Pod', object.metadata.name).length));
+    case 'other':
+      return { details: columnsOf(subject, object, status) };
+    default:
+      return {};
+  }
 }
 
-/** User, binding and role, for each entry `access` and for what the learner has made. */
-export function accessOf(_subject: Subject): Thing[][] {
-  return [];
+function detailOfRule(rule: unknown): Detail {
+  const listAt = (...fields: string[]) => excerptOf(fields.flatMap((field) => textsAt(rule, field)).join(', '));
+  const names = listAt('resourceNames');
+  return {
+    kind: 'rule',
+    name: listAt('verbs'),
+    value: listAt('resources', 'nonResourceURLs'),
+    word: names || undefined,
+  };
 }
 
 /** The values, mounts and files that a pod's containers really have. @param pod  may have been deleted a moment ago */
-export function usedDetailsOf(_subject: Subject, _pod: ApiPod): Detail[] {
-  return [];
-}
-
-/** @returns the links of kind `use` between these things */
-export function useLinksOf(_subject: Subject, _things: readonly Thing[]): Link[] {
-  return [];
+export function usedDetailsOf(subject: Subject, pod: ApiPod): Detail[] {
+  if (subject.focus?.isSecret) return [];
+  return [...valueDetailsOf(subject, pod), ...mountDetailsOf(pod), ...fileDetailsOf(subject, pod)];
 }

@@ -1,0 +1,189 @@
+/** The chain of a permission: user → binding → role, by RBAC's own rules. */
+import type { PredicateOf } from '../../../../lessons/format/task/goal.ts';
+import { rulesAllow } from '../../../../sim/cluster/observe/components.ts';
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import type { RbacSubject, RoleBindingObject } from '../../../../sim/k8s/api/types.ts';
+import { all, named, targetOf, textsAt } from '../../subject/objects.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { isOfSystem } from '../../subject/workloads.ts';
+import { broken, type Detail, emptyPlace, good, type Link, type State, type Thing, unrevealed } from '../thing.ts';
+import { excerptOf } from './excerpt.ts';
+import { objectThingOf } from './object-of.ts';
+import { absenceOf, isBuilding, neutral } from './status.ts';
+import { objectWordsIn } from './words.ts';
+
+type Question = Omit<PredicateOf<'canI'>, 'kind'>;
+
+interface Chain {
+  readonly things: readonly Thing[];
+  readonly links: readonly Link[];
+}
+
+const mostOwnBindings = 3;
+
+/** User, binding and role, for each entry `access` and for what the learner has made. A thing that several chains share is only in the first. */
+export function accessOf(subject: Subject): Thing[][] {
+  const seen = new Set<string>();
+  const isNew = ({ key }: Thing) => !seen.has(key) && seen.add(key) !== undefined;
+  return chainsOf(subject)
+    .map(({ things }) => things.filter(isNew))
+    .filter(({ length }) => length > 0);
+}
+
+/** The links that no binding spells out: the one at which a refused request ends, and that of a user who is bound through a group. */
+export function linksOfQuestions(subject: Subject): Link[] {
+  return subject.focus ? chainsOf(subject).flatMap(({ links }) => links) : [];
+}
+
+/** The targets of the users that a binding names, and that of its role. */
+export function endsOfBinding({ metadata, roleRef, subjects = [] }: RoleBindingObject) {
+  const users = subjects.map(({ kind, name, namespace = metadata.namespace }) =>
+    kind === 'ServiceAccount' ? `serviceaccount/${namespace}/${name}` : `${kind.toLowerCase()}/default/${name}`,
+  );
+  const home = roleRef.kind === 'Role' ? metadata.namespace : 'default';
+  return { users, role: `${roleRef.kind.toLowerCase()}/${home}/${roleRef.name}` };
+}
+
+export function bindingNamed(world: World, target: string): RoleBindingObject | undefined {
+  const [kind, namespace, name] = target.split('/');
+  if (kind === 'clusterrolebinding') return named(all(world, 'ClusterRoleBinding'), name);
+  return kind === 'rolebinding' ? named(all(world, 'RoleBinding', namespace), name) : undefined;
+}
+
+function chainsOf(subject: Subject): Chain[] {
+  if (subject.focus) {
+    const questions = questionsOf(subject);
+    const users = [...new Set(questions.map(({ as }) => as))];
+    return users.map((user) =>
+      chainOfUser(
+        subject,
+        user,
+        questions.filter(({ as }) => as === user),
+      ),
+    );
+  }
+  return ownBindingsIn(subject.world).map((binding) => {
+    const { role, users } = endsOfBinding(binding);
+    const targets = [...users.slice(0, 1), targetOf(binding), role];
+    return { things: targets.map((target) => objectThingOf(subject, target)), links: [] };
+  });
+}
+
+/** `access` asks the questions of the goals, and `access/board/list/pods` that of a ServiceAccount in `default`. */
+function questionsOf({ entries, focus }: Subject): Question[] {
+  const ofGoals = Object.values(focus?.lesson.goals ?? {}).flatMap(({ predicate }) =>
+    predicate.kind === 'canI' ? predicate : [],
+  );
+  return [...new Set(entries)].flatMap((entry): Question[] => {
+    const [kind, account, verb, resource] = entry.split('/');
+    const as = `system:serviceaccount:default:${account}`;
+    if (kind !== 'access') return [];
+    return verb && resource ? [{ as, verb, resource, namespace: 'default', allowed: true }] : ofGoals;
+  });
+}
+
+/** The newest bindings that kubectl has made for a user outside the system. */
+function ownBindingsIn(world: World): RoleBindingObject[] {
+  const isOwnUser = ({ name, namespace }: RbacSubject) => !isOfSystem(namespace) && !/^(system|kubeadm):/.test(name);
+  const createdAt = ({ metadata }: RoleBindingObject) => Date.parse(metadata.creationTimestamp ?? '') || 0;
+  return [...all(world, 'RoleBinding'), ...all(world, 'ClusterRoleBinding')]
+    .filter(({ metadata, subjects }) => !isOfSystem(metadata.namespace) && subjects?.some(isOwnUser))
+    .filter((binding) => textsAt(binding, 'metadata.managedFields.manager').some((each) => each.startsWith('kubectl')))
+    .sort((a, b) => createdAt(b) - createdAt(a))
+    .slice(0, mostOwnBindings);
+}
+
+/** The binding and the role are those that decide the first question with a wrong answer. */
+function chainOfUser(subject: Subject, name: string, questions: readonly Question[]): Chain {
+  const { focus, language, world } = subject;
+  const words = objectWordsIn[language];
+  const answers = questions.map((question) => answerTo(subject, question));
+  const answer = answers.find(({ allows, question }) => allows !== question.allowed) ?? answers[0];
+  if (!answer) return { things: [], links: [] };
+  const { allows, binding, question, state } = answer;
+  const [, home, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(name) ?? [];
+  const key = account ? `serviceaccount/${home}/${account}` : `user/default/${name}`;
+  // With one question, the user's state is its answer.
+  const rows = answers.map(({ row }) => (answers.length === 1 ? { ...row, word: undefined } : row));
+  const details = rows.filter((row) => row.name !== '');
+  const user: Thing = { ...objectThingOf(subject, key), ...state, details };
+  const unnamed = (shape: 'binding' | 'role', title: string): Thing => ({
+    key: `${title.toLowerCase()}/default/(${account ?? name})`,
+    shape,
+    kind: '',
+    name: title,
+    details: [],
+    ...unrevealed,
+  });
+  if (focus?.isSecret) return { things: [user, unnamed('binding', 'RBAC')], links: [] };
+  const isRefused = state.health === 'broken' && !allows;
+  const endingAt = (from: Thing, to: Thing): Link[] =>
+    isRefused ? [{ kind: 'use', from: from.key, to: to.key, ...broken('') }] : [];
+  if (!binding) {
+    const place = unnamed('binding', 'RoleBinding');
+    const missing = { ...place, ...(question.allowed ? absenceOf(subject, place.key) : emptyPlace(words.missing)) };
+    const role = isBuilding(subject) ? [{ ...unnamed('role', 'Role'), ...emptyPlace('') }] : [];
+    return { things: [user, missing, ...role], links: endingAt(user, missing) };
+  }
+  const bound = objectThingOf(subject, targetOf(binding));
+  const role = objectThingOf(subject, endsOfBinding(binding).role);
+  const lacksRule = isRefused && objectNamed(world.kernel.state, role.key) !== undefined;
+  const request = `${answer.row.name} ${answer.row.value}`;
+  const viaGroup: Link[] = answer.isOwn ? [] : [{ kind: 'use', from: key, to: bound.key, ...good('') }];
+  const isTold = focus?.showsCauses === true || !focus?.moments?.some(({ isPresent, words }) => isPresent && words);
+  return {
+    things: [user, bound, lacksRule && isTold ? { ...role, ...broken(words.noRule(request)) } : role],
+    links: viaGroup,
+  };
+}
+
+function answerTo(subject: Subject, question: Question) {
+  const { focus, language, world } = subject;
+  const held = bindingsOf(world, question);
+  const {
+    binding,
+    isOwn = false,
+    allows = false,
+  } = held.find((each) => each.allows) ?? held.find((each) => each.isOwn) ?? {};
+  const word = allows ? objectWordsIn[language].allowed : 'Forbidden';
+  const state: State = (allows === question.allowed ? good : isBuilding(subject) && !binding ? neutral : broken)(word);
+  // That a request needs a subresource, such as `pods/log`, is often the answer.
+  const isHidden = focus?.isSecret === true && question.resource.includes('/');
+  const [name, value] = isHidden ? ['', ''] : [question.verb, excerptOf(question.resource.replace(/\..*/, ''))];
+  const row: Detail = {
+    kind: 'rule',
+    name,
+    value,
+    word,
+    health: state.health === 'unrevealed' ? undefined : state.health,
+  };
+  return { allows, binding, isOwn, question, row, state };
+}
+
+/** The bindings that apply to the user, each with whether its role allows the request. */
+function bindingsOf(world: World, { as: user, namespace, resource: asked, verb }: Question) {
+  const [, home, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? [];
+  const groups = [
+    'system:authenticated',
+    ...(account ? ['system:serviceaccounts', `system:serviceaccounts:${home}`] : []),
+  ];
+  const [path = '', ...group] = asked.split('.');
+  const [resource = '', subresource = ''] = path.split('/');
+  const request = { verb, resource, subresource, namespace, group: group.join('.') };
+  const isUser = (subject: RbacSubject, { metadata }: RoleBindingObject) =>
+    subject.kind === 'ServiceAccount'
+      ? subject.name === account && (subject.namespace ?? metadata.namespace) === home
+      : subject.kind === 'User' && subject.name === user;
+  const bindings = [...(namespace ? all(world, 'RoleBinding', namespace) : []), ...all(world, 'ClusterRoleBinding')];
+  return bindings.flatMap((binding) => {
+    const { subjects, roleRef } = binding;
+    const isOwn = subjects?.some((subject) => isUser(subject, binding)) === true;
+    if (!isOwn && !subjects?.some(({ kind, name }) => kind === 'Group' && groups.includes(name))) return [];
+    const role = named(
+      roleRef.kind === 'Role' ? all(world, 'Role', namespace) : all(world, 'ClusterRole'),
+      roleRef.name,
+    );
+    return [{ binding, isOwn, allows: rulesAllow(role?.rules ?? [], request) }];
+  });
+}

@@ -1,0 +1,22 @@
+/** Makes a user's texts short and safe enough for a row of a thing. */
+import { cells, neutraliseLine, splitAt } from '../../../words/line.ts';
+import type { Detail } from '../thing.ts';
+import type { ObjectWords } from './words.ts';
+
+const longestCells = 32;
+const mostRows = 4;
+
+/** The beginning of a text, on one line. It ends with `…` if the text goes on. */
+export function excerptOf(text: string): string {
+  const start = text.slice(0, 20 * longestCells).trim();
+  const [first = ''] = start.split(/\r?\n/, 1);
+  const line = neutraliseLine(first);
+  return first === start && cells(line) <= longestCells ? line : `${splitAt(line, longestCells - 1)[0]}…`;
+}
+
+/** The first rows, and a count of the others. */
+export function firstRows(rows: readonly Detail[], words: ObjectWords): Detail[] {
+  const [{ kind } = { kind: 'remark' as const }] = rows;
+  if (rows.length <= mostRows) return [...rows];
+  return [...rows.slice(0, mostRows - 1), { kind, name: '', value: '', word: words.more(rows.length - mostRows + 1) }];
+}

@@ -1,0 +1,108 @@
+/** A manifest file on the laptop, and how it differs from the objects that it describes. */
+import { viewOf } from '../../../../lessons/goals/cluster-view.ts';
+import { type Described, isApplied, readManifest } from '../../../../lessons/goals/manifest-file.ts';
+import { differencesOf } from '../../../../lessons/run/moments/differences.ts';
+import { shortName } from '../../../../lessons/run/moments/target.ts';
+import { fileOn } from '../../../../sim/cluster/observe/machines.ts';
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
+import { isRecord } from '../../../../sim/lib/is-record.ts';
+import { targetOf, textAt, textsAt } from '../../subject/objects.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { type Detail, emptyPlace, good, type State, type Thing, warning } from '../thing.ts';
+import { excerptOf, firstRows } from './excerpt.ts';
+import { neutral } from './status.ts';
+import { type ObjectWords, objectWordsIn } from './words.ts';
+
+const mostObjects = 6;
+const mostFiles = 8;
+
+/** One object of a file. */
+interface Compared extends State {
+  readonly target: string;
+  readonly exists: boolean;
+  readonly details: readonly Detail[];
+}
+
+export function fileThingOf(subject: Subject, target: string): Thing {
+  const words = objectWordsIn[subject.language];
+  const names = { key: target, shape: 'file', kind: '', name: excerptOf(shortName(target)), details: [] } as const;
+  if (contentAt(subject.world, target) === undefined) return { ...names, ...emptyPlace(words.notYet) };
+  if (subject.focus?.isSecret) return { ...names, ...neutral('') };
+  const objects = comparedObjectsOf(subject, target);
+  const first =
+    objects.find(({ health }) => health === 'warning') ?? objects.find(({ exists }) => !exists) ?? objects[0];
+  if (!first) return { ...names, ...warning(words.noManifest) };
+  return { ...names, health: first.health, word: first.word, details: firstRows(first.details, words) };
+}
+
+/** @param target  `file/web.yaml` in the home folder, or `file/tmp/web.yaml` */
+export function comparedObjectsOf({ language, world }: Subject, target: string): Compared[] {
+  const words = objectWordsIn[language];
+  return describedIn(world, contentAt(world, target) ?? '').map((file) => {
+    const own = targetOf(file.object);
+    const live = objectNamed(world.kernel.state, own);
+    const names = { target: own, exists: live !== undefined };
+    if (!live) return { ...names, ...neutral(words.notApplied), details: summaryOf(file.object) };
+    if (isApplied(file, live, viewOf(world)))
+      return { ...names, ...good(words.applied), details: summaryOf(file.object) };
+    return { ...names, ...warning(words.differs), details: differencesBetween(file, live, words) };
+  });
+}
+
+function contentAt({ kernel: { state } }: World, target: string): string | undefined {
+  const path = target.replace(/^file\/+(default\/)?/, '');
+  return fileOn(state, 'laptop', `/root/${path}`) ?? fileOn(state, 'laptop', `/${path}`);
+}
+
+const described = new Map<string, readonly Described[]>();
+
+/** @returns nothing for a file that the API server would reject */
+function describedIn(world: World, content: string): readonly Described[] {
+  const known = described.get(content);
+  if (known) return known;
+  const read = readManifest(content, viewOf(world));
+  // The definition of a custom kind may come later.
+  if (typeof read === 'string' && read.startsWith('no matches for kind')) return [];
+  const objects = typeof read === 'string' ? [] : read.slice(0, mostObjects);
+  if (described.size >= mostFiles) described.clear();
+  described.set(content, objects);
+  return objects;
+}
+
+function summaryOf(object: KubeObject): Detail[] {
+  const images = ['spec.containers.image', 'spec.template.spec.containers.image'].flatMap((path) =>
+    textsAt(object, path),
+  );
+  const fields = [
+    ['kind', object.kind],
+    ['name', object.metadata.name],
+    ['replicas', textAt(object, 'spec.replicas')],
+    ['image', images[0] ?? ''],
+  ] as const;
+  return fields.flatMap(([name, value]) => (value === '' ? [] : { kind: 'value', name, value: excerptOf(value) }));
+}
+
+function differencesBetween({ object, written }: Described, live: KubeObject, words: ObjectWords): Detail[] {
+  if (object.kind === 'Secret') return [];
+  const [before, after] = [live, object].map((each) => JSON.stringify(withFieldsOf(each, written)));
+  return differencesOf({ kind: 'object', id: '', at: '', name: object.metadata.name, before, after }).map(
+    ({ after: inFile = '', before: inCluster, label }) => ({
+      kind: 'value',
+      name: excerptOf(label),
+      value: excerptOf(inFile),
+      word: inCluster === '' ? words.differs : words.inCluster(inCluster && excerptOf(inCluster)),
+      health: 'warning',
+    }),
+  );
+}
+
+/** Leaves out the fields that the file does not set, such as defaults and the status. */
+function withFieldsOf(value: unknown, written: unknown): unknown {
+  if (Array.isArray(value) && Array.isArray(written))
+    return value.slice(0, written.length).map((item, index) => withFieldsOf(item, written[index]));
+  if (!isRecord(value) || !isRecord(written)) return value;
+  const keys = Object.keys(written).filter((key) => key !== 'status' && written[key] !== null);
+  return Object.fromEntries(keys.map((key) => [key, withFieldsOf(value[key], written[key])]));
+}
