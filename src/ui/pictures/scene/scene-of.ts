@@ -3,11 +3,13 @@
 import type { Subject } from '../subject/subject.ts';
 import { withAttention } from './attention/with-attention.ts';
 import { byNodeOf } from './by-node/by-node-of.ts';
+import { onStage } from './by-node/stage.ts';
 import { byOwnerOf } from './by-owner/by-owner-of.ts';
 import { arrangementOf } from './chosen.ts';
 import type { ByNodeScene } from './cluster-scene.ts';
 import { mechanismSceneOf } from './mechanism-of.ts';
 import { withMoments } from './moments/with-moments.ts';
+import { withProgramNotes } from './program-notes.ts';
 import { emptyScene, isOfCluster, type Scene } from './scene.ts';
 
 /** @param isSwitched  the user has asked for the other arrangement */
@@ -15,16 +17,17 @@ export function sceneOf(subject: Subject, isSwitched = false): Scene {
   if (subject.focus?.isWithheld) return emptyScene(subject.language);
   const own = ownSceneOf(subject);
   const scene = !isSwitched ? own : own.kind === 'byNode' ? byOwnerOf(subject) : byNodeOf(subject);
-  const marked = withMoments(scene, subject);
+  const marked = withMoments(withProgramNotes(scene, subject), subject);
   return isOfCluster(marked) ? withAttention(marked, subject) : marked;
 }
 
 /**
  * The arrangement by node, for the first screen and the big screen.
- * @param _isWhole  everything is solid, and there is no close-up
+ * @param isWhole  everything is solid, and there is no close-up
  */
-export function stageOf(subject: Subject, _isWhole = false): ByNodeScene {
-  return withAttention(byNodeOf(subject), subject);
+export function stageOf(subject: Subject, isWhole = false): ByNodeScene {
+  const scene = byNodeOf(subject);
+  return withAttention(isWhole || !asksForStage(subject) ? scene : onStage(scene, subject), subject);
 }
 
 /** Whether the step asks for the stage. */

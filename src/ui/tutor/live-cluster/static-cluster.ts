@@ -5,7 +5,7 @@ import type { ClusterView } from '../../cluster/parts-view.ts';
 import { PauseHolders } from '../../cluster/time/pause-holders.ts';
 import { panoramaOfView } from '../../pictures/panorama/machines.ts';
 import type { Panorama } from '../../pictures/panorama/panorama.ts';
-import { emptyByNode } from '../../pictures/scene/by-node/by-node-of.ts';
+import { emptyByNode } from '../../pictures/scene/by-node/empty.ts';
 import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { emptyScene, type Scene } from '../../pictures/scene/scene.ts';
 import type { ClusterProvider } from './cluster-provider.ts';

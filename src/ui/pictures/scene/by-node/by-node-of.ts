@@ -1,45 +1,106 @@
-/** Arranges the chosen things by their nodes. */
+/** Arranges the chosen things by their nodes. A pod is wanted at the controllers, waits at the scheduler, and runs on a node. */
 
-import type { Language } from '../../../../sim/lib/language.ts';
-import type { ReplayedHop } from '../../../cluster/time/traffic-view.ts';
-import { type Component, noPods, unrevealed } from '../../facts/thing.ts';
+import { isOver } from '../../../../sim/cluster/observe/objects.ts';
+import { apiServerOf, etcdOf, watcherOf } from '../../facts/machines/components.ts';
+import { type Machines, machinesOf } from '../../facts/machines/context.ts';
+import { kubectlOf } from '../../facts/machines/kubectl.ts';
+import { networkLinksOf } from '../../facts/machines/network.ts';
+import { hasOwnScheduler } from '../../facts/machines/nodes.ts';
+import { otherProgramsOf } from '../../facts/machines/parts.ts';
+import { useLinksOf } from '../../facts/objects/object-of.ts';
+import { lackingPodsOf } from '../../facts/pods/owner-of.ts';
+import { podOf, podsOf, unlistedPodsOf } from '../../facts/pods/pod-of.ts';
+import { type ControlPlane, type DetailKind, isFault, type NodeBox } from '../../facts/thing.ts';
+import { callersOf, entranceThingOf, trafficOf } from '../../facts/traffic/traffic-of.ts';
+import { targetOf } from '../../subject/objects.ts';
+import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { type ByNodeScene, noAttention } from '../cluster-scene.ts';
+import { chosenDetailsOf } from '../chosen.ts';
+import { type ByNodeScene, noAttention, thingsOf } from '../cluster-scene.ts';
+import { boxesOf } from './boxes.ts';
+import { contentsOf } from './contents.ts';
 
-export function byNodeOf({ language }: Subject): ByNodeScene {
-  return emptyByNode(language);
-}
+const ofComponents =
+  /^(addons|api-server|chart|close-up|control-plane|copies|etcd|keys|kubectl|machines?|node|pod-network|rules|stage|watches)(\/|$)/;
+const mostVisitors = 2;
 
-export function emptyByNode(language: Language): ByNodeScene {
-  const own = (key: string): Component => ({
-    key,
-    name: key,
-    shape: 'component',
-    kind: '',
-    details: [],
-    copies: [],
-    ...unrevealed,
-  });
-  const components = {
-    apiServer: own('kube-apiserver'),
-    etcd: own('etcd'),
-    scheduler: own('kube-scheduler'),
-    controllers: own('kube-controller-manager'),
+export function byNodeOf(subject: Subject): ByNodeScene {
+  const { entries, language, world } = subject;
+  const machines = machinesOf(subject);
+  const callers = callersOf(subject).slice(0, mostVisitors);
+  const contents = contentsOf(subject, callers);
+  const traffic = trafficOf(subject, callers, [...contents.entrances.flat(), ...contents.workloads.map(targetOf)]);
+  const visitors = callers.map(({ visitor }) => visitor);
+  const alive = contents.pods.filter((pod) => !isOver(pod));
+  // Finished pods matter only on the stage, or while no others exist.
+  const listed = alive.length > 0 && !entries.includes('stage') ? alive : contents.pods;
+  const every = [
+    ...listed.map((pod) => podOf(subject, pod)),
+    ...unlistedPodsOf(subject),
+    ...traffic.gone.map(({ pod }) => pod),
+  ];
+  // A visitor stands above the nodes, and not on its own.
+  const pods = [...new Map(every.map((pod) => [pod.key, pod])).values()].filter(
+    ({ key }) => !visitors.some((visitor) => visitor.key === key),
+  );
+  const { nodes, planes } = boxesOf(machines, pods);
+  const { error, you } = kubectlOf(machines);
+  const plane: ControlPlane = {
+    machines: planes,
+    you,
+    apiServer: apiServerOf(machines),
+    etcd: etcdOf(machines),
+    scheduler: watcherOf(machines, 'kube-scheduler', 'scheduler'),
+    controllers: watcherOf(machines, 'kube-controller-manager', 'controllers'),
+    waiting: podsOf(pods.filter(({ lifecycle, node }) => node === '' && lifecycle !== 'gone')),
+    missingCount: contents.workloads.reduce((sum, workload) => sum + lackingPodsOf(subject, workload), 0),
   };
-  const plane = { ...components, you: own('kubectl'), machines: [], waiting: noPods, missingCount: 0 };
-  const arranged = {
+  const hasDns =
+    entries.some((entry) => entry === 'stage' || entry === 'dns') &&
+    serviceNamed(world, 'service/kube-system/kube-dns');
+  const network = networkLinksOf(machines, nodes);
+  const { askedDetails, furtherDetails } = chosenDetailsOf(subject);
+  const asked = new Set<DetailKind>([
+    'remark',
+    ...askedDetails,
+    ...(hasOwnScheduler(subject) ? (['resource'] as const) : []),
+  ]);
+  const scene: ByNodeScene = {
+    kind: 'byNode',
     language,
+    visitors,
+    entrances: contents.entrances.map((way) => way.map((target) => entranceThingOf(subject, target, callers))),
+    proxy: entries.includes('rules') ? traffic.proxy : undefined,
+    dns: hasDns ? entranceThingOf(subject, 'dns', callers) : undefined,
+    nodes,
+    plane,
+    isClosed: network.length === 0 && !showsComponents(machines, plane, nodes),
+    objects: [...otherProgramsOf(machines), ...contents.objects],
     links: [],
-    trips: [],
-    notes: [],
+    trips: traffic.trips,
+    // The box of a pod says its node.
+    askedDetails: [...asked].filter((kind) => kind !== 'node'),
+    furtherDetails: furtherDetails.filter((kind) => kind !== 'node' && !asked.has(kind)),
     attention: noAttention,
-    askedDetails: [],
-    furtherDetails: [],
+    notes: error ? [{ moment: 'symptom', health: 'broken', at: undefined, text: `kubectl: ${error}` }] : [],
   };
-  return { kind: 'byNode', ...arranged, visitors: [], entrances: [], nodes: [], plane, isClosed: false, objects: [] };
+  const things = thingsOf(scene);
+  const keys = new Set(things.map(({ key }) => key));
+  const links = [...network, ...traffic.links, ...useLinksOf(subject, things)];
+  return { ...scene, links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)) };
 }
 
-/** While `slowly` plays on the stage, the subject is the components that act, and the object on which they act. */
-export function withBeat(scene: ByNodeScene, beat: ReplayedHop): ByNodeScene {
-  return { ...scene, closeUp: undefined, beat };
+/** A lesson about the learner's own objects has the control plane as one box, until a component fails. */
+function showsComponents({ entries, focus }: Machines, plane: ControlPlane, nodes: readonly NodeBox[]): boolean {
+  const { apiServer, controllers, etcd, scheduler } = plane;
+  const parts = [
+    [apiServer, controllers, etcd, scheduler].flatMap((each) => [each, ...each.copies]),
+    nodes.flatMap((node) => node.parts),
+  ];
+  return (
+    !focus ||
+    (focus.programs?.length ?? 0) > 0 ||
+    entries.some((entry) => ofComponents.test(entry)) ||
+    parts.flat().some(isFault)
+  );
 }

@@ -1,0 +1,63 @@
+/** The state of one program on one machine: a component, or a program of the learner. */
+import { isRemoved, isUnitStarted } from '../../../../sim/cluster/observe/machines.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
+import type { PartView, ProgramView } from '../../../cluster/parts-view.ts';
+import { partOfProgram } from '../../../cluster/stand-ins.ts';
+import { programWords } from '../../subject/program-words.ts';
+import { broken, emptyPlace, good, type State, type Thing, unrevealed, warning, working } from '../thing.ts';
+import type { Machines } from './context.ts';
+
+export type PlacedState = State & Pick<Thing, 'isMissing'>;
+
+const idle = (word: string): State => ({ ...unrevealed, word });
+const programStates = {
+  running: good,
+  paused: warning,
+  waiting: warning,
+  stopped: broken,
+  unstarted: idle,
+  connecting: idle,
+  attached: idle,
+};
+
+export function componentThing(key: string, name: string, state: PlacedState, id?: string): Thing {
+  return { key, id, shape: 'component', kind: '', name, details: [], ...state };
+}
+
+export function partThingOf(machines: Machines, part: PartView): Thing {
+  const { id, name, standIn } = part;
+  return standIn
+    ? programThingOf(standIn, machines.language)
+    : componentThing(id, name, stateOfPart(machines, part), id);
+}
+
+/** A program that nothing starts leaves an empty place. One that is started and fails is broken. */
+export function stateOfPart(machines: Machines, { health, host, id, name, state }: PartView): PlacedState {
+  const { isBeingBuilt, isSecret, words, world } = machines;
+  const isAbsent = (state === 'down' || state === 'notStarted') && isRemoved(world.kernel, id);
+  // Installing the package starts the kubelet, which keeps exiting until it is configured.
+  const keepsExiting = isBeingBuilt && name !== 'kubelet' && isUnitStarted(world.kernel, host, name);
+  const isUnstarted = (state === 'notStarted' && !keepsExiting) || (isAbsent && isBeingBuilt);
+  if (isUnstarted && (isBeingBuilt || !isSecret)) return emptyPlace(words.notStarted);
+  if (isSecret) return unrevealed;
+  if (health === 'good') return good(words.running);
+  if (health === 'working') return working(words.starting);
+  if (state === 'off') return emptyPlace(words.noPower);
+  if (state === 'frozen' || state === 'refuses') return { health, word: words[state] };
+  return isAbsent ? { ...broken(words.removed), isMissing: true } : broken(words.down);
+}
+
+export function programThingOf(program: ProgramView, language: Language, name = program.file): Thing {
+  const state = programStates[program.state](programWords[language][program.state]);
+  return componentThing(partOfProgram(program), name, state);
+}
+
+/** The learner's programs that replace no component. Each is named with its machine. */
+export function otherProgramsOf({ focus, language, view }: Machines): Thing[] {
+  const placed = view.nodes.flatMap(({ parts }) => parts.flatMap(({ standIn }) => standIn ?? []));
+  const others = (focus?.programs ?? []).filter((program) => !placed.includes(program));
+  const nameOf = ({ file, host }: ProgramView) => (host === 'laptop' ? file : `${host} ${file}`);
+  return [
+    ...new Map(others.map((each) => [partOfProgram(each), programThingOf(each, language, nameOf(each))])).values(),
+  ];
+}

@@ -1,0 +1,127 @@
+/** Sorts the chosen objects into what stands on the nodes, above them and beside them. */
+
+import { fullTarget } from '../../../../lessons/run/moments/target.ts';
+import type { Pod as ApiPod, ReplicaSet } from '../../../../sim/k8s/api/types.ts';
+import { isPart } from '../../../cluster/cluster-map.ts';
+import { chainOf, objectThingOf, usesOf } from '../../facts/objects/object-of.ts';
+import { ownerThingOf } from '../../facts/pods/owner-of.ts';
+import { noPods, type Thing } from '../../facts/thing.ts';
+import { backendsOf, type Caller, calleesOf } from '../../facts/traffic/traffic-of.ts';
+import { all, targetOf } from '../../subject/objects.ts';
+import type { Subject } from '../../subject/subject.ts';
+import {
+  isOfSystem,
+  podsOfEntry,
+  podsOfWorkload,
+  type WorkloadObject,
+  workloadNamed,
+  workloadsIn,
+} from '../../subject/workloads.ts';
+import { chosenOf } from '../chosen.ts';
+
+export interface Contents {
+  readonly pods: readonly ApiPod[];
+  /** Those whose pods are drawn. */
+  readonly workloads: readonly (ReplicaSet | WorkloadObject)[];
+  /** Targets, each list in the order of a request. */
+  readonly entrances: readonly (readonly string[])[];
+  readonly objects: readonly Thing[];
+}
+
+const mostEntrances = 4;
+const mostObjects = 8;
+
+const isService = (target: string) => target.startsWith('service/');
+const isRoute = (target: string) => /^(ingress|httproute|grpcroute)\//.test(target);
+const hasOwnPlace = (target: string) => /^(pods?|service|ingress|httproute|grpcroute|node|dns)(\/|$)/.test(target);
+
+export function contentsOf(subject: Subject, callers: readonly Caller[]): Contents {
+  const { entries, focus, world } = subject;
+  const chosen = chosenOf(subject);
+  const behind = chosen.filter(isService).flatMap((service) => backendsOf(world, service));
+  const ofChosen = [...new Set([...chosen, ...behind])];
+  const named = ofChosen.flatMap((target) => workloadNamed(world, target) ?? []);
+  const addons = entries.includes('addons') ? addonsIn(subject) : [];
+  const isStage = entries.includes('stage');
+  const pods = [
+    ...ofChosen.flatMap((target) => podsOfEntry(world, target)),
+    ...(isStage ? [] : addons.flatMap((addon) => podsOfWorkload(world, addon))),
+  ].filter(({ metadata: { name, namespace = '' }, spec }) => !isPart({ name, namespace, node: spec.nodeName ?? '' }));
+  const showsAll = !focus || isStage || named.length + pods.length === 0;
+  // The talk and the first screen are about the components, and name no object but their website's Service.
+  const showsObjects = !isStage || focus?.lesson.demo !== undefined;
+  return {
+    pods: [...new Set([...(showsAll ? all(world, 'Pod').filter(isOfUsers) : []), ...pods])],
+    workloads: [...new Set([...(showsAll ? workloadsOfUsers(subject) : []), ...named])],
+    entrances: entrancesOf(subject, callers, chosen),
+    objects: [
+      ...(showsObjects ? objectsOf(subject, ofChosen) : []),
+      ...addons.map((addon) => withoutPods(subject, addon)),
+    ],
+  };
+}
+
+function isOfUsers({ metadata }: { readonly metadata: ApiPod['metadata'] }): boolean {
+  return !isOfSystem(metadata.namespace);
+}
+
+/** With the ReplicaSets that have no Deployment. */
+function workloadsOfUsers({ world }: Subject): (ReplicaSet | WorkloadObject)[] {
+  const sets = all(world, 'ReplicaSet').filter(({ metadata }) => !metadata.ownerReferences?.length);
+  return [...workloadsIn(world), ...sets].filter(isOfUsers);
+}
+
+function addonsIn({ world }: Subject): WorkloadObject[] {
+  return workloadsIn(world).filter((workload) => !workload.kind.endsWith('Job') && !isOfUsers(workload));
+}
+
+/** What the callers call comes first. The stage always has a Service, if the users have one. */
+function entrancesOf(
+  { entries, focus, world }: Subject,
+  callers: readonly Caller[],
+  chosen: readonly string[],
+): string[][] {
+  const called = callers.map(({ way }) => way.filter((target) => isService(target) || isRoute(target)));
+  const routes = chosen.filter(isRoute).map((route) => [route, ...calleesOf(world, route).slice(0, 1)]);
+  const ofStage = entries.includes('stage')
+    ? [...(focus?.firstPicture ?? []).map(fullTarget).filter(isService), ...newestService(world)]
+    : [];
+  const own = [...called, ...routes, ...chosen.filter(isService).map((service) => [service])].filter(
+    ({ length }) => length > 0,
+  );
+  const drawn = new Set<string>();
+  const isNew = (target: string) => !drawn.has(target) && drawn.add(target) !== undefined;
+  return (own.length > 0 ? own : [ofStage.slice(0, 1)])
+    .map((way) => way.filter(isNew))
+    .filter(({ length }) => length > 0)
+    .slice(0, mostEntrances);
+}
+
+function newestService(world: Subject['world']): string[] {
+  const born = ({ metadata }: { readonly metadata: ApiPod['metadata'] }) => metadata.creationTimestamp ?? '';
+  const own = all(world, 'Service').filter((service) => service.spec.selector && isOfUsers(service));
+  return own
+    .sort((a, b) => born(a).localeCompare(born(b)))
+    .map(targetOf)
+    .slice(-1);
+}
+
+/** A workload brings its claims for the entry `volumes`. */
+function objectsOf(subject: Subject, chosen: readonly string[]): Thing[] {
+  const claims = subject.entries.includes('volumes') ? chosen.flatMap((target) => usesOf(subject, target).claims) : [];
+  const targets = [
+    ...chosen.filter((target) => !hasOwnPlace(target)),
+    ...claims.flatMap((claim) => chainOf(subject, claim)),
+  ];
+  return [...new Set(targets)].slice(0, mostObjects).map((target) => {
+    const workload = workloadNamed(subject.world, target);
+    return workload ? withoutPods(subject, workload) : objectThingOf(subject, target);
+  });
+}
+
+/** Its pods stand on their nodes. */
+function withoutPods(subject: Subject, workload: WorkloadObject): Thing {
+  const owner = ownerThingOf(subject, workload);
+  const drawn: typeof owner = { ...owner, pods: noPods, owners: [] };
+  return drawn;
+}
