@@ -79,10 +79,28 @@ function oneBlock(token: Token, width: number, painter: Painter): string[] {
 
 /** Long commands are wrapped and indented, never cut, because the learner has to type them. A line of YAML keeps its indentation. */
 export function codeLines(code: string, width: number, painter: Painter): string[] {
-  const line = neutralise(code);
-  const indent = ' '.repeat(Math.min(line.length - line.trimStart().length, width / 3));
-  const rows = cells(line) <= width - 2 ? [line] : wrap(line, width - 4 - indent.length).map((row) => indent + row);
-  return rows.map((row, index) => `${index === 0 ? '  ' : '    '}${painter.paint('code', row)}`);
+  const whole = neutralise(code);
+  const indent = ' '.repeat(Math.min(whole.length - whole.trimStart().length, width / 3));
+  const [comment, line] = splitLongComment(whole, width - 2, width - 2 - indent.length);
+  const isLong = cells(line) > width - 2;
+  const rows = isLong ? wrap(line, width - 4 - indent.length).map((row) => indent + row) : [line];
+  return [
+    ...comment.map((row) => `  ${painter.paint('code', indent + row)}`),
+    ...(comment.length > 0 && line === '' ? [] : rows).map(
+      (row, index) => `${index === 0 ? '  ' : '    '}${painter.paint('code', row)}`,
+    ),
+  ];
+}
+
+/**
+ * The wrapped end of a comment would look like code, so the comment of a line that is too long gets rows of its own, each with `#`.
+ * @returns these rows, which belong above the code, and the line without them
+ */
+export function splitLongComment(line: string, width: number, commentWidth = width): [string[], string] {
+  if (cells(line) <= width) return [[], line];
+  const at = line.replace(/'[^']*'|"(?:[^"\\]|\\.)*"/g, (quoted) => '_'.repeat(quoted.length)).search(/(?<!\S)# /);
+  if (at < 0) return [[], line];
+  return [wrap(line.slice(at + 2), commentWidth - 2).map((row) => `# ${row}`), line.slice(0, at).trimEnd()];
 }
 
 function listLines(list: Tokens.List, width: number, painter: Painter): string[] {

@@ -37,9 +37,9 @@ async function wordsToFirstRepair({ remote, model, tutor }: TerminalApp): Promis
   tutor.give('start');
   await until(() => model().lesson !== undefined && !model().isLoading);
   for (;;) {
-    const { output, shape } = workLayout(model());
+    const { isBrief, output } = workLayout(model());
     const notes = outputPaneRows(model(), output).filter((row) => row.text.includes('▌'));
-    for (const row of [...markedPage(model()), ...notes, ...toDoRows(model(), shape)]) lines.add(row.text);
+    for (const row of [...markedPage(model()), ...notes, ...toDoRows(model(), isBrief)]) lines.add(row.text);
     const { lesson, step } = model();
     if (lesson?.kind === 'do') break;
     const answer = lesson?.question?.options.findIndex(({ id }) => id === tutor.run?.autoplay.answer) ?? 0;

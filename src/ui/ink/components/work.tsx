@@ -4,7 +4,7 @@ import { Box } from 'ink';
 import { useTheme, useTutor } from '../hooks/use-model.ts';
 import { pageIn } from '../work/folded-page.ts';
 import { workHeader } from '../work/header.ts';
-import { type Layout, type Shape, wideBand } from '../work/layout.ts';
+import { type Layout, sideBySide } from '../work/layout.ts';
 import { type BandEdge, outputPaneRows } from '../work/output-pane.ts';
 import { sceneRows } from '../work/scene.ts';
 import { toDoRows } from '../work/to-do.ts';
@@ -19,11 +19,11 @@ export function WorkHeader({ isZoomed = false }: { readonly isZoomed?: boolean }
 const noBorder = { left: '', top: '', topLeft: '', topRight: '', bottom: '', bottomLeft: '', bottomRight: '' };
 
 /** The text and the scene, side by side or one above the other. */
-export function Band({ band, isDivided, scene, text, width }: Layout) {
+export function Band({ band, scene, text, width }: Layout) {
   const theme = useTheme();
   const stepText = <StepText height={text.rows} />;
-  const sceneView = <SceneView height={scene.rows} width={width - scene.left} />;
-  if (!isDivided)
+  const sceneView = <SceneView height={scene.room} width={width - scene.left} />;
+  if (scene.left === 0)
     return (
       <Box flexDirection="column" height={band} paddingTop={text.top} rowGap={scene.top - text.top - text.rows}>
         {stepText}
@@ -33,7 +33,7 @@ export function Band({ band, isDivided, scene, text, width }: Layout) {
   return (
     <Box height={band}>
       <Box
-        width={wideBand.divider + 1}
+        width={sideBySide.divider + 1}
         flexShrink={0}
         paddingTop={text.top}
         // Ink's `borderColor` does not follow the theme's rules for NO_COLOR.
@@ -56,9 +56,9 @@ export function StepText({ height }: { readonly height: number }) {
   return <Lines lines={useTutor((model) => textsOf(pageIn(model, height)))} />;
 }
 
-/** The whole scene, or its one row if the height is 1. */
+/** The scene in a room of this size. It may have fewer rows. */
 export function SceneView({ height, width }: { readonly height: number; readonly width: number }) {
-  return <Lines lines={useTutor((model) => textsOf(sceneRows(model, height, width)))} />;
+  return <Lines lines={useTutor((model) => textsOf(sceneRows(model, { width, height })))} />;
 }
 
 /** The shell's output below its rule. The height counts the rule. */
@@ -67,8 +67,8 @@ export function Output({ height, ...edge }: BandEdge & { readonly height: number
 }
 
 /** What to do now, below its rule. The height counts the rule, which is the first row to go. */
-export function ToDo({ height, shape }: { readonly height: number; readonly shape: Shape }) {
-  return <Lines lines={useTutor((model) => textsOf(toDoRows(model, shape).slice(-height)))} />;
+export function ToDo({ height, isBrief }: { readonly height: number; readonly isBrief: boolean }) {
+  return <Lines lines={useTutor((model) => textsOf(toDoRows(model, isBrief).slice(-height)))} />;
 }
 
 /** The line in which the learner types. */

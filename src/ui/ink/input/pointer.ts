@@ -58,7 +58,7 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
 function inXRay(model: TerminalModel, row: number, column: number): Action | undefined {
   const { output, pane, toDo } = xrayLayout(model);
   const rows = [...xrayRows(model, pane), ...outputBelowXRay(model, output)];
-  const click = clickAt([...rows, ...(toDo > 0 ? toDoRows(model, 'folded').slice(-toDo) : [])][row - 1], column - 1);
+  const click = clickAt([...rows, ...(toDo > 0 ? toDoRows(model, true).slice(-toDo) : [])][row - 1], column - 1);
   return withoutTypedLine(click, model);
 }
 

@@ -9,10 +9,10 @@ export function WorkScreen() {
   const layout = useTutor(workLayout);
   return (
     <Box flexDirection="column" paddingX={1}>
-      <WorkHeader isZoomed={layout.shape === 'zoomed'} />
+      <WorkHeader isZoomed={layout.isZoomed} />
       {layout.band > 0 && <Band {...layout} />}
       <Output height={layout.output} {...edgeOf(layout)} />
-      <ToDo height={layout.toDo} shape={layout.shape} />
+      <ToDo height={layout.toDo} isBrief={layout.isBrief} />
       <Prompt height={layout.prompt} />
     </Box>
   );

@@ -20,7 +20,7 @@ export function XRayScreen() {
       <Box flexDirection="column" paddingX={1}>
         <OpenTab height={pane} />
         <LastOutput height={output} />
-        {toDo > 0 && <ToDo height={toDo} shape="folded" />}
+        {toDo > 0 && <ToDo height={toDo} isBrief />}
         {prompt > 0 && <Prompt height={prompt} />}
       </Box>
       {footer > 0 && <Footer />}

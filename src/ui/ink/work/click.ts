@@ -12,15 +12,15 @@ import { workLayout } from './work-layout.ts';
 
 export function workClick(model: TerminalModel, row: number, column: number): Action | undefined {
   const layout = workLayout(model);
-  const { band, output, scene, shape, text, toDo, width } = layout;
+  const { band, output, isBrief, isZoomed, scene, text, toDo, width } = layout;
   const within = ({ left, rows, top }: Area, content: readonly Row[]) =>
     row - 1 - top < rows ? clickAt(content[row - 1 - top], column - 1 - left) : undefined;
   const click =
-    within({ top: -1, left: 0, rows: 1 }, [workHeader(model, shape === 'zoomed')]) ??
+    within({ top: -1, left: 0, rows: 1 }, [workHeader(model, isZoomed)]) ??
     within(text, pageIn(model, text.rows)) ??
-    within(scene, sceneRows(model, scene.rows, width - scene.left)) ??
+    within(scene, sceneRows(model, { width: width - scene.left, height: scene.room })) ??
     within({ top: band, left: 0, rows: output }, outputPaneRows(model, output, edgeOf(layout))) ??
-    within({ top: band + output, left: 0, rows: toDo }, toDoRows(model, shape).slice(-toDo));
+    within({ top: band + output, left: 0, rows: toDo }, toDoRows(model, isBrief).slice(-toDo));
   return withoutTypedLine(click, model);
 }
 

@@ -6,9 +6,11 @@ import { cells, clip, neutralise } from '../../words/line.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
 import { joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { isWide } from './layout.ts';
-import { sceneRowOf } from './scene.ts';
+import { sceneRows } from './scene.ts';
 import { listed, wordButton } from './words.ts';
+
+/** A narrower header has room only for a lesson's title. */
+const subjectFrom = 120;
 
 /** @param isZoomed  the scene's one row takes the place of the title */
 export function workHeader(model: TerminalModel, isZoomed = false): Row {
@@ -17,7 +19,7 @@ export function workHeader(model: TerminalModel, isZoomed = false): Row {
   const help = model.policy.hasHelpInHeader ? [wordButton('help', model)] : [];
   const right = listed([...others.map((item) => paintItem(item, model)), ...help], model);
   const room = model.state.width - 2 - cells(right.text);
-  const scene = isZoomed ? sceneRowOf(model, room - 2) : undefined;
+  const [scene] = isZoomed ? sceneRows(model, { width: room - 2, height: 1 }) : [];
   const left = scene ?? { text: clip(titleOf(items, model), room - 2) };
   return joined(left, ' '.repeat(Math.max(0, room - cells(left.text))), right);
 }
@@ -25,7 +27,7 @@ export function workHeader(model: TerminalModel, isZoomed = false): Row {
 function titleOf(items: readonly HeaderItem[], { lesson, policy, state, theme }: TerminalModel): string {
   const textOf = (wanted: HeaderItem['role']) => items.find(({ role }) => role === wanted)?.text ?? '';
   // A lesson's text says what it is about. The subject of an exam's task is where to work.
-  const hasSubject = policy.texts !== 'lesson' || seriesModeOf(lesson) !== undefined || isWide(state);
+  const hasSubject = policy.texts !== 'lesson' || seriesModeOf(lesson) !== undefined || state.width >= subjectFrom;
   const { title, symptom } = lesson?.ticket ?? { title: textOf('title'), symptom: hasSubject ? textOf('subject') : '' };
   const rest = symptom === '' ? '' : ` · ${neutralise(symptom)}`;
   return theme.paint('heading', neutralise(title)) + (lesson?.ticket ? rest : theme.paint('dim', rest));

@@ -31,6 +31,8 @@ export interface Output {
   readonly hiddenColumns: number;
   /** The lines of the last command's output that are not whole in view. */
   readonly above: number;
+  /** Index of the first line that is whole in view. */
+  readonly firstLine: number;
 }
 
 /** `watch` clears the screen, and repeats its command in this line. */
@@ -75,8 +77,9 @@ export function outputOf(
   const offset = Math.max(0, Math.min(scrollback.offset, all.length - height));
   const shown = all.slice(Math.max(0, all.length - offset - height), all.length - offset);
   const hiddenColumns = Math.max(0, ...shown.map((each) => each.hiddenColumns));
-  const above = Math.max(0, (shown[0]?.firstWhole ?? 0) - scrollback.commandAt - 1);
-  return { rows: shown.map(({ row }) => row), offset, hiddenColumns, above };
+  const firstLine = shown[0]?.firstWhole ?? 0;
+  const above = Math.max(0, firstLine - scrollback.commandAt - 1);
+  return { rows: shown.map(({ row }) => row), offset, hiddenColumns, above, firstLine };
 }
 
 /** @returns the command that has printed this line, with the lines that continue it; empty if it is gone */

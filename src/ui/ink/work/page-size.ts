@@ -1,6 +1,5 @@
 /** How much of a step's text fits on one page. It needs no cluster, so a preview can break its text at the same places. */
-import { sceneSize } from '../scene/sheet.ts';
-import { fitsScene, type ScreenSize, usualHeight, wideBand } from './layout.ts';
+import { outputShareOf, type ScreenSize, sideBySide, usualHeight } from './layout.ts';
 import type { PageSize } from './pages.ts';
 
 /** What shares the screen with the text. */
@@ -21,10 +20,8 @@ const widestText = 100;
 const fixedRows = 4;
 /** The empty rows above the text and the scene. Only a text that needs them takes them. */
 export const gapRows = 2;
-/** A lower screen plans only the scene's one row. */
-const wholeSceneFrom = 22;
-/** A high screen shares its further rows between the text and the output, until the output has the most. */
-const outputRows = { oneRow: { least: 1, most: 1 }, reading: { least: 2, most: 4 }, working: { least: 3, most: 10 } };
+/** The rows that the longest page leaves to the scene below it. A lower screen plans only one. */
+const sceneRows = { oneRow: 1, reading: 3, working: 4 };
 
 export function textWidthOf({ width }: ScreenSize): number {
   return Math.min(width - 2, widestText);
@@ -32,15 +29,13 @@ export function textWidthOf({ width }: ScreenSize): number {
 
 export function pageSizeIn(size: ScreenSize, around: Surroundings): PageSize {
   const { commandRows, scene, solutionRows, taskRows } = around;
-  const hasWholeScene = scene === 'below' && fitsScene(size) && size.height >= wholeSceneFrom;
-  const sceneRows = hasWholeScene ? sceneSize.height : Number(scene === 'below' || scene === 'row');
-  const spare = size.height - (hasWholeScene ? usualHeight : usualHeight - sceneSize.height - gapRows);
-  const { least, most } = outputRows[around.output];
-  const output = Math.min(least + Math.max(0, Math.floor(spare / 2)), most);
+  const lacking = Math.max(0, usualHeight - size.height);
+  const below = scene === 'below' ? Math.max(1, sceneRows[around.output] - lacking) : Number(scene === 'row');
+  const output = around.output === 'oneRow' ? 1 : outputShareOf(size);
   const free = size.height - fixedRows;
   // The long command of a solution takes rows from the output and the scene first, and only then from the text.
-  const room = Math.min(free - commandRows - sceneRows - output, free - solutionRows - 1);
+  const room = Math.min(free - commandRows - below - output, free - solutionRows - 1);
   const rows = Math.max(2, room);
-  const width = scene === 'beside' ? wideBand.textWidth : textWidthOf(size);
+  const width = scene === 'beside' ? sideBySide.textWidth : textWidthOf(size);
   return { width, rows, lastRows: taskRows === 0 ? rows : room - taskRows };
 }

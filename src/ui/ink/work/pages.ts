@@ -6,7 +6,7 @@ import { commandsIn, entriesOfCode, hasCommands } from '../../../lessons/texts/c
 import { partsOfStrip, spokenStrip } from '../../../lessons/texts/strip-block.ts';
 import { sentencesOf } from '../../tutor/modes/lesson/view/sentences.ts';
 import { cells, neutralise, wrap } from '../../words/line.ts';
-import { codeLines, composeMarkdown, composeTokens } from '../../words/markdown-lines.ts';
+import { codeLines, composeMarkdown, composeTokens, splitLongComment } from '../../words/markdown-lines.ts';
 import { type Row, rowsFrom } from '../rows.ts';
 import { visitStyles } from '../scene/parts/visitor.ts';
 import type { Theme } from '../theme.ts';
@@ -156,8 +156,8 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme, t
   const safe = (written: string) => written.replace(/[^\t]+/g, (text) => neutralise(text));
   const tokens = blockTokensOf(safe(markdown)).filter(({ type }) => type !== 'space');
   const pieces = tokens.flatMap((token, index) => {
-    // Code stands out by its indentation and colour, and needs no empty rows.
-    const hasGap = token.type !== 'code' && token.type !== 'list' && tokens[index - 1]?.type !== 'code';
+    // Code stands out by its indentation and colour, and needs an empty row only before more code.
+    const hasGap = token.type !== 'list' && (token.type === 'code') === (tokens[index - 1]?.type === 'code');
     const isTask = token.raw.trim() === safe(task);
     const bar = isTask ? `${theme.paint('accent', '┃')} ` : '';
     const kind = isTask ? 'task' : (partKinds[token.type] ?? 'other');
@@ -190,13 +190,15 @@ function cutTo(piece: Piece, most: number): Piece[] {
 /** The `$` is not painted, because a tick may take its place. */
 function rowsOfCommand(line: string, width: number, theme: Theme): PageRow[] {
   const [first = '', ...further] = line.split('\n');
+  const [comment, code] = splitLongComment(neutralise(first), width - 4);
   const lines = [
-    ...wrap(neutralise(first), width - 4).map((part, row) => `  ${row === 0 ? '$' : ' '} ${theme.paint('code', part)}`),
+    ...comment.map((row) => `    ${theme.paint('code', row)}`),
+    ...wrap(code, width - 4).map((part, row) => `  ${row === 0 ? '$' : ' '} ${theme.paint('code', part)}`),
     ...further.flatMap((each) => codeLines(each, width - 2, theme)).map((row) => `  ${row}`),
   ];
   return rowsFrom(lines, { kind: 'line', line }).map((row, at) => ({
     ...row,
-    command: { index: 0, line, isFirstRow: at === 0 },
+    command: { index: 0, line, isFirstRow: at === comment.length },
   }));
 }
 

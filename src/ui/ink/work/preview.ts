@@ -6,9 +6,8 @@ import type { TutorState } from '../../tutor/app/statechart/state.ts';
 import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
 import { block, neutraliseLine, toWidth, wrap } from '../../words/line.ts';
 import { composeMarkdown } from '../../words/markdown-lines.ts';
-import { sceneSize } from '../scene/sheet.ts';
 import type { Theme } from '../theme.ts';
-import { isSideBySide, layoutOf, type ScreenSize } from './layout.ts';
+import { fitsSideBySide, layoutOf, outputShareOf, type ScreenSize } from './layout.ts';
 import { pageSizeIn, textWidthOf } from './page-size.ts';
 import { paginate, spaced } from './pages.ts';
 
@@ -31,9 +30,9 @@ export function previewLines(
   ].map((line) => toWidth(` ${line}`, width));
 }
 
-/** Places the text as the working screen will, if the scene and the question have their usual heights. */
+/** Places the text as the working screen will, if the question has its usual height. */
 function firstPage(markdown: string, step: PreviewedStep, size: ScreenSize, theme: Theme): string[] {
-  const isBeside = isSideBySide({ lesson: step, state: size });
+  const isBeside = fitsSideBySide(size, step.hasMechanism);
   const commands = commandsIn(markdown).map((line) => wrap(firstLineOf(line), size.width - besideCommand).length);
   const taskRows = step.options > 0 ? step.options + 1 : 0;
   const pageSize = pageSizeIn(size, {
@@ -46,17 +45,13 @@ function firstPage(markdown: string, step: PreviewedStep, size: ScreenSize, them
   const [page, ...later] = paginate(markdown, pageSize, theme);
   if (!page) return [];
   const { rows } = size.isLarge ? spaced(page, pageSize.lastRows) : page;
-  const { top } = layoutOf(size, isBeside ? 'wide' : 'stacked', {
-    text: rows.length,
-    foldedTexts: [rows.length],
-    isTextAlone: false,
-    scene: sceneSize.height,
-    sceneRow: 1,
-    drawnScene: sceneSize.height,
-    sceneAtOutput: sceneSize.height,
-    isSceneFirst: false,
-    output: 0,
-    toDo: 1 + (commands[0] ?? 1) + (later.length === 0 ? taskRows : 0),
+  const toDo = 1 + Math.max(1, ...commands) + (later.length === 0 ? taskRows : 0);
+  const { top } = layoutOf(size, {
+    isSideBySide: isBeside,
+    text: [rows.length, rows.length],
+    scene: { rowsIn: (room) => room, wanted: 0, kept: 1 },
+    output: { all: 0, latest: 0, share: 1 + outputShareOf(size) },
+    toDo: { now: toDo, planned: toDo },
     prompt: 1,
   }).text;
   const lines = rows.map(({ command, text }) => (command?.isFirstRow ? text.replace('$', ' ') : text));

@@ -8,7 +8,7 @@ import { cells, neutraliseLine, withLead, wrap } from '../../words/line.ts';
 import { button, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
-import { isSideBySide, isWide, wideBand } from './layout.ts';
+import { fitsSideBySide } from './layout.ts';
 import { gapRows, pageSizeIn, textWidthOf } from './page-size.ts';
 import {
   asPart,
@@ -70,6 +70,17 @@ export function openPage(model: TerminalModel): StepPage {
   return pages[Math.min(pageIndexOf(model), pages.length - 1)] ?? { rows: [], commands: 0 };
 }
 
+/** The scene stands beside the open page. */
+export function isSideBySide(model: TerminalModel): boolean {
+  const { isAlone, rows } = openPage(model);
+  return hasRoomBeside(model) && !isAlone && rows.length > 0;
+}
+
+/** The drawing at the end of a project needs the whole width. */
+function hasRoomBeside({ lesson, state }: TerminalModel): boolean {
+  return fitsSideBySide(state, lesson?.hasMechanism) && !projectOf(lesson)?.showsPanorama;
+}
+
 export function pageIndexOf({ exam, state }: TerminalModel): number {
   return exam?.openTask ? state.exam.top : state.reading.page;
 }
@@ -90,7 +101,7 @@ export function commandsByPage(model: TerminalModel): readonly number[] {
 function contentOf(model: TerminalModel): Content {
   const { lesson, screen, state, text } = model;
   const nothing: Content = { markdown: '', changes: [], lead: '', fills: 'nothing' };
-  if (screen === 'sandbox') return isWide(state) ? { ...nothing, markdown: text.sandbox.about } : nothing;
+  if (screen === 'sandbox') return nothing;
   const markdown = markdownOf(model);
   if (!lesson) return { ...nothing, markdown, fills: screen === 'textPage' ? 'screen' : 'nothing' };
   // The goals are the text of an exam's task, and the row above the prompt shows only one of them.
@@ -105,7 +116,7 @@ function contentOf(model: TerminalModel): Content {
       ...nothing,
       markdown,
       fills: 'laterPages',
-      pagesBesideScene: lesson.ticket || isWide(state) ? 1 : mostPagesBesideScene,
+      pagesBesideScene: lesson.ticket ? 1 : mostPagesBesideScene,
     };
   const isFirst = lesson.stepIndex === 0;
   const isBriefing = isFirst || state.band === 'briefing';
@@ -113,8 +124,8 @@ function contentOf(model: TerminalModel): Content {
   if (!ticket)
     return { ...nothing, markdown, task, changes: isBriefing ? changes : [], lead: `**${text.lesson.changeLog}**` };
   // While the learner works on an incident, its ticket is the header.
-  if (!isBriefing && !isWide(state)) return nothing;
-  const fills = isWide(state) ? 'nothing' : 'screen';
+  if (!isBriefing && !hasRoomBeside(model)) return nothing;
+  const fills = hasRoomBeside(model) ? 'nothing' : 'screen';
   return { markdown: isFirst ? markdown : isBriefing ? summary : '', changes, lead: ticket.task, fills };
 }
 
@@ -127,15 +138,11 @@ function expectsScene({ lesson, policy }: TerminalModel): boolean {
 export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen = false): PageSize {
   const { lesson, state } = model;
   const width = textWidthOf(state);
-  const isBeside = isSideBySide(model) && hasScene;
-  // The drawing at the end of a project needs the rows below the text.
-  if (isBeside && projectOf(lesson)?.showsPanorama)
-    return { width: wideBand.textWidth, rows: wideBand.rows, lastRows: wideBand.rows };
   const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
   const rowsOf = (lines: readonly string[]) => Math.max(1, ...lines.map((line) => commandRows(line, model).length));
   const isReading = commands.length === 0 && lesson !== undefined && lesson.kind !== 'do';
   const goal = Math.max(1, ...(lesson?.goals ?? []).map((each) => goalLines(each, model, false, width).length));
-  const wholeScene = isBeside ? 'beside' : 'below';
+  const wholeScene = hasRoomBeside(model) ? 'beside' : 'below';
   const shortScene = expectsScene(model) ? 'row' : 'none';
   const usualOutput = isReading ? 'reading' : 'working';
   return pageSizeIn(state, {
@@ -148,14 +155,15 @@ export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen 
 }
 
 function pagesOf(content: Content, usual: PageSize, full: PageSize, model: TerminalModel): StepPage[] {
-  const { state, theme } = model;
+  const { theme } = model;
   const { changes, fills, markdown, pagesBesideScene = 0, task } = content;
   const size = fills === 'screen' ? full : usual;
   if (changes.length > 0)
-    return withChanges(content, size, fills === 'nothing' && size.width > wideBand.textWidth ? gapRows : 0, model);
+    return withChanges(content, size, fills === 'nothing' && !hasRoomBeside(model) ? gapRows : 0, model);
   const pages = pagesBesideScene > 1 ? paginateFromStart(markdown, size, theme) : paginate(markdown, size, theme, task);
   if (fills !== 'laterPages' || pages.length <= pagesBesideScene) return pages;
-  const [first, rest] = isWide(state) ? ['', markdown] : splitAfterPage(markdown, usual, theme);
+  const isOnePage = paginate(markdown, full, theme).length === 1;
+  const [first, rest] = isOnePage ? ['', markdown] : splitAfterPage(markdown, usual, theme);
   return [
     ...(first === '' ? [] : paginate(first, { ...usual, lastRows: usual.rows }, theme)),
     ...paginate(rest, full, theme).map((page) => ({ ...page, isAlone: true })),

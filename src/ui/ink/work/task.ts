@@ -11,6 +11,9 @@ import { literal } from '../../words/markdown.ts';
 import { composeMarkdown, inlineLines } from '../../words/markdown-lines.ts';
 import { type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
+import { isHigh } from './layout.ts';
+
+const goalStyles = { open: 'bold', holding: 'warn', kept: 'dim', met: 'good' } as const;
 
 /** Markdown after a sign, with the following rows indented to match. */
 export function hanging(sign: string, markdown: string, { state, theme }: TerminalModel, click?: Action): Row[] {
@@ -83,11 +86,16 @@ export function openGoals({ lesson }: TerminalModel): GoalView[] {
   return [...new Set([...checked, ...open.filter(needsWork), ...open])];
 }
 
+/** The goals in their order. Those that have been true from the start are listed only in a high window. */
+export function checklistOf({ lesson, state }: TerminalModel): readonly GoalView[] {
+  return (lesson?.goals ?? []).filter((goal) => goal.state !== 'kept' || isHigh(state));
+}
+
 /** @returns the goal after its sign, and what is found instead; in one line unless a width is given */
 export function goalLines(goal: GoalView, model: TerminalModel, hasStatus: boolean, width = Number.POSITIVE_INFINITY) {
   const { theme } = model;
   const status = hasStatus ? shortStatus(goal, model) : '';
-  const sign = theme.paint(goal.state === 'open' ? 'bold' : 'warn', goalSigns[goal.state]);
+  const sign = theme.paint(goalStyles[goal.state], goalSigns[goal.state]);
   // Every incident has the same goals, so their first clause is enough beside a finding.
   const sentence = goal.text.replace(model.lesson?.ticket && status !== '' ? /[,:].*|\.$/ : /\.$/, '');
   const lines = inlineLines(status === '' ? sentence : `${sentence}:`, width - 2, theme);

@@ -1,6 +1,7 @@
-/** What to do now, which stands directly above the prompt: the next command, the open question, or the first open goal. */
+/** What to do now, which stands directly above the prompt: the next command, the open question, or the checklist of goals. */
 
 import { remarksOf } from '../../../lessons/run/step-remarks.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { Action } from '../../tutor/app/views/action.ts';
 import { type NextAction, nextActionOf } from '../../tutor/app/views/next-action.ts';
 import { hasOpenTask, isLastPage } from '../../tutor/modes/lesson/step.ts';
@@ -12,10 +13,10 @@ import { cells, clip, withLead, wrap } from '../../words/line.ts';
 import { literal } from '../../words/markdown.ts';
 import { button, joined, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import type { Shape } from './layout.ts';
+import { isHigh } from './layout.ts';
 import { labelMargin, type RuleLabels, ruleRow } from './rule.ts';
 import { areChangesNext } from './step-text.ts';
-import { commandRows, goalLines, hanging, keepRows, openGoals, questionRows } from './task.ts';
+import { checklistOf, commandRows, goalLines, hanging, keepRows, openGoals, questionRows } from './task.ts';
 import { listed, wordsOnOffer } from './words.ts';
 
 /** Text that does not fit into the rows is shown on the rule above them. */
@@ -28,13 +29,39 @@ const enter: Action = { kind: 'key', name: 'enter' };
 const gap = 2;
 const mostMessageRows = 6;
 
-/** @returns the rule, and below it one row unless a question is open or a long sentence must be read whole */
-export function toDoRows(model: TerminalModel, shape: Shape): Row[] {
+const lastPlan = memoizeLast<number>();
+
+/** @param isBrief  for a crowded screen: one row of goals, and nothing that asks for nothing. @returns the rule, and the rows below it */
+export function toDoRows(model: TerminalModel, isBrief = false): Row[] {
   const action = actionOf(model);
-  const goals = showsGoals(action, model) ? openGoals(model) : [];
-  const last = goals.length > 0 ? goalRows(goals, action, shape, model) : actionRows(action, model);
+  const last = lastRows(action, isBrief, model);
   const labels = { ...last, left: last.left ?? placementAdvice(action, model) ?? wayOutOfTry(model) };
-  return [...ruleRows(labels, model), ...taskRows(model, shape), ...differenceRows(model), ...last.rows];
+  return [...ruleRows(labels, model), ...taskRows(model, isBrief), ...differenceRows(model), ...last.rows];
+}
+
+/** @returns the rows that the open page needs for its longest command, its question and its goals, whatever their state */
+export function plannedToDoRows(model: TerminalModel): number {
+  const { lesson, state, textPage } = model;
+  const isLast = isLastPage(state);
+  return lastPlan([lesson, textPage, isLast, state.width, state.height, state.language], () => {
+    const commands = (lesson?.commands ?? []).map((line) => commandRows(line, model).length);
+    const goals = isLast ? checklistOf(model) : [];
+    const list = goals.flatMap((goal) => goalLines(goal, model, false, state.width - 2)).length;
+    const action = Math.max(0, ...commands);
+    const asked = isLast ? keepRows(model).length + questionRows(model).length : 0;
+    return 1 + asked + Math.max(1, goals.length > 1 ? list + action : Math.max(list, action));
+  });
+}
+
+function lastRows(action: NextAction | undefined, isBrief: boolean, model: TerminalModel): LastRows {
+  const open = showsGoals(action, model) ? openGoals(model) : [];
+  if (open.length > 0) return isBrief ? briefGoalRows(open, action, model) : checklistRows(action, model);
+  const last = actionRows(action, model);
+  const { lesson, state, step } = model;
+  const goals = lesson?.kind === 'do' && isLastPage(state) && !isBrief ? checklistOf(model) : [];
+  // A standard terminal needs its rows for the picture of the repair.
+  const isListed = goals.length > 1 && step !== 'slowly' && (openGoals(model).length > 0 || isHigh(state));
+  return isListed ? { rows: [...listRows(model), ...last.rows], right: last.right } : last;
 }
 
 /** A task without hints says how to pass on it. */
@@ -62,15 +89,14 @@ function showsGoals(action: NextAction | undefined, model: TerminalModel): boole
   return step === 'task' || step === 'waiting' || step === 'skippedTask';
 }
 
-/** The rows above the last one. A folded screen keeps only those that ask for something. */
-function taskRows(model: TerminalModel, shape: Shape): Row[] {
+/** The rows above the last one. A crowded screen keeps only those that ask for something. */
+function taskRows(model: TerminalModel, isBrief: boolean): Row[] {
   const { lesson, theme } = model;
   if (!isLastPage(model.state)) return [];
   if (!lesson) return questionRows(model);
-  const isFolded = shape === 'folded' || shape === 'zoomed';
   return [
-    ...(isFolded ? [] : keepRows(model)),
-    ...(isFolded && !lesson.question?.isOpen ? [] : questionRows(model)),
+    ...(isBrief ? [] : keepRows(model)),
+    ...(isBrief && !lesson.question?.isOpen ? [] : questionRows(model)),
     ...obstaclesOf(lesson, model).flatMap((reason) => hanging(`${theme.paint('bad', '✗')} `, reason, model)),
   ];
 }
@@ -126,16 +152,32 @@ function firstResultOf(model: TerminalModel): string | undefined {
   return model.theme.paint('good', `${goalSigns.met} ${first.text.replace(/[,:].*|\.$/, '')}`);
 }
 
-/** Only beside the text, or as an incident's second result, may a goal take several rows. A wide screen shows as many goals as fit in one. */
-function goalRows(
-  goals: readonly GoalView[],
-  action: NextAction | undefined,
-  shape: Shape,
-  model: TerminalModel,
-): LastRows {
+function offersBeside(action: NextAction | undefined, model: TerminalModel): Row[] {
+  return action?.kind === 'enter' ? [button(enterSign(model) + action.label, enter)] : wordsOnOffer(model);
+}
+
+/** Each goal says what is found instead. Only the first open one may take a further row for that. */
+function listRows(model: TerminalModel): Row[] {
+  const [first] = openGoals(model);
+  const lines = checklistOf(model).flatMap((goal) => {
+    const [plain = [], whole = []] = [false, true].map((has) => goalLines(goal, model, has, model.state.width - 2));
+    return goal === first || whole.length <= plain.length ? whole : plain;
+  });
+  return rowsFrom(lines);
+}
+
+function checklistRows(action: NextAction | undefined, model: TerminalModel): LastRows {
+  const rows = listRows(model);
+  const words = listed(offersBeside(action, model), model);
+  const last = atEnds(rows.at(-1) ?? { text: '' }, words, model);
+  return last ? { rows: [...rows.slice(0, -1), last] } : { rows, right: words };
+}
+
+/** As many open goals as fit in one row. Only an incident's second result may take several rows. */
+function briefGoalRows(goals: readonly GoalView[], action: NextAction | undefined, model: TerminalModel): LastRows {
   const { state, text, theme } = model;
   const width = state.width - 2;
-  const offers = action?.kind === 'enter' ? [button(enterSign(model) + action.label, enter)] : wordsOnOffer(model);
+  const offers = offersBeside(action, model);
   const wordsAfter = (shown: number) => {
     const more = theme.paint('dim', text.lesson.moreGoals(goals.length - shown));
     return listed(
@@ -144,7 +186,7 @@ function goalRows(
     );
   };
   const reached = firstResultOf(model);
-  const lines = goals.slice(0, shape === 'wide' ? undefined : 1).map((goal) => goalLines(goal, model, true).join(' '));
+  const lines = goals.map((goal) => goalLines(goal, model, true).join(' '));
   for (let shown = lines.length; shown > 0; shown--) {
     const row = atEnds({ text: lines.slice(0, shown).join('    ') }, wordsAfter(shown), model);
     if (row) return { rows: [row], left: reached };
@@ -152,7 +194,7 @@ function goalRows(
   const [goal] = goals;
   if (!goal) return { rows: [] };
   const whole = goalLines(goal, model, true, width);
-  const isWhole = shape === 'stacked' || reached !== undefined || whole.length === 1;
+  const isWhole = reached !== undefined || whole.length === 1;
   const rows = rowsFrom(isWhole ? whole : [clip(goalLines(goal, model, false).join(' '), width)]);
   const last = atEnds(rows.at(-1) ?? { text: '' }, wordsAfter(1), model);
   const labels = isWhole ? { left: reached } : { longerLeft: theme.paint('dim', statusOf(goal, model)) };

@@ -4,18 +4,15 @@ import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import { cells, clip } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 
-/** The header, the scene with its caption, some output, what to do, and the prompt. */
-const rowsAround = 20;
-const leastRows = 6;
 const statusWidth = 3;
 const styles = { running: 'bold', passed: 'good', failed: 'bad' } as const;
 
-/** @returns a heading and the requests, newest first. The number of rows depends only on the screen, so that the output below stays in its place */
-export function requestsOfTrial(model: TerminalModel, width: number): string[] {
-  const { state, text, theme } = model;
+/** @returns a heading and the requests, newest first. They fill the height, so that the output below stays in its place */
+export function requestsOfTrial(model: TerminalModel, width: number, height: number): string[] {
+  const { text, theme } = model;
   const requests = drawnTrialOf(model)?.requests?.();
   if (!requests) return [];
-  const rows = Array.from({ length: Math.max(leastRows, state.height - rowsAround) - 1 }, (_, index) => {
+  const rows = Array.from({ length: height - 1 }, (_, index) => {
     const request = requests.at(-1 - index);
     return request ? rowOf(request, width, model) : '';
   });

@@ -1,30 +1,29 @@
 /** Measures the parts of the working screen, and lays them out. */
 
-import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isTyping, screenContextOf } from '../../tutor/app/views/key-context.ts';
 import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { latestOutputOf } from '../../tutor/prompt/shell/folding.ts';
 import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
-import { withoutColours } from '../../words/line.ts';
 import { footerRow } from '../parts/footer.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { foldedHeights } from './folded-page.ts';
-import { isSideBySide, type Layout, layoutOf, type Needs, type Shape, wideBand } from './layout.ts';
+import { type Layout, layoutOf, type Needs, noScene, outputShareOf } from './layout.ts';
 import { type Output, promptRows } from './output.ts';
-import { outputIn, rowsOfOutput } from './output-pane.ts';
-import { isSceneFirst, requestRowsOf, sceneRowOf, wholeSceneOf } from './scene.ts';
-import { openPage } from './step-text.ts';
-import { toDoRows } from './to-do.ts';
+import { outputIn, outputNeedsOf } from './output-pane.ts';
+import { isSceneFirst, sceneNeedsOf, usualSceneRows } from './scene.ts';
+import { isSideBySide, openPage } from './step-text.ts';
+import { plannedToDoRows, toDoRows } from './to-do.ts';
 
 type Lines = readonly (Note | string)[];
-type OutputNeeds = Pick<Needs, 'output' | 'sceneAtOutput'>;
 
-/** While a trial runs, the text folds to make this room for its requests and their heading. */
-const leastRequestRows = 4;
-
-const lastNeeds = memoizeLast<OutputNeeds>();
+export interface WorkLayout extends Layout {
+  /** What to do now has its short form, with one open goal instead of the checklist. */
+  readonly isBrief: boolean;
+  /** The output begins below the header. */
+  readonly isZoomed: boolean;
+}
 
 /** Also true while the X-ray takes the rows of the text and the scene. */
 export function isWorkScreen(model: TerminalModel): boolean {
@@ -32,74 +31,64 @@ export function isWorkScreen(model: TerminalModel): boolean {
   return (place === 'prompt' || place === 'exam') && model.state.bigScreen.cover === undefined;
 }
 
-export function workLayout(model: TerminalModel): Layout {
+export function workLayout(model: TerminalModel): WorkLayout {
   return layoutFor(model, latestOutputOf(model.terminal?.scrollback, model.state.textTurn));
 }
 
 /** @param leastOutput  rows to make room for, even if the latest output has fewer */
-function layoutFor(model: TerminalModel, latest: Lines, leastOutput = 0): Layout {
-  const shape = shapeOf(model);
-  const measured = needsOf(model, shape, latest);
-  const needs = { ...measured, output: Math.max(measured.output, leastOutput) };
-  const layout = layoutOf(model.state, shape, needs);
-  const isCrowded = layout.isTextCut || layout.output + layout.prompt - 1 < needs.output;
-  if (shape !== 'stacked' || !isCrowded || needs.output === 0) return layout;
-  return layoutOf(model.state, 'folded', { ...needs, toDo: toDoRows(model, 'folded').length });
+function layoutFor(model: TerminalModel, latest: Lines, leastOutput = 0): WorkLayout {
+  const isZoomed = model.state.isZoomed && !isSceneFirst(model);
+  const measured = needsOf(model, latest);
+  const output = { ...measured.output, latest: Math.max(measured.output.latest, leastOutput) };
+  const needs: Needs = { ...measured, output, ...(isZoomed && { text: [0, 0], scene: noScene }) };
+  const fits = (layout: Layout) => layout.output + layout.prompt - 1 >= output.latest;
+  const whole = layoutOf(model.state, needs);
+  if (!isZoomed && whole.cut !== 'text' && fits(whole)) return { ...whole, isBrief: false, isZoomed };
+  const toDo = { ...needs.toDo, now: toDoRows(model, true).length };
+  const layouts = keptRowsOf(model, needs, latest).map((kept) =>
+    layoutOf(model.state, { ...needs, toDo, scene: { ...needs.scene, kept } }),
+  );
+  return { ...(layouts.find(fits) ?? layouts.at(-1) ?? whole), isBrief: true, isZoomed };
 }
 
-function needsOf(model: TerminalModel, shape: Shape, latest: Lines): Needs {
-  const { lesson, state, theme } = model;
-  const page = openPage(model);
+/** @returns the rows that the scene may keep on a crowded screen. The first number that leaves room for the latest output counts */
+function keptRowsOf(model: TerminalModel, { scene: { kept } }: Needs, latest: Lines): number[] {
+  if (kept !== 1) return [kept];
+  if (isTrialFailure(model, latest) && drawnTrialOf(model)) return [usualSceneRows + 1, 1];
+  return model.lesson?.question?.isOpen ? [1, 0] : [1];
+}
+
+/** The beginning of a trial's failure and its picture matter more than the task, which `goal` brings back. */
+function isTrialFailure({ lesson }: TerminalModel, latest: Lines): boolean {
+  const isVerdict = (line: Note | string) => typeof line !== 'string' && line.tone === 'wrong';
+  return projectOf(lesson)?.hasFailed === true && latest.some(isVerdict);
+}
+
+function needsOf(model: TerminalModel, latest: Lines): Needs {
+  const { lesson, state } = model;
   const last = latest.findLast((line) => line !== '');
   const note = typeof last === 'string' ? undefined : last;
-  // The learner watches a trial, and the scene is the reward for a stage that has just passed.
-  const { hasFailed = true, trying } = projectOf(lesson) ?? {};
-  const isWatched = !hasFailed && (trying !== undefined || (lesson?.isStepDone === true && note !== undefined));
-  const isFirst = isSceneFirst(model) || isWatched;
-  // After `goal`, an incident's ticket and its goals need the rows of the scene.
-  const isBriefed = shape === 'stacked' && state.band === 'briefing' && lesson?.ticket && !isFirst && !last;
-  const scene = shape === 'zoomed' || isBriefed ? [] : wholeSceneOf(model);
-  const requests = scene.length > 0 ? requestRowsOf(model).length : 0;
-  const watchedRequests = isWatched && trying ? Math.min(requests, leastRequestRows) : 0;
-  const drawnScene =
-    watchedRequests > 0
-      ? scene.length + watchedRequests
-      : Math.max(2, scene.findLastIndex(({ text }) => withoutColours(text).trim() !== '') + 1);
-  // The beginning of a trial's failure and its picture matter more than the task, which `goal` brings back.
-  const isFailure =
-    projectOf(lesson)?.hasFailed && latest.some((line) => typeof line !== 'string' && line.tone === 'wrong');
-  const folds = isFailure ? [...foldedHeights(model), 0] : foldedHeights(model);
+  const [dense = 0, ...folded] = foldedHeights(model);
+  const isTaskSpare = note?.repeatsText || isTrialFailure(model, latest);
+  const { all, earlier, ...output } = outputNeedsOf(model, latest);
+  const scene = sceneNeedsOf(model, note !== undefined);
+  const share = 1 + outputShareOf(state);
+  // A prediction may be about the picture as well as about the earlier output.
+  const isHypothesis = lesson?.question?.seen !== undefined;
+  const wanted = earlier <= share ? scene.wanted : isHypothesis ? 0 : Math.max(scene.wanted, usualSceneRows);
   return {
-    text: page.rows.length,
-    foldedTexts: note?.repeatsText ? [...folds.slice(0, 1), 0] : folds,
-    isTextAlone: page.isAlone === true,
-    scene: scene.length,
-    sceneRow: Number(shape !== 'zoomed' && sceneRowOf(model, state.width - 2) !== undefined),
-    belowScene: requests,
-    drawnScene,
-    isSceneFirst: isFirst,
-    isSceneBeforeText: isFailure === true && drawnTrialOf(model) !== undefined,
-    ...lastNeeds([latest, scene.length, state.width, state.height, theme], () => ({
-      output: last === undefined ? 0 : 1 + rowsOfOutput(latest, model),
-      sceneAtOutput: drawnScene,
-    })),
-    toDo: toDoRows(model, shape).length,
+    isSideBySide: isSideBySide(model),
+    text: [openPage(model).rows.length, dense, ...(note?.repeatsText ? [] : folded), ...(isTaskSpare ? [0] : [])],
+    scene: { ...scene, wanted },
+    output: { all, latest: output.latest, share: Math.max(share, earlier) },
+    toDo: { now: toDoRows(model).length, planned: plannedToDoRows(model) },
     prompt: inputRows(model, state.height).length,
   };
 }
 
-function shapeOf(model: TerminalModel): Shape {
-  const { lesson, state } = model;
-  if (state.isZoomed && !isSceneFirst(model)) return 'zoomed';
-  const { isAlone, rows } = openPage(model);
-  const needsWidth =
-    projectOf(lesson)?.showsPanorama || (isAlone && (rows.length > wideBand.rows || isSceneFirst(model)));
-  return isSideBySide(model) && !needsWidth ? 'wide' : 'stacked';
-}
-
 /** Whether these lines and notes, as the latest output, leave the text whole. */
 export function hasRoomFor(model: TerminalModel, lines: Lines): boolean {
-  return !isWorkScreen(model) || !layoutFor(model, lines).isTextCut;
+  return !isWorkScreen(model) || layoutFor(model, lines).cut !== 'text';
 }
 
 type Scroll = Omit<Output, 'rows'> & { readonly height: number };

@@ -22,7 +22,7 @@ export function xrayLayout(model: TerminalModel): XRayLayout {
   const hasPrompt = isAtPrompt(model);
   const output = hasPrompt ? 1 + outputRows[height >= outputRows.usualFromHeight ? 'usual' : 'least'] : 0;
   const prompt = hasPrompt ? atMostAQuarter(inputRows(model, height)) : 0;
-  const toDo = isWorkScreen(model) ? atMostAQuarter(toDoRows(model, 'folded')) : 0;
+  const toDo = isWorkScreen(model) ? atMostAQuarter(toDoRows(model, true)) : 0;
   const footer = Number(toDo === 0);
   return { pane: height - 1 - output - toDo - prompt - footer, output, toDo, prompt, footer };
 }

@@ -55,6 +55,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly folding: Folding = new Folding({
     shell: () => this.shell,
     textTurn: () => (this.model().isLoading ? undefined : this.state.textTurn),
+    stepIndex: () => this.state.lesson?.stepIndex,
     hasRoomFor: (lines) => this.view.hasRoomFor?.(this.model(), lines) !== false,
     isBriefing: () => this.state.band === 'briefing',
     endBriefing: () => this.send({ type: 'band.changed', band: 'step' }),

@@ -10,6 +10,8 @@ export interface Word extends Bilingual<string> {
   readonly takes?: 'name' | 'number' | 'term' | 'text';
   /** The tutor takes this word only where the policy lists it. Elsewhere the line belongs to the shell, where it may name a function of the user. */
   readonly isLocal?: true;
+  /** The screen shows the word in the plural too, so that form works as well. */
+  readonly hasPlural?: true;
 }
 
 export const words = [
@@ -21,7 +23,7 @@ export const words = [
   { command: 'hint', en: 'hint', es: 'pista' },
   { command: 'solution', en: 'solution', es: 'solución' },
   { command: 'useSolution', en: 'solution use', es: 'solución usar', isLocal: true },
-  { command: 'goal', en: 'goal', es: 'objetivo' },
+  { command: 'goal', en: 'goal', es: 'objetivo', hasPlural: true },
   { command: 'more', en: 'more', es: 'más' },
   { command: 'skip', en: 'skip', es: 'saltar' },
   { command: 'study', en: 'study', es: 'estudiar' },
@@ -68,8 +70,8 @@ export function readWord(
   const [first = '', ...rest] = line.trim().split(/\s+/);
   const named = (name: string): KnownWord | undefined =>
     words.find(
-      ({ command, en, es, isLocal }: KnownWord) =>
-        (name === en || name === plainLetters(es)) && (!isLocal || available.includes(command)),
+      ({ command, en, es, hasPlural, isLocal }: KnownWord) =>
+        [en, plainLetters(es)].some((own) => name === own || (hasPlural && name === `${own}s`)) && (!isLocal || available.includes(command)),
     );
   const whole = rest.length === 1 ? named(plainLetters(`${first} ${rest[0]}`)) : undefined;
   if (whole) return { word: whole, argument: '' };

@@ -13,6 +13,7 @@ export interface FoldingHost {
   readonly shell: () => Shell | undefined;
   /** Undefined while a lesson opens: what is said then must not hide its text. */
   readonly textTurn: () => number | undefined;
+  readonly stepIndex: () => number | undefined;
   /** Whether these lines and notes leave the text whole. */
   readonly hasRoomFor: (lines: Lines) => boolean;
   readonly isBriefing: () => boolean;
@@ -47,6 +48,7 @@ export class Folding {
   }
 
   makeRoomForLastCommand(): void {
+    this.#markStep();
     this.#setLatest(this.#sinceEnter());
   }
 
@@ -70,6 +72,13 @@ export class Folding {
     if (lines.length <= this.#followed) return;
     this.#followed = lines.length;
     this.#setLatest(lines);
+  }
+
+  /** Records where the output of the open step begins, which a question may ask about. */
+  #markStep(): void {
+    const [scrollback, stepIndex] = [this.#host.shell()?.terminal.scrollback, this.#host.stepIndex()];
+    if (!scrollback || stepIndex === undefined || scrollback.stepOutput?.stepIndex === stepIndex) return;
+    if (scrollback.commandAt >= scrollback.enteredAt) scrollback.stepOutput = { stepIndex, from: scrollback.commandAt };
   }
 
   #sinceEnter(): Lines {

@@ -31,6 +31,8 @@ export interface Scrollback {
   enteredAt: number;
   /** Index of the line at which the running command draws its screen, as `watch` does. */
   screenAt?: number | undefined;
+  /** The last step of a lesson in which a command was entered, and the index of its first command's line. */
+  stepOutput?: { readonly stepIndex: number; from: number } | undefined;
   /** The output for which the screen makes room, and the tutor's `textTurn` when it was printed. */
   latest?: { readonly lines: readonly (Note | string)[]; readonly textTurn: number } | undefined;
 }
@@ -64,6 +66,7 @@ export function removeNote(scrollback: Scrollback, key: string): void {
   replaceLines(scrollback, at, lines.slice(at + 1));
   if (at < scrollback.commandAt) scrollback.commandAt--;
   if (at < scrollback.enteredAt) scrollback.enteredAt--;
+  if (scrollback.stepOutput && at < scrollback.stepOutput.from) scrollback.stepOutput.from--;
   if (scrollback.screenAt !== undefined && at < scrollback.screenAt) scrollback.screenAt--;
 }
 
@@ -80,6 +83,7 @@ export function print(scrollback: Scrollback, text: string): void {
   const dropped = lines.splice(0, Math.max(0, lines.length - lineLimit));
   scrollback.commandAt = Math.max(0, scrollback.commandAt - dropped.length);
   scrollback.enteredAt = Math.max(0, scrollback.enteredAt - dropped.length);
+  if (scrollback.stepOutput) scrollback.stepOutput.from = Math.max(0, scrollback.stepOutput.from - dropped.length);
   scrollback.screenAt &&= Math.max(0, scrollback.screenAt - dropped.length);
   scrollback.revision++;
 }
@@ -114,6 +118,7 @@ export function clear(scrollback: Scrollback): void {
   scrollback.offset = 0;
   scrollback.commandAt = 0;
   scrollback.enteredAt = 0;
+  scrollback.stepOutput = undefined;
   scrollback.screenAt = undefined;
 }
 

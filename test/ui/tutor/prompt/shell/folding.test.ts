@@ -11,6 +11,7 @@ function open(host: Partial<FoldingHost> = {}) {
   const folding = new Folding({
     shell: () => ({ terminal, tell: (told) => addNote(scrollback, told) }),
     textTurn: () => 1,
+    stepIndex: () => 0,
     hasRoomFor: () => true,
     isBriefing: () => false,
     endBriefing: () => {},
