@@ -85,7 +85,9 @@ export function outputPaneRows(model: TerminalModel, height: number, edge: BandE
   const labels = { left, middle, right: end, joint: isDivided ? sideBySide.divider : undefined };
   const move = hasWholeScene && room - menu.length > 2 ? moveBelowRule(model, free - from) : undefined;
   const indent = ' '.repeat(Math.min(from + labelMargin - 1, width - cells(move?.text ?? '')));
-  const rows = move ? [joined(indent, move), ...output.rows.slice(1 + menu.length - room)] : withIntroduction(output.rows, room - menu.length, model);
+  const rows = move
+    ? [joined(indent, move), ...output.rows.slice(1 + menu.length - room)]
+    : withIntroduction(output.rows, room - menu.length, model);
   return [ruleRow(labels, width, theme), ...toHeight(rows, room - menu.length), ...menu].slice(0, height);
 }
 

@@ -63,7 +63,9 @@ function keptRows(scene: Scene, wanted: number, endsWithNote: boolean, model: Te
   // The learner watches a trial, and the scene is the reward for a stage that has just passed.
   const { hasFailed = true, trying } = projectOf(lesson) ?? {};
   if (hasFailed || !(trying || (lesson?.isStepDone && endsWithNote))) return 1;
-  return isMechanism(scene) ? wanted : 1 + usualSceneRows + (trying && hasRequests(scene, model) ? leastRequestRows : 0);
+  return isMechanism(scene)
+    ? wanted
+    : 1 + usualSceneRows + (trying && hasRequests(scene, model) ? leastRequestRows : 0);
 }
 
 /** Until the next output or text, a scene keeps the most rows that it has filled, so that nothing below it moves back and forth. */

@@ -71,7 +71,8 @@ export function readWord(
   const named = (name: string): KnownWord | undefined =>
     words.find(
       ({ command, en, es, hasPlural, isLocal }: KnownWord) =>
-        [en, plainLetters(es)].some((own) => name === own || (hasPlural && name === `${own}s`)) && (!isLocal || available.includes(command)),
+        [en, plainLetters(es)].some((own) => name === own || (hasPlural && name === `${own}s`)) &&
+        (!isLocal || available.includes(command)),
     );
   const whole = rest.length === 1 ? named(plainLetters(`${first} ${rest[0]}`)) : undefined;
   if (whole) return { word: whole, argument: '' };
