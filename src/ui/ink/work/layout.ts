@@ -66,9 +66,10 @@ export const sideBySide = { textWidth: 78, divider: 79, sceneLeft: 81 };
 /** A close-up shows more with each column up to this width. */
 const mechanismWidth = 104;
 const highFrom = 30;
+const headerAndPrompt = 2;
 /** The rule and one row. */
 const leastOutput = 2;
-/** Each gap is made only if the scene keeps this many rows. */
+/** Each gap is made only if the scene keeps this many rows, or those that it wants. */
 const sceneRowsAfterGap = [7, 9];
 
 export const noScene: SceneNeeds = { rowsIn: () => 0, wanted: 0, kept: 0 };
@@ -96,7 +97,7 @@ export function layoutOf(size: ScreenSize, needs: Needs): Layout {
   const most = Math.max(0, room - leastOutput);
   // A line that grows while it is typed scrolls the output, and resizes nothing.
   const left = Math.min(most, below - toDo - 1 - needs.output.latest);
-  const planned = plannedBand(below - needs.toDo.planned - 1, needs);
+  const planned = plannedBand(size, needs);
   const band = heightOf(planned, needs) <= left ? planned : shrunkBand(planned, needs, left, most);
   const reserved = band === planned && band.scene > 0 ? heightOf({ ...band, scene: band.sceneRoom }, needs) : 0;
   const rows = Math.max(heightOf(band, needs), Math.min(reserved, left, room - needs.output.all));
@@ -119,13 +120,13 @@ function heightOf({ gaps, scene, text }: Band, { isSideBySide }: Needs): number 
   return gaps + (isSideBySide ? Math.max(text, scene) : text + scene);
 }
 
-/** The band when the step opens. @param room  of the band and the output together */
-function plannedBand(room: number, { isSideBySide, output, scene, text: [text] }: Needs): Band {
-  const beside = room - (isSideBySide ? 0 : text);
-  const free = Math.max(beside - output.share, Math.min(scene.wanted, beside - leastOutput - 1), scene.kept, 1);
-  const sceneGaps = sceneRowsAfterGap
-    .slice(0, isSideBySide || text === 0 ? 1 : 2)
-    .filter((least, index) => free - index - 1 >= Math.max(least, scene.wanted, scene.kept)).length;
+/** The band when the step opens. */
+function plannedBand(size: ScreenSize, { isSideBySide, output, scene, text: [text], toDo }: Needs): Band {
+  const beside = size.height - headerAndPrompt - toDo.planned - (isSideBySide ? 0 : text);
+  const afterGaps = sceneRowsAfterGap.slice(0, isSideBySide || text === 0 ? 1 : 2);
+  const wanted = scene.wanted + (scene.wanted > 0 && isHigh(size) ? afterGaps.length : 0);
+  const free = Math.max(beside - output.share, Math.min(wanted, beside - leastOutput - 1), scene.kept, 1);
+  const sceneGaps = afterGaps.filter((least, gap) => free - gap > Math.max(scene.wanted || least, scene.kept)).length;
   const rows = scene.rowsIn(free - sceneGaps);
   const gaps = rows > 0 ? sceneGaps : Number(text > 0 && beside > output.share);
   return { text, scene: rows, sceneRoom: free - sceneGaps, gaps };
