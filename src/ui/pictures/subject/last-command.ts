@@ -17,7 +17,7 @@ export interface Mark {
   /** The call of a program that has made it. */
   readonly by: TypedCommand | undefined;
   /** The object as it was answered. Undefined for a machine, a component, and a namespace that was looked into. */
-  readonly object?: { readonly target: string; readonly uid: string; readonly version: string } | undefined;
+  readonly object?: { readonly target: string; readonly uid: string } | undefined;
   /** Set if it came in a list or a watch. Without a label selector, it picks everything. */
   readonly selector?: Selector | undefined;
 }

@@ -2,6 +2,7 @@
 
 import { spelledOut, targetOnHost } from '../../../../lessons/run/moments/target.ts';
 import type { Activity } from '../../../../shell/laptop/gateway.ts';
+import { revisionOf } from '../../../../sim/cluster/observe/etcd.ts';
 import { definitionCalled } from '../../../../sim/cluster/observe/objects.ts';
 import { type Input, isCacheWrite, isChange, type TypedCommand, type World } from '../../../../sim/cluster/world.ts';
 import { findKind, kindOfResource } from '../../../../sim/k8s/api/kinds.ts';
@@ -15,7 +16,7 @@ import type { LastCommand, Mark, Selection } from '../../subject/last-command.ts
 interface ApiRequest extends ResourcePath {
   /** In the singular. */
   readonly kind: string;
-  readonly isWrite: boolean;
+  readonly method: string;
   readonly isOfKubectl: boolean;
   readonly selector: Selector | undefined;
 }
@@ -33,6 +34,8 @@ export class Footprint implements LastCommand {
   readonly #world: World;
   /** The last call that has asked for an object by its name. Its later lists only follow references, as in `describe` and `logs deployment/web`. */
   #naming: TypedCommand | undefined;
+  /** That of etcd when the last request was sent. An update that answers with no later version has changed nothing. */
+  #revision = 0;
 
   constructor(world: World, earlier?: Footprint) {
     this.#world = world;
@@ -54,6 +57,7 @@ export class Footprint implements LastCommand {
 
   #addInput(input: Input, by: TypedCommand | undefined): void {
     if (input.type === 'request') {
+      this.#revision = revisionOf(this.#world.kernel.state);
       const request = this.#requestOf(input.body);
       if (!request || !onPod.includes(request.subresource)) return;
       this.terminal = request;
@@ -98,19 +102,20 @@ export class Footprint implements LastCommand {
     if (namespace !== '' && request.kind !== 'namespace') this.#addNamespace(namespace);
     const target = targetOf(request.kind, request.kind === 'namespace' ? '' : namespace, name);
     const metadata = at(answered, 'metadata');
-    const object = { target, uid: text(metadata, 'uid'), version: text(metadata, 'resourceVersion') };
+    const object = { target, uid: text(metadata, 'uid') };
     const mark = { atUs: this.#world.now, by, object, selector: request.selector };
     // Helm keeps a release in Secrets.
     const isRelease = request.kind === 'secret' && text(metadata, 'labels', 'owner') === 'helm';
     const key = isRelease ? targetOf('release', namespace, text(metadata, 'labels', 'name')) : spelledOut(target);
-    const known = this.read.get(key)?.object;
-    const isUnchanged = object.version !== '' && known?.version === object.version;
-    if (request.isWrite && !isUnchanged) {
+    const isUpdate = request.method === 'PATCH' || request.method === 'PUT';
+    const isSame = isUpdate && Number(text(metadata, 'resourceVersion')) <= this.#revision;
+    if (request.method !== 'GET' && !isSame) {
       this.changed.set(key, mark);
       this.read.delete(key);
     } else if (!this.changed.has(key) || this.changed.get(key)?.by !== by) {
       // A watch answers again and again, and the timeline needs the first time.
-      this.read.set(key, { ...mark, atUs: known?.uid === object.uid ? (this.read.get(key) ?? mark).atUs : mark.atUs });
+      const known = this.read.get(key);
+      this.read.set(key, known?.object?.uid === object.uid ? { ...mark, atUs: known.atUs } : mark);
     }
   }
 
@@ -125,10 +130,10 @@ export class Footprint implements LastCommand {
     if (path.type !== 'resource' || has(body, 'query', 'dryRun') || has(body, 'body', 'dryRun')) return undefined;
     const kind = this.#kindOf(path);
     const parsed = parseSelector(text(body, 'query', 'labelSelector'));
-    const isWrite = text(body, 'method') !== 'GET';
-    const selector = parsed.ok && path.name === '' && !isWrite ? parsed.selector : undefined;
+    const method = text(body, 'method');
+    const selector = parsed.ok && path.name === '' && method === 'GET' ? parsed.selector : undefined;
     const isOfKubectl = text(body, 'userAgent').startsWith('kubectl');
-    return kind === undefined ? undefined : { ...path, kind, isWrite, isOfKubectl, selector };
+    return kind === undefined ? undefined : { ...path, kind, method, isOfKubectl, selector };
   }
 
   /** The metrics of a pod or a node stand for it. */

@@ -7,6 +7,8 @@ import type { Mention } from '../cluster-scene.ts';
 const codeBlocks = /^ *```.*?^ *```/gms;
 /** A code span, and the word before it. */
 const spans = /(?:(\p{L}+)\s+)?`([^`]+)`/gu;
+/** After these words, a name is that of a part of an object, or of something outside the cluster. */
+const otherKinds = /^(container|contenedor|image|imagen|label|etiqueta|key|clave|verb|verbo|chart|port|puerto)$/i;
 
 /** @param markdown  the step's text */
 export function mentionsIn(markdown: string, things: readonly Thing[]): Mention[] {
@@ -19,6 +21,7 @@ export function mentionsIn(markdown: string, things: readonly Thing[]): Mention[
 
 /** "The Service `web`" is not the Deployment of that name. */
 function thingsCalled(word: string, before: string, things: readonly Thing[]): Thing[] {
+  if (otherKinds.test(before)) return [];
   const [name, prefix] = word.split('/').reverse();
   // A short name, such as `no` for nodes, is also a common word.
   const said = findKind(before.toLowerCase());

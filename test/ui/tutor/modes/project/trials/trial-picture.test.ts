@@ -87,7 +87,7 @@ test('my-scheduler marks the node to which the pod was wrongly bound', async () 
 });
 
 test('my-operator leads from each Website to its objects, and shows no failed request after a pass', async () => {
-  const { ok, scene, spoken, things } = await tried('my-operator', 'objects', [/^$/, '']);
+  const { ok, spoken, things } = await tried('my-operator', 'objects', [/^$/, '']);
   expect(ok).toBe(true);
   expect(spoken).toMatch(/Website (\w+), then Service \1, then Deployment \1/);
   expect(things.filter(({ health }) => health === 'broken')).toEqual([]);
