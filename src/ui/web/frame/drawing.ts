@@ -1,14 +1,16 @@
 /** A drawing as plain data, which one component turns into SVG. Text is fitted by the usual width of its letters, so that no browser is needed. */
 
-import type { State } from '../../pictures/panorama/panorama.ts';
+import type { State } from '../../pictures/facts/thing.ts';
 import type { Health } from '../../words/health.ts';
 import { glyphs } from '../../words/health.ts';
-import { clip, neutraliseLine } from '../../words/line.ts';
+import { cells, clip, neutraliseLine } from '../../words/line.ts';
 import type { PageAction } from './controls.ts';
 
 export interface Drawing {
   readonly width: number;
   readonly height: number;
+  /** CSS pixels for each unit, at least 1. Without it, the style sheet scales the drawing to its place. */
+  readonly zoom?: number | undefined;
   /** For screen readers. */
   readonly description: string;
   /** Stands below it while a change is played slowly. */
@@ -20,14 +22,30 @@ export interface Drawing {
   readonly flights: readonly Flight[];
 }
 
-export interface Rectangle {
-  readonly x: number;
-  readonly y: number;
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-export type ShapeKind = 'component' | 'copy' | 'mark' | 'node' | 'part' | 'pill' | 'pod' | 'row' | 'tag' | 'visitor';
+export interface Rectangle extends Size {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The outline of a shape. A `box` stands around other shapes, and a `text` has no outline. */
+export type ShapeKind =
+  | 'box'
+  | 'capsule'
+  | 'card'
+  | 'disk'
+  | 'document'
+  | 'note'
+  | 'pod'
+  | 'text'
+  | 'window'
+  | PanoramaKind;
+
+type PanoramaKind = 'component' | 'copy' | 'mark' | 'node' | 'part' | 'pill' | 'row' | 'tag' | 'visitor';
 
 export interface Shape extends Rectangle {
   /** A shape with the same key in the next drawing glides to its new place. */
@@ -36,8 +54,12 @@ export interface Shape extends Rectangle {
   readonly health: Health;
   /** Classes for the style sheet, such as `dimmed` or `dashed`. */
   readonly looks: string;
-  /** Their positions are relative to the shape. */
+  /** The positions of labels, chips, buttons and the tile are relative to the shape. */
   readonly labels: readonly Label[];
+  readonly chips?: readonly Chip[] | undefined;
+  readonly buttons?: readonly ShapeButton[] | undefined;
+  /** The hexagon of a pod, if its details take the rest of the shape. */
+  readonly tile?: Rectangle | undefined;
   /** How much of a pod is filled, 0…1. */
   readonly fill?: number | undefined;
   /** Where a new pod comes from. */
@@ -57,13 +79,36 @@ export interface Label {
   /** Without it, the font's own colour. */
   readonly tone?: Health | undefined;
   readonly anchor?: 'end' | 'middle' | undefined;
+  readonly looks?: string | undefined;
+}
+
+/** A small body behind a label or between labels: a tag, a container, a file, a gauge and its level, a visit, a line. */
+export interface Chip extends Rectangle {
+  readonly kind: 'container' | 'door' | 'file' | 'gauge' | 'level' | 'rule' | 'tag' | 'visit';
+  readonly looks: string;
+}
+
+/** A button of a control. */
+export interface ShapeButton extends Rectangle {
+  readonly key: string;
+  readonly kind: 'delete' | 'send' | 'step' | 'switch';
+  readonly text: string;
+  /** What it does, and the command that it runs. */
+  readonly name: string;
+  readonly line: string;
+  /** Undefined if it can do nothing now. */
+  readonly action: PageAction | undefined;
+  readonly isOn?: boolean | undefined;
 }
 
 export interface Wire {
+  /** A wire with the same key in the next drawing follows its ends. */
+  readonly key?: string | undefined;
   readonly path: string;
   /** `plane` carries the messages of the components; `head` is an arrowhead. */
-  readonly kind: 'head' | 'plane' | 'request';
+  readonly kind: 'head' | 'plane' | 'request' | 'use';
   readonly health: Health;
+  readonly looks?: string | undefined;
 }
 
 /** A message or a request. It travels along its path once, when its key first appears. */
@@ -74,6 +119,7 @@ export interface Flight {
   /** The position in a series of messages. Each message starts after the earlier messages. */
   readonly turn: number;
   readonly isSlow?: boolean;
+  readonly looks?: string | undefined;
   /** Where a request was lost. */
   readonly lostAt?: Point | undefined;
 }
@@ -84,19 +130,22 @@ export type Point = readonly [x: number, y: number];
 export const targetSize = 44;
 export const lineHeight = 16;
 
-/** `drawing.css` has the sizes of these fonts. */
-const letterWidths = { large: 10.6, medium: 8.4, title: 8.2, text: 6.7, mono: 7.3 };
+/** In a wide typeface, so that the text fits in every other one too. `drawing.css` has the sizes of these fonts. */
+const letterWidths = { large: 11.6, medium: 9, title: 8.8, text: 6.9, mono: 7.3, code: 6.65 };
 export type Font = keyof typeof letterWidths;
 
 export function widthOf(text: string, font: Font): number {
-  return Math.ceil(text.length * letterWidths[font]);
+  if (font === 'mono' || font === 'code') return Math.ceil(cells(text) * letterWidths[font]);
+  const countOf = (letters: RegExp) => text.match(letters)?.length ?? 0;
+  const letters = cells(text) - 0.42 * countOf(/[ijlftr .,:;/·'-]/g) + 0.45 * countOf(/[mwMW%=+→●◐▲✗✓⊘×]/g);
+  return Math.ceil((letters + 0.15 * countOf(/[A-Z0-9]/g)) * 1.06 * letterWidths[font]);
 }
 
 /** @returns the first of the texts that fits, or else the last one cut */
 export function fitted(width: number, font: Font, ...texts: readonly string[]): string {
-  const letters = Math.max(1, Math.floor(width / letterWidths[font]));
-  const text = texts.find(({ length }) => length <= letters) ?? texts.at(-1) ?? '';
-  return clip(neutraliseLine(text), letters);
+  const plain = texts.map(neutraliseLine);
+  const whole = plain.find((text) => widthOf(text, font) <= width);
+  return whole ?? clip(plain.at(-1) ?? '', Math.max(1, Math.floor(width / letterWidths[font])));
 }
 
 /** A state always has a sign, so that colour is not needed to read it. */
@@ -140,6 +189,13 @@ export function curveTo(from: Point, to: Point, bendY = (from[1] + to[1]) / 2): 
   return `L${rounded(from)}C${rounded([from[0], bendY + (bendY - from[1]) / 3])} ${rounded([to[0], bendY - (bendY - from[1]) / 3])} ${rounded(to)}`;
 }
 
+/** @returns the path of a curve that leaves and arrives in one direction, vertically or horizontally */
+export function curve(from: Point, to: Point, isVertical: boolean): string {
+  const [x, y] = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];
+  const bend = (end: Point) => rounded(isVertical ? [end[0], y] : [x, end[1]]);
+  return `M${rounded(from)}C${bend(from)} ${bend(to)} ${rounded(to)}`;
+}
+
 /** @returns the path of an arrowhead at the last point */
 export function arrowhead(points: readonly Point[]): string {
   const [[fromX, fromY] = [0, 0], [x, y] = [0, 0]] = points.slice(-2);
@@ -149,7 +205,7 @@ export function arrowhead(points: readonly Point[]): string {
 }
 
 /** The corners of a pod's tile, which stands on a point, from the top clockwise. */
-export function hexagon({ width, height }: Pick<Rectangle, 'width' | 'height'>): Point[] {
+export function hexagon({ width, height }: Size): Point[] {
   const [middle, quarter] = [width / 2, height / 4];
   return [
     [middle, 0],

@@ -10,9 +10,11 @@ import {
   useState,
 } from 'react';
 import type { PageAction } from '../../frame/controls.ts';
-import { type Drawing, type Flight, hexagon, type Label, type Shape, targetSize } from '../../frame/drawing.ts';
+import { type Drawing, type Flight, type Label, type Shape, type ShapeButton, targetSize } from '../../frame/drawing.ts';
+import { keepFocus } from '../parts/controls.tsx';
 import { useHost } from '../parts/host.ts';
 import { prefersReducedMotion } from '../parts/reduced-motion.ts';
+import { Body, ChipView } from './bodies.tsx';
 
 /** Flights that have ended are invisible, and are dropped when newer ones come. */
 const maxFlights = 32;
@@ -22,7 +24,7 @@ const arrivalMs = 900;
 const LeastTarget = createContext(0);
 
 export function DrawingView({ className = '', drawing }: { readonly className?: string; readonly drawing: Drawing }) {
-  const { caption, description, flights, frames, height, shapes, width, wires } = drawing;
+  const { caption, description, flights, frames, height, shapes, width, wires, zoom } = drawing;
   const isShown = useRef(false);
   useEffect(() => {
     isShown.current = true;
@@ -42,26 +44,29 @@ export function DrawingView({ className = '', drawing }: { readonly className?: 
   // A frame from the worker is a new object, although most of its shapes are as before.
   const layer = (some: readonly Shape[]) =>
     some.map((shape) => <ShapeView key={shape.key} shape={shape} look={JSON.stringify(shape)} isNew={isShown} />);
-  const kind = frames.length === 0 ? 'strip' : '';
+  const kind = zoom ? 'fitted' : frames.length === 0 ? 'strip' : '';
+  const size = zoom && { width: width * zoom, height: height * zoom, viewBox: `0 0 ${width} ${height}` };
   return (
     <LeastTarget value={leastTarget}>
       <svg
         ref={svg}
         className={`drawing ${kind} ${className}`}
         viewBox={`-3 -3 ${width + 6} ${height + 6}`}
+        {...size}
         role="group"
         aria-label={description}
       >
         <g>{layer(frames)}</g>
         <g>
-          {wires.map(({ health, kind, path }, index) => (
-            <path key={index} className={`wire ${kind} ${health}`} d={path} />
+          {wires.map(({ health, key, kind, looks = '', path }, index) => (
+            <path key={key ?? index} className={`wire ${kind} ${health} ${looks}`} d={path} />
           ))}
         </g>
         <Flights flights={flights} />
         {/* A shape that moves to another place in the list would be inserted again, and jump instead of gliding. */}
-        <g>{layer(shapes.filter(({ kind }) => kind !== 'pod'))}</g>
+        <g>{layer(shapes.filter(({ kind }) => kind !== 'pod' && kind !== 'note'))}</g>
         <g>{layer(shapes.filter(({ kind }) => kind === 'pod').sort((a, b) => (a.key < b.key ? -1 : 1)))}</g>
+        <g>{layer(shapes.filter(({ kind }) => kind === 'note'))}</g>
       </svg>
       {caption && <p className="beat">{caption}</p>}
     </LeastTarget>
@@ -79,8 +84,8 @@ function Flights({ flights }: { readonly flights: readonly Flight[] }) {
       count: known.count + added.length,
     });
   }
-  return known.shown.map(({ health, isSlow, lostAt, path, turn }, index) => (
-    <g key={known.count - known.shown.length + index} className={health}>
+  return known.shown.map(({ health, isSlow, looks = '', lostAt, path, turn }, index) => (
+    <g key={known.count - known.shown.length + index} className={`${health} ${looks}`}>
       <path className={`flight turn-${Math.min(turn, 7)}${isSlow ? ' slow' : ''}`} d={path} pathLength={100} />
       {lostAt && <path className="lost" d={`M${lostAt[0] - 6} ${lostAt[1] - 14}l12 12m0-12l-12 12`} />}
     </g>
@@ -97,7 +102,7 @@ interface ShapeProps {
 
 const ShapeView = memo(
   function ShapeView({ isNew, shape }: ShapeProps) {
-    const { action, from, health, height, kind, labels, looks, name, toggle, width, x, y } = shape;
+    const { action, buttons = [], chips = [], from, health, height, key, kind, labels, looks, name, toggle, width, x, y } = shape;
     const group = useRef<SVGGElement>(null);
     const arrival = useRef(from && [from, [x, y]]);
     useLayoutEffect(() => {
@@ -111,8 +116,11 @@ const ShapeView = memo(
       group.current?.animate(frames, { duration: arrivalMs, easing: 'ease-in-out' });
     }, [isNew]);
     return (
-      <g ref={group} className={`shape ${kind} ${health} ${looks}`} transform={`translate(${x} ${y})`}>
+      <g ref={group} className={`shape ${kind} ${health} ${looks}`} data-key={key} transform={`translate(${x} ${y})`}>
         <Body shape={shape} />
+        {chips.map((chip, index) => (
+          <ChipView key={index} {...chip} />
+        ))}
         {labels.map((label, index) => (
           <LabelView
             key={index}
@@ -124,41 +132,27 @@ const ShapeView = memo(
         {name && <title>{name}</title>}
         {action && <Target action={action} name={name} width={width - (toggle ? targetSize : 0)} height={height} />}
         {toggle && <Switch {...toggle} x={width - targetSize} height={kind === 'row' ? 32 : height} />}
+        {buttons.map((button) => (
+          <ButtonView key={button.key} button={button} />
+        ))}
       </g>
     );
   },
   (before, after) => before.look === after.look,
 );
 
-function Body({ shape: { fill = 0, height, kind, width } }: { readonly shape: Shape }) {
-  if (kind === 'row') return null;
-  if (kind === 'pod') {
-    const points = hexagon({ width, height }).join(' ');
-    return (
-      <>
-        <polygon className="body" points={points} />
-        <polygon className={`level level-${Math.round(fill * 3)}`} points={points} />
-      </>
-    );
-  }
-  if (kind === 'tag')
-    return <path className="body" d={`M0 0H${width - 11}l11 11V${height}H0ZM${width - 11} 0v11h11`} />;
-  const isRound = kind === 'pill' || kind === 'visitor' || kind === 'copy';
-  const rx = isRound ? Math.min(height / 2, 26) : Math.min(kind === 'part' ? 7 : 11, width / 4);
-  return <rect className="body" width={width} height={height} rx={rx} />;
-}
-
 function LabelView({
   anchor,
   font,
   isHidden,
   isInside,
+  looks = '',
   text,
   tone,
   x,
   y,
 }: Label & { readonly isHidden: boolean; readonly isInside: boolean }) {
-  const className = `${font}${tone ? ` toned ${tone}` : ''}${isInside ? ' inside' : ''}`;
+  const className = `${font}${tone ? ` toned ${tone}` : ''}${isInside ? ' inside' : ''} ${looks}`;
   return (
     <text className={className} x={x} y={y} textAnchor={anchor} aria-hidden={isHidden || undefined}>
       {text}
@@ -166,15 +160,15 @@ function LabelView({
   );
 }
 
-function usePressing(action: PageAction) {
+function usePressing(action: PageAction | undefined) {
   const { act } = useHost();
   return {
     tabIndex: 0,
-    onClick: () => act(action),
+    onClick: () => action && act(action),
     onKeyDown(event: KeyboardEvent) {
       if (event.key !== 'Enter' && event.key !== ' ') return;
       event.preventDefault();
-      act(action);
+      if (action) act(action);
     },
   };
 }
@@ -200,6 +194,30 @@ function Target({
       {...useTargetArea(width, height)}
       {...usePressing(action)}
     />
+  );
+}
+
+/** A button without a command keeps the keyboard's focus. */
+function ButtonView({ button }: { readonly button: ShapeButton }) {
+  const { action, height, isOn, kind, line, name, text, width, x, y } = button;
+  return (
+    <g
+      className={`control ${kind}`}
+      {...(kind === 'switch' ? { role: 'switch', 'aria-checked': isOn } : { role: 'button' })}
+      aria-label={name}
+      aria-disabled={!action}
+      transform={`translate(${x} ${y})`}
+      onMouseDown={keepFocus}
+      {...usePressing(action)}
+    >
+      <title>{line}</title>
+      <rect className="reach" {...useTargetArea(width, height)} />
+      <rect className="track" width={width} height={height} rx={kind === 'step' ? 9 : height / 2} />
+      {kind === 'switch' && <circle cx={height / 2} cy={height / 2} r={height / 2 - 2.5} />}
+      <text className={kind === 'step' ? 'large' : 'title'} x={width / 2} y={height / 2} textAnchor="middle" aria-hidden>
+        {text}
+      </text>
+    </g>
   );
 }
 

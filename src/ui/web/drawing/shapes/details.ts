@@ -1,0 +1,97 @@
+/** The details of a thing: labels as tags, containers, files, gauges, values and rules. */
+
+import { type Detail, type State, type Thing, isTrouble } from '../../../pictures/facts/thing.ts';
+import { glyphs } from '../../../words/health.ts';
+import { stateWords } from '../../frame/drawing.ts';
+import { type Context, isTight } from './context.ts';
+import { type Alignment, flow, nothing, onChip, type Piece, padded, paragraph, placed, space, stack, text } from './piece.ts';
+import { drawingWords } from './words.ts';
+
+const gaugeHeight = 6;
+
+/** The details that the style has room for, the subject first. */
+export function detailsOf({ style }: Context, { details }: Thing): Detail[] {
+  return style.detailKinds.flatMap((kind) => details.filter((each) => each.kind === kind)).slice(0, style.mostDetails);
+}
+
+/** @param most  the width at which a detail takes a second line */
+export function detailsPiece(context: Context, thing: Thing, most: number, alignment: Alignment = 0.5): Piece {
+  const shown = detailsOf(context, thing);
+  const left = thing.details.filter(({ kind }) => shown.some((each) => each.kind === kind)).length - shown.length;
+  const pieces = shown.map((detail, index) =>
+    detailPiece(context, detail, { most, alignment, isFirstOfKind: shown[index - 1]?.kind !== detail.kind }),
+  );
+  const more = left > 0 ? text(drawingWords[context.scene.language].more(left), 'text') : nothing;
+  return stack([...pieces, more], 3, alignment);
+}
+
+/** A state in words. Only trouble has a colour, and with it a sign. */
+export function statePiece(state: State, most: number, alignment: Alignment = 0.5): Piece {
+  return isTrouble(state)
+    ? paragraph(stateWords(state), 'text', { most, tone: state.health }, alignment)
+    : paragraph(state.word, 'text', { most }, alignment);
+}
+
+interface DetailRoom {
+  readonly most: number;
+  readonly alignment: Alignment;
+  readonly isFirstOfKind: boolean;
+}
+
+function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKind, most }: DetailRoom): Piece {
+  const { health = 'unrevealed', kind, name, share, value, word = '' } = detail;
+  const tone = health === 'unrevealed' ? undefined : health;
+  const sign = tone && (isTrouble({ health }) || kind === 'probe') ? `${glyphs[health]} ` : '';
+  const code = (content: string, looks?: string) => text(content, 'code', { looks, most: Math.max(most, 220) });
+  const main = (content: string) => text(sign + content, 'code', { tone, looks: 'strong', most: Math.max(most, 220) });
+  const remark = paragraph(word, 'text', { most }, alignment);
+  const parts = (...pieces: Piece[]) => flow(pieces, most, [6, 0], alignment);
+  switch (kind) {
+    case 'label':
+      return tagPiece(context, detail);
+    case 'selector':
+      return flow(
+        [isFirstOfKind && !isTight(context) ? padded(text(drawingWords[context.scene.language].picks, 'text'), 0, 1) : nothing, tagPiece(context, detail)],
+        most,
+        [6, 0],
+      );
+    case 'container': {
+      const image = isTight(context) || value === name ? nothing : code(value, 'quiet');
+      return onChip(padded(stack([main(name), image, remark], 0), 7, 2), 'container', health);
+    }
+    case 'file':
+      return onChip(padded(parts(main(name), code(value), remark), 7, 3), 'file', health);
+    case 'resource': {
+      const words = parts(main(name), code(value), remark);
+      return share === undefined ? words : stack([words, gaugePiece(share, words.width, health)], 2);
+    }
+    case 'value':
+      return stack([main(value === '' ? name : `${name}=${value}`), remark], 0, alignment);
+    case 'rule':
+      return parts(main(name), code(name === '' || value === '' ? value : `→ ${value}`), remark);
+    case 'mount':
+    case 'probe':
+      return parts(main(name), isTight(context) ? nothing : code(value, 'quiet'), remark);
+    case 'address':
+    case 'node':
+      return parts(text(sign + value, 'code', { tone, looks: 'quiet' }), remark);
+    case 'remark':
+      return statePiece({ health, word }, most, alignment);
+  }
+}
+
+function tagPiece({ scene }: Context, { health = 'unrevealed', kind, name, value }: Detail): Piece {
+  const pair = value === '' ? name : `${name}=${value}`;
+  const isPicked = kind === 'label' && scene.attention.picked.includes(pair);
+  const sign = isPicked ? '✓ ' : isTrouble({ health }) ? `${glyphs[health]} ` : '';
+  const label = text(sign + pair, 'code');
+  // The point of the tag is on its left.
+  const size = { width: label.width + 17, height: 18 };
+  const looks = isPicked ? 'picked' : scene.attention.picked.length > 0 ? 'passed-over' : health;
+  return onChip(placed(size, [[label, 11, 1.5]]), 'tag', looks);
+}
+
+function gaugePiece(share: number, width: number, looks: string): Piece {
+  const level = onChip(space(width * Math.min(1, Math.max(0, share)), gaugeHeight), 'level', looks);
+  return onChip(placed({ width, height: gaugeHeight }, [[level, 0, 0]]), 'gauge');
+}

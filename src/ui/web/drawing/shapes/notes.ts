@@ -1,0 +1,73 @@
+/** A note stands next to its thing where that room is free, and otherwise below the picture. */
+
+import type { Note } from '../../../pictures/scene/cluster-scene.ts';
+import { glyphs, isPlain } from '../../../words/health.ts';
+import type { Rectangle, Shape, Size } from '../../frame/drawing.ts';
+import type { Context } from './context.ts';
+import { enclosed, nothing, type Piece, type Placed, padded, paragraph, placed, stack } from './piece.ts';
+import { shapeAt } from './wires.ts';
+import { drawingWords } from './words.ts';
+
+const gap = 8;
+const widestBeside = 210;
+
+export function notePiece({ scene }: Context, note: Note, most: number, subject = ''): Piece {
+  const { at, health, moment, text, was } = note;
+  const isSentence = moment === 'fact' || moment === 'beat';
+  const sign = moment === 'mended' ? '✓' : isSentence || isPlain(health) ? '' : glyphs[health];
+  const said = [sign, subject && !isSentence ? `${subject}:` : '', text].filter(Boolean).join(' ');
+  const inner = most - 20;
+  const lines = paragraph(said, moment === 'fact' ? 'text' : 'title', { most: inner, tone: isSentence ? undefined : health }, 0.5);
+  const before = was ? paragraph(drawingWords[scene.language].was(was), 'text', { most: inner }, 0.5) : nothing;
+  const key = `note ${moment} ${at ?? text}`;
+  return enclosed(padded(stack([lines, before], 1), 10, moment === 'fact' ? 0 : 5), { key, kind: 'note', health, looks: `of-${moment}` });
+}
+
+/**
+ * Puts the notes that have a free place next to their things.
+ * @param picture  it fills the room
+ * @returns the picture with these notes, and the others
+ */
+export function withNotesBeside(context: Context, picture: Piece, notes: readonly Note[]): readonly [Piece, Note[]] {
+  const taken: Rectangle[] = picture.shapes.filter(({ kind }) => kind !== 'box');
+  const parts: Placed[] = [[picture, 0, 0]];
+  const left = notes.filter((note) => {
+    const thing = note.at === undefined || note.moment === 'beat' ? undefined : shapeAt(picture.shapes, note.at);
+    const piece = notePiece(context, note, widestBeside);
+    const place = thing && placesAround(thing, piece).find((each) => isFree(each, picture, taken));
+    if (!place) return true;
+    taken.push(place);
+    parts.push([piece, place.x, place.y]);
+    return false;
+  });
+  return [placed(picture, parts), left];
+}
+
+function placesAround({ height, width, x, y }: Shape, size: Size): Rectangle[] {
+  const [middleX, middleY] = [x + (width - size.width) / 2, y + (height - size.height) / 2];
+  const corners = [
+    [x + width + gap, middleY],
+    [middleX, y + height + gap],
+    [x - gap - size.width, middleY],
+    [middleX, y - gap - size.height],
+  ] as const;
+  return corners.map(([left, top]) => ({ x: left, y: top, width: size.width, height: size.height }));
+}
+
+/** A note may lie inside a box or outside it, but not on its line. */
+function isFree(place: Rectangle, picture: Piece, taken: readonly Rectangle[]): boolean {
+  const crosses = (box: Rectangle) => overlaps(box, place) && !contains(box, place);
+  return (
+    contains({ x: 0, y: 0, width: picture.width, height: picture.height }, place) &&
+    !taken.some((other) => overlaps(other, place)) &&
+    !picture.shapes.some((shape) => shape.kind === 'box' && crosses(shape))
+  );
+}
+
+function overlaps(one: Rectangle, other: Rectangle): boolean {
+  return one.x < other.x + other.width && other.x < one.x + one.width && one.y < other.y + other.height && other.y < one.y + one.height;
+}
+
+function contains(outer: Rectangle, inner: Rectangle): boolean {
+  return outer.x <= inner.x && outer.y <= inner.y && inner.x + inner.width <= outer.x + outer.width && inner.y + inner.height <= outer.y + outer.height;
+}

@@ -1,0 +1,155 @@
+/** The wires of a scene's links between the shapes that a layout has placed, and the requests that travel along them. */
+
+import { isFault, type Link } from '../../../pictures/facts/thing.ts';
+import { glyphs } from '../../../words/health.ts';
+import {
+  arrowhead,
+  bottomOf,
+  curve,
+  type Flight,
+  leftOf,
+  middleOf,
+  type Point,
+  pathOf,
+  type Rectangle,
+  rightOf,
+  type Shape,
+  topOf,
+  type Wire,
+} from '../../frame/drawing.ts';
+import { frameKeyOf } from './card.ts';
+import type { Context } from './context.ts';
+import { enclosed, placed, text, within } from './piece.ts';
+
+export interface Wiring {
+  readonly wires: readonly Wire[];
+  readonly flights: readonly Flight[];
+  /** The signs on the wires that are at fault. */
+  readonly signs: readonly Shape[];
+}
+
+interface Route {
+  readonly path: string;
+  /** The place of its sign. */
+  readonly middle: Point;
+  /** The last two points. */
+  readonly tip: readonly [Point, Point];
+}
+
+const signSize = 16;
+/** A wire that passes below pods keeps this distance. */
+const laneGap = 7;
+
+/** The shape that stands for a thing: its frame if it is a box. */
+export function shapeAt(shapes: readonly Shape[], key: string): Shape | undefined {
+  return shapes.find((shape) => shape.key === frameKeyOf(key)) ?? shapes.find((shape) => shape.key === key);
+}
+
+/** The hexagon of a pod, or else the whole shape. */
+export function bodyOf(shape: Shape): Rectangle {
+  const { tile, x, y } = shape;
+  return tile ? { ...tile, x: x + tile.x, y: y + tile.y } : shape;
+}
+
+/** A link with an end that is not drawn has no wire. */
+export function wiringOf({ scene }: Context, shapes: readonly Shape[], links = scene.links): Wiring {
+  const routed = links.flatMap((link) => {
+    const [from, to] = [shapeAt(shapes, link.from), shapeAt(shapes, link.to)];
+    const route = from && to && routeOf(from, to, shapes);
+    return route ? [{ link, route, hue: /hued hue-\d/.exec(to.looks)?.[0] ?? '' }] : [];
+  });
+  const latest = scene.trips.at(-1)?.way ?? [];
+  const wires = routed.flatMap(({ hue, link, route }): Wire[] => {
+    const { from, health, kind, to } = link;
+    const looks = `${isFault(link) ? '' : hue} ${latest.includes(from) && latest.at(-1) === to ? 'latest' : ''}`;
+    const wire = { key: keyOf(link), kind: kind === 'use' ? 'use' : 'request', health, looks, path: route.path } as const;
+    const head = { ...wire, key: `head ${wire.key}`, kind: 'head', looks: `${looks} of-${wire.kind}`, path: arrowhead(route.tip) } as const;
+    return kind === 'network' || (kind === 'traffic' && shapeAt(shapes, to)?.kind === 'pod') ? [wire] : [wire, head];
+  });
+  const flights = scene.trips.flatMap(({ isAnswered, key, way }): Flight[] => {
+    const legs = way.flatMap((to, index) => routed.find(({ link }) => link.from === way[index - 1] && link.to === to) ?? []);
+    const last = legs.at(-1);
+    if (!last) return [];
+    // The request passes behind the shapes between its wires.
+    const path = legs.map(({ route }, index) => (index === 0 ? route.path : `L${route.path.slice(1)}`)).join('');
+    const lostAt = isAnswered ? undefined : last.route.tip[1];
+    return [{ key, path, health: isAnswered ? 'good' : 'broken', looks: isAnswered ? last.hue : '', turn: 0, lostAt }];
+  });
+  return { wires, flights, signs: routed.flatMap(({ link, route }) => (isFault(link) ? signOf(link, route.middle) : [])) };
+}
+
+function keyOf({ from, kind, to }: Link): string {
+  return `${kind} ${from} ${to}`;
+}
+
+function signOf(link: Link, [x, y]: Point): readonly Shape[] {
+  const { health, word } = link;
+  const face = within(text(glyphs[health], 'code', { tone: health }), { width: signSize, height: signSize });
+  const sign = enclosed(face, { key: keyOf(link), kind: 'capsule', health, looks: 'thing faulty', name: word });
+  return placed(sign, [[sign, x - signSize / 2, y - signSize / 2]]).shapes;
+}
+
+const rightEdge = ({ x, width }: Rectangle) => x + width;
+const bottomEdge = ({ y, height }: Rectangle) => y + height;
+
+function routeOf(from: Shape, to: Shape, shapes: readonly Shape[]): Route | undefined {
+  const across = Math.max(to.x - rightEdge(from), from.x - rightEdge(to));
+  const isPodEnd = from.kind === 'pod' || to.kind === 'pod';
+  const isStacked = bottomEdge(from) + 8 <= to.y || bottomEdge(to) + 8 <= from.y;
+  const isFanned = from.kind === 'capsule' || !isPodEnd;
+  if (isStacked && (across < 16 || (isFanned && from.y < to.y))) return verticalRoute(from, to);
+  return across > 0 ? sidewaysRoute(from, to, shapes) : undefined;
+}
+
+/** Wires leave a card side by side, each on the side of its other end. */
+function verticalRoute(from: Shape, to: Shape): Route {
+  const isDown = from.y < to.y;
+  const [upper, lower] = isDown ? [from, to] : [to, from];
+  const toward = (shape: Shape, [x, y]: Point, other: Shape): Point => {
+    const spread = shape.kind === 'pod' ? 0 : Math.max(0, shape.width / 2 - 26);
+    return [x + Math.max(-spread, Math.min(spread, (middleOf(other)[0] - x) / 7)), y];
+  };
+  const [top, bottom] = [toward(upper, bottomOf(upper), lower), toward(lower, topOf(bodyOf(lower)), upper)];
+  const [start, end] = isDown ? [top, bottom] : [bottom, top];
+  return { path: curve(start, end, true), middle: halfway(start, end), tip: [[end[0], start[1]], end] };
+}
+
+function sidewaysRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route {
+  const isRight = from.x < to.x;
+  const [start, end] = [sideOf(from, isRight), sideOf(to, !isRight)];
+  const [fromLane, toLane] = [laneOf(from, shapes), laneOf(to, shapes)];
+  if (toLane !== undefined) return laneRoute(start, to, toLane, false);
+  if (fromLane !== undefined) return laneRoute(end, from, fromLane, true);
+  return { path: curve(start, end, false), middle: halfway(start, end), tip: [[start[0], end[1]], end] };
+}
+
+/** A pod in a list has its details on its right, so a wire meets their end. */
+function sideOf(shape: Shape, isRight: boolean): Point {
+  const body = bodyOf(shape);
+  const isListed = shape.tile?.x === 0 && shape.width > body.width;
+  if (isRight && isListed) return [rightEdge(shape) + 4, middleOf(body)[1]];
+  return isRight ? rightOf(body) : leftOf(body);
+}
+
+function rowOf(pod: Shape, shapes: readonly Shape[]): Shape[] {
+  return shapes.filter(({ kind, y }) => kind === 'pod' && y === pod.y);
+}
+
+/** A wire from the side would pass behind the pods of a row, so it runs below them. @returns its y there */
+function laneOf(shape: Shape, shapes: readonly Shape[]): number | undefined {
+  const pods = shape.kind === 'pod' ? rowOf(shape, shapes) : [];
+  return pods.length > 1 ? Math.max(...pods.map(bottomEdge)) + laneGap : undefined;
+}
+
+function laneRoute(side: Point, pod: Shape, lane: number, isLeaving: boolean): Route {
+  const [x, y] = bottomOf(pod);
+  const turn = side[0] + (side[0] < x ? 14 : -14);
+  const points: Point[] = [side, [turn, side[1]], [turn, lane], [x, lane], [x, y]];
+  const way = isLeaving ? points.toReversed() : points;
+  const tip = isLeaving ? ([[turn, side[1]], side] as const) : ([[x, lane], [x, y]] as const);
+  return { path: pathOf(way), middle: [x + (side[0] < x ? -20 : 20), lane], tip };
+}
+
+function halfway([x, y]: Point, [toX, toY]: Point): Point {
+  return [(x + toX) / 2, (y + toY) / 2];
+}
