@@ -1,20 +1,24 @@
 /** The blocks that show a scene or a close-up. */
+import type { TrafficView } from '../../cluster/time/traffic-view.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
-import type { Note } from '../../pictures/scene/cluster-scene.ts';
-import type { Caption } from '../../pictures/scene/scene.ts';
+import type { ClusterScene } from '../../pictures/scene/cluster-scene.ts';
+import type { Caption, EmptyScene } from '../../pictures/scene/scene.ts';
 import type { Button } from './controls.ts';
-import type { Drawing } from './drawing.ts';
 
 export interface SceneBlock {
   readonly kind: 'scene';
-  /** Those that the drawing has no place for. */
-  readonly notes: readonly Note[];
+  /** The page lays it out, because only the page knows the room that it gets. */
+  readonly scene: ClusterScene | EmptyScene;
+  readonly room: {
+    readonly controls?: readonly PictureControl[];
+    readonly isLarge?: boolean;
+    readonly traffic?: TrafficView | undefined;
+  };
   /** Says that the scene is a trial's. */
   readonly heading?: { readonly state: 'failed' | 'passed' | 'running'; readonly text: string } | undefined;
   /** For screen readers. */
   readonly description: string;
-  readonly drawing?: Drawing | undefined;
   /** Shows the other arrangement. */
   readonly link?: Button | undefined;
 }

@@ -9,8 +9,6 @@ import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/project/project-scene.ts';
 import type { TrialView } from '../../tutor/modes/project/project-view.ts';
 import { chartBlock } from '../chart/blocks.ts';
-import { drawByNode } from '../drawing/by-node/draw-by-node.ts';
-import { drawByOwner } from '../drawing/by-owner/draw-by-owner.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
 import type { Button } from '../frame/controls.ts';
 import type { Block } from '../frame/frame.ts';
@@ -69,29 +67,24 @@ export function sceneBlocks(
   scene: Scene,
   { controls = [], link, trial }: SceneOptions = {},
 ): Block[] {
-  const { notes } = scene;
   const description = describeScene(scene).join(' ');
   const width = widthOf(model);
   const bar: Block[] = controls.length === 0 ? [] : [{ kind: 'controls', controls }];
   const heading = trial && { state: trial.state, text: model.text.project.drawnTrial[trial.state](trial.stage) };
-  const onlyNotes: Block[] = notes.length === 0 ? [] : [{ kind: 'scene', notes, description }];
   switch (scene.kind) {
     case 'byOwner':
     case 'byNode': {
       const panorama = panoramaOfProject(model);
       if (panorama) return bigScreenBlocks(model, panorama, width);
-      const room = { width, controls, traffic: trial ? undefined : model.cluster.traffic() };
-      const drawing = scene.kind === 'byOwner' ? drawByOwner(scene, room) : drawByNode(scene, room);
-      return [
-        { kind: 'scene', notes: notes.filter(({ at }) => at === undefined), description, drawing, link, heading },
-      ];
+      const traffic = trial || scene.kind === 'byOwner' ? undefined : model.cluster.traffic();
+      return [{ kind: 'scene', scene, room: { controls, traffic }, description, link, heading }];
     }
     case 'closeUp':
       return closeUpFigure(scene, controls, heading);
     case 'chart':
       return [chartBlock(scene.chart, width), ...bar, captionOf(scene)];
     case 'empty':
-      return onlyNotes;
+      return scene.notes.length === 0 ? [] : [{ kind: 'scene', scene, room: {}, description }];
   }
 }
 

@@ -1,6 +1,6 @@
 /** The screen of a lesson, the sandbox and an exam's task. */
 import { memo, useEffect, useLayoutEffect, useRef } from 'react';
-import type { Frame, Glance, Goal, Question, Work } from '../frame/frame.ts';
+import type { Block, Frame, Glance, Goal, Question, Work } from '../frame/frame.ts';
 import type { Editing } from '../frame/messages.ts';
 import { PaneView } from './pane.tsx';
 import { Buttons, Control, keepFocus } from './parts/controls.tsx';
@@ -35,7 +35,7 @@ export function WorkView({
     <main
       className="work"
       data-zoomed={isZoomed || undefined}
-      data-mechanism={figure.some(({ kind }) => kind === 'closeUp' || kind === 'chart') || undefined}
+      data-drawn={figure.some(isDrawn) || undefined}
       data-picture-first={isPictureFirst || undefined}
       data-idle-prompt={(isPromptIdle && !isZoomed) || undefined}
       data-new-output={hasNewOutput || undefined}
@@ -66,6 +66,10 @@ export function WorkView({
       </Buttons>
     </main>
   );
+}
+
+function isDrawn(block: Block): boolean {
+  return block.kind === 'scene' ? block.scene.kind !== 'empty' : ['chart', 'closeUp', 'drawing'].includes(block.kind);
 }
 
 function GlanceView({ button, command, isDisabled, result }: Glance & { readonly isDisabled: boolean }) {

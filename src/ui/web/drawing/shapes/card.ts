@@ -1,11 +1,23 @@
 /** A thing that stands alone is a card, and one that holds others is a box. */
 
-import { isTrouble, type Shape as ThingShape, type Thing } from '../../../pictures/facts/thing.ts';
+import { isTrouble, type Thing, type Shape as ThingShape } from '../../../pictures/facts/thing.ts';
 import { type ShapeKind, targetSize } from '../../frame/drawing.ts';
-import { type Context, isTight, outlineOf } from './context.ts';
+import { type Context, outlineOf } from './context.ts';
 import { controlsPiece } from './controls.ts';
 import { detailsPiece, statePiece } from './details.ts';
-import { type Alignment, apart, enclosed, flow, nothing, type Piece, padded, row, stack, text, within } from './piece.ts';
+import {
+  type Alignment,
+  apart,
+  enclosed,
+  flow,
+  nothing,
+  type Piece,
+  padded,
+  row,
+  stack,
+  text,
+  within,
+} from './piece.ts';
 
 /** A capsule passes something on, a document is stored text, and a disk keeps data. */
 const kinds: Readonly<Partial<Record<ThingShape, ShapeKind>>> = {
@@ -22,7 +34,7 @@ const kinds: Readonly<Partial<Record<ThingShape, ShapeKind>>> = {
 
 /** The kind in quiet print, and the name in bold: on one line if that is at most `most` wide. */
 export function titlePiece(context: Context, { kind, name }: Thing, most: number, alignment: Alignment = 0.5): Piece {
-  const font = isTight(context) ? 'title' : 'medium';
+  const font = context.isTight ? 'title' : 'medium';
   const kindPiece = padded(text(kind, 'text'), 0, 2, 0);
   const namePiece = text(name, font, { looks: 'name', most: Math.max(most, 200) });
   return flow([kind === '' ? nothing : kindPiece, namePiece], most, [5, -1], alignment);
@@ -39,7 +51,7 @@ export interface CardOptions {
 }
 
 export function cardPiece(context: Context, thing: Thing, options: CardOptions = {}): Piece {
-  const tight = isTight(context);
+  const tight = context.isTight;
   const { content = nothing, height = 0, most = tight ? 110 : 210, width = 0 } = options;
   const kind = kinds[thing.shape] ?? 'card';
   const state = tight && !isTrouble(thing) && !thing.isMissing ? nothing : statePiece(thing, most);
@@ -48,7 +60,12 @@ export function cardPiece(context: Context, thing: Thing, options: CardOptions =
   const margin = (tight ? 8 : 14) + (kind === 'capsule' ? 4 : 0);
   const down = tight ? 5 : 9;
   // The lid of a disk takes a row.
-  const inner = padded(row([body, controlsPiece(context, thing)], 8), margin, down + (kind === 'disk' ? 16 : 0), down + (kind === 'disk' ? 4 : 0));
+  const inner = padded(
+    row([body, controlsPiece(context, thing)], 8),
+    margin,
+    down + (kind === 'disk' ? 16 : 0),
+    down + (kind === 'disk' ? 4 : 0),
+  );
   return enclosed(within(inner, { width: Math.max(width, targetSize), height }), outlineOf(context, thing, kind));
 }
 
@@ -65,7 +82,7 @@ export interface BoxOptions {
 }
 
 export function marginOf(context: Context): number {
-  return isTight(context) ? 7 : 14;
+  return context.isTight ? 7 : 14;
 }
 
 /** Its frame lies behind the wires and has the key `frame KEY`. Its title lies in front of them, and opens the X-ray. */
@@ -75,11 +92,12 @@ export function boxPiece(context: Context, thing: Thing, content: Piece, options
   const room = Math.max(width - 2 * margin, content.width);
   const corner = options.corner ?? row([statePiece(thing, Math.max(120, room / 2)), controlsPiece(context, thing)], 10);
   const most = Math.max(room - corner.width - 12, 110);
-  const title = options.title ?? stack([titlePiece(context, thing, most, 0), detailsPiece(context, thing, most, 0)], 2, 0);
+  const title =
+    options.title ?? stack([titlePiece(context, thing, most, 0), detailsPiece(context, thing, most, 0)], 2, 0);
   const outline = outlineOf(context, thing, 'box', looks);
   const bar = enclosed(apart(title, corner, room), { ...outline, kind: 'text', looks: `${outline.looks} heading` });
-  const gap = isTight(context) ? 6 : 12;
-  const edge = isTight(context) ? 5 : 10;
+  const gap = context.isTight ? 6 : 12;
+  const edge = context.isTight ? 5 : 10;
   const middle = within(content, { width: bar.width, height: height - bar.height - gap - margin - edge });
   const whole = isTitleBelow
     ? padded(stack([middle, bar], gap, 0), margin, margin, edge)

@@ -1,30 +1,19 @@
 /** What every piece of a scene is drawn with, and the emphasis that a thing gets from it. */
 
 import type { PictureControl } from '../../../pictures/controls/control.ts';
-import { type DetailKind, isFault, isTrouble, type Revision, type Thing } from '../../../pictures/facts/thing.ts';
+import { isFault, isTrouble, type Revision, type Thing } from '../../../pictures/facts/thing.ts';
 import type { Arranged } from '../../../pictures/scene/cluster-scene.ts';
+import type { Level } from '../../../pictures/scene/levels.ts';
 import { xrayOf } from '../../frame/controls.ts';
 import type { ShapeKind } from '../../frame/drawing.ts';
 import type { Outline } from './piece.ts';
 
-/** How much a drawing shows. `fit.ts` has the styles, from the richest to the poorest. */
-export interface Style {
-  /** `large` and `small` pods have their names. `signs` have none, and `counts` stand for all pods of one state. */
-  readonly pods: 'counts' | 'large' | 'signs' | 'small';
-  readonly detailKinds: readonly DetailKind[];
-  /** Of each thing. */
-  readonly mostDetails: number;
-}
-
 export interface Context {
   readonly scene: Arranged;
   readonly controls: readonly PictureControl[];
-  readonly style: Style;
-}
-
-/** Whether margins are narrow and words are few. */
-export function isTight({ style }: Context): boolean {
-  return style.pods !== 'large';
+  readonly level: Level;
+  /** Pods are small, margins are narrow, and words are few. */
+  readonly isTight: boolean;
 }
 
 export function hueOf(revision: Revision | undefined): string {

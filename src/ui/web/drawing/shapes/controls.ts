@@ -1,6 +1,12 @@
 /** The controls that sit on a thing. */
 
-import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../../pictures/controls/control.ts';
+import {
+  buttonOf,
+  type ControlButton,
+  controlsAt,
+  type PictureControl,
+  stepOf,
+} from '../../../pictures/controls/control.ts';
 import type { Thing } from '../../../pictures/facts/thing.ts';
 import { type ShapeButton, type Size, widthOf } from '../../frame/drawing.ts';
 import type { Context } from './context.ts';
@@ -10,12 +16,8 @@ const stepSize = { width: 30, height: 30 };
 /** Keeps − and + a finger's width apart. */
 const countWidth = 22;
 
-export function controlsOn({ controls }: Context, thing: Thing): PictureControl[] {
-  return controls.filter(({ at }) => at === thing.key || at === thing.id);
-}
-
-export function controlsPiece(context: Context, thing: Thing): Piece {
-  return row(controlsOn(context, thing).map(controlPiece), 12);
+export function controlsPiece({ controls }: Context, thing: Thing): Piece {
+  return row(controlsAt(controls, thing).map(controlPiece), 12);
 }
 
 function controlPiece(control: PictureControl): Piece {
@@ -27,7 +29,11 @@ function controlPiece(control: PictureControl): Piece {
     case 'send': {
       // Voice control finds a button by the words that it shows.
       const touch = { ...buttonOf(control), label: `${control.name}: ${control.label}` };
-      return button({ kind: 'send', text: control.name }, { width: widthOf(control.name, 'title') + 20, height: 28 }, touch);
+      return button(
+        { kind: 'send', text: control.name },
+        { width: widthOf(control.name, 'title') + 20, height: 28 },
+        touch,
+      );
     }
     case 'replicas':
       return row(
@@ -41,7 +47,11 @@ function controlPiece(control: PictureControl): Piece {
   }
 }
 
-function button(face: Pick<ShapeButton, 'isOn' | 'kind' | 'text'>, size: Size, touch: ControlButton | undefined): Piece {
+function button(
+  face: Pick<ShapeButton, 'isOn' | 'kind' | 'text'>,
+  size: Size,
+  touch: ControlButton | undefined,
+): Piece {
   const own: ShapeButton = {
     ...face,
     ...size,

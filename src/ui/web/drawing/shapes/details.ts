@@ -1,27 +1,35 @@
 /** The details of a thing: labels as tags, containers, files, gauges, values and rules. */
 
-import { type Detail, type State, type Thing, isTrouble } from '../../../pictures/facts/thing.ts';
+import { type Detail, isTrouble, type State, type Thing } from '../../../pictures/facts/thing.ts';
+import { detailsAt } from '../../../pictures/scene/levels.ts';
 import { glyphs } from '../../../words/health.ts';
 import { stateWords } from '../../frame/drawing.ts';
-import { type Context, isTight } from './context.ts';
-import { type Alignment, flow, nothing, onChip, type Piece, padded, paragraph, placed, space, stack, text } from './piece.ts';
+import type { Context } from './context.ts';
+import {
+  type Alignment,
+  flow,
+  nothing,
+  onChip,
+  type Piece,
+  padded,
+  paragraph,
+  placed,
+  space,
+  stack,
+  text,
+} from './piece.ts';
 import { drawingWords } from './words.ts';
 
 const gaugeHeight = 6;
 
-/** The details that the style has room for, the subject first. */
-export function detailsOf({ style }: Context, { details }: Thing): Detail[] {
-  return style.detailKinds.flatMap((kind) => details.filter((each) => each.kind === kind)).slice(0, style.mostDetails);
-}
-
 /** @param most  the width at which a detail takes a second line */
 export function detailsPiece(context: Context, thing: Thing, most: number, alignment: Alignment = 0.5): Piece {
-  const shown = detailsOf(context, thing);
-  const left = thing.details.filter(({ kind }) => shown.some((each) => each.kind === kind)).length - shown.length;
+  const { picked } = context.scene.attention;
+  const { leftOut, shown } = detailsAt(thing, context.level, ({ name, value }) => picked.includes(`${name}=${value}`));
   const pieces = shown.map((detail, index) =>
     detailPiece(context, detail, { most, alignment, isFirstOfKind: shown[index - 1]?.kind !== detail.kind }),
   );
-  const more = left > 0 ? text(drawingWords[context.scene.language].more(left), 'text') : nothing;
+  const more = leftOut > 0 ? text(drawingWords[context.scene.language].more(leftOut), 'text') : nothing;
   return stack([...pieces, more], 3, alignment);
 }
 
@@ -51,12 +59,17 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
       return tagPiece(context, detail);
     case 'selector':
       return flow(
-        [isFirstOfKind && !isTight(context) ? padded(text(drawingWords[context.scene.language].picks, 'text'), 0, 1) : nothing, tagPiece(context, detail)],
+        [
+          isFirstOfKind && !context.isTight
+            ? padded(text(drawingWords[context.scene.language].picks, 'text'), 0, 1)
+            : nothing,
+          tagPiece(context, detail),
+        ],
         most,
         [6, 0],
       );
     case 'container': {
-      const image = isTight(context) || value === name ? nothing : code(value, 'quiet');
+      const image = context.isTight || value === name ? nothing : code(value, 'quiet');
       return onChip(padded(stack([main(name), image, remark], 0), 7, 2), 'container', health);
     }
     case 'file':
@@ -71,7 +84,7 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
       return parts(main(name), code(name === '' || value === '' ? value : `→ ${value}`), remark);
     case 'mount':
     case 'probe':
-      return parts(main(name), isTight(context) ? nothing : code(value, 'quiet'), remark);
+      return parts(main(name), context.isTight ? nothing : code(value, 'quiet'), remark);
     case 'address':
     case 'node':
       return parts(text(sign + value, 'code', { tone, looks: 'quiet' }), remark);

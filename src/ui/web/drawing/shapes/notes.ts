@@ -1,7 +1,7 @@
 /** A note stands next to its thing where that room is free, and otherwise below the picture. */
 
 import type { Note } from '../../../pictures/scene/cluster-scene.ts';
-import { glyphs, isPlain } from '../../../words/health.ts';
+import { signOfNote } from '../../../pictures/scene/signs.ts';
 import type { Rectangle, Shape, Size } from '../../frame/drawing.ts';
 import type { Context } from './context.ts';
 import { enclosed, nothing, type Piece, type Placed, padded, paragraph, placed, stack } from './piece.ts';
@@ -14,13 +14,22 @@ const widestBeside = 210;
 export function notePiece({ scene }: Context, note: Note, most: number, subject = ''): Piece {
   const { at, health, moment, text, was } = note;
   const isSentence = moment === 'fact' || moment === 'beat';
-  const sign = moment === 'mended' ? '✓' : isSentence || isPlain(health) ? '' : glyphs[health];
-  const said = [sign, subject && !isSentence ? `${subject}:` : '', text].filter(Boolean).join(' ');
+  const said = [signOfNote(note), subject && !isSentence ? `${subject}:` : '', text].filter(Boolean).join(' ');
   const inner = most - 20;
-  const lines = paragraph(said, moment === 'fact' ? 'text' : 'title', { most: inner, tone: isSentence ? undefined : health }, 0.5);
+  const lines = paragraph(
+    said,
+    moment === 'fact' ? 'text' : 'title',
+    { most: inner, tone: isSentence ? undefined : health },
+    0.5,
+  );
   const before = was ? paragraph(drawingWords[scene.language].was(was), 'text', { most: inner }, 0.5) : nothing;
   const key = `note ${moment} ${at ?? text}`;
-  return enclosed(padded(stack([lines, before], 1), 10, moment === 'fact' ? 0 : 5), { key, kind: 'note', health, looks: `of-${moment}` });
+  return enclosed(padded(stack([lines, before], 1), 10, moment === 'fact' ? 0 : 5), {
+    key,
+    kind: 'note',
+    health,
+    looks: `of-${moment}`,
+  });
 }
 
 /**
@@ -65,9 +74,19 @@ function isFree(place: Rectangle, picture: Piece, taken: readonly Rectangle[]): 
 }
 
 function overlaps(one: Rectangle, other: Rectangle): boolean {
-  return one.x < other.x + other.width && other.x < one.x + one.width && one.y < other.y + other.height && other.y < one.y + one.height;
+  return (
+    one.x < other.x + other.width &&
+    other.x < one.x + one.width &&
+    one.y < other.y + other.height &&
+    other.y < one.y + one.height
+  );
 }
 
 function contains(outer: Rectangle, inner: Rectangle): boolean {
-  return outer.x <= inner.x && outer.y <= inner.y && inner.x + inner.width <= outer.x + outer.width && inner.y + inner.height <= outer.y + outer.height;
+  return (
+    outer.x <= inner.x &&
+    outer.y <= inner.y &&
+    inner.x + inner.width <= outer.x + outer.width &&
+    inner.y + inner.height <= outer.y + outer.height
+  );
 }

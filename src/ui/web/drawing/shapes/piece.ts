@@ -106,11 +106,19 @@ export function stack(pieces: readonly Piece[], gap: number, alignment: Alignmen
 /** Anchors the texts at the piece's left edge there, so that they line up in every typeface. */
 export function flushLeft(piece: Piece): Piece {
   const isAtEdge = ({ anchor, font, text: line, x }: Label) => anchor === 'middle' && x === widthOf(line, font) / 2;
-  return { ...piece, labels: piece.labels.map((each) => (isAtEdge(each) ? { ...each, x: 0, anchor: undefined } : each)) };
+  return {
+    ...piece,
+    labels: piece.labels.map((each) => (isAtEdge(each) ? { ...each, x: 0, anchor: undefined } : each)),
+  };
 }
 
 /** Rows of at most `most` in width, one below the other. */
-export function flow(pieces: readonly Piece[], most: number, [across, down]: readonly [number, number], alignment: Alignment = 0.5) {
+export function flow(
+  pieces: readonly Piece[],
+  most: number,
+  [across, down]: readonly [number, number],
+  alignment: Alignment = 0.5,
+) {
   const rows: Piece[][] = [];
   let used = Infinity;
   for (const piece of pieces.filter(isSomething)) {

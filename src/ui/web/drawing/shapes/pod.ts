@@ -1,19 +1,36 @@
 /** A pod is a hexagon everywhere. It is solid while it is Ready, and has its revision's hue while there are several. */
 
-import { isFault, type Lifecycle, type Pod, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
+import { isFault, type Pod, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
+import { podSigns } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
-import { type Size, widthOf } from '../../frame/drawing.ts';
-import { type Context, hueOf, isTight, outlineOf, type Style } from './context.ts';
+import { widthOf } from '../../frame/drawing.ts';
+import { type Context, hueOf, outlineOf } from './context.ts';
 import { controlsPiece } from './controls.ts';
 import { detailsPiece } from './details.ts';
-import { enclosed, flow, loose, nothing, type Piece, paragraph, placed, row, space, stack, text, within } from './piece.ts';
+import {
+  enclosed,
+  flow,
+  loose,
+  nothing,
+  type Piece,
+  paragraph,
+  placed,
+  row,
+  space,
+  stack,
+  text,
+  within,
+} from './piece.ts';
 
-const tiles: Readonly<Record<Style['pods'], Size>> = {
+const tiles = {
   large: { width: 62, height: 70 },
   small: { width: 44, height: 50 },
   signs: { width: 22, height: 25 },
-  counts: { width: 22, height: 25 },
 };
+
+function formOf({ isTight, level }: Context): keyof typeof tiles {
+  return level.pods !== 'names' ? 'signs' : isTight ? 'small' : 'large';
+}
 
 export interface PodOptions {
   /** The details stand on the right of the hexagon, and not below it. */
@@ -24,17 +41,31 @@ export interface PodOptions {
 
 export function podPiece(context: Context, pod: Pod, { isListed = false, showsGroup = false }: PodOptions = {}): Piece {
   const { group, lifecycle, name, revision } = pod;
-  const size = tiles[context.style.pods];
-  const hasName = context.style.pods === 'large' || context.style.pods === 'small';
+  const size = tiles[formOf(context)];
+  const hasName = context.level.pods === 'names';
   const isNameInside = hasName && widthOf(name, 'code') <= size.width - 4;
   const face = within(facePiece(context, pod, isNameInside), size);
-  const [most, alignment] = isListed ? [isTight(context) ? 140 : 230, 0 as const] : [isTight(context) ? 96 : 140, 0.5 as const];
+  const [most, alignment] = isListed
+    ? [context.isTight ? 140 : 230, 0 as const]
+    : [context.isTight ? 96 : 140, 0.5 as const];
   const names = [showsGroup ? group : '', isNameInside ? '' : name].filter(Boolean).join('-');
   const caption = hasName
-    ? stack([text(names, 'code', { looks: 'strong name' }), wordPiece(context, pod, most, alignment), detailsPiece(context, pod, most, alignment)], 3, alignment)
+    ? stack(
+        [
+          text(names, 'code', { looks: 'strong name' }),
+          wordPiece(context, pod, most, alignment),
+          detailsPiece(context, pod, most, alignment),
+        ],
+        3,
+        alignment,
+      )
     : nothing;
   const cell = isListed ? row([face, caption], 10) : stack([face, caption], 5);
-  const tile = { ...size, x: isListed ? 0 : (cell.width - size.width) / 2, y: isListed ? (cell.height - size.height) / 2 : 0 };
+  const tile = {
+    ...size,
+    x: isListed ? 0 : (cell.width - size.width) / 2,
+    y: isListed ? (cell.height - size.height) / 2 : 0,
+  };
   const controls = hasName ? controlsPiece(context, pod) : nothing;
   const whole = placed(cell, [
     [cell, 0, 0],
@@ -49,7 +80,7 @@ export function podPiece(context: Context, pod: Pod, { isListed = false, showsGr
 /** The hexagon has two lines: the revision or the sign, and the name. */
 function facePiece(context: Context, pod: Pod, hasName: boolean): Piece {
   const { lifecycle, name, revision } = pod;
-  const { pods } = context.style;
+  const pods = formOf(context);
   const font = pods === 'large' ? 'large' : 'title';
   const isRevised = revision?.hue !== undefined && !isFault(pod) && lifecycle !== 'wanted';
   const isTagShown = isRevised && revision.tag !== '' && widthOf(revision.tag, font) <= tiles[pods].width - 10;
@@ -59,23 +90,29 @@ function facePiece(context: Context, pod: Pod, hasName: boolean): Piece {
 
 /** A solid hexagon is the sign of a pod that is well, and a faint one the sign of a pod that is only wanted. */
 function signOf({ health, lifecycle }: Pick<Pod, 'health' | 'lifecycle'>): string {
-  const isPlain: Partial<Record<Lifecycle, boolean>> = { ready: !isFault({ health }), wanted: true };
-  return isPlain[lifecycle] ? '' : lifecycle === 'done' ? '✓' : glyphs[health];
+  if (lifecycle === 'ready') return isFault({ health }) ? glyphs[health] : '';
+  return lifecycle === 'wanted' ? '' : podSigns[lifecycle];
 }
 
 function wordPiece(context: Context, pod: Pod, most: number, alignment: 0 | 0.5): Piece {
   const isWell = pod.lifecycle === 'ready' && !isFault(pod);
-  if (isWell || (isTight(context) && !isFault(pod))) return nothing;
+  if (isWell || (context.isTight && !isFault(pod))) return nothing;
   return paragraph(pod.word, 'text', { most, tone: isFault(pod) ? pod.health : undefined }, alignment);
 }
 
 /** The pods of a box in rows of at most `most` in width, or in a list. Those that are not listed are counted. */
 export function podsPiece(context: Context, key: string, pods: Pods, most: number, options: PodOptions = {}): Piece {
-  const { pods: form } = context.style;
-  if (form === 'counts') return flow(pods.counts.map((count) => countPiece(key, count)), most, [10, 4]);
+  const form = formOf(context);
+  if (context.level.pods === 'counts')
+    return flow(
+      pods.counts.map((count) => countPiece(key, count)),
+      most,
+      [10, 4],
+    );
   const pieces = pods.listed.map((pod) => podPiece(context, pod, options));
   const left = pods.total - pods.listed.length;
-  const more = left > 0 ? loose(`more ${key}`, within(text(`+${left}`, 'title'), { height: tiles[form].height })) : nothing;
+  const more =
+    left > 0 ? loose(`more ${key}`, within(text(`+${left}`, 'title'), { height: tiles[form].height })) : nothing;
   if (options.isListed) return stack([...pieces, more], form === 'signs' ? 4 : 10, 0);
   // A pod keeps its place while a word comes and goes below it, or below its neighbour.
   const least = form === 'large' ? { width: 80, height: tiles.large.height + 21 } : {};
@@ -84,18 +121,18 @@ export function podsPiece(context: Context, key: string, pods: Pods, most: numbe
 }
 
 function countPiece(key: string, { count, health, lifecycle }: PodCount): Piece {
-  const sign = within(text(signOf({ health, lifecycle }), 'title', { looks: 'face' }), tiles.counts);
+  const sign = within(text(signOf({ health, lifecycle }), 'title', { looks: 'face' }), tiles.signs);
   return enclosed(row([sign, text(`×${count}`, 'title')], 3), {
     key: `count ${key} ${lifecycle} ${health}`,
     kind: 'pod',
     health,
     looks: `thing ${lifecycle}${isFault({ health }) ? ' faulty' : ''}`,
-    tile: { ...tiles.counts, x: 0, y: 0 },
+    tile: { ...tiles.signs, x: 0, y: 0 },
   });
 }
 
 /** Keeps a box without pods as high as one with them. */
-export function roomForPods({ style }: Context): Piece {
-  const { height, width } = tiles[style.pods];
-  return space(width, height + (style.pods === 'large' ? 21 : 0));
+export function roomForPods(context: Context): Piece {
+  const { height, width } = tiles[formOf(context)];
+  return space(width, height + (formOf(context) === 'large' ? 21 : 0));
 }

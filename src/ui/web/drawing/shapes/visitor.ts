@@ -2,18 +2,32 @@
 
 import { isTrouble, type Visit, type Visitor } from '../../../pictures/facts/thing.ts';
 import { stateWords } from '../../frame/drawing.ts';
-import { type Context, hueOf, isTight, outlineOf } from './context.ts';
+import { type Context, hueOf, outlineOf } from './context.ts';
 import { controlsPiece } from './controls.ts';
-import { apart, enclosed, flow, nothing, onChip, type Piece, padded, paragraph, row, space, stack, text, within } from './piece.ts';
+import {
+  apart,
+  enclosed,
+  flow,
+  nothing,
+  onChip,
+  type Piece,
+  padded,
+  paragraph,
+  row,
+  space,
+  stack,
+  text,
+  within,
+} from './piece.ts';
 import { drawingWords } from './words.ts';
 
 const cell = { width: 11, height: 14 };
 const cellGap = 2;
 
 /** @param width  it does not depend on the answer, so that nothing moves with each request */
-export function visitorPiece(context: Context, visitor: Visitor, width = isTight(context) ? 150 : 214): Piece {
+export function visitorPiece(context: Context, visitor: Visitor, width = context.isTight ? 150 : 214): Piece {
   const { answer, name, request, visits, word } = visitor;
-  const margin = isTight(context) ? 7 : 11;
+  const margin = context.isTight ? 7 : 11;
   const most = width - 2 * margin;
   const address = text(request.replace(/^http:\/\/|\/$/g, ''), 'code', { most });
   const who = text(name, 'code', { looks: 'quiet name', most });
@@ -23,10 +37,14 @@ export function visitorPiece(context: Context, visitor: Visitor, width = isTight
   const looks = hueOf(visits.findLast(({ outcome }) => outcome !== 'silent')?.revision);
   const page = isTrouble(visitor)
     ? paragraph(stateWords(visitor), 'title', { most: room, tone: visitor.health }, 0)
-    : text(answer || word, answer.length <= 14 && !isTight(context) ? 'large' : 'title', { most: room, looks });
-  const body = stack([within(apart(page, controls, most, 6), { height: isTight(context) ? 18 : 26 }, 0), stripPiece(visits, most)], 3, 0);
+    : text(answer || word, answer.length <= 14 && !context.isTight ? 'large' : 'title', { most: room, looks });
+  const body = stack(
+    [within(apart(page, controls, most, 6), { height: context.isTight ? 18 : 26 }, 0), stripPiece(visits, most)],
+    3,
+    0,
+  );
   const line = onChip(space(width, 1), 'rule');
-  const down = isTight(context) ? 3 : 6;
+  const down = context.isTight ? 3 : 6;
   const whole = stack([padded(bar, margin, down), line, padded(body, margin, down, down + 3)], 0, 0);
   return enclosed(whole, outlineOf(context, visitor, 'window'));
 }
@@ -35,7 +53,12 @@ export function visitorPiece(context: Context, visitor: Visitor, width = isTight
 export function stripPiece(visits: readonly Visit[], width: number): Piece {
   const cells = shownVisits(visits, width).map(({ outcome, revision }) => {
     const hue = outcome === 'answered' ? hueOf(revision) : '';
-    const signs = { answered: hue === '' ? '' : String((revision?.number ?? 0) % 10), failed: '✗', slow: '▲', silent: '' };
+    const signs = {
+      answered: hue === '' ? '' : String((revision?.number ?? 0) % 10),
+      failed: '✗',
+      slow: '▲',
+      silent: '',
+    };
     return onChip(within(text(signs[outcome], 'code', { looks: 'on-visit' }), cell), 'visit', `${outcome} ${hue}`);
   });
   return row(cells, cellGap);

@@ -62,12 +62,26 @@ export function wiringOf({ scene }: Context, shapes: readonly Shape[], links = s
   const wires = routed.flatMap(({ hue, link, route }): Wire[] => {
     const { from, health, kind, to } = link;
     const looks = `${isFault(link) ? '' : hue} ${latest.includes(from) && latest.at(-1) === to ? 'latest' : ''}`;
-    const wire = { key: keyOf(link), kind: kind === 'use' ? 'use' : 'request', health, looks, path: route.path } as const;
-    const head = { ...wire, key: `head ${wire.key}`, kind: 'head', looks: `${looks} of-${wire.kind}`, path: arrowhead(route.tip) } as const;
+    const wire = {
+      key: keyOf(link),
+      kind: kind === 'use' ? 'use' : 'request',
+      health,
+      looks,
+      path: route.path,
+    } as const;
+    const head = {
+      ...wire,
+      key: `head ${wire.key}`,
+      kind: 'head',
+      looks: `${looks} of-${wire.kind}`,
+      path: arrowhead(route.tip),
+    } as const;
     return kind === 'network' || (kind === 'traffic' && shapeAt(shapes, to)?.kind === 'pod') ? [wire] : [wire, head];
   });
   const flights = scene.trips.flatMap(({ isAnswered, key, way }): Flight[] => {
-    const legs = way.flatMap((to, index) => routed.find(({ link }) => link.from === way[index - 1] && link.to === to) ?? []);
+    const legs = way.flatMap(
+      (to, index) => routed.find(({ link }) => link.from === way[index - 1] && link.to === to) ?? [],
+    );
     const last = legs.at(-1);
     if (!last) return [];
     // The request passes behind the shapes between its wires.
@@ -75,7 +89,11 @@ export function wiringOf({ scene }: Context, shapes: readonly Shape[], links = s
     const lostAt = isAnswered ? undefined : last.route.tip[1];
     return [{ key, path, health: isAnswered ? 'good' : 'broken', looks: isAnswered ? last.hue : '', turn: 0, lostAt }];
   });
-  return { wires, flights, signs: routed.flatMap(({ link, route }) => (isFault(link) ? signOf(link, route.middle) : [])) };
+  return {
+    wires,
+    flights,
+    signs: routed.flatMap(({ link, route }) => (isFault(link) ? signOf(link, route.middle) : [])),
+  };
 }
 
 function keyOf({ from, kind, to }: Link): string {
@@ -146,7 +164,12 @@ function laneRoute(side: Point, pod: Shape, lane: number, isLeaving: boolean): R
   const turn = side[0] + (side[0] < x ? 14 : -14);
   const points: Point[] = [side, [turn, side[1]], [turn, lane], [x, lane], [x, y]];
   const way = isLeaving ? points.toReversed() : points;
-  const tip = isLeaving ? ([[turn, side[1]], side] as const) : ([[x, lane], [x, y]] as const);
+  const tip = isLeaving
+    ? ([[turn, side[1]], side] as const)
+    : ([
+        [x, lane],
+        [x, y],
+      ] as const);
   return { path: pathOf(way), middle: [x + (side[0] < x ? -20 : 20), lane], tip };
 }
 

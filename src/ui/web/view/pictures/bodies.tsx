@@ -16,7 +16,12 @@ export function Body({ shape }: { readonly shape: Shape }) {
       return <PodBody shape={shape} />;
     case 'tag':
     case 'document':
-      return <path className="body" d={`M0 0H${width - fold}l${fold} ${fold}V${height}H0ZM${width - fold} 0v${fold}h${fold}`} />;
+      return (
+        <path
+          className="body"
+          d={`M0 0H${width - fold}l${fold} ${fold}V${height}H0ZM${width - fold} 0v${fold}h${fold}`}
+        />
+      );
     case 'disk': {
       const arc = (sweep: 0 | 1, x: number, y: number) => `A${width / 2} ${lid} 0 0 ${sweep} ${x} ${y}`;
       const outline = `M0 ${lid}${arc(1, width, lid)}V${height - lid}${arc(1, 0, height - lid)}Z`;
@@ -44,7 +49,16 @@ function PodBody({ shape }: { readonly shape: Shape }) {
   );
 }
 
-const radii: Readonly<Record<Chip['kind'], number>> = { container: 5, door: 5, file: 2, gauge: 3, level: 3, rule: 0, tag: 0, visit: 3 };
+const radii: Readonly<Record<Chip['kind'], number>> = {
+  container: 5,
+  door: 5,
+  file: 2,
+  gauge: 3,
+  level: 3,
+  rule: 0,
+  tag: 0,
+  visit: 3,
+};
 
 export function ChipView({ height, kind, looks, width, x, y }: Chip) {
   const className = `chip chip-${kind} ${looks}`;

@@ -10,7 +10,14 @@ import {
   useState,
 } from 'react';
 import type { PageAction } from '../../frame/controls.ts';
-import { type Drawing, type Flight, type Label, type Shape, type ShapeButton, targetSize } from '../../frame/drawing.ts';
+import {
+  type Drawing,
+  type Flight,
+  type Label,
+  type Shape,
+  type ShapeButton,
+  targetSize,
+} from '../../frame/drawing.ts';
 import { keepFocus } from '../parts/controls.tsx';
 import { useHost } from '../parts/host.ts';
 import { prefersReducedMotion } from '../parts/reduced-motion.ts';
@@ -102,7 +109,23 @@ interface ShapeProps {
 
 const ShapeView = memo(
   function ShapeView({ isNew, shape }: ShapeProps) {
-    const { action, buttons = [], chips = [], from, health, height, key, kind, labels, looks, name, toggle, width, x, y } = shape;
+    const {
+      action,
+      buttons = [],
+      chips = [],
+      from,
+      health,
+      height,
+      key,
+      kind,
+      labels,
+      looks,
+      name,
+      toggle,
+      width,
+      x,
+      y,
+    } = shape;
     const group = useRef<SVGGElement>(null);
     const arrival = useRef(from && [from, [x, y]]);
     useLayoutEffect(() => {
@@ -164,6 +187,7 @@ function usePressing(action: PageAction | undefined) {
   const { act } = useHost();
   return {
     tabIndex: 0,
+    onMouseDown: keepFocus,
     onClick: () => action && act(action),
     onKeyDown(event: KeyboardEvent) {
       if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -207,14 +231,19 @@ function ButtonView({ button }: { readonly button: ShapeButton }) {
       aria-label={name}
       aria-disabled={!action}
       transform={`translate(${x} ${y})`}
-      onMouseDown={keepFocus}
       {...usePressing(action)}
     >
       <title>{line}</title>
       <rect className="reach" {...useTargetArea(width, height)} />
       <rect className="track" width={width} height={height} rx={kind === 'step' ? 9 : height / 2} />
       {kind === 'switch' && <circle cx={height / 2} cy={height / 2} r={height / 2 - 2.5} />}
-      <text className={kind === 'step' ? 'large' : 'title'} x={width / 2} y={height / 2} textAnchor="middle" aria-hidden>
+      <text
+        className={kind === 'step' ? 'large' : 'title'}
+        x={width / 2}
+        y={height / 2}
+        textAnchor="middle"
+        aria-hidden
+      >
         {text}
       </text>
     </g>

@@ -1,34 +1,26 @@
-/** The symptom, the cause and the repair, as labels at their place. */
+/** The notes of a mechanism, or of a scene that draws nothing. */
 import type { ReactNode } from 'react';
 import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
 import { signOfNote } from '../../../../pictures/scene/signs.ts';
 import { useSceneWords } from '../../parts/host.ts';
 
-interface NotesProps {
-  readonly notes: readonly Note[];
-  /** If the notes stand apart from their places, each begins with the name of its place. */
-  readonly places?: readonly { readonly key: string; readonly name: string }[];
-  readonly className?: string;
-}
-
-export function Notes({ className = '', notes, places = [] }: NotesProps) {
+export function Notes({ notes }: { readonly notes: readonly Note[] }) {
   if (notes.length === 0) return null;
   return (
-    <div className={`sc-notes ${className}`}>
+    <div className="sc-notes">
       {notes.map((note, index) => (
-        <NoteView key={index} note={note} name={places.find(({ key }) => key === note.at)?.name} />
+        <NoteView key={index} note={note} />
       ))}
     </div>
   );
 }
 
-function NoteView({ name, note }: { readonly note: Note; readonly name: string | undefined }) {
+function NoteView({ note }: { readonly note: Note }) {
   const words = useSceneWords();
   const { moment, text, health, was } = note;
   const said = [signOfNote(note), text];
   return (
-    <p className={`sc-note sc-${moment} sc-${health}`}>
-      {name !== undefined && <span className="sc-at">{name} </span>}
+    <p className={`sc-note sc-${moment} ${health}`}>
       {withWholeNames(said.join('\u00a0').trim())}
       {was && <small> {withWholeNames(words.was(was))}</small>}
     </p>

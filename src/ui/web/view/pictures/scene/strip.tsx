@@ -2,7 +2,7 @@
 import type { Visit } from '../../../../../lessons/texts/strip-block.ts';
 import { useSceneWords } from '../../parts/host.ts';
 
-const visitTones: Readonly<Record<Visit, string>> = { ok: 'sc-well', slow: 'sc-waiting', failed: 'sc-failing' };
+const visitTones: Readonly<Record<Visit, string>> = { ok: 'good', slow: 'warning', failed: 'broken' };
 
 export function Strip({ visits }: { readonly visits: readonly Visit[] }) {
   const words = useSceneWords();

@@ -1,0 +1,94 @@
+/** The things of one group. The upper row has the visitors, the entrance and the Services, and the lower row the tiers. */
+import type { Group } from '../../../pictures/scene/cluster-scene.ts';
+import { cardPiece } from '../shapes/card.ts';
+import type { Context } from '../shapes/context.ts';
+import { loose, nothing, type Piece, type Placed, placed, row, stack } from '../shapes/piece.ts';
+import { tallyPiece, visitorPiece } from '../shapes/visitor.ts';
+import { type TierPiece, tierPiece } from './tier.ts';
+
+export function applicationPiece(context: Context, group: Group, width: number): Piece {
+  const { isTight } = context;
+  const gap = isTight ? 20 : 36;
+  const tiers = tiersOf(context, group, width, gap);
+  const visitors = stack(
+    group.visitors.map((visitor) => visitorPiece(context, visitor)),
+    6,
+  );
+  const start = row([visitors, ...group.entrance.map((thing) => cardPiece(context, thing))], gap);
+  const services = group.tiers.map((tier) =>
+    row(
+      tier.services.map((service) => cardPiece(context, service)),
+      gap / 2,
+    ),
+  );
+  const [first] = group.visitors;
+  const tally = first && !isTight ? loose(`tally ${first.key}`, tallyPiece(context, first.visits)) : nothing;
+  const parts = { start, services, tiers, tally, gap, drop: isTight ? 18 : 38 };
+  // A route that chooses between Services stands above them.
+  const isFork = group.entrance.length > 0 && group.tiers.flatMap((tier) => tier.services).length > 1;
+  const beside = isFork ? undefined : inTwoRows(parts, width);
+  if (beside && beside.width <= width) return beside;
+  return stack([start, inTwoRows({ ...parts, start: nothing, tally: nothing }, width)], parts.drop * 0.8);
+}
+
+/** Each tier gets the width that it needs for one row of pods, or else an equal share of what the others leave. */
+function tiersOf(context: Context, { tiers }: Group, width: number, gap: number): TierPiece[] {
+  const room = width - gap * (tiers.length - 1);
+  const whole = tiers.map((tier) => tierPiece(context, tier, room, tiers.length === 1));
+  const share = room / tiers.length;
+  const narrow = whole.filter((tier) => tier.width <= share);
+  const sumOf = (some: readonly Piece[]) => some.reduce((sum, piece) => sum + piece.width, 0);
+  if (sumOf(whole) <= room || tiers.length === 1) return whole;
+  const left = (room - sumOf(narrow)) / (tiers.length - narrow.length);
+  return tiers.map(
+    (tier, index) => narrow.find((each) => each === whole[index]) ?? tierPiece(context, tier, left, false),
+  );
+}
+
+interface Parts {
+  readonly start: Piece;
+  /** By tier. */
+  readonly services: readonly Piece[];
+  readonly tiers: readonly TierPiece[];
+  readonly tally: Piece;
+  readonly gap: number;
+  /** The room for the wires between the rows. */
+  readonly drop: number;
+}
+
+/** A Service stands above the middle of its pods, unless its left neighbour pushes it on. */
+function inTwoRows({ drop, gap, services, start, tally, tiers }: Parts, most: number): Piece {
+  const upperHeight = Math.max(start.height, ...services.map(({ height }) => height));
+  const lowerHeight = Math.max(0, ...tiers.map(({ height }) => height));
+  const lowerTop = upperHeight + (upperHeight > 0 && lowerHeight > 0 ? drop : 0);
+  const arranged = (indent: number) => {
+    const upper: Placed[] = [[start, 0, (upperHeight - start.height) / 2]];
+    const lower: Placed[] = [];
+    let [upperEnd, lowerEnd] = [start.width > 0 ? start.width : -gap, indent - gap];
+    for (const [index, tier] of tiers.entries()) {
+      const service = services[index] ?? nothing;
+      const isFirst = index === 0 && start.width > 0;
+      const x =
+        isFirst || service.width === 0
+          ? lowerEnd + gap
+          : Math.max(lowerEnd + gap, upperEnd + gap + service.width / 2 - tier.middle);
+      const serviceX = Math.max(upperEnd + gap, x + tier.middle - service.width / 2);
+      lower.push([tier, x, lowerTop]);
+      upper.push([service, serviceX, (upperHeight - service.height) / 2]);
+      lowerEnd = x + tier.width;
+      if (service.width > 0) upperEnd = serviceX + service.width;
+    }
+    return { upper, lower, upperEnd, lowerEnd };
+  };
+  // Narrow tiers move to the right, below their Service.
+  const flush = arranged(0);
+  const offset = start.width + gap + (services[0]?.width ?? 0) / 2 - (tiers[0]?.middle ?? 0);
+  const { lower, lowerEnd, upper, upperEnd } =
+    start.width > 0 && flush.upperEnd > flush.lowerEnd
+      ? arranged(Math.max(0, Math.min(offset, most - flush.lowerEnd)))
+      : flush;
+  const width = Math.max(0, upperEnd, lowerEnd);
+  const hasTally = upperEnd + gap / 2 + tally.width <= width;
+  const counted: Placed[] = hasTally ? [[tally, width - tally.width, (upperHeight - tally.height) / 2]] : [];
+  return placed({ width, height: lowerTop + lowerHeight }, [...upper, ...counted, ...lower]);
+}
