@@ -1,6 +1,7 @@
-/** The open page with its marks: a sign before each command of the step, and a line under each new term. */
+/** The open page with its marks: a sign before each command of the step, a line under each new term, and the names of drawn things in bold. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import { mentionsOf } from '../../tutor/app/views/mentions.ts';
 import { dueCommand } from '../../tutor/modes/lesson/step.ts';
 import { findTerm, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
 import { cells, splitAt, withoutColours } from '../../words/line.ts';
@@ -15,12 +16,23 @@ const lastPage = memoizeLast<readonly Row[]>();
 export function markedPage(model: TerminalModel): readonly Row[] {
   const { lesson, state, step, text, theme } = model;
   const page = openPage(model);
-  return lastPage([page, lesson, state.reading, step], () =>
+  const names = mentionsOf(model).map(({ word }) => word);
+  return lastPage([page, lesson, state.reading, step, names.join(' ')], () =>
     termsToExplain(model)
       .map(text.glossary.nameOf)
       .reduce((rows, term) => underlined(rows, term, theme), page.rows)
-      .map((row) => ticked(row, model)),
+      .map((row) => ticked(emphasised(row, names, theme), model)),
   );
+}
+
+/** A thing's name looks the same in the text and in the scene. */
+function emphasised(row: PageRow, names: readonly string[], theme: Theme): PageRow {
+  if (row.command) return row;
+  const spans = names.map((name) => theme.paint('code', name));
+  return {
+    ...row,
+    text: spans.reduce((text, span) => text.replaceAll(span, () => theme.paint('bold', span)), row.text),
+  };
 }
 
 /** While a solution is shown, the commands on offer are not those of the text. */

@@ -17,6 +17,8 @@ export interface RichElement {
   readonly attributes?: Readonly<Record<string, number | string>>;
   /** What a tap on it does. */
   readonly use?: Use;
+  /** The keys of the things in the picture that a code span names. */
+  readonly things?: readonly string[];
 }
 
 /** For our own docs, which have images, anchors and links to each other, and whose commands are for a real terminal. */

@@ -1,4 +1,5 @@
-/** The marks in a step's text: a bar beside its task, a tick at each command that has run, and a line under each new term. */
+/** The marks in a step's text: a bar beside its task, a tick at each command that has run, a line under each new term, and the names of drawn things. */
+import type { Mention } from '../../pictures/scene/cluster-scene.ts';
 import { findTerm } from '../../tutor/modes/lesson/step-markdown.ts';
 import { type Rich, richOf, textOf } from '../frame/rich.ts';
 
@@ -20,6 +21,15 @@ export function withTicks(text: readonly Rich[], commands: readonly string[], ra
     const index = commands.indexOf(node.command, next);
     next = Math.max(next, index + 1);
     return ran.includes(index) ? { ...node, hasRun: true } : node;
+  });
+}
+
+export function withMentions(text: readonly Rich[], mentions: readonly Mention[]): Rich[] {
+  return text.map((node) => {
+    if (typeof node === 'string' || 'command' in node) return node;
+    if (node.tag !== 'code') return { ...node, children: withMentions(node.children, mentions) };
+    const mention = mentions.find(({ word }) => word === textOf(node.children));
+    return mention ? { ...node, things: mention.keys } : node;
   });
 }
 

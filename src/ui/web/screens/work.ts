@@ -2,6 +2,7 @@
 
 import { hasRemark, remarksOf } from '../../../lessons/run/step-remarks.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
+import { mentionsOf } from '../../tutor/app/views/mentions.ts';
 import { hasNewOutput, isBetPlaced } from '../../tutor/app/views/new-output.ts';
 import { markdownOf, nextActionOf } from '../../tutor/app/views/next-action.ts';
 import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
@@ -30,12 +31,12 @@ import { pageWords } from '../words/page-words.ts';
 import { confirmButton } from './confirmation.ts';
 import { examEndButton, flagButton } from './menu.ts';
 import { commandButton, type PageModel, widePixels, wordButton } from './parts.ts';
-import { withTask, withTerms, withTicks } from './step-marks.ts';
+import { withMentions, withTask, withTerms, withTicks } from './step-marks.ts';
 
 export function workOf(model: PageModel, screen: Work['screen']): Work {
   const { lesson, state, text } = model;
   const terms = new Set(termsToExplain(model).map(text.glossary.nameOf));
-  const prose = withTask(richOf(markdownOf(model)), lesson?.taskText);
+  const prose = withTask(withMentions(richOf(markdownOf(model)), mentionsOf(model)), lesson?.taskText);
   const marked = withTicks(withTerms(prose, terms), lesson?.commands ?? [], state.reading.ran);
   const task = lesson && taskOf(lesson, model);
   return {

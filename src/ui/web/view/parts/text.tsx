@@ -5,6 +5,7 @@ import { type Rich, textOf } from '../../frame/rich.ts';
 import { isSelecting, UsableCode } from './code.tsx';
 import { withWholeFlags } from './flags.tsx';
 import { useHost, useWords } from './host.ts';
+import { PointingCode } from './pointing-code.tsx';
 
 export function rich(nodes: readonly Rich[]): ReactNode[] {
   return nodes.map((node, key) => {
@@ -16,6 +17,12 @@ export function rich(nodes: readonly Rich[]): ReactNode[] {
         <UsableCode key={key} use={node.use}>
           {children}
         </UsableCode>
+      );
+    if (node.tag === 'code')
+      return (
+        <PointingCode key={key} things={node.things}>
+          {children}
+        </PointingCode>
       );
     return createElement(node.tag, { ...node.attributes, key }, ...children);
   });
