@@ -11,7 +11,6 @@ import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Layout, sideBySide } from './layout.ts';
 import { type Output, outputOf } from './output.ts';
-import { markdownRows } from './pages.ts';
 import { freeWidth, labelMargin, ruleRow } from './rule.ts';
 import { wordButton } from './words.ts';
 
@@ -85,9 +84,7 @@ export function outputPaneRows(model: TerminalModel, height: number, edge: BandE
   const labels = { left, middle, right: end, joint: isDivided ? sideBySide.divider : undefined };
   const move = hasWholeScene && room - menu.length > 2 ? moveBelowRule(model, free - from) : undefined;
   const indent = ' '.repeat(Math.min(from + labelMargin - 1, width - cells(move?.text ?? '')));
-  const rows = move
-    ? [joined(indent, move), ...output.rows.slice(1 + menu.length - room)]
-    : withIntroduction(output.rows, room - menu.length, model);
+  const rows = move ? [joined(indent, move), ...output.rows.slice(1 + menu.length - room)] : output.rows;
   return [ruleRow(labels, width, theme), ...toHeight(rows, room - menu.length), ...menu].slice(0, height);
 }
 
@@ -103,16 +100,6 @@ export function outputIn(model: TerminalModel, rows: number): Output {
 
 function shownScrollback(model: TerminalModel): Scrollback {
   return model.terminal && !hidesOldOutput(model) ? model.terminal.scrollback : noScrollback;
-}
-
-/** The sandbox has no text above its scene. It says what it is for where the first command will print. */
-function withIntroduction(rows: readonly Row[], height: number, model: TerminalModel): readonly Row[] {
-  const { screen, state, terminal, text, theme } = model;
-  if (screen !== 'sandbox' || terminal?.scrollback.lines.some((line) => typeof line === 'string' && line !== ''))
-    return rows;
-  const about = markdownRows(text.sandbox.about, state.width - 2, theme);
-  const forms = [about, about.filter((row) => row.text !== '')];
-  return [...(forms.find(({ length }) => length + rows.length <= height) ?? []), ...rows];
 }
 
 /** @returns what to type for the part that is hidden; undefined if it does not fit */

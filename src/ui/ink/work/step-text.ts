@@ -78,7 +78,7 @@ export function isSideBySide(model: TerminalModel): boolean {
 
 /** The drawing at the end of a project needs the whole width. */
 function hasRoomBeside({ lesson, state }: TerminalModel): boolean {
-  return fitsSideBySide(state, lesson?.hasMechanism) && !projectOf(lesson)?.showsPanorama;
+  return fitsSideBySide(state, lesson?.hasMechanism) && !projectOf(lesson)?.showsStage;
 }
 
 export function pageIndexOf({ exam, state }: TerminalModel): number {

@@ -6,7 +6,7 @@ import { describeScene } from '../../pictures/scene/describe-scene.ts';
 import type { Caption, CloseUpScene, Scene } from '../../pictures/scene/scene.ts';
 import { paneWords } from '../../pictures/xray/pane-words.ts';
 import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
-import { drawnTrialOf, panoramaOfProject } from '../../tutor/modes/project/project-scene.ts';
+import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import type { TrialView } from '../../tutor/modes/project/project-view.ts';
 import { chartBlock } from '../chart/blocks.ts';
 import { drawPanorama } from '../drawing/draw-panorama.ts';
@@ -74,8 +74,6 @@ export function sceneBlocks(
   switch (scene.kind) {
     case 'byOwner':
     case 'byNode': {
-      const panorama = panoramaOfProject(model);
-      if (panorama) return bigScreenBlocks(model, panorama, width);
       const traffic = trial || scene.kind === 'byOwner' ? undefined : model.cluster.traffic();
       return [{ kind: 'scene', scene, room: { controls, traffic }, description, link, heading }];
     }

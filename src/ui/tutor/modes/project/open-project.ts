@@ -427,7 +427,7 @@ export class OpenProject implements ProjectControls {
       hasFolder: this.#files.store.folder !== undefined,
       offersFolder: this.#arrive !== undefined,
       hasPrograms: (lesson.project?.programs.length ?? 0) > 0,
-      showsPanorama: !this.isLooking && !drawn && picture.includes('stage'),
+      showsStage: !this.isLooking && !drawn && picture.includes('stage'),
       isBeforeTry: this.#introductionOf(run, language) !== undefined,
       trying: progress && {
         stage: stageName(stages, progress.id, language),

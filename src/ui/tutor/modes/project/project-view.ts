@@ -44,8 +44,8 @@ export interface ProjectView {
   readonly hasPrograms: boolean;
   /** The text is only the stage's introduction. Its explanation follows the first try. */
   readonly isBeforeTry: boolean;
-  /** The step's `picture` asks for the panorama. */
-  readonly showsPanorama: boolean;
+  /** The step's `picture` asks for the stage, which needs the whole width. */
+  readonly showsStage: boolean;
   /** The trial that is running, and the part of its scenario. */
   readonly trying: { readonly stage: string; readonly doing: string } | undefined;
   /** The last try has failed at this step. */

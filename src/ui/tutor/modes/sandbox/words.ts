@@ -7,8 +7,7 @@ import { atBugTracker } from '../../../../sim/lib/project-address.ts';
 /** Texts of the sandbox and its menus. */
 const english = {
   title: 'Sandbox',
-  about:
-    'This cluster is yours, and has no task. Create something, or break something with `faults`.\n\n`undo` takes your last change back. `menu` saves the cluster, or starts another one.',
+  about: 'This cluster is yours: create something, or break something with `faults`.',
   closeUps:
     'See how it works inside: `xray apiserver`, `xray etcd`, `xray scheduler`, `xray controller`, `xray kubelet`, `xray proxy`, or `xray node` for the pod network.',
   faultMenu: 'Break something',
@@ -89,8 +88,7 @@ type SandboxWords = typeof english;
 
 const spanish: SandboxWords = {
   title: 'Modo libre',
-  about:
-    'Este clúster es tuyo y no tiene tarea. Crea algo, o rompe algo con `averías`.\n\n`deshacer` revierte tu último cambio. `menú` guarda el clúster o empieza otro.',
+  about: 'Este clúster es tuyo: crea algo, o rompe algo con `averías`.',
   closeUps:
     'Mira cómo funciona por dentro: `radiografía apiserver`, `radiografía etcd`, `radiografía scheduler`, `radiografía controller`, `radiografía kubelet`, `radiografía proxy`, o `radiografía node` para la red de pods.',
   faultMenu: 'Romper algo',

@@ -324,7 +324,8 @@ export class Workspaces {
   #enterSandbox(): void {
     const isNew = this.#sandbox === undefined;
     this.#sandbox ??= this.#withShell(this.#parts.sandbox.cluster);
-    if (isNew) this.#sandbox.shell.tell({ tone: 'info', markdown: sandboxWords[this.#language].closeUps });
+    const { about, closeUps } = sandboxWords[this.#language];
+    if (isNew) this.#sandbox.shell.tell({ tone: 'info', markdown: `${about} ${closeUps}` });
     this.#enter(this.#sandbox);
     const aside = isNew ? this.#parts.sandbox.claimFile() : undefined;
     const save = saveWords[this.#language];

@@ -139,7 +139,7 @@ describe('a project of manifests', () => {
     expect(Object.entries(view().project).filter(([, value]) => value)).toEqual([
       ['stageId', 'one'],
       ['file', 'one.yaml'],
-      ['showsPanorama', true],
+      ['showsStage', true],
     ]);
   });
 
@@ -188,14 +188,14 @@ describe('a project of manifests', () => {
     expect([...seen]).toEqual(['false undefined', 'false running', 'true running', 'true failed', 'false failed']);
     expect([saved(), view().project]).toMatchObject([
       undefined,
-      { canLook: true, showsPanorama: false, drawnTrial: { stage: '1 one', requests: undefined } },
+      { canLook: true, showsStage: false, drawnTrial: { stage: '1 one', requests: undefined } },
     ]);
     opened.look();
     expect(notes()).toEqual([words.lookBegins('1 one', false)]);
     expect(view()).toMatchObject({
       title: 'Mine · cluster of the trial',
       subject: '',
-      project: { isLooking: true, drawnTrial: undefined, showsPanorama: false },
+      project: { isLooking: true, drawnTrial: undefined, showsStage: false },
     });
     expect(opened.cluster?.history.undoPoints().map(({ line }) => line)).toEqual(['kubectl apply -f -']);
     expect([await type('ls'), await type('sed -i s/draft/new/ one.yaml')]).toEqual([[], [words.keptInLook]]);
