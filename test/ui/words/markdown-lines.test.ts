@@ -43,6 +43,15 @@ test.each([
 });
 
 test.each([
+  ['a: b       # c d e', ['  a: b       # c d e']],
+  ['  mounts:   # aligned with the image', ['    # aligned with', '    # the image', '    mounts:']],
+  ['# aligned with the image', ['  # aligned with the', '  # image']],
+  ['echo "aaaa # bbbb" c#d', ['  echo "aaaa #', '    bbbb" c#d']],
+])('the comment of %j gets its own lines if it does not fit', (code, lines) => {
+  expect(codeLines(code, 20, plain)).toEqual(lines);
+});
+
+test.each([
   ['', 5, ['']],
   ['1. a', 5, ['1. a']],
   ['界', 1, ['界']],

@@ -14,7 +14,7 @@ import { literal } from '../../words/markdown.ts';
 import { button, joined, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { isHigh } from './layout.ts';
-import { labelMargin, type RuleLabels, ruleRow } from './rule.ts';
+import { freeWidth, labelMargin, type RuleLabels, ruleRow } from './rule.ts';
 import { areChangesNext } from './step-text.ts';
 import { checklistOf, commandRows, goalLines, hanging, keepRows, openGoals, questionRows } from './task.ts';
 import { listed, wordsOnOffer } from './words.ts';
@@ -61,7 +61,9 @@ function lastRows(action: NextAction | undefined, isBrief: boolean, model: Termi
   const goals = lesson?.kind === 'do' && isLastPage(state) && !isBrief ? checklistOf(model) : [];
   // A standard terminal needs its rows for the picture of the repair.
   const isListed = goals.length > 1 && step !== 'slowly' && (openGoals(model).length > 0 || isHigh(state));
-  return isListed ? { rows: [...listRows(model), ...last.rows], right: last.right } : last;
+  if (!isListed) return last;
+  const list = listRows(freeWidth(state.width - 2, last.right), model);
+  return { ...list, rows: [...list.rows, ...last.rows], right: last.right };
 }
 
 /** A task without hints says how to pass on it. */
@@ -156,21 +158,34 @@ function offersBeside(action: NextAction | undefined, model: TerminalModel): Row
   return action?.kind === 'enter' ? [button(enterSign(model) + action.label, enter)] : wordsOnOffer(model);
 }
 
-/** Each goal says what is found instead. Only the first open one may take a further row for that. */
-function listRows(model: TerminalModel): Row[] {
+/**
+ * Each goal says what is found instead, unless an earlier one has said it, or it would need a further row and so move the output.
+ * The finding of the first open goal then stands on the rule, and takes that row only if it is too long for the rule.
+ */
+function listRows(ruleRoom: number, model: TerminalModel): LastRows {
   const [first] = openGoals(model);
-  const lines = checklistOf(model).flatMap((goal) => {
-    const [plain = [], whole = []] = [false, true].map((has) => goalLines(goal, model, has, model.state.width - 2));
-    return goal === first || whole.length <= plain.length ? whole : plain;
+  const finding = first ? statusOf(first, model) : '';
+  const goals = checklistOf(model);
+  const forms = goals.map((goal) => {
+    const isRepeated = goal.state === 'open' && goal !== first && statusOf(goal, model) === finding;
+    const [plain = [], whole = []] = [false, !isRepeated].map((has) =>
+      goalLines(goal, model, has, model.state.width - 2),
+    );
+    const fits = whole.length <= plain.length;
+    const isOnRule = !fits && goal === first && cells(finding) <= ruleRoom;
+    return { isOnRule, lines: fits || (goal === first && !isOnRule) ? whole : plain };
   });
-  return rowsFrom(lines);
+  const left = forms.some(({ isOnRule }) => isOnRule) ? model.theme.paint('dim', finding) : undefined;
+  return { rows: rowsFrom(forms.flatMap(({ lines }) => lines)), left };
 }
 
 function checklistRows(action: NextAction | undefined, model: TerminalModel): LastRows {
-  const rows = listRows(model);
   const words = listed(offersBeside(action, model), model);
+  const listWith = (right?: Row) =>
+    listRows(placementAdvice(action, model) ? 0 : freeWidth(model.state.width - 2, right), model);
+  const { left, rows } = listWith();
   const last = atEnds(rows.at(-1) ?? { text: '' }, words, model);
-  return last ? { rows: [...rows.slice(0, -1), last] } : { rows, right: words };
+  return last ? { left, rows: [...rows.slice(0, -1), last] } : { ...listWith(words), right: words };
 }
 
 /** As many open goals as fit in one row. Only an incident's second result may take several rows. */

@@ -16,9 +16,9 @@ export function partsOf(model: TerminalModel) {
   return {
     layout,
     text: plain(pageIn(model, layout.text.rows)),
-    scene: plain(sceneRows(model, layout.scene.rows, layout.width - layout.scene.left)),
+    scene: plain(sceneRows(model, { width: layout.width - layout.scene.left, height: layout.scene.room })),
     output: plain(outputPaneRows(model, layout.output, edgeOf(layout))),
-    toDo: plain(toDoRows(model, layout.shape).slice(-layout.toDo)),
+    toDo: plain(toDoRows(model, layout.isBrief).slice(-layout.toDo)),
     prompt: plain(inputRows(model, layout.prompt)),
   };
 }

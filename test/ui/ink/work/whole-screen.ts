@@ -1,9 +1,6 @@
 /** Checks that what to do now stands whole above the prompt, at every size and in both languages. */
 import { expect } from 'vitest';
 import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
-import type { Shape } from '../../../../src/ui/ink/work/layout.ts';
-import { wholeSceneOf } from '../../../../src/ui/ink/work/scene.ts';
-import { openPage } from '../../../../src/ui/ink/work/step-text.ts';
 import { openGoals } from '../../../../src/ui/ink/work/task.ts';
 import { commandOnOffer, isLastPage } from '../../../../src/ui/tutor/modes/lesson/step.ts';
 import { splitQuestion } from '../../../../src/ui/tutor/modes/lesson/view/sentences.ts';
@@ -31,24 +28,23 @@ const rendered = (markdown: string, { theme }: TerminalModel) =>
   letters(composeMarkdown(markdown, 10_000, theme).join(''));
 
 /** @returns what must be pinned, from the lesson's data */
-function mustBePinned(model: TerminalModel, shape: Shape): string[] {
+function mustBePinned(model: TerminalModel, isBrief: boolean): string[] {
   const { lesson, state, step, terminal } = model;
   // A here-document is offered by its first line.
   const [offered = ''] = (commandOnOffer(model) ?? '?').split('\n');
   const command = step === 'command' && terminal?.editor.line === '' ? [letters(offered)] : [];
   if (!lesson || !isLastPage(state)) return [...command, 'Enter▸'];
-  const isFolded = shape === 'folded';
-  const isAsked = lesson.stepAfterRepair === undefined && (!isFolded || lesson.question?.isOpen);
+  const isAsked = lesson.stepAfterRepair === undefined && (!isBrief || lesson.question?.isOpen);
   const question = isAsked ? lesson.question : undefined;
   const markdown = [
     ...lesson.goals.map(({ reason }) => reason ?? ''),
     ...(question ? [splitQuestion(lesson.text)[1], ...question.options.map(({ text }) => text)] : []),
-    lesson.isFinished && !isFolded ? lesson.keep : '',
+    lesson.isFinished && !isBrief ? lesson.keep : '',
   ];
-  const [first] = step === 'task' || step === 'waiting' ? openGoals(model) : [];
-  const goal = rendered(first?.text.replace(/\.$/, '') ?? '', model);
-  const shownOfGoal = shape === 'stacked' ? goal : goal.slice(0, leastOfGoal);
-  return [...command, shownOfGoal, ...markdown.map((text) => rendered(text, model))];
+  const open = step === 'task' || step === 'waiting' ? openGoals(model) : [];
+  const goals = open.map(({ text }) => rendered(text.replace(/\.$/, ''), model));
+  const shownOfGoals = isBrief ? goals.slice(0, 1).map((goal) => goal.slice(0, leastOfGoal)) : goals;
+  return [...command, ...shownOfGoals, ...markdown.map((text) => rendered(text, model))];
 }
 
 /** @param frame  what Ink has made of the parts; without it, their own rows are checked */
@@ -61,13 +57,12 @@ function expectPinned({ app }: OpenTutor, frame?: readonly string[]): void {
   expect(1 + layout.band + output.length + toDo.length + prompt.length, where).toBe(height);
   expect(Math.max(...all.map(cells)), where).toBeLessThanOrEqual(width - 2);
   const shown = lettersOf(frame?.slice(-prompt.length - toDo.length, -prompt.length) ?? toDo);
-  for (const wanted of mustBePinned(model, layout.shape)) expect(shown, where).toContain(wanted);
-  // Only what the learner has brought on takes the scene's rows: output, a solution, or a fix that does not count.
+  for (const wanted of mustBePinned(model, layout.isBrief)) expect(shown, where).toContain(wanted);
+  // Only what the learner has brought on takes rows from the scene or the text: output, a solution, or a fix that does not count.
   const { lesson } = model;
   const isCrowded = lesson?.solution.length || lesson?.goals.some(({ reason }) => reason) || prompt.length > 1;
   const hasOutput = latestOutputOf(model.terminal?.scrollback, model.state.textTurn).length > 0;
-  if (height >= 24 && !hasOutput && !openPage(model).isAlone && !isCrowded)
-    expect(scene, where).toHaveLength(wholeSceneOf(model).length);
+  if (height >= 24 && !hasOutput && !isCrowded) expect(layout.cut, where).toBeUndefined();
 }
 
 /** The pages of a step, as the screen shows them one after the other, are its whole text. */

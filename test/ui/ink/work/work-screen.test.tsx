@@ -14,6 +14,8 @@ import {
 } from '../../../../src/ui/ink/components/work.tsx';
 import { AppContext } from '../../../../src/ui/ink/hooks/use-model.ts';
 import { WorkScreen } from '../../../../src/ui/ink/screens/work-screen.tsx';
+import { sceneRows } from '../../../../src/ui/ink/work/scene.ts';
+import { noAttention } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import type { Scene } from '../../../../src/ui/pictures/scene/scene.ts';
 import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import type { GoalView } from '../../../../src/ui/tutor/modes/lesson/view/task-view.ts';
@@ -25,12 +27,29 @@ import { partsOf } from './parts.ts';
 
 afterEach(cleanup);
 
+const thing = { health: 'healthy', word: '', details: [] } as const;
+const pod = { ...thing, key: 'pod', shape: 'pod', kind: 'Pod', name: 'tea', group: 'tea', node: 'node-1' } as const;
+const tier = {
+  services: [{ ...thing, key: 'menu', shape: 'service', kind: 'Service', name: 'menu' }],
+  pods: {
+    listed: [{ ...pod, lifecycle: 'ready' }],
+    counts: [{ lifecycle: 'ready', health: 'healthy', count: 1 }],
+    total: 1,
+  },
+  sources: [],
+  owners: [],
+  chains: [],
+} as const;
 const scene: Scene = {
-  kind: 'path',
+  kind: 'byOwner',
   language: 'en',
-  showsNodes: false,
+  groups: [{ visitors: [], entrance: [], tiers: [tier] }],
+  links: [{ kind: 'traffic', from: 'menu', to: 'pod', health: 'healthy', word: '' }],
+  trips: [],
+  askedDetails: [],
+  furtherDetails: [],
+  attention: noAttention,
   notes: [],
-  paths: [{ tiers: [{ wire: undefined, pill: { key: 'menu', name: 'menu', kind: 'Service', tone: 'well' } }] }],
 };
 const goal = (text: string, detail = '', state: GoalView['state'] = 'open'): GoalView => ({ text, detail, state });
 const task: LessonView = {
@@ -96,17 +115,20 @@ describe('the components', () => {
     await vi.waitFor(() => expect(rows()).toEqual(['Try:', '  ✓ ls', '  ▸ pwd', '    ls']));
   });
 
-  test('SceneView has six rows or one', async () => {
+  test('SceneView draws the scene in its room', async () => {
     const app = await open();
-    expect(mount(<SceneView height={6} width={78} />, app)()).toHaveLength(6);
-    expect(mount(<SceneView height={1} width={38} />, app)()).toEqual([expect.stringContaining('menu')]);
+    const [whole = [], row] = [9, 1].map((height) => mount(<SceneView height={height} width={78} />, app)());
+    expect([whole.length > 1, whole.length <= 9, row]).toEqual([true, true, [expect.stringContaining('menu')]]);
   });
 
-  test('Band puts the text and the scene side by side, in ten rows', async () => {
-    const app = await open({}, 120, 36);
-    const rows = mount(<Band {...app.parts().layout} />, app)();
-    expect(rows.map((row) => row.indexOf('│'))).toEqual(Array(10).fill(49));
-    expect(rows[1]).toMatch(/^Repair it\. +│ +Service$/);
+  test('Band puts the text and the scene side by side where each gets 78 columns', async () => {
+    const app = await open({}, 161, 36);
+    const { layout } = app.parts();
+    const rows = mount(<Band {...layout} width={98} />, app)();
+    expect(rows.map((row) => row.indexOf('│'))).toEqual(Array(layout.band).fill(79));
+    expect([rows[1]?.slice(0, 10), layout.width - layout.scene.left]).toEqual(['Repair it.', 78]);
+    app.resize(160, 36);
+    expect(app.parts().layout.scene.left).toBe(0);
   });
 
   test('Output counts the lines that are out of sight, and sets off each command', async () => {
@@ -123,38 +145,46 @@ describe('the components', () => {
     expect(mount(<Output height={2} />, app)()).toEqual(['────────────── ↑ 1 more line · PgUp ──', '▌ Noted.']);
   });
 
-  test('ToDo shows the first open goal in one row, and no goal that is met or kept', async () => {
+  test('ToDo lists the goals and ticks them, and its short form has the first open one', async () => {
     const app = await open({ goals: [goal('Met.', '', 'met'), goal('Kept.', '', 'kept'), ...task.goals] }, 60);
-    expect(mount(<ToDo height={2} shape="stacked" />, app)()).toEqual([
+    const list = [
+      '✓ Met',
+      '○ Eight pods are Ready: 2 of 8',
+      '○ The site answers: nobody answers                    hint',
+    ];
+    expect(app.parts().toDo).toEqual(['─'.repeat(58), ...list]);
+    expect(mount(<ToDo height={2} isBrief />, app)()).toEqual([
       '─'.repeat(58),
       '○ Eight pods are Ready: 2 of 8          1 more goal · hint',
     ]);
+    app.resize(60, 35);
+    expect(app.parts().toDo.slice(1)).toEqual(list.toSpliced(1, 0, '= Kept'));
   });
 
-  test('ToDo wraps a long finding beside the text, and puts it on the rule of a folded screen', async () => {
-    const app = await open(
-      { goals: [goal('The site answers every visitor.', 'Service web selects no pods at all.')] },
-      60,
-    );
-    expect(mount(<ToDo height={3} shape="stacked" />, app)().slice(1)).toEqual([
-      '○ The site answers every visitor:',
-      '  Service web selects no pods at all                  hint',
-    ]);
-    expect(mount(<ToDo height={2} shape="folded" />, app)()).toEqual([
+  test('ToDo puts a finding on the rule instead of growing, wraps a longer one, and says none twice', async () => {
+    const [text, finding] = ['The site answers every visitor.', 'Service web selects no pods at all.'];
+    const app = await open({ goals: [goal(text, finding), goal('It is up.', finding)] }, 60);
+    expect(app.parts().toDo).toEqual([
       '── Now: Service web selects no pods at all. ──────────────',
-      '○ The site answers every visitor                      hint',
+      '○ The site answers every visitor',
+      '○ It is up                                            hint',
+    ]);
+    app.change({ goals: [goal(text, 'Service web selects none of the three pods of web.')] });
+    expect(app.parts().toDo.slice(1)).toEqual([
+      '○ The site answers every visitor:',
+      '  Service web selects none of the three pods of web   hint',
     ]);
   });
 
   test('ToDo leaves out a finding that does not fit on the rule, instead of cutting it', async () => {
     const goals = [goal('The site answers every visitor.', 'Service web selects no pods at all.')];
-    const rows = mount(<ToDo height={2} shape="stacked" />, await open({ goals, commands: ['ls'] }, 50));
+    const rows = mount(<ToDo height={2} isBrief={false} />, await open({ goals, commands: ['ls'] }, 50));
     expect(rows()[0]).toMatch(/^── ○ The site answers every visitor ─+$/);
   });
 
   test('ToDo keeps the goal in view while a command is on offer, and shows a message on its rule', async () => {
     const app = await open({ commands: ['ls'] }, 44);
-    const rows = mount(<ToDo height={2} shape="stacked" />, app);
+    const rows = mount(<ToDo height={2} isBrief />, app);
     expect(rows()).toEqual(['── ○ Eight pods are Ready: 2 of 8 ────────', 'Enter ▸ ls']);
     app.tutor.send({ type: 'message.shown', message: 'Saved.' });
     await vi.waitFor(() => expect(rows()[0]).toMatch(/^── ▲ Saved\. ─+$/));
@@ -168,9 +198,9 @@ describe('the components', () => {
     const parts = {
       header: () => WorkHeader({}),
       text: () => StepText({ height: layout.text.rows }),
-      scene: () => SceneView({ height: layout.scene.rows, width: layout.width }),
+      scene: () => SceneView({ height: layout.scene.room, width: layout.width }),
       output: () => Output({ height: layout.output }),
-      toDo: () => ToDo({ height: layout.toDo, shape: layout.shape }),
+      toDo: () => ToDo({ height: layout.toDo, isBrief: layout.isBrief }),
       prompt: () => Prompt({ height: layout.prompt }),
     };
     function Counted({ name, part }: { readonly name: string; readonly part: () => ReactNode }) {
@@ -205,7 +235,7 @@ describe('at 80×24', () => {
       seen.push(`${text.filter(Boolean).length} sentences, ${scene.length > 1 ? 'scene' : 'row'}`);
       expect(text).toContain('┃ Get eight pods Ready.');
       if (text.length > 1) expect(output.length - 1).toBeGreaterThan(count);
-      if (layout.isTextCut)
+      if (layout.cut === 'text')
         expect([output[0], output.includes('')]).toEqual([expect.stringContaining('whole text: goal'), false]);
     }
     expect([...new Set(seen)]).toEqual([
@@ -222,12 +252,12 @@ describe('at 80×24', () => {
     const sceneAfter = (output: string) => {
       shell.addOutput(`\x1b[2J${output}`);
       app.tutor.refresh();
-      return app.parts().scene.length;
+      return app.parts().layout.scene.room > 1;
     };
     shell.terminal.isBusy = true;
-    expect(sceneAfter('line\n')).toBe(1);
+    expect(sceneAfter('line\n')).toBe(false);
     shell.terminal.isWaiting = true;
-    expect(['line\n', 'line\n'.repeat(30), ''].map(sceneAfter)).toEqual([6, 1, 1]);
+    expect(['line\n', 'line\n'.repeat(30), ''].map(sceneAfter)).toEqual([true, false, false]);
   });
 
   test('after `map`, a long output leaves the scene and the task', async () => {
@@ -248,7 +278,7 @@ describe('at 80×24', () => {
     const app = await open({ stepIndex: 0, changeLog });
     app.press('enter');
     expect(app.parts().text.slice(-2)).toEqual([changeLog[7], '↓ 6 later changes · Enter']);
-    app.resize(120, 36);
+    app.resize(170, 45);
     expect(app.parts().text).toEqual(['Repair it.', '', 'Recent changes', ...changeLog]);
   });
 
@@ -265,15 +295,15 @@ describe('at 80×24', () => {
     app.change({ goals: task.goals.slice(1) });
     expect(rowsOf(app.parts())).toEqual([1, 1, 17]);
     await unfold(app);
-    expect([app.parts().text[0], app.parts().scene.length]).toEqual(['Repair it.', 6]);
+    expect([app.parts().text[0], app.parts().scene.length > 1]).toEqual(['Repair it.', true]);
   });
 
   test('a hint that does not fit folds the screen, and a note that comes with a step does not', async () => {
     const app = await open();
     app.change({ stepIndex: 3, hints: ['text '.repeat(200)] });
-    expect(app.parts().layout.shape).toBe('stacked');
+    expect(app.parts().layout.cut).toBeUndefined();
     app.change({ hints: ['other '.repeat(300)] });
-    expect(app.parts().layout.shape).toBe('folded');
+    expect(app.parts().layout.cut).toBe('scene');
   });
 
   test('an open question keeps its options on a folded screen, and an answered one gives them up', async () => {
@@ -284,10 +314,29 @@ describe('at 80×24', () => {
     expect(rowsOf(app.parts())).toEqual([0, 1, 18]);
   });
 
+  test("a question keeps the output of its step's commands in sight, or says how to reach it", async () => {
+    const app = await open({ ...fakeQuestion, commands: ['echo'] });
+    for (const count of [5, 6]) await app.print(count);
+    expect(app.parts().output.filter((row) => row.endsWith('$ echo'))).toHaveLength(2);
+    expect(app.parts().output[0]).toMatch(/^── larger picture: goal ─+$/);
+    await app.print(3);
+    expect([app.parts().scene, app.parts().output[0]]).toEqual([[], expect.stringMatching(/↑ \d more lines · PgUp/)]);
+  });
+
+  test('a question without commands takes rows of the scene for the output before it, and none of the text', async () => {
+    const app = await open({ stepIndex: 0 });
+    await app.print(30);
+    const question = { ...fakeQuestion.question!, seen: '' };
+    app.change({ ...fakeQuestion, text: `${story}\n\nWhy?`, question, commands: [] });
+    const { output, scene, text } = app.parts();
+    expect([text.at(-1), scene.length]).toEqual(['Take your time.', 1]);
+    expect(output[0]).toMatch(/larger picture: map .* more lines · PgUp/);
+  });
+
   test('the recent changes are a page of the first step, and `goal` shows them again', async () => {
     const changeLog = Array.from({ length: 7 }, (_, minute) => `09:0${minute} a change`);
     const app = await open({ stepIndex: 0, changeLog });
-    expect(app.parts().toDo.at(-1)).toMatch(/^○ Eight pods .* Enter ▸ recent changes$/);
+    expect(app.parts().toDo.join('\n')).toMatch(/○ Eight pods .*\n.* Enter ▸ recent changes$/);
     app.press('enter');
     expect(app.parts().text).toEqual(['Recent changes', ...changeLog]);
     app.change({ stepIndex: 1 });
@@ -303,29 +352,35 @@ describe('at 80×24', () => {
     await app.run('text '.repeat(200));
     app.frame();
     const parts = partsOf(app.app.model());
-    expect([parts.layout.shape, parts.output.length - 1]).toEqual(['folded', 19 - parts.layout.band]);
+    expect([parts.layout.isBrief, parts.output.length - 1]).toEqual([true, 19 - parts.layout.band]);
     expect(parts.toDo.at(-1)).toMatch(/ faults · menu · map · undo$/);
   });
 });
 
 test.each([
-  [120, 32],
-  [120, 36],
-  [200, 50],
-])('at %i×%i the band grows for a long text, and gives those rows to a long output', async (width, height) => {
-  const app = await open({ text: 'A long sentence of the text. '.repeat(6).concat('\n\n').repeat(3) }, width, height);
-  expect([app.parts().layout.band, app.tutor.state.reading.pages.length]).toEqual([14, 1]);
+  [120, 35],
+  [170, 45],
+])('at %i×%i a page holds more text, a long output folds it, and `zoom` takes all rows', async (width, height) => {
+  const app = await open({ text: 'A long sentence of the text. '.repeat(7).concat('\n\n').repeat(3) }, width, height);
+  expect([app.parts().text.length, app.tutor.state.reading.pages.length]).toEqual([11, 1]);
   await app.print(100);
-  expect([app.parts().layout.band, app.parts().scene.length]).toEqual([8, 6]);
+  expect([app.parts().text.length, app.parts().layout.cut]).toEqual([3, 'text']);
   await app.run('zoom');
   expect(app.parts().output).toHaveLength(height - 4);
 });
 
-test('the scene has one row below 68 columns, and every window keeps what to do now and the prompt', async () => {
-  const app = await open({ ...fakeQuestion, commands: [] }, 68, 24);
-  expect(app.parts().scene).toHaveLength(6);
-  app.resize(67, 24);
-  expect(app.parts().scene).toHaveLength(1);
+test('the scene is painted once for a room, however often the screen is drawn', async () => {
+  const app = await open();
+  const room = { width: 78, height: app.parts().layout.scene.room };
+  const rows = sceneRows(app.app.model(), room);
+  await app.print(1);
+  app.press('k');
+  app.frame();
+  expect(sceneRows(app.app.model(), room)).toBe(rows);
+});
+
+test('every window keeps what to do now and the prompt', async () => {
+  const app = await open({ ...fakeQuestion, commands: [] });
   for (const isLarge of [false, true])
     for (let height = 10; height <= 40; height += 3) {
       const width = 40 + (height - 10) * 3;

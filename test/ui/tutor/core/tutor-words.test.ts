@@ -4,6 +4,9 @@ import { commandsOfLine, nameOf, readWord, shownAs } from '../../../../src/ui/tu
 test.each([
   [' SOLUCIÓN ', 'solution', ''],
   ['atras', 'back', ''],
+  ['goals', 'goal', ''],
+  ['objetivos', 'goal', ''],
+  ['maps', undefined, undefined],
   ['xray pod  web', 'xray', 'pod web'],
   ['solución usar', 'useSolution', ''],
   ['solution use it', undefined, undefined],
