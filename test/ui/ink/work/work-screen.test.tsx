@@ -27,13 +27,13 @@ import { partsOf } from './parts.ts';
 
 afterEach(cleanup);
 
-const thing = { health: 'healthy', word: '', details: [] } as const;
+const thing = { health: 'good', word: '', details: [] } as const;
 const pod = { ...thing, key: 'pod', shape: 'pod', kind: 'Pod', name: 'tea', group: 'tea', node: 'node-1' } as const;
 const tier = {
   services: [{ ...thing, key: 'menu', shape: 'service', kind: 'Service', name: 'menu' }],
   pods: {
     listed: [{ ...pod, lifecycle: 'ready' }],
-    counts: [{ lifecycle: 'ready', health: 'healthy', count: 1 }],
+    counts: [{ lifecycle: 'ready', health: 'good', count: 1 }],
     total: 1,
   },
   sources: [],
@@ -44,7 +44,7 @@ const scene: Scene = {
   kind: 'byOwner',
   language: 'en',
   groups: [{ visitors: [], entrance: [], tiers: [tier] }],
-  links: [{ kind: 'traffic', from: 'menu', to: 'pod', health: 'healthy', word: '' }],
+  links: [{ kind: 'traffic', from: 'menu', to: 'pod', health: 'good', word: '' }],
   trips: [],
   askedDetails: [],
   furtherDetails: [],
