@@ -16,6 +16,8 @@ interface Piece {
   readonly rows: readonly PageRow[];
   /** An empty row stands between it and the piece before. */
   readonly hasGap: boolean;
+  /** It begins a block of code below another one, and gets an empty row if the page has one to spare. */
+  readonly likesGap?: boolean;
   readonly commands: number;
   /** The piece ends with a colon or is a heading, so it belongs with the next piece. */
   readonly leadsOn?: boolean;
@@ -49,8 +51,9 @@ export interface PageSize {
 export function paginate(markdown: string, size: PageSize, theme: Theme, task?: string): Page[] {
   const most = Math.max(1, size.rows);
   const pieces = piecesOf(markdown, size.width, most, theme, task);
-  const whole = pageOf(pieces);
-  if (whole.rows.length <= Math.max(0, size.lastRows)) return [whole];
+  const airy = pieces.map((piece) => (piece.likesGap ? { ...piece, hasGap: true } : piece));
+  const whole = [airy, pieces].map(pageOf).find(({ rows }) => rows.length <= Math.max(0, size.lastRows));
+  if (whole) return [whole];
   const lastRows = Math.min(size.lastRows, most);
   const taskPiece = pieces.find(({ rows }) => rows[0]?.begins === 'task' && rows.length <= lastRows);
   if (lastRows === most && !taskPiece) return packed(pieces, most).map(pageOf);
@@ -156,8 +159,9 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme, t
   const safe = (written: string) => written.replace(/[^\t]+/g, (text) => neutralise(text));
   const tokens = blockTokensOf(safe(markdown)).filter(({ type }) => type !== 'space');
   const pieces = tokens.flatMap((token, index) => {
-    // Code stands out by its indentation and colour, and needs an empty row only before more code.
-    const hasGap = token.type !== 'list' && (token.type === 'code') === (tokens[index - 1]?.type === 'code');
+    // Code stands out by its indentation and colour, and needs no empty rows.
+    const isAfterCode = tokens[index - 1]?.type === 'code';
+    const hasGap = token.type !== 'code' && token.type !== 'list' && !isAfterCode;
     const isTask = token.raw.trim() === safe(task);
     const bar = isTask ? `${theme.paint('accent', '┃')} ` : '';
     const kind = isTask ? 'task' : (partKinds[token.type] ?? 'other');
@@ -165,6 +169,7 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme, t
       ...piece,
       rows: asPart(kind, piece.rows).map((row) => ({ ...row, text: bar + row.text })),
       hasGap: hasGap && at === 0,
+      likesGap: token.type === 'code' && isAfterCode && at === 0,
     }));
   });
   let count = 0;

@@ -101,3 +101,13 @@ test('whatever a pack writes, every page fits and no letter is lost', () => {
     { seed: 1 },
   );
 });
+
+test.each([
+  [4, ['    # a comment', '  $ ls -l', '', '  a: b']],
+  [3, ['    # a comment', '  $ ls -l', '  a: b']],
+])('in %i rows, a long comment stands above its command, and a spare row parts two blocks of code', (rows, lines) => {
+  const markdown = '```sh\n$ ls -l  # a comment\n```\n\n```yaml\na: b\n```';
+  const [page] = paginate(markdown, { width: 18, rows, lastRows: rows }, theme);
+  expect(page?.rows.map(({ text }) => text)).toEqual(lines);
+  expect(page?.rows.findIndex(({ command }) => command?.isFirstRow)).toBe(1);
+});
