@@ -16,7 +16,7 @@ import { accountsIn } from '../../src/shell/laptop/accounts/words.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
 import { LANGUAGES } from '../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';
-import { clientLogOf } from '../../src/ui/pictures/scene/client-log.ts';
+import { clientLogOf } from '../../src/ui/pictures/facts/traffic/client-log.ts';
 import { beatsOf, linesOf } from '../../src/ui/tutor/modes/talk/script/beats.ts';
 import { slideOf } from '../../src/ui/tutor/modes/talk/script/slide.ts';
 

@@ -15,6 +15,21 @@ export interface Recording {
   history?: CallHistory;
   /** Absent until the first deletion. */
   deletions?: Deletions;
+  /** By caller, which is a machine or `pod/NAMESPACE/NAME`; oldest first. Absent until the first request has ended. */
+  sent?: Map<string, SentRequest[]>;
+}
+
+/** A root that has ended, together with the look-up of its name. Frozen. */
+export interface SentRequest {
+  readonly at: Us;
+  readonly endedAt: Us;
+  readonly caller: Party;
+  readonly address: Address;
+  /** The id of the process that got it. Behind the proxy of an Ingress, that is the backend. */
+  readonly server: string | undefined;
+  /** No request has followed the look-up. */
+  readonly isLookup: boolean;
+  readonly isFailure: boolean;
 }
 
 export interface RecordedCall {

@@ -11,6 +11,7 @@ import { EXTERNAL } from './hosts.ts';
 import type { CallId } from './io.ts';
 import type { QueueRow } from './queue.ts';
 import { isCommand, type Party, type RecordedCall, type RecordedPacket, type Trail } from './recorded-calls.ts';
+import { keepRequest } from './sent-requests.ts';
 import type { Call, KernelState, Process } from './state.ts';
 
 const MAX_ROOTS = 100;
@@ -132,7 +133,12 @@ export function createRecorder(state: KernelState, isRecorded: (process: Process
       if (call.caller.program === EXTERNAL) updateUserCall(state, call.id, { end: { at: state.now, error } });
       const record = recordOf(call);
       if (record === undefined) return;
-      record.end ??= { at: state.now, error, body: shortened(body) };
+      if (record.end === undefined) {
+        record.end = { at: state.now, error, body: shortened(body) };
+        state.recording.sent ??= new Map();
+        if (call.trail?.cause === undefined && call.lookup === undefined)
+          keepRequest(state.recording.sent, record, record.end);
+      }
       rememberName(call.caller, call.body, body);
     },
   };

@@ -2,9 +2,9 @@
 import type { Chart } from '../charts/chart.ts';
 import { chartMechanism } from '../charts/mechanism.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
+import { clientLogOf } from '../facts/traffic/client-log.ts';
 import type { Mechanism } from '../mechanism/mechanism.ts';
 import type { Subject } from '../subject/subject.ts';
-import { clientLogOf } from './client-log.ts';
 import { closeUps } from './close-up-of.ts';
 import type { MechanismScene } from './scene.ts';
 

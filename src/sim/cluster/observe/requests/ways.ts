@@ -7,6 +7,7 @@ import {
   type Party,
   type RecordedCall,
   type RecordedPacket,
+  type SentRequest,
 } from '../../../kernel/recorded-calls.ts';
 import type { KernelState } from '../../../kernel/state.ts';
 import { splitHostPort } from '../../../lib/address.ts';
@@ -16,7 +17,7 @@ import { isAddress } from '../../../lib/network/resolver.ts';
 import type { Us } from '../../../lib/units.ts';
 import { type Answer, type Asked, answerIn, askedIn } from './contents.ts';
 
-export type { Answer, Asked, RecordedPacket };
+export type { Answer, Asked, RecordedPacket, SentRequest };
 
 export interface Way {
   readonly id: CallId;
@@ -73,6 +74,17 @@ export function waysOf(state: KernelState): readonly Way[] {
 export function wayOf(state: KernelState, id: CallId): Way | undefined {
   const call = state.recording.roots.find((each) => each.id === id);
   return call && requestWay(call);
+}
+
+/** The beginning of the body of the HTTP response to one of `waysOf`; empty if there is none. */
+export function pageOf(state: KernelState, id: CallId): string {
+  const response = state.recording.roots.find((each) => each.id === id)?.end?.body;
+  return isRecord(response) && typeof response['body'] === 'string' ? response['body'] : '';
+}
+
+/** @param caller  a machine, or `pod/NAMESPACE/NAME`. @returns its requests that have ended, oldest first */
+export function requestsSentBy({ recording }: KernelState, caller: string): readonly SentRequest[] {
+  return recording.sent?.get(caller) ?? [];
 }
 
 /** The names for which the caller of a way has got an address since. Such a look-up is no way of its own. */

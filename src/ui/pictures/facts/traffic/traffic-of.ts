@@ -1,17 +1,30 @@
-/** Who sends requests, and the ways that they take. */
+/** The links that a request would take now, and the requests that have just taken them. */
 
+import { isOver, objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import { processOf } from '../../../../sim/cluster/observe/processes.ts';
+import { hasFailed } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
+import { isCut } from '../../../../sim/kernel/network/network.ts';
+import { contains, parseCidr, parseIp } from '../../../../sim/lib/address.ts';
+import { all, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { objectThingOf } from '../objects/object-of.ts';
-import type { Link, Pod, Thing, Trip, Visitor } from '../thing.ts';
+import { unlistedPodsOf } from '../pods/pod-of.ts';
+import { broken, good, type Link, type Pod, type State, type Thing, type Trip, unrevealed, warning } from '../thing.ts';
+import { calleesOf } from './callees.ts';
+import type { Caller } from './callers.ts';
+import { faultOfRule, whyUnserved } from './entrances.ts';
+import { namesIn, nameThingOf, publicAddressesOf } from './names.ts';
+import { destinationOf, isLost, lastLegOf } from './requests.ts';
+import { isName, isRoute, isService, rulesOf, serviceAt } from './routes.ts';
+import { endpointsOf } from './services.ts';
+import { type Wire, type Wiring, wiringOf } from './wires.ts';
+import { trafficWords } from './words.ts';
 
-export interface Caller {
-  readonly visitor: Visitor;
-  /** The node whose rules its requests take; empty if it has none. */
-  readonly node: string;
-  /** The targets that it calls, in the order of a request: a name in DNS, a Gateway, an Ingress, a Service or a pod. */
-  readonly way: readonly string[];
-}
+export { calleesOf } from './callees.ts';
+export { type Caller, callersOf } from './callers.ts';
+export { entranceThingOf } from './entrances.ts';
+export { backendsOf } from './services.ts';
+export { wallOf } from './wall.ts';
 
 export interface Traffic {
   readonly links: readonly Link[];
@@ -22,32 +35,182 @@ export interface Traffic {
   readonly proxy?: Thing | undefined;
 }
 
-/** The callers that the entries and the goals name, and whoever else keeps calling; the most important first. */
-export function callersOf(_subject: Subject): Caller[] {
-  return [];
+/** The pod at the end of a wire. */
+interface End {
+  readonly key: string;
+  readonly node: string;
+  /** No container has this address any more. */
+  readonly isGone?: boolean;
+  /** Set if the scene would have no other place for it. */
+  readonly place?: Pod;
 }
+
+/** A request is drawn for this long after it ended, or after it began if it is still waiting. */
+const tripUs = 1_500_000;
+const mostTrips = 8;
+/** A wire is broken for this long after the latest request over it was lost. */
+const blamedUs = 10_000_000;
 
 /** @param targets  the Services, routes and workloads that are drawn. The scene drops links with an end that it does not draw */
-export function trafficOf(_subject: Subject, _callers: readonly Caller[], _targets: readonly string[]): Traffic {
-  return { links: [], trips: [], gone: [] };
+export function trafficOf(subject: Subject, callers: readonly Caller[], targets: readonly string[]): Traffic {
+  const { focus, world } = subject;
+  // Where a request ends may be the cause. What a visitor calls is not.
+  if (focus?.isSecret) {
+    const links = callers.flatMap(({ visitor, way: [to] }) => (to ? link(visitor.key, to, unrevealed) : []));
+    return { links, trips: [], gone: [] };
+  }
+  const drawn = [...new Set([...callers.flatMap(({ way }) => way), ...targets])];
+  const services = drawn.filter(isService).map((key) => {
+    const wiring = wiringOf(world, key, callers);
+    return { key, wiring, ends: endsOf(subject, key, wiring.wires) };
+  });
+  const wires = services.flatMap(({ ends, key, wiring }) =>
+    wiring.wires.flatMap((wire) => {
+      const end = ends.get(wire.ip);
+      return end ? link(key, end.key, stateOfWire(subject, wiring, wire, end)) : [];
+    }),
+  );
+  const others = [
+    ...drawn.flatMap((from) => linksFrom(subject, from, callers)),
+    ...callers.flatMap(linksOfCaller(world)),
+  ];
+  const links = new Map([...others, ...wires].map((each) => [`${each.from} ${each.to}`, each]));
+  const gone = services.flatMap(({ ends, key }) =>
+    [...ends.values()].flatMap(({ place }) => (place ? { service: key, pod: place } : [])),
+  );
+  const addresses = new Map(services.flatMap(({ ends }) => [...ends]));
+  const [first] = callers;
+  return {
+    links: [...links.values()],
+    trips: callers.flatMap((caller) => tripsOf(world, caller, addresses)).slice(-mostTrips),
+    gone: [...new Map(gone.map((each) => [each.pod.key, each])).values()],
+    proxy: first?.node
+      ? proxyOn(subject, first.node, services.find(({ wiring }) => wiring.caller === first)?.wiring)
+      : undefined,
+  };
 }
 
-/** @param target  a Service, an Ingress, a Gateway, a route, `dns` or `dns/NAME` */
-export function entranceThingOf(subject: Subject, target: string, _callers: readonly Caller[] = []): Thing {
-  return objectThingOf(subject, target);
+function link(from: string, to: string, state: State = good('')): Link {
+  return { kind: 'traffic', from, to, ...state };
 }
 
-/** @returns the targets of the workloads and lone pods whose pods a Service picks */
-export function backendsOf(_world: World, _service: string): string[] {
-  return [];
+/** From the visitor to what it calls first, and the link on which its last request was lost. */
+function linksOfCaller(world: World): (caller: Caller) => Link[] {
+  return ({ loss, visitor, way }) => {
+    const [first] = way;
+    const isThere = first !== undefined && (isName(first) || objectNamed(world.kernel.state, first));
+    const sent = isThere && !visitor.isMissing ? [link(visitor.key, first)] : [];
+    const from = loss?.from ?? way[way.indexOf(loss?.to ?? '') - 1] ?? visitor.key;
+    return loss ? [...sent, link(from, loss.to, broken(visitor.word))] : sent;
+  };
 }
 
-/** @returns the Services that a route leads to, or that a workload or a pod calls or names in its settings */
-export function calleesOf(_world: World, _target: string): string[] {
-  return [];
+/** Without the wires of a Service. */
+function linksFrom(subject: Subject, from: string, callers: readonly Caller[]): Link[] {
+  const { language, world } = subject;
+  const words = trafficWords[language];
+  const find = (target: string) => objectNamed(world.kernel.state, target);
+  const linksTo = (targets: readonly string[]) => targets.filter(find).map((to) => link(from, to));
+  if (isService(from)) return [];
+  if (isName(from)) return linksTo(reachedByName(subject, from, callers));
+  const isServed = (target: string) => {
+    const route = find(target);
+    return route !== undefined && whyUnserved(world, route, words) === undefined;
+  };
+  if (from.startsWith('gateway/')) return find(from) ? linksTo(calleesOf(world, from).filter(isServed)) : [];
+  const route = isRoute(from) ? find(from) : undefined;
+  if (!route) return linksTo(calleesOf(world, from));
+  const rules = isServed(from)
+    ? rulesOf(route).filter((rule) => rule.share > 0 && !faultOfRule(world, rule, words))
+    : [];
+  return linksTo(rules.map(({ service }) => service));
 }
 
-/** @param target  a workload or a pod. @returns the NetworkPolicies that pick its pods, as one wall */
-export function wallOf(_subject: Subject, _target: string): Thing | undefined {
-  return undefined;
+/** A name leads on only if it is answered with the address of what follows it. */
+function reachedByName(subject: Subject, name: string, callers: readonly Caller[]): string[] {
+  const { world } = subject;
+  const following = callers.flatMap(({ way }) => (way.includes(name) ? (way[way.indexOf(name) + 1] ?? []) : []));
+  if (name === 'dns') {
+    const { health } = nameThingOf(subject, name, callers);
+    return health === 'good' || health === 'warning' ? [...following, ...namesIn(subject, callers).keys()] : [];
+  }
+  const addresses = publicAddressesOf(world, name.slice(name.lastIndexOf('/') + 1)) ?? [];
+  const services = addresses.flatMap((ip) => serviceAt(world, ip, '') ?? []).map(targetOf);
+  return [...services, ...(services.length > 0 ? following.filter((target) => !isService(target)) : [])];
+}
+
+/** By address. An endpoint outside the cluster has none. */
+function endsOf(subject: Subject, service: string, wires: readonly Wire[]): Map<string, End> {
+  const endpoints = new Map(endpointsOf(subject.world, service).map((endpoint) => [endpoint.ip, endpoint]));
+  return new Map(
+    wires.flatMap(({ ip }) => {
+      const { node = '', pod } = endpoints.get(ip) ?? {};
+      const isThere = pod !== undefined && objectNamed(subject.world.kernel.state, pod) !== undefined;
+      const end = isThere ? { key: pod, node } : endAt(subject, ip);
+      return end ? [[ip, end] as const] : [];
+    }),
+  );
+}
+
+/** An address without a pod is drawn on the node whose range it is in. */
+function endAt(subject: Subject, ip: string): End | undefined {
+  const { language, world } = subject;
+  const pod = all(world, 'Pod').find((each) => each.status?.podIP === ip && !each.spec.hostNetwork && !isOver(each));
+  if (pod) return { key: targetOf(pod), node: pod.spec.nodeName ?? '' };
+  const unlisted = unlistedPodsOf(subject).find(({ details }) =>
+    details.some(({ kind, value }) => kind === 'address' && value === ip),
+  );
+  if (unlisted) return { key: unlisted.key, node: unlisted.node, isGone: unlisted.lifecycle === 'gone' };
+  const address = parseIp(ip);
+  const node = all(world, 'Node').find(({ spec }) => {
+    const range = parseCidr(spec?.podCIDR ?? '');
+    return address && range && contains(range, address);
+  })?.metadata.name;
+  if (node === undefined) return undefined;
+  const key = `gone/${ip}`;
+  const names = { key, shape: 'pod', kind: '', name: ip, group: '', details: [] } as const;
+  const place: Pod = { ...names, node, lifecycle: 'gone', isMissing: true, ...broken(trafficWords[language].gone) };
+  return { key, node, isGone: true, place };
+}
+
+/** A rule that is up to date may still lead to a machine without power, over a cut link, or to a pod that does not answer. */
+function stateOfWire({ language, world }: Subject, { caller }: Wiring, wire: Wire, { isGone, node }: End): State {
+  const { hosts, network } = world.kernel.state;
+  const words = trafficWords[language];
+  if (isGone) return broken(words.gone);
+  if (hosts.get(node)?.powered === false) return broken(words.noPower);
+  if (wire.isBlocked) return broken(words.blocked);
+  const last = caller?.requests.findLast((way) => destinationOf(way) === wire.ip);
+  const hasLost = last && isLost(lastLegOf(last)) && world.now - (last.endedAt ?? world.now) < blamedUs;
+  if (hasLost || (caller?.node && isCut(network, caller.node, node))) return broken(words.noAnswer);
+  return wire.isStale ? warning(words.oldRules) : good('');
+}
+
+function tripsOf(world: World, { requests, visitor, way: stops }: Caller, ends: ReadonlyMap<string, End>): Trip[] {
+  return requests
+    .filter((way) => way.port !== 0 && world.now - (way.endedAt ?? way.at) < tripUs)
+    .map((way) => {
+      const { pod } = lastLegOf(way).server ?? {};
+      const isAtProxy = way.route !== undefined && lastLegOf(way) === way;
+      const end = pod && !isAtProxy ? `pod/${pod.namespace}/${pod.name}` : ends.get(destinationOf(way))?.key;
+      const passed = end === undefined ? stops.slice(0, stops.findIndex((stop) => !isName(stop)) + 1) : [...stops, end];
+      return { key: String(way.id), way: [...new Set([visitor.key, ...passed])], isAnswered: !hasFailed(way) };
+    });
+}
+
+function proxyOn({ language, world }: Subject, node: string, wiring: Wiring | undefined): Thing {
+  const words = trafficWords[language];
+  const id = `${node}/kube-proxy`;
+  const process = processOf(world.kernel.state, id);
+  const word = !process ? words.down : process.paused ? words.frozen : undefined;
+  const states = { current: good(words.upToDate), missing: broken(words.noRule), stale: broken(words.oldRules) };
+  return {
+    key: `rules/${node}`,
+    id,
+    shape: 'component',
+    kind: 'kube-proxy',
+    name: node,
+    details: word === undefined ? [] : [{ kind: 'remark', name: '', value: '', word, health: 'broken' }],
+    ...(wiring?.rules ? states[wiring.rules] : unrevealed),
+  };
 }

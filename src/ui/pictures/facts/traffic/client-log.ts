@@ -1,8 +1,8 @@
 /** The client that a lesson names in `requests` logs a line for each, which begins with `ok` or `failed`. Its node has the log also while the API is down. */
-import { visitOf, visitorsLog } from '../../../lessons/incidents/system-world.ts';
-import type { Visit } from '../../../lessons/texts/strip-block.ts';
-import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import type { World } from '../../../sim/cluster/world.ts';
+import { visitOf, visitorsLog } from '../../../../lessons/incidents/system-world.ts';
+import type { Visit } from '../../../../lessons/texts/strip-block.ts';
+import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
 
 export interface ClientLog {
   /** The outcome of each of the client's last requests, oldest first. */

@@ -1,0 +1,51 @@
+/** How the newest requests of each caller have ended. It reaches further back than the recorded calls, which keep only ten of a kind. */
+
+import { isRecord } from '../lib/is-record.ts';
+import { isDnsAnswer, isDnsQuestion } from '../lib/network/dns.ts';
+import { MILLISECOND, type Us } from '../lib/units.ts';
+import { type CallEnd, HUNG_UP, type Party, type RecordedCall, type SentRequest } from './recorded-calls.ts';
+
+const MAX_CALLERS = 16;
+const MAX_OF_CALLER = 400;
+/** A call that begins so soon after a look-up continues it. */
+const LOOKUP_GAP_US: Us = 50 * MILLISECOND;
+
+/** @param sent  by caller; the one that has been silent for longest comes first */
+export function keepRequest(sent: Map<string, SentRequest[]>, call: RecordedCall, end: CallEnd): void {
+  if (call.protocol === 'icmp') return;
+  const key = keyOf(call.caller);
+  const requests = sent.get(key) ?? [];
+  const last = requests.at(-1);
+  const lookup = last?.isLookup && call.at - last.endedAt < LOOKUP_GAP_US ? requests.pop() : undefined;
+  const isLookup = isDnsQuestion(call.body);
+  // A resolver asks for several types of address, and one is enough.
+  const isResolved = isLookup && lookup?.isFailure === false;
+  requests.push(
+    Object.freeze({
+      at: lookup?.at ?? call.at,
+      endedAt: end.at,
+      caller: Object.freeze({ ...call.caller }),
+      address: call.address,
+      server: (call.route ? call.calls.at(-1) : call)?.server?.process,
+      isLookup,
+      isFailure: !isResolved && hasFailed(call, end),
+    }),
+  );
+  if (requests.length > MAX_OF_CALLER) requests.shift();
+  sent.delete(key);
+  sent.set(key, requests);
+  if (sent.size > MAX_CALLERS) sent.delete(sent.keys().next().value ?? '');
+}
+
+/** The processes of containers have the ids `HOST/NAMESPACE/POD/CONTAINER…`. */
+function keyOf({ host, process }: Party): string {
+  const [, namespace, pod, container] = process.split('/');
+  return container === undefined ? host : `pod/${namespace}/${pod}`;
+}
+
+function hasFailed({ body: asked, server }: RecordedCall, { body, error }: CallEnd): boolean {
+  // A client that has its answer closes an open connection.
+  if (error !== undefined) return error !== HUNG_UP || server === undefined || (isRecord(asked) && 'path' in asked);
+  if (isDnsAnswer(body)) return body.answers.length === 0;
+  return isRecord(body) && typeof body['status'] === 'number' && body['status'] >= 400;
+}

@@ -1,0 +1,61 @@
+/** The beginning of the page that a visitor got. A page may print a Secret, so it is left out whenever it might. */
+
+import { objectsOf, untilChanged } from '../../../../sim/cluster/observe/objects.ts';
+import { pageOf, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
+import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import { decodeBase64 } from '../../../../sim/lib/base64.ts';
+import { clip, neutraliseLine } from '../../../words/line.ts';
+import { valuesAt } from '../../subject/objects.ts';
+
+const shortAnswer = 20;
+const longestAnswer = 32;
+/** A shorter value is a part of many texts by chance. */
+const shortestSecret = 3;
+/** Of a longer value, such as a key or a release, only the beginning is looked for. */
+const comparedLength = 24;
+
+const secretFields = [
+  'spec.volumes.secret',
+  'spec.volumes.projected.sources.secret',
+  ...['containers', 'initContainers'].flatMap((list) => [
+    `spec.${list}.envFrom.secretRef`,
+    `spec.${list}.env.valueFrom.secretKeyRef`,
+  ]),
+];
+
+const secretValues = untilChanged(['secrets'], (state) =>
+  objectsOf(state, 'secrets')
+    .flatMap((secret) => Object.values(valuesAt(secret, 'data')[0] ?? {}).map(String))
+    .flatMap((encoded) => [encoded, decodeBase64(encoded.slice(0, 2 * comparedLength)) ?? ''])
+    .map((value) => value.trim().slice(0, comparedLength))
+    .filter(({ length }) => length >= shortestSecret),
+);
+
+export function answerOf(world: World, way: Way): string {
+  const page = pageOf(world.kernel.state, way.id);
+  return page === '' || mayKnowSecret(world, way) ? '' : headlineOf(withoutSecret(world, page));
+}
+
+/** @returns the text, or nothing if it contains the value of a Secret */
+export function withoutSecret({ kernel }: World, text: string): string {
+  return text === '' || secretValues(kernel.state).some((value) => text.includes(value)) ? '' : text;
+}
+
+/** Whether a pod that has worked on the request has a Secret. It may print an old value, or a part of one, which no comparison finds. */
+function mayKnowSecret(world: World, { asked, calls, route, server }: Way): boolean {
+  if (calls.some((call) => mayKnowSecret(world, call))) return true;
+  if (!server?.pod || route || asked.protocol === 'dns') return false;
+  const pod = storedObject(world.kernel.state, `pod/${server.pod.namespace}/${server.pod.name}`)?.object;
+  return pod === undefined || secretFields.some((field) => valuesAt(pod, field).length > 0);
+}
+
+/** The first line of text, which is the title of a web page. Of a long line, the first clause. */
+export function headlineOf(page: string): string {
+  const text = page.replace(/<(style|script)[^<]*|<[^>]*>?/g, '\n');
+  const line = /\S.*/.exec(text)?.[0].replace(/\s+/g, ' ').trim() ?? '';
+  const clause = line.length > shortAnswer ? (/^.{6,}?(?=[:.,;] )/.exec(line)?.[0] ?? line) : line;
+  const isLong = clause.length > longestAnswer;
+  const words = isLong ? `${clause.slice(0, longestAnswer).replace(/ \S*$/, '')}…` : clause;
+  return /[\p{L}\d]/u.test(words) ? clip(neutraliseLine(words), longestAnswer) : '';
+}

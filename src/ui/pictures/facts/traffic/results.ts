@@ -1,0 +1,138 @@
+/** The result of a visitor's last request: that of a goal, or a real one, for as long as it says something about the present. */
+
+import { unseen } from '../../../../lessons/goals/goal-state.ts';
+import { fullTarget } from '../../../../lessons/run/moments/target.ts';
+import { isChange } from '../../../../sim/cluster/input-effect.ts';
+import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
+import { type World, wallMs } from '../../../../sim/cluster/world.ts';
+import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
+import { text } from '../../../../sim/lib/fields.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { podsOfEntry } from '../../subject/workloads.ts';
+import { answerOf, headlineOf, withoutSecret } from './page.ts';
+import {
+  destinationOf,
+  type Loss,
+  lastLegOf,
+  lossByOutcome,
+  lossOf,
+  type Outcome,
+  outcomeOf,
+  shownUs,
+  textOfOutcome,
+} from './requests.ts';
+import { isRoute, isService, targetsOfUrl } from './routes.ts';
+import type { Sender } from './senders.ts';
+import { endpointsOf } from './services.ts';
+import { trafficWords } from './words.ts';
+
+export interface Result {
+  readonly request: string;
+  /** 0 for a goal that wants its request to fail. */
+  readonly code: Outcome;
+  readonly word: string;
+  readonly answer: string;
+  /** As it should be, which for some goals is a request that fails. */
+  readonly isWell: boolean;
+  readonly loss?: Loss | undefined;
+}
+
+/** A program's request is the present for this long, because its next one follows soon. */
+const freshUs = 5_000_000;
+
+/** @param isLoggedWell  the client's own judgement, which also knows a wrong page */
+export function resultOf(subject: Subject, sender: Sender, isLoggedWell: boolean): Result | undefined {
+  const way = sender.requests.at(-1);
+  const real = way && !isOutlived(subject, sender, way) ? resultOfWay(subject, sender, way, isLoggedWell) : undefined;
+  const ofGoal = resultOfGoals(subject, sender);
+  if (!real || !ofGoal) return real ?? ofGoal;
+  // A real request also tells its page and where it ended, but it may have failed for another reason.
+  const isAlike = real.isWell === ofGoal.isWell && (real.code === ofGoal.code || sender.client !== undefined);
+  // The visitors of an incident also read the page, so they may be unserved although the goal's request is answered.
+  return isAlike || (sender.client === 'laptop' && !real.isWell) ? real : ofGoal;
+}
+
+/** When the user has last changed the cluster, or the step has begun. It looks back only as far as requests are shown. */
+export function lastChangeUs({ focus, world }: Subject): number {
+  const change = world.inputs.findLast(
+    ({ at, input, refused }) =>
+      at < world.now - shownUs ||
+      (!refused && isChange(input) && (input.type === 'request' || text(input, 'host') !== 'laptop')),
+  );
+  return Math.max(change?.at ?? 0, focus?.stepBeganAtUs ?? 0);
+}
+
+/** Whether the cluster has changed since, so that the same request might end otherwise. */
+function isOutlived(subject: Subject, sender: Sender, way: Way): boolean {
+  const { world } = subject;
+  const endUs = way.endedAt ?? world.now;
+  if (!isCommand(way.from) && world.now - endUs < freshUs) return false;
+  if (lastChangeUs(subject) > (isCommand(way.from) ? way.at : endUs)) return true;
+  const service = sender.way.find(isService);
+  const ready = service === undefined ? [] : endpointsOf(world, service).filter(({ isReady }) => isReady);
+  if (hasFailed(way)) return ready.some(({ pod }) => pod !== undefined && readySinceUs(world, pod) > way.at);
+  const { server } = lastLegOf(way);
+  const process = server && world.kernel.state.processes.get(server.process);
+  if (server?.pod && (!process || process.exitCode !== undefined)) return true;
+  return service !== undefined && server?.pod !== undefined && !ready.some(({ ip }) => ip === destinationOf(way));
+}
+
+function readySinceUs(world: World, target: string): number {
+  const ready = podsOfEntry(world, target)[0]?.status?.conditions?.find(({ type }) => type === 'Ready');
+  const agoMs = wallMs(world.kernel.state, 'laptop') - Date.parse(ready?.lastTransitionTime ?? '');
+  // The API rounds its times down to a second.
+  return world.now - (agoMs - 1_000) * 1_000;
+}
+
+function resultOfWay({ focus, language, world }: Subject, sender: Sender, way: Way, isLoggedWell: boolean): Result {
+  const isWell = !hasFailed(way) && isLoggedWell;
+  const code = isWell || hasFailed(way) ? outcomeOf(way) : 'wrongPage';
+  return {
+    request: requestOf(world, way),
+    word: textOfOutcome(code, trafficWords[language]),
+    code,
+    answer: focus?.isSecret || hasFailed(way) ? '' : answerOf(world, way),
+    isWell,
+    loss: isWell ? undefined : lossOf(world, way, sender.way),
+  };
+}
+
+/** Without the query, which may hold a password. */
+export function requestOf(world: World, { asked, ip, name, port }: Way): string {
+  const host = name?.name.replace(/\.[^.]+\.svc\..+$/, '') ?? ip;
+  if (!('path' in asked)) return port === 0 ? host : `${host}:${port}`;
+  const address = asked.host || (port === 80 ? host : `${host}:${port}`);
+  return withoutSecret(world, `${asked.protocol}://${address}${asked.path.replace(/\?.*/s, '')}`);
+}
+
+/** Of the goals that send a request from here along this way, the first whose request fails, or else the first. */
+function resultOfGoals({ focus, language, world }: Subject, { from, url, way }: Sender): Result | undefined {
+  const words = trafficWords[language];
+  const goals = Object.entries(focus?.lesson.goals ?? {}).flatMap(([id, { predicate }]) => {
+    const state = focus?.goals[id] ?? unseen;
+    const isSent = state.wasOpen || state.since !== undefined;
+    const isOwn = 'from' in predicate && [predicate.from, fullTarget(predicate.from)].includes(from);
+    return isOwn && isSent && (url ?? predicate.to) === predicate.to ? { predicate, state } : [];
+  });
+  const onWay = goals.filter(({ predicate }) => way.includes(targetsOfUrl(world, predicate.to, from).at(-1) ?? ''));
+  const isBuilding = focus?.lesson.mode === 'learn' && !focus.isSecret;
+  const results = (onWay.length > 0 || isBuilding ? onWay : goals).map(({ predicate, state }): Result => {
+    // A goal stays open for its further conditions, or for a weak fix, although its request succeeds.
+    const isWell = state.since !== undefined || state.reason !== undefined || (state.passed ?? 0) > 0;
+    const own = { request: predicate.to, answer: '', isWell };
+    const status = predicate.kind === 'reach' ? predicate.status : 200;
+    if (status === 0) return { ...own, code: 0, word: isWell ? words.blocked : words.getsThrough };
+    const code = isWell ? status : (state.outcome ?? 'fails');
+    const page = isWell && predicate.kind === 'reach' && !focus?.isSecret ? (predicate.says ?? '') : '';
+    const answer = headlineOf(withoutSecret(world, page));
+    return { ...own, code, word: textOfOutcome(code, words), answer, loss: isWell ? undefined : lossOfGoal(code, way) };
+  });
+  return results.find(({ isWell }) => !isWell) ?? results[0];
+}
+
+/** A goal sends its request in a copy of the cluster, which leaves only its outcome. */
+function lossOfGoal(outcome: Outcome, way: readonly string[]): Loss | undefined {
+  const service = way.find(isService);
+  if (way.some(isRoute) && service !== undefined && outcome === 503) return { to: service };
+  return outcome === 'refused' || outcome === 'unknownName' ? lossByOutcome(outcome, way) : undefined;
+}

@@ -1,0 +1,161 @@
+/** Who sends requests in a scene, and along which way: those that a lesson names, and whoever really does. */
+
+import { fullTarget } from '../../../../lessons/run/moments/target.ts';
+import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { Way } from '../../../../sim/cluster/observe/requests/ways.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
+import { all, targetOf } from '../../subject/objects.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { isOfSystem, podsOfEntry, workloadKindOf } from '../../subject/workloads.ts';
+import { endsOf, recentWays, samplesOf, senderOf, targetsOfWay } from './requests.ts';
+import { isName, isRoute, isService, targetsOfUrl } from './routes.ts';
+import { backendsOf, boxOfPod, picks } from './services.ts';
+import { keepsCalling } from './strip.ts';
+
+export interface Sender {
+  /** A machine, or the target of a pod. */
+  readonly from: string;
+  /** The targets that it calls, in the order of a request. */
+  readonly way: readonly string[];
+  /** As an entry names it. */
+  readonly url?: string | undefined;
+  /** The lesson's field `requests`, if that names this sender. */
+  readonly client?: string | undefined;
+  /** Its recorded requests along that way, oldest first. */
+  readonly requests: readonly Way[];
+}
+
+type Named = Pick<Sender, 'from' | 'url' | 'way'> & { readonly listed: readonly string[] };
+
+const mostSenders = 3;
+const called = /^(dns|gateway|httproute|ing|ingress|netpol|networkpolicy|rules|service|svc)(\/|$)|:\/\//;
+
+/** The most important first. */
+export function sendersOf(subject: Subject): Sender[] {
+  const { focus } = subject;
+  const client = focus?.lesson.requests;
+  const logging = client === undefined || client === 'laptop' ? client : fullTarget(`pod/${client}`);
+  const named = namedSenders(subject).filter(({ from }) => from !== logging);
+  const ofLog = logging === undefined ? [] : [{ ...loggingSender(subject, logging), client }];
+  const known = [...ofLog, ...named.map((sender) => withRequests(subject.world, sender))];
+  const senders = [...known, ...(focus?.isSecret ? [] : otherSenders(subject))];
+  return senders.filter(({ from }, at) => senders.findIndex((each) => each.from === from) === at).slice(0, mostSenders);
+}
+
+/** Each stands in `picture` before what it calls. */
+function namedSenders(subject: Subject): Named[] {
+  const { entries, world } = subject;
+  const starts = entries.flatMap((_, index) => (isSenderAt(subject, index) ? index : []));
+  return starts.map((start, at) => {
+    const [first = '', ...rest] = entries.slice(start, starts[at + 1]);
+    const from = first.includes('/') ? fullTarget(first) : first;
+    const listed = rest.flatMap((entry) => targetsOfEntry(subject, entry, from));
+    const end = listed.findIndex((target) => !isName(target) && !isRoute(target) && !target.startsWith('gateway/'));
+    const way = end < 0 ? listed : listed.slice(0, end + 1);
+    const behind = listed.filter(isService).flatMap((service) => backendsOf(world, service));
+    return { from, url: rest.find((entry) => entry.includes('://')), way, listed: [...listed, ...behind] };
+  });
+}
+
+function isSenderAt({ entries, focus, world }: Subject, index: number): boolean {
+  const [entry = '', next = ''] = entries.slice(index);
+  const goals = Object.values(focus?.lesson.goals ?? {});
+  const sendsForGoal = goals.some(({ predicate }) => 'from' in predicate && predicate.from === entry);
+  const isCalling = called.test(next) || (sendsForGoal && isWorkloadOrPod(next));
+  return world.kernel.state.hosts.has(entry) || (entry.startsWith('pod/') && isCalling);
+}
+
+function isWorkloadOrPod(entry: string): boolean {
+  return entry.startsWith('pod/') || workloadKindOf(entry) !== undefined;
+}
+
+/** While the cause is secret, a backend that does not exist would give it away. */
+function targetsOfEntry({ focus, world }: Subject, entry: string, from: string): string[] {
+  if (entry.includes('://'))
+    return targetsOfUrl(world, entry, from).filter(
+      (target, index) => !focus?.isSecret || index === 0 || objectNamed(world.kernel.state, target),
+    );
+  if (entry === 'dns') return [entry];
+  const target = fullTarget(entry);
+  return entry.includes('/') && (/^(dns|gateway|httproute|ingress|service)\//.test(target) || isWorkloadOrPod(entry))
+    ? [target]
+    : [];
+}
+
+function withRequests(world: World, { listed, ...sender }: Named): Sender {
+  const own = recentWays(world).filter((way) => senderOf(way) === sender.from);
+  const isListed = (way: Way) =>
+    (way.port === 0 && listed.at(-1) === 'dns') || touchedBy(world, way).some((target) => listed.includes(target));
+  return { ...sender, requests: alikeTo(own, samplesOf(own).filter(isListed)) };
+}
+
+/** All its requests count, wherever they end. */
+function loggingSender(subject: Subject, from: string): Sender {
+  const { entries, focus, world } = subject;
+  const requests = recentWays(world).filter((way) => senderOf(way) === from && !isCommand(way.from));
+  const named = namedSenders(subject).find((sender) => sender.from === from);
+  if (named && named.way.length > 0) return { from, url: named.url, way: named.way, requests };
+  const serviceIn = (some: readonly string[]) => some.map(fullTarget).find(isService);
+  const [real] = samplesOf(requests)
+    .map((way) => targetsOfWay(world, way))
+    .filter((targets) => targets.some(isService))
+    .slice(-1);
+  // Its Service may be deleted, and still keeps its place.
+  const service = serviceIn(entries) ?? (real ? undefined : serviceIn(focus?.firstPicture ?? []));
+  return { from, way: service === undefined ? (real ?? []) : [service], requests };
+}
+
+/** Those that keep calling come first, and then the user's latest commands. */
+function otherSenders(subject: Subject): Sender[] {
+  const { focus, world } = subject;
+  const ways = recentWays(world).filter(
+    (way) => !isOfSystem(way.from.pod?.namespace) && (!isCommand(way.from) || way.at >= (focus?.stepBeganAtUs ?? 0)),
+  );
+  const senders = [...new Set(ways.map(senderOf))].sort().flatMap((from) => {
+    const isSteady = keepsCalling(world, from);
+    const own = ways.filter((way) => senderOf(way) === from && isCommand(way.from) !== isSteady);
+    const samples = isServer(world, from) ? [] : samplesOf(own).filter((way) => isShown(subject, way));
+    // A client that calls several things in turn stays with one of them.
+    const sample = isSteady ? samples.toSorted((a, b) => b.ip.localeCompare(a.ip)).at(-1) : samples.at(-1);
+    if (!sample) return [];
+    const way = targetsOfWay(world, sample);
+    const alike = samples.filter((each) => targetsOfWay(world, each).at(-1) === way.at(-1));
+    return { from, way, requests: alikeTo(own, alike), rank: isSteady ? Number.MAX_SAFE_INTEGER : sample.at };
+  });
+  return senders.sort((a, b) => b.rank - a.rank).map(({ from, requests, way }) => ({ from, way, requests }));
+}
+
+function alikeTo(ways: readonly Way[], samples: readonly Way[]): Way[] {
+  return ways.filter((way) => samples.some((sample) => endsOf(sample) === endsOf(way)));
+}
+
+/** A pod behind a Service is drawn in its tier, with a link to what it calls. */
+function isServer(world: World, from: string): boolean {
+  const [pod] = from.includes('/') ? podsOfEntry(world, from) : [];
+  const services = pod ? all(world, 'Service', pod.metadata.namespace) : [];
+  return services.some((service) => picks(service, pod?.metadata.labels));
+}
+
+/** Whether it calls one of the user's own things. In a lesson, that has to be a part of the subject. */
+function isShown({ entries, focus, world }: Subject, way: Way): boolean {
+  const callee = targetsOfWay(world, way).at(-1) ?? '';
+  if (callee === senderOf(way) || callee === 'service/default/kubernetes') return false;
+  if (!/^(httproute|ingress|pod|service)\//.test(callee) || isOfSystem(partsOfTarget(callee).namespace)) return false;
+  // A name with a typo is no subject, but a Service that was deleted under its callers is one.
+  if (isCommand(way.from) && !objectNamed(world.kernel.state, callee)) return false;
+  if (!focus || focus.lesson.demo || entries.includes('stage')) return true;
+  const subjects = entries.flatMap((entry) =>
+    entry.startsWith('pods/') ? podsOfEntry(world, entry).map((pod) => boxOfPod(world, pod)) : fullTarget(entry),
+  );
+  return touchedBy(world, way).some((target) => subjects.includes(target));
+}
+
+/** What a request is meant to pass, and the workloads at its end. */
+function touchedBy(world: World, way: Way): string[] {
+  return targetsOfWay(world, way).flatMap((target) => {
+    if (isService(target)) return [target, ...backendsOf(world, target)];
+    const [pod] = target.startsWith('pod/') ? podsOfEntry(world, target) : [];
+    return pod ? [targetOf(pod), boxOfPod(world, pod)] : [target];
+  });
+}

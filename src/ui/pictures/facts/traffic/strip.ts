@@ -1,0 +1,149 @@
+/** A visitor's strip: second by second for a client that keeps calling, and request by request for the user's commands. */
+
+import { requestsSentBy, type SentRequest, waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { revisionOf } from '../pods/pod-of.ts';
+import type { Revision, Visit, Visitor } from '../thing.ts';
+import { type ClientLine, clientLinesOf } from './client-log.ts';
+import { senderOf, shownUs } from './requests.ts';
+
+export type Strip = Pick<Visitor, 'count' | 'visits'>;
+
+interface Request {
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly outcome: Visit['outcome'];
+  /** The id of the process that answered. */
+  readonly server?: string | undefined;
+}
+
+export const noStrip: Strip = { visits: [], count: 0 };
+
+const secondUs = 1_000_000;
+const longestStrip = 200;
+const mostLines = 5 * longestStrip;
+/** Fewer requests make no strip. */
+const shortestStrip = 3;
+/** A client that is later than usual by more than this is silent, and a request that waits longer has no answer. */
+const slackUs = 500_000;
+/** Assumed for a failed request whose start is no longer known. */
+const longestWaitUs = 10_000_000;
+
+/** Whether a program of this machine or pod has lately sent requests again and again. */
+export function keepsCalling(world: World, from: string): boolean {
+  const latest = ofPrograms(world, from).filter(({ at }) => world.now - at < shownUs);
+  return latest.length >= shortestStrip && (latest.at(-1)?.at ?? 0) - (latest[0]?.at ?? 0) > slackUs;
+}
+
+/**
+ * It begins with the first request that is known, and ends with the last full second.
+ * @param client  names the caller's log, if it keeps one. Its own judgement also knows a wrong page
+ */
+export function stripBySecond(subject: Subject, from: string, client: string | undefined): Strip {
+  const { world } = subject;
+  const sent = ofPrograms(world, from);
+  // The kubelet removes the log of a deleted pod.
+  const lines = client === undefined ? [] : clientLinesOf(world, client, mostLines);
+  const periodUs = periodOf(lines.length > 0 ? lines.map(requestOfLine) : sent.map(requestOf));
+  const ended = lines.length > 0 ? logged(lines, sent, periodUs) : sent.map(requestOf);
+  const seconds = secondsOf([...ended, ...waitingOf(world, from)], periodUs, world.now);
+  return { visits: visitsOf(subject, seconds), count: secondOf(world.now) };
+}
+
+/** The user's requests to the address that was called last. */
+export function stripByRequest(subject: Subject, from: string, sinceUs: number): Strip {
+  const sent = requestsSentBy(subject.world.kernel.state, from).filter(({ caller }) => isCommand(caller));
+  const alike = sent.filter(({ address, at }) => at >= sinceUs && address === sent.at(-1)?.address);
+  if (alike.length < shortestStrip) return noStrip;
+  return { visits: visitsOf(subject, alike.slice(-longestStrip).map(requestOf)), count: alike.length };
+}
+
+function ofPrograms({ kernel }: World, from: string): SentRequest[] {
+  return requestsSentBy(kernel.state, from).filter(({ caller }) => !isCommand(caller));
+}
+
+function requestOf({ at, endedAt, isFailure, server }: SentRequest): Request {
+  return { startUs: at, endUs: endedAt, outcome: isFailure ? 'failed' : 'answered', server };
+}
+
+function requestOfLine({ at, isAnswered, isSlow }: ClientLine): Request {
+  return { startUs: at, endUs: at, outcome: isSlow ? 'slow' : isAnswered ? 'answered' : 'failed' };
+}
+
+function waitingOf({ kernel: { state }, now }: World, from: string): Request[] {
+  return waysOf(state).flatMap((way): Request[] => {
+    if (way.endedAt !== undefined || way.port === 0 || now - way.at <= slackUs || senderOf(way) !== from) return [];
+    const process = state.processes.get(way.from.process);
+    const isRunning = process?.paused === false && process.exitCode === undefined && !isCommand(way.from);
+    // A connection to a database stays open while it is used.
+    const isOpen = way.server !== undefined && !('path' in way.asked);
+    return isRunning && !isOpen ? [{ startUs: way.at, endUs: now, outcome: 'failed' }] : [];
+  });
+}
+
+/** The usual time from one request to the next. Timeouts make it longer, so answers count first. */
+function periodOf(requests: readonly Request[]): number {
+  const gaps = requests.flatMap(({ endUs, outcome }, index) => {
+    const before = requests[index - 1];
+    return before ? { us: endUs - before.endUs, isUsual: outcome !== 'failed' && before.outcome !== 'failed' } : [];
+  });
+  const usual = gaps.filter(({ isUsual }) => isUsual);
+  const sorted = (usual.length > 0 ? usual : gaps).map(({ us }) => us).sort((a, b) => a - b);
+  // A client may send several requests in each round.
+  return Math.max(sorted[(3 * sorted.length) >> 2] ?? 0, secondUs);
+}
+
+/** A log says when each request ended. The kernel knows when the newest began, and who answered them. */
+function logged(lines: readonly ClientLine[], sent: readonly SentRequest[], periodUs: number): Request[] {
+  let [dueUs, next] = [0, 0];
+  return lines.map((line, index) => {
+    const { at, isAnswered, run } = line;
+    const before = lines[index - 1];
+    while ((sent[next]?.endedAt ?? Number.POSITIVE_INFINITY) <= at) next++;
+    const latest = sent[next - 1];
+    const known = latest && latest.endedAt > (before?.at ?? at - slackUs) ? latest : undefined;
+    const hasWaited = !isAnswered && before?.run === run;
+    const startUs = known?.at ?? (hasWaited ? Math.min(at, Math.max(dueUs, at - longestWaitUs)) : at);
+    dueUs = startUs + periodUs;
+    return { ...requestOfLine(line), startUs, server: known?.server };
+  });
+}
+
+/** An outcome lasts until the next request, if that comes in time. Of the requests that begin in one second, a failed one counts. */
+function secondsOf(requests: readonly Request[], periodUs: number, nowUs: number): (Request | undefined)[] {
+  const end = secondOf(nowUs);
+  const first = Math.max(end - longestStrip, secondOf(requests[0]?.startUs ?? nowUs));
+  const seconds = Array.from({ length: end - first }, (): Request | undefined => undefined);
+  const fill = (request: Request, to: number) =>
+    seconds.fill(request, Math.max(0, secondOf(request.startUs) - first), Math.max(0, to - first));
+  for (const [index, request] of requests.entries()) {
+    const { endUs, startUs } = request;
+    const nextUs = requests[index + 1]?.startUs ?? nowUs;
+    const untilUs = nextUs <= endUs + periodUs + slackUs ? nextUs : Math.max(endUs, startUs + periodUs);
+    fill(request, Math.max(secondOf(startUs) + 1, secondOf(untilUs)));
+  }
+  for (const request of requests) if (request.outcome === 'failed') fill(request, secondOf(request.startUs) + 1);
+  return seconds;
+}
+
+/** While the cause is secret, the pod that answered would give it away. */
+function visitsOf(subject: Subject, requests: readonly (Request | undefined)[]): Visit[] {
+  const revisions = new Map<string, Revision | undefined>();
+  return requests.map((request): Visit => {
+    const { outcome = 'silent', server } = request ?? {};
+    if (server === undefined || outcome === 'failed' || subject.focus?.isSecret) return { outcome };
+    if (!revisions.has(server)) revisions.set(server, revisionOf(subject, podOfProcess(server)));
+    return { outcome, revision: revisions.get(server) };
+  });
+}
+
+/** The processes of containers have the ids `HOST/NAMESPACE/POD/CONTAINER…`. */
+function podOfProcess(id: string): string {
+  return ['pod', ...id.split('/').slice(1, 3)].join('/');
+}
+
+function secondOf(us: number): number {
+  return Math.floor(us / secondUs);
+}
