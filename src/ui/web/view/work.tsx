@@ -10,6 +10,7 @@ import { Output } from './parts/output.tsx';
 import { closeTouchKeyboard, PromptButton, PromptView } from './parts/prompt.tsx';
 import { rich, VerdictView } from './parts/text.tsx';
 import { useStrayPresses } from './parts/use-stray-presses.ts';
+import { useWholeLines } from './parts/use-whole-lines.ts';
 
 export function WorkView({
   editing,
@@ -43,7 +44,7 @@ export function WorkView({
       data-replaying={isReplaying || undefined}
       data-debrief={isDebrief || undefined}
     >
-      <Step work={work} />
+      {work.screen !== 'sandbox' && <Step work={work} />}
       <div className="workspace">
         <PaneView editing={editing} frame={frame} />
         {glance && <GlanceView {...glance} isDisabled={ignoresPresses} />}
@@ -118,7 +119,7 @@ function scrollToEndOf(part: Element, text: Element): void {
 }
 
 const Step = memo(function Step({
-  work: { changes = [], goals = [], hasNewOutput, id, isPictureFirst, question, screen, text, verdicts = [] },
+  work: { changes = [], goals = [], hasNewOutput, id, isPictureFirst, question, text, verdicts = [] },
 }: {
   readonly work: Work;
 }) {
@@ -126,6 +127,8 @@ const Step = memo(function Step({
   const reading = useRef<HTMLDivElement>(null);
   const isAsking = needsRoom(question);
   const task = useRef<HTMLDivElement>(null);
+  useWholeLines(reading);
+  useWholeLines(task);
   // The text is measured once for each step, so that the picture on a phone keeps its size within the step.
   useLayoutEffect(() => {
     const text = reading.current;
@@ -166,7 +169,6 @@ const Step = memo(function Step({
     const goalsHeight = task.current?.querySelector('.goals')?.clientHeight ?? 0;
     if (id) task.current?.scrollTo(0, hasVerdict ? goalsHeight : 0);
   }, [id, hasVerdict]);
-  if (screen === 'sandbox') return null;
   return (
     <section className="step" aria-label={words.step}>
       <div ref={reading} className="reading" tabIndex={0} aria-live="polite">

@@ -5,6 +5,7 @@ import type { OutputBlock } from '../../frame/frame.ts';
 import { withWholeFlags } from './flags.tsx';
 import { useWords } from './host.ts';
 import { coloured, VerdictView } from './text.tsx';
+import { useWholeLines } from './use-whole-lines.ts';
 
 /** The style sheet keeps the pane at its end, where `scrollTop` is 0, while output arrives. */
 export const Output = memo(function Output({
@@ -16,17 +17,18 @@ export const Output = memo(function Output({
 }) {
   const words = useWords();
   const pane = useRef<HTMLDivElement>(null);
+  useWholeLines(pane);
   const count = blocks.length;
   useLayoutEffect(() => {
     if (count > 0) pane.current?.scrollTo(0, 0);
   }, [count]);
-  // A phone gives the shell only the height of the last command and what followed it.
+  // A phone gives the shell only the height of the last command and what followed it. So does a question that needs more.
   useLayoutEffect(() => {
     const printed = pane.current?.firstElementChild;
     const command = blocks.findLastIndex((block) => block.command !== undefined);
     const top = printed?.children[Math.max(0, command)]?.getBoundingClientRect().top;
     const height = printed && top !== undefined ? printed.getBoundingClientRect().bottom - top : 0;
-    pane.current?.style.setProperty('--latest', `${height}px`);
+    pane.current?.parentElement?.style.setProperty('--latest', `${height}px`);
   }, [blocks]);
   // An audience reads a long output from its beginning, and so does a learner with a long hint.
   useLayoutEffect(() => {

@@ -214,7 +214,9 @@ function Judgement(props: { readonly row: NodeRow; readonly summands: readonly S
       {verdict?.fits === false ? (
         <>
           <b className="cu-toned broken" title={[verdict.plugin, ...verdict.reasons].join(' · ')}>
-            {prefix}✗ {verdict.why.at(node?.free ? -1 : 0)}
+            {prefix}
+            <i>✗ </i>
+            {verdict.why.at(node?.free ? -1 : 0)}
           </b>
           <small>{choice ? choice.because || choice.text : node?.free}</small>
         </>
