@@ -12,10 +12,10 @@ import type { Places, Warning } from './places.ts';
 const WORDS = [
   ...['stage', 'path', 'machines', 'none', 'dns', 'nodes', 'volumes', 'containers', 'probes', 'resources', 'labels'],
   ...['access', 'control-plane', 'kubectl', 'api-server', 'watches', 'etcd', 'keys', 'pod-network', 'addons', 'rules'],
-  'revisions',
+  ...['revisions', 'addresses'],
 ];
 /** What follows these is not the name of an object. */
-const FREE_FORMS = /^(?:\w+:\/\/|(?:access|copies|dns|env|etcd|release)\/)/;
+const FREE_FORMS = /^(?:\w+:\/\/|(?:access|copies|dns|env|etcd|file|release)\/)/;
 
 export class PictureWatch {
   readonly #lesson: Lesson;

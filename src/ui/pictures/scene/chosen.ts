@@ -1,24 +1,162 @@
 /** Chooses what a scene draws, in either arrangement. */
 
+import { fullTarget } from '../../../lessons/run/moments/target.ts';
+import { justDeletedPods } from '../facts/pods/ages.ts';
+import type { DetailKind } from '../facts/thing.ts';
+import { urlOfVariable } from '../facts/traffic/callees.ts';
+import { partsOfUrl, targetsOfUrl } from '../facts/traffic/routes.ts';
 import { isOfMachines } from '../subject/entries.ts';
+import { hostsOf } from '../subject/hosts.ts';
 import { targetOf } from '../subject/objects.ts';
 import type { Subject } from '../subject/subject.ts';
-import { isOfSystem, workloadsIn } from '../subject/workloads.ts';
+import { accessoriesIn, applicationsIn, customObjectsIn, exists, touchesSince } from '../subject/touched.ts';
+import { matchesPattern, partsOfEntry, targetsOfPods, workloadKindOf } from '../subject/workloads.ts';
 import type { Arranged, Arrangement } from './cluster-scene.ts';
 
+/** The entries that name no object: they choose an arrangement, a component or a kind of detail. */
+const withoutObject =
+  /^(access|addons|addresses|api-server|chart|close-up|containers|control-plane|copies|etcd|keys|kubectl|machines?|nodes?|none|path|pod-network|probes|resources|revisions|rules|stage|volumes|watches)(\/|$)/;
+
+const mostOfEntry = 24;
+/** Of the objects that the learner has touched beside a lesson's subject. */
+const mostTouched = 8;
+
 /** @returns the targets of the objects that the entries name and that the user has touched, the most important first */
-export function chosenOf({ world }: Subject): string[] {
-  return workloadsIn(world)
-    .filter(({ metadata }) => !isOfSystem(metadata.namespace))
-    .map(targetOf);
+export function chosenOf(subject: Subject): string[] {
+  return [...new Set([...namedOf(subject), ...(showsAllMade(subject) ? madeOf(subject) : touchedOf(subject))])];
 }
 
-export function chosenDetailsOf(_subject: Subject): Pick<Arranged, 'askedDetails' | 'furtherDetails'> {
-  return { askedDetails: [], furtherDetails: [] };
+/** Outside a lesson, in a demo and in a project's trial, the subject is all that the user has made. */
+export function showsAllMade({ entries, focus }: Subject): boolean {
+  if (!focus) return true;
+  return focus.lesson.demo ? entries.includes('stage') : entries.length === 1 && entries[0] === 'path';
+}
+
+/** The targets that the entries name, in their order. They need not exist. */
+export function namedOf(subject: Subject): string[] {
+  const { entries } = subject;
+  return [...new Set(entries.flatMap((entry, index) => targetsOfEntry(subject, entry, entries.slice(0, index))))];
+}
+
+function targetsOfEntry(subject: Subject, entry: string, before: readonly string[]): string[] {
+  const { world } = subject;
+  const { kind, namespace, name } = partsOfEntry(entry);
+  const isCaller = (each: string) => world.kernel.state.hosts.has(each) || each.startsWith('pod/');
+  if (entry.includes('://')) return wayOfUrl(subject, entry, before.findLast(isCaller) ?? 'laptop');
+  if (withoutObject.test(entry)) return [];
+  if (entry === 'labels') return podsNamed(subject, 'pods/default/');
+  if (kind === 'pods') return podsNamed(subject, entry);
+  if (kind === 'env') return [`deployment/default/${namespace}`, ...wayOfVariable(subject, entry)];
+  if (kind === 'dns') return [name === '' ? 'dns' : fullTarget(entry)];
+  if (kind === 'file') return /^file\/[\w./-]+$/.test(entry) ? [entry] : [];
+  return /^[\w.:@-]+$/.test(name) && /^[\w.-]+$/.test(kind + namespace) ? [fullTarget(entry)] : [];
+}
+
+/** If there are none, the entry itself stands for the pods that are missing. */
+function podsNamed({ focus, world }: Subject, entry: string): string[] {
+  const { namespace, name } = partsOfEntry(entry);
+  const gone = (focus?.isSecret ? [] : justDeletedPods(world)).filter(
+    ({ metadata }) =>
+      metadata.namespace === namespace &&
+      !metadata.ownerReferences?.length &&
+      matchesPattern(name, metadata.name, metadata.labels),
+  );
+  const targets = [...targetsOfPods(world, entry).slice(0, mostOfEntry), ...gone.map(targetOf)];
+  return targets.length > 0 || name === '' ? targets : [`pods/${namespace}/${name}`];
+}
+
+/** While the cause is secret, a backend that does not exist would give it away. */
+function wayOfUrl({ focus, world }: Subject, url: string, from: string): string[] {
+  return targetsOfUrl(world, url, from.includes('/') ? fullTarget(from) : from).filter(
+    (target, index) => !target.startsWith('node/') && (!focus?.isSecret || index === 0 || exists(world, target)),
+  );
+}
+
+/** The way to the URL in a Deployment's variable. */
+function wayOfVariable(subject: Subject, entry: string): string[] {
+  const { from = '', url = '' } = urlOfVariable(subject.world, entry) ?? {};
+  if (url === '') return [];
+  return [...(/[a-z]/i.test(partsOfUrl(url).host) ? ['dns'] : []), ...wayOfUrl(subject, url, from)];
+}
+
+/** The last touched first. A project's programs work on custom objects, which stand before what they own. */
+export function madeOf({ focus, world }: Subject): string[] {
+  if (focus?.isSecret) return applicationsIn(world);
+  const touched = touchesSince(world, focus?.beganAtUs ?? -1).map(({ target }) => target);
+  const custom = focus?.programs?.length ? customObjectsIn(world) : [];
+  const existing = touched.filter((target) => isThere(world, target));
+  return [...new Set([...custom, ...existing, ...applicationsIn(world), ...accessoriesIn(world)])];
+}
+
+/**
+ * In the order of their first change, so that each keeps its place. A talk's stage draws all pods anyway.
+ * A script that the learner runs may be the cause, so while that is secret only the learner's own pods and workloads stay.
+ */
+function touchedOf({ entries, focus, world }: Subject): string[] {
+  if (entries.includes('stage') || focus?.beganAtUs === undefined) return [];
+  const hasPods = (target: string) => target.startsWith('pod/') || workloadKindOf(target) !== undefined;
+  return touchesSince(world, focus.beganAtUs)
+    .filter(({ isMade, target }) =>
+      focus.isSecret ? isMade && hasPods(target) && exists(world, target) : isThere(world, target),
+    )
+    .slice(0, mostTouched)
+    .sort((a, b) => a.first - b.first)
+    .map(({ target }) => target);
+}
+
+function isThere(world: Subject['world'], target: string): boolean {
+  return exists(world, target) || justDeletedPods(world).some((pod) => targetOf(pod) === target);
+}
+
+/** The kinds of detail that an entry or an object is about. */
+const detailsOfEntries: readonly (readonly [RegExp, ...DetailKind[]])[] = [
+  [/^labels$/, 'label'],
+  [/^containers$/, 'container'],
+  [/^probes$/, 'probe'],
+  [/^resources$/, 'resource'],
+  [/^addresses$/, 'address'],
+  [/^nodes$/, 'node'],
+  [/^(volumes$|persistentvolume(claim)?\/)/, 'file', 'mount'],
+  [/^(configmap|env|file|secret)\//, 'value'],
+  [/^(access(\/|$)|(clusterrole|httproute|ingress|networkpolicy|role)\/)/, 'rule'],
+  [/^(cronjob|job|release)\//, 'remark'],
+];
+
+export function chosenDetailsOf(subject: Subject): Pick<Arranged, 'askedDetails' | 'furtherDetails'> {
+  const { entries, focus, world } = subject;
+  const chosen = chosenOf(subject);
+  const subjects = [...entries, ...namedOf(subject), ...(showsAllMade(subject) ? chosen.slice(0, 1) : [])];
+  const askedDetails = [
+    ...new Set(
+      detailsOfEntries.flatMap(([entry, ...kinds]) => (subjects.some((each) => entry.test(each)) ? kinds : [])),
+    ),
+  ];
+  const hasService = chosen.some((target) => target.startsWith('service/'));
+  // A lesson that teaches shows no detail that its text has not introduced.
+  const isTeaching = focus?.lesson.mode === 'learn';
+  const further: (DetailKind | false)[] = [
+    'remark',
+    'rule',
+    'selector',
+    'value',
+    'mount',
+    'file',
+    'container',
+    hostsOf(world, 'worker').length > 1 && 'node',
+    (hasService || !isTeaching) && 'label',
+    (hasService || !isTeaching) && 'address',
+    !isTeaching && 'probe',
+    !isTeaching && 'resource',
+  ];
+  return {
+    askedDetails,
+    furtherDetails: further.flatMap((kind) => (kind && !askedDetails.includes(kind) ? kind : [])),
+  };
 }
 
 /** The arrangement until the user asks for the other one. */
 export function arrangementOf({ entries, focus }: Subject): Arrangement {
   // An incident has visitors on the laptop. It always opens by owner, so that the choice tells nothing.
-  return !focus || (isOfMachines(entries) && focus.lesson.requests !== 'laptop') ? 'byNode' : 'byOwner';
+  if (focus?.lesson.requests === 'laptop' || entries[0] === 'path') return 'byOwner';
+  return !focus || isOfMachines(entries) || entries.includes('nodes') ? 'byNode' : 'byOwner';
 }

@@ -10,6 +10,7 @@ import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 interface Kinds {
   ClusterRole: Api.RoleObject;
   ClusterRoleBinding: Api.RoleBindingObject;
+  ConfigMap: Api.KubeObject;
   ControllerRevision: Api.ControllerRevision;
   CronJob: Api.CronJob;
   CustomResourceDefinition: Api.KubeObject;
@@ -24,6 +25,7 @@ interface Kinds {
   NetworkPolicy: Api.NetworkPolicy;
   Node: Api.Node;
   PersistentVolume: Api.PersistentVolume;
+  PersistentVolumeClaim: Api.PersistentVolumeClaim;
   Pod: Api.Pod;
   PodDisruptionBudget: Api.PodDisruptionBudget;
   ReplicaSet: Api.ReplicaSet;

@@ -1,11 +1,12 @@
 /** Finds the workloads and the pods that an entry of `picture` names. */
 
 import { fullTarget } from '../../../lessons/run/moments/target.ts';
-import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
+import { objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
+import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
 import type { CronJob, DaemonSet, Deployment, Job, Pod, ReplicaSet, StatefulSet } from '../../../sim/k8s/api/types.ts';
-import { all, named } from './objects.ts';
+import { all, named, targetOf } from './objects.ts';
 
 export type WorkloadObject = CronJob | DaemonSet | Deployment | Job | StatefulSet;
 
@@ -51,6 +52,28 @@ export function ownerOf(world: World, { metadata }: Pod): WorkloadObject | undef
   return workloadsIn(world, metadata.namespace).find((workload) =>
     [workload, ...childrenOf(world, workload)].some((each) => each.metadata.uid === uid),
   );
+}
+
+/** @returns the workload in whose box a pod, a ReplicaSet or a Job is drawn, also if that was just deleted; otherwise the target itself */
+export function topOwnerOf(world: World, target: string): string {
+  const { state } = world.kernel;
+  const object = /^(pod|replicaset|job)\//.test(target) ? storedObject(state, target)?.object : undefined;
+  const { kind = '', name } = object?.metadata.ownerReferences?.[0] ?? {};
+  const owner = `${kind.toLowerCase()}/${object?.metadata.namespace}/${name}`;
+  const hasBox = kind === 'ReplicaSet' || workloadKinds.some((each) => each === kind);
+  // A ReplicaSet or a Job could name itself as its owner.
+  const isHigher = target.startsWith('pod/') || kind === 'Deployment' || kind === 'CronJob';
+  return hasBox && isHigher && objectNamed(state, owner) ? topOwnerOf(world, owner) : target;
+}
+
+/** The pods that an entry `pods/…` means: their workloads, also those without pods, and the pods without one. */
+export function targetsOfPods(world: World, entry: string): string[] {
+  const { namespace, name } = partsOfEntry(entry);
+  const workloads = workloadsIn(world, namespace).filter((workload) =>
+    matchesPattern(name, `${workload.metadata.name}-`, templateOf(workload).metadata?.labels),
+  );
+  const isLone = ({ metadata }: Pod) => !/Set$|^Job$/.test(metadata.ownerReferences?.[0]?.kind ?? '');
+  return [...workloads, ...podsOfEntry(world, entry).filter(isLone)].map(targetOf);
 }
 
 /** @param pattern  a selector such as `app=web`, or the beginning of a name */

@@ -30,13 +30,12 @@ export function detailsOfPod(subject: Subject, pod: Pod): Detail[] {
   const { node, restarts } = podView(pod);
   const placed = node === '' ? [] : [plain('node', node)];
   if (focus?.isSecret) return [...(restarts > 0 ? [remark(podWords[language].restarts(restarts))] : []), ...placed];
-  if (isDeleted(world, pod)) return [...labelsOf(subject, pod), ...placed, ...usedDetailsOf(subject, pod)];
   const address = pod.status?.podIP;
+  const outer = [...labelsOf(subject, pod), ...(address ? [plain('address', address)] : []), ...placed];
+  if (isDeleted(world, pod)) return [...outer, ...usedDetailsOf(subject, pod)];
   return [
     ...containersOf(subject, pod),
-    ...labelsOf(subject, pod),
-    ...(address ? [plain('address', address)] : []),
-    ...placed,
+    ...outer,
     ...probesOf(subject, pod),
     ...resourcesOf(subject, pod),
     ...usedDetailsOf(subject, pod),

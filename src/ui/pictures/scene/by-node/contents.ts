@@ -17,7 +17,7 @@ import {
   workloadNamed,
   workloadsIn,
 } from '../../subject/workloads.ts';
-import { chosenOf } from '../chosen.ts';
+import { chosenOf, namedOf } from '../chosen.ts';
 
 export interface Contents {
   readonly pods: readonly ApiPod[];
@@ -47,7 +47,7 @@ export function contentsOf(subject: Subject, callers: readonly Caller[]): Conten
     ...ofChosen.flatMap((target) => podsOfEntry(world, target)),
     ...(isStage ? [] : addons.flatMap((addon) => podsOfWorkload(world, addon))),
   ].filter(({ metadata: { name, namespace = '' }, spec }) => !isPart({ name, namespace, node: spec.nodeName ?? '' }));
-  const showsAll = !focus || isStage || named.length + pods.length === 0;
+  const showsAll = !focus || isStage || namedOf(subject).length === 0 || named.length + pods.length === 0;
   // The talk and the first screen are about the components, and name no object but their website's Service.
   const showsObjects = !isStage || focus?.lesson.demo !== undefined;
   return {

@@ -1,19 +1,82 @@
-/** Arranges the chosen things by their owners. */
+/** Arranges the chosen things by their owners. `wanted.ts`, `tiers.ts` and `groups.ts` make a plan of targets, which is then filled with things. */
 
+import { accessOf, objectThingOf, useLinksOf } from '../../facts/objects/object-of.ts';
+import { noPods, type Thing } from '../../facts/thing.ts';
+import { type Caller, callersOf, entranceThingOf, trafficOf } from '../../facts/traffic/traffic-of.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { topOwnerOf } from '../../subject/workloads.ts';
 import { chosenDetailsOf } from '../chosen.ts';
-import { type ByOwnerScene, noAttention } from '../cluster-scene.ts';
+import { type ByOwnerScene, type Group, noAttention, thingsOfGroup } from '../cluster-scene.ts';
+import { groupsOf } from './groups.ts';
+import { notesOf } from './notes.ts';
+import { type GroupPlan, targetsOfTier } from './plan.ts';
+import { tierOf } from './tier-of.ts';
+import { tiersOf, type Wanted } from './tiers.ts';
+import { wantedOf } from './wanted.ts';
+
+const mostVisitors = 3;
 
 export function byOwnerOf(subject: Subject): ByOwnerScene {
-  const { language } = subject;
+  const everyCaller = callersOf(subject);
+  const wanted = wantedOf(subject, everyCaller);
+  const callers = everyCaller.filter((caller) => isShown(subject, wanted, caller)).slice(0, mostVisitors);
+  const access = accessOf(subject);
+  const ownKeys = [...callers.map(({ visitor }) => visitor), ...access.flat()].map(({ key }) => key);
+  const rest = { ...wanted, targets: wanted.targets.filter((target) => !ownKeys.includes(target)) };
+  const tiers = tiersOf(subject, rest);
+  // A caller that stands in a box sends from there.
+  const boxes = tiers.flatMap((tier) => tier.boxes);
+  const outside = callers.filter(({ visitor }) => !boxes.includes(topOwnerOf(subject.world, visitor.key)));
+  const pods = outside.map(({ visitor }) => visitor.key).filter((key) => key.startsWith('pod/'));
+  const { groups: plans, leftOut } = groupsOf(subject, rest, tiers, pods);
+  const traffic = trafficOf(subject, callers, plans.flatMap(targetsOfGroup));
+  const homeOf = ({ way }: Caller) =>
+    plans.find((plan) => targetsOfGroup(plan).some((target) => way.includes(target))) ?? plans[0];
+  const filled = plans.map(
+    (plan): Group => ({
+      frame: plan.frame === undefined ? undefined : objectThingOf(subject, plan.frame),
+      visitors: outside.filter((caller) => homeOf(caller) === plan).map(({ visitor }) => visitor),
+      entrance: plan.entrance.map((target) => entranceThingOf(subject, target, callers)),
+      tiers: plan.tiers.map((tier) => tierOf(subject, tier, callers, traffic.gone, wanted.isWhole)),
+    }),
+  );
+  const groups = withAccess(filled, access, wanted, subject);
+  const things = groups.flatMap(thingsOfGroup);
+  const keys = new Set(things.map(({ key }) => key));
   return {
     kind: 'byOwner',
-    language,
-    groups: [],
-    links: [],
-    trips: [],
-    notes: [],
+    language: subject.language,
+    groups,
+    links: [...traffic.links, ...useLinksOf(subject, things)].filter(({ from, to }) => keys.has(from) && keys.has(to)),
+    trips: traffic.trips,
+    notes: notesOf(subject, groups, leftOut),
     attention: noAttention,
     ...chosenDetailsOf(subject),
   };
+}
+
+/** A caller is drawn if the entries name it, or if it calls something that is drawn. */
+function isShown({ entries }: Subject, { named, targets }: Wanted, { visitor, way }: Caller): boolean {
+  return entries.includes(visitor.key) || named.includes(visitor.key) || way.some((each) => targets.includes(each));
+}
+
+function targetsOfGroup({ entrance, tiers }: GroupPlan): string[] {
+  return [...entrance, ...tiers.flatMap(targetsOfTier)];
+}
+
+/** The chains of permissions are a group of their own. It comes first if it is the subject. */
+function withAccess(
+  groups: readonly Group[],
+  chains: readonly Thing[][],
+  wanted: Wanted,
+  { entries }: Subject,
+): Group[] {
+  if (chains.length === 0) return [...groups];
+  const own: Group = {
+    visitors: [],
+    entrance: [],
+    tiers: [{ services: [], sources: [], owners: [], pods: noPods, chains }],
+  };
+  const isFirst = entries[0]?.startsWith('access') || chains.flat().some(({ key }) => key === wanted.targets[0]);
+  return isFirst ? [own, ...groups] : [...groups, own];
 }

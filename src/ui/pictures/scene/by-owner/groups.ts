@@ -1,0 +1,165 @@
+/** Puts the tiers into groups: one for each application, in the order of its calls, within the frame of its release or namespace. */
+import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import { isRoute } from '../../facts/traffic/routes.ts';
+import { calleesOf } from '../../facts/traffic/traffic-of.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { type GroupPlan, isEntrance, isFrame, type TierPlan, targetsOfTier } from './plan.ts';
+import type { Wanted } from './tiers.ts';
+
+export interface Plan {
+  readonly groups: readonly GroupPlan[];
+  /** The first target of each tier that has no room. */
+  readonly leftOut: readonly string[];
+}
+
+const mostTiers = 8;
+const mostGroups = 4;
+const mostEntrances = 4;
+/** Only so many pods of a tier are asked whom they call. */
+const mostCallers = 4;
+
+/** A tier, or one stop of an entrance. */
+interface Stop {
+  readonly targets: readonly string[];
+  readonly tier?: TierPlan;
+}
+
+/** @param callers  the targets of the pods that are drawn as visitors */
+export function groupsOf(
+  subject: Subject,
+  wanted: Wanted,
+  tiers: readonly TierPlan[],
+  callers: readonly string[],
+): Plan {
+  const rankOf = ({ targets }: Stop) =>
+    Math.min(wanted.targets.length, ...targets.map((each) => wanted.targets.indexOf(each)).filter((at) => at >= 0));
+  const stops = [
+    ...wanted.targets.filter(isEntrance).map((target): Stop => ({ targets: [target] })),
+    ...tiers.map((tier): Stop => ({ targets: targetsOfTier(tier), tier })),
+  ].sort((a, b) => rankOf(a) - rankOf(b));
+  const calls = callsAmong(subject, stops);
+  const named = stops.filter(({ targets }) => targets.some((each) => wanted.named.includes(each)));
+  const frames = framesOf(subject.world, wanted, stops, callers);
+  const applications = connected(stops, calls, named).map((members) => [
+    ...named.filter((stop) => members.includes(stop)),
+    ...inCallingOrder(
+      members.filter((stop) => !named.includes(stop)),
+      calls,
+    ),
+  ]);
+  const framed = withFrames(applications, frames);
+  const kept = keptOf(framed.slice(0, mostGroups).flat(), stops);
+  const groups = framed.slice(0, mostGroups).map(
+    (members): GroupPlan => ({
+      frame: members[0] && frames.get(members[0]),
+      entrance: members.flatMap(({ targets, tier }) => (tier ? [] : targets)).slice(0, mostEntrances),
+      tiers: members.flatMap((stop) => (stop.tier && kept.has(stop) ? stop.tier : [])),
+    }),
+  );
+  return {
+    groups: withEmptyFrames(groups, wanted).filter(
+      (each) => each.frame || each.tiers.length + each.entrance.length > 0,
+    ),
+    leftOut: framed.flat().flatMap((stop) => (stop.tier && !kept.has(stop) ? stop.targets.slice(0, 1) : [])),
+  };
+}
+
+/** Who calls whom would tell more than `kubectl get`. */
+function callsAmong({ focus, world }: Subject, stops: readonly Stop[]): Map<Stop, Stop[]> {
+  return new Map(
+    stops.map((stop) => {
+      const callers = stop.tier?.boxes.slice(0, mostCallers) ?? stop.targets;
+      const callees = focus?.isSecret ? [] : callers.flatMap((caller) => calleesOf(world, caller));
+      const called = callees.flatMap((callee) => stops.filter(({ targets }) => targets.includes(callee)));
+      return [stop, [...new Set(called)].filter((each) => each !== stop)];
+    }),
+  );
+}
+
+/** The sets of stops that call each other, in the order of their first stops. Those that the entries name are one set. */
+function connected(
+  stops: readonly Stop[],
+  calls: ReadonlyMap<Stop, readonly Stop[]>,
+  named: readonly Stop[],
+): Stop[][] {
+  const areLinked = (one: Stop, other: Stop) =>
+    calls.get(one)?.includes(other) ||
+    calls.get(other)?.includes(one) ||
+    (named.includes(one) && named.includes(other));
+  const sets: Stop[][] = [];
+  for (const first of stops) {
+    if (sets.some((set) => set.includes(first))) continue;
+    const set = new Set([first]);
+    for (const member of set) for (const other of stops) if (areLinked(member, other)) set.add(other);
+    sets.push([...set]);
+  }
+  return sets;
+}
+
+/** A caller stands before all that it calls. Names decide the rest, so that a touch moves no tier. */
+function inCallingOrder(stops: readonly Stop[], calls: ReadonlyMap<Stop, readonly Stop[]>): Stop[] {
+  const nameOf = ({ targets: [first = ''] }: Stop) => partsOfTarget(first).name;
+  const left = new Set(stops.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1)));
+  const callersOf = (stop: Stop) => [...left].filter((each) => calls.get(each)?.includes(stop)).length;
+  const ordered: Stop[] = [];
+  while (left.size > 0) {
+    // In a cycle, each has a caller.
+    const fewest = Math.min(...[...left].map(callersOf));
+    const next = [...left].filter((stop) => callersOf(stop) === fewest).slice(0, fewest === 0 ? undefined : 1);
+    for (const stop of next) left.delete(stop);
+    ordered.push(...next);
+  }
+  return ordered;
+}
+
+/** A release is drawn around its objects. A namespace is, if the entries name it or if several are drawn. */
+function framesOf(world: World, { named }: Wanted, stops: readonly Stop[], callers: readonly string[]) {
+  const namespaceOf = (target: string) => partsOfTarget(target).namespace;
+  const anchorOf = ({ targets, tier }: Stop) =>
+    tier ? (tier.boxes[0] ?? tier.services[0]) : targets.find((target) => isRoute(target));
+  const anchors = stops.flatMap((stop) => anchorOf(stop) ?? []);
+  const hasSeveral = new Set([...anchors, ...callers].map(namespaceOf)).size > 1;
+  const frameOf = (anchor: string) => {
+    const namespace = namespaceOf(anchor);
+    const annotations = objectNamed(world.kernel.state, anchor)?.metadata.annotations;
+    const release = `release/${namespace}/${annotations?.['meta.helm.sh/release-name'] ?? partsOfTarget(anchor).name}`;
+    if (annotations?.['meta.helm.sh/release-name'] || named.includes(release)) return release;
+    const own = `namespace/default/${namespace}`;
+    return hasSeveral || named.includes(own) ? own : undefined;
+  };
+  const frames = new Map<Stop, string | undefined>();
+  for (const stop of stops) {
+    const anchor = anchorOf(stop);
+    if (anchor !== undefined) frames.set(stop, frameOf(anchor));
+  }
+  return frames;
+}
+
+/** A frame holds all its applications, and an application that crosses frames is split. A stop without a frame of its own goes with the next one. */
+function withFrames(applications: readonly (readonly Stop[])[], frames: Map<Stop, string | undefined>): Stop[][] {
+  const groups = new Map<unknown, Stop[]>();
+  for (const members of applications)
+    members.forEach((stop, index) => {
+      const anchored = [...members.slice(index), ...members].find((each) => frames.has(each));
+      const frame = anchored && frames.get(anchored);
+      frames.set(stop, frame);
+      groups.set(frame ?? members, [...(groups.get(frame ?? members) ?? []), stop]);
+    });
+  return [...groups.values()];
+}
+
+/** The most important tier, and then the others in the order of drawing. */
+function keptOf(drawn: readonly Stop[], byRank: readonly Stop[]): Set<Stop> {
+  const first = byRank.filter((stop) => stop.tier && drawn.includes(stop)).slice(0, 1);
+  return new Set([...new Set([...first, ...drawn.filter(({ tier }) => tier)])].slice(0, mostTiers));
+}
+
+/** A namespace or a release is drawn also while it holds nothing. Those that the entries name keep their order. */
+function withEmptyFrames(groups: readonly GroupPlan[], { named, targets }: Wanted): GroupPlan[] {
+  const isShown = (frame: string) => named.includes(frame) || frame === targets[0];
+  const frames = targets.filter((target) => isFrame(target) && isShown(target));
+  const own = frames.map((frame) => groups.find((each) => each.frame === frame) ?? { frame, entrance: [], tiers: [] });
+  const others = groups.filter((group) => !own.includes(group));
+  return (isFrame(targets[0] ?? '') ? [...own, ...others] : [...others, ...own]).slice(0, mostGroups);
+}

@@ -1,0 +1,67 @@
+/** Fills the plan of a tier with its things. */
+import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { neutraliseLine } from '../../../words/line.ts';
+import { objectThingOf } from '../../facts/objects/object-of.ts';
+import { absenceOf } from '../../facts/objects/status.ts';
+import { isPod, justDeletedPods, oldestFirst } from '../../facts/pods/ages.ts';
+import { ownerThingOf } from '../../facts/pods/owner-of.ts';
+import { podsOf, podThingsOf } from '../../facts/pods/pod-of.ts';
+import { noPods, type Owner, type Pod } from '../../facts/thing.ts';
+import { type Caller, entranceThingOf, type Traffic, wallOf } from '../../facts/traffic/traffic-of.ts';
+import { all, named, targetOf } from '../../subject/objects.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { partsOfEntry, workloadKindOf, workloadNamed } from '../../subject/workloads.ts';
+import { type Tier, thingsOfTier } from '../cluster-scene.ts';
+import { isLonePod, type TierPlan } from './plan.ts';
+
+/** @param hasWall  a policy that picks the pods is drawn, although the plan does not name it */
+export function tierOf(
+  subject: Subject,
+  plan: TierPlan,
+  callers: readonly Caller[],
+  gone: Traffic['gone'],
+  hasWall: boolean,
+): Tier {
+  const walls = hasWall || plan.policies.length > 0 ? plan.boxes.slice(0, 4).map((box) => wallOf(subject, box)) : [];
+  const lone = lonePodsOf(subject, plan.boxes.filter(isLonePod));
+  const tier: Tier = {
+    services: plan.services.map((service) => entranceThingOf(subject, service, callers)),
+    wall: walls.find((wall) => wall !== undefined),
+    sources: plan.sources.map((source) => objectThingOf(subject, source)),
+    owners: plan.boxes.filter((box) => !isLonePod(box)).map((box) => ownerAt(subject, box)),
+    pods: podsOf(lone),
+    chains: plan.chains.map((chain) => chain.map((target) => objectThingOf(subject, target))),
+  };
+  const keys = thingsOfTier(tier).map(({ key }) => key);
+  const stale = gone.filter(({ pod, service }) => plan.services.includes(service) && !keys.includes(pod.key));
+  return { ...tier, pods: podsOf([...lone, ...new Map(stale.map(({ pod }) => [pod.key, pod])).values()]) };
+}
+
+function ownerAt(subject: Subject, target: string): Owner {
+  const { kind, namespace, name } = partsOfTarget(target);
+  const { world } = subject;
+  const workload =
+    kind === 'replicaset' ? named(all(world, 'ReplicaSet', namespace), name) : workloadNamed(world, target);
+  if (workload) return ownerThingOf(subject, workload);
+  const names = { key: target, kind: workloadKindOf(target) ?? 'ReplicaSet', name, details: [] };
+  return { ...names, ...absenceOf(subject, target), shape: 'owner', wanted: undefined, pods: noPods, owners: [] };
+}
+
+/** Oldest first, and then the places of those that do not exist. */
+function lonePodsOf(subject: Subject, targets: readonly string[]): Pod[] {
+  const { focus, world } = subject;
+  const gone = focus?.isSecret ? [] : justDeletedPods(world);
+  const objectOf = (target: string) =>
+    objectNamed(world.kernel.state, target) ?? gone.find((pod) => targetOf(pod) === target);
+  const objects = targets.map((target) => (target.startsWith('pod/') ? objectOf(target) : undefined));
+  const missing = targets.filter((_, index) => objects[index] === undefined);
+  return [
+    ...podThingsOf(subject, objects.filter(isPod).sort(oldestFirst)),
+    ...missing.map((target): Pod => {
+      // `pods/app=web` and `pods/web-` are both called `web`.
+      const name = neutraliseLine(/[^=]*?(?=-?(,|$))/.exec(partsOfEntry(target).name)?.[0] ?? '');
+      const names = { key: target, shape: 'pod', kind: 'Pod', name, group: '', node: '', details: [] } as const;
+      return { ...names, ...absenceOf(subject, target), lifecycle: 'wanted' };
+    }),
+  ];
+}

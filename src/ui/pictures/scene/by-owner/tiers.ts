@@ -1,0 +1,163 @@
+/** Gives each target its place in a tier: a Service above its pods, settings on the left, and everything else on the right. */
+import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
+import { chainOf, usesOf } from '../../facts/objects/object-of.ts';
+import { rivalsBehind } from '../../facts/pods/revisions.ts';
+import { isService } from '../../facts/traffic/routes.ts';
+import { backendsOf } from '../../facts/traffic/traffic-of.ts';
+import { all, named, targetOf, textsAt } from '../../subject/objects.ts';
+import { serviceNamed } from '../../subject/services.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { podsOfEntry, templateOf, topOwnerOf, workloadNamed } from '../../subject/workloads.ts';
+import { emptyTier, isBox, isEntrance, isFrame, isLonePod, isSource, type TierPlan, targetsOfTier } from './plan.ts';
+
+export interface Wanted {
+  /** The most important first. */
+  readonly targets: readonly string[];
+  /** Those that the entries name. They are meant to stand together, whatever the cluster says. */
+  readonly named: readonly string[];
+  /** Each workload brings its settings and its claims. */
+  readonly isWhole: boolean;
+}
+
+const mostWorkloads = 4;
+const mostLonePods = 24;
+const mostSources = 4;
+const mostChains = 4;
+
+export function tiersOf(subject: Subject, wanted: Wanted): TierPlan[] {
+  const others = wanted.targets.filter(
+    (each) => !isService(each) && !isBox(each) && !isEntrance(each) && !isFrame(each),
+  );
+  const chains = new Map(others.map((target) => [target, isSource(target) ? [target] : chainOf(subject, target)]));
+  // A chain may end at a workload or a Service, as that of an autoscaler does.
+  const ends = wanted.targets.flatMap((target) => chains.get(target) ?? target);
+  const tiers: TierPlan[] = [];
+  for (const target of ends.filter((each) => isService(each) || isBox(each))) addPods(subject, tiers, target);
+  const uses = new Map(tiers.map((tier) => [tier, usesOfTier(subject, tier)]));
+  for (const [target, chain] of chains) {
+    const isDrawn = tiers.some((tier) => targetsOfTier(tier).includes(target));
+    const isLater = [...chains.values()].some((other) => other.indexOf(target) > 0 && !chain.includes(other[0] ?? ''));
+    if (isDrawn || isLater) continue;
+    const picked = tiers.filter((tier) => isPickedBy(subject, target, tier));
+    for (const tier of picked) tier.policies.push(target);
+    if (picked.length > 0) continue;
+    const home = homeOf(subject, wanted, uses, chain) ?? spareTier(tiers, wanted, target);
+    addChain(tiers, home, chain);
+  }
+  const brings = (target: string) => wanted.isWhole || (subject.entries.includes('volumes') && !isSource(target));
+  for (const [tier, used] of uses)
+    for (const target of used.filter(brings))
+      addChain(tiers, tier, isSource(target) ? [target] : chainOf(subject, target));
+  return withLonePodsTogether(tiers).map(bounded);
+}
+
+/** Services that share a workload share its tier. */
+function addPods(subject: Subject, tiers: TierPlan[], target: string): void {
+  const { world } = subject;
+  const boxes = (isService(target) ? boxesBehind(subject, target) : [target]).map((box) => topOwnerOf(world, box));
+  const [tier = emptyTier(), ...others] = tiers.filter(
+    (each) => each.services.includes(target) || each.boxes.some((box) => boxes.includes(box)),
+  );
+  if (!tiers.includes(tier)) tiers.push(tier);
+  for (const other of others) tiers.splice(tiers.indexOf(other), 1);
+  const services = [...others.flatMap((each) => each.services), ...(isService(target) ? [target] : [])];
+  tier.services.push(...services.filter((each) => !tier.services.includes(each)));
+  // The Service says the order, so that a canary stays on the right whichever was touched last.
+  const all = [...(isService(target) ? boxes : []), ...tier.boxes, ...others.flatMap((each) => each.boxes), ...boxes];
+  tier.boxes.splice(0, tier.boxes.length, ...new Set(all));
+}
+
+/** Only the wires say which of them get traffic. */
+function boxesBehind({ focus, world }: Subject, target: string): string[] {
+  const service = focus?.isSecret ? undefined : serviceNamed(world, target);
+  const rivals = service ? rivalsBehind(world, service).map(targetOf) : [];
+  return [...new Set([...rivals, ...backendsOf(world, target, focus?.isSecret)])];
+}
+
+function usesOfTier(subject: Subject, { boxes }: TierPlan): string[] {
+  const uses = boxes.slice(0, mostWorkloads).map((box) => usesOf(subject, box));
+  return [...new Set(uses.flatMap(({ claims, settings }) => [...settings, ...claims]))];
+}
+
+/** Whether a NetworkPolicy picks the tier's pods. */
+function isPickedBy({ world }: Subject, target: string, { boxes }: TierPlan): boolean {
+  const { kind, namespace, name } = partsOfTarget(target);
+  const policy = kind === 'networkpolicy' && named(all(world, 'NetworkPolicy', namespace), name);
+  if (!policy) return false;
+  const selector = selectorOf(policy.spec.podSelector ?? {});
+  return boxes.some((box) => {
+    const workload = workloadNamed(world, box);
+    const sample = workload ? templateOf(workload) : podsOfEntry(world, box)[0];
+    return sample && partsOfTarget(box).namespace === namespace && matchesSelector(selector, sample.metadata?.labels);
+  });
+}
+
+/** The tier that uses the first object of a chain, that the chain leads to, that the object owns, or that the entries name next to it. */
+function homeOf(
+  { world }: Subject,
+  { named: listed }: Wanted,
+  uses: ReadonlyMap<TierPlan, readonly string[]>,
+  chain: readonly string[],
+): TierPlan | undefined {
+  const [target = ''] = chain;
+  const tiers = [...uses.keys()];
+  const holds = (tier: TierPlan, each: string) => targetsOfTier(tier).includes(topOwnerOf(world, each));
+  const at = listed.indexOf(target);
+  const [before, after] = [listed.slice(0, at).reverse(), listed.slice(at + 1)];
+  const neighbours =
+    at < 0 ? [] : /^(file|networkpolicy)\//.test(target) ? [...after, ...before] : [...before, ...after];
+  return (
+    tiers.find((tier) => uses.get(tier)?.includes(target)) ??
+    tiers.find((tier) => chain.some((each) => holds(tier, each))) ??
+    tiers.find((tier) => tier.boxes.some((box) => owns(world, target, box))) ??
+    neighbours.flatMap((each) => tiers.filter((tier) => holds(tier, each)))[0]
+  );
+}
+
+function owns({ kernel: { state } }: World, owner: string, target: string): boolean {
+  const uids = textsAt(objectNamed(state, target), 'metadata.ownerReferences.uid');
+  return uids.length > 0 && uids.includes(objectNamed(state, owner)?.metadata.uid ?? '');
+}
+
+/** The objects that belong to no pods stand together: those that the entries name in one tier, and the others in another. */
+function spareTier(tiers: TierPlan[], { named: listed }: Wanted, target: string): TierPlan {
+  const isAlike = (tier: TierPlan) =>
+    tier.services.length + tier.boxes.length === 0 &&
+    targetsOfTier(tier).some((each) => listed.includes(each)) === listed.includes(target);
+  const tier = tiers.find(isAlike) ?? emptyTier();
+  if (!tiers.includes(tier)) tiers.push(tier);
+  return tier;
+}
+
+/** A thing is drawn once. */
+function addChain(tiers: readonly TierPlan[], home: TierPlan, chain: readonly string[]): void {
+  const drawn = new Set(tiers.flatMap(targetsOfTier));
+  const [first, ...rest] = chain.filter((each) => !drawn.has(each));
+  if (first === undefined || first !== chain[0]) return;
+  if (isSource(first)) home.sources.push(first);
+  else home.chains.push([first, ...rest]);
+}
+
+/** Pods that have nothing around them stand side by side, in the first tier of their namespace that has such a pod. */
+function withLonePodsTogether(tiers: readonly TierPlan[]): TierPlan[] {
+  const homeOf = (tier: TierPlan) =>
+    tier.boxes.length > 0 && targetsOfTier(tier).every(isLonePod) ? tier.boxes[0]?.split('/')[1] : undefined;
+  return tiers.flatMap((tier) => {
+    if (homeOf(tier) === undefined) return tier;
+    const alike = tiers.filter((each) => homeOf(each) === homeOf(tier));
+    return alike[0] === tier ? { ...tier, boxes: alike.flatMap(({ boxes }) => boxes) } : [];
+  });
+}
+
+function bounded(tier: TierPlan): TierPlan {
+  const workloads = tier.boxes.filter((box) => !isLonePod(box)).slice(0, mostWorkloads);
+  return {
+    ...tier,
+    services: tier.services.slice(0, mostWorkloads),
+    boxes: [...workloads, ...tier.boxes.filter(isLonePod).slice(0, mostLonePods)],
+    sources: tier.sources.slice(0, mostSources),
+    chains: tier.chains.slice(0, mostChains),
+  };
+}

@@ -1,0 +1,24 @@
+/** The notes of the arrangement by owner. */
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+
+const listed = (names: readonly string[], more: number) => `${names.join(', ')}${more > 0 ? ` +${more}` : ''}`;
+
+const english = {
+  noPods: 'no pods',
+  notCreated: (count: number) => `${count} not created`,
+  upToDate: (count: number) => `${count} up to date`,
+  noPower: (machines: readonly string[], more: number) => `${listed(machines, more)}: no power`,
+  noApplication: 'No application runs in this cluster yet',
+  leftOut: (names: readonly string[], more: number) => `also: ${listed(names, more)}`,
+};
+
+const spanish: typeof english = {
+  noPods: 'sin pods',
+  notCreated: (count) => `${count} sin crear`,
+  upToDate: (count) => (count === 1 ? '1 actualizado' : `${count} actualizados`),
+  noPower: (machines, more) => `${listed(machines, more)}: sin corriente`,
+  noApplication: 'Aún no hay ninguna aplicación en este clúster',
+  leftOut: (names, more) => `además: ${listed(names, more)}`,
+};
+
+export const byOwnerWords: Bilingual<typeof english> = { en: english, es: spanish };
