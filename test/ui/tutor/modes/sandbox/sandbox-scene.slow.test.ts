@@ -37,10 +37,10 @@ test.each(
     [
       ['fault inject power node-2', 'node/default/node-2', /no power/],
       ['fault inject power cp-1', 'node/default/cp-1', /no power/],
-      ['kubectl drain node-1 --ignore-daemonsets', 'node/default/node-1', /SchedulingDisabled/],
-      ['ssh node-1 systemctl stop kubelet', 'node-1/kubelet', /not running/],
+      ['kubectl cordon node-1', 'node/default/node-1', /SchedulingDisabled/],
+      ['ssh node-1 systemctl stop kubelet', 'node-1/kubelet', /removed/],
       ['ssh cp-1 pkill -STOP kube-scheduler', 'cp-1/kube-scheduler', /frozen/],
-      ['ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /root/', 'cp-1/etcd', /not running/],
+      ['ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /root/', 'cp-1/etcd', /removed/],
     ],
     oneIn(3),
   ),
@@ -119,7 +119,7 @@ test.each(LANGUAGES)('the greeting in %s leads to seven different close-ups', as
   const { cluster } = await openSandbox();
   const closeUps = [...sandboxWords[language].closeUps.matchAll(/`(.+?)`/g)].map(([, line = '']) => {
     const { argument = '', word } = readWord(line) ?? {};
-    const view = cluster.inspect(subjectNamed(cluster, argument) ?? '')?.view;
+    const view = cluster.inspect(subjectNamed(cluster, argument) ?? '', 'closeUp')?.view;
     return word?.command === 'xray' && view?.kind === 'closeUp' ? view.describe(language).of : line;
   });
   expect(closeUps).toEqual(['apiServer', 'etcd', 'scheduler', 'controller', 'kubelet', 'packet', 'podNetwork']);
