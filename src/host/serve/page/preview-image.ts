@@ -1,8 +1,8 @@
 /** The image that chats and social networks show for a link: the page's title and its subject, with a picture of a cluster. */
 
-import type { Panorama } from '../../../ui/pictures/panorama/panorama.ts';
+import type { ByNodeScene } from '../../../ui/pictures/scene/cluster-scene.ts';
 import type { CloseUpScene } from '../../../ui/pictures/scene/scene.ts';
-import { drawPanorama } from '../../../ui/web/drawing/draw-panorama.ts';
+import { drawByNode } from '../../../ui/web/drawing/by-node/draw-by-node.ts';
 import { logo } from '../../../ui/web/site/logo.ts';
 import { wrap } from '../../../ui/words/line.ts';
 import { type Polygon, placed, pngOf } from './png.ts';
@@ -23,13 +23,13 @@ const colours = {
 } as const;
 
 /** The title stands beside the cluster of the first page. */
-export function drawPreview(title: string, subject: string, font: Font, picture: Panorama): Uint8Array {
+export function drawPreview(title: string, subject: string, font: Font, picture: ByNodeScene): Uint8Array {
   const write = (text: string, left: number, baseline: number, pixels: number, room = scene.left - 40 - left) =>
     written(font, text, { left, baseline, pixels, room });
-  const drawing = drawPanorama(picture, { width: scene.drawnWidth });
+  const drawing = drawByNode(picture, { width: scene.drawnWidth, isLarge: true });
   const { alive, labels, outlines } = polygonsOf(drawing);
   const names = labels.flatMap(({ anchor, font: own, text, x, y }) => {
-    const pixels = own === 'title' ? 14 : 11;
+    const pixels = own === 'title' || own === 'medium' ? 14 : 11;
     const before = widthOf(font, text) * pixels * (anchor === 'end' ? 1 : anchor === 'middle' ? 0.5 : 0);
     return write(text, x - before, y + pixels / 3, pixels, drawing.width);
   });

@@ -1,10 +1,19 @@
 /** Turns a drawing of the scene into filled polygons, for the image of a link preview. */
-import { type Drawing, hexagon, type Label, type Point, type Shape } from '../../../ui/web/frame/drawing.ts';
+
+import { bodyOf } from '../../../ui/web/drawing/shapes/wires.ts';
+import {
+  type Drawing,
+  hexagon,
+  type Label,
+  type Point,
+  type Rectangle,
+  type Shape,
+} from '../../../ui/web/frame/drawing.ts';
 import type { Polygon } from './png.ts';
 
 export interface ScenePolygons {
   readonly outlines: readonly Polygon[];
-  /** The pods, the copies of the components, the answered requests, and the wires to the pods. */
+  /** The pods, the answered requests, and the wires to the pods. */
   readonly alive: readonly Polygon[];
   /** Without signs, which the font lacks, and without the text inside the pods. */
   readonly labels: readonly Label[];
@@ -14,30 +23,35 @@ const lineWidth = 2;
 const curveSteps = 12;
 
 export function polygonsOf({ frames, shapes, wires }: Drawing): ScenePolygons {
-  const filled = shapes.filter(({ kind }) => kind === 'pod' || kind === 'mark' || kind === 'copy');
-  const outlined = [
-    ...frames,
-    ...shapes.filter(({ kind }) => kind === 'pill' || kind === 'visitor' || kind === 'part'),
-  ];
+  const filled = shapes.filter(({ kind }) => kind === 'pod');
+  const outlined = [...frames, ...shapes.filter(({ kind }) => kind === 'capsule' || kind === 'card')];
+  const visits = shapes.flatMap(({ chips = [], x, y }) =>
+    chips.filter(({ kind }) => kind === 'visit').map((chip) => ({ ...chip, x: x + chip.x, y: y + chip.y })),
+  );
   const strokes = (isAlive: boolean) =>
     wires.filter(({ health }) => (health === 'good') === isAlive).flatMap(({ path }) => stroke(pointsOf(path)));
   return {
-    outlines: [...outlined.flatMap((shape) => stroke(borderOf(shape))), ...strokes(false)],
-    alive: [...filled.map(borderOf), ...strokes(true)],
+    outlines: [
+      ...outlined.flatMap((shape) => stroke(borderOf(shape, shape.kind === 'capsule' ? 26 : 9))),
+      ...strokes(false),
+    ],
+    alive: [...filled.map(hexagonOf), ...visits.map((visit) => borderOf(visit, 3)), ...strokes(true)],
     labels: shapes
       .filter((shape) => !filled.includes(shape))
       .flatMap(({ labels, x, y }) =>
-        labels.map((label) => ({ ...label, x: x + label.x, y: y + label.y, text: label.text.replace(/^● ?/, '') })),
+        labels.map((label) => ({ ...label, x: x + label.x, y: y + label.y, text: label.text.replace(/^● ?| ✓$/, '') })),
       ),
   };
 }
 
+function hexagonOf(pod: Shape): Point[] {
+  const { x, y, ...size } = bodyOf(pod);
+  return hexagon(size).map(([left, top]) => [x + left, y + top]);
+}
+
 /** Clockwise, and back to the first point. */
-function borderOf({ height, kind, width, x, y }: Shape): Point[] {
-  const radius = Math.min(
-    height / 2,
-    kind === 'mark' ? 3 : kind === 'pill' || kind === 'visitor' || kind === 'copy' ? 26 : 9,
-  );
+function borderOf({ height, width, x, y }: Rectangle, most: number): Point[] {
+  const radius = Math.min(height / 2, most);
   const centres = [
     [width - radius, radius],
     [width - radius, height - radius],
@@ -50,8 +64,7 @@ function borderOf({ height, kind, width, x, y }: Shape): Point[] {
       return [left + radius * Math.sin(angle), top - radius * Math.cos(angle)];
     }),
   );
-  const points = kind === 'pod' ? hexagon({ width, height }) : rounded;
-  return [...points, ...points.slice(0, 1)].map(([left, top]) => [x + left, y + top]);
+  return [...rounded, ...rounded.slice(0, 1)].map(([left, top]) => [x + left, y + top]);
 }
 
 /** @param path  of the absolute commands M, L, Q and C */

@@ -13,8 +13,6 @@ export interface Drawing {
   readonly zoom?: number | undefined;
   /** For screen readers. */
   readonly description: string;
-  /** Stands below it while a change is played slowly. */
-  readonly caption?: string | undefined;
   /** These lie behind the wires. */
   readonly frames: readonly Shape[];
   readonly wires: readonly Wire[];
@@ -33,19 +31,7 @@ export interface Rectangle extends Size {
 }
 
 /** The outline of a shape. A `box` stands around other shapes, and a `text` has no outline. */
-export type ShapeKind =
-  | 'box'
-  | 'capsule'
-  | 'card'
-  | 'disk'
-  | 'document'
-  | 'note'
-  | 'pod'
-  | 'text'
-  | 'window'
-  | PanoramaKind;
-
-type PanoramaKind = 'component' | 'copy' | 'mark' | 'node' | 'part' | 'pill' | 'row' | 'tag' | 'visitor';
+export type ShapeKind = 'box' | 'capsule' | 'card' | 'disk' | 'document' | 'note' | 'pod' | 'text' | 'window';
 
 export interface Shape extends Rectangle {
   /** A shape with the same key in the next drawing glides to its new place. */
@@ -60,15 +46,11 @@ export interface Shape extends Rectangle {
   readonly buttons?: readonly ShapeButton[] | undefined;
   /** The hexagon of a pod, if its details take the rest of the shape. */
   readonly tile?: Rectangle | undefined;
-  /** How much of a pod is filled, 0…1. */
-  readonly fill?: number | undefined;
   /** Where a new pod comes from. */
   readonly from?: Point | undefined;
   /** All that it says, uncut. */
   readonly name?: string | undefined;
   readonly action?: PageAction | undefined;
-  /** A switch in the shape's upper right corner. */
-  readonly toggle?: { readonly id: string; readonly name: string; readonly isOn: boolean } | undefined;
 }
 
 export interface Label {

@@ -1,7 +1,7 @@
 /** The scene as blocks of the page. */
 
 import type { PictureControl } from '../../pictures/controls/control.ts';
-import type { Panorama } from '../../pictures/panorama/panorama.ts';
+import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { describeScene } from '../../pictures/scene/describe-scene.ts';
 import type { Caption, CloseUpScene, Scene } from '../../pictures/scene/scene.ts';
 import { paneWords } from '../../pictures/xray/pane-words.ts';
@@ -9,14 +9,13 @@ import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import type { TrialView } from '../../tutor/modes/project/project-view.ts';
 import { chartBlock } from '../chart/blocks.ts';
-import { drawPanorama } from '../drawing/draw-panorama.ts';
 import type { Button } from '../frame/controls.ts';
 import type { Block } from '../frame/frame.ts';
 import type { CloseUpBlock } from '../frame/picture-blocks.ts';
 import { element } from '../frame/rich.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
 
-const widestPanorama = 900;
+const widestChart = 900;
 /** How long a thing travels in a hop of a replay. */
 const hopTravelMs = 800;
 /** A step of a motion leaves the rest of its time to the receiver. */
@@ -28,7 +27,7 @@ export function figureOf(model: PageModel): Block[] {
   const isSwitched = state.overlays.includes('map');
   if (!policy.hasScene && !isSwitched && !state.isSlowly) return [];
   const speakers = isSwitched ? undefined : follower?.scenery();
-  if (speakers?.panorama) return bigScreenBlocks(model, speakers.panorama, widthOf(model));
+  if (speakers?.stage) return stageBlocks(model, speakers.stage);
   if (speakers?.scene) return sceneBlocks(model, speakers.scene);
   const trial = drawnTrialOf(model);
   const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
@@ -52,7 +51,7 @@ function switchButton({ kind }: Scene, { state }: PageModel): Button {
 /** @returns the width inside the pane, in CSS pixels. `work.css` gives the pane its share of the window */
 function widthOf({ pixels, screen }: PageModel): number {
   const pane = pixels < widePixels || screen === 'sandbox' ? pixels : 0.63 * pixels;
-  return Math.min(widestPanorama, Math.floor(pane - (pixels < widePixels ? 30 : 60)));
+  return Math.min(widestChart, Math.floor(pane - (pixels < widePixels ? 30 : 60)));
 }
 
 interface SceneOptions {
@@ -102,14 +101,15 @@ function captionOf({ language, notes, replayed, visits }: Caption): Block {
   return { kind: 'caption', language, notes, replayed, visits };
 }
 
-/** The big screen of a talk, with the close-up of its step. */
-export function bigScreenBlocks(model: PageModel, panorama: Panorama, width = widthOf(model)): Block[] {
-  const { closeUp } = panorama;
+/** The stage of a talk, with the close-up of its step. */
+export function stageBlocks(model: PageModel, stage: ByNodeScene): Block[] {
+  const { beat, closeUp } = stage;
+  const text = beat && `${beat.index + 1}/${beat.count} · ${beat.sentence}`;
+  const notes = text ? [{ moment: 'beat', health: 'unrevealed', at: undefined, text } as const] : stage.notes;
+  const scene = { ...stage, notes, closeUp: undefined };
+  const room = { isLarge: true, traffic: model.cluster.traffic() };
   return [
-    {
-      kind: 'drawing',
-      drawing: drawPanorama(panorama, { width, isBigScreen: true, traffic: model.cluster.traffic() }),
-    },
+    { kind: 'scene', scene, room, description: describeScene(scene).join(' ') },
     ...(closeUp ? [{ kind: 'closeUp', closeUp, isCompact: true } as const] : []),
   ];
 }

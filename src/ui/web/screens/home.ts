@@ -1,12 +1,15 @@
 /** The first page. */
 
 import type { Language } from '../../../sim/lib/language.ts';
+import { buttonOf, type Switch } from '../../pictures/controls/control.ts';
+import { describeScene } from '../../pictures/scene/describe-scene.ts';
 import type { ClusterProvider } from '../../tutor/live-cluster/cluster-provider.ts';
 import { entriesOf } from '../../tutor/modes/home/lists/entries.ts';
 import type { Learner } from '../../tutor/modes/home/lists/row.ts';
 import type { WebsiteView } from '../../tutor/modes/website/website.ts';
 import { clip, withoutColours } from '../../words/line.ts';
-import { drawPanorama } from '../drawing/draw-panorama.ts';
+import { drawByNode } from '../drawing/by-node/draw-by-node.ts';
+import type { Drawing, Shape, ShapeButton } from '../frame/drawing.ts';
 import type { Home } from '../frame/frame.ts';
 import { pageWords } from '../words/page-words.ts';
 import { openerButton } from './opener.ts';
@@ -28,7 +31,15 @@ export function homeOf(
 ): Home {
   const words = pageWords[language];
   const { picture, switches, touched } = website;
-  const draw = (width: number) => drawPanorama(picture, { width, traffic: cluster?.traffic(), switches });
+  const draw = (width: number) => ({
+    ...withFlips(
+      drawByNode(picture, { width, isLarge: true, traffic: cluster?.traffic(), controls: switches }),
+      switches,
+    ),
+    // The static page does not know its room, so the style sheet scales the drawing.
+    zoom: undefined,
+    description: describeScene(picture).join(' '),
+  });
   const off = switches.filter(({ isOn }) => !isOn);
   const stopped = off.find(({ at }) => at === touched) ?? off.at(-1);
   const [, program] = stopped?.at.split('/') ?? [];
@@ -51,6 +62,18 @@ export function homeOf(
     opener: stopped && openerButton(program ?? 'kubelet', learner, language)[0],
     isRunning: cluster !== undefined,
     command: website.line === '' ? '' : `$ ${website.line}\n${clip(lastLine, longestOutput)}`,
+  };
+}
+
+/** The first page has no shell, so its switches go to the website. */
+function withFlips(drawing: Drawing, switches: readonly Switch[]): Drawing {
+  const flipping = (button: ShapeButton): ShapeButton => {
+    const own = switches.find((each) => button.action?.kind === 'touch' && button.action.key === buttonOf(each).key);
+    return own ? { ...button, action: { kind: 'flip', id: own.at, isOn: !own.isOn } } : button;
+  };
+  return {
+    ...drawing,
+    shapes: drawing.shapes.map((shape): Shape => ({ ...shape, buttons: shape.buttons?.map(flipping) })),
   };
 }
 

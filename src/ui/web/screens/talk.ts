@@ -2,6 +2,7 @@
 
 import type { Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
+import { describeScene } from '../../pictures/scene/describe-scene.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
 import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
 import { isLiveOutput } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';
@@ -11,20 +12,20 @@ import { type Scenery, sceneryOf } from '../../tutor/modes/talk/big-screen/scene
 import type { Presentation } from '../../tutor/modes/talk/notes/board.ts';
 import { notesClock } from '../../tutor/modes/talk/notes/notes-clock.ts';
 import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
-import { drawStrip } from '../drawing/draw-panorama.ts';
+import { drawStrip } from '../drawing/by-node/draw-by-node.ts';
 import type { Button, PageAction } from '../frame/controls.ts';
 import type { Block, Frame, Option, Sheet, Talk, Verdict } from '../frame/frame.ts';
 import { element, inlineOf, type Rich, richOf } from '../frame/rich.ts';
 import { pageWords } from '../words/page-words.ts';
-import { bigScreenBlocks, sceneBlocks } from './figure.ts';
+import { sceneBlocks, stageBlocks } from './figure.ts';
 import { viewBesideShell } from './pane/pane.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
 import { blocksOf, outputOf, promptOf } from './shell.ts';
 
 /** The light border that scanners need to find a QR code, in modules. */
 const margin = 3;
-/** The widths for which the scene is laid out on a projector. It is then scaled to its place. */
-const widths = { alone: 800, beside: 600 };
+/** The strip is laid out for this width, and then scaled to its place. */
+const stripWidth = 720;
 
 export function talkOf(model: PageModel, shell: ShellPane | undefined): Partial<Frame> {
   const { state, text } = model;
@@ -80,22 +81,19 @@ export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
 
 function figureFor(
   layout: BigScreenBody['layout'],
-  { panorama, scene }: Scenery,
+  { scene, stage }: Scenery,
   model: PageModel,
   controls: readonly PictureControl[] = [],
 ): Block[] {
   if (layout === 'black' || layout === 'link') return [];
   const isProjected = model.pixels >= widePixels;
-  // The panorama is not scaled with the print of a talk, so the machines are cards there.
-  if (!panorama) return scene && !(isProjected && layout === 'vote') ? sceneBlocks(model, scene, { controls }) : [];
-  const { language, requests } = panorama;
-  const hasCloseUp = panorama.closeUp !== undefined && (layout === 'scene' || layout === 'command');
-  const shown = hasCloseUp ? panorama : { ...panorama, closeUp: undefined };
-  if (!isProjected) return bigScreenBlocks(model, shown);
-  if (layout === 'vote')
-    return requests ? [{ kind: 'drawing', drawing: drawStrip(requests, widths.alone, language) }] : [];
-  const isBeside = hasCloseUp || layout === 'answer' || layout === 'parts' || layout === 'table';
-  return bigScreenBlocks(model, shown, isBeside ? widths.beside : widths.alone);
+  const isVote = isProjected && layout === 'vote';
+  if (!stage) return scene && !isVote ? sceneBlocks(model, scene, { controls }) : [];
+  if (isVote) {
+    const strip = drawStrip(stage, stripWidth);
+    return strip ? [{ kind: 'drawing', drawing: { ...strip, description: describeScene(stage).join(' ') } }] : [];
+  }
+  return stageBlocks(model, layout === 'scene' || layout === 'command' ? stage : { ...stage, closeUp: undefined });
 }
 
 function contentOf(

@@ -1,7 +1,7 @@
 /** The first page: one sentence, six entries, and a cluster to switch off. */
 
 import type { PageAction } from '../frame/controls.ts';
-import type { Drawing, Shape } from '../frame/drawing.ts';
+import type { Drawing, Shape, ShapeButton } from '../frame/drawing.ts';
 import type { Home } from '../frame/frame.ts';
 import { Rows } from './pages/list.tsx';
 import { Buttons, Control } from './parts/controls.tsx';
@@ -54,9 +54,13 @@ function withFlips(drawing: Drawing, pending: readonly PageAction[]): Drawing {
   const wanted = new Map(
     pending.flatMap((action) => (action.kind === 'flip' ? [[action.id, action.isOn] as const] : [])),
   );
-  const flipped = (shape: Shape): Shape => {
-    const { toggle } = shape;
-    return toggle ? { ...shape, toggle: { ...toggle, isOn: wanted.get(toggle.id) ?? toggle.isOn } } : shape;
+  const moved = (button: ShapeButton): ShapeButton => {
+    const { action } = button;
+    const isOn = action?.kind === 'flip' ? wanted.get(action.id) : undefined;
+    return action?.kind === 'flip' && isOn !== undefined
+      ? { ...button, isOn, action: { ...action, isOn: !isOn } }
+      : button;
   };
+  const flipped = (shape: Shape): Shape => ({ ...shape, buttons: shape.buttons?.map(moved) });
   return wanted.size === 0 ? drawing : { ...drawing, shapes: drawing.shapes.map(flipped) };
 }

@@ -9,7 +9,7 @@ import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 import type { Switch } from '../../../pictures/controls/control.ts';
 import { deletionOf } from '../../../pictures/controls/objects.ts';
 import { switchOf } from '../../../pictures/controls/switches.ts';
-import type { Panorama } from '../../../pictures/panorama/panorama.ts';
+import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import type { Focus } from '../../../pictures/subject/focus.ts';
 import { podsOfEntry } from '../../../pictures/subject/workloads.ts';
 import { WorldProvider } from '../../live-cluster/provider.ts';
@@ -17,7 +17,7 @@ import { type Flip, switchAfter } from './website-key.ts';
 import { visitFromLaptop, websiteLesson, websiteSpeed, websiteSwitches } from './website-world.ts';
 
 export interface WebsiteView {
-  readonly picture: Panorama;
+  readonly picture: ByNodeScene;
   readonly switches: readonly Switch[];
   /** The place of the switch that was used last. */
   readonly touched?: string | undefined;
@@ -75,7 +75,7 @@ export class Website {
   }
 
   readonly view = (language: Language): WebsiteView => ({
-    picture: this.cluster.panorama(language),
+    picture: this.cluster.stage(language, true),
     switches: websiteSwitches.flatMap((id) => switchOf(this.cluster.world.kernel.state, id, language)),
     touched: this.#touched?.id,
     line: this.#line,

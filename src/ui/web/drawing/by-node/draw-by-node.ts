@@ -1,8 +1,86 @@
-/** Draws the arrangement by node for SVG. */
-import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
-import type { Drawing } from '../../frame/drawing.ts';
-import type { DrawingRoom } from '../room.ts';
+/** Draws the arrangement by node, from top to bottom: the visitors with what they call, the nodes, and the control plane. */
 
-export function drawByNode(_scene: ByNodeScene, { width }: DrawingRoom): Drawing {
-  return { width, height: 0, description: '', frames: [], wires: [], shapes: [], flights: [] };
+import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
+import { levelsOf } from '../../../pictures/scene/levels.ts';
+import { type Drawing, type Shape, stateWords } from '../../frame/drawing.ts';
+import type { DrawingRoom } from '../room.ts';
+import type { Context } from '../shapes/context.ts';
+import { type Choice, drawingOf, fitScene } from '../shapes/fit.ts';
+import { flow, loose, type Piece, space, stack, text } from '../shapes/piece.ts';
+import { shapeAt, wiringOf } from '../shapes/wires.ts';
+import { planeWiringOf } from './messages.ts';
+import { nodesPiece } from './nodes.ts';
+import { planePiece } from './plane.ts';
+import { wayPiece, wideStripPiece } from './way.ts';
+
+/** A wider drawing would only have emptier boxes. */
+const widest = 860;
+const stageZooms = [3, 2.6, 2.3, 2, 1.8, 1.65, 1.5, 1.4, 1.3, 1.2, 1.1, 1];
+const narrowestStage = 600;
+
+export function drawByNode(scene: ByNodeScene, room: DrawingRoom): Drawing {
+  const { isLarge = false, traffic } = room;
+  const layout = (context: Context, size: { readonly width: number }) =>
+    clusterPiece(context, scene, Math.min(widest, size.width), isLarge);
+  const { context, piece, zoom } = fitScene(scene, room, layout, isLarge ? stageChoices(scene, room) : undefined);
+  // The wires of settings and claims would cross the whole drawing. Each pod has their values and mounts among its details.
+  const requests = wiringOf(
+    context,
+    piece.shapes,
+    scene.links.filter(({ kind }) => kind === 'traffic'),
+  );
+  const plane = planeWiringOf(scene, piece.shapes, traffic);
+  const shapes = [...withArrivals(scene, piece.shapes), ...requests.signs, ...plane.signs];
+  return {
+    ...drawingOf({ ...piece, shapes }),
+    zoom,
+    wires: [...plane.wires, ...requests.wires],
+    flights: [...requests.flights, ...plane.flights],
+  };
+}
+
+/** Only the first visitor's strip, above something that needs the screen. */
+export function drawStrip(scene: ByNodeScene, width: number): Drawing | undefined {
+  const [[visitor], [level]] = [scene.visitors, levelsOf(scene)];
+  if (!visitor || !level || visitor.visits.length === 0) return undefined;
+  return drawingOf(wideStripPiece({ scene, controls: [], level, isTight: false }, visitor, width));
+}
+
+/** The last row of a room needs large print more than details. */
+function stageChoices(scene: ByNodeScene, { height, width }: DrawingRoom): Choice[] {
+  const levels = levelsOf(scene).filter(({ isSpare }) => !isSpare);
+  const zooms = stageZooms.filter((zoom) => zoom === 1 || (height !== undefined && width / zoom >= narrowestStage));
+  const sizes = zooms.flatMap((zoom) => [false, true].map((isTight) => ({ zoom, isTight })));
+  const roomy = sizes.filter(({ isTight, zoom }) => !isTight || zoom === 1);
+  return levels.flatMap((level, index) => (index === 0 ? roomy : sizes).map((size) => ({ ...size, level })));
+}
+
+function clusterPiece(context: Context, scene: ByNodeScene, width: number, isLarge: boolean): Piece {
+  const way = wayPiece(context, scene, width, isLarge);
+  const wired = scene.entrances.length > 0 ? (context.isTight ? 18 : 26) : 10;
+  const faults = [
+    ...new Map(scene.links.filter(({ kind }) => kind === 'network').map((link) => [link.word, link])).values(),
+  ];
+  const captions = faults.map((fault) => text(stateWords(fault), 'title', { tone: fault.health, most: width }));
+  return stack(
+    [
+      way,
+      space(0, way.height > 0 ? wired : 0),
+      nodesPiece(context, scene, width),
+      space(0, scene.isClosed ? 26 : 5),
+      planePiece(context, scene, width),
+      space(0, captions.length > 0 ? 6 : 0),
+      loose('network faults', flow(captions, width, [16, 0])),
+    ],
+    0,
+  );
+}
+
+/** The scheduler places a pod faster than a frame is drawn, so a new one is seen leaving it. */
+function withArrivals({ nodes, plane }: ByNodeScene, shapes: readonly Shape[]): Shape[] {
+  const from = shapeAt(shapes, plane.scheduler.key) ?? shapeAt(shapes, plane.apiServer.key);
+  const starting = nodes.flatMap(({ pods }) => pods.listed.filter(({ lifecycle }) => lifecycle === 'starting'));
+  return shapes.map((shape) =>
+    from && starting.some(({ key }) => key === shape.key) ? { ...shape, from: [from.x, from.y] } : shape,
+  );
 }

@@ -9,12 +9,10 @@ const glow = 5;
 export function Body({ shape }: { readonly shape: Shape }) {
   const { height, kind, width } = shape;
   switch (kind) {
-    case 'row':
     case 'text':
       return null;
     case 'pod':
       return <PodBody shape={shape} />;
-    case 'tag':
     case 'document':
       return (
         <path
@@ -28,15 +26,15 @@ export function Body({ shape }: { readonly shape: Shape }) {
       return <path className="body" d={`${outline}M${width} ${lid}${arc(1, 0, lid)}`} />;
     }
     default: {
-      const isRound = kind === 'capsule' || kind === 'pill' || kind === 'visitor' || kind === 'copy';
-      const rx = isRound ? Math.min(height / 2, 26) : Math.min(kind === 'part' || kind === 'note' ? 7 : 11, width / 4);
+      const isRound = kind === 'capsule';
+      const rx = isRound ? Math.min(height / 2, 26) : Math.min(kind === 'note' ? 7 : 11, width / 4);
       return <rect className="body" width={width} height={height} rx={rx} />;
     }
   }
 }
 
 function PodBody({ shape }: { readonly shape: Shape }) {
-  const { fill, height, tile = { ...shape, x: 0, y: 0 }, width } = shape;
+  const { height, tile = { ...shape, x: 0, y: 0 }, width } = shape;
   const points = hexagon(tile)
     .map(([x, y]) => [tile.x + x, tile.y + y])
     .join(' ');
@@ -44,7 +42,6 @@ function PodBody({ shape }: { readonly shape: Shape }) {
     <>
       <rect className="glow" x={-glow} y={-glow} width={width + 2 * glow} height={height + 2 * glow} rx={10} />
       <polygon className="body" points={points} />
-      {fill !== undefined && <polygon className={`level level-${Math.round(fill * 3)}`} points={points} />}
     </>
   );
 }

@@ -31,7 +31,7 @@ const arrivalMs = 900;
 const LeastTarget = createContext(0);
 
 export function DrawingView({ className = '', drawing }: { readonly className?: string; readonly drawing: Drawing }) {
-  const { caption, description, flights, frames, height, shapes, width, wires, zoom } = drawing;
+  const { description, flights, frames, height, shapes, width, wires, zoom } = drawing;
   const isShown = useRef(false);
   useEffect(() => {
     isShown.current = true;
@@ -75,7 +75,6 @@ export function DrawingView({ className = '', drawing }: { readonly className?: 
         <g>{layer(shapes.filter(({ kind }) => kind === 'pod').sort((a, b) => (a.key < b.key ? -1 : 1)))}</g>
         <g>{layer(shapes.filter(({ kind }) => kind === 'note'))}</g>
       </svg>
-      {caption && <p className="beat">{caption}</p>}
     </LeastTarget>
   );
 }
@@ -121,7 +120,6 @@ const ShapeView = memo(
       labels,
       looks,
       name,
-      toggle,
       width,
       x,
       y,
@@ -153,8 +151,7 @@ const ShapeView = memo(
           />
         ))}
         {name && <title>{name}</title>}
-        {action && <Target action={action} name={name} width={width - (toggle ? targetSize : 0)} height={height} />}
-        {toggle && <Switch {...toggle} x={width - targetSize} height={kind === 'row' ? 32 : height} />}
+        {action && <Target action={action} name={name} width={width} height={height} />}
         {buttons.map((button) => (
           <ButtonView key={button.key} button={button} />
         ))}
@@ -246,30 +243,6 @@ function ButtonView({ button }: { readonly button: ShapeButton }) {
       >
         {text}
       </text>
-    </g>
-  );
-}
-
-type SwitchProps = NonNullable<Shape['toggle']> & {
-  readonly x: number;
-  readonly height: number;
-};
-
-function Switch({ height, id, isOn, name, x }: SwitchProps) {
-  return (
-    <g
-      className="switch"
-      role="switch"
-      aria-checked={isOn}
-      aria-label={name}
-      transform={`translate(${x} 0)`}
-      {...usePressing({ kind: 'flip', id, isOn: !isOn })}
-    >
-      <rect className="target" {...useTargetArea(targetSize, height)} />
-      <g transform={`translate(10 ${height / 2 - 8})`}>
-        <rect className="track" width={28} height={16} rx={8} />
-        <circle cx={8} cy={8} r={6} />
-      </g>
     </g>
   );
 }

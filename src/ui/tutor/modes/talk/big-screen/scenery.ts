@@ -1,28 +1,31 @@
 /** What the big screen draws above a beat. */
 
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
-import { withBeat } from '../../../../pictures/panorama/lighting.ts';
 import type { Panorama } from '../../../../pictures/panorama/panorama.ts';
+import { withBeat } from '../../../../pictures/scene/by-node/stage.ts';
+import type { ByNodeScene } from '../../../../pictures/scene/cluster-scene.ts';
 import type { Scene } from '../../../../pictures/scene/scene.ts';
 import type { TalkModel } from './big-screen-state.ts';
 
-/** Either the panorama or the scene is set. */
+/** Either the stage or the lesson's own scene is set. */
 export interface Scenery {
-  readonly panorama?: Panorama | undefined;
+  readonly stage?: ByNodeScene | undefined;
   readonly scene?: Scene | undefined;
+  readonly panorama?: Panorama | undefined;
 }
 
-const lastQuestion = memoizeLast<Panorama>();
+const lastBeat = memoizeLast<ByNodeScene>();
+const lastQuestion = memoizeLast<ByNodeScene>();
 
-/** A step with `stage` has the panorama, and so has a speaker who asks for the whole cluster. */
+/** A step with the entry `stage` has the stage, and so has a speaker who asks for the whole cluster. */
 export function sceneryOf({ cluster, state }: TalkModel): Scenery {
   const isWhole = state.bigScreen.pane === 'cluster' || state.overlays.includes('map');
-  const panorama = cluster.panorama(state.language, isWhole);
   const isFilm = cluster.slowly?.shownKind === 'film' || cluster.slowly?.isBeforeOutcome;
-  if (!isWhole && (!panorama.isAskedFor || isFilm)) return { scene: cluster.scene(state.language) };
+  if (!isWhole && (!cluster.asksForStage(state.language) || isFilm)) return { scene: cluster.scene(state.language) };
+  const stage = cluster.stage(state.language, isWhole);
   const { replayed } = cluster.traffic();
-  if (replayed) return { panorama: withBeat(panorama, replayed) };
+  if (replayed) return { stage: lastBeat([stage, replayed], () => withBeat(stage, replayed)) };
   // The question stands over the whole cluster. The close-up comes with the command.
-  const isAsking = state.bigScreen.before !== undefined && state.bigScreen.pane === 'lesson' && panorama.closeUp;
-  return { panorama: isAsking ? lastQuestion([panorama], () => ({ ...panorama, closeUp: undefined })) : panorama };
+  const isAsking = state.bigScreen.before !== undefined && state.bigScreen.pane === 'lesson' && stage.closeUp;
+  return { stage: isAsking ? lastQuestion([stage], () => ({ ...stage, closeUp: undefined })) : stage };
 }

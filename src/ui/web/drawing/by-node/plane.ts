@@ -1,0 +1,141 @@
+/** The control plane below the nodes: one box while its components are no subject, and otherwise a card for each. */
+
+import { type Component, type ControlPlane, type Copy, isTrouble, type Pods } from '../../../pictures/facts/thing.ts';
+import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
+import { glyphs } from '../../../words/health.ts';
+import { type Context, outlineOf } from '../shapes/context.ts';
+import { controlsPiece } from '../shapes/controls.ts';
+import { statePiece } from '../shapes/details.ts';
+import {
+  apart,
+  enclosed,
+  flow,
+  loose,
+  nothing,
+  type Piece,
+  padded,
+  row,
+  space,
+  stack,
+  text,
+  within,
+} from '../shapes/piece.ts';
+import { podsPiece } from '../shapes/pod.ts';
+import { partPiece } from './nodes.ts';
+import { byNodeWords } from './words.ts';
+
+/** The key of the closed box is that of the API server, with which everybody talks. */
+export function planePiece(context: Context, { isClosed, plane }: ByNodeScene, width: number): Piece {
+  return isClosed ? closedPiece(context, plane, width) : openPiece(context, plane, width);
+}
+
+function closedPiece(context: Context, plane: ControlPlane, width: number): Piece {
+  const { apiServer, machines, missingCount, waiting, you } = plane;
+  const words = byNodeWords[context.scene.language];
+  const title = text(words.controlPlane, context.isTight ? 'title' : 'medium', { looks: 'name' });
+  const hosts = machines.map((machine) => partPiece(context, machine, 0));
+  const lacking = missingCount > 0 ? text(words.missing(missingCount), 'text', { tone: 'working' }) : nothing;
+  const face = padded(stack([row([title, ...hosts], 8), lacking], 2), 14, context.isTight ? 5 : 9);
+  const box = enclosed(face, outlineOf(context, { ...apiServer, name: words.controlPlane, word: '' }, 'capsule'));
+  const pods = podsPiece(context, 'waiting', waiting, width, { showsGroup: true });
+  const kubectl = row([partPiece(context, you, 0), space(context.isTight ? 16 : 50, 1)], 0);
+  const side = (width - box.width) / 2;
+  const fitsBeside = kubectl.width <= side && pods.width + 16 <= side;
+  if (!fitsBeside) return stack([row([kubectl, box], 0), pods], 8);
+  return row([within(kubectl, { width: side }, 1), box, within(pods, { width: side })], 0);
+}
+
+/** A narrow room has two rows, with the API server and etcd in the first. */
+function openPiece(context: Context, plane: ControlPlane, width: number): Piece {
+  const { apiServer, controllers, etcd, machines, missingCount, scheduler, waiting, you } = plane;
+  const gap = context.isTight ? 8 : 14;
+  const columns = width < 480 ? 2 : 4;
+  const share = Math.floor((width - gap * (columns - 1)) / columns);
+  const lacking: Pods = {
+    listed: [],
+    counts: [{ lifecycle: 'wanted', health: 'warning', count: missingCount }],
+    total: missingCount,
+  };
+  const stations = [[scheduler, waiting], [controllers, lacking], [apiServer], [etcd]] as const;
+  const sized = (height: number) =>
+    stations.map(([component, pods]) => stationPiece(context, component, pods, { width: share, height }));
+  const cards = sized(columns === 4 ? Math.max(...sized(0).map(({ height }) => height)) : 0);
+  const rows = columns === 4 ? [cards] : [cards.slice(2), cards.slice(0, 2)];
+  const hosts = machines.filter((machine) => isTrouble(machine) || controlsPiece(context, machine).width > 0);
+  const ends = apart(
+    row(
+      hosts.map((machine) => partPiece(context, machine, 0)),
+      4,
+    ),
+    partPiece(context, you, 0),
+    width,
+  );
+  const above = hosts.length > 0 ? ends : within(partPiece(context, you, 0), { width }, 1);
+  return stack(
+    [
+      above,
+      stack(
+        rows.map((some) => row(some, gap, 0)),
+        gap + 4,
+      ),
+    ],
+    5,
+  );
+}
+
+/** A component, with its copies or with the pods that wait for it. */
+function stationPiece(
+  context: Context,
+  component: Component,
+  pods: Pods | undefined,
+  size: { width: number; height: number },
+): Piece {
+  const margin = context.isTight ? 6 : 10;
+  const inner = size.width - 2 * margin;
+  const title = text(component.name, context.isTight ? 'title' : 'medium', { looks: 'name', most: inner });
+  const controls = controlsPiece(
+    context,
+    component.copies.length === 1 ? (component.copies[0] ?? component) : component,
+  );
+  const head = controls.width > 0 ? apart(title, controls, inner, 4) : title;
+  const copies =
+    component.copies.length > 1
+      ? flow(
+          component.copies.map((copy) => copyPiece(context, copy)),
+          inner,
+          [6, 4],
+        )
+      : nothing;
+  const face = stack([head, copies, statePiece(component, inner), backlogPiece(context, component, pods, inner)], 3);
+  return enclosed(
+    within(padded(face, margin, context.isTight ? 5 : 8), size, 0.5, 0),
+    outlineOf(context, component, 'card'),
+  );
+}
+
+function backlogPiece(context: Context, { key }: Component, pods: Pods | undefined, width: number): Piece {
+  if (!pods || pods.total === 0) return nothing;
+  const [first] = pods.listed;
+  const isMissing = first === undefined;
+  const words = isMissing ? byNodeWords[context.scene.language].missing(pods.total) : `${pods.total} ${first.word}`;
+  const small: Context = {
+    ...context,
+    level: { ...context.level, pods: isMissing || pods.total > 8 ? 'counts' : 'signs' },
+  };
+  return stack(
+    [
+      podsPiece(small, key, pods, width),
+      loose(`backlog ${key}`, text(words, 'title', { tone: 'warning', most: width })),
+    ],
+    2,
+  );
+}
+
+/** The leader has a diamond. */
+function copyPiece(context: Context, copy: Copy): Piece {
+  const { health, isLeader, isMissing } = copy;
+  const sign = isMissing || health === 'unrevealed' ? '' : health !== 'good' ? glyphs[health] : isLeader ? '◆' : '';
+  const size = context.isTight ? 20 : 28;
+  const face = within(text(sign, 'title', { looks: 'face' }), { width: size, height: size });
+  return enclosed(face, outlineOf(context, copy, 'capsule', 'copy', `${copy.key.split('/')[1]} ${copy.name}`));
+}
