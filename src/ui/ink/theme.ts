@@ -25,6 +25,8 @@ export type Style =
   | 'notice'
   /** Black on white with any terminal palette. */
   | 'paper'
+  /** The terminal's own colour, for a wire among faint frames. */
+  | 'plain'
   | 'selected'
   | 'success'
   /** A word that a click explains. */
@@ -97,6 +99,7 @@ const coloured: Readonly<Record<Style, Sgr>> = {
   key: ['1', '22'],
   notice: ['1;7;34', '39;27;22'],
   paper: ['30;107', '39;49'],
+  plain: ['39', '39'],
   selected: ['7', '27'],
   solidHue0: ['1;7;95', '39;27;22'],
   solidHue1: ['1;7;36', '39;27;22'],
@@ -123,6 +126,7 @@ const colourless: Readonly<Record<Style, Sgr | undefined>> = {
   info: undefined,
   notice: ['1;7', '27;22'],
   paper: undefined,
+  plain: undefined,
   solidHue0: ['1;7', '27;22'],
   solidHue1: ['1;7', '27;22'],
   solidHue2: ['1;7', '27;22'],
@@ -163,6 +167,7 @@ const asciiFor: Readonly<Record<string, string>> = {
   '┼': '+',
   '═': '=',
   '║': '|',
+  '╪': '|',
   '╔': '+',
   '╗': '+',
   '╚': '+',

@@ -1,9 +1,109 @@
 /** Draws the arrangement by owner in characters. */
-import type { ByOwnerScene } from '../../../pictures/scene/cluster-scene.ts';
+import type { Thing } from '../../../pictures/facts/thing.ts';
+import { type ByOwnerScene, type Note, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
 import type { Row } from '../../rows.ts';
+import { widestOf } from '../parts/block.ts';
+import { isMoment, noteRows, notesInRow, rowsForMoments } from '../parts/notes.ts';
+import {
+  firstThatFits,
+  isEmpty,
+  type Phrase,
+  paintPhrase,
+  separated,
+  span,
+  wideGap,
+  widthOf,
+} from '../parts/phrase.ts';
 import type { SceneRoom } from '../parts/room.ts';
+import { Sheet } from '../parts/sheet.ts';
+import { type Layout, layoutOf } from './fit.ts';
+import { groupsInRows } from './in-rows.ts';
+import { allPodsOf } from './owner-box.ts';
+import { drawWires } from './wires.ts';
+
+const lowestBox = 3;
+/** A picture that needs less does not grow beyond this width, because the eye would have to travel too far. */
+const widestStretch = 120;
 
 /** @returns at most `room.height` rows of at most `room.width` cells */
-export function drawByOwner(_scene: ByOwnerScene, _room: SceneRoom): Row[] {
-  return [];
+export function drawByOwner(whole: ByOwnerScene, room: SceneRoom): Row[] {
+  const things = thingsOf(whole);
+  const scene = { ...whole, notes: whole.notes.filter((note) => !isSaidByThing(note, whole, things)) };
+  const { caption, picked } = scene.attention;
+  const captionRow = firstThatFits([[span(caption, 'accent')]], room.width);
+  // The picture gives up rows for its causes and repairs, for a symptom, and for what a selector has found.
+  const owed = Math.max(
+    rowsForMoments(scene, room.width),
+    Number(scene.notes.some(({ moment }) => moment === 'symptom')),
+  );
+  const height = room.height - owed - Number(picked.length > 0 && !isEmpty(captionRow));
+  const layout = height >= lowestBox ? layoutOf(scene, { ...room, height }) : undefined;
+  const isUnnamed = layout !== undefined && layout.pen.level.pods !== 'names';
+  return layout
+    ? drawLayout(layout, isUnnamed ? whole : scene, things, captionRow, room)
+    : inRows(scene, things, captionRow, room).map((row) => paintPhrase(row, room.theme));
+}
+
+/** Whether a symptom only repeats the word that its thing, or a pod in it, has in the picture. */
+function isSaidByThing({ at, moment, text }: Note, { groups }: ByOwnerScene, things: readonly Thing[]): boolean {
+  if (moment !== 'symptom') return false;
+  const owner = groups.flatMap(({ tiers }) => tiers.flatMap(({ owners }) => owners)).find(({ key }) => key === at);
+  const saying = [...things.filter(({ key }) => key === at), ...(owner ? allPodsOf(owner).listed : [])];
+  return saying.some(({ word }) => word !== '' && text.endsWith(word));
+}
+
+function drawLayout(
+  { block, pen }: Layout,
+  scene: ByOwnerScene,
+  things: readonly Thing[],
+  caption: Phrase,
+  room: SceneRoom,
+): Row[] {
+  const width = Math.min(
+    room.width,
+    Math.max(block.width, Math.min(widestOf(block), room.isLarge ? room.width : widestStretch)),
+  );
+  const x = Math.floor((room.width - width) / 2);
+  const sheet = new Sheet(room.width, block.height);
+  block.draw(sheet, { x, y: 0, width, height: block.height });
+  drawWires(sheet, pen.wires, scene, pen.isLarge);
+  const free = room.height - block.height;
+  const hasCaption = !isEmpty(caption) && free > rowsForMoments(scene, room.width);
+  const marked = scene.notes.filter(isMoment).map(({ at }) => at);
+  const columnOf = (key: string) => {
+    const area = sheet.areas.get(key);
+    return area && (marked.includes(key) || area.y + area.height === block.height) ? area.x : undefined;
+  };
+  const below = [
+    ...(hasCaption ? [[span(' '.repeat(Math.min(x, room.width - widthOf(caption)))), ...caption]] : []),
+    ...noteRows(scene, { width: room.width, height: free - Number(hasCaption), things, columnOf, left: x }),
+  ];
+  return [...sheet.paint(room.theme), ...below.map((row) => paintPhrase(row, room.theme))];
+}
+
+/** In a single row, a cause or a repair comes before the things. */
+function inRows(
+  scene: ByOwnerScene,
+  things: readonly Thing[],
+  caption: Phrase,
+  { height, width }: SceneRoom,
+): Phrase[] {
+  if (height > 1) {
+    const owed = Math.min(height - 1, rowsForMoments(scene, width));
+    const rows = groupsInRows(scene.groups, scene, { width, height: height - owed });
+    const notes = noteRows(scene, { width, height: height - rows.length, things });
+    return [...rows, ...notes, ...(isEmpty(caption) ? [] : [caption])].slice(0, height);
+  }
+  const moments = scene.notes.filter(isMoment).map((note) => ({ ...note, was: undefined }));
+  const first = notesInRow({ ...scene, notes: moments }, width, things);
+  const leftAfter = (phrase: Phrase) => width - (isEmpty(phrase) ? 0 : widthOf(phrase) + wideGap.text.length);
+  const [picture = []] = groupsInRows(scene.groups, scene, { width: leftAfter(first), height });
+  const both = separated([picture, first], wideGap);
+  const others = { ...scene, notes: scene.notes.filter((note) => !isMoment(note)) };
+  const last = firstThatFits(
+    [notesInRow(others, leftAfter(both), things), caption].filter((each) => !isEmpty(each)),
+    leftAfter(both),
+  );
+  const row = separated([both, last], wideGap);
+  return isEmpty(row) ? [] : [row];
 }

@@ -6,6 +6,8 @@ import type { Area, Sheet } from './sheet.ts';
 
 /** Its size is the least that it needs. */
 export interface Block extends PaneSize {
+  /** Where there is room, it grows to this width. */
+  readonly widest?: number | undefined;
   /** @param area  at least as large as the block. A box fills it, and text stays in its upper left corner. */
   draw(sheet: Sheet, area: Area): void;
 }
@@ -42,7 +44,22 @@ export function keyed(key: string, block: Block): Block {
   };
 }
 
-/** From left to right. Each keeps its width, and gets the height of the highest. */
+export function widestOf({ widest = 0, width }: Block): number {
+  return Math.max(widest, width);
+}
+
+/** Divides a row among blocks. The spare cells go to the narrowest that can grow, so the blocks become equal. */
+export function widthsIn(blocks: readonly Block[], room: number): number[] {
+  const shares = blocks.map((block) => ({ width: block.width, widest: widestOf(block) }));
+  for (let spare = room - total(blocks.map(({ width }) => width)); spare > 0; spare--) {
+    const growing = shares.filter(({ widest, width }) => width < widest);
+    if (growing.length === 0) break;
+    growing.reduce((least, each) => (each.width < least.width ? each : least)).width++;
+  }
+  return shares.map(({ width }) => width);
+}
+
+/** From left to right. Each gets the height of the highest. */
 export function beside(blocks: readonly Block[], gap = 1): Block {
   const shown = blocks.filter(({ height }) => height > 0);
   const height = largest(shown.map((block) => block.height));
@@ -51,12 +68,15 @@ export function beside(blocks: readonly Block[], gap = 1): Block {
       shown.map(({ width }) => width),
       gap,
     ),
+    widest: total(shown.map(widestOf), gap),
     height,
-    draw(sheet, { x, y }) {
-      let left = x;
-      for (const block of shown) {
-        block.draw(sheet, { x: left, y, width: block.width, height });
-        left += block.width + gap;
+    draw(sheet, area) {
+      const widths = widthsIn(shown, area.width - gap * (shown.length - 1));
+      let { x } = area;
+      for (const [index, block] of shown.entries()) {
+        const width = widths[index] ?? block.width;
+        block.draw(sheet, { x, y: area.y, width, height });
+        x += width + gap;
       }
     },
   };
@@ -67,6 +87,7 @@ export function stacked(blocks: readonly Block[], gap = 0): Block {
   const shown = blocks.filter(({ height }) => height > 0);
   return {
     width: largest(shown.map(({ width }) => width)),
+    widest: largest(shown.map(widestOf)),
     height: total(
       shown.map(({ height }) => height),
       gap,
@@ -103,6 +124,7 @@ export interface Box {
 export function boxed({ corner = [], edge, inside, label = [], tail = [], title = [] }: Box): Block {
   return {
     width: Math.max(inside.width + 4, widthInEdge(title, corner), widthInEdge(label, tail)),
+    widest: inside.widest && inside.widest + 4,
     height: inside.height + 2,
     draw(sheet, area) {
       const { height, width, x, y } = area;

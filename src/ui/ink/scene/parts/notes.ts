@@ -49,19 +49,21 @@ export interface NoteRoom {
   /** The most rows. */
   readonly height: number;
   readonly things: readonly Thing[];
+  /** The column at which the picture begins. */
+  readonly left?: number;
   /** The column at which a thing begins, if a note below it can mean no other thing. */
   readonly columnOf?: (key: string) => number | undefined;
 }
 
 /** @returns only the rows that the notes need */
-export function noteRows(scene: WithNotes, { columnOf, height, things, width }: NoteRoom): Phrase[] {
+export function noteRows(scene: WithNotes, { columnOf, height, left = 0, things, width }: NoteRoom): Phrase[] {
   const rows: Phrase[] = [];
   const place = (phrase: Phrase, column: number | undefined): boolean => {
     if (widthOf(phrase) > width) return false;
     for (let y = 0; y < height; y++) {
       const row = rows[y] ?? [];
       const free = isEmpty(row) ? 0 : widthOf(row) + gap;
-      const x = Math.min(column ?? free, width - widthOf(phrase));
+      const x = Math.min(column ?? Math.max(free, left), width - widthOf(phrase));
       if (x < free) continue;
       rows[y] = [...row, span(' '.repeat(x - widthOf(row))), ...phrase];
       return true;

@@ -22,6 +22,10 @@ export function isRound({ shape }: Thing): boolean {
   return roundShapes.has(shape);
 }
 
+export function kindOf({ kind }: Thing): string {
+  return shortKinds[kind] ?? kind;
+}
+
 export interface ThingForm {
   /** Leaves out its kind, and the word of a state that is no trouble. */
   readonly isBrief?: boolean | undefined;
@@ -31,16 +35,15 @@ export interface ThingForm {
 
 /** `ConfigMap today` */
 export function titleOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}, isFramed = false): Phrase {
-  const kind = isBrief ? '' : (shortKinds[thing.kind] ?? thing.kind);
+  const kind = isBrief ? '' : kindOf(thing);
   return separated([[span(kind, 'dim')], nameOf(thing, scene, { isFramed })]);
 }
 
-/** The mark of a cause or a repair, and else the thing's state. A note at the thing may already say its word. */
+/** The mark of a cause or a repair, and else the thing's state. */
 export function statusOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}): Phrase {
   const mark = markOf(thing, scene);
   if (!isEmpty(mark)) return mark;
-  const isSaid = scene.notes.some(({ at, text }) => at === thing.key && text.includes(thing.word));
-  return stateOf(isSaid || (isBrief && !isTrouble(thing)) ? { ...thing, word: '' } : thing);
+  return stateOf(isBrief && !isTrouble(thing) ? { ...thing, word: '' } : thing);
 }
 
 /** `( Service menu )`, `[ ConfigMap today ]`, or `┆ Secret key ┆` if it is missing. */

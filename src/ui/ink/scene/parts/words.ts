@@ -4,7 +4,7 @@ import type { Bilingual } from '../../../../sim/lib/language.ts';
 const en = {
   picks: 'picks',
   wants: 'wants',
-  calls: 'calls',
+  empty: 'empty',
   noPods: 'no pods',
   more: (count: number) => `+${count} more`,
   switchOff: 'stop',
@@ -14,7 +14,7 @@ const en = {
 const es: typeof en = {
   picks: 'elige',
   wants: 'quiere',
-  calls: 'llama a',
+  empty: 'vacío',
   noPods: 'sin pods',
   more: (count) => `+${count} más`,
   switchOff: 'parar',

@@ -1,0 +1,79 @@
+/** A group: its visitors, its entrance and its tiers on one or more shelves, inside its frame. */
+import type { Thing } from '../../../pictures/facts/thing.ts';
+import type { Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
+import { type Block, boxed, keyed, largest, lines, stacked, total } from '../parts/block.ts';
+import { detailRows } from '../parts/details.ts';
+import { edgeOf } from '../parts/look.ts';
+import { asManyAsFit, separated, span } from '../parts/phrase.ts';
+import { statusOf, titleOf } from '../parts/things.ts';
+import { partWordsIn } from '../parts/words.ts';
+import type { Pen } from './pen.ts';
+import { gapOf, shelfOf } from './shelf.ts';
+import { entranceStation, type Station, stackedLead, visitorsStation } from './station.ts';
+import { headHeightOf, tierStation } from './tier.ts';
+
+/** @returns undefined as soon as it is clear that the group does not fit */
+export function groupBlock(group: Group, pen: Pen, height: number): Block | undefined {
+  const { frame, tiers, visitors } = group;
+  const { form } = pen;
+  const width = pen.width - (frame ? 4 : 0);
+  const lead = leadOf(group, pen);
+  const shelves: Block[] = [];
+  let rest = tiers;
+  do {
+    const start = shelves.length === 0 ? lead : [];
+    const count = form.wraps ? countThatFits(start, rest, pen, width) : rest.length;
+    const shelf = shelfWith(start, rest.slice(0, count), pen, visitors.length > 0);
+    shelves.push(shelf);
+    if (shelf.width > width || total(shelves.map((each) => each.height)) > height) return undefined;
+    rest = rest.slice(count);
+  } while (rest.length > 0);
+  const inside = stacked(shelves, Number(form.isAiry));
+  return frame ? framed(frame, inside, pen) : inside;
+}
+
+function leadOf({ entrance, visitors }: Group, pen: Pen): Station[] {
+  if (pen.form.lead === 'stack' && entrance.length > 0) return [stackedLead(visitors, entrance, pen)];
+  const steps = entrance.map((thing) => entranceStation(thing, pen));
+  return visitors.length > 0 ? [visitorsStation(visitors, pen), ...steps] : steps;
+}
+
+function indentOf(lead: readonly Station[], pen: Pen): number {
+  return total([...lead.map(({ block }) => block.width), 0], gapOf(pen));
+}
+
+function shelfWith(lead: readonly Station[], tiers: readonly Tier[], pen: Pen, hasVisitors: boolean): Block {
+  const inlineCount = pen.form.lead === 'inline' && tiers.length > 0 ? lead.length : 0;
+  const leadHeight = inlineCount > 0 ? largest(lead.map(({ block }) => block.height)) + Number(pen.form.hasBus) : 0;
+  const headHeight = largest([leadHeight, ...tiers.map((tier) => headHeightOf(tier, pen))]);
+  const stations = tiers.map((tier, index) =>
+    tierStation(tier, pen, { headHeight, indent: index === 0 && inlineCount > 0 ? indentOf(lead, pen) : 0 }),
+  );
+  return shelfOf([...lead, ...stations], pen, inlineCount, hasVisitors && lead.length > 0 && pen.form.lead === 'card');
+}
+
+/** @returns the number of tiers on the next shelf. It is 0 only after a lead */
+function countThatFits(lead: readonly Station[], tiers: readonly Tier[], pen: Pen, width: number): number {
+  const isInline = pen.form.lead === 'inline';
+  let used = isInline ? 0 : indentOf(lead, pen);
+  const over = tiers.findIndex((tier, index) => {
+    const indent = index === 0 && isInline ? indentOf(lead, pen) : 0;
+    used += tierStation(tier, pen, { headHeight: 0, indent }).block.width + (index > 0 ? gapOf(pen) : 0);
+    return used > width;
+  });
+  return over === -1 ? tiers.length : Math.max(over, lead.length > 0 && !isInline ? 0 : 1);
+}
+
+/** A namespace or a release. Without room for a frame, it is a heading. */
+function framed(frame: Thing, content: Block, pen: Pen): Block {
+  const title = separated([titleOf(frame, pen, pen.form, pen.form.hasBus), statusOf(frame, pen, pen.form)]);
+  const details = detailRows(frame, pen);
+  const inside = content.height > 0 ? content : lines([[span(partWordsIn[pen.scene.language].empty, 'dim')]]);
+  if (!pen.form.hasBus)
+    return keyed(
+      frame.key,
+      stacked([lines([asManyAsFit([title, ...details], Math.max(inside.width, pen.width / 2))]), inside]),
+    );
+  const label = asManyAsFit(details, pen.width - 4);
+  return keyed(frame.key, boxed({ edge: edgeOf(frame, pen.scene), title, label, inside }));
+}

@@ -1,0 +1,113 @@
+/** The pods of one box, in the form's manner. */
+import { isFault, isTrouble, type Pod, type Pods } from '../../../pictures/facts/thing.ts';
+import { type Block, beside, keyed, largest, lines, stacked } from '../parts/block.ts';
+import { controlsOn } from '../parts/controls.ts';
+import { detailRows } from '../parts/details.ts';
+import { emphasisOf } from '../parts/look.ts';
+import { isEmpty, type Phrase, padded, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
+import {
+  countsBeyond,
+  countsOf,
+  type PodForm,
+  podCard,
+  podName,
+  podRows,
+  podSign,
+  podTile,
+  podWord,
+} from '../parts/pods.ts';
+import type { Pen } from './pen.ts';
+
+const mostNamed = 10;
+const mostSigns = 12;
+/** Of a detail below a name, and beside it. */
+const widestBelow = 40;
+const widestBeside = 56;
+/** The cells before a row, for the wire that leads to it. */
+export const trunkWidth = 3;
+
+export interface Seating extends PodForm {
+  /** Wires may lead to these pods. */
+  readonly isWired: boolean;
+  /** They stand in no box, so each has a frame if there is room for one. */
+  readonly isLoose: boolean;
+}
+
+/** A pod that a wire can reach on its own is recorded under its key. */
+export function podsBlock(pods: Pods, pen: Pen, seating: Seating): Block {
+  const { form, level } = pen;
+  if (level.pods !== 'names') return signsBlock(pods, pen, seating);
+  const named = namedOf(pods, pen);
+  const others = countsOf(countsBeyond(pods, named));
+  const rest = isEmpty(others) ? [] : [lines([separated([[span(named.length > 0 ? '+' : '', 'dim')], others])])];
+  if (form.pods === 'rows') return stacked([...rowsOf(named, pen, seating), ...rest]);
+  const cells = named.map((pod) => cellOf(pod, pen, seating));
+  if (form.pods !== 'grid')
+    return beside([...named.map((pod, at) => keyed(pod.key, cells[at] ?? lines([]))), ...rest], 2);
+  const width = largest(cells.map((cell) => cell.width));
+  const equal = [...cells.map((cell) => ({ ...cell, width, widest: width })), ...rest];
+  const across = Math.ceil(equal.length / 2);
+  return stacked([beside(equal.slice(0, across), 2), beside(equal.slice(across), 2)]);
+}
+
+/** Of many pods, those in trouble and those that the last command has touched keep their names. */
+function namedOf({ listed, total }: Pods, { scene }: Pen): readonly Pod[] {
+  if (total <= mostNamed) return listed;
+  const weight = (pod: Pod) => Number(isTrouble(pod)) * 2 + Number(emphasisOf(pod.key, scene) !== undefined);
+  const kept = listed.toSorted((a, b) => weight(b) - weight(a)).slice(0, 3);
+  return listed.filter((pod) => kept.includes(pod));
+}
+
+function signsBlock({ counts, listed, total }: Pods, pen: Pen, seating: Seating): Block {
+  if (pen.level.pods === 'counts' || total > Math.min(mostSigns, listed.length)) return lines([countsOf(counts)]);
+  return beside(listed.map((pod) => keyed(pod.key, lines([podSign(pod, pen, seating)]))));
+}
+
+function nameWithControls(pod: Pod, pen: Pen, seating: Seating): Phrase {
+  return separated([podName(pod, pen, seating), controlsOn(pod, pen)]);
+}
+
+function cellOf(pod: Pod, pen: Pen, seating: Seating): Block {
+  const { pods } = pen.form;
+  if (pods === 'cards' || (pods === 'columns' && seating.isLoose)) {
+    const card = podCard(pod, pen, { ...seating, widest: widestBelow });
+    // The upper edge keeps room for a wire's head.
+    const width = Math.max(card.width, widthOf(nameWithControls(pod, pen, seating)) + 7);
+    return { ...card, width, widest: Math.max(width, 22), height: Math.max(card.height, 3) };
+  }
+  if (pods === 'tiles') {
+    const tile = podTile(pod, pen, seating);
+    const rows = podRows(pod, pen, widestBelow);
+    return { ...stacked([tile, lines(rows.length > 0 ? rows : [[]])]), widest: 24 };
+  }
+  const name = nameWithControls(pod, pen, seating);
+  const isInLine = pods !== 'columns';
+  const below = (isInLine ? detailRows(pod, pen, widestBelow) : podRows(pod, pen, widestBelow)).map(indented);
+  const block = lines([isInLine ? separated([name, podWord(pod)]) : name, ...below]);
+  return { ...block, widest: 16, height: Math.max(block.height, isInLine ? 1 : 2) };
+}
+
+/** Words begin below the name, and a sign stands below the pod's sign. */
+function indented(row: Phrase): Phrase {
+  return row[0]?.text.length === 1 && row[1]?.text === ' ' ? row : [twoSpaces, ...row];
+}
+
+function rowsOf(pods: readonly Pod[], pen: Pen, seating: Seating): Block[] {
+  const names = pods.map((pod) => nameWithControls(pod, pen, seating));
+  const nameWidth = largest(names.map(widthOf));
+  const indent = seating.isWired ? trunkWidth : 0;
+  const { isBrief } = pen.form;
+  const rows = pods.map((pod, index): Block => {
+    const more = separated([...detailRows(pod, pen, widestBeside), isBrief ? [] : podWord(pod)], twoSpaces);
+    const name = names[index] ?? [];
+    const row = keyed(pod.key, lines([isEmpty(more) ? name : [...padded(name, nameWidth), twoSpaces, ...more]]));
+    return {
+      width: row.width + indent,
+      height: 1,
+      draw: (sheet, area) => row.draw(sheet, { ...area, x: area.x + indent, width: area.width - indent }),
+    };
+  });
+  // In a narrow box, the word of a trouble stands once below all pods.
+  const troubled = isBrief ? (pods.find(isFault) ?? pods.find(isTrouble)) : undefined;
+  return troubled ? [...rows, lines([podWord(troubled)])] : rows;
+}

@@ -1,0 +1,150 @@
+/** Stations side by side, with the wires between them. A call that gets no wire is named below its caller. */
+import type { Link } from '../../../pictures/facts/thing.ts';
+import { thingsOf } from '../../../pictures/scene/cluster-scene.ts';
+import { shortened } from '../../../words/shortened.ts';
+import { type Block, largest, lines, stacked, total, widestOf, widthsIn } from '../parts/block.ts';
+import { flowed, type Phrase, separated, span } from '../parts/phrase.ts';
+import type { Area, Sheet } from '../parts/sheet.ts';
+import type { Pen } from './pen.ts';
+import type { Station } from './station.ts';
+import { arrowOf } from './wires.ts';
+
+const mostLanes = 2;
+const longestCallee = 20;
+
+interface Call {
+  readonly from: number;
+  readonly to: number;
+  readonly links: readonly Link[];
+}
+
+export function gapOf({ form }: Pen): number {
+  return form.isBrief ? 4 : 5;
+}
+
+/**
+ * @param inlineCount  so many stations at the start stand in the first row of the next one
+ * @param hasCard      a visitor's card reaches one row above the others
+ */
+export function shelfOf(stations: readonly Station[], pen: Pen, inlineCount: number, hasCard: boolean): Block {
+  const { calls, lanes, unwired } = callsOf(stations, pen);
+  const blocks = stations.map(({ block }, index) =>
+    stacked([block, lines(calleeRows(unwired[index] ?? [], block.width, pen))]),
+  );
+  const [inline, placed] = [blocks.slice(0, inlineCount), blocks.slice(inlineCount)];
+  const gap = calls.length > 0 || inlineCount > 0 ? gapOf(pen) : 3;
+  const top = Math.max(lanes.length, Number(hasCard));
+  // A row of words would cover the tier below.
+  const isCovering = inline.some((_, index) => unwired[index]?.length);
+  return {
+    width: isCovering
+      ? Number.POSITIVE_INFINITY
+      : total(
+          placed.map(({ width }) => width),
+          gap,
+        ),
+    widest: total(placed.map(widestOf), gap),
+    height: top + largest(blocks.map(({ height }) => height)),
+    draw(sheet, area) {
+      const inRow = (row: readonly Block[], widths: readonly number[]) =>
+        row.map(
+          ({ height }, index): Area => ({
+            x: area.x + total([...widths.slice(0, index), 0], gap),
+            y: area.y + top,
+            width: widths[index] ?? 0,
+            height,
+          }),
+        );
+      const areas = [
+        ...inRow(
+          inline,
+          inline.map(({ width }) => width),
+        ),
+        ...inRow(placed, widthsIn(placed, area.width - gap * (placed.length - 1))),
+      ];
+      for (const [index, block] of blocks.entries()) block.draw(sheet, areas[index] ?? area);
+      // The tier below the inline stations is entered after them.
+      const leftOf = (index: number) => {
+        const before = index === inlineCount ? areas[index - 1] : undefined;
+        return before ? before.x + before.width + gap : (areas[index]?.x ?? 0);
+      };
+      for (const call of calls) {
+        const lane = call.to === call.from + 1 ? undefined : area.y + top - 1 - lanes.indexOf(call.from);
+        wire(sheet, pen, call, stations, areas, { lane, descent: leftOf(call.to) - 3 });
+      }
+    },
+  };
+}
+
+/** A wire leads only to the right. */
+function callsOf(stations: readonly Station[], { form, scene }: Pen) {
+  const calls: Call[] = [];
+  const lanes: number[] = [];
+  const unwired = stations.map((station, from) => {
+    const leaving = scene.links.filter(
+      (link) => link.kind === 'traffic' && station.callers.includes(link.from) && !station.callers.includes(link.to),
+    );
+    let left = leaving;
+    for (let to = from + 1; to < stations.length && left.length > 0 && !station.isShut; to++) {
+      const links = leaving.filter((link) => stations[to]?.targets.includes(link.to));
+      const needsLane = to > from + 1 && !lanes.includes(from);
+      if (links.length === 0 || (needsLane && (!form.hasLanes || lanes.length === mostLanes))) continue;
+      if (needsLane) lanes.push(from);
+      calls.push({ from, to, links });
+      left = left.filter((link) => !links.includes(link));
+    }
+    return left;
+  });
+  // The lane of a later caller is the lower one, so that the wires cross less.
+  return { calls, lanes: lanes.toReversed(), unwired };
+}
+
+/** `─▸ api ╌✗ db` */
+function calleeRows(links: readonly Link[], width: number, { scene }: Pen): Phrase[] {
+  if (links.length === 0) return [];
+  const callees = thingsOf(scene).flatMap(({ key, name }) => {
+    const arrow = arrowOf(
+      links.filter(({ to }) => to === key),
+      scene,
+    );
+    return arrow.length > 0 ? [separated([arrow, [span(shortened(name, longestCallee))]])] : [];
+  });
+  return flowed(callees, width);
+}
+
+interface Way {
+  /** The row above the stations in which it passes others. */
+  readonly lane: number | undefined;
+  /** The column before its target in which it changes its row. */
+  readonly descent: number;
+}
+
+function wire(
+  sheet: Sheet,
+  pen: Pen,
+  call: Call,
+  stations: readonly Station[],
+  areas: readonly Area[],
+  { descent, lane }: Way,
+): void {
+  const [caller, target, start, end] = [stations[call.from], stations[call.to], areas[call.from], areas[call.to]];
+  if (!caller || !target || !start || !end) return;
+  const rise = start.x + start.width + 1;
+  for (const entry of target.entries(sheet, end, call.links)) {
+    const rowOf = ({ from }: Link) => caller.exit(sheet, start, from).y;
+    const y = entry.points[0]?.y ?? end.y;
+    for (const row of new Set(entry.links.map(rowOf))) {
+      const links = entry.links.filter((link) => rowOf(link) === row);
+      const exit = caller.exit(sheet, start, links[0]?.from ?? '');
+      const over =
+        lane === undefined
+          ? [{ x: descent, y: exit.y }]
+          : [
+              { x: rise, y: exit.y },
+              { x: rise, y: lane },
+              { x: descent, y: lane },
+            ];
+      pen.wires.push({ links, head: entry.head, points: [exit, ...over, { x: descent, y }, ...entry.points] });
+    }
+  }
+}

@@ -1,0 +1,168 @@
+/** What the pods of a tier use: sources on their left and chains on their right, or both below them. */
+import type { Link, Thing } from '../../../pictures/facts/thing.ts';
+import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
+import type { Point } from '../../canvas.ts';
+import { type Block, keyed, largest, lines, stacked, total } from '../parts/block.ts';
+import { detailRows } from '../parts/details.ts';
+import { isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
+import type { Area, Sheet } from '../parts/sheet.ts';
+import { cardOf, isRound, kindOf, pillOf } from '../parts/things.ts';
+import { keysOfCore, podsOfTier } from './core.ts';
+import { once, type Pen } from './pen.ts';
+import { arrowOf, linksBetween, type Wire } from './wires.ts';
+
+/** The cells of a wire between two things, with a space at each end. */
+export const sideGap = 5;
+const widestDetail = 34;
+
+/** Its wires run in its second row, and end at the area of its key. */
+function sideOf(thing: Thing, pen: Pen): Block {
+  const form = { isBrief: pen.form.isBrief, widest: widestDetail };
+  const details = detailRows(thing, pen, widestDetail);
+  const isStack = pen.form.sides === 'stacks';
+  if (!isRound(thing) && (details.length > 0 || !isStack))
+    return cardOf(thing, pen, { ...form, isBrief: isStack && form.isBrief });
+  const pill = pillOf(thing, pen, { ...form, isBrief: isStack || form.isBrief });
+  const block = lines([
+    isStack ? [span(kindOf(thing), 'dim')] : [],
+    pill,
+    ...details.map((row) => [twoSpaces, ...row]),
+  ]);
+  return {
+    ...block,
+    draw(sheet, area) {
+      block.draw(sheet, area);
+      sheet.areas.set(thing.key, { ...area, width: widthOf(pill), height: block.height });
+    },
+  };
+}
+
+export function sourcesOf(tier: Tier, pen: Pen): Block {
+  return once(pen, tier, ['sources', pen.form.sides, pen.form.isBrief], () =>
+    stacked(tier.sources.map((source) => sideOf(source, pen))),
+  );
+}
+
+export function chainsOf(tier: Tier, pen: Pen): Block {
+  return once(pen, tier, ['chains', pen.form.sides, pen.form.isBrief], () =>
+    stacked(tier.chains.map((chain) => chainOf(chain, pen))),
+  );
+}
+
+function chainOf(chain: readonly Thing[], pen: Pen): Block {
+  const blocks = chain.map((thing) => sideOf(thing, pen));
+  const gap = pen.form.sides === 'cards' ? sideGap : sideGap - 1;
+  return {
+    width: total(
+      blocks.map(({ width }) => width),
+      gap,
+    ),
+    height: largest(blocks.map(({ height }) => height)),
+    draw(sheet, area) {
+      let { x } = area;
+      for (const block of blocks) {
+        block.draw(sheet, { x, y: area.y, width: block.width, height: block.height });
+        x += block.width + gap;
+      }
+      for (const [index, thing] of chain.entries()) {
+        const next = chain[index + 1];
+        const [left, right] = [sheet.areas.get(thing.key), sheet.areas.get(next?.key ?? '')];
+        if (next && left && right) join(sheet, pen, [[thing.key], left, left.y + 1], [[next.key], right, right.y + 1]);
+      }
+    },
+  };
+}
+
+type End = readonly [keys: readonly string[], area: Area, y: number];
+
+/** Adds the wires between two things that stand side by side, in the direction of their links. */
+function join(
+  sheet: Sheet,
+  pen: Pen,
+  [leftKeys, left, leftY]: End,
+  [rightKeys, right, rightY]: End,
+  bend = right.x - 3,
+): void {
+  const uses = pen.scene.links.filter(({ kind }) => kind === 'use');
+  const [leftEdge, rightEdge] = [
+    { x: left.x + left.width - 1, y: leftY },
+    { x: right.x, y: rightY },
+  ];
+  const bends = [
+    { x: bend, y: leftY },
+    { x: bend, y: rightY },
+  ];
+  // A wire touches a frame, and keeps a space from words.
+  const off = (edge: Point, way: number, fromFrame: number) => ({
+    ...edge,
+    x: edge.x + way * (sheet.hasLine(edge) ? fromFrame : 2),
+  });
+  const add = (links: readonly Link[], head: Wire['head'], points: readonly Point[]) =>
+    links.length > 0 && pen.wires.push({ links, head, points });
+  add(linksBetween(uses, leftKeys, rightKeys), '▸', [off(leftEdge, 1, 0), ...bends, off(rightEdge, -1, 1)]);
+  add(linksBetween(uses, rightKeys, leftKeys), '◂', [
+    off(rightEdge, -1, 0),
+    ...bends.toReversed(),
+    off(leftEdge, 1, 1),
+  ]);
+}
+
+/** Wires the sources and the chains to the pods: to each pod if it has a row of its own, and else to their box. */
+export function wireSides(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void {
+  const keys = keysOfCore(tier);
+  const seated = pen.form.pods === 'rows' ? podsOfTier(tier).filter(({ key }) => sheet.areas.has(key)) : [];
+  const others = keys.filter((key) => !seated.some((pod) => pod.key === key));
+  const endsAt = (y: number): End[] => [
+    ...seated.map(({ key }): End => [[key], core, sheet.areas.get(key)?.y ?? y]),
+    [others, core, Math.max(core.y + Math.min(1, core.height - 1), Math.min(y, core.y + core.height - 3))],
+  ];
+  for (const { key } of tier.sources) {
+    const area = sheet.areas.get(key);
+    for (const end of area ? endsAt(area.y + 1) : []) if (area) join(sheet, pen, [[key], area, area.y + 1], end);
+  }
+  for (const [first] of tier.chains) {
+    const area = sheet.areas.get(first?.key ?? '');
+    if (!first || !area) continue;
+    for (const end of endsAt(area.y + 1))
+      join(sheet, pen, end, [[first.key], area, area.y + 1], core.x + core.width + 1);
+  }
+}
+
+/** `◂─ [ ConfigMap today ]` and `─▸ ( PVC orders ) ─▸ [ PV disk ]`, each with its details below it. */
+export function sidesBelow(tier: Tier, pen: Pen): Block {
+  return once(pen, tier, ['below', pen.form.isBrief], () =>
+    stacked(
+      [...tier.sources.map((source) => [source]), ...tier.chains].map((chain) =>
+        chainInRow(chain, keysOfCore(tier), pen),
+      ),
+    ),
+  );
+}
+
+function chainInRow(chain: readonly Thing[], start: readonly string[], pen: Pen): Block {
+  const row = chainPhrase(chain, start, pen, (thing) => pillOf(thing, pen, pen.form));
+  const details = chain
+    .flatMap((thing) => detailRows(thing, pen, widestDetail))
+    .map((each) => [span('     '), ...each]);
+  return chain.reduce((block, { key }) => keyed(key, block), lines([row, ...details]));
+}
+
+/** @param start  the keys of what stands before the chain */
+export function chainPhrase(
+  chain: readonly Thing[],
+  start: readonly string[],
+  pen: Pick<Pen, 'scene'>,
+  draw: (thing: Thing) => Phrase,
+): Phrase {
+  const { scene } = pen;
+  return separated(
+    chain.flatMap((thing, index) => {
+      const before = index === 0 ? start : [chain[index - 1]?.key ?? ''];
+      const forth = arrowOf(linksBetween(scene.links, before, [thing.key]), scene);
+      return [
+        isEmpty(forth) ? arrowOf(linksBetween(scene.links, [thing.key], before), scene, '◂') : forth,
+        draw(thing),
+      ];
+    }),
+  );
+}
