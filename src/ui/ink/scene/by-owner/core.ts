@@ -38,9 +38,15 @@ export function keysOfCore(tier: Tier): readonly string[] {
   return keys;
 }
 
+/** Whether the wires fan out inside the wall or the Deployment's frame, so that only one of them crosses it. */
+export function holdsBus({ owners, pods, services, wall }: Tier, { form }: Pen): boolean {
+  const isOneFrame = form.nest === 'frame' && owners.length === 1 && owners[0]?.owners.length !== 0 && pods.total === 0;
+  return form.hasBus && services.length > 0 && (wall !== undefined || isOneFrame);
+}
+
 export function coreOf(tier: Tier, pen: Pen): Block {
   const { hasBus, hasSpare, isBrief, nest, pods } = pen.form;
-  return once(pen, tier, ['core', pods, nest, isBrief, hasSpare, tier.wall !== undefined && hasBus], () => {
+  return once(pen, tier, ['core', pods, nest, isBrief, hasSpare, tier.wall ? hasBus : holdsBus(tier, pen)], () => {
     const keys = keysOfCore(tier);
     const isWired =
       tier.services.length > 0 || pen.scene.links.some(({ kind, to }) => kind === 'traffic' && keys.includes(to));
@@ -48,8 +54,9 @@ export function coreOf(tier: Tier, pen: Pen): Block {
     const loose = hasLoose
       ? podsBlock(tier.pods, pen, { isWired, isLoose: true, hasGroup: true, hasRevision: true })
       : noBlock;
-    const core = beside([...tier.owners.map((owner) => ownerBox(owner, pen, isWired)), loose]);
-    return tier.wall ? walled(tier.wall, core, pen) : core;
+    const hasBusRow = holdsBus(tier, pen);
+    const core = beside([...tier.owners.map((owner) => ownerBox(owner, pen, isWired, hasBusRow && !tier.wall)), loose]);
+    return tier.wall ? walled(tier.wall, hasBusRow ? stacked([lines([[]]), core]) : core, pen) : core;
   });
 }
 

@@ -9,6 +9,7 @@ import {
   keyed,
   largest,
   lines,
+  stacked,
   widthInEdge,
   writeInEdge,
 } from '../parts/block.ts';
@@ -28,9 +29,10 @@ const cellsForPod = 24;
 /** A rollout adds a pod that starts and keeps one that ends. */
 const podsOfRollout = 2;
 
-export function ownerBox(owner: Owner, pen: Pen, isWired: boolean): Block {
+/** @param hasBusRow  its frame begins with an empty row for wires */
+export function ownerBox(owner: Owner, pen: Pen, isWired: boolean, hasBusRow: boolean): Block {
   const isNested = owner.owners.length > 0 && pen.form.nest !== 'merged';
-  const block = isNested ? nestedBox(owner, pen, isWired) : podBox(owner, pen, isWired);
+  const block = isNested ? nestedBox(owner, pen, isWired, hasBusRow) : podBox(owner, pen, isWired);
   const count = owner.wanted ?? allPodsOf(owner).total;
   const width = Math.max(block.width, pen.form.hasSpare ? widthInRollout(owner, pen) : 0);
   const widest = pen.level.pods === 'names' ? cellsForPod * (Math.max(1, count) + 1) : cellsForPod * 1.5;
@@ -72,13 +74,14 @@ function podBox(owner: Owner, pen: Pen, isWired: boolean, isPart = false): Block
   return labelled(owner, boxed({ edge: edgeOfOwner(owner, pen, hue), inside }), labelOf(owner, pen, isPart, hue));
 }
 
-function nestedBox(owner: Owner, pen: Pen, isWired: boolean): Block {
+function nestedBox(owner: Owner, pen: Pen, isWired: boolean, hasBusRow: boolean): Block {
   const own = owner.pods.total > 0 ? [podsBlock(owner.pods, pen, { isWired, isLoose: true })] : [];
   const parts = owner.owners.map((part) => ({ ...podBox(part, pen, isWired, true), widest: pen.width }));
   const inside = beside([...parts, ...own]);
   const edge = edgeOfOwner(owner, pen);
   const label = labelOf(owner, pen, false);
-  if (pen.form.nest === 'frame') return labelled(owner, boxed({ edge, inside }), label);
+  if (pen.form.nest === 'frame')
+    return labelled(owner, boxed({ edge, inside: stacked([lines(hasBusRow ? [[]] : []), inside]) }), label);
   const bracket: Block = {
     width: inside.width,
     height: inside.height + 1,

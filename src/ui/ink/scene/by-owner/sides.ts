@@ -4,6 +4,7 @@ import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Point } from '../../canvas.ts';
 import { type Block, keyed, largest, lines, stacked, total } from '../parts/block.ts';
 import { detailRows } from '../parts/details.ts';
+import type { Brush } from '../parts/look.ts';
 import { isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { cardOf, isRound, kindOf, pillOf } from '../parts/things.ts';
@@ -151,10 +152,9 @@ function chainInRow(chain: readonly Thing[], start: readonly string[], pen: Pen)
 export function chainPhrase(
   chain: readonly Thing[],
   start: readonly string[],
-  pen: Pick<Pen, 'scene'>,
+  { scene }: Brush,
   draw: (thing: Thing) => Phrase,
 ): Phrase {
-  const { scene } = pen;
   return separated(
     chain.flatMap((thing, index) => {
       const before = index === 0 ? start : [chain[index - 1]?.key ?? ''];

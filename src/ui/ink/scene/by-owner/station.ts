@@ -38,8 +38,7 @@ export function headed(key: string, head: Phrase, below: readonly Phrase[] = [])
 /** Wires leave after the first row of a thing, or from the side of its frame. */
 function exitOf(sheet: Sheet, station: Area, key: string): Point {
   const { width, x, y } = sheet.areas.get(key) ?? station;
-  const side = { x: x + width - 1, y: y + 1 };
-  return sheet.hasLine(side) ? side : { x: x + width + 1, y };
+  return sheet.hasLine({ x, y }) ? { x: x + width - 1, y: y + 1 } : { x: x + width + 1, y };
 }
 
 export function entriesAtPills(sheet: Sheet, station: Area, links: readonly Link[]): Wire[] {
@@ -51,7 +50,14 @@ export function entriesAtPills(sheet: Sheet, station: Area, links: readonly Link
 
 export function visitorsStation(visitors: readonly Visitor[], pen: Pen): Station {
   const { isBrief, lead } = pen.form;
-  const block = once(pen, visitors, [lead, isBrief], () => stacked(visitors.map((each) => visitorBlock(each, pen))));
+  const all = once(pen, visitors, [lead, isBrief], () => stacked(visitors.map((each) => visitorBlock(each, pen))));
+  // The first row inside a card is level with the pills.
+  const raised: Block = {
+    ...all,
+    height: all.height - 1,
+    draw: (sheet, area) => all.draw(sheet, { ...area, y: area.y - 1 }),
+  };
+  const block = lead === 'card' ? raised : all;
   return { block, callers: visitors.map(({ key }) => key), targets: [], exit: exitOf, entries: () => [] };
 }
 
@@ -61,15 +67,7 @@ function visitorBlock(visitor: Visitor, pen: Pen): Block {
   const answerWidth = form.isBrief ? 13 : width < 100 ? 16 : 24;
   if (form.lead === 'column' || form.lead === 'stack')
     return headed(visitor.key, visitorName(visitor, pen), visitorRows(visitor, answerWidth));
-  if (form.lead === 'card') {
-    const card = visitorCard(visitor, pen, answerWidth);
-    // Its first row is level with the pills.
-    return {
-      ...card,
-      height: card.height - 1,
-      draw: (sheet, area) => card.draw(sheet, { ...area, y: area.y - 1, height: card.height }),
-    };
-  }
+  if (form.lead === 'card') return visitorCard(visitor, pen, answerWidth);
   const length = form.isBrief ? 8 : Math.max(12, Math.min(pen.isLarge ? 48 : 24, width - 70));
   const unanswered = visitorInRow({ ...visitor, answer: '', word: '', health: 'good' }, pen, length, 0);
   return {

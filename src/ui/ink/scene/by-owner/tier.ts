@@ -7,13 +7,16 @@ import { detailRows } from '../parts/details.ts';
 import { separated, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { pillOf } from '../parts/things.ts';
-import { coreOf, keysOfCore, podsOfTier } from './core.ts';
+import { coreOf, holdsBus, keysOfCore, podsOfTier } from './core.ts';
 import { allPodsOf } from './owner-box.ts';
 import { once, type Pen } from './pen.ts';
 import { trunkWidth } from './pods-in-box.ts';
 import { chainsOf, sideGap, sidesBelow, sourcesOf, wireSides } from './sides.ts';
 import { entriesAtPills, type Station } from './station.ts';
 import { linksBetween, type Wire } from './wires.ts';
+
+/** A Service's wire begins this far from the left end of its pill. */
+const stemOffset = 8;
 
 export interface TierPlace {
   /** The cells at the start of its first row that the visitor and the entrance take. */
@@ -23,11 +26,12 @@ export interface TierPlace {
 }
 
 /** The rows above the pods. A tier that is called without a Service has an empty one for that wire. */
-export function headHeightOf(tier: Tier, { form, scene }: Pen): number {
+export function headHeightOf(tier: Tier, pen: Pen): number {
+  const { form, scene } = pen;
   const keys = keysOfCore(tier);
   const isCalled = () => scene.links.some(({ kind, to }) => kind === 'traffic' && keys.includes(to));
   const rows = tier.services.length || Number(isCalled());
-  return rows + Number(rows > 0 && keys.length > 0 && form.hasBus);
+  return rows + Number(rows > 0 && keys.length > 0 && form.hasBus && !holdsBus(tier, pen));
 }
 
 export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPlace): Station {
@@ -39,12 +43,13 @@ export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPl
   const left = sources.width + (sources.height > 0 && core.height + chains.height > 0 ? sideGap : 0);
   const right = chains.width + (chains.height > 0 && core.height > 0 ? sideGap : 0);
   const headLeft = head.height > 0 ? Math.max(indent, left) : indent;
-  const coreIn = ({ width, x, y }: Area): Area => ({
-    x: x + left,
-    y: y + headHeight,
-    width: Math.min(width - left - right, widestOf(core)),
-    height: core.height,
-  });
+  const coreIn = (area: Area): Area => {
+    const room = area.width - left - right;
+    const width = Math.min(room, widestOf(core));
+    // A narrow box stands below its Service, and not below the visitor.
+    const shift = Math.max(0, Math.min(room - width, headLeft - left + stemOffset - Math.floor(width / 2)));
+    return { x: area.x + left + (indent > 0 ? shift : 0), y: area.y + headHeight, width, height: core.height };
+  };
   const block: Block = {
     width: largest([headLeft + head.width, left + core.width + right, below.width]),
     widest: left + widestOf(core) + right,
@@ -52,10 +57,14 @@ export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPl
     draw(sheet, area) {
       const middle = coreIn(area);
       head.draw(sheet, { x: area.x + headLeft, y: area.y, width: area.width - headLeft, height: head.height });
-      sources.draw(sheet, { ...middle, x: area.x, width: sources.width });
+      sources.draw(sheet, { ...middle, x: middle.x - left, width: sources.width });
       core.draw(sheet, middle);
       chains.draw(sheet, { ...middle, x: middle.x + middle.width + right - chains.width, width: chains.width });
-      below.draw(sheet, { ...area, y: middle.y + core.height });
+      below.draw(sheet, {
+        ...area,
+        x: Math.min(middle.x, area.x + area.width - below.width),
+        y: middle.y + core.height,
+      });
       if (!isBelow) wireSides(sheet, tier, middle, pen);
       wireServices(sheet, tier, middle, pen);
     },
@@ -110,16 +119,32 @@ function wireServices(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void {
     const pill = sheet.areas.get(key);
     if (!pill) continue;
     const isAlone = tier.services.length === 1;
-    const stem = { x: isAlone ? pill.x + Math.min(Math.floor(pill.width / 2), 8) : trunk, y: pill.y };
+    const links = linksBetween(traffic, [key], keysOfCore(tier));
+    const stem = {
+      x: isAlone
+        ? stemOf(
+            pill,
+            links.flatMap(({ to }) => landingOf(sheet, tier, core, to, pen)),
+          )
+        : trunk,
+      y: pill.y,
+    };
     const start = isAlone ? [] : [{ x: trunk - 1, y: pill.y }];
-    for (const wire of dropsOf(sheet, tier, core, linksBetween(traffic, [key], keysOfCore(tier)), stem, pen))
+    for (const wire of dropsOf(sheet, tier, core, links, stem, pen))
       pen.wires.push({ ...wire, points: [...start, ...wire.points] });
   }
 }
 
+/** A wire that would bend twice within a few cells runs straight down. */
+function stemOf({ width, x }: Area, [first, ...others]: readonly Point[]): number {
+  const isStraight = first && first.x > x && first.x < x + width - 1 && others.every((each) => each.x <= first.x + 1);
+  return isStraight ? first.x : x + Math.min(Math.floor(width / 2), stemOffset);
+}
+
 /** The wires from a point above the pods down to each pod. Pods that are only counted share one wire to their box. */
 function dropsOf(sheet: Sheet, tier: Tier, core: Area, links: readonly Link[], stem: Point, pen: Pen): Wire[] {
-  const busY = pen.form.hasBus ? core.y - 1 : core.y;
+  const isInside = holdsBus(tier, pen) && stem.x > core.x + 1 && stem.x < core.x + core.width - 2;
+  const busY = isInside ? core.y + 1 : Math.max(stem.y, pen.form.hasBus ? core.y - 1 : core.y);
   const byEnd = new Map<string, { links: Link[]; end: Point[] }>();
   for (const link of links) {
     const end = landingOf(sheet, tier, core, link.to, pen);
@@ -129,12 +154,10 @@ function dropsOf(sheet: Sheet, tier: Tier, core: Area, links: readonly Link[], s
   return [...byEnd.values()].map(({ end, links: shared }) => {
     const x = end[0]?.x ?? stem.x;
     // A door in the wall.
-    if (tier.wall && pen.form.hasBus && (end[0]?.y ?? 0) > core.y) sheet.put(x, core.y, '╪', 'plain');
-    return {
-      links: shared,
-      head: end.length > 1 ? '▸' : '▾',
-      points: [stem, { x: stem.x, y: busY }, { x, y: busY }, ...end],
-    };
+    const endY = end[0]?.y ?? busY;
+    if (tier.wall && pen.form.hasBus && endY > core.y) sheet.put(isInside ? stem.x : x, core.y, '╪', 'plain');
+    const fan = isInside && endY < busY ? [{ x: stem.x, y: endY }] : [{ x: stem.x, y: busY }, { x, y: busY }, ...end];
+    return { links: shared, head: end.length > 1 ? '▸' : '▾', points: [stem, ...fan] };
   });
 }
 

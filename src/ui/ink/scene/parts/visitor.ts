@@ -16,7 +16,7 @@ export function stripOf({ count, visits }: Pick<Visitor, 'count' | 'visits'>, le
   if (visits.length === 0 || length <= 0) return [];
   const shown = visits.slice(-length);
   const cells = shown.map((visit, index) =>
-    cellOf(visit, length > tickEvery * 2 && (count - shown.length + index) % tickEvery === 0),
+    cellOf(visit, shown.length > tickEvery * 2 && (count - shown.length + index) % tickEvery === 0),
   );
   return [span(STRIP_SIGNS.unknown.repeat(length - shown.length), 'dim'), ...cells];
 }
