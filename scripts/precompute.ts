@@ -87,7 +87,7 @@ async function clusterData(): Promise<Data> {
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),
     // Shown while the simulator is loading.
-    [STILL_WEBSITE_ASSET]: JSON.stringify({ en: website.cluster.panorama('en'), es: website.cluster.panorama('es') }),
+    [STILL_WEBSITE_ASSET]: JSON.stringify({ en: website.cluster.stage('en'), es: website.cluster.stage('es') }),
   };
 }
 

@@ -3,7 +3,7 @@
 import type { Health } from '../words/health.ts';
 import { cells, clip } from '../words/line.ts';
 import type { Canvas, Point } from './canvas.ts';
-import { type Style, solidStyle } from './theme.ts';
+import { hueStyle, type Style, solidStyle } from './theme.ts';
 
 export interface RowSpace extends Point {
   readonly width: number;
@@ -17,6 +17,8 @@ export interface Look {
   readonly health: Health;
   readonly isLit: boolean;
   readonly isMissing?: boolean | undefined;
+  /** The hue of a revision, in the place of the state's colour. */
+  readonly hue?: number | undefined;
 }
 
 /** In a narrower area, an outline would leave no room for a sign. */
@@ -66,7 +68,9 @@ export function drawBlock(canvas: Canvas, look: Look, area: Area, ...texts: stri
   const middle = { x, y: y + Math.floor((height - 1) / 2), width };
   const inner = width < narrowestOutline ? middle : { ...middle, x: x + 1, width: width - 2 };
   // An empty place of one row has no room for both its outline and its words.
-  const solid = look.isMissing ? 'failure' : look.isLit ? solidStyle[look.health] : undefined;
+  const colour = look.hue === undefined ? solidStyle[look.health] : hueStyle(look.hue, true);
+  const solid = look.isMissing ? 'failure' : look.isLit ? colour : undefined;
+  const outline = look.hue === undefined ? undefined : hueStyle(look.hue);
   if (look.isMissing && height > 1) {
     drawEmptyPlace(canvas, area, 'bad');
     writeLabel(canvas, inner, 'failure', ...texts);
@@ -74,11 +78,11 @@ export function drawBlock(canvas: Canvas, look: Look, area: Area, ...texts: stri
     fill(canvas, area, solid);
     writeCentred(canvas, middle, solid, ...texts);
   } else if (height > 1 && width >= narrowestOutline) {
-    canvas.frame(x, y, width, height);
-    writeLabel(canvas, inner, look.isLit ? 'bold' : 'dim', ...texts);
+    canvas.frame(x, y, width, height, outline);
+    writeLabel(canvas, inner, outline ?? (look.isLit ? 'bold' : 'dim'), ...texts);
   } else {
     const text = firstThatFits(texts, width);
     canvas.write(x, middle.y, cells(text) + 2 <= width ? `[${' '.repeat(width - 2)}]` : '', 'border');
-    writeCentred(canvas, middle, look.isLit ? 'bold' : 'dim', text);
+    writeCentred(canvas, middle, outline ?? (look.isLit ? 'bold' : 'dim'), text);
   }
 }

@@ -102,8 +102,8 @@ function layOut(view: BigScreenView, model: TerminalModel): BigScreen {
       if (state.reading.page < pages.length - 1) break;
       return alone(voteLines(caption, body.options, room, theme));
     case 'answer':
-      // A lesson's scene is the evidence for its answer. The panorama would only draw the eye away from it.
-      if (sceneryOf(model).panorama) return alone(answerLines(body, room, theme));
+      // A lesson's scene is the evidence for its answer. The stage would only draw the eye away from it.
+      if (sceneryOf(model).stage) return alone(answerLines(body, room, theme));
       return headed(
         belowScene(answerLines(body, { ...room, height: room.height - sceneSize.height - 1 }, theme), room, model),
       );

@@ -1,15 +1,15 @@
-/** What the big screen draws below the headline: the panorama, a close-up or the scene; or only the visitor's strip, above something that needs the screen. */
+/** What the big screen draws below the headline: the stage, a close-up or the lesson's scene; or only the visitor's strip, above something that needs the screen. */
 
+import { isOfCluster } from '../../pictures/scene/scene.ts';
 import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
 import { replayFillsBigScreen } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
 import { cells, neutralise, withLead, wrap } from '../../words/line.ts';
 import { drawChart } from '../charts/draw-chart.ts';
 import type { PaneSize } from '../pane.ts';
-import { drawPanorama } from '../panorama/draw-panorama.ts';
-import { drawStrip } from '../panorama/draw-requests.ts';
-import { rowsWithNodes } from '../panorama/layout.ts';
 import { composeTrace } from '../parts/trace.ts';
+import { rowsWithNodes } from '../scene/by-node/large/layout.ts';
+import { drawStrip, senderOf } from '../scene/by-node/large/strip.ts';
 import { mechanismCaption } from '../scene/draw-mechanism.ts';
 import { drawScene } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -42,13 +42,12 @@ export function sceneLines({ width, height }: PaneSize, model: TerminalModel): r
     const { rows } = traceInSight(cluster, state.trace, height);
     return composeTrace(rows, { width, height }, model, state.trace !== undefined);
   }
-  const { panorama, scene } = sceneryOf(model);
+  const { stage, scene = stage } = sceneryOf(model);
   // The audience may ask for any change, so a speaker who improvises sees the whole cluster.
-  if (panorama?.closeUp && !isImprovising && height >= wholeSceneRows && width >= narrowestCloseUp) {
+  if (stage?.closeUp && !isImprovising && height >= wholeSceneRows && width >= narrowestCloseUp) {
     const strip = stripLines({ width, height }, 0, model);
-    return [...strip, ...drawCloseUp(panorama.closeUp, { width, height: height - strip.length }, theme)];
+    return [...strip, ...drawCloseUp(stage.closeUp, { width, height: height - strip.length }, theme)];
   }
-  if (panorama) return drawPanorama(panorama, { width, height, theme, traffic });
   if (!scene) return [];
   if ((scene.kind === 'closeUp' || scene.kind === 'chart') && height >= wholeSceneRows && width >= narrowestCloseUp) {
     const caption = mechanismCaption(scene, width, theme).map((row) => row.text);
@@ -59,8 +58,8 @@ export function sceneLines({ width, height }: PaneSize, model: TerminalModel): r
         : drawCloseUp(scene.closeUp, { width, height: rows }, theme);
     return [...drawn, ...blank(rows - drawn.length), ...caption];
   }
-  const room = { width, height: Math.min(height, wholeSceneRows) };
-  const rows = drawScene(scene, { ...room, theme });
+  const room = { width, height: isOfCluster(scene) ? height : Math.min(height, wholeSceneRows) };
+  const rows = drawScene(scene, { ...room, theme, traffic, isLarge: true });
   return rows.slice(0, height).map((row) => row.text);
 }
 
@@ -69,17 +68,17 @@ export function belowScene(caption: readonly string[], room: PaneSize, model: Te
   const lines = replayFillsBigScreen(model) ? beatLines(room, model) : caption;
   const left = room.height - lines.length;
   const height = Math.min(usualSceneRows(room), left > 1 ? left - 1 : left);
-  // Without its nodes, a panorama is a stray row of names.
-  const { panorama } = sceneryOf(model);
-  const isStray = height < rowsWithNodes && panorama && !panorama.requests;
+  // Without its nodes, the stage is a stray row of names.
+  const { stage } = sceneryOf(model);
+  const isStray = height < rowsWithNodes && stage && !senderOf(stage);
   const drawn = isStray ? [] : sceneLines({ ...room, height }, model);
   return [...drawn, ...blank(drawn.length > 0 && drawn.length < left ? 1 : 0), ...lines];
 }
 
-/** The scene has the sentence of a hop among its notes. The panorama has it below. */
+/** The scene has the sentence of a hop among its notes. The stage has it below. */
 export function beatLines({ width }: PaneSize, model: TerminalModel): string[] {
   const { theme } = model;
-  const beat = sceneryOf(model).panorama?.beat;
+  const beat = sceneryOf(model).stage?.beat;
   if (!beat) return [];
   const number = ` ${beat.index + 1}/${beat.count} `;
   const lines = wrap(neutralise(beat.sentence), width - cells(number) - 1).map((line) => theme.paint('bold', line));
@@ -88,9 +87,9 @@ export function beatLines({ width }: PaneSize, model: TerminalModel): string[] {
 
 /** @returns the visitor's strip, in its usual place; nothing if there is no visitor, or if `neededRows` leave no room */
 export function stripLines(room: PaneSize, neededRows: number, model: TerminalModel): string[] {
-  const { panorama } = sceneryOf(model);
+  const { stage } = sceneryOf(model);
   const height = Math.min(room.height >= tallStripFrom ? 2 : 1, room.height - neededRows);
-  return panorama ? drawStrip(panorama, { ...room, height }, model.theme) : [];
+  return stage ? drawStrip(stage, { ...room, height }, model.theme) : [];
 }
 
 /** @returns `lines` in the middle of the rows below the strip */

@@ -12,6 +12,7 @@ import type { PaneSize } from '../pane.ts';
 import { menuRows } from '../parts/completion-menu.ts';
 import { sceneLabel } from '../parts/scene-label.ts';
 import type { Row } from '../rows.ts';
+import { senderOf } from '../scene/by-node/large/strip.ts';
 import { sceneSize } from '../scene/sheet.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
@@ -30,8 +31,8 @@ export interface OutputScroll extends Pick<Output, 'offset'> {
 const maxRows = 100;
 /** The caption goes before the scene has fewer rows than this. */
 const foldedSceneRows = 3;
-/** The panorama shows its nodes and the names of their pods in this many rows. */
-const panoramaRows = 7;
+/** The stage shows its nodes and the names of their pods in this many rows. */
+const stageRows = 7;
 
 const failureWords = /\b(?:NotReady|\w+BackOff|Err(?:or|Image\w+)|OOMKilled|Forbidden|refused|bad address)\b/g;
 const waitingWords = /\b(?:Pending|Terminating|ContainerCreating)\b/g;
@@ -81,7 +82,7 @@ export function shellLayout(caption: readonly string[], room: PaneSize, model: T
       : Math.max(needed, Math.min(rowsFrom(0), free - wholeSceneRows));
   const least = Number(!state.isZoomed && !isImprovising && free > foldedSceneRows);
   const sceneRows = Math.min(usualSceneRows(room), Math.max(least, isReading ? 0 : kept, free - wanted));
-  // A script's long output has the screen to itself, because a folded panorama says nothing to the back row.
+  // A script's long output has the screen to itself, because a folded stage says nothing to the back row.
   const isCrowded = !isImprovising && sceneRows < Math.min(wholeSceneRows, usualSceneRows(room));
   const strip = isCrowded ? stripLines(room, room.height - sceneRows, model) : [];
   const drawn = strip.length > 0 ? strip : sceneLines({ width, height: sceneRows }, model);
@@ -98,11 +99,11 @@ export function shellLayout(caption: readonly string[], room: PaneSize, model: T
   };
 }
 
-/** The nodes and pods are the subject of a panorama, so a script's output leaves them in sight. With a visitor, the strip is the subject. */
+/** The nodes and pods are the subject of the stage, so a script's output leaves them in sight. With a visitor, the strip is the subject. */
 function keptSceneRows(room: PaneSize, isLive: boolean, model: TerminalModel): number {
-  const { panorama } = sceneryOf(model);
-  if (!panorama || panorama.requests || (model.isImprovising && !isLive)) return 0;
-  return Math.min(isLive ? wholeSceneRows : panoramaRows, Math.floor(room.height / 2));
+  const { stage } = sceneryOf(model);
+  if (!stage || senderOf(stage) || (model.isImprovising && !isLive)) return 0;
+  return Math.min(isLive ? wholeSceneRows : stageRows, Math.floor(room.height / 2));
 }
 
 function withSolidTrouble(line: string, theme: Theme): string {

@@ -1,11 +1,13 @@
 /** Lays out the first screen: a website on a living cluster, the key that breaks it, and the entries. */
 
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { rowsInSight } from '../../tutor/modes/home/lists/list.ts';
 import { websiteKeyOf } from '../../tutor/modes/website/website-key.ts';
 import { websiteSpeed } from '../../tutor/modes/website/website-world.ts';
 import { cells, neutralise, wrap } from '../../words/line.ts';
-import { drawOutline } from '../panorama/draw-outline.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
+import { drawByNode } from '../scene/by-node/draw-by-node.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { footerRow } from './footer.ts';
 import { firstLines, listRows } from './list-rows.ts';
@@ -13,8 +15,11 @@ import { firstLines, listRows } from './list-rows.ts';
 const widest = 104;
 /** From these heights on, the screen has room for each of these. */
 const heightFor = { command: 16, motto: 21, gaps: 23, description: 32, gapsBetweenEntries: 42 };
+const tallestPicture = 14;
 const keyRowCount = 3;
 const descriptionRowCount = 2;
+
+const lastWebsite = memoizeLast<ByNodeScene>();
 
 /** @returns all rows of the first screen; they are also shown before Ink is loaded */
 export function welcomeLines(model: TerminalModel): string[] {
@@ -23,7 +28,7 @@ export function welcomeLines(model: TerminalModel): string[] {
 
 /** In a large terminal, the rows stand in its middle. */
 export function welcomeRows(model: TerminalModel): Row[] {
-  const { cluster, state, text, theme } = model;
+  const { state, text, theme } = model;
   const [width, height] = [Math.min(widest, state.width - 2), state.height - 1];
   const from = (part: keyof typeof heightFor, rows: Row[]) => (state.height >= heightFor[part] ? rows : []);
   const blank = toHeight([], 1);
@@ -51,11 +56,26 @@ export function welcomeRows(model: TerminalModel): Row[] {
   ];
   const room = height - above.length - menu.length;
   const key = [...from('description', blank), ...keyRows(model, width)].slice(1 - room);
-  const picture = drawOutline(cluster.panorama(state.language), width, room - key.length, theme);
-  const rows = [...above, ...rowsFrom(picture), ...key, ...menu];
+  const picture = pictureRows(model, width, Math.min(tallestPicture, room - key.length));
+  const rows = [...above, ...picture, ...key, ...menu];
   const margin = ' '.repeat((state.width - width) / 2);
   const top = from('description', toHeight([], Math.floor((height - rows.length) / 2)));
   return [...toHeight([...top, ...rows.map((row) => joined(margin, row))], height), footerRow(model, margin.slice(1))];
+}
+
+/** The website and its machines, without their details. It keeps its height, so that the entries stay in their place. */
+function pictureRows({ cluster, state, text, theme }: TerminalModel, width: number, height: number): Row[] {
+  const stage = cluster.stage(state.language);
+  const website = lastWebsite([stage], () => ({
+    ...stage,
+    visitors: stage.visitors.map((visitor) => ({ ...visitor, name: text.website.visitors, answer: '', word: '' })),
+    objects: [],
+    askedDetails: [],
+    furtherDetails: [],
+    notes: [],
+  }));
+  // A click on a name would open the X-ray, which this screen does not have.
+  return toHeight(rowsFrom(drawByNode(website, { width, height, theme }).map((row) => row.text)), height);
 }
 
 function titleRow({ text, theme }: TerminalModel, width: number): Row {

@@ -14,6 +14,9 @@ export interface Level {
   readonly isSpare: boolean;
 }
 
+/** Names without details. */
+export const plainLevel: Level = { pods: 'names', details: [], mostOfKind: 0, isSpare: false };
+
 const mostOfAskedKind = 6;
 const mostOfFurtherKind = 3;
 

@@ -9,7 +9,7 @@ import { firstThatFits, isEmpty, type Phrase, padded, type Span, separated, span
 export const visitStyles = { ok: 'good', slow: 'warn', failed: 'bad' } as const;
 
 /** Every so many answers have a smaller sign, so that the strip can be seen to move. */
-const tickEvery = 10;
+export const tickEvery = 10;
 
 /** `■■■✗✗`, or `11121` while two revisions answer. It has `length` cells from its first visit on, and the newest is at the right. */
 export function stripOf({ count, visits }: Pick<Visitor, 'count' | 'visits'>, length: number): Phrase {

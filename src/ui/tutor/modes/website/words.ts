@@ -7,7 +7,6 @@ const english = {
   runs: (speed: number) => `This cluster is running, at ${speed}× speed.`,
   press: (key: string, offer: string) => `Press ${key} to ${offer}.`,
   visitors: 'visitors',
-  roles: { deciders: 'decide what runs where', apiServer: 'everything calls it', etcd: 'stores the state' },
   node: {
     break: 'switch a node off',
     broken: (node: string) => `${node} has no power: watch the visitor's requests until the cluster notices.`,
@@ -29,7 +28,6 @@ const spanish: WebsiteWords = {
   runs: (speed) => `Este clúster está en marcha, a velocidad ${speed}×.`,
   press: (key, offer) => `Pulsa ${key} para ${offer}.`,
   visitors: 'visitas',
-  roles: { deciders: 'deciden qué corre y dónde', apiServer: 'todos lo llaman', etcd: 'guarda el estado' },
   node: {
     break: 'apagar un nodo',
     broken: (node) => `${node} no tiene corriente: mira las peticiones hasta que el clúster lo note.`,

@@ -1,0 +1,24 @@
+/** Picks the links that the arrangement by node draws. */
+import type { Link, Thing } from '../../../pictures/facts/thing.ts';
+import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
+
+/** Only the Service of the first entrance has wires, because those of two would share their cells. */
+export function wiresOf({ entrances, links }: ByNodeScene): Link[] {
+  const service = entrances[0]?.at(-1);
+  return links.filter(({ from, kind }) => kind === 'traffic' && from === service?.key);
+}
+
+/** Whether the latest request has ended between two things on its way to the Service. */
+export function endsBetween({ links }: ByNodeScene, from: Thing, to: Thing): boolean {
+  return links.some((link) => link.from === from.key && link.to === to.key && link.health === 'broken');
+}
+
+/** Each fault of the network once. Its word names the machines at both ends. */
+export function networkFaultsOf({ links }: ByNodeScene): Link[] {
+  return [...new Map(links.filter(({ kind }) => kind === 'network').map((link) => [link.word, link])).values()];
+}
+
+/** @returns the fault of the network between a node or kubectl and the API server */
+export function faultOnWayOf({ links, plane }: ByNodeScene, { key }: Thing): Link | undefined {
+  return links.find(({ from, kind, to }) => kind === 'network' && from === key && to === plane.apiServer.key);
+}

@@ -1,0 +1,29 @@
+/** The signs and short names of components, in both prints. */
+import { type Copy, isFault, isTrouble, type Pod, type State, type Thing } from '../../../pictures/facts/thing.ts';
+import { glyphs } from '../../../words/health.ts';
+
+/** An empty place is a fault, unless nothing has been there yet. */
+export function signOfThing({ health, isMissing }: Thing): string {
+  return isMissing && health === 'off' ? '◌' : glyphs[health];
+}
+
+export function signOfCopy(copy: Copy): string {
+  return copy.isLeader && copy.health === 'good' ? '◆' : signOfThing(copy);
+}
+
+/** @returns the longest first */
+export function namesOfPart({ name }: Thing): string[] {
+  return [name, name.replace('kube-', '')];
+}
+
+/** @returns at most `count` things in their order, and among them those in trouble */
+export function withTroubleKept<Each extends State>(things: readonly Each[], count: number): Each[] {
+  const weight = (each: Each) => Number(isFault(each)) + Number(each.health !== 'good');
+  const kept = things.toSorted((a, b) => weight(b) - weight(a)).slice(0, Math.max(0, count));
+  return things.filter((each) => kept.includes(each));
+}
+
+/** The pod whose state matters most, for when there is no room to say that of each. */
+export function worstOf(pods: readonly Pod[]): Pod | undefined {
+  return pods.find(isFault) ?? pods.find(isTrouble);
+}

@@ -1,0 +1,89 @@
+/** The pods of a node in each of their forms: cards, rows with details, names, and signs. */
+import type { Pod, Pods } from '../../../../pictures/facts/thing.ts';
+import type { Level } from '../../../../pictures/scene/levels.ts';
+import { type Block, beside, keyed, lines, stacked, total } from '../../parts/block.ts';
+import { controlsOn } from '../../parts/controls.ts';
+import { detailRows } from '../../parts/details.ts';
+import type { Brush } from '../../parts/look.ts';
+import { firstThatFits, flowed, type Phrase, separated, space, span, twoSpaces, widthOf } from '../../parts/phrase.ts';
+import { countsOf, podCard, podName, podWord, signsOf } from '../../parts/pods.ts';
+import { worstOf } from '../signs.ts';
+
+/** @returns undefined if these pods are too many or too wide for the form */
+export type PodForm = (pods: Pods, brush: Brush, width: number) => Block | undefined;
+
+/** More pods than this are counted. */
+const mostNamed = 12;
+const indent = span('  ');
+
+function areNamed({ listed, total }: Pods): boolean {
+  return total <= listed.length && listed.length <= mostNamed;
+}
+
+function ifFits(block: Block, width: number): Block | undefined {
+  return block.width <= width ? block : undefined;
+}
+
+/** @returns the name with its workload, and without it */
+function namesOf(pod: Pod, brush: Brush): Phrase[] {
+  return [true, false].map((hasGroup) => podName(pod, brush, { hasGroup, hasRevision: true }));
+}
+
+/** Cards stand side by side where they fit, and one alone takes the whole width. */
+export const asCards =
+  (level: Level): PodForm =>
+  (pods, brush, width) => {
+    if (!areNamed(pods)) return undefined;
+    const rows: Block[][] = [];
+    for (const pod of pods.listed) {
+      const cardOf = (hasGroup: boolean) =>
+        podCard(pod, { ...brush, level }, { hasGroup, hasRevision: true, widest: width - 4 });
+      const card = ifFits(cardOf(true), width) ?? cardOf(false);
+      const row = rows.at(-1);
+      const widths = [...(row ?? []), card].map((each) => each.width);
+      if (row && total(widths, 1) <= width) row.push(card);
+      else rows.push([card]);
+    }
+    return ifFits(stacked(rows.map((row) => (row.length === 1 ? stacked(row) : beside(row)))), width);
+  };
+
+/** A pod's word and details follow its name, and go on in the next rows. */
+export const withDetails =
+  (level: Level): PodForm =>
+  (pods, brush, width) => {
+    if (!areNamed(pods)) return undefined;
+    const rowsOf = (pod: Pod): Phrase[] => {
+      const rest = [podWord(pod), ...detailRows(pod, { ...brush, level }, width - 2)];
+      const inOneRow = namesOf(pod, brush).flatMap((name) =>
+        [controlsOn(pod, brush), []].map((controls) => separated([name, ...rest, controls])),
+      );
+      const row = firstThatFits(inOneRow, width);
+      if (row.length > 0) return [row];
+      const name = namesOf(pod, brush).find((each) => widthOf(each) <= width) ?? podName(pod, brush);
+      return [name, ...flowed(rest, width - 2).map((each) => [indent, ...each])];
+    };
+    return ifFits(stacked(pods.listed.map((pod) => keyed(pod.key, lines(rowsOf(pod))))), width);
+  };
+
+/** Several short names share a row. A pod whose word has no room beside its name keeps the word. */
+export const asNames: PodForm = (pods, brush, width) => {
+  if (!areNamed(pods)) return undefined;
+  const entries = pods.listed.map((pod) => {
+    const name = podName(pod, brush, { hasRevision: true });
+    const worded = [name, name.slice(0, 1)].map((start) => separated([start, podWord(pod)]));
+    return worded.find((each) => widthOf(each) <= width) ?? name;
+  });
+  return ifFits(lines(flowed(entries, width, twoSpaces)), width);
+};
+
+/** The form that always fits: signs or counts, and the word of the pod that is worst off. */
+export function asSigns(pods: Pods, brush: Brush, width: number, height: number): Block {
+  const worst = worstOf(pods.listed);
+  const word = worst ? podWord(worst) : [];
+  const forms = [
+    ...[space, span('')].map((gap) => signsOf(pods, brush, { hasRevision: true }, gap)),
+    ...pods.counts.map((_, dropped) => countsOf(pods.counts.slice(0, pods.counts.length - dropped))),
+  ];
+  if (height > 1) return lines([firstThatFits(forms, width), firstThatFits([word], width)]);
+  return lines([firstThatFits([...forms.slice(0, 3).map((form) => separated([form, word])), ...forms], width)]);
+}

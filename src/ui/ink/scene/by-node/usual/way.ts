@@ -1,0 +1,79 @@
+/** The top row in usual print: the visitor, what it calls, and the wires from there to the nodes. */
+import { isTrouble, type NodeBox, type Thing } from '../../../../pictures/facts/thing.ts';
+import { glyphs } from '../../../../words/health.ts';
+import type { Point } from '../../../canvas.ts';
+import { type Area, middleOf } from '../../../shapes.ts';
+import { controlsOn } from '../../parts/controls.ts';
+import { stateStyles } from '../../parts/look.ts';
+import { firstThatFits, isEmpty, type Phrase, separated, span, widthOf } from '../../parts/phrase.ts';
+import { pillOf } from '../../parts/things.ts';
+import { answerOf, stripOf, visitorName } from '../../parts/visitor.ts';
+import { wayAlong } from '../flights.ts';
+import { endsBetween, wiresOf } from '../links.ts';
+import type { NodeBrush, Sketch } from '../sketch.ts';
+
+export interface Way {
+  readonly phrase: Phrase;
+  /** The column at which the wires leave the Service. */
+  readonly door: number;
+}
+
+const shortestStrip = 8;
+
+/** `( Ingress shop ) ─▸ ( Service web )` */
+export function entranceOf(things: readonly Thing[], brush: NodeBrush, isBrief = false): Phrase {
+  return separated(
+    things.flatMap((thing, index) => [
+      arrowBetween(things[index - 1], thing, brush),
+      pillOf(thing, brush, { isBrief }),
+    ]),
+  );
+}
+
+function arrowBetween(from: Thing | undefined, to: Thing | undefined, { scene }: NodeBrush): Phrase {
+  if (!from || !to) return [];
+  return [endsBetween(scene, from, to) ? span('╌✗', 'bad') : span('─▸', 'border')];
+}
+
+/** `visitor ■■■✗■■ ─▸ ( Service web ) "Menu 2.0"`, with the middle of the Service at `centre` if there is room. It is empty if nothing fits. */
+export function wayOf(brush: NodeBrush, width: number, centre: number): Way {
+  const [[visitor], [whole = []]] = [brush.scene.visitors, brush.scene.entrances];
+  const name = visitor ? separated([visitorName(visitor, brush), controlsOn(visitor, brush)]) : [];
+  const hasStrip = visitor !== undefined && visitor.visits.length > 0;
+  // A visitor without a strip has only its answer to show how it fares.
+  const own = visitor && !hasStrip ? separated([name, answerOf(visitor, Math.floor(width / 3))]) : name;
+  const forms = [whole, whole.slice(-1)].flatMap((things) => [false, true].map((isBrief) => ({ things, isBrief })));
+  for (const { isBrief, things } of [...forms, { things: [], isBrief: true }]) {
+    const called = separated([arrowBetween(visitor, things[0], brush), entranceOf(things, brush, isBrief)]);
+    const free = width - widthOf(own) - widthOf(called) - (visitor ? 2 : 0);
+    if (free < (hasStrip ? shortestStrip : 0)) continue;
+    const half = Math.ceil(widthOf(entranceOf(things.slice(-1), brush, isBrief)) / 2);
+    const wanted = centre + half - widthOf(called) - widthOf(own) - (visitor ? 2 : 0);
+    const length = Math.min(free, Math.max(hasStrip ? shortestStrip : 0, wanted));
+    const filler = hasStrip
+      ? stripOf(visitor, length)
+      : [span((isEmpty(own) || isEmpty(called) ? ' ' : '─').repeat(length), 'border')];
+    const start = hasStrip
+      ? separated([own, filler, called])
+      : [...own, span(visitor ? '  ' : ''), ...filler, ...called];
+    const answer = hasStrip ? answerOf(visitor, width - widthOf(start) - 2) : [];
+    return { phrase: separated([start, answer], span('  ')), door: widthOf(start) - half };
+  }
+  return { phrase: firstThatFits([name], width), door: centre };
+}
+
+/** The Service has a wire to each node to which its rules lead. Where they lead to only some of the node's pods, those have an arrow. */
+export function drawWires({ scene, sheet, wires }: Sketch, start: Point, node: NodeBox, area: Area): void {
+  const own = wiresOf(scene).filter(({ to }) => node.pods.listed.some(({ key }) => key === to));
+  if (own.length === 0) return;
+  const door = { x: middleOf(area), y: area.y };
+  const way = wayAlong(area.y - 1, start, door);
+  sheet.line(way);
+  for (const { to } of own) wires.set(to, way);
+  const fault = own.find(isTrouble);
+  if (fault) sheet.put(door.x, sheet.hasLine(door) ? door.y : door.y - 1, glyphs.broken, stateStyles[fault.health]);
+  for (const wire of own.length < node.pods.listed.length ? own : []) {
+    const pod = sheet.areas.get(wire.to);
+    if (pod?.x === area.x + 2) sheet.put(pod.x - 1, pod.y, '▸', isTrouble(wire) ? 'bad' : 'border');
+  }
+}
