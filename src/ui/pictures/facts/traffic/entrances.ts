@@ -101,9 +101,10 @@ function detailsOfService(service: Service): Detail[] {
   const [first] = ports;
   const at = (ip: string) => (first && ports.length === 1 ? joinHostPort(ip, first.port) : ip);
   const address = (value: string, word?: string): Detail => ({ kind: 'address', name: '', value, word });
+  // Such a Service is only a name, and its selector has no effect.
+  if (externalName !== undefined) return [address(externalName)];
   return [
     ...Object.entries(selector).map(([name, value]): Detail => ({ kind: 'selector', name, value })),
-    ...(externalName === undefined ? [] : [address(externalName)]),
     ...(clusterIP === '' ? [] : [clusterIP === 'None' ? address('None', 'headless') : address(at(clusterIP))]),
     ...textsAt(service, 'status.loadBalancer.ingress.ip').map((ip) => address(at(ip), 'EXTERNAL-IP')),
     ...textsAt(service, 'spec.ports.nodePort').map((port) => address(`:${port}`, 'NodePort')),

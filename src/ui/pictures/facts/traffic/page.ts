@@ -53,9 +53,9 @@ function mayKnowSecret(world: World, { asked, calls, route, server }: Way): bool
 /** The first line of text, which is the title of a web page. Of a long line, the first clause. */
 export function headlineOf(page: string): string {
   const text = page.replace(/<(style|script)[^<]*|<[^>]*>?/g, '\n');
-  const line = /\S.*/.exec(text)?.[0].replace(/\s+/g, ' ').trim() ?? '';
+  const line = /.*[\p{L}\d].*/u.exec(text)?.[0].replace(/\s+/g, ' ').trim() ?? '';
   const clause = line.length > shortAnswer ? (/^.{6,}?(?=[:.,;] )/.exec(line)?.[0] ?? line) : line;
   const isLong = clause.length > longestAnswer;
   const words = isLong ? `${clause.slice(0, longestAnswer).replace(/ \S*$/, '')}…` : clause;
-  return /[\p{L}\d]/u.test(words) ? clip(neutraliseLine(words), longestAnswer) : '';
+  return clip(neutraliseLine(words), longestAnswer);
 }

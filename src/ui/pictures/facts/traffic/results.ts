@@ -4,7 +4,7 @@ import { unseen } from '../../../../lessons/goals/goal-state.ts';
 import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { isChange } from '../../../../sim/cluster/input-effect.ts';
 import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
-import { type World, wallMs } from '../../../../sim/cluster/world.ts';
+import { type Input, type World, wallMs } from '../../../../sim/cluster/world.ts';
 import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -52,12 +52,17 @@ export function resultOf(subject: Subject, sender: Sender, isLoggedWell: boolean
   return isAlike || (sender.client === 'laptop' && !real.isWell) ? real : ofGoal;
 }
 
-/** When the user has last changed the cluster, or the step has begun. It looks back only as far as requests are shown. */
-export function lastChangeUs({ focus, world }: Subject): number {
+/**
+ * When the user has last changed the cluster, or the step has begun. It looks back only as far as requests are shown.
+ * @param countsExec  a command in a container may change anything, but it is also how the user sends a request
+ */
+export function lastChangeUs({ focus, world }: Subject, countsExec: boolean): number {
+  const isOfCluster = (input: Input) =>
+    input.type === 'request'
+      ? countsExec || !/\/exec\b/.test(text(input.body, 'path'))
+      : input.type !== 'feed' && text(input, 'host') !== 'laptop';
   const change = world.inputs.findLast(
-    ({ at, input, refused }) =>
-      at < world.now - shownUs ||
-      (!refused && isChange(input) && (input.type === 'request' || text(input, 'host') !== 'laptop')),
+    ({ at, input, refused }) => at < world.now - shownUs || (!refused && isChange(input) && isOfCluster(input)),
   );
   return Math.max(change?.at ?? 0, focus?.stepBeganAtUs ?? 0);
 }
@@ -67,7 +72,7 @@ function isOutlived(subject: Subject, sender: Sender, way: Way): boolean {
   const { world } = subject;
   const endUs = way.endedAt ?? world.now;
   if (!isCommand(way.from) && world.now - endUs < freshUs) return false;
-  if (lastChangeUs(subject) > (isCommand(way.from) ? way.at : endUs)) return true;
+  if (lastChangeUs(subject, true) > (isCommand(way.from) ? way.at : endUs)) return true;
   const service = sender.way.find(isService);
   const ready = service === undefined ? [] : endpointsOf(world, service).filter(({ isReady }) => isReady);
   if (hasFailed(way)) return ready.some(({ pod }) => pod !== undefined && readySinceUs(world, pod) > way.at);

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { headlineOf } from '../../../../src/ui/pictures/facts/traffic/page.ts';
+
+test.each([
+  ['Menu 2.0: espresso, tea, cake\n', 'Menu 2.0'],
+  ['table 4: 2 teas\n', 'table 4: 2 teas'],
+  ['<!DOCTYPE html>\n<html><style>p { color: red }</style><title>Welcome to nginx!</title>', 'Welcome to nginx!'],
+  ['a line without any clause that goes on and on', 'a line without any clause that…'],
+  ['{\n  "orders": 2\n}', '"orders": 2'],
+  ['\x1b[2Jhello', '␛[2Jhello'],
+  ['', ''],
+])('the headline of %j is %j', (page, headline) => {
+  expect(headlineOf(page)).toBe(headline);
+});
