@@ -106,7 +106,8 @@ function resultOfWay({ focus, language, world }: Subject, sender: Sender, way: W
 export function requestOf(world: World, { asked, ip, name, port }: Way): string {
   const host = name?.name.replace(/\.[^.]+\.svc\..+$/, '') ?? ip;
   if (!('path' in asked)) return port === 0 ? host : `${host}:${port}`;
-  const address = asked.host || (port === 80 ? host : `${host}:${port}`);
+  const called = asked.host.replace(/:\d+$/, '') || host;
+  const address = port === (asked.protocol === 'https' ? 443 : 80) ? called : `${called}:${port}`;
   return withoutSecret(world, `${asked.protocol}://${address}${asked.path.replace(/\?.*/s, '')}`);
 }
 
