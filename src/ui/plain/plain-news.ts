@@ -53,11 +53,15 @@ export function createNews(): News {
       known = all;
       if (!isAsked) for (const { key } of all.filter(isNew)) unasked.add(key);
       const linesOf = (statements: readonly Statement[]) => statements.filter(isNew).map(({ line }) => line);
-      const sentences = linesOf(above.filter(({ kind }) => kind === 'scene'));
-      const scene = sentences.length === 0 ? [] : [sentences.join(' ')];
-      const text = linesOf(above.filter(({ kind }) => kind !== 'scene'));
+      const sceneIn = (statements: readonly Statement[]) => {
+        const sentences = linesOf(statements.filter(({ kind }) => kind === 'scene'));
+        return sentences.length === 0 ? [] : [sentences.join(' ')];
+      };
+      const restOf = (statements: readonly Statement[]) => linesOf(statements.filter(({ kind }) => kind !== 'scene'));
+      const [scene, text] = [sceneIn(above), restOf(above)];
       // The scene belongs to a new step's text. Within a step a verdict comes first, because the scene then reveals the answer.
-      return [...(text.length > 0 ? [...text, ...scene, ...noted] : [...noted, ...scene]), ...linesOf(pinned)];
+      const start = text.length > 0 ? [...text, ...scene, ...noted] : [...noted, ...scene];
+      return [...start, ...restOf(pinned), ...sceneIn(pinned)];
     },
     forget(...kinds) {
       known = known.filter(({ kind }) => kinds.length > 0 && !kinds.includes(kind));

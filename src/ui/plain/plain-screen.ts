@@ -2,8 +2,7 @@
 
 import { remarksOf } from '../../lessons/run/step-remarks.ts';
 import { describeCluster } from '../cluster/describe/describe-cluster.ts';
-import { describePanorama, describeRequests } from '../pictures/panorama/describe-panorama.ts';
-import { describeScene } from '../pictures/scene/describe-scene.ts';
+import { describeRequests, describeScene } from '../pictures/scene/describe-scene.ts';
 import { headerOf } from '../tutor/app/views/header.ts';
 import { nextActionOf } from '../tutor/app/views/next-action.ts';
 import { referenceOf } from '../tutor/app/views/reference.ts';
@@ -72,6 +71,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
     const lines = [headerLine(model), ...spoken(textPage.text), ...pageChoiceLines(textPage)];
     return [[...greeting, ...statements('text', lines)], statements('action', action)];
   }
+  const scene = state.isSlowly ? [] : describeScene(model.cluster.scene(state.language));
   if (!lesson) {
     // Changes of the cluster are reported one by one.
     const cluster: Statement = {
@@ -80,11 +80,10 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       line: describeCluster(model.cluster.cluster(), text.language, false).join(' '),
     };
     return [
-      [...statements('text', [headerLine(model), ...spoken(text.home.sandboxAbout)]), ...greeting, cluster],
+      [...statements('text', [headerLine(model), ...spoken(text.home.sandboxAbout)]), ...greeting, cluster, ...statements('scene', scene)],
       statements('action', action),
     ];
   }
-  const scene = state.isSlowly ? [] : describeScene(model.cluster.scene(state.language));
   const success = successOf(model);
   return [
     [
@@ -116,14 +115,16 @@ function websiteStatements(model: ViewModel): Statement[] {
   const { cluster, screen, state, text } = model;
   const { done, offer } = websiteKeyOf(model.lastFlip?.(), text.website);
   if (screen !== 'welcome' || !done) return [];
-  const { requests, ...panorama } = cluster.panorama(state.language);
+  const stage = cluster.stage(state.language);
+  const requests = stage.visitors.flatMap((visitor) => describeRequests(visitor, state.language));
+  const others = describeScene(stage).filter((line) => !requests.includes(line));
   const statement = (kind: Statement['kind'], line: string): Statement => ({ kind, line, key: line });
   return [
     statement('goal', `$ ${done.line}`),
     statement('goal', done.sentence),
     statement('goal', plainTexts[state.language].websiteKey(offer)),
-    ...(requests ? [statement('goal', describeRequests(requests, state.language))] : []),
-    statement('detail', describePanorama(panorama)),
+    ...requests.map((line) => statement('goal', line)),
+    ...others.map((line) => statement('scene', line)),
   ];
 }
 

@@ -10,10 +10,11 @@ import { followLinks, sourceOf, within } from '../../kernel/files/resolve-path.t
 import type { Host, KernelState, Process } from '../../kernel/state.ts';
 import { objects, record, text } from '../../lib/fields.ts';
 import { normalPath } from '../../lib/paths.ts';
-import { CONTAINERD_DISK, type ContainerdDisk, rootfs } from '../../linux/containerd/containerd-state.ts';
+import { rootfs } from '../../linux/containerd/containerd-state.ts';
+import { runningContainersOf } from './close-ups/node-pods.ts';
 import { storedObject } from './revisions.ts';
 
-export interface RunningContainer {
+export interface LiveContainer {
   readonly id: string;
   readonly pod: Pod;
   readonly spec: Container;
@@ -48,23 +49,18 @@ export interface FoundFile {
   readonly modifiedMs: number;
 }
 
-/** Asks the runtime, because the API may not know that a container has ended. */
-export function runningContainersOf(state: KernelState, pod: Pod): RunningContainer[] {
+/** The containers that have a process now, whatever the API says. */
+export function liveContainersOf(state: KernelState, pod: Pod): LiveContainer[] {
   const host = state.hosts.get(pod.spec.nodeName ?? '');
-  const disk = host?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
-  if (!host || !disk) return [];
-  const sandboxes = [...(disk.byPod.get(pod.metadata.uid ?? '') ?? [])];
-  const stored = sandboxes.flatMap((id) =>
-    [...(disk.bySandbox.get(id) ?? [])].flatMap((each) => disk.containers.get(each) ?? []),
-  );
+  const running = runningContainersOf(state, pod);
   return [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].flatMap((spec) => {
-    const own = stored.find(({ config, state }) => config.name === spec.name && state === 'CONTAINER_RUNNING');
+    const own = running.find(({ config }) => config.name === spec.name);
     const process = own && state.processes.get(own.process);
-    return own && process && process.exitCode === undefined ? { id: own.id, pod, spec, host, process } : [];
+    return host && own && process ? { id: own.id, pod, spec, host, process } : [];
   });
 }
 
-export function valuesHeldBy(state: KernelState, container: RunningContainer): HeldValue[] {
+export function valuesHeldBy(state: KernelState, container: LiveContainer): HeldValue[] {
   return [...variablesOf(state, container), ...mountedValuesOf(state, container)];
 }
 
@@ -95,7 +91,7 @@ function held(source: string, value: string, now: string | undefined, mayBeSecre
 }
 
 /** As in the kubelet, a later `envFrom` wins over an earlier one, and `env` over both. */
-function variablesOf(state: KernelState, { pod, process, spec }: RunningContainer): HeldValue[] {
+function variablesOf(state: KernelState, { pod, process, spec }: LiveContainer): HeldValue[] {
   const sourceNamed = (isSecret: boolean, name = '') =>
     `${isSecret ? 'secret' : 'configmap'}/${pod.metadata.namespace}/${name}`;
   const hasWholeSecret = spec.envFrom?.some(({ secretRef }) => secretRef) === true;
@@ -119,7 +115,7 @@ function variablesOf(state: KernelState, { pod, process, spec }: RunningContaine
   return [...variables.values()];
 }
 
-function mountedValuesOf(state: KernelState, container: RunningContainer): HeldValue[] {
+function mountedValuesOf(state: KernelState, container: LiveContainer): HeldValue[] {
   const { host, pod, process } = container;
   return mountsIn(container).flatMap(({ path: mountPath, subPath, volume }) => {
     // Every pod gets this volume with its token.
@@ -151,7 +147,7 @@ interface VolumeMount {
   readonly volume: Volume;
 }
 
-function mountsIn({ pod, spec }: Pick<RunningContainer, 'pod' | 'spec'>): VolumeMount[] {
+function mountsIn({ pod, spec }: Pick<LiveContainer, 'pod' | 'spec'>): VolumeMount[] {
   return (spec.volumeMounts ?? []).flatMap(({ mountPath, name, subPath = '' }) => {
     const volume = pod.spec.volumes?.find((each) => each.name === name);
     return volume ? { path: normalPath(`/${mountPath}`), subPath, volume } : [];
@@ -171,7 +167,7 @@ export function claimMountsOf(pod: Pod): { readonly claim: string; readonly path
 /** Where the files of a claim are, which may be on another machine. @returns undefined if the container does not mount it */
 export function directoryOfClaim(
   state: KernelState,
-  container: RunningContainer,
+  container: LiveContainer,
   claim: string,
 ): Directory | undefined {
   const mount = mountsIn(container).find(({ volume }) => claimNameOf(container.pod, volume) === claim);
@@ -195,7 +191,7 @@ export function filesIn(state: KernelState, { host, path: directory }: Directory
 /** The files that were written into a container, or into an `emptyDir` of its pod, by their paths in it. `holder` is the id of what they end with. */
 export function writtenFilesOf(
   state: KernelState,
-  container: RunningContainer,
+  container: LiveContainer,
 ): (FoundFile & { readonly holder: string })[] {
   const { host, id, pod, process } = container;
   const below = (path: string, prefix: string, holder: string) =>

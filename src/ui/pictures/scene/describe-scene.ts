@@ -1,44 +1,48 @@
 /** The scene in sentences, for screen readers. A sentence stays the same until its fact changes, so that only news is read again. */
 
+import type { Language } from '../../../sim/lib/language.ts';
 import { neutralise } from '../../words/line.ts';
 import { describeChart } from '../charts/describe-chart.ts';
-import { isFault } from '../facts/thing.ts';
+import { isFault, type Visitor } from '../facts/thing.ts';
 import { type Note, thingsOf } from './cluster-scene.ts';
-import type { Caption, Scene } from './scene.ts';
-import { type SpokenWords, sceneWordsIn } from './spoken-words.ts';
+import { clusterSentences, visitSentences } from './description/cluster.ts';
+import { speakerOf, titleOf } from './description/things.ts';
+import { isOfCluster, type Scene } from './scene.ts';
+import { sceneWordsIn } from './spoken-words.ts';
 
 export function describeScene(scene: Scene): string[] {
-  const words = sceneWordsIn[scene.language];
-  const sentences = [...drawingOf(scene, words), ...scene.notes.map((note) => noteOf(note, words))];
-  const ended = sentences.map((text) => neutralise(text.replaceAll('\n', ' ').replace(/(?<![.!?])$/, '.')));
-  return [...new Set(ended)];
+  return asSentences([...drawingOf(scene), ...scene.notes.map((note) => noteOf(note, scene))]);
 }
 
-function drawingOf(scene: Scene, words: SpokenWords): string[] {
+/** Whether the requests of a visitor that keeps sending are answered. These sentences are among those of its scene. */
+export function describeRequests({ visits }: Pick<Visitor, 'visits'>, language: Language): string[] {
+  return asSentences(visitSentences(speakerOf(language), visits.map(({ outcome }) => outcome)));
+}
+
+function asSentences(texts: readonly string[]): string[] {
+  const ended = texts.map((text) => text.replaceAll('\n', ' ').replace(/(?<![.!?])$/, '.'));
+  return [...new Set(ended.map((text) => neutralise(text)))];
+}
+
+function drawingOf(scene: Scene): string[] {
   switch (scene.kind) {
     case 'byOwner':
     case 'byNode':
-      return thingsOf(scene).map(({ kind, name, word }) => `${kind} ${name}: ${word}`.trim());
+      return clusterSentences(scene);
     case 'closeUp':
-      return [scene.closeUp.headline.text, ...scene.closeUp.spoken, ...visitsOf(scene, words)];
+      return [scene.closeUp.headline.text, ...scene.closeUp.spoken, ...visitSentences(speakerOf(scene.language), scene.visits)];
     case 'chart':
-      return [...describeChart(scene.chart), ...visitsOf(scene, words)];
+      return [...describeChart(scene.chart), ...visitSentences(speakerOf(scene.language), scene.visits)];
     case 'empty':
       return [];
   }
 }
 
-function visitsOf({ visits }: Caption, words: SpokenWords): string[] {
-  if (visits.length === 0) return [];
-  const problems = [
-    ...(visits.includes('failed') ? [words.requestsFail] : []),
-    ...(visits.includes('slow') ? [words.requestsSlow] : []),
-  ];
-  return problems.length > 0 ? problems.map((problem) => `${words.problem}: ${problem}`) : [words.requestsAnswered];
-}
-
-function noteOf(note: Note, words: SpokenWords): string {
-  const { moment, text, was } = note;
+function noteOf(note: Note, scene: Scene): string {
+  const { at, moment, text, was } = note;
+  const words = sceneWordsIn[scene.language];
+  const thing = isOfCluster(scene) ? thingsOf(scene).find(({ key }) => key === at) : undefined;
   const heading = moment === 'cause' || moment === 'mended' ? words[moment] : isFault(note) ? words.problem : '';
-  return [heading, text].filter((part) => part !== '').join(': ') + (was ? ` (${words.was(was)})` : '');
+  const title = thing && moment !== 'beat' && !text.includes(thing.name) ? titleOf(thing) : '';
+  return [...new Set([heading, title, text])].filter((part) => part !== '').join(': ') + (was ? ` (${words.was(was)})` : '');
 }

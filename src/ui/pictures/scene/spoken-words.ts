@@ -7,14 +7,8 @@ const en = {
   problem: 'Problem',
   cause: 'Cause',
   mended: 'Fixed',
-  path: 'Path',
-  leadsTo: ', then ',
-  missing: 'missing',
-  noPods: 'no pods',
-  requestEnds: (name: string) => `the request does not reach ${name}`,
-  requestsFail: 'some requests fail',
-  requestsSlow: 'some answers are slow',
-  requestsAnswered: 'Requests are answered',
+  before: (cause: string) => `before your change: ${cause}`,
+  wait: 'wait: your change needs time to work',
 };
 
 const es: typeof en = {
@@ -23,16 +17,8 @@ const es: typeof en = {
   problem: 'Problema',
   cause: 'Causa',
   mended: 'Arreglado',
-  path: 'Camino',
-  leadsTo: ', luego ',
-  missing: 'falta',
-  noPods: 'sin pods',
-  requestEnds: (name) => `la petición no llega a ${name}`,
-  requestsFail: 'algunas peticiones fallan',
-  requestsSlow: 'algunas respuestas son lentas',
-  requestsAnswered: 'Las peticiones reciben respuesta',
+  before: (cause) => `antes de tu cambio: ${cause}`,
+  wait: 'espera: tu cambio tarda en hacer efecto',
 };
-
-export type SpokenWords = typeof en;
 
 export const sceneWordsIn: Bilingual<SpokenWords> = { en, es };

@@ -46,8 +46,8 @@ function outcomes(
   const ends = all.flatMap(({ key, state, endsAt = 99 }) =>
     state === 'present' ? [] : [[key, { inputs: endsAt, atUs: 0 }] as const],
   );
-  return momentsOf(all, edits, new Map(ends)).map(({ repair, isPresent }) =>
-    repair ? `${repair.owner && `${repair.owner}: `}${repair.text.en}` : isPresent ? 'present' : 'gone',
+  return momentsOf(all, edits, new Map(ends)).map(({ repair, isDated, isPresent }) =>
+    repair ? `${repair.owner && `${repair.owner}: `}${repair.text.en}` : !isPresent ? 'gone' : isDated ? 'dated' : 'present',
   );
 }
 
@@ -174,7 +174,10 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
     'restart web',
   ],
   ['such a change elsewhere', {}, [DB, set('db', 'size', 2, 1)], ''],
-  ['an edit, while it is present', { state: 'present' }, [PORT], 'present'],
+  ['an edit, while it is present', { state: 'present' }, [PORT], 'dated'],
+  ['an edit of a thing that it names', { state: 'present', ...saying('db is too large') }, [DB], 'dated'],
+  ['an edit of another thing', { state: 'present', ...saying('too large') }, [DB], 'present'],
+  ['an action elsewhere, while it is present', { state: 'present' }, [other('action', 'cloud dns set')], 'dated'],
   ['an edit of a value that it names, while it is present', { state: 'present', ...saying('port 81') }, [PORT], 'gone'],
   ['a deletion at its place, while it is present', { state: 'present' }, [object('web', {})], 'gone'],
   ['a deletion elsewhere, while it is present', { state: 'present' }, [object('db', {})], 'present'],

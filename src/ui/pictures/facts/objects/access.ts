@@ -3,8 +3,9 @@ import type { PredicateOf } from '../../../../lessons/format/task/goal.ts';
 import { rulesAllow } from '../../../../sim/cluster/observe/components.ts';
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
+import { managedFieldsOf } from '../../../../sim/k8s/api/managed-fields/ledger.ts';
 import type { RbacSubject, RoleBindingObject } from '../../../../sim/k8s/api/types.ts';
-import { all, named, targetOf, textsAt } from '../../subject/objects.ts';
+import { all, named, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isOfSystem } from '../../subject/workloads.ts';
 import { broken, type Detail, emptyPlace, good, type Link, type State, type Thing, unrevealed } from '../thing.ts';
@@ -89,7 +90,7 @@ function ownBindingsIn(world: World): RoleBindingObject[] {
   const createdAt = ({ metadata }: RoleBindingObject) => Date.parse(metadata.creationTimestamp ?? '') || 0;
   return [...all(world, 'RoleBinding'), ...all(world, 'ClusterRoleBinding')]
     .filter(({ metadata, subjects }) => !isOfSystem(metadata.namespace) && subjects?.some(isOwnUser))
-    .filter((binding) => textsAt(binding, 'metadata.managedFields.manager').some((each) => each.startsWith('kubectl')))
+    .filter((binding) => managedFieldsOf(binding)?.some(({ manager }) => manager?.startsWith('kubectl')))
     .sort((a, b) => createdAt(b) - createdAt(a))
     .slice(0, mostOwnBindings);
 }

@@ -5,7 +5,7 @@ import {
   directoryOfClaim,
   type FoundFile,
   filesIn,
-  runningContainersOf,
+  liveContainersOf,
   writtenFilesOf,
 } from '../../../../sim/cluster/observe/pod-contents.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
@@ -74,7 +74,7 @@ export function fileDetailsOf({ language, world }: Subject, pod: Pod): Detail[] 
   const { state } = world.kernel;
   const words = objectWordsIn[language];
   const uid = pod.metadata.uid ?? '';
-  const containers = runningContainersOf(state, pod);
+  const containers = liveContainersOf(state, pod);
   const written = containers.flatMap((container) => writtenFilesOf(state, container));
   const files = [
     ...new Map(written.filter(({ path }) => !ofPrograms.test(path)).map((file) => [file.path, file])).values(),
@@ -119,7 +119,7 @@ function mountedDirectoryOf(world: World, volume: KubeObject): SeenVolume | unde
   if (textAt(volume, 'status.phase') !== 'Bound') return undefined;
   const claim = textAt(volume, 'spec.claimRef.name');
   const users = usersOf(world, claimAt(textAt(volume, 'spec.claimRef.namespace'), claim));
-  const containers = users.slice(0, mostUsers).flatMap((pod) => runningContainersOf(state, pod));
+  const containers = users.slice(0, mostUsers).flatMap((pod) => liveContainersOf(state, pod));
   const [directory] = containers.flatMap((container) => directoryOfClaim(state, container, claim) ?? []);
   return directory && { ...directory, isPrivate: users.some(hasSecret) };
 }

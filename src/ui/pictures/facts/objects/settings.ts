@@ -1,7 +1,7 @@
 /** The values of a ConfigMap and the keys of a Secret, and the copies of them that pods hold. */
 import {
   type HeldValue,
-  runningContainersOf,
+  liveContainersOf,
   valuesHeldBy,
   valuesOfSetting,
 } from '../../../../sim/cluster/observe/pod-contents.ts';
@@ -43,7 +43,7 @@ export function contentOfSetting(subject: Subject, setting: KubeObject): Pick<Th
 }
 
 export function valuesHeldByPod({ kernel: { state } }: World, pod: Pod): HeldValue[] {
-  return runningContainersOf(state, pod).flatMap((container) => valuesHeldBy(state, container));
+  return liveContainersOf(state, pod).flatMap((container) => valuesHeldBy(state, container));
 }
 
 /** A mounted file follows its source within about a minute. Any other old copy stays until its container starts again. */

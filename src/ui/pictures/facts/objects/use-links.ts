@@ -1,6 +1,6 @@
 /** The links of kind `use`. Each exists only while it is true, and `kubectl get` tells almost none of them. */
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
-import { runningContainersOf } from '../../../../sim/cluster/observe/pod-contents.ts';
+import { liveContainersOf } from '../../../../sim/cluster/observe/pod-contents.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { targetOf, textAt, textsAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -65,7 +65,7 @@ function linksOf(subject: Subject, thing: Thing, drawn: Drawn): Link[] {
 
 function isWaiting({ world }: Subject, pod: Pod): boolean {
   const isPending = pod.status?.phase === 'Pending' && !pod.metadata.deletionTimestamp;
-  return isPending && runningContainersOf(world.kernel.state, pod).length === 0;
+  return isPending && liveContainersOf(world.kernel.state, pod).length === 0;
 }
 
 /** A pod keeps its copies of a setting that is deleted, but nothing leads to them any more. A new pod waits for it. */
@@ -79,7 +79,7 @@ function linkOfSetting(subject: Subject, { health, isMissing, key }: Thing, pod:
 function linkOfClaim(subject: Subject, claim: Thing, pod: Pod): Link[] {
   const from = targetOf(pod);
   if (isWaiting(subject, pod)) return [link(from, claim.key, claim.isMissing ? broken('') : working(''))];
-  return runningContainersOf(subject.world.kernel.state, pod).length > 0 ? [link(from, claim.key)] : [];
+  return liveContainersOf(subject.world.kernel.state, pod).length > 0 ? [link(from, claim.key)] : [];
 }
 
 function stateOfReference(to: Thing | undefined): State {

@@ -2,41 +2,61 @@
 
 import type { Moment, Repair } from '../../../../lessons/run/moments/moment.ts';
 import { isPartOf, programOf, shortName, spelledOut } from '../../../../lessons/run/moments/target.ts';
-import { isChange } from '../../../../sim/cluster/world.ts';
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import { isChange, type World } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { type Note, thingsOf } from '../cluster-scene.ts';
 import { isOfCluster, type Scene } from '../scene.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
-import { placeFor } from './places.ts';
+import { type FoundPlace, placeFor } from './places.ts';
+import { withoutRed } from './without-red.ts';
+
+type PlaceOf = (target: string) => FoundPlace | undefined;
 
 const order: readonly Note['moment'][] = ['beat', 'cause', 'mended', 'symptom', 'fact'];
 
-export function withMoments(scene: Scene, subject: Subject): Scene {
+/** A fix that takes at least this long to work gets a note that says to wait. */
+const longWaitUs = 5 * SECOND;
+
+export function withMoments(present: Scene, subject: Subject): Scene {
   const { focus, language, world } = subject;
   const isSolved = isJustAsSolved(subject);
+  const scene = isSolved ? withoutRed(present) : present;
   const { moments = [], showsCauses = false } = focus ?? {};
+  const placeOf = (target: string) => placeFor(scene, target, world);
   // The timeline may show a moment before a repair.
   const isMended = ({ repair }: Moment) => repair !== undefined && repair.atUs <= world.now;
   const repairs = moments.flatMap((moment) =>
-    moment.repair && isMended(moment) && (isSolved || !isDeletedSince(scene, moment))
-      ? noteOfRepair(scene, moment, moment.repair, language)
+    moment.repair && isMended(moment) && (isSolved || !isDeletedSince(scene, moment, world))
+      ? noteOfRepair(placeOf, moment, moment.repair, language)
       : [],
   );
   const open = moments.filter((moment) => !isMended(moment) && moment.words !== undefined);
   const shown = open.filter(({ isPresent, repair }) => repair !== undefined || (isPresent && showsCauses));
-  const causes = shown.flatMap((moment) => noteOfCause(scene, moment, language));
+  const marks = shown.flatMap((moment) => noteOfCause(placeOf, moment, language));
+  const causes = marks.filter(({ moment }) => moment === 'cause');
+  const removed = open.find((moment) => !shown.includes(moment));
+  const waits = removed && showsCauses && isComingLater(subject) ? [noteToWait(placeOf, removed, language)] : [];
   const isReplaced = ({ moment, at }: Note) =>
     moment === 'symptom' && at !== undefined && causes.some((cause) => cause.at === at);
   const notes = [
-    ...causes,
+    ...marks,
+    ...waits,
     ...withoutRepeats(
       repairs.filter(({ text }) => text !== ''),
       language,
     ),
     ...scene.notes.filter((note) => !isReplaced(note)),
   ];
-  return { ...scene, notes: notes.sort((a, b) => order.indexOf(a.moment) - order.indexOf(b.moment)) };
+  return withOpenPlane({ ...scene, notes: notes.sort((a, b) => order.indexOf(a.moment) - order.indexOf(b.moment)) });
+}
+
+/** A closed control plane has no place for a note about a component. */
+function withOpenPlane(scene: Scene): Scene {
+  if (scene.kind !== 'byNode' || !scene.isClosed) return scene;
+  return scene.notes.some(({ at }) => at !== undefined && programOf(at)) ? { ...scene, isClosed: false } : scene;
 }
 
 /** All goals hold, and the learner has changed nothing since the last repair. */
@@ -47,29 +67,45 @@ function isJustAsSolved({ focus, world }: Subject): boolean {
   return (world.inputs.findLast(({ at, input }) => at <= endUs || isChange(input))?.at ?? 0) <= endUs;
 }
 
-/** The learner has built something, and it is gone again. */
-function isDeletedSince(scene: Scene, { repair, words }: Moment): boolean {
-  if (!isOfCluster(scene) || words !== undefined) return false;
-  return thingsOf(scene).some(({ isMissing, key }) => isMissing && spelledOut(key) === repair?.at);
+/** All goals will be met without a further command, but not at once. */
+function isComingLater({ focus, world }: Subject): boolean {
+  const goals = Object.keys(focus?.lesson.goals ?? {}).map((id) => focus?.goals[id]);
+  const open = goals.filter((goal) => goal?.since === undefined).map((goal) => goal?.expectedAt ?? Number.NaN);
+  return Math.max(...open) - world.now >= longWaitUs;
 }
 
-function noteOfCause(scene: Scene, { at = '', words }: Moment, language: Language): Note[] {
+function noteToWait(placeOf: PlaceOf, { at = '' }: Moment, language: Language): Note {
+  return { moment: 'fact', health: 'working', at: placeOf(at)?.key, text: sceneWordsIn[language].wait };
+}
+
+/** The learner has built something, and it is gone again. */
+function isDeletedSince(scene: Scene, { repair, words }: Moment, { kernel }: World): boolean {
+  if (!isOfCluster(scene) || words !== undefined) return false;
+  const isPlaceEmpty = thingsOf(scene).some(({ isMissing, key }) => isMissing && spelledOut(key) === repair?.at);
+  return isPlaceEmpty && !objectNamed(kernel.state, repair?.at ?? '');
+}
+
+/** The words of a cause are fixed, so they turn to the past once a change may have made them false. */
+function noteOfCause(placeOf: PlaceOf, { at = '', isDated, repair, words }: Moment, language: Language): Note[] {
   if (words === undefined) return [];
-  const place = placeFor(scene, at);
+  const place = placeOf(at);
   const [name, text] = [shortName(at), words[language]];
   // Words that stand at no place would be read as being about the place below which they happen to be.
   const isNamed =
     place !== undefined || [name, programOf(at)?.host].some((each) => each && text.toLowerCase().includes(each));
-  return [{ moment: 'cause', health: 'broken', at: place?.key, text: isNamed ? text : `${name}: ${text}` }];
+  const named = isNamed ? text : `${name}: ${text}`;
+  return isDated && !repair
+    ? [{ moment: 'fact', health: 'unrevealed', at: place?.key, text: sceneWordsIn[language].before(named) }]
+    : [{ moment: 'cause', health: 'broken', at: place?.key, text: named }];
 }
 
-function noteOfRepair(scene: Scene, { at: cause, words }: Moment, repair: Repair, language: Language): Note {
+function noteOfRepair(placeOf: PlaceOf, { at: cause, words }: Moment, repair: Repair, language: Language): Note {
   const [own, ofCause] = [repair.at, cause].map((target) =>
-    target === undefined ? undefined : placeFor(scene, target),
+    target === undefined ? undefined : placeOf(target),
   );
   const isAtCause = repair.at !== undefined && cause !== undefined && isPartOf(repair.at, cause);
   // A repair on a machine without a box falls back to the API server's box. The box of the cause is then the better place.
-  const isStandIn = scene.kind === 'byNode' && own?.key === scene.plane.apiServer.key && !own.isExact;
+  const isStandIn = own?.key === 'kube-apiserver' && !own.isExact;
   // Without a change to name, only a cause that is gone is worth a note.
   const text = repair.text[language] || (words ? sceneWordsIn[language].mended : '');
   const isClear = repair.text[language] === '' || repair.owner === '' || own?.isExact || (own && isAtCause);
